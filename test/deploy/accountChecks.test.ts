@@ -55,7 +55,7 @@ async function changeSafe(safe: string, data: string): Promise<void> {
 }
 
 describe("checkAccounts", () => {
-  it("prints each Safe's threshold and owners, and has no caution about sound accounts", async () => {
+  it("prints a Safe's threshold and owners, and gives no warning if all accounts are set up correctly", async () => {
     const { parameters, multisig } = await loadFixture(fixture);
     const { descriptions, cautions } = await check(parameters);
     expect(descriptions[0]).to.match(
@@ -68,7 +68,7 @@ describe("checkAccounts", () => {
     ["MULTISIG", "multisig"],
     ["SECURITY_COUNCIL", "council"],
   ] as const) {
-    it(`rejects a ${key} that one key controls, unless that is allowed [DEPLOY-10]`, async () => {
+    it(`rejects a ${key} that a single key controls, or only warns if allowEoaMultisig is set [DEPLOY-10]`, async () => {
       const { parameters, eoa, delegated } = await loadFixture(fixture);
       const lone = await createSafe((await parts()).deployer);
       await changeSafe(lone, SAFE.encodeFunctionData("changeThreshold", [1]));
@@ -79,7 +79,7 @@ describe("checkAccounts", () => {
       }
     });
 
-    it(`always rejects a ${key} that is another kind of contract [DEPLOY-10]`, async () => {
+    it(`rejects a ${key} that is a contract other than a Safe, even if allowEoaMultisig is set [DEPLOY-10]`, async () => {
       const { parameters, token, contract, multisig } = await loadFixture(fixture);
       const singleton = ethers.getAddress(ethers.dataSlice(await ethers.provider.getStorage(multisig, 0), 12));
       for (const account of [token, contract, singleton]) {
@@ -95,7 +95,7 @@ describe("checkAccounts", () => {
     expect((await rejection(check(parameters))).key).to.equal("SECURITY_COUNCIL");
   });
 
-  it("follows Safes that own Safes, to find a single key in control [DEPLOY-10]", async () => {
+  it("rejects a multisig that a single key controls through nested Safes, even if the Safes own each other [DEPLOY-10]", async () => {
     const { parameters, council, multisig } = await loadFixture(fixture);
     const personal = await createSafe((await parts()).deployer);
     await changeSafe(personal, SAFE.encodeFunctionData("changeThreshold", [1]));
@@ -107,14 +107,14 @@ describe("checkAccounts", () => {
     expect((await rejection(check(parameters))).key).to.equal("MULTISIG");
   });
 
-  it("rejects a council that the multisig's owners control", async () => {
+  it("rejects a security council that the multisig's owners control", async () => {
     const { parameters, multisig } = await loadFixture(fixture);
     for (const council of [multisig, await createSafe((await parts()).deployer)]) {
       expect((await rejection(check({ ...parameters, council }))).key).to.equal("SECURITY_COUNCIL");
     }
   });
 
-  it("warns about a Safe's modules, and about a key that two accounts share", async () => {
+  it("warns if a Safe has modules, or if the multisig shares a key with the security council or the guardian", async () => {
     const { parameters, multisig, council, eoa } = await loadFixture(fixture);
     const shared = namedWallet("a member of both").address;
     await changeSafe(multisig, SAFE.encodeFunctionData("enableModule", [UNUSED]));
@@ -133,14 +133,14 @@ describe("checkAccounts", () => {
       .and.contain(eoa);
   });
 
-  it("rejects an unused vesting beneficiary on mainnet, and warns about it elsewhere", async () => {
+  it("rejects a vesting beneficiary address with no on-chain activity on mainnet, and only warns on other chains", async () => {
     const { parameters, withBeneficiary } = await loadFixture(fixture);
     const unused = { ...parameters, token: withBeneficiary(UNUSED) };
     expect((await rejection(check({ ...unused, chainId: 56n }))).key).to.equal("CONTRIBUTORS");
     expect((await check(unused)).cautions).to.have.lengthOf(1);
   });
 
-  it("rejects a token in any other setting, and warns about unused addresses and unknown contracts", async () => {
+  it("rejects a token contract as guardian or beneficiary, and warns if the guardian is an unused address or unknown contract", async () => {
     const { parameters, withBeneficiary, token, contract } = await loadFixture(fixture);
     expect((await rejection(check({ ...parameters, guardian: token }))).key).to.equal("GUARDIAN");
     expect((await rejection(check({ ...parameters, token: withBeneficiary(token) }))).key).to.equal("CONTRIBUTORS");

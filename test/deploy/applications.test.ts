@@ -29,19 +29,19 @@ async function plan(parameters: DeploymentParameters): Promise<readonly string[]
   return Object.keys(addresses);
 }
 
-describe("optional applications", () => {
-  it("are chosen by name, or with all or none", () => {
+describe("Deployment: optional applications (APPS setting)", () => {
+  it("selects applications by name, or with the values all and none", () => {
     expect(read({ APPS: "polls, world" })).to.have.keys("polls", "world");
     expect(read({ APPS: "all", ...EXTERNAL })).to.have.keys(NAMES);
     expect(read({ APPS: "none" })).to.deep.equal({});
   });
 
-  it("default to all on a home chain other than the mainnet, and to none on a live remote chain", () => {
+  it("defaults to all applications on a non-mainnet home chain, and to none on a live remote chain", () => {
     expect(read(EXTERNAL)).to.have.keys(NAMES);
     expect(read({}, false)).to.deep.equal({});
   });
 
-  it("are skipped by all if they lack the home chain or a required address", () => {
+  it("leaves out of APPS=all any application that needs the home chain or an address that is not set", () => {
     expect(read({ APPS: "all" })).to.not.have.any.keys("swap", "eas");
     expect(read({ APPS: "all" }, false)).to.have.keys("distribution");
   });
@@ -55,23 +55,23 @@ describe("optional applications", () => {
     ["a lockbox without the item bridge", "ITEM_LOCKBOX", { ITEM_LOCKBOX: `56:${DEPLOYER}` }, false],
   ];
   for (const [mistake, key, settings, isHome] of mistakes) {
-    it(`reject ${mistake}`, () => {
+    it(`rejects settings with ${mistake}`, () => {
       expect(thrownBy(() => read(settings, isHome)).key).to.equal(key);
     });
   }
 
-  it("are checked against the chain even if the parameters were not read from settings", async () => {
+  it("rejects a home-chain application on a remote chain even if the parameters were built in code", async () => {
     const parameters = await businessParameters({ apps: read({ APPS: "world" }) });
     expect(thrownBy(() => validateParameters(parameters, DEPLOYER)).key).to.equal("APPS");
   });
 
-  it("declare no contract name twice", () => {
+  it("declares no contract name twice across the core contracts and applications", () => {
     const names = [CORE_CONTRACTS, ...APPLICATIONS.map(({ contracts }) => contracts)].flatMap(Object.keys);
     expect(names).to.deep.equal([...new Set(names)]);
   });
 
   for (const { name, contracts, external } of APPLICATIONS) {
-    it(`leave a valid plan without ${name}`, async () => {
+    it(`produces a valid deployment plan when the ${name} application is left out`, async () => {
       const full = await homeParameters({ apps: read(EXTERNAL) });
       const unset = external === undefined ? {} : { [external.key]: "" };
       const apps = read({ ...EXTERNAL, ...unset, APPS: NAMES.filter((other) => other !== name).join() });

@@ -85,8 +85,8 @@ async function stopped(promise: Promise<unknown>): Promise<void> {
   expect((await errorOf(promise, Error)).message).to.equal("the machine stopped");
 }
 
-describe("deployment", () => {
-  it("creates every contract, opens the lane and records all", async () => {
+describe("deploy: full contract deployment", () => {
+  it("creates every contract, opens the configured lane and writes both to the deployment file", async () => {
     const { deploymentFile, gateway, qscFactory, accessManager, validatorRegistry } = await loadFixture(deployHome);
     for (const { address, codeHash, block, transaction } of Object.values(deploymentFile.contracts)) {
       expect(keccak256(await ethers.provider.getCode(address))).to.equal(codeHash);
@@ -105,7 +105,7 @@ describe("deployment", () => {
     expect(await gateway.currentEpoch()).to.equal(0n);
   });
 
-  it("lets the operators register with core nodes and publish epoch 1 after the hand-over", async () => {
+  it("lets the genesis operators register as validators and publish epoch 1 after the deployer gives up its roles", async () => {
     const { gateway, nodeStaking, validatorRegistry } = await loadFixture(deployRunningHome);
     expect(await gateway.currentEpoch()).to.equal(1n);
     expect(await gateway.signersOf(1)).to.have.lengthOf(4);
@@ -113,7 +113,7 @@ describe("deployment", () => {
     expect(await nodeStaking?.totalPrincipal()).to.equal(parseEther("400"));
   });
 
-  it("mints COS to two vaults and three vesting wallets by the white paper's table, and funds the schedule", async () => {
+  it("mints COS to the vaults and vesting wallets in the white paper's amounts, and funds the release schedule", async () => {
     const { deploymentFile, token, parameters } = await loadFixture(deployHome);
     if (token === undefined) throw new Error("no COS");
     for (const [name, millions] of [
@@ -136,7 +136,7 @@ describe("deployment", () => {
     expect(await token.vesting.investors.end()).to.equal(start + 730n * 86_400n);
   });
 
-  it("lets nobody name another vault of layer 2 after the hand-over, not even the admin", async () => {
+  it("sets the rollup vault permanently, so that even the admin's setVault call reverts with VaultIsSet", async () => {
     const { rollup, accessManager } = await loadFixture(deployHome);
     if (rollup === undefined) throw new Error("no rollup");
     const { multisig } = await parts();
@@ -150,7 +150,7 @@ describe("deployment", () => {
       .withArgs(await rollup.vault.getAddress());
   });
 
-  it("registers the sample games of a local chain, of which the deployer is the developer", async () => {
+  it("registers the sample games on a local chain with the deployer as their developer", async () => {
     const { games, world, parameters, deploymentFile } = await loadFixture(deployHome);
     const { deployer } = await parts();
     const samples = parameters.games?.samples ?? [];
@@ -164,7 +164,7 @@ describe("deployment", () => {
     }
   });
 
-  it("starts a business chain with the epoch of its parameters, without a registry and without COS", async () => {
+  it("deploys a remote chain with the configured genesis epoch, and without a validator registry or COS token", async () => {
     const { gateway, deploymentFile, validatorRegistry, token } = await loadFixture(deployBusiness);
     expect(await gateway.currentEpoch()).to.equal(1n);
     expect(validatorRegistry).to.equal(undefined);
@@ -177,8 +177,8 @@ describe("deployment", () => {
     ]);
   });
 
-  describe("hand-over", () => {
-    it("leaves the deployer no role [DEPLOY-1]", async () => {
+  describe("handover of roles from the deployer", () => {
+    it("leaves the deployer without any role [DEPLOY-1]", async () => {
       const { accessManager } = await loadFixture(deployHome);
       const { deployer } = await parts();
       const account = await deployer.getAddress();
@@ -190,7 +190,7 @@ describe("deployment", () => {
       }
     });
 
-    it("lets the deployer call no restricted function [DEPLOY-1]", async () => {
+    it("leaves the deployer unable to call any restricted function [DEPLOY-1]", async () => {
       const { accessManager, deploymentFile } = await loadFixture(deployHome);
       const { deployer } = await parts();
       const account = await deployer.getAddress();
@@ -203,7 +203,7 @@ describe("deployment", () => {
       }
     });
 
-    it("assigns every restricted function to a role of the table [DEPLOY-2]", async () => {
+    it("assigns every restricted function to a role defined in ROLES [DEPLOY-2]", async () => {
       const { deploymentFile } = await loadFixture(deployHome);
       const { user } = await parts();
       for (const name of Object.keys(deploymentFile.contracts) as ContractName[]) {
@@ -229,7 +229,7 @@ describe("deployment", () => {
       }
     });
 
-    it("gives each role to its holder with its delay", async () => {
+    it("grants each role to the expected account with the expected execution delay", async () => {
       const deployment = await loadFixture(deployHome);
       const { accessManager, parameters, validatorRegistry, games, rollup } = deployment;
       const registry = await validatorRegistry?.getAddress();
@@ -258,7 +258,7 @@ describe("deployment", () => {
       }
     });
 
-    it("refuses a lane afterwards and names who can open it", async () => {
+    it("rejects opening a lane after the handover, and points to the multisig and the qcp:add-lane task", async () => {
       const { options } = await finishedRun();
       const error = await rejection(openLane(options, { ...REMOTE_LANE, chainId: 97n }));
       expect(error.message).to.contain(options.parameters.multisig).and.contain("qcp:add-lane");
@@ -266,7 +266,7 @@ describe("deployment", () => {
   });
 
   describe("second run", () => {
-    it("sends nothing [DEPLOY-3]", async () => {
+    it("sends no transaction if the deployment is already complete [DEPLOY-3]", async () => {
       const { options, first } = await finishedRun();
       const height = await ethers.provider.getBlockNumber();
       const second = await deploy(options);
@@ -274,7 +274,7 @@ describe("deployment", () => {
       expect(second.deploymentFile).to.deep.equal(first.deploymentFile);
     });
 
-    it("goes on where the endpoint has no old state and the creation before was not recorded", async () => {
+    it("resumes after an unrecorded contract creation even if the RPC node has no historical state", async () => {
       for (const step of ["create AccessManager", "create Gateway"]) {
         const options = await optionsFor(await businessParameters({ salt: id(`interrupted: ${step}`) }));
         const before = await ethers.provider.getBlockNumber();
@@ -293,7 +293,7 @@ describe("deployment", () => {
       }
     });
 
-    it("finds everything again where the record was lost [DEPLOY-4]", async () => {
+    it("rebuilds a lost deployment file from the chain without sending a transaction [DEPLOY-4]", async () => {
       const { options, first } = await finishedRun();
       const height = await ethers.provider.getBlockNumber();
       const second = await deploy({ ...options, deploymentStore: memoryDeploymentStore() });
@@ -304,7 +304,7 @@ describe("deployment", () => {
       }
     });
 
-    it("refuses parameters that lead to other addresses than the record's [DEPLOY-4]", async () => {
+    it("rejects changed parameters that would give a contract a different address than the deployment file has [DEPLOY-4]", async () => {
       const { options } = await finishedRun();
       const parameters = { ...options.parameters, rotationDelay: 30n };
       const error = await rejection(deploy({ ...options, parameters }));
@@ -318,7 +318,7 @@ describe("deployment", () => {
       expect(error.message).to.contain("already deployed").and.contain("APPS");
     });
 
-    it("sets the fees of its lanes before the hand-over, and leaves them alone after it", async () => {
+    it("sets lane fees before the handover, and does not change them in a later run", async () => {
       const fees = { base: 5n, perGas: 6n, perByte: 7n };
       const options = await optionsFor(await coreParameters({ lanes: [{ ...REMOTE_LANE, fees }] }));
       const { gateway } = await deploy(options);
@@ -327,14 +327,14 @@ describe("deployment", () => {
       expect(await gateway.laneFees(REMOTE_CHAIN)).to.deep.equal([5n, 6n, 7n]);
     });
 
-    it("refuses another lane gateway than the one that is open for good", async () => {
+    it("rejects a different remote gateway for a lane that is already open", async () => {
       const { options } = await finishedRun();
       const error = await rejection(openLane(options, { ...REMOTE_LANE, gateway: options.parameters.multisig }));
       expect(error.key).to.equal("LANES");
     });
   });
 
-  it("does not hand over nodes that obey another account than the registry", async () => {
+  it("aborts before the handover if NodeStaking points to an account other than the validator registry", async () => {
     const options = await optionsFor(await coreParameters());
     const observe = ({ step }: DeploymentEvent): void => {
       if (step === "roles") throw new Error("the machine stopped");
@@ -354,7 +354,7 @@ describe("deployment", () => {
     });
   });
 
-  it("resumes after a failure at any step [DEPLOY-3]", async () => {
+  it("resumes after a failure at any step and ends with the same deployment [DEPLOY-3]", async () => {
     const parameters = await coreParameters();
     const start: unknown = await ethers.provider.send("evm_snapshot", []);
     const steps = new Set<string>();
@@ -392,7 +392,7 @@ describe("deployment", () => {
     expect(isAdmin).to.equal(false);
   });
 
-  it("leaves nothing to a multisig, a guardian and a sequencer that were corrected before the hand-over [DEPLOY-6]", async () => {
+  it("removes the roles of a wrong multisig, guardian and sequencer if the settings are corrected before the handover [DEPLOY-6]", async () => {
     const meant = await coreParameters();
     const { user } = await parts();
     const wrong = await user.getAddress();
@@ -415,7 +415,7 @@ describe("deployment", () => {
     expect((await layer2?.rollup.posterOf(meant.rollup?.sequencer ?? ""))?.sequencer).to.equal(true);
   });
 
-  it("funds the release schedule in the hand-over, and only once", async () => {
+  it("funds the release schedule during the handover, and not again in later runs", async () => {
     const options = await optionsFor(await coreParameters());
     const { token, parameters } = await deployChain(options);
     const { cos, releaseSchedule } = token!;
@@ -428,7 +428,7 @@ describe("deployment", () => {
     expect(await cos.balanceOf(releaseSchedule)).to.equal(parameters.token!.release.budget - released);
   });
 
-  it("goes on only with the deployer that began", async () => {
+  it("rejects resuming a partial deployment with a different deployer key", async () => {
     const options = await optionsFor(await homeParameters());
     let seen = 0;
     const observe = (): void => {
@@ -439,7 +439,7 @@ describe("deployment", () => {
     expect((await rejection(deploy({ ...options, signer: user }))).key).to.equal("DEPLOYER_KEY");
   });
 
-  it("is finished by another deployer where the one before had created nothing", async () => {
+  it("lets a different deployer take over if the first one created no contract", async () => {
     const options = await optionsFor(await businessParameters());
     const observe = ({ phase }: DeploymentEvent): void => {
       if (phase === "sending") throw new Error("the machine stopped");
@@ -451,7 +451,7 @@ describe("deployment", () => {
     expect((await accessManager.hasRole(ADMIN_ROLE, user)).isMember).to.equal(false);
   });
 
-  it("shares no contract with another deployer of the same parameters and salt", async () => {
+  it("gives a different deployer different contract addresses for the same parameters and salt", async () => {
     const first = await loadFixture(deployHome);
     const { user } = await parts();
     const second = await deploy({ ...(await optionsFor(await homeParameters())), signer: user });
@@ -462,7 +462,7 @@ describe("deployment", () => {
     }
   });
 
-  it("starts over where a local chain was started anew", async () => {
+  it("deploys everything again if the local chain was reset", async () => {
     const parameters = await scaled(businessParameters, homeParameters)();
     const options = await optionsFor(parameters);
     const start = (await ethers.provider.send("evm_snapshot", [])) as string;
@@ -472,23 +472,23 @@ describe("deployment", () => {
     expect(essence(second.deploymentFile)).to.deep.equal(essence(first.deploymentFile));
   });
 
-  it("tells why a constructor refuses its parameters", async () => {
+  it("reports the contract and the decoded error if a constructor reverts", async () => {
     const parameters = await homeParameters({ overlap: 21n });
     const error = await rejection(deploy(await optionsFor(parameters)));
     expect(error.message).to.contain("constructor of Gateway").and.contain("OverlapTooLong(21, 20)");
   });
 
-  it("refuses an endpoint of another chain", async () => {
+  it("rejects an RPC URL whose chain ID differs from the parameters", async () => {
     const error = await rejection(deploy(await optionsFor(await homeParameters({ chainId: 31_338n }))));
     expect(error.message).to.contain("chain 31337, not 31338");
   });
 
-  it("refuses to hand over before the contracts exist", async () => {
+  it("rejects the handover of roles before the contracts are deployed", async () => {
     const error = await rejection(handOver(await optionsFor(await homeParameters())));
     expect(error.message).to.contain("AccessManager is not deployed yet");
   });
 
-  it("refuses a live chain without the deterministic deployment proxy", async () => {
+  it("rejects a live chain that lacks the CREATE2 deployment proxy", async () => {
     await loadFixture(deployHome);
     const code = await ethers.provider.getCode(CREATE2_PROXY);
     await setCode(CREATE2_PROXY, "0x");

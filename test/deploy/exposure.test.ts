@@ -20,18 +20,18 @@ function parameters(change: Environment = {}, chainId = 56n) {
   return liveParameters("bsc", chainId, { ...settings, ...accounts });
 }
 
-describe("The exposure of a token plan", () => {
-  it("is 6.9% of the supply after 30 days with the mainnet values [TOKEN-8]", () => {
+describe("checkExposure: COS that the token plan unlocks soon after launch", () => {
+  it("reports 6.9% of the supply after 30 days with the mainnet settings [TOKEN-8]", () => {
     const [summary, ...cautions] = checkExposure(parameters(), NOW);
     expect(summary).to.contain("69041095 COS (6.9%");
     expect(cautions).to.deep.equal([]);
   });
 
-  it("reaches the whole supply, and no more", () => {
+  it("counts exactly the total supply once everything has vested", () => {
     expect(exposureOf(parameters().token!, NOW, 10_000n * DAY).total).to.equal(COS_SUPPLY);
   });
 
-  it("counts the whole release budget in the first phase if that phase can still be changed", () => {
+  it("counts the whole validator reward budget in the first issuance phase if that phase can still be changed", () => {
     const released = (days: bigint) => {
       const { token } = parameters({ RELEASE_START: `${NOW + days * DAY}` });
       return exposureOf(token!, NOW, (days + 1_460n) * DAY).validators / COS;
@@ -48,13 +48,13 @@ describe("The exposure of a token plan", () => {
     "investors, who may be the multisig, that vest in a month": { INVESTORS_VESTING: "0:30" },
   };
   for (const [what, change] of Object.entries(excessive)) {
-    it(`is refused on the mainnet, and causes a caution on a testnet, with ${what} [TOKEN-8]`, () => {
+    it(`throws on mainnet and warns on a testnet if the plan unlocks too much through ${what} [TOKEN-8]`, () => {
       expect(thrownBy(() => checkExposure(parameters(change), NOW)).message).to.contain("the limit is 100000000");
       expect(checkExposure(parameters(change, 97n), NOW)).to.have.lengthOf(2);
     });
   }
 
-  it("is refused on any network if a stream would already be over", () => {
+  it("throws even on a testnet if a reward stream would already have ended", () => {
     const late = parameters({ COS_START: daysAgo(1n), COS_STAKING_REWARDS: "60000000:1" }, 97n);
     expect(thrownBy(() => checkExposure(late, NOW)).key).to.equal("COS_STAKING_REWARDS");
   });

@@ -36,8 +36,8 @@ function parameters(change: Readonly<Record<string, string>> = {}, network = "bs
   return read;
 }
 
-describe("deployment parameters of a live network", () => {
-  it("come from the environment", () => {
+describe("liveParameters: deployment parameters for a live network", () => {
+  it("reads the multisig, genesis operators and lanes from environment variables", () => {
     const home = parameters({ LANES: `56:${DEV}` });
     expect(home.multisig).to.equal(HOME.MULTISIG);
     expect(home.registry?.genesisOperators).to.deep.equal(OPERATORS);
@@ -46,14 +46,14 @@ describe("deployment parameters of a live network", () => {
     expect(home.lanes.map(({ chainId, gateway }) => [chainId, gateway])).to.deep.equal([[56n, DEV]]);
   });
 
-  it("call for caution where no operator of the first set could be spared", () => {
+  it("warns if there are only as many genesis operators as the minimum number of signers", () => {
     expect(cautionsOf(parameters())).to.have.lengthOf(1);
     expect(cautionsOf(parameters({ GENESIS_OPERATORS: [...OPERATORS, account("e")].join(",") }))).to.deep.equal([]);
     expect(cautionsOf({ ...parameters(), live: false })).to.deep.equal([]);
     expect(cautionsOf(parameters({}, "custom"))).to.deep.equal([]);
   });
 
-  it("call for caution where admission takes no more than two thirds of the validators", () => {
+  it("warns if admitting a validator needs the votes of two thirds of the validators or fewer", () => {
     const GENESIS_OPERATORS = [...OPERATORS, account("e")].join(",");
     const cautions = (ADMISSION_BPS: string) => cautionsOf(parameters({ GENESIS_OPERATORS, ADMISSION_BPS }));
     expect(cautions("5000").join()).to.contain("ADMISSION_BPS").and.contain("one half");
@@ -61,13 +61,13 @@ describe("deployment parameters of a live network", () => {
     expect(cautions("6667")).to.deep.equal([]);
   });
 
-  it("call for caution where the guardian is the multisig, whose decisions it is to cancel", () => {
+  it("warns if the guardian and the multisig are the same account", () => {
     const [caution, ...others] = cautionsOf(parameters({ GUARDIAN: HOME.MULTISIG }, "custom"));
     expect(caution).to.contain("GUARDIAN");
     expect(others).to.deep.equal([]);
   });
 
-  it("separate the multisig, the guardian and the security council: by a caution, or on mainnet by an error", () => {
+  it("warns if the multisig, guardian and security council are not distinct accounts, and throws on mainnet", () => {
     const onMainnet = (change: Readonly<Record<string, string>>) => (): void =>
       validateParameters(liveParameters("bsc", 56n, { ...HOME, ...change }), DEPLOYER);
     onMainnet({})();
@@ -83,7 +83,7 @@ describe("deployment parameters of a live network", () => {
     expect(thrownBy(onMainnet({ ALLOW_EOA_MULTISIG: "true" })).key).to.equal("ALLOW_EOA_MULTISIG");
   });
 
-  it("name all that are missing at once", () => {
+  it("lists all missing settings in one error", () => {
     const missing = (network: string): readonly string[] => {
       const { message } = thrownBy(() => liveParameters(network, 97n, {}));
       return message.split("\n").map((line) => line.split(": is missing: ")[0] ?? "");
@@ -92,21 +92,21 @@ describe("deployment parameters of a live network", () => {
     expect(missing("custom")).to.have.members(Object.keys(BUSINESS));
   });
 
-  it("take the fees of the lanes, and a delivery's cost otherwise", () => {
+  it("reads lane fees from LANE_FEES, and uses default fees if it is unset", () => {
     const fees = (change: Readonly<Record<string, string>>) =>
       parameters({ LANES: `56:${DEV}`, ...change }).lanes[0]?.fees;
     expect(fees({})).to.deep.equal({ base: 10_000_000n, perGas: 100n, perByte: 6_400n });
     expect(fees({ LANE_FEES: "1:2:3" })).to.deep.equal({ base: 1n, perGas: 2n, perByte: 3n });
   });
 
-  it("make a custom network a business chain with ascending signers", () => {
+  it("treats a custom network as a remote chain and sorts its genesis signers in ascending order", () => {
     const business = parameters({}, "custom");
     expect(business.registry).to.equal(undefined);
     const signers = business.genesis.signers.map(BigInt);
     expect(signers).to.deep.equal([...signers].sort((a, b) => (a < b ? -1 : 1)));
   });
 
-  it("take vesting schedules in days, and the usual ones otherwise", () => {
+  it("reads vesting schedules in days, and uses the default schedules if they are unset", () => {
     const { token } = parameters({ ADVISORS_VESTING: "30:60" });
     const start = 1_800_000_000n;
     const day = 86_400n;
@@ -118,14 +118,14 @@ describe("deployment parameters of a live network", () => {
     expect(parameters({}, "custom").token).to.equal(undefined);
   });
 
-  it("take the release budget in whole COS, and the usual one otherwise", () => {
+  it("reads the validator reward budget in whole COS, and defaults to 250 million", () => {
     const usual = { budget: 250_000_000n * 10n ** 18n, start: 1_800_000_000n };
     expect(parameters().token?.release).to.deep.equal(usual);
     const other = parameters({ RELEASE_BUDGET: "5", RELEASE_START: "1810000000", ECOSYSTEM_RESERVE: "0:349999995:1" });
     expect(other.token?.release).to.deep.equal({ budget: 5n * 10n ** 18n, start: 1_810_000_000n });
   });
 
-  it("take pledges of 100 COS for up to two years, on the home chain", () => {
+  it("configures COS staking with a 100 COS minimum and lock periods of up to two years, on the home chain only", () => {
     const day = 86_400n;
     expect(parameters({}).pledges).to.deep.equal({
       minimum: 100n * 10n ** 18n,
@@ -136,7 +136,7 @@ describe("deployment parameters of a live network", () => {
     expect(parameters({}, "custom").pledges).to.equal(undefined);
   });
 
-  it("take the limits of rewards and the price of nodes, which is a sequencer's bond too; on BSC no other price", () => {
+  it("reads reward limits and CELLULAR_PRICE, derives the sequencer bond from that price, and rejects a custom price on mainnet", () => {
     const change = { CELLULAR_PRICE: "1000000000", MIN_TAKEN_BPS: "7", MAX_YEARLY_BPS: "8" };
     const { registry, pledges, delegation, rollup } = parameters(change);
     expect(registry?.nodes).to.include({ cellularPrice: 10n ** 9n, minTakenBps: 7n });
@@ -147,7 +147,7 @@ describe("deployment parameters of a live network", () => {
     expect(thrownBy(onBSC(change)).key).to.equal("CELLULAR_PRICE");
   });
 
-  it("give the nodes six tenths of what stakers get, or what the environment says", () => {
+  it("gives BNB node stakers 60% of the stakers' revenue by default, and reads revenue overrides from the environment", () => {
     expect(parameters({}).revenue).to.deep.equal({ treasury: HOME.MULTISIG, nodeShareBps: 6_000n, tokens: [] });
     const change = { TREASURY: HOME.GUARDIAN, NODE_SHARE_BPS: "10000", REVENUE_TOKENS: HOME.ADVISORS };
     expect(parameters(change).revenue).to.deep.equal({
@@ -158,7 +158,7 @@ describe("deployment parameters of a live network", () => {
     expect(parameters({}, "custom").revenue).to.equal(undefined);
   });
 
-  it("divide what games earn as the environment says, by the usual shares otherwise", () => {
+  it("reads the game revenue split and marketplace fee from the environment, and uses defaults if they are unset", () => {
     const usual = { developerBps: 7_000n, stakersBps: 2_000n, treasuryBps: 1_000n, marketFeeBps: 250n, samples: [] };
     expect(parameters({}).games).to.deep.equal(usual);
     expect(parameters({ GAME_SHARES: "6000:4000:0" }).games).to.deep.equal({
@@ -172,7 +172,7 @@ describe("deployment parameters of a live network", () => {
     expect(parameters({}, "custom").games).to.equal(undefined);
   });
 
-  it("price land and complaints at 100 COS, or as the environment says", () => {
+  it("sets the land price and complaint fee to 100 COS unless the environment overrides them", () => {
     const cos = 10n ** 18n;
     expect(parameters({}).apps.world).to.deep.equal({ landPrice: 100n * cos, complaintFee: 100n * cos });
     const given = { LAND_PRICE: "7", COMPLAINT_FEE: "9" };
@@ -180,21 +180,21 @@ describe("deployment parameters of a live network", () => {
     expect(parameters({}, "custom").apps.world).to.equal(undefined);
   });
 
-  it("price names by their length, or as the environment says", () => {
+  it("sets default prices for player names by length unless NAME_PRICES overrides them", () => {
     const inCos = (given: Record<string, string>) =>
       parameters(given).apps.people?.namePrices.map((wei) => wei / 10n ** 18n);
     expect(inCos({})).to.deep.equal([5_000n, 1_000n, 50n]);
     expect(inCos({ NAME_PRICES: "9:8:7" })).to.deep.equal([9n, 8n, 7n]);
   });
 
-  it("give the governor its default rules, or those of the environment", () => {
+  it("reads the governor's voting rules from GOVERNOR_RULES, and uses defaults if it is unset", () => {
     const rules = parameters({ GOVERNOR_RULES: "1:2:3:4:5" }).apps.governance!;
     const days = { votingDelaySeconds: 3n * 86_400n, votingPeriodSeconds: 4n * 86_400n, delaySeconds: 5n * 86_400n };
     expect(rules).to.include({ threshold: 10n ** 18n, quorum: 2n * 10n ** 18n, ...days });
     expect(parameters({}).apps.governance).to.include({ quorum: 10n ** 25n });
   });
 
-  it("put 100 BNB behind whoever posts batches, which are final after a week, or what the environment says", () => {
+  it("defaults to a 100 BNB sequencer bond and a seven-day challenge period, and reads rollup overrides from the environment", () => {
     const usual = {
       bond: 100n * 10n ** 18n,
       challengeSeconds: 7n * 86_400n,
@@ -225,12 +225,12 @@ describe("deployment parameters of a live network", () => {
     expect(parameters({}, "custom").rollup).to.equal(undefined);
   });
 
-  it("read the deposit caps in whole tokens", () => {
+  it("reads the rollup's deposit caps in whole tokens", () => {
     const { rollup } = parameters({ BNB_DEPOSIT_CAP: "250", COS_DEPOSIT_CAP: "1000000000000" });
     expect(rollup).to.include({ bnbDepositCap: 250n * 10n ** 18n, cosDepositCap: 10n ** 30n });
   });
 
-  it("have no rates at which the recorded follower needs more than half of its time", () => {
+  it("rejects batch rate limits at which a benchmarked follower would spend over half of its time re-executing batches", () => {
     const live = parameters();
     const rollup = { ...live.rollup!, rates: { ...WORK_RATES, segmentMicros: 1n } };
     expect(thrownBy(() => validateParameters({ ...live, rollup }, DEPLOYER)).key).to.equal("rates.segment");
@@ -260,7 +260,7 @@ describe("deployment parameters of a live network", () => {
     expect(thrownBy(() => requireFollowable(rates, { ...costs, followerBlobMs: undefined })).key).to.equal("rates");
   });
 
-  it("derive rates that leave the recorded follower more than half of its time", () => {
+  it("derives batch rate limits from benchmarks so that a follower spends under half of its time re-executing batches", () => {
     const worstSegments = { empty: { micros: 100, work: 0 }, full: { micros: 2_250, work: 100_000 } };
     const costs = { followerBatchMs: 1, followerBlobMs: 1, worstSegments, rulesWorstGasPerSecond: 68.8e6 };
     expect(derivedRates(costs)).to.deep.equal({ segmentMicros: 300, gasPerMicro: 21 });
@@ -269,7 +269,7 @@ describe("deployment parameters of a live network", () => {
     expect(derivedRates({ ...costs, worstSegments: undefined })).to.equal(undefined);
   });
 
-  it("pay what is slashed to the treasury and the community's part to the community, the multisig by default", () => {
+  it("reads the treasury and community addresses for delegation, and defaults both to the multisig", () => {
     const day = 86_400n;
     expect(parameters({}).delegation).to.deep.equal({
       treasury: HOME.MULTISIG,
@@ -374,12 +374,12 @@ describe("deployment parameters of a live network", () => {
     ["a well-known signer", "GENESIS_SIGNERS", { GENESIS_SIGNERS: [...OPERATORS, DEV].join(",") }, "custom"],
   ];
   for (const [what, key, change, network] of rejected) {
-    it(`refuse ${what} and name ${key}`, () => {
+    it(`throws an error that names ${key} for ${what}`, () => {
       expect(thrownBy(() => parameters(change, network)).key).to.equal(key);
     });
   }
 
-  it("refuse a well-known deployer and name DEPLOYER_KEY", () => {
+  it("throws an error that names DEPLOYER_KEY if the deployer's key is publicly known", () => {
     const read = liveParameters("bscTestnet", 97n, HOME);
     expect(thrownBy(() => validateParameters(read, DEV)).key).to.equal("DEPLOYER_KEY");
   });

@@ -44,8 +44,8 @@ function repriced(blockGasLimit: bigint): Provider {
   return Object.assign(Object.create(provider), changes);
 }
 
-describe("preflight", () => {
-  it("scales its estimate after a repricing of state, and is then limited by the block's gas", async () => {
+describe("preflight: checks before a deployment", () => {
+  it("scales its gas estimate if contract creation costs more on the chain, and rejects a creation above the block gas limit", async () => {
     const parameters = await businessParameters();
     const { deployer } = await parts();
     const options = { deployer: await deployer.getAddress(), parameters, artifacts: testArtifacts };
@@ -55,7 +55,7 @@ describe("preflight", () => {
     expect(message).to.contain("at most 20000000");
   });
 
-  it("announces no less than a deployment takes, not half as much again, and within 3 % what it is likely to take", async () => {
+  it("estimates a home chain deployment's gas within 3%, and gives an upper bound below 1.5 times the gas used", async () => {
     // A live chain registers no samples.
     const home = await homeParameters();
     const parameters = { ...home, games: home.games && { ...home.games, samples: [] } };
@@ -74,7 +74,7 @@ describe("preflight", () => {
     expect(after).to.deep.include({ missing: [], present: missing, gas: 0n, expectedGas: 0n, cost: 0n });
   });
 
-  it("tells within 3 % what a business chain is likely to take", async () => {
+  it("estimates the gas of a remote chain deployment within 3%", async () => {
     const parameters = await businessParameters();
     const { expectedGas } = await check(parameters);
     let used = 0n;
@@ -85,7 +85,7 @@ describe("preflight", () => {
     expect(Number(expectedGas) / Number(used)).to.be.within(0.97, 1.03);
   });
 
-  it("counts the steps that are left where all contracts exist", async () => {
+  it("includes the gas of the remaining configuration steps if all contracts already exist", async () => {
     const parameters = await businessParameters();
     await deployChain(await optionsFor(parameters));
     const { missing, gas } = await check(parameters);
@@ -93,21 +93,21 @@ describe("preflight", () => {
     expect(gas).to.be.above(1_000_000n);
   });
 
-  it("refuses a deployer that cannot pay for it, and says how much is missing [DEPLOY-5]", async () => {
+  it("rejects a deployer whose balance is too low, and reports the balance [DEPLOY-5]", async () => {
     const deployer = new Wallet(id("a poor deployer"), ethers.provider);
     await setBalance(deployer.address, 1n);
     const message = await errorMessageOf(check(await businessParameters(), { deployer }));
     expect(message).to.contain("holds 0.000000000000000001 in native tokens").and.contain("Send it");
   });
 
-  it("refuses another chain and parameters that are unsafe", async () => {
+  it("rejects a mismatched chain ID, and a multisig that is the deployer itself", async () => {
     expect(await errorMessageOf(check({ ...(await businessParameters()), chainId: 31_338n }))).to.contain("not 31338");
     const { deployer } = await parts();
     const own = { ...(await businessParameters()), multisig: await deployer.getAddress() };
     expect(await errorMessageOf(check(own))).to.match(/^MULTISIG: /);
   });
 
-  it("refuses a multisig that is not a Safe on this chain, unless a plain account is meant", async () => {
+  it("rejects a multisig that is not a Safe on this chain, unless allowEoaMultisig is set", async () => {
     const parameters = await businessParameters({ allowEoaMultisig: false });
     expect(await errorMessageOf(check(parameters))).to.match(/^MULTISIG: On chain 31337, /);
     await check({ ...parameters, allowEoaMultisig: true });
@@ -119,7 +119,7 @@ describe("preflight", () => {
     });
   });
 
-  it("refuses an epoch that is past or too far ahead, while there is no gateway yet", async () => {
+  it("rejects a genesis epoch that has expired or ends more than 7 days ahead, unless the gateway is already deployed", async () => {
     const parameters = await businessParameters();
     const now = BigInt((await ethers.provider.getBlock("latest"))?.timestamp ?? 0);
     const until = (validUntil: bigint): DeploymentParameters => {
@@ -135,7 +135,7 @@ describe("preflight", () => {
     expect((await check(parameters)).missing).to.deep.equal([]);
   });
 
-  it("refuses code and creation code that no chain takes", async () => {
+  it("rejects a contract whose runtime code or creation code exceeds the EVM size limit", async () => {
     const parameters = await businessParameters();
     const artifacts = grown("deployedBytecode", 24_577);
     expect(await errorMessageOf(check(parameters, { artifacts }))).to.equal(
@@ -145,7 +145,7 @@ describe("preflight", () => {
     expect(initCode).to.contain("the creation code of QSCFactory");
   });
 
-  it("refuses a live chain without the proxy that creates", async () => {
+  it("rejects a live chain that lacks the CREATE2 deployment proxy", async () => {
     const secret = new Wallet(id("a deployer"), ethers.provider);
     await setBalance(secret.address, 10n ** 20n);
     const multisig = new Wallet(id("multisig")).address;

@@ -57,19 +57,19 @@ async function keysOfSources(): Promise<ReadonlySet<string>> {
   return found;
 }
 
-describe("settings", () => {
-  it("are documented in .env.example, each variable that is read and no other", async () => {
+describe("Deployment settings", () => {
+  it("documents in .env.example exactly the environment variables that the code reads", async () => {
     const documented = [...(await readFile(join(ROOT, ".env.example"), "utf8")).matchAll(/^([A-Z][A-Z0-9_]*)=/gm)];
     const read = new Set([...keysOfParameters(), ...(await keysOfSources())]);
     expect(documented.map(([, key]) => key)).to.have.members([...read]);
   });
 
-  it("of a network's file are those that parameters are read from", () => {
+  it("lists in NETWORK_KEYS exactly the keys that liveParameters reads", () => {
     expect(NETWORK_KEYS).to.have.members([...keysOfParameters()]);
   });
 
   for (const network of FILES) {
-    it(`of ${network} stand in its file with a comment for each value, and are the defaults but for a testnet's price`, async () => {
+    it(`has a comment for each value in ${network}.yaml, and uses only default values except for the testnet's CELLULAR_PRICE`, async () => {
       const lines = (await readFile(join(ROOT, "deploy/networks", `${network}.yaml`), "utf8")).split("\n");
       for (const [index, line] of lines.entries()) {
         if (/^[A-Z]/.test(line)) expect(lines[index - 1], line).to.match(/^# \w/);
@@ -82,7 +82,7 @@ describe("settings", () => {
     });
   }
 
-  it("select no optional application on chain 56 unless APPS names one, whatever the network is called", () => {
+  it("selects no optional application on chain 56 unless APPS names one, whatever the network is called", () => {
     expect(liveParameters("bsc", 56n, networkSettings("bsc", ACCOUNTS).settings).apps).to.deep.equal({});
     expect(liveParameters("bsc", 56n, ACCOUNTS).apps).to.deep.equal({});
     expect(liveParameters("custom", 56n, { ...ACCOUNTS, HOME_CHAIN: "true" }).apps).to.deep.equal({});
@@ -90,7 +90,7 @@ describe("settings", () => {
     expect(liveParameters("bscTestnet", 97n, ACCOUNTS).apps).to.include.keys("governance", "world");
   });
 
-  it("of the environment go before those of the file, and are told, also where the file leaves them empty", async () => {
+  it("lets environment variables override the network file, and reports each override, even of an empty value", async () => {
     const folder = temporaryFolder("networks-");
     const file = join(folder, "bscTestnet.yaml");
     await writeFile(
@@ -112,13 +112,13 @@ describe("settings", () => {
     expect(none).to.deep.equal({ settings: environment, file: undefined, overridden: [] });
   });
 
-  it("read an empty list of applications as none", async () => {
+  it("reads an empty APPS list in the network file as none", async () => {
     const folder = temporaryFolder("networks-");
     await writeFile(join(folder, "bsc.yaml"), "APPS: []");
     expect(networkSettings("bsc", {}, folder).settings.APPS).to.equal("none");
   });
 
-  it("of a file are refused where one is unknown, nested, or the file is no list of values", async () => {
+  it("rejects a network file that has an unknown key or a nested value, or is not a YAML map", async () => {
     const folder = temporaryFolder("networks-");
     for (const content of ["DEPLOYER_KEY: 0x01", "MULTISIG: { a: b }", "- MULTISIG", "MULTISIG: [", ""]) {
       await writeFile(join(folder, "bsc.yaml"), content);

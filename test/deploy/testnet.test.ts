@@ -9,8 +9,8 @@ import { homeParameters, optionsFor, parts, startValidators } from "../support/s
 /** Ten times the least price of the testnet. */
 const GAS_PRICE = parseUnits("1", "gwei");
 
-describe("The committed values of the testnet", () => {
-  it("let a deployer, four operators and a sequencer start with 1 tBNB in all, gas included", async () => {
+describe("bscTestnet.yaml: testnet deployment cost", () => {
+  it("lets a deployer, four validators and a sequencer start with 1 tBNB in total, including gas", async () => {
     const local = await homeParameters();
     const { sequencer } = await parts();
     const accounts = {

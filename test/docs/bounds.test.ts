@@ -7,7 +7,7 @@ import { measurements } from "../../tools/snapshots/gas";
 const CEILING = /\| +([\d,]+) \| `([\w-]+)\.([\w.]+)` +\|$/gm;
 
 describe("The gas ceilings in docs/security/bounds.md", () => {
-  it("are above the recorded measurements", () => {
+  it("are higher than the recorded gas measurements", () => {
     const rows = Array.from(readFileSync("docs/security/bounds.md", "utf8").matchAll(CEILING));
     expect(rows).not.to.be.empty;
     for (const [, ceiling = "", file = "", path = ""] of rows) {

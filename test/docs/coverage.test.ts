@@ -9,7 +9,7 @@ import { UNREACHED } from "../../tools/coverage/unreached";
 const read = (path: string): Promise<string> => readFile(path, "utf8");
 const snapshot = async () => JSON.parse(await read("tools/snapshots/coverage.json")) as CoverageSnapshot;
 
-describe("The recorded coverage", () => {
+describe("The Solidity coverage snapshot", () => {
   it("includes every module, and is above the required minimum", async () => {
     const measured = await snapshot();
     expect(Object.keys(measured.modules)).to.have.members(modulesOf("."));
@@ -17,7 +17,7 @@ describe("The recorded coverage", () => {
     expect(percent(measured.total.branches)).to.be.at.least(MIN_COVERAGE.branches);
   });
 
-  it("has a reason for each line and way that is missing, where that is in its contract", async () => {
+  it("gives a reason for each uncovered line and branch, and refers only to code that still exists", async () => {
     expect((await snapshot()).gaps).to.deep.equal(UNREACHED);
     for (const { source, function: name, text, reason } of UNREACHED) {
       const lines = (await read(join("contracts", source))).split("\n").map((line) => line.trim());

@@ -40,7 +40,7 @@ describe("The fixed gas amounts in the contracts", () => {
   });
 
   for (const [what, pattern] of Object.entries(UNNAMED)) {
-    it(`are never ${what}`, () => {
+    it(`never take the form of ${what}`, () => {
       expect(
         sources()
           .filter(([, code]) => pattern.test(code))

@@ -28,7 +28,7 @@ describe("The generated pages for auditors", () => {
     });
   }
 
-  it("link each invariant to the tests that cite it", () => {
+  it("link each invariant to the tests that cite its ID", () => {
     expect(pageFor(["A-1", "A-12"], ["A-12", "A-1"])).to.contain(
       "- **A-12: Holds.** Tested in [sample.test.ts](../../test/sample.test.ts).",
     );

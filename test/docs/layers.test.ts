@@ -56,7 +56,7 @@ function cycleIn(graph: Graph): string | undefined {
   return [...graph.keys()].map((node) => search(node, [])).find((cycle) => cycle !== undefined);
 }
 
-describe("The layers in docs/guides/contribute/code-tour.md", () => {
+describe("Import layers in docs/guides/contribute/code-tour.md", () => {
   let files: Graph;
 
   before(async () => {
@@ -64,12 +64,12 @@ describe("The layers in docs/guides/contribute/code-tour.md", () => {
     files = new Map(sources.map((path) => [path, importsOf(path)]));
   });
 
-  it("name every folder with sources", () => {
+  it("include every source folder in tsconfig.json", () => {
     const { include } = JSON.parse(readFileSync("tsconfig.json", "utf8")) as { readonly include: readonly string[] };
     expect([...LAYERS.keys()]).to.include.members(include.filter((path) => !path.endsWith(".ts")));
   });
 
-  it("allow every import between folders", () => {
+  it("are respected by every import in the repository", () => {
     const violations = [...files].flatMap(([file, imported]) =>
       [...imported]
         .filter((target) => !isAllowed(file, `./${posix.relative(posix.dirname(file), target)}`))
@@ -78,7 +78,7 @@ describe("The layers in docs/guides/contribute/code-tour.md", () => {
     expect(violations).to.deep.equal([]);
   });
 
-  it("refuse an import upwards or sideways, and allow one through any number of layers downwards", () => {
+  it("forbid imports from a higher or sibling layer, and allow imports from any lower layer", () => {
     expect(isAllowed("runtime/sql/a.ts", "../../relayer/store/b")).to.equal(false);
     expect(isAllowed("relayer/cli.ts", "../services/cli")).to.equal(false);
     expect(isAllowed("relayer/cassini/a.ts", "../layer2/b")).to.equal(false);
@@ -86,7 +86,7 @@ describe("The layers in docs/guides/contribute/code-tour.md", () => {
     expect(isAllowed("services/indexer/a.ts", "../../protocol/b")).to.equal(true);
   });
 
-  it("apply to folders at any depth", () => {
+  it("apply to nested folders at any depth", () => {
     expect(isAllowed("web/src/ui/a.ts", "../chain/b")).to.equal(false);
     expect(isAllowed("web/src/chain/a.ts", "../account/b")).to.equal(false);
     expect(isAllowed("web/src/account/wallets/a.ts", "../../features/play/b")).to.equal(false);
@@ -95,7 +95,7 @@ describe("The layers in docs/guides/contribute/code-tour.md", () => {
     expect(isAllowed("web/src/app/a.ts", "../../../protocol/b")).to.equal(true);
   });
 
-  it("let the core import an optional application only through a list", () => {
+  it("let core code import an optional application only through an application list file", () => {
     expect(isAllowed("deploy/a.ts", "./apps/sample")).to.equal(false);
     expect(isAllowed("services/indexer/a.ts", "../../protocol/apps/sample/b")).to.equal(false);
     expect(isAllowed("services/indexer/a.ts", "./apps/apps")).to.equal(true);
@@ -108,15 +108,15 @@ describe("The layers in docs/guides/contribute/code-tour.md", () => {
     }
   });
 
-  it("name only lists that exist, and only exceptions that are still needed", () => {
+  it("refer only to application list files that exist, and to import exceptions that are still used", () => {
     expect(APPLICATION_LISTS.filter((list) => !existsSync(list))).to.deep.equal([]);
   });
 
-  it("have no cycle, neither of files nor of folders", () => {
+  it("have no import cycle between files or between folders", () => {
     expect([cycleIn(files), cycleIn(foldersOf(files))]).to.deep.equal([undefined, undefined]);
   });
 
-  it("would show a cycle between deep folders, or between a folder and a file beside it", () => {
+  it("are checked for cycles between nested folders, and between a folder and a file next to it", () => {
     const cycleOf = (...imports: readonly (readonly [string, string])[]) =>
       cycleIn(foldersOf(new Map(imports.map(([file, target]) => [`a/b/c/${file}`, new Set([`a/b/c/${target}`])]))));
     expect(cycleOf(["one/x/a.ts", "two/b.ts"], ["two/c.ts", "one/d.ts"])).to.equal("a/b/c/one → a/b/c/two → a/b/c/one");
@@ -124,7 +124,7 @@ describe("The layers in docs/guides/contribute/code-tour.md", () => {
     expect(cycleOf(["one/a.ts", "b.ts"], ["c.ts", "one/a.ts"])).to.equal(undefined);
   });
 
-  it("would show a cycle", () => {
+  it("are checked for cycles between folders even if the files form no cycle", () => {
     const sample: Graph = new Map([
       ["sdk/one/a.ts", new Set(["sdk/two/b.ts"])],
       ["sdk/two/b.ts", new Set(["sdk/two/c.ts"])],

@@ -18,8 +18,8 @@ function anchorsOf(text: string): readonly string[] {
   return Array.from(prose.matchAll(/^#+ (.+)$/gm), ([, heading = ""]) => anchorOf(heading));
 }
 
-describe("The documents", () => {
-  it("have links to files and headings that are there", async () => {
+describe("Documentation links", () => {
+  it("point only to files and headings that exist", async () => {
     const broken: string[] = [];
     for (const document of await documents()) {
       for (const link of linksOf(await readFile(document, "utf8"))) {
@@ -33,7 +33,7 @@ describe("The documents", () => {
     expect(broken).to.deep.equal([]);
   });
 
-  it("are cited in comments, messages and configuration only by paths and anchors that exist", async () => {
+  it("in comments, messages and configuration files point only to pages and anchors that exist", async () => {
     const broken: string[] = [];
     const sources = (await projectFiles()).filter((path) =>
       /\.(tsx?|sol|ya?ml|json|service|example|cfg)$|Dockerfile$/.test(path),
@@ -52,7 +52,7 @@ describe("The documents", () => {
     expect(broken).to.deep.equal([]);
   });
 
-  it("name no source by a path from the top that leads nowhere", async () => {
+  it("mention only source file paths that exist in the repository", async () => {
     const paths = await projectFiles();
     const tops = new Set(paths.filter((path) => path.includes("/")).map((path) => path.split("/")[0]));
     const gone: string[] = [];

@@ -5,8 +5,8 @@ import { projectFiles } from "./markdown";
 /** A folder with more sources is a corridor: it hides its parts. */
 const CORRIDOR_FILES = 25;
 
-describe("The modules", () => {
-  it("keep at most a tenth of the sources in corridors", async () => {
+describe("Source folder layout", () => {
+  it("keeps at most 10% of the source files in folders that have more than 25 files", async () => {
     const isSource = (path: string): boolean =>
       /\.(tsx?|sol)$/.test(path) && !/^(test|protocol\/abi|contracts\/mocks)\//.test(path);
     const folders = (await projectFiles()).filter(isSource).map((path) => dirname(path));

@@ -4,8 +4,8 @@ import { expect } from "chai";
 const text = readFileSync("docs/WHITEPAPER.md", "utf8");
 
 /** `links.test.ts` checks that the links lead somewhere. */
-describe("The promises of the five papers", () => {
-  it("have code, a page and a test each", () => {
+describe("docs/WHITEPAPER.md", () => {
+  it("links each feature promised in the five white papers to its code, a page and a test", () => {
     const tables = text.split("\n\n").filter((block) => block.startsWith("| promise "));
     expect(tables).to.have.lengthOf(5);
     for (const row of tables.flatMap((table) => table.split("\n").slice(2))) {
@@ -16,7 +16,7 @@ describe("The promises of the five papers", () => {
     }
   });
 
-  it("name only pages that a site has", () => {
+  it("mentions only web app routes that exist", () => {
     const routes = readdirSync("web/src", { recursive: true, encoding: "utf8" })
       .filter((file) => /\b(routes|webApp)\.ts$/.test(file))
       .map((file) => readFileSync(`web/src/${file}`, "utf8"))

@@ -4,7 +4,7 @@ import { recorded } from "../../tools/bench/record";
 import { measurements } from "../../tools/snapshots/gas";
 
 describe("The README's comparison with other protocols", () => {
-  it("shows the recorded delivery gas of one message, and of each of 100", () => {
+  it("shows the measured delivery gas per message for batches of 1 and of 100 messages", () => {
     const [row = ""] = /^\| \*\*COS GameNet\*\*.*/m.exec(readFileSync("README.md", "utf8")) ?? [];
     const shown = row.match(/\d[\d,]*/g)?.map((figure) => Number(figure.replaceAll(",", "")));
     const gas = new Map(measurements(recorded("crosschain-gas")));

@@ -10,13 +10,13 @@ const { version, packages } = JSON.parse(read("package-lock.json")) as {
   readonly packages: Record<string, { readonly dev?: true; readonly license?: string }>;
 };
 
-describe("The release", () => {
-  it("installs only packages whose licence goes with MIT", () => {
+describe("Release package", () => {
+  it("has only production dependencies whose licenses are compatible with MIT", () => {
     const others = Object.entries(packages).filter(([, { dev, license = "" }]) => !dev && !COMPATIBLE.test(license));
     expect(others.map(([path]) => path)).to.deep.equal([]);
   });
 
-  it("has one version", () => {
+  it("uses the same version number in package.json, the Compose files and the SDK", () => {
     const places = {
       "package.json": `"version": "${version}"`,
       "compose.yaml": `RELAYER_VERSION:-${version}`,

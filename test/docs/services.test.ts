@@ -24,12 +24,12 @@ const secretsIn = ({ properties = {}, anyOf = [] }: Schema): string[] => [
   ),
 ];
 
-describe("The documents about a site", () => {
-  it("include each service in the scope of the security policy", () => {
+describe("Documentation of the backend services", () => {
+  it("lists every service in the Scope section of SECURITY.md", () => {
     for (const name of NAMES) expect(sectionOf("SECURITY.md", "Scope")).to.contain(`\`${name}\``);
   });
 
-  it("name each secret of a site's file", () => {
+  it("lists every secret of the site configuration file in the maintenance guide", () => {
     const secrets = secretsIn(toJSONSchema(siteSchema, { io: "input", unrepresentable: "any" }) as Schema);
     const keys = sectionOf("docs/guides/operate/maintenance.md", "Site secrets");
     expect(secrets).to.include.members(["sequencer.sender", "files.s3.secretFile"]);

@@ -10,15 +10,15 @@ async function filesWith(pattern: RegExp): Promise<readonly string[]> {
   return files.filter((path) => pattern.test(readFileSync(path, "utf8")));
 }
 
-describe("The programs and tasks", () => {
-  it("read logs only through runtime/chain/logs", async () => {
+describe("Production code: shared implementations", () => {
+  it("reads event logs only through runtime/chain/logs, with one known exception", async () => {
     const readers = await filesWith(/\.(getLogs|queryFilter|logsBackwards)\(|\(\s*"eth_(getLogs|newFilter)",/);
     // This one asks for one contract in one block, and its caller reads the whole block if that fails.
     const exception = "runtime/chain/blocks/blockBody.ts";
     expect(readers.filter((path) => !path.startsWith("runtime/chain/logs/"))).to.deep.equal([exception]);
   });
 
-  it("recognize the errors of transaction pools with one list", async () => {
+  it("matches transaction pool error messages only in protocol/broadcastError.ts", async () => {
     const lists = await filesWith(
       /\/[^/\n]*(underpriced|already.{0,2}known|nonce.{0,8}too low|pool is full)[^/\n]*\/i/,
     );

@@ -53,7 +53,7 @@ async function workflows() {
 }
 
 describe("Dependabot", () => {
-  it("holds back each package that CONTRIBUTING.md holds back", async () => {
+  it("ignores every package that CONTRIBUTING.md lists as deliberately not upgraded", async () => {
     const [, list = ""] = /back on purpose:\n\n(.*?)\n\n/s.exec(await readFile("CONTRIBUTING.md", "utf8")) ?? [];
     const held = Array.from(list.matchAll(/\*\*`([^`]+)`\*\*/g), ([, name]) => name);
     const { updates } = parse(await readFile(".github/dependabot.yml", "utf8")) as {
@@ -64,8 +64,8 @@ describe("Dependabot", () => {
   });
 });
 
-describe("The workflows of hosted CI", () => {
-  it("run scripts that package.json has, `release` and `docs:build` among them", async () => {
+describe("GitHub Actions workflows", () => {
+  it("run only scripts that exist in package.json, including release and docs:build", async () => {
     const { scripts } = packageSchema.parse(JSON.parse(await readFile("package.json", "utf8")));
     const steps = (await workflows()).flatMap(({ jobs }) => Object.values(jobs).flatMap((job) => job.steps));
     const commands = steps.flatMap(({ run }) => (run === undefined ? [] : [run]));
@@ -76,7 +76,7 @@ describe("The workflows of hosted CI", () => {
     expect(run).to.include.members(["release", "docs:build"]);
   });
 
-  it("run both commands of the README on ARM, macOS and Windows", async () => {
+  it("run npm start and npm test on ARM, macOS and Windows", async () => {
     const [job] = (await workflows()).flatMap(({ jobs }) => jobs.platforms ?? []);
     expect(job?.strategy?.matrix.os?.join()).to.match(/-arm,macos-.*,windows-/);
     expect(job?.steps.map(({ run }) => run)).to.include.members(["npm start -- --once", "npm test"]);
@@ -93,7 +93,7 @@ describe("The workflows of hosted CI", () => {
     expect(commandsOn("schedule")).to.include(".ci/full");
   });
 
-  it("publish a release only after the full run has passed", async () => {
+  it("publish a release only after the full test workflow has passed", async () => {
     const { jobs } = parse(await readFile(posix.join(FOLDER, "release.yml"), "utf8")) as {
       readonly jobs: Readonly<Record<string, { readonly uses?: string; readonly needs?: readonly string[] }>>;
     };
@@ -108,7 +108,7 @@ describe("The workflows of hosted CI", () => {
     expect(JSON.stringify(privileged)).to.not.match(/actions\/checkout|\b(npm|npx|node) /);
   });
 
-  it("only read the repository by default, pin each action by its commit, and end", async () => {
+  it("have read-only permissions by default, pin each action to a commit, and set a timeout for each job", async () => {
     for (const { permissions, jobs } of await workflows()) {
       expect(permissions).to.deep.equal({ contents: "read" });
       for (const job of Object.values(jobs)) {
@@ -119,7 +119,7 @@ describe("The workflows of hosted CI", () => {
     }
   });
 
-  it("check on the oldest Node.js that package.json allows, and on the long-term release", async () => {
+  it("run the checks on the oldest Node.js version that package.json allows, and on Node.js 24 and 26", async () => {
     const { engines } = packageSchema.parse(JSON.parse(await readFile("package.json", "utf8")));
     const [check] = (await workflows()).flatMap(({ jobs }) => jobs.check ?? []);
     expect(check?.strategy?.matrix.node).to.deep.equal([`${engines.node.replace(">=", "")}.0`, "24", "26"]);

@@ -51,7 +51,7 @@ async function copied(): Promise<readonly string[]> {
 }
 
 describe("Dockerfile", () => {
-  it("copies what is there, and what .dockerignore lets through", async () => {
+  it("copies only paths that exist and that .dockerignore allows", async () => {
     const ignore = (await readFile(".dockerignore", "utf8")).split("\n");
     expect(ignore).to.include("*");
     for (const path of await copied()) {
@@ -71,7 +71,7 @@ describe("Dockerfile", () => {
     expect(finalStage).to.contain('ENTRYPOINT ["node", "dist/bin/relayer.js"]');
   });
 
-  it("runs as nobody special, from an image of a long-term release that hosted CI tests", async () => {
+  it("runs as the unprivileged node user, on a pinned Node.js image whose major version CI tests", async () => {
     const text = await dockerfile();
     expect(text).to.match(/^USER node$/m);
     const [, major = ""] = /^FROM node:(\d+)\.\d+\.\d+-/m.exec(text) ?? [];
@@ -79,8 +79,8 @@ describe("Dockerfile", () => {
   });
 });
 
-describe("The containers of a site", () => {
-  it("use the host's network, so that the proxy sees visitors' addresses, and keep monitoring on loopback", async () => {
+describe("compose.site.yaml: networking", () => {
+  it("uses host networking so that the proxy sees visitors' IP addresses, and binds the monitoring services to loopback", async () => {
     const { services } = await compose("compose.site.yaml");
     for (const [name, service] of Object.entries(services)) expect(service.network_mode, name).to.equal("host");
     expect(services.prometheus?.command).to.include("--web.listen-address=127.0.0.1:9090");
@@ -93,7 +93,7 @@ describe("The containers of a site", () => {
 });
 
 describe("compose.machines.yaml", () => {
-  it("extends the site's containers with documented variables, and gives the proxy no database", async () => {
+  it("extends the site's containers with documented variables, and passes no database settings to the proxy", async () => {
     const { services } = await compose("compose.machines.yaml");
     const site = await compose("compose.site.yaml");
     expect(site.services).to.include.keys(Object.keys(services));
@@ -107,7 +107,7 @@ for (const { file, guide, open } of FILES) {
   describe(file, () => {
     const documented = (): Promise<string> => readFile(guide, "utf8");
 
-    it("mounts what is there, or what the operator is told to make", async () => {
+    it("mounts only paths that exist in the repository or that the guide tells the operator to create", async () => {
       const { services } = await compose(file);
       const document = await documented();
       const mounted = Object.values(services).flatMap(({ volumes = [] }) =>
@@ -119,7 +119,7 @@ for (const { file, guide, open } of FILES) {
       }
     });
 
-    it("names no variable that the document does not explain, and no password in place of a missing one", async () => {
+    it("uses only environment variables that the guide documents, and has no default for any password", async () => {
       const { text } = await compose(file);
       const document = await documented();
       const variables = Array.from(text.matchAll(/\$\{(\w+)(:?[-?])?/g));
@@ -130,7 +130,7 @@ for (const { file, guide, open } of FILES) {
       }
     });
 
-    it("opens its public ports to others, and no other one", async () => {
+    it("binds every port to loopback except the intended public ones", async () => {
       const { services } = await compose(file);
       for (const [name, { ports = [] }] of Object.entries(services)) {
         for (const port of ports) {
@@ -154,7 +154,7 @@ for (const { file, guide, open } of FILES) {
       for (const [name, { image }] of Object.entries(services)) expect(image, name).to.match(/:\D*\d+\.\d+/);
     });
 
-    it("gives our programs longer to end than it takes, and a disk that it cannot write besides its data", async () => {
+    it("gives the project's containers a read-only file system and a stop grace period longer than their drain time", async () => {
       const [, drain = ""] = /DRAIN_MS = ([\d_]+)/.exec(await readFile("runtime/command.ts", "utf8")) ?? [];
       const { services } = await compose(file);
       const relayers = Object.entries(services).filter(([, { build }]) => build !== undefined);

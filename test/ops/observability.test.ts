@@ -39,25 +39,25 @@ async function panels(): Promise<readonly Panel[]> {
 }
 
 describe("ops/prometheus/alerts.yml", () => {
-  it("names only metrics and labels that a relayer serves", async () => {
+  it("uses only metrics and labels that the project's services export", async () => {
     const served = await servedMetrics();
     for (const { alert, expr } of await rules()) expect(problemsOf(expr, served), alert).to.deep.equal([]);
   });
 
-  it("has an alert for each problem that status reports, and selects no other problem", async () => {
+  it("has one alert for each problem code that the status report defines, and none for unknown codes", async () => {
     const selected = (await rules()).flatMap(({ alert, expr }) =>
       Array.from(expr.matchAll(/problem="(\w+)"/g), ([, problem]) => `${alert}: ${problem}`),
     );
     expect(selected).to.have.members(PROBLEMS.map((name) => `${name}: ${name}`));
   });
 
-  it("compares series of one service, since a site serves those of several as one instance", async () => {
+  it("matches on the service label in per-chain comparisons, because a site exports several services as one instance", async () => {
     const comparisons = (await rules()).flatMap(({ expr }) => expr.match(/[<>-] on \([^)]*chain[^)]*\)/g) ?? []);
     expect(comparisons).not.to.be.empty;
     for (const comparison of comparisons) expect(comparison).to.contain("service");
   });
 
-  it("has a severity, a summary and the document's section for each alert, no name twice", async () => {
+  it("gives each alert a unique name, a severity, a summary and a link to its runbook section", async () => {
     const all = await rules();
     for (const { alert, labels, annotations } of all) {
       expect(alert === WATCHDOG ? ["none"] : SEVERITIES, alert).to.include(labels.severity);
@@ -67,7 +67,7 @@ describe("ops/prometheus/alerts.yml", () => {
     expect(new Set(all.map(({ alert }) => alert)).size).to.equal(all.length);
   });
 
-  it("has a test for each alert that sees it fire, and one that sees none fire where all is well", async () => {
+  it("has a rule test in which each alert fires, and one in which it does not fire (except for Watchdog)", async () => {
     const { tests } = parse(await readFile("ops/prometheus/alerts.test.yml", "utf8")) as {
       readonly tests: readonly {
         readonly alert_rule_test: readonly { readonly alertname: string; readonly exp_alerts: readonly unknown[] }[];
@@ -81,7 +81,7 @@ describe("ops/prometheus/alerts.yml", () => {
     expect([...named(false), WATCHDOG]).to.have.members(names);
   });
 
-  it("has a section of the operator's document for each alert, and no section is of none", async () => {
+  it("has exactly the alerts for which the runbook has a section, in the same order", async () => {
     const text = await readFile(DOCUMENT, "utf8");
     const chapter = text.split(/^## /m).find((each) => each.startsWith("Alerts\n")) ?? "";
     const sections = Array.from(chapter.matchAll(/^### `?(\w+)`?$/gm), ([, name = ""]) => name);
@@ -89,8 +89,8 @@ describe("ops/prometheus/alerts.yml", () => {
   });
 });
 
-describe("ops/grafana", () => {
-  it("has a dashboard whose panels name only metrics and labels that a relayer serves", async () => {
+describe("Grafana dashboards (ops/grafana)", () => {
+  it("use only metrics and labels that the project's services export", async () => {
     const served = await servedMetrics();
     const all = (await panels()).filter(({ type }) => type !== "row");
     expect(all).not.to.be.empty;
@@ -100,7 +100,7 @@ describe("ops/grafana", () => {
     }
   });
 
-  it("asks the data source that is provisioned", async () => {
+  it("query only the provisioned Prometheus data source", async () => {
     const text = await readFile("ops/grafana/provisioning/datasources/prometheus.yml", "utf8");
     const { datasources } = parse(text) as { readonly datasources: readonly { readonly uid: string }[] };
     const asked = (await panels()).flatMap(({ datasource, targets = [] }) => [

@@ -7,8 +7,8 @@ import sizes from "../../tools/snapshots/size.json";
 
 const FOLDER = join(__dirname, "../../protocol/abi");
 
-describe("The ABIs that programs use without a build", () => {
-  it("have the signatures and types of the build", async () => {
+describe("Committed ABI modules (protocol/abi)", () => {
+  it("match the ABIs of the compiled contracts", async () => {
     const contracts = Object.keys(sizes).map(async (name) => ({ name, abi: (await artifacts.readArtifact(name)).abi }));
     const modules = await abiModules(await Promise.all(contracts));
     expect(readdirSync(FOLDER)).to.have.members([...modules.keys()]);

@@ -34,7 +34,7 @@ describe("ContractAbi", () => {
     expect(call?.name === "release" && [...call.args]).to.deep.equal([ACCOUNT]);
   });
 
-  it("unwraps a single result, and returns several by position and by name", () => {
+  it("unwraps a single return value, and exposes multiple return values by position and by name", () => {
     const decimals = COS_TOKEN.dynamic.encodeFunctionResult("decimals", [18]);
     expect(COS_TOKEN.decodeReturned("decimals", decimals) satisfies bigint).to.equal(18n);
     const encoded = NODE_STAKING.dynamic.encodeFunctionResult("depositOf", [3, 4]);
@@ -49,7 +49,7 @@ describe("ContractAbi", () => {
     expect(() => COS_TOKEN.decodeEventLog("Approval", log)).to.throw(TypeError);
   });
 
-  it("names an error by its selector alone", () => {
+  it("looks up an error's name by its four-byte selector, ignoring any data after it", () => {
     const { selector } = ROLLUP.getError("BatchIsFinal");
     const names = [selector, `${selector}ff`, selector.slice(0, 8), "0x"].map((data) => ROLLUP.errorName(data));
     expect(names).to.deep.equal(["BatchIsFinal", "BatchIsFinal", undefined, undefined]);

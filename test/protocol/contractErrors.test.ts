@@ -15,8 +15,8 @@ function catalogues(): readonly object[] {
     );
 }
 
-describe("The catalogue of contract errors", () => {
-  it("explains each error once", () => {
+describe("Catalog of contract error explanations", () => {
+  it("has exactly one explanation for each custom error, across the core and the optional applications", () => {
     const names = catalogues().flatMap((catalogue) => Object.keys(catalogue));
     expect(names.filter((name, index) => names.indexOf(name) !== index)).to.deep.equal([]);
     expect([...names].sort()).to.deep.equal(Object.keys(CONTRACT_ERRORS).sort());

@@ -26,8 +26,8 @@ const decoded = (answer: string) => fieldsOf(EAS.decodeReturned("getAttestation"
 const sample = (kind: AttestationKind): RawAttestation =>
   decoded(records.find(({ content }) => content.kind === kind)!.answer);
 
-describe("Records", () => {
-  it("are read and written as by EAS's own SDK [EAS-1]", () => {
+describe("EAS attestation encoding", () => {
+  it("encodes and decodes every attestation kind exactly as the official EAS SDK does [EAS-1]", () => {
     expect(new Set(records.map(({ content }) => content.kind))).to.have.keys(Object.keys(SCHEMAS));
     for (const { content, answer, sdk } of records) {
       const { text, encoded } = SCHEMAS[content.kind];
@@ -42,7 +42,7 @@ describe("Records", () => {
     }
   });
 
-  it("are ignored unless they have exactly their kind's form [EAS-1]", () => {
+  it("ignores an attestation whose data, schema, recipient, expiry or reference does not match its kind [EAS-1]", () => {
     const { data } = sample("trace");
     const changes: readonly (readonly [AttestationKind, Partial<RawAttestation>])[] = [
       ...["0x", `${data}00`, data.slice(0, -64), `0x${"ff".repeat(224)}`].map(
@@ -62,7 +62,7 @@ describe("Records", () => {
     expect(changes.filter(([kind, change]) => decodeAttestation({ ...sample(kind), ...change }))).to.deep.equal([]);
   });
 
-  it("have texts of bounded length, without invisible characters", () => {
+  it("rejects text fields that are too long, empty or contain invisible characters", () => {
     const fault = (lot: string, text = "Done") => faultOf({ kind: "trace", lot, text });
     expect([fault("a".repeat(64), "a".repeat(200)), fault("茶 7", "a".repeat(201))]).to.deep.equal([undefined, "text"]);
     for (const lot of ["", "茶".repeat(22), "a ", "a  b", "a\u200b", "\u202ea", "\u001b[2J", "\ud800", "e\u0301"]) {
@@ -70,12 +70,12 @@ describe("Records", () => {
     }
   });
 
-  it("never date a notice back [EAS-5]", () => {
+  it("never treats a notice as effective earlier than the time of its attestation [EAS-5]", () => {
     const notice = decodeAttestation(sample("notice"))!;
     expect([appliesFrom(notice), appliesFrom({ ...notice, validFrom: 1 })]).to.deep.equal([4_000_000_000, notice.time]);
   });
 
-  it("put a salt in a line before a file", () => {
+  it("prepends a salt line to a file's content, and strips it again", () => {
     const content = toUtf8Bytes("Repaid");
     const salt = id("salt");
     expect(salted(content, salt)).to.deep.equal(toUtf8Bytes(`salt ${salt}\nRepaid`));

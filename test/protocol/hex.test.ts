@@ -5,8 +5,8 @@ import { bytesToHex, hexToBytes, isHexBytes, wordToHex } from "../../protocol/he
 const ALL_BYTES = Uint8Array.from({ length: 256 }, (_, byte) => byte);
 const ALL_HEX = hexlify(ALL_BYTES);
 
-describe("hex texts", () => {
-  it("are read and written as ethers does", () => {
+describe("Hex string helpers", () => {
+  it("converts between hex and bytes as ethers does", () => {
     for (const hex of ["0x", "0x00", "0xff", ALL_HEX, keccak256("0x")]) {
       expect(hexToBytes(hex)).to.deep.equal(getBytes(hex));
       expect(bytesToHex(getBytes(hex))).to.equal(hex);
@@ -14,17 +14,17 @@ describe("hex texts", () => {
     expect(bytesToHex(ALL_BYTES.subarray(250))).to.equal("0xfafbfcfdfeff");
   });
 
-  it("are read in either case", () => {
+  it("parses uppercase hex digits", () => {
     expect(hexToBytes(`0x${ALL_HEX.slice(2).toUpperCase()}`)).to.deep.equal(ALL_BYTES);
   });
 
-  it("are refused where they are not whole bytes behind 0x", () => {
+  it("throws RangeError for a string without the 0x prefix or with an odd number of digits", () => {
     for (const text of ["", "0", "00", "0x0", "0x000", "0X00", "x000", " 0x00", "0x00\n0"]) {
       expect(() => hexToBytes(text), text).to.throw(RangeError);
     }
   });
 
-  it("are refused for every other character, on either side of a byte", () => {
+  it("throws RangeError for a non-hex character in either half of a byte", () => {
     const digits = new Set("0123456789abcdefABCDEF");
     for (const code of [...Array.from({ length: 300 }, (_, each) => each), 0x0660, 0xff10, 0xffff]) {
       const character = String.fromCharCode(code);
@@ -34,7 +34,7 @@ describe("hex texts", () => {
     }
   });
 
-  it("are recognized at any length, which strangers may choose", () => {
+  it("validates hex strings with isHexBytes, even untrusted input of 20 MB", () => {
     const zeros = `0x${"00".repeat(20_000_000)}`;
     expect(isHexBytes(zeros)).to.equal(true);
     expect(isHexBytes(`${zeros}0`)).to.equal(false);
@@ -45,7 +45,7 @@ describe("hex texts", () => {
     }
   });
 
-  it("of words have 64 digits", () => {
+  it("pads a 256-bit word to 64 digits in wordToHex", () => {
     for (const value of [0n, 1n, 255n, 1n << 128n, (1n << 256n) - 1n]) {
       expect(wordToHex(value)).to.equal(toBeHex(value, 32));
     }

@@ -3,8 +3,8 @@ import { namehash } from "ethers";
 import { ensName, labelFault, nodeOf, outlineOf } from "../../protocol/names";
 import { shownName } from "../../protocol/api/shownName";
 
-describe("A name", () => {
-  it("has one ENS form, whose node is that of ERC-137", () => {
+describe("Player names (.cos)", () => {
+  it("normalizes every accepted spelling to one ENS name, and computes its ERC-137 namehash", () => {
     for (const [name, shown, ...forms] of [
       ["ada.cos", "@ada", "ada", " Ada\n"],
       ["cos.cos", "@cos", "cos"],
@@ -17,14 +17,14 @@ describe("A name", () => {
     }
   });
 
-  it("is refused in any other form, and with letters that only look like a to z", () => {
+  it("rejects malformed names and names with Unicode look-alikes of a to z", () => {
     const forms = ["", "@", ".cos", "ada@", "ada.eth", "ada@dice.cos", "ada@dice@cos", "one.ada.dice.cos", "@@ada"];
     for (const text of [...forms, "\u0430da", "\u212Aim", "ad\u200Ba", "ａｄａ", "ada\nbob"]) {
       expect(ensName(text), text).to.equal(undefined);
     }
   });
 
-  it("has a reason for each invalid label", () => {
+  it("reports why a label is invalid: length, hyphens, a 0x prefix or a disallowed character", () => {
     const labels = {
       length: ["ab", "a".repeat(33)],
       hyphen: ["-ada", "ada-", "a--b"],
@@ -38,7 +38,7 @@ describe("A name", () => {
     for (const label of ["ada", "a-1", "123", "a".repeat(32)]) expect(labelFault(label), label).to.equal(undefined);
   });
 
-  it("has the outline of the names that look like it", () => {
+  it("maps look-alike names such as willmo and wi1lmo to the same canonical form", () => {
     const outlines = ["willmo", "wi1lmo", "vvillrn0", "will-mo", "willma"].map(outlineOf);
     expect(outlines.map((outline) => outline === outlines[0])).to.deep.equal([true, true, true, true, false]);
   });

@@ -3,23 +3,23 @@ import { pollIdOf } from "../../protocol/apps/polls/polls";
 import { isSigned, proveKey, ringSecretOf, signBallot } from "../../protocol/apps/polls/ringSignature";
 import { POLL_VECTORS as VECTORS } from "../support/pollVectors";
 
-describe("Ring signatures", () => {
+describe("Ring signatures for anonymous polls", () => {
   const poll = { ...VECTORS, ring: VECTORS.registrations.map(({ key }) => key) };
   const secrets = VECTORS.registrations.map(({ material }) => ringSecretOf(material, poll));
 
-  it("derive the vectors' poll, keys and proofs", () => {
+  it("derives the poll ID, keys and key proofs of the test vectors", () => {
     expect(pollIdOf(VECTORS.creator, VECTORS.terms)).to.equal(VECTORS.pollId);
     for (const [at, { member, key, challenge, response }] of VECTORS.registrations.entries()) {
       expect(proveKey(secrets[at] as bigint, poll, member)).to.deep.equal({ key, challenge, response });
     }
   });
 
-  it("accept the vectors' ballots, and none that they refuse", () => {
+  it("accepts the valid ballots of the test vectors and rejects the invalid ones", () => {
     expect([...VECTORS.ballots, VECTORS.repeated].filter((ballot) => !isSigned(poll, ballot))).to.deep.equal([]);
     expect(VECTORS.refused.filter(({ ballot }) => isSigned(poll, ballot))).to.deep.equal([]);
   });
 
-  it("share nothing but the tag between two ballots of a key, whatever the entropy", () => {
+  it("gives two ballots from one key the same linking tag but no shared signature values, even without entropy", () => {
     const [first] = VECTORS.ballots;
     const others = [
       signBallot(secrets[2] as bigint, poll, { ...first, choice: 1 }, new Uint8Array()),
@@ -29,7 +29,7 @@ describe("Ring signatures", () => {
     expect(new Set([first, ...others].flatMap((ballot) => ballot?.responses)).size).to.equal(15);
   });
 
-  it("are not made with a key outside the ring", () => {
+  it("returns no ballot if the signing key is not in the ring", () => {
     expect(signBallot(7n, poll, VECTORS.repeated, new Uint8Array())).to.equal(undefined);
   });
 });

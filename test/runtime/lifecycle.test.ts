@@ -18,8 +18,8 @@ function collectingLog(): { readonly log: Log; readonly lines: Record<string, un
 
 const untilAborted = (signal: AbortSignal): Promise<unknown> => once(signal, "abort");
 
-describe("relayer lifecycle", () => {
-  it("runs beforeStop once while the parts still work, and stops even if it fails", async () => {
+describe("Relayer lifecycle: runUntilStopped and logging", () => {
+  it("runs the beforeStop hook once before aborting tasks, and still stops if the hook throws", async () => {
     const signals = new EventEmitter();
     const seen = new Array<string>();
     const beforeStop = async (): Promise<void> => {
@@ -34,7 +34,7 @@ describe("relayer lifecycle", () => {
   });
 
   for (const name of ["SIGTERM", "SIGINT"]) {
-    it(`drains and closes in order on ${name}`, async () => {
+    it(`waits for running tasks, then closes resources in order on ${name}`, async () => {
       const signals = new EventEmitter();
       const seen: string[] = [];
       const close = (part: string) => ({ name: part, close: async () => void seen.push(part) });
@@ -57,7 +57,7 @@ describe("relayer lifecycle", () => {
     });
   }
 
-  it("abandons work that does not end, and still closes", async () => {
+  it("closes resources and returns exit code 1 if a task outlasts the drain timeout", async () => {
     const signals = new EventEmitter();
     let closed = false;
     const running = runUntilStopped(
@@ -77,7 +77,7 @@ describe("relayer lifecycle", () => {
     expect(closed).to.equal(true);
   });
 
-  it("closes everything and says so when the work or a part fails", async () => {
+  it("logs the errors, closes the remaining resources and returns exit code 1 if a task and a close call fail", async () => {
     const { log, lines } = collectingLog();
     let closed = false;
     const code = await runUntilStopped(
@@ -99,7 +99,7 @@ describe("relayer lifecycle", () => {
     expect(lines[0]?.error).to.deep.include({ code: "STORE_INCOMPATIBLE", context: { storeVersion: "9" } });
   });
 
-  it("stops the other parts where one fails, and closes nothing that they still use", async () => {
+  it("aborts the other tasks if one fails, and closes resources only after they finish", async () => {
     const seen: string[] = [];
     const code = await runUntilStopped(
       [
@@ -117,7 +117,7 @@ describe("relayer lifecycle", () => {
     expect(seen).to.deep.equal(["written", "closed"]);
   });
 
-  it("keeps secrets and endpoint credentials out of the log", () => {
+  it("keeps private keys and RPC URL credentials out of the log", () => {
     const { log, lines } = collectingLog();
     const url = "https://user:secret@rpc.example:8443/v3/secret?key=secret";
     log.info(

@@ -26,14 +26,14 @@ async function outputOf(...args: string[]): Promise<string> {
   return (await promisify(execFile)(process.execPath, ["--import", "tsx", script, ...args], { env })).stdout;
 }
 
-describe("The version", () => {
-  it("is printed by --version, and in the first log line at any log level", async () => {
+describe("Version reporting", () => {
+  it("prints the version and commit for --version, and in the first log line even at log level error", async () => {
     expect(await outputOf("--version")).to.equal(`${version} (commit 3fa9c1d07b2e)\n`);
     const [first] = (await outputOf()).split("\n");
     expect(JSON.parse(first as string)).to.include({ version, commit: "3fa9c1d07b2e" });
   });
 
-  it("is a metric of a relayer and of a service", async () => {
+  it("exposes the version in the gamenet_build_info metric of relayers and services", async () => {
     const api = createHttpApi([], createLog({ operator: "test", level: "silent" }, process.stdout));
     serveMetrics(api);
     const service = await fetch(`${await api.listen({ host: "127.0.0.1", port: 0 })}/metrics`);
@@ -42,7 +42,7 @@ describe("The version", () => {
     for (const text of texts) expect(text).to.contain(`gamenet_build_info{version="${version}",commit="`);
   });
 
-  it("has no commit for a folder that only lies inside a repository", () => {
+  it("reports no Git commit for a folder that is not the root of a repository", () => {
     expect(sourceCommit("runtime")).to.equal(process.env.SOURCE_COMMIT || undefined);
   });
 });

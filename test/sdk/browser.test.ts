@@ -56,8 +56,8 @@ async function bundled(files: readonly string[]): Promise<{ nodeImports: string[
   return { nodeImports: found, bytes: outputFiles[0]?.contents.length ?? 0 };
 }
 
-describe("the SDK in a browser", () => {
-  it("bundles without a module of Node's [SDK-2]", async () => {
+describe("SDK: browser compatibility", () => {
+  it("bundles for browsers without importing any Node.js built-in module [SDK-2]", async () => {
     const { nodeImports: found, bytes } = await bundled(
       sources().filter((file) => file !== NODE_ENTRY && !NODE_ONLY.has(file)),
     );
@@ -66,12 +66,12 @@ describe("the SDK in a browser", () => {
   });
 
   for (const file of NODE_ONLY) {
-    it(`finds the modules of Node's in ${file}`, async () => {
+    it(`detects Node.js built-in imports in the Node-only file ${file}`, async () => {
       expect((await bundled([file])).nodeImports).not.to.deep.equal([]);
     });
   }
 
-  it("names no global of Node's in what browsers load [SDK-2]", () => {
+  it("uses no Node.js globals, such as process or Buffer, in files that browsers load [SDK-2]", () => {
     for (const file of sources()) {
       if (NODE_ONLY.has(file)) continue;
       const text = readFileSync(join(SDK, file), "utf8").replaceAll(/\/\*.*?\*\/|\/\/.*$/gms, "");

@@ -16,13 +16,13 @@ const LENIENT_RULES = codeReturning(AbiCoder.defaultAbiCoder().encode(["bytes"],
 const LONGEST = new Uint8Array(MAX_MOVE_BYTES);
 const TOO_LONG = new Uint8Array(MAX_MOVE_BYTES + 1);
 
-describe("The max size of a move or a setup", () => {
-  it("is the most that layer 2 can encode", () => {
+describe("MAX_MOVE_BYTES: size limit of a game move or setup", () => {
+  it("equals the largest size that the L2 transaction format can encode", () => {
     expect(() => new WireWriter().write("bytes8", LONGEST)).not.to.throw();
     expect(() => new WireWriter().write("bytes8", TOO_LONG)).to.throw(RangeError);
   });
 
-  it("applies to the rules that a studio tests", async () => {
+  it("is enforced by rulesOfCode, which developers use to test their game rules", async () => {
     const rules = await rulesOfCode(LENIENT_RULES);
     const call = (input: Uint8Array) =>
       Promise.all([rules.start(input, 2n), rules.startWithItems(input, [0n, 1n]), rules.play(STATE, 0n, input)]);
@@ -30,18 +30,18 @@ describe("The max size of a move or a setup", () => {
     expect(await call(TOO_LONG)).to.deep.equal([undefined, undefined, undefined]);
   });
 
-  it("does not keep the SDK from replaying a longer move that layer 1 has accepted", async () => {
+  it("does not stop the SDK from replaying a longer move that L1 has accepted", async () => {
     const rules = await new RuleBook({ getCode: async () => LENIENT_RULES }).rulesAt(`0x${"11".repeat(20)}`, 100_000);
     expect(await rules.play(STATE, 0n, new Uint8Array(MAX_INPUT_BYTES))).to.deep.equal(STATE);
   });
 
-  it("applies to a practice table", async () => {
+  it("is enforced by LocalTable, which rejects a longer move as MALFORMED", async () => {
     const practice = await LocalTable.start(await rulesOfCode(LENIENT_RULES), [0n, 0n], () => undefined);
     expect(await practice?.play(0, { move: hexlify(TOO_LONG) })).to.equal("MALFORMED");
     expect(await practice?.play(0, { move: hexlify(LONGEST) })).to.equal(undefined);
   });
 
-  it("applies to a channel, whose record stays readable", async () => {
+  it("is enforced by ChannelClient, which rejects a longer move or setup without storing it", async () => {
     const parties = await table(2);
     const [first, second] = clientsOf(parties);
     expect(await codeOf(first.begin({ stake: 1n, setup: hexlify(TOO_LONG) }))).to.equal("BAD_SETUP");

@@ -79,15 +79,15 @@ function typeCheck(modules: ReadonlyMap<string, string>): void {
   expect(status, stdout + stderr).to.equal(0);
 }
 
-describe("the SDK's guides", () => {
+describe("SDK documentation", () => {
   const texts = new Map(DOCUMENTS.map((path) => [`${parse(path).name}.ts`, readFileSync(path, "utf8")]));
 
-  it("shows programs that compile against the package's import paths", () => {
+  it("has code examples that compile against the package's import paths", () => {
     expect([...texts.values()].flatMap(blocksOf)).to.have.length.greaterThan(8);
     typeCheck(new Map([...texts].map(([name, text]) => [name, moduleOf(text)])));
   });
 
-  it("names every import path of the package", () => {
+  it("lists every import path of the package in the README", () => {
     const paths = readdirSync(join(SDK, "exports")).map((file) => `\`cos-gamenet/${parse(file).name}\``);
     const readme = readFileSync(README, "utf8");
     expect(paths.filter((path) => !readme.includes(`| ${path}`))).to.deep.equal([]);

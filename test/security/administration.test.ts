@@ -7,9 +7,9 @@ import { executeDelayed, fundedAccount, giveCos, loadMainnet } from "../support/
 
 const DAY = 86_400;
 
-describe("Administration with the mainnet values", () => {
-  describe("a stolen multisig", () => {
-    it("cannot change a role before a staker and a delegator have withdrawn [DEPLOY-9]", async () => {
+describe("AccessManager: key compromise with mainnet parameters", () => {
+  describe("a compromised multisig", () => {
+    it("cannot grant a role for 16 days, which lets a staker and a delegator withdraw first [DEPLOY-9]", async () => {
       const scene = await loadMainnet();
       const { accessManager: manager, token, cosStaking, delegation } = scene.deployment;
       const holder = await fundedAccount("holder");
@@ -45,7 +45,7 @@ describe("Administration with the mainnet values", () => {
       await expect(execute()).to.emit(manager, "RoleGranted");
     });
 
-    it("cannot get around the council with any of ADMIN's functions, or by scheduling many calls [DEPLOY-7]", async () => {
+    it("cannot bypass the security council's cancellation with any admin function or by scheduling many calls [DEPLOY-7]", async () => {
       const { deployment, multisig, council } = await loadMainnet();
       const { accessManager: manager, token } = deployment;
       const thief = (await fundedAccount("thief")).address;
@@ -81,7 +81,7 @@ describe("Administration with the mainnet values", () => {
       }
     });
 
-    it("can schedule nothing while the council renews its suspension, and can 90 days after the last renewal [DEPLOY-11]", async () => {
+    it("cannot schedule calls until 90 days after the security council last renews its suspension [DEPLOY-11]", async () => {
       const { deployment, multisig, council } = await loadMainnet();
       const manager = deployment.accessManager;
       const grant = manager.interface.encodeFunctionData("grantRole", [TREASURER_ROLE, multisig.address, 0]);
@@ -98,8 +98,8 @@ describe("Administration with the mainnet values", () => {
     });
   });
 
-  describe("a stolen guardian key", () => {
-    it("is replaced and its pause is lifted two days after the council reacts, although ADMIN's delay is 16 days", async () => {
+  describe("a compromised guardian key", () => {
+    it("is replaced, and its pause is lifted, two days after the security council revokes it, despite the 16-day admin delay", async () => {
       const scene = await loadMainnet();
       const { deployment, multisig, guardian, council } = scene;
       const { accessManager: manager, gateway } = deployment;
@@ -131,8 +131,8 @@ describe("Administration with the mainnet values", () => {
     });
   });
 
-  describe("a stolen council", () => {
-    it("cannot stop the guardian or the registry from pausing if it suspends them [DEPLOY-11]", async () => {
+  describe("a compromised security council", () => {
+    it("cannot stop the guardian or the validator registry from pausing lanes by suspending them [DEPLOY-11]", async () => {
       const { deployment, guardian, council } = await loadMainnet();
       const { accessManager: manager, gateway, validatorRegistry } = deployment;
       await manager.connect(council).suspend(guardian);
@@ -143,7 +143,7 @@ describe("Administration with the mainnet values", () => {
       expect((await gateway.laneState(REMOTE_CHAIN)).paused).to.equal(true);
     });
 
-    it("cannot keep the multisig suspended after its term, or under the next council [DEPLOY-11]", async () => {
+    it("cannot keep the multisig suspended after its own term ends or a new council is appointed [DEPLOY-11]", async () => {
       const scene = await loadMainnet();
       const { deployment, multisig, council } = scene;
       const manager = deployment.accessManager;
@@ -158,7 +158,7 @@ describe("Administration with the mainnet values", () => {
       await expect(manager.connect(multisig).schedule(manager, appoint, 0)).to.emit(manager, "OperationScheduled");
     });
 
-    it("cannot switch off the registry's automatic pause, and blocks ADMIN for at most 730 days [DEPLOY-8]", async () => {
+    it("cannot revoke the validator registry's power to pause, and loses its veto over the multisig after 730 days [DEPLOY-8]", async () => {
       const scene = await loadMainnet();
       const { deployment, multisig, guardian, council, start } = scene;
       const { accessManager: manager, validatorRegistry } = deployment;

@@ -60,8 +60,8 @@ async function certifiedForgery() {
   return { ...mainnet, keys, epoch, digestOf, valid, descendants, transaction };
 }
 
-describe("Certificates on the mainnet values", () => {
-  it("slashes a quorum that certified only a descendant of a forged state [ROLLUP-13]", async () => {
+describe("CertificateSlashing with mainnet parameters", () => {
+  it("slashes the validators that certified only a later batch built on a batch with a forged withdrawal [ROLLUP-13]", async () => {
     const { deployment, file, keys, transaction } = await loadFixture(certifiedForgery);
     const registry = deployment.validatorRegistry!;
     await run(file, "validator:slash", { transaction });
@@ -72,7 +72,7 @@ describe("Certificates on the mainnet values", () => {
     expect((await registry.operatorOf(operator)).status).to.equal(STATUS.active);
   });
 
-  it("does not let an attacker raise the cost of the proof with more descendants [ROLLUP-13] [gas]", async () => {
+  it("costs the same gas to prove however many batches an attacker builds on the invalid one [ROLLUP-13] [gas]", async () => {
     const { deployment, keys, epoch, digestOf, descendants } = await loadFixture(certifiedForgery);
     const { proveInvalidCertificate } = deployment.rollup!.certificateSlashing;
     const gasOf = async (posted: PostedBatch) => {
@@ -83,7 +83,7 @@ describe("Certificates on the mainnet values", () => {
     expect(await gasOf(descendants.at(-1)!)).to.be.closeTo(await gasOf(descendants[0]!), 1_000);
   });
 
-  it("does not slash a validator that certified the last batch before the forgery [ROLLUP-13]", async () => {
+  it("reverts with BatchNotProvenInvalid for a validator that certified the last valid batch before the forgery [ROLLUP-13]", async () => {
     const { deployment, keys, epoch, digestOf, valid } = await loadFixture(certifiedForgery);
     const { certificateSlashing } = deployment.rollup!;
     const signature = signDigest(keys[4]!, await digestOf(valid));

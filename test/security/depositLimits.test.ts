@@ -41,9 +41,9 @@ const BLOCKS: Readonly<Record<string, (scene: Scene) => Promise<unknown>>> = {
   "the cap is below the vault's holdings": (scene) => setBnbCap(scene, 0n),
 };
 
-describe("Mainnet values: the limits on deposits", () => {
-  describe("the deposit caps", () => {
-    it("accept 100 BNB from all users together, and not one wei more [ROLLUP-16]", async () => {
+describe("RollupVault: deposit limits with mainnet parameters", () => {
+  describe("deposit caps", () => {
+    it("accepts 100 BNB in total from all users, and reverts with DepositCapExceeded for one wei more [ROLLUP-16]", async () => {
       const { bank, layer2, user, stranger } = await load();
       await deposit(layer2, bank, user, 90n * BNB);
       await expect(deposit(layer2, bank, stranger, 1n))
@@ -51,7 +51,7 @@ describe("Mainnet values: the limits on deposits", () => {
         .withArgs(BNB_ASSET, BNB_CAP + 1n, BNB_CAP);
     });
 
-    it("accept 1,000,000 COS, and not one wei more", async () => {
+    it("accepts 1,000,000 COS, and reverts with DepositCapExceeded for one wei more", async () => {
       const scene = await load();
       const { bank, rollup, user, deployment } = scene;
       await giveCos(scene, user, COS_CAP + 1n);
@@ -64,7 +64,7 @@ describe("Mainnet values: the limits on deposits", () => {
       expect(await bank.heldOf(COS_ASSET)).to.equal(COS_CAP);
     });
 
-    it("have room again once a withdrawal is claimed", async () => {
+    it("accepts deposits again at the cap only once a withdrawal has been claimed", async () => {
       const { bank, layer2, user } = await load();
       await deposit(layer2, bank, user, 90n * BNB);
       await forceWithdrawal(layer2, user, BNB);
@@ -77,7 +77,7 @@ describe("Mainnet values: the limits on deposits", () => {
       expect(await bank.heldOf(BNB_ASSET)).to.equal(BNB_CAP);
     });
 
-    it("can be raised only by the multisig, after its delay", async () => {
+    it("lets only the multisig raise a cap, and only through the timelock", async () => {
       const scene = await load();
       const { bank, manager, guardian, multisig, layer2, user } = scene;
       const raise = (caller: typeof guardian) => bank.connect(caller).setDepositCap(BNB_ASSET, BNB_CAP + 1n);
@@ -89,8 +89,8 @@ describe("Mainnet values: the limits on deposits", () => {
     });
   });
 
-  describe("the guardian's stop", () => {
-    it("makes all three deposit functions revert with DepositsAreStopped at once [ROLLUP-16]", async () => {
+  describe("stopDeposits", () => {
+    it("immediately makes all three deposit functions revert with DepositsAreStopped when the guardian calls it [ROLLUP-16]", async () => {
       const { bank, rollup, guardian, user } = await load();
       await bank.connect(guardian).stopDeposits();
       const value = 1n + (await rollup.depositPrice());
@@ -100,7 +100,7 @@ describe("Mainnet values: the limits on deposits", () => {
       }
     });
 
-    it("reverts with AccessManagedUnauthorized for the multisig and for a stranger", async () => {
+    it("reverts with AccessManagedUnauthorized for the multisig or any account other than the guardian", async () => {
       const { bank, multisig, stranger } = await load();
       for (const caller of [multisig, stranger]) {
         const sent = bank.connect(caller).stopDeposits();
@@ -108,7 +108,7 @@ describe("Mainnet values: the limits on deposits", () => {
       }
     });
 
-    it("ends only when RECOVERY resumes deposits, after two days", async () => {
+    it("stays in effect until the RECOVERY role calls resumeDeposits after a two-day timelock", async () => {
       const { bank, manager, guardian, multisig, stranger, layer2, user } = await load();
       await bank.connect(guardian).stopDeposits();
       for (const caller of [guardian, stranger]) {
@@ -132,7 +132,7 @@ describe("Mainnet values: the limits on deposits", () => {
 
   for (const [condition, block] of Object.entries(BLOCKS)) {
     describe(`while ${condition}`, () => {
-      it("a forced withdrawal is paid in full [ROLLUP-17]", async () => {
+      it("pays a forced withdrawal in full [ROLLUP-17]", async () => {
         const scene = await load();
         const { bank, layer2, user, stranger } = scene;
         await block(scene);
@@ -143,7 +143,7 @@ describe("Mainnet values: the limits on deposits", () => {
         await expect(claimed).to.changeEtherBalance(user, 10n * BNB);
       });
 
-      it("a withdrawal can be filled, and its payer is reimbursed [ROLLUP-17]", async () => {
+      it("lets a fast withdrawal be filled, and reimburses the filler [ROLLUP-17]", async () => {
         const scene = await load();
         const { bank, layer2, user, stranger, prover } = scene;
         await block(scene);
@@ -159,7 +159,7 @@ describe("Mainnet values: the limits on deposits", () => {
         await expect(bank.connect(prover).claimExit(batch, exit)).to.changeEtherBalance(stranger, BNB);
       });
 
-      it("balances escape and waiting deposits are refunded after a freeze [ROLLUP-17]", async () => {
+      it("pays out balances through the escape hatch and refunds queued deposits after a freeze [ROLLUP-17]", async () => {
         const scene = await load();
         const { bank, rollup, layer2, user, stranger } = scene;
         const { batch } = layer2.latest;

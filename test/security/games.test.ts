@@ -14,8 +14,8 @@ async function retiredByGuardian() {
   return { mainnet, registry, studio, gameId, data: registry.interface.encodeFunctionData("reinstate", [gameId]) };
 }
 
-describe("The guardian's retirement of a game, with the mainnet values", () => {
-  it("is reversed only by the multisig, and only after a delay [GAME-7]", async () => {
+describe("GameRegistry: reinstating a game that the guardian retired, with mainnet parameters", () => {
+  it("lets only the multisig reinstate the game, and only through the timelock [GAME-7]", async () => {
     const { mainnet, registry, studio, gameId, data } = await loadFixture(retiredByGuardian);
     for (const caller of [mainnet.guardian, studio]) {
       await expect(registry.connect(caller).reinstate(gameId)).to.be.revertedWithCustomError(
@@ -31,7 +31,7 @@ describe("The guardian's retirement of a game, with the mainnet values", () => {
     expect((await registry.gameOf(gameId)).retired).to.equal(false);
   });
 
-  it("stays in place if the guardian cancels the reversal", async () => {
+  it("blocks the reinstatement if the guardian cancels the scheduled call", async () => {
     const { mainnet, registry, data } = await loadFixture(retiredByGuardian);
     const { multisig, guardian, deployment } = mainnet;
     const manager = deployment.accessManager;
@@ -44,7 +44,7 @@ describe("The guardian's retirement of a game, with the mainnet values", () => {
     );
   });
 
-  it("leaves the game retired after its reversal if the developer has retired it too [GAME-7]", async () => {
+  it("leaves the game retired after reinstatement if its developer has also retired it [GAME-7]", async () => {
     const { mainnet, registry, studio, gameId, data } = await loadFixture(retiredByGuardian);
     await registry.connect(studio).retire(gameId);
     await executeDelayed(mainnet, mainnet.multisig, [registry, data]);
@@ -83,15 +83,15 @@ async function withSecondVersion() {
   return { guardian: mainnet.guardian, registry, assets, player, firstId, secondId, item, claim };
 }
 
-describe("A game whose developer has retired its first version, with the mainnet values", () => {
-  it("still mints the first version's items, also as rewards of the second version's quests [ASSET-6]", async () => {
+describe("GameAssets and GameQuests: after a developer retires a game's first version, with mainnet parameters", () => {
+  it("still mints the first version's items, including as rewards for the second version's quests [ASSET-6]", async () => {
     const { assets, player, item, claim } = await withSecondVersion();
     await assets.mint(player, item, 1);
     await claim();
     expect(await assets.balanceOf(player, item)).to.equal(2);
   });
 
-  it("mints nothing once the guardian has retired the first version too [ASSET-6]", async () => {
+  it("reverts mints and quest claims with GameIsRetired once the guardian also retires the first version [ASSET-6]", async () => {
     const { guardian, registry, assets, player, firstId, item, claim } = await withSecondVersion();
     await registry.connect(guardian).retireUnsafe(firstId);
     await expect(assets.mint(player, item, 1)).to.be.revertedWithCustomError(registry, "GameIsRetired");
@@ -99,7 +99,7 @@ describe("A game whose developer has retired its first version, with the mainnet
   });
 
   for (const by of ["developer", "guardian"]) {
-    it(`pays no quest once the ${by} has retired the second version [GAME-8]`, async () => {
+    it(`reverts a quest claim with GameIsRetired once the ${by} has retired the second version [GAME-8]`, async () => {
       const { guardian, registry, secondId, claim } = await withSecondVersion();
       if (by === "developer") await registry.retire(secondId);
       else await registry.connect(guardian).retireUnsafe(secondId);

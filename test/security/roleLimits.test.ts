@@ -144,7 +144,7 @@ async function shutDown() {
   return { ...scene, movesHalt: { from, to: from + 30n * DAY, before: 0n } };
 }
 
-describe("Mainnet values: the roles", () => {
+describe("AccessManager: limits of admin roles with mainnet parameters", () => {
   describe("after the deployment", () => {
     it("leaves the deployer no role and no scheduled call, and makes no restricted function public", async () => {
       const { manager, deployment } = await loadFixture(deployMainnetRollup);
@@ -154,12 +154,12 @@ describe("Mainnet values: the roles", () => {
       expect(await manager.queryFilter(opened)).to.deep.equal([]);
     });
 
-    it("gives the guardian only GUARDIAN and PAUSER", async () => {
+    it("gives the guardian only the GUARDIAN and PAUSER roles", async () => {
       const { manager, guardian } = await loadFixture(deployMainnetRollup);
       expect(await rolesOf(manager, guardian.address)).to.deep.equal({ GUARDIAN: 0n, PAUSER: 0n });
     });
 
-    it("lets the multisig use only CERTIFIER and ARBITER without a delay", async () => {
+    it("lets the multisig use only the CERTIFIER and ARBITER roles without a delay", async () => {
       const { manager, multisig } = await loadFixture(deployMainnetRollup);
       const roles = Object.entries(await rolesOf(manager, multisig.address));
       expect(roles.filter(([, delay]) => delay === 0n).map(([name]) => name)).to.have.members(["CERTIFIER", "ARBITER"]);
@@ -174,7 +174,7 @@ describe("Mainnet values: the roles", () => {
         return { ...scene, target, data, manager: scene.manager.connect(scene.multisig) };
       }
 
-      it(`waits ${days * 24n} hours, whether it calls directly, through the manager or in a multicall`, async () => {
+      it(`must wait ${days * 24n} hours for a call, whether it is made directly, through the manager or in a multicall`, async () => {
         const { manager, multisig, target, data } = await load();
         const direct = multisig.sendTransaction({ to: target, data });
         await expect(direct).to.be.revertedWithCustomError(manager, "AccessManagerNotScheduled");
@@ -192,7 +192,7 @@ describe("Mainnet values: the roles", () => {
         await expect(execute()).to.be.revertedWithCustomError(manager, "AccessManagerNotScheduled");
       });
 
-      it("can be canceled by the guardian until the last second, after which the delay starts again", async () => {
+      it("lets the guardian cancel a scheduled call until the last second, and restarts the delay if it is rescheduled", async () => {
         const { manager, multisig, guardian, stranger, target, data } = await load();
         const ready = (await timeOf(manager.schedule(target, data, 0))) + days * DAY;
         const byStranger = manager.connect(stranger).cancel(multisig, target, data);
@@ -204,7 +204,7 @@ describe("Mainnet values: the roles", () => {
         await expectRevertsUntil(again + days * DAY, execute, manager, "AccessManagerNotReady");
       });
 
-      it("cannot shorten the delay with the ADMIN role of the same multisig", async () => {
+      it("cannot have its delay bypassed through the ADMIN role of the same multisig", async () => {
         const { manager, multisig, stranger, vault: authority, target, data } = await load();
         const shortcuts = [
           callOf(manager, "grantRole", idOf(role), await stranger.getAddress(), 0),
@@ -223,7 +223,7 @@ describe("Mainnet values: the roles", () => {
   }
 
   describe("scheduled calls", () => {
-    it("lets RECOVERY undo a pause at once with a call that it scheduled before the pause", async () => {
+    it("lets the RECOVERY role unpause a lane immediately with a call that it scheduled before the pause", async () => {
       const { manager, gateway, multisig, guardian } = await loadFixture(deployMainnetRollup);
       const unpause = callOf(gateway, "unpauseLane", REMOTE_CHAIN);
       await manager.connect(multisig).schedule(...unpause, 0);
@@ -233,7 +233,7 @@ describe("Mainnet values: the roles", () => {
       expect((await gateway.laneState(REMOTE_CHAIN)).paused).to.equal(false);
     });
 
-    it("treats a copy with an extra byte as another call, which the guardian must cancel separately", async () => {
+    it("treats calldata with an extra trailing byte as a different call, which the guardian must cancel separately", async () => {
       const { manager, rollup, multisig, guardian, stranger } = await loadFixture(deployMainnetRollup);
       const [, data] = callOf(rollup, "setSequencer", await stranger.getAddress(), true);
       const copy = concat([data, "0x00"]);
@@ -274,7 +274,7 @@ describe("Mainnet values: the roles", () => {
       });
     }
 
-    it("keeps a registered game's 70% share when PARAMETERS gives all future revenue to the treasury", async () => {
+    it("keeps an already registered game's 70% revenue share if the default shares are changed to pay only the treasury", async () => {
       const scene = await loadFixture(deployMainnetRollup);
       const { games, revenueSplitter } = scene.deployment;
       const game = await registerGame(scene, scene.stranger);
@@ -284,8 +284,8 @@ describe("Mainnet values: the roles", () => {
     });
   });
 
-  describe("a thief with every role and no delay", () => {
-    it("cannot reassign the rights to slash, to install a signer set or to queue deposits", async () => {
+  describe("an attacker with every role and no delay", () => {
+    it("cannot change which contracts may slash, install a signer set or queue deposits", async () => {
       const { thief, gateway, registry, nodes, delegation, rollup, authority } = await loadFixture(takenOver);
       const own = authority.target;
       for (const [[target, data], error] of [
@@ -301,7 +301,7 @@ describe("Mainnet values: the roles", () => {
       }
     });
 
-    it("cannot use those rights or withdraw a stake, directly or through its access manager", async () => {
+    it("cannot slash, install a signer set, queue a deposit or withdraw a user's stake, even through its own access manager", async () => {
       const scene = await loadFixture(takenOver);
       const { thief, gateway, registry, nodes, delegation, rollup, authority } = scene;
       const validator = scene.operators[0]!.address;
@@ -320,7 +320,7 @@ describe("Mainnet values: the roles", () => {
       }
     });
 
-    it("gets only the queue's fees from the rollup, and no bond or prover's reward", async () => {
+    it("can take only the L1 queue fees from the rollup, not a sequencer bond or a fraud prover's reward", async () => {
       const scene = await loadFixture(takenOver);
       const { rollup, thief, prover } = scene;
       const layer2 = await scene.layer2.copy();
@@ -373,7 +373,7 @@ describe("Mainnet values: the roles", () => {
       await expect(bank.claimExit(batch, exit)).to.changeEtherBalance(user, BNB);
     });
 
-    it("cannot stop a new signer set, a slash or a validator from leaving", async () => {
+    it("cannot stop a signer set rotation, a slashing or a validator's exit", async () => {
       const { deployment, gateway, registry, nodes, attesters, operators } = await loadFixture(shutDown);
       await expect(registry.publishEpoch()).to.emit(gateway, "EpochRotated");
       // The second slash is a third of the set, so the registry also tries, and fails, to pause the lanes.

@@ -40,9 +40,9 @@ async function forceEntry(layer2: Layer2): Promise<bigint> {
   return layer2.now();
 }
 
-describe("Mainnet values: the rollup", () => {
-  describe("the challenge window", () => {
-    it("accepts a fraud proof in the last second of seven days, and splits the 100 BNB bond in half", async () => {
+describe("Rollup: deadlines and prices with mainnet parameters", () => {
+  describe("challenge period", () => {
+    it("accepts a fraud proof in the last second of seven days, burns half of the 100 BNB bond and owes the prover the rest", async () => {
       const { rollup, layer2, prover } = await load();
       const invalid = await postInvalid(layer2);
       await commit(layer2.fixture, invalid, 0);
@@ -54,7 +54,7 @@ describe("Mainnet values: the rollup", () => {
       expect((await rollup.head()).number).to.equal(1);
     });
 
-    it("rejects a fraud proof after seven days", async () => {
+    it("reverts a fraud proof with BatchIsFinal after seven days", async () => {
       const { rollup, layer2, prover } = await load();
       const invalid = await postInvalid(layer2);
       await commit(layer2.fixture, invalid, 0);
@@ -64,7 +64,7 @@ describe("Mainnet values: the rollup", () => {
       await expect(late).to.be.revertedWithCustomError(rollup, "BatchIsFinal");
     });
 
-    it("pays a withdrawal after seven days, even if the validators certify its batch at once", async () => {
+    it("pays a withdrawal only after seven days, even if the validators certify its batch immediately", async () => {
       const { rollup, bank, layer2, stranger, wallets } = await load();
       await deposit(layer2, bank, stranger, AMOUNT);
       await forceWithdrawal(layer2, stranger, AMOUNT);
@@ -76,7 +76,7 @@ describe("Mainnet values: the rollup", () => {
       await expect(paid).to.changeEtherBalance(stranger, AMOUNT);
     });
 
-    it("certifies a batch only with four of five signatures from a set that has not expired", async () => {
+    it("certifies a batch only with four of five validator signatures from a signer set that has not expired", async () => {
       const { rollup, gateway, layer2, wallets } = await load();
       const { batch, hash } = layer2.latest;
       const digest = await rollup.certificateDigest(hash, batch.number, 1);
@@ -87,7 +87,7 @@ describe("Mainnet values: the rollup", () => {
       await expect(certify(0b1111n)).to.be.revertedWithCustomError(rollup, "CertificateFromOldEpoch");
     });
 
-    it("holds a leaving poster's bond for seven days, during which it cannot post", async () => {
+    it("holds a departing sequencer's bond for seven days, during which it cannot post batches", async () => {
       const { layer2, sequencer, ...fixture } = await load();
       const rollup = fixture.rollup.connect(sequencer);
       const announcedAt = await timeOf(rollup.announceLeaving());
@@ -137,7 +137,7 @@ describe("Mainnet values: the rollup", () => {
   });
 
   describe("the sequencer", () => {
-    it("cannot skip an entry that is an hour old, even with a batch timestamp from before the hour ended", async () => {
+    it("cannot skip an L1 queue entry that is an hour old, even by backdating the batch", async () => {
       const { rollup, layer2, sequencer } = await load();
       const due = (await forceEntry(layer2)) + HOUR;
       const skipping = postAt(layer2, sequencer, due, 0n, { time: due - 15n * MINUTE });
@@ -145,13 +145,13 @@ describe("Mainnet values: the rollup", () => {
       await expect(postAt(layer2, sequencer, due + 1n, 1n)).to.emit(rollup, "BatchPosted");
     });
 
-    it("can leave an entry waiting for just under an hour", async () => {
+    it("can leave an L1 queue entry unprocessed for just under an hour", async () => {
       const { rollup, layer2, sequencer } = await load();
       const due = (await forceEntry(layer2)) + HOUR;
       await expect(postAt(layer2, sequencer, due - 1n)).to.emit(rollup, "BatchPosted");
     });
 
-    it("must include 128 overdue entries in a batch", async () => {
+    it("must include at least 128 overdue L1 queue entries in a batch if more are waiting", async () => {
       const { rollup, layer2, sequencer, stranger } = await load();
       const value = await rollup.forcePrice("0x");
       for (let entry = 0; entry < 129; entry++) await rollup.connect(stranger).force("0x", { value });
@@ -169,7 +169,7 @@ describe("Mainnet values: the rollup", () => {
       await expect(post(at + 2n, 15n * MINUTE)).to.emit(rollup, "BatchPosted");
     });
 
-    it("cannot postpone timeouts by holding the queue's clock back for more than an hour", async () => {
+    it("cannot postpone game timeouts by setting a batch's queueTime more than an hour in the past", async () => {
       const { rollup, layer2, sequencer } = await load();
       const at = (await layer2.now()) + 2n * HOUR;
       const post = (block: bigint, lag: bigint) => postAt(layer2, sequencer, block, 0n, { queueTime: block - lag });
@@ -178,8 +178,8 @@ describe("Mainnet values: the rollup", () => {
     });
   });
 
-  describe("open posting", () => {
-    it("begins a day after the last batch, and only for an account without code that has paid 100 BNB", async () => {
+  describe("permissionless batch posting", () => {
+    it("opens a day after the last batch, and only for an EOA that has paid the 100 BNB bond", async () => {
       const { rollup, layer2, other, stranger, vault: contract } = await load();
       const opensAt = layer2.latest.batch.postedAt + DAY;
       await expect(postAt(layer2, other, opensAt - 1n)).to.be.revertedWithCustomError(rollup, "PostingNotOpen");
@@ -194,7 +194,7 @@ describe("Mainnet values: the rollup", () => {
       await expect(contract.execute(rollup, call)).to.be.revertedWithCustomError(rollup, "NotPostedDirectly");
     });
 
-    it("begins a day after an entry was queued, even if the sequencer has posted since", async () => {
+    it("opens once an L1 queue entry has waited for a day, even if the sequencer has posted since", async () => {
       const { rollup, layer2, other } = await load();
       const queuedAt = await forceEntry(layer2);
       await time.increase(50n * MINUTE);
@@ -205,8 +205,8 @@ describe("Mainnet values: the rollup", () => {
     });
   });
 
-  describe("the freeze", () => {
-    it("is possible after eight days without a batch, and returns balances and waiting deposits", async () => {
+  describe("freeze", () => {
+    it("is allowed after eight days without a batch, and lets users recover balances and queued deposits", async () => {
       const { rollup, bank, layer2, stranger } = await load();
       await deposit(layer2, bank, stranger, AMOUNT);
       const { batch } = await layer2.run([segmentOf(1)]);
@@ -219,7 +219,7 @@ describe("Mainnet values: the rollup", () => {
       await expect(layer2.run([segmentOf(1)])).to.be.revertedWithCustomError(rollup, "RollupIsFrozen");
     });
 
-    it("cannot be held off with invalid batches", async () => {
+    it("cannot be postponed by posting invalid batches", async () => {
       const { rollup, layer2, other, prover } = await load();
       const { postedAt } = layer2.latest.batch;
       for (const [at, frozen] of [
@@ -237,15 +237,15 @@ describe("Mainnet values: the rollup", () => {
     });
   });
 
-  describe("the L1 queue's price", () => {
-    it("is 0.000055 BNB for a forced withdrawal, and 100 times as much at the peak", async () => {
+  describe("L1 queue pricing", () => {
+    it("charges about 0.000055 BNB for a forced withdrawal, and 100 times as much at peak congestion", async () => {
       const { rollup } = await load();
       const price = await rollup.forcePrice(encodeTransaction(withdraw(LEAF.balance, AMOUNT)));
       expect(price).to.be.closeTo(parseEther("0.000055"), parseEther("0.0000005"));
       expect(await rollup.PEAK_L1_QUEUE_GAS_PRICE()).to.equal(100n * (await rollup.l1QueueGasPrice()));
     });
 
-    it("makes an hour at the peak cost at least 50 BNB, whichever type of transaction is forced", async () => {
+    it("makes an hour of peak congestion cost an attacker at least 50 BNB, whichever transaction type is forced", async () => {
       const { rollup, layer2, stranger } = await load();
       for (let type = 0; type < 32; type++) {
         const peakPrice = 100n * (await rollup.forcePrice(Uint8Array.of(type)));
@@ -256,8 +256,8 @@ describe("Mainnet values: the rollup", () => {
     });
   });
 
-  describe("a halt of moves", () => {
-    it("needs eight days' notice, lasts at most 30 days, and leaves a day before the next", async () => {
+  describe("setMovesHalt", () => {
+    it("requires eight days' notice to halt game moves, limits a halt to 30 days, and requires a day between halts", async () => {
       const scene = await load();
       const { rollup, multisig } = scene;
       const manager = scene.manager.connect(multisig);

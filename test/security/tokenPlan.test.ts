@@ -99,8 +99,8 @@ async function emptyEcosystemVault({ mainnet, cos, ecosystemVault, reserves, thi
   await executeDelayed(mainnet, mainnet.multisig, payment);
 }
 
-describe("The token plan of the mainnet", () => {
-  it("assigns the whole supply in the deployment, and passes verify:state [TOKEN-8]", async () => {
+describe("COS token distribution with mainnet parameters", () => {
+  it("allocates the whole supply at deployment, and passes the verify:state task [TOKEN-8]", async () => {
     const scene = await loadFixture(deployed);
     const { cos, reserves, vesting } = scene;
     const holdings = [
@@ -120,7 +120,7 @@ describe("The token plan of the mainnet", () => {
     expect(await differences(scene.mainnet)).to.deep.equal([]);
   });
 
-  it("fails verification if any part has less COS than the plan gives it", async () => {
+  it("fails verification if a funded amount, reward rate or duration falls short of the token plan", async () => {
     const { mainnet, plan } = await loadFixture(deployed);
     const { release, streams, reserves } = plan;
     const token = {
@@ -145,7 +145,7 @@ describe("The token plan of the mainnet", () => {
   });
 
   for (const [route, takeOver] of Object.entries(TAKEOVERS)) {
-    it(`keeps 90% of the supply locked for 30 days if the multisig ${route} [TOKEN-8]`, async () => {
+    it(`keeps 90% of the supply locked for the first 30 days if a compromised multisig ${route} [TOKEN-8]`, async () => {
       const scene = await loadFixture(deployed);
       await takeOver(scene);
       const loot = await steal(scene, scene.start + EXPOSURE_SECONDS);
@@ -157,7 +157,7 @@ describe("The token plan of the mainnet", () => {
     });
   }
 
-  it("never exposes more than the documented amount after phases were moved forward [TOKEN-8]", async () => {
+  it("limits a six-year theft to the computed exposure, even if the attacker moves validator rewards to earlier phases [TOKEN-8]", async () => {
     const scene = await loadFixture(deployed);
     await TAKEOVERS["grants the roles to a thief"]!(scene);
     const seconds = 2_190n * DAY;
@@ -168,7 +168,7 @@ describe("The token plan of the mainnet", () => {
     expect(loot).to.be.within(total - groups - million(1.1), total - groups);
   });
 
-  it("pays all seven phases of validator rewards, although the ecosystem vault is empty [TOKEN-9]", async () => {
+  it("pays all seven phases of validator rewards even if the ecosystem vault is emptied [TOKEN-9]", async () => {
     const scene = await loadFixture(deployed);
     const { cos, releaseSchedule, mainnet, start } = scene;
     await emptyEcosystemVault(scene);
@@ -183,7 +183,7 @@ describe("The token plan of the mainnet", () => {
     expect(await cos.balanceOf(releaseSchedule)).to.equal(0n);
   });
 
-  it("pays both staking streams to their end, although the ecosystem vault is empty [TOKEN-9]", async () => {
+  it("pays the COS and node staking rewards to their end even if the ecosystem vault is emptied [TOKEN-9]", async () => {
     const scene = await loadFixture(deployed);
     const { cos, cosStaking, nodeStaking, mainnet, start } = scene;
     const staker = await fundedAccount("staker");

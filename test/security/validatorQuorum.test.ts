@@ -185,13 +185,13 @@ async function deployCrowded(): Promise<{ validators: Validators; needed: Map<nu
   return { validators, needed };
 }
 
-describe("Routes to a signing quorum, on the mainnet values", () => {
+describe("ValidatorRegistry: attempts to capture a signing quorum, with mainnet parameters", () => {
   /** The largest group of five validators that is not a quorum. */
   const THREE = [0, 1, 2];
   const threeKeys = THREE.map(keyOf);
 
-  describe("admission", () => {
-    it("takes more than two thirds of any possible number of validators [VAL-3]", async () => {
+  describe("admission of new validators", () => {
+    it("requires votes from more than two thirds of the validators, for every possible set size [VAL-3]", async () => {
       const { registry, mainnet } = await loadFixture(deployFive);
       const bps = Number(await registry.ADMISSION_BPS());
       for (const count of range(4, Number(await mainnet.deployment.nodeStaking!.CORE_CAP()) + 1)) {
@@ -199,7 +199,7 @@ describe("Routes to a signing quorum, on the mainnet values", () => {
       }
     });
 
-    it("is refused to three of five, and granted to the four that can already sign [VAL-3]", async () => {
+    it("reverts with TooFewVotes for three of five votes, and admits with four, which is already a signing quorum [VAL-3]", async () => {
       const validators = await loadFixture(deployFive);
       await validators.register(OUTSIDER);
       await validators.vote(THREE, OUTSIDER);
@@ -213,7 +213,7 @@ describe("Routes to a signing quorum, on the mainnet values", () => {
       expect(await validators.statusOf(OUTSIDER)).to.equal(STATUS.active);
     });
 
-    it("gains nothing from voters that leave, return or are slashed [VAL-3]", async () => {
+    it("does not let a minority admit a candidate by having its voters leave, return or get slashed [VAL-3]", async () => {
       const validators = await loadFixture(deployFive);
       const first = await validators.as(0);
       await validators.register(OUTSIDER);
@@ -226,7 +226,7 @@ describe("Routes to a signing quorum, on the mainnet values", () => {
       await validators.expectNotAdmitted(OUTSIDER);
     });
 
-    it("is not bypassed by a spare genesis operator after the launch, even if its allies step aside", async () => {
+    it("does not admit an unused genesis operator with too few votes after the genesis period, even if its allies leave", async () => {
       const validators = await loadFixture(deployFive);
       await time.increaseTo(await validators.registry.genesisEndsAt());
       for (const index of [0, 1]) await (await validators.as(index)).revoke();
@@ -247,13 +247,13 @@ describe("Routes to a signing quorum, on the mainnet values", () => {
       return validators;
     }
 
-    it("cannot be started by fewer than a quorum [VAL-9]", async () => {
+    it("reverts with NoQuorum if fewer than a quorum of validators open a liveness check [VAL-9]", async () => {
       const validators = await loadFixture(deployFive);
       const liveness = validators.mainnet.deployment.liveness!;
       await expect(validators.openCheck(THREE)).to.be.revertedWithCustomError(liveness, "NoQuorum");
     });
 
-    it("does not let three of five admit an account while the fifth can return [VAL-3]", async () => {
+    it("does not let three of five validators admit a candidate while a jailed validator can still return [VAL-3]", async () => {
       const validators = await loadFixture(deployJailed);
       expect(await validators.statusOf(4)).to.equal(STATUS.inactive);
       await validators.register(OUTSIDER);
@@ -261,14 +261,14 @@ describe("Routes to a signing quorum, on the mainnet values", () => {
       await validators.expectNotAdmitted(OUTSIDER);
     });
 
-    it("lowers the quorum by one signature without any notice, which is a known issue", async () => {
+    it("lowers the quorum from four signatures to three without a delay, which is a known issue", async () => {
       const validators = await loadFixture(deployJailed);
       await validators.registry.publishEpoch();
       await validators.forge(threeKeys);
       await validators.expectNoQuorum(threeKeys.slice(1));
     });
 
-    it("can be undone for seven days, during which the collateral can be slashed [VAL-5]", async () => {
+    it("lets a jailed validator unjail for seven days, during which its collateral can be slashed [VAL-5]", async () => {
       const validators = await loadFixture(deployJailed);
       const { registry, mainnet } = validators;
       const jailed = await validators.as(4);
@@ -284,8 +284,8 @@ describe("Routes to a signing quorum, on the mainnet values", () => {
     });
   });
 
-  describe("replacing keys", () => {
-    it("gives an operator one signature in each of two overlapping epochs [VAL-6]", async () => {
+  describe("replacing signing keys", () => {
+    it("never counts an operator's old and new keys in the same epoch, and rejects the old epoch after the overlap [VAL-6]", async () => {
       const validators = await loadFixture(deployFive);
       const { registry, gateway } = validators;
       const newKeys = THREE.map((index) => namedWallet(`second key ${index}`));
@@ -302,7 +302,7 @@ describe("Routes to a signing quorum, on the mainnet values", () => {
       await expect(validators.forge(oldQuorum, 1n)).to.be.revertedWithCustomError(gateway, "EpochNotAccepted");
     });
 
-    it("leaves 15 days to slash a departed validator after its last signer set has expired anywhere", async () => {
+    it("keeps a departed validator's collateral slashable for 15 days after its last signer set expires", async () => {
       const validators = await loadFixture(deployFive);
       const { registry, mainnet } = validators;
       const operator = await operatorOf(0);
@@ -323,7 +323,7 @@ describe("Routes to a signing quorum, on the mainnet values", () => {
       return new Validators({ ...mainnet, deployment: await withRemoteGateway(mainnet) });
     }
 
-    it("is impossible while the set is valid", async () => {
+    it("reverts with EpochStillValid while the signer set has not expired", async () => {
       const validators = await loadRemote();
       await expect(validators.restore([...threeKeys, ownKeys[0]!])).to.be.revertedWithCustomError(
         validators.gateway,
@@ -331,7 +331,7 @@ describe("Routes to a signing quorum, on the mainnet values", () => {
       );
     });
 
-    it("gives no quorum to the multisig and one validator, but does with two, which is a known issue", async () => {
+    it("gives no quorum to the multisig colluding with one validator, but does with two, which is a known issue", async () => {
       const validators = await loadRemote();
       await time.increase(7n * DAY);
       await expect(validators.restore([keyOf(0), keyOf(4), ...ownKeys.slice(0, 2)])).to.be.revertedWithCustomError(
@@ -344,10 +344,10 @@ describe("Routes to a signing quorum, on the mainnet values", () => {
     });
   });
 
-  describe("admission by recovery", () => {
+  describe("admitByRecovery", () => {
     const ACCOMPLICES = range(OUTSIDER, OUTSIDER + 4);
 
-    it("gives no seat to the multisig and one of five validators [VAL-14]", async () => {
+    it("reverts with TooFewVotes if only the multisig and one of five validators back the candidate [VAL-14]", async () => {
       const validators = await loadFixture(deployFive);
       await expect(validators.recover([0], [OUTSIDER])).to.be.revertedWithCustomError(
         validators.registry,
@@ -355,14 +355,14 @@ describe("Routes to a signing quorum, on the mainnet values", () => {
       );
     });
 
-    it("gives a quorum to the multisig and two of five validators, which is a known issue", async () => {
+    it("lets the multisig and two of five validators admit enough accomplices to form a quorum, which is a known issue", async () => {
       const validators = await loadFixture(deployFive);
       await validators.recover([0, 1], ACCOMPLICES);
       await validators.publishWhenAllowed();
       await validators.forge([0, 1, ...ACCOMPLICES].map(keyOf));
     });
 
-    it("waits 16 days, and cannot be called directly or by the guardian [VAL-14]", async () => {
+    it("requires the multisig's 16-day timelock, and reverts for a direct call or for the guardian [VAL-14]", async () => {
       const validators = await loadFixture(deployFive);
       const { registry, manager, mainnet } = validators;
       const candidate = await operatorOf(OUTSIDER);
@@ -394,13 +394,13 @@ describe("Routes to a signing quorum, on the mainnet values", () => {
   });
 
   describe("with a full active set", () => {
-    it("never admits with fewer votes than the gateway's quorum, and counts members on standby [VAL-3]", async () => {
+    it("never needs fewer admission votes than the gateway's quorum, and counts standby validators [VAL-3]", async () => {
       const { needed } = await loadFixture(deployCrowded);
       for (const [count, votes] of needed) expect(votes, `${count} members`).to.be.at.least(quorumOf(count));
       expect([6, 21, 23].map((count) => needed.get(count))).to.deep.equal([5n, 15n, 16n]);
     });
 
-    it("sells seats for COS only to members, so that a quorum still takes 14 of them [VAL-4]", async () => {
+    it("lets delegated COS move only admitted validators into the active set, so a quorum still takes 14 of them [VAL-4]", async () => {
       const { validators } = await loadFixture(deployCrowded);
       const { registry, mainnet } = validators;
       const buyer = await fundedAccount("buyer");
@@ -427,7 +427,7 @@ describe("Routes to a signing quorum, on the mainnet values", () => {
   });
 });
 
-describe("Recovery of the validator set, on the mainnet values", () => {
+describe("ValidatorRegistry: recovering the validator set, with mainnet parameters", () => {
   const NEWCOMERS = range(OUTSIDER, OUTSIDER + 4);
 
   describe("after four of five validators were slashed", () => {
@@ -440,7 +440,7 @@ describe("Recovery of the validator set, on the mainnet values", () => {
       return validators;
     }
 
-    it("reverts with WrongCaller if the slashed keys renew their set on the home gateway [VAL-15]", async () => {
+    it("reverts with WrongCaller if the slashed keys sign a rotation that renews their set on the BSC gateway [VAL-15]", async () => {
       const validators = await loadFixture(deploySlashed);
       const { gateway } = validators;
       await time.increase(6n * DAY);
@@ -451,13 +451,13 @@ describe("Recovery of the validator set, on the mainnet values", () => {
       await expect(renewal).to.be.revertedWithCustomError(gateway, "WrongCaller");
     });
 
-    it("reverts with WrongCaller if RECOVERY reinstalls the slashed keys on the home gateway [VAL-15]", async () => {
+    it("reverts with WrongCaller if the RECOVERY role restores the slashed keys on the BSC gateway [VAL-15]", async () => {
       const validators = await loadFixture(deploySlashed);
       await time.increase(7n * DAY);
       await expect(validators.restore(slashedKeys)).to.be.revertedWithCustomError(validators.gateway, "WrongCaller");
     });
 
-    it("accepts no certificate, liveness check or delivery from the slashed keys [VAL-16]", async () => {
+    it("accepts no batch certificate, liveness check or message delivery signed by the slashed keys [VAL-16]", async () => {
       const validators = await loadFixture(deploySlashed);
       const { gateway, mainnet } = validators;
       const { rollup } = mainnet.deployment.rollup!;
@@ -469,7 +469,7 @@ describe("Recovery of the validator set, on the mainnet values", () => {
       await expect(validators.forge(slashedKeys)).to.be.revertedWithCustomError(gateway, "LanePaused");
     });
 
-    it("delivers messages again once the multisig and the last validator have admitted three [VAL-14]", async () => {
+    it("delivers messages again once the multisig and the remaining validator have admitted three new validators [VAL-14]", async () => {
       const validators = await loadFixture(deploySlashed);
       const { gateway, registry, mainnet } = validators;
       const newcomers = NEWCOMERS.slice(0, 3);
@@ -483,7 +483,7 @@ describe("Recovery of the validator set, on the mainnet values", () => {
       await expect(validators.forge(slashedKeys, 1n)).to.be.revertedWithCustomError(gateway, "EpochNotAccepted");
     });
 
-    it("lets the multisig alone choose the next set if the last validator is slashed too [VAL-14]", async () => {
+    it("lets the multisig alone choose the next validators if the remaining one is slashed too [VAL-14]", async () => {
       const validators = await loadFixture(deploySlashed);
       await validators.slash([4]);
       await validators.recover([], NEWCOMERS);
@@ -494,7 +494,7 @@ describe("Recovery of the validator set, on the mainnet values", () => {
     });
   });
 
-  it("admits nobody if a quorum added idle members before it was slashed, which is a known issue [VAL-14]", async () => {
+  it("cannot admit anyone if a malicious quorum admitted non-voting validators before being slashed, which is a known issue [VAL-14]", async () => {
     const validators = await loadFixture(deployFive);
     const hostile = [0, 1, 2, 3];
     const idle = [OUTSIDER, OUTSIDER + 1];
@@ -510,7 +510,7 @@ describe("Recovery of the validator set, on the mainnet values", () => {
     await expect(recovery).to.be.revertedWithCustomError(validators.registry, "TooFewVotes");
   });
 
-  it("outvotes and jails two of five validators that refuse to sign or have lost all their keys [VAL-14]", async () => {
+  it("regains a quorum by admitting a new validator if two of five stop signing, and then jails those two [VAL-14]", async () => {
     const validators = await loadFixture(deployFive);
     const working = [0, 1, 2];
     await validators.expectNoQuorum(working.map(keyOf));
@@ -529,7 +529,7 @@ describe("Recovery of the validator set, on the mainnet values", () => {
     await expect(validators.openCheck([0, 1, ...NEWCOMERS])).to.not.be.reverted;
   });
 
-  it("publishes a set again if so many validators have left that two remain [VAL-14]", async () => {
+  it("publishes a signer set again by admitting new validators after all but two have left [VAL-14]", async () => {
     const validators = await loadFixture(deployFive);
     const { registry } = validators;
     for (const index of [2, 3, 4]) await (await validators.as(index)).revoke();

@@ -132,7 +132,7 @@ async function delegate(scene: Scene, validator: Signer, amount: bigint): Promis
 
 const isPaused = async ({ gateway }: Scene): Promise<boolean> => (await gateway.laneState(REMOTE_CHAIN)).paused;
 
-describe("Mainnet values: validators and the bridge", () => {
+describe("Validator and bridge security thresholds with mainnet parameters", () => {
   describe("signer sets", () => {
     it("rounds the quorum up, so that three of five validators cannot deliver a message", async () => {
       const scene = await loadFixture(fiveValidators);
@@ -141,7 +141,7 @@ describe("Mainnet values: validators and the bridge", () => {
       await expect(deliver(scene, attesters.slice(1))).to.emit(gateway, "BatchDelivered");
     });
 
-    it("accepts a set's signatures for seven days and not a second longer", async () => {
+    it("accepts a signer set's signatures for seven days and not a second longer", async () => {
       const scene = await loadFixture(fiveValidators);
       const { gateway, publishedAt } = scene;
       const quorum = scene.attesters.slice(1);
@@ -155,7 +155,7 @@ describe("Mainnet values: validators and the bridge", () => {
       await expect(late).to.be.revertedWithCustomError(gateway, "EpochNotAccepted");
     });
 
-    it("rejects a rotation on a remote chain once the set has expired", async () => {
+    it("reverts a rotation on a remote chain with EpochNotAccepted once the signer set has expired", async () => {
       const scene = await loadRemote(fiveValidators);
       const { gateway, attesters, publishedAt } = scene;
       const renewal = sendAt(publishedAt + 7n * DAY + 1n, () =>
@@ -164,13 +164,13 @@ describe("Mainnet values: validators and the bridge", () => {
       await expect(renewal).to.be.revertedWithCustomError(gateway, "EpochNotAccepted");
     });
 
-    it("does not let a quorum install a set that is valid for more than seven days", async () => {
+    it("does not let a quorum install a signer set that is valid for more than seven days", async () => {
       const scene = await loadRemote(fiveValidators);
       const install = () => rotate(scene, scene.attesters.slice(1), scene.publishedAt + 8n * DAY);
       await expectRevertsUntil(scene.publishedAt + DAY, install, scene.gateway, "ValidityOutOfRange");
     });
 
-    it("limits signed rotations to one every six hours, once a week of unused rotations is spent", async () => {
+    it("limits rotations to one every six hours once a week's allowance of unused rotations is spent", async () => {
       const scene = await loadRemote(fiveValidators);
       const validUntil = scene.publishedAt + DAY;
       const first = await timeOf(rotate(scene, scene.attesters.slice(1), validUntil));
@@ -179,7 +179,7 @@ describe("Mainnet values: validators and the bridge", () => {
       await expectRevertsUntil(first + 6n * HOUR, again, scene.gateway, "RotationTooEarly");
     });
 
-    it("publishes a changed set after 12 hours, and accepts the old set for one more hour", async () => {
+    it("publishes a changed signer set no sooner than 12 hours after the last, and accepts the old set for one more hour", async () => {
       const scene = await loadFixture(fiveValidators);
       const { gateway, registry, operators, attesters, publishedAt } = scene;
       await registry.connect(operators[0]).revoke();
@@ -193,7 +193,7 @@ describe("Mainnet values: validators and the bridge", () => {
       await expect(late).to.be.revertedWithCustomError(gateway, "EpochNotAccepted");
     });
 
-    it("does not let RECOVERY replace a set until it has expired, or make it expire early", async () => {
+    it("does not let the RECOVERY role replace a signer set before it expires, or make it expire early", async () => {
       const scene = await loadRemote(fiveValidators);
       const { gateway, multisig, publishedAt } = scene;
       const manager = scene.deployment.accessManager.connect(multisig);
@@ -205,7 +205,7 @@ describe("Mainnet values: validators and the bridge", () => {
       await expectRevertsUntil(publishedAt + 7n * DAY + 1n, restore, gateway, "EpochStillValid");
     });
 
-    it("does not publish a set of three", async () => {
+    it("reverts with TooFewOperators when publishing a signer set of only three validators", async () => {
       const scene = await loadFixture(fiveValidators);
       const { registry, operators } = scene;
       await registry.connect(operators[0]).revoke();
@@ -215,7 +215,7 @@ describe("Mainnet values: validators and the bridge", () => {
   });
 
   describe("stakes and slashing", () => {
-    it("takes 100 BNB and 20% of the delegations for conflicting statements, even from those who leave", async () => {
+    it("slashes 100 BNB and 20% of delegations for equivocation, even if the validator and delegator are leaving", async () => {
       const scene = await loadFixture(fiveValidators);
       const { registry, slashing, nodes, delegation, cos, user, multisig } = scene;
       const validator = scene.operators[0]!;
@@ -230,7 +230,7 @@ describe("Mainnet values: validators and the bridge", () => {
       await expect(nodes.sweepSlashed()).to.changeEtherBalance(multisig, parseEther("100"));
     });
 
-    it("takes 100 BNB for a single false statement about the home gateway, and nothing for a true one", async () => {
+    it("slashes 100 BNB for one signed lane header that contradicts the BSC gateway's state, and nothing for a valid one", async () => {
       const { gateway, slashing, nodes, attesters, target } = await loadFixture(fiveValidators);
       const { outAcc } = await gateway.laneState(REMOTE_CHAIN);
       const prove = (acc: string) => {
@@ -252,7 +252,7 @@ describe("Mainnet values: validators and the bridge", () => {
       await expect(paid).to.changeEtherBalance(user, value);
     });
 
-    it("holds collateral beyond its two years until 15 days after the validator's last set expires", async () => {
+    it("holds a validator's collateral past its two-year lock until 15 days after its last signer set expires", async () => {
       const scene = await loadFixture(fiveValidators);
       const { registry, nodes } = scene;
       const validator = scene.operators[0]!;
@@ -270,7 +270,7 @@ describe("Mainnet values: validators and the bridge", () => {
       await expect(paid).to.changeEtherBalance(validator, parseEther("100"));
     });
 
-    it("accepts evidence against a former validator for as long as its collateral is not withdrawn", async () => {
+    it("accepts slashing evidence against a former validator as long as its collateral is not withdrawn", async () => {
       const { registry, slashing, nodes, operators, attesters } = await loadFixture(fiveValidators);
       await registry.connect(operators[0]).revoke();
       await sendAt(await registry.closableAt(operators[0]!), () => registry.close(operators[0]!));
@@ -293,7 +293,7 @@ describe("Mainnet values: validators and the bridge", () => {
   });
 
   describe("lanes", () => {
-    it("stops messages at once when the guardian pauses it, but not the renewal of the signer set", async () => {
+    it("blocks sending and delivery immediately when the guardian pauses all lanes, but still allows a signer set rotation", async () => {
       const scene = await loadFixture(fiveValidators);
       const { gateway, guardian } = scene;
       const quorum = scene.attesters.slice(1);
@@ -336,7 +336,7 @@ describe("Mainnet values: validators and the bridge", () => {
       return deliver(scene, scene.attesters.slice(1), remote);
     }
 
-    it("releases at most 1,000 tokens at once to a forging quorum, and twice that within a day", async () => {
+    it("releases at most 1,000 tokens at once to a quorum that forges transfers, and another 1,000 a day later", async () => {
       const scene = await loadFixture(withLockbox);
       const remote = new RemoteChain(scene.target);
       const limit = parseEther("1000");
@@ -348,7 +348,7 @@ describe("Mainnet values: validators and the bridge", () => {
       expect(await scene.cos.balanceOf(RECIPIENT)).to.equal(2n * limit);
     });
 
-    it("applies a higher limit only after two days, even if its admin first sets that delay to zero", async () => {
+    it("applies a higher rate limit only after two days, even if its admin first sets the admin delay to zero", async () => {
       const scene = await loadFixture(withLockbox);
       const lockbox = scene.lockbox.connect(scene.multisig);
       const remote = new RemoteChain(scene.target);
@@ -363,7 +363,7 @@ describe("Mainnet values: validators and the bridge", () => {
   });
 
   describe("a full set of 21 validators", () => {
-    it("rejects a message from 13, even if they repeat a signature or claim a 22nd signer", async () => {
+    it("rejects a delivery signed by 13 validators, even if they repeat a signature or claim a 22nd signer", async () => {
       const scene = await loadFixture(fullSet);
       const { gateway } = scene;
       const lowest = (await gateway.signersOf(2)).slice(0, 13);
@@ -383,14 +383,14 @@ describe("Mainnet values: validators and the bridge", () => {
       }
     });
 
-    it("delivers a message, once, while a third refuses to sign", async () => {
+    it("delivers a message exactly once with 14 signatures, while the other third withholds theirs", async () => {
       const scene = await loadFixture(fullSet);
       const delivery = encodeDelivery(await deliveryBy(scene, scene.attesters.slice(7)));
       await expect(scene.gateway.deliver(delivery)).to.emit(scene.gateway, "BatchDelivered");
       await expect(scene.gateway.deliver(delivery)).to.be.revertedWithCustomError(scene.gateway, "NothingToDeliver");
     });
 
-    it("needs 14 to install a signer set of their own on a remote chain", async () => {
+    it("requires 14 validators' signatures to install an attacker's signer set on a remote chain", async () => {
       const scene = await loadRemote(fullSet);
       const quorum = scene.attesters.slice(7);
       const validUntil = scene.publishedAt + DAY;
@@ -401,7 +401,7 @@ describe("Mainnet values: validators and the bridge", () => {
       await expect(rotate(scene, quorum, validUntil)).to.emit(scene.gateway, "EpochRotated");
     });
 
-    it("takes 100 BNB from each of 14 that sign a rotation to a signer set of their own", async () => {
+    it("slashes 100 BNB from each of 14 validators that sign a rotation to an attacker's signer set", async () => {
       const scene = await loadFixture(fullSet);
       const rotation = await rotationTo(scene, OUTSIDERS.slice(0, 4), scene.publishedAt + DAY);
       for (const key of scene.attesters.slice(7)) {
@@ -410,7 +410,7 @@ describe("Mainnet values: validators and the bridge", () => {
       expect(await scene.nodes.unswept()).to.equal(parseEther("1400"));
     });
 
-    it("does not let RECOVERY give a quorum to 7 of the last validators, in one step or in two", async () => {
+    it("does not let the RECOVERY role restore an expired signer set so that 7 validators form a quorum, in one step or two", async () => {
       const scene = await loadRemote(fullSet);
       const { gateway, multisig, attesters } = scene;
       const restore = async (keys: readonly Wallet[]): Promise<void> => {
@@ -428,7 +428,7 @@ describe("Mainnet values: validators and the bridge", () => {
       await expect(restore(smallest)).to.be.revertedWithCustomError(gateway, "TooFewSignersRetained");
     });
 
-    it("lets RECOVERY give a quorum to 8 of the last validators after an expiry", async () => {
+    it("lets the RECOVERY role restore an expired signer set so that 8 validators and its own keys form a quorum", async () => {
       const scene = await loadRemote(fullSet);
       const { attesters, publishedAt } = scene;
       const accomplices = [...attesters.slice(0, 8), ...OUTSIDERS.slice(0, 6)];
@@ -438,7 +438,7 @@ describe("Mainnet values: validators and the bridge", () => {
       await expect(deliver(scene, accomplices)).to.emit(scene.gateway, "BatchDelivered");
     });
 
-    it("pauses the lanes at the seventh slash in one signer set, and not before", async () => {
+    it("pauses all lanes when the seventh validator of one signer set is slashed, and not before", async () => {
       const scene = await loadFixture(fullSet);
       for (const key of scene.attesters.slice(0, 7)) {
         expect(await isPaused(scene)).to.equal(false);
@@ -447,7 +447,7 @@ describe("Mainnet values: validators and the bridge", () => {
       expect(await isPaused(scene)).to.equal(true);
     });
 
-    it("pauses the lanes at the sixth slash if a smaller set is published after each", async () => {
+    it("pauses all lanes at the sixth slashing if a smaller signer set is published after each one", async () => {
       const scene = await loadFixture(fullSet);
       for (const key of scene.attesters.slice(0, 6)) {
         expect(await isPaused(scene)).to.equal(false);

@@ -8,17 +8,17 @@ import { ROUTES } from "../../services/indexer/api/routes/routes";
 import { sharedEndpointWarnings } from "../../services/supervisor/siteFindings";
 import { CONTRACT, FLOODS, call, startSite, times } from "../support/scenes/publicSite";
 
-describe("A site's public limits", () => {
+describe("Site services: limits on public traffic", () => {
   const closables: Closable[] = [];
   afterEach(async () => {
     for (const { close } of closables.splice(0)) await close();
   });
 
-  it("divides one total of RPC calls between the services [WEB-4]", () => {
+  it("assigns the services shares of the RPC call budget that add up to 100% [WEB-4]", () => {
     expect(Object.values(RPC_PERCENT).reduce((sum, percent) => sum + percent, 0)).to.equal(100);
   });
 
-  it("sends the calls that a visitor causes in any service only to the visitors' endpoint [WEB-4]", async () => {
+  it("sends RPC calls caused by visitors only to the RPC endpoint reserved for visitors, in every service [WEB-4]", async () => {
     const started = await startSite(closables);
     const { calls, from, site } = started;
     for (const [service, floodOf] of Object.entries(FLOODS)) {
@@ -31,7 +31,7 @@ describe("A site's public limits", () => {
     expect(sharedEndpointWarnings(site)).to.deep.equal([]);
   });
 
-  it("keeps the site's own endpoint from every route of the indexer, and from the other servers [WEB-4]", async () => {
+  it("never uses the site's own RPC endpoint in an indexer route, or passes it to the public servers [WEB-4]", async () => {
     const { site, own, calls, from, send } = await startSite(closables);
     const samples = ["31337", CONTRACT, ZeroHash, "0x12345678"];
     for (const [at, { path, input }] of ROUTES.entries()) {
@@ -48,14 +48,14 @@ describe("A site's public limits", () => {
     expect(configs).not.to.contain(`"${own}"`);
   });
 
-  it("makes doctor warn if there is no endpoint for visitors [WEB-4]", async () => {
+  it("makes the doctor command warn if no separate RPC endpoint is configured for visitors [WEB-4]", async () => {
     const started = await startSite(closables, { hasVisitorUrl: false });
     await FLOODS.indexer?.(started)(started.from(1), 0);
     expect(started.calls.own).to.be.above(0);
     expect(sharedEndpointWarnings(started.site)).to.have.length(1);
   });
 
-  it("serves thirty players at one address by default, while a classmate floods it [WEB-6]", async () => {
+  it("serves 30 players behind one IP address with the default limits, while another client there floods the site [WEB-6]", async () => {
     const { origin, from, send } = await startSite(closables);
     const batch = (first: number, count: number) => times(count, (at) => call(first + at));
     const flood = await Promise.all(times(40, (n) => send(from(1, 99), "/rpc", batch(50 * n, 50))));

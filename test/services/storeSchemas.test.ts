@@ -47,7 +47,7 @@ const STORES: Readonly<Record<string, (at: StoreLocation) => Promise<unknown>>> 
 };
 
 for (const kind of ["SQLite", "PostgreSQL"]) {
-  describe(`All stores in one ${kind} database`, () => {
+  describe(`Schema migrations of all services in one ${kind} database`, () => {
     let server: LocalPostgres | undefined;
     let at: StoreLocation;
     let engine: SqlEngine;
@@ -75,7 +75,7 @@ for (const kind of ["SQLite", "PostgreSQL"]) {
     });
 
     for (const [table, open] of Object.entries(STORES)) {
-      it(`reject a newer or a foreign migration in ${table}, and leave it as it is`, async () => {
+      it(`refuses to open if ${table} lists a newer or unknown migration, and leaves the newer version unchanged`, async () => {
         await run(`insert into ${table} select max(version) + 1, 'later' from ${table}`);
         const newer = await run(`select * from ${table}`);
         expect(await codeOf(open(at))).to.equal("DATA_TOO_NEW");

@@ -20,7 +20,7 @@ const deployed = (...names: readonly string[]) =>
   Object.fromEntries(names.map((name) => [name, { address: ADDRESS, block: 0 }]));
 const log = createLog({ operator: "test", level: "error" }, process.stdout);
 
-describe("A deployment without applications", () => {
+describe("Site services: deployment without optional applications", () => {
   const closables: Closable[] = [];
   afterEach(async () => {
     for (const each of closables.splice(0)) await each.close();
@@ -34,7 +34,7 @@ describe("A deployment without applications", () => {
       keeper: { sender: { privateKey: id("keeper") } },
     });
 
-  it("is described to the web app with exactly the contracts that it has", () => {
+  it("passes only the deployed contracts to the web app", () => {
     const contracts = appContracts({ contracts: deployed(...CORE) });
     expect(contracts).to.have.all.keys(CORE);
     expect(() => requireContract(contracts, "World")).to.throw(RangeError);
@@ -43,7 +43,7 @@ describe("A deployment without applications", () => {
     expect(optionalContracts(withApps)).to.include({ World: ADDRESS, EAS: ADDRESS }).and.not.have.property("COSToken");
   });
 
-  it("has an indexer whose application routes respond with APP_NOT_DEPLOYED", async () => {
+  it("responds with 404 APP_NOT_DEPLOYED on the indexer routes of every optional application", async () => {
     const deploymentFile = { chainId: 31_337, contracts: deployed(...CORE), handedOver: true };
     const indexer = await runIndexer([{ name: "home", rpcUrls: [NOWHERE], finality: "latest", deploymentFile }], {
       follow: false,
@@ -60,7 +60,7 @@ describe("A deployment without applications", () => {
     expect(await indexer.get("/search?q=nobody")).to.deep.equal([]);
   });
 
-  it("has a keeper that serves the routes of polls only if they are deployed", async () => {
+  it("serves the keeper's poll routes only if the Polls contract is deployed", async () => {
     for (const [names, status] of [
       [[], 404],
       [["Polls"], 200],
@@ -72,7 +72,7 @@ describe("A deployment without applications", () => {
     }
   });
 
-  it("has a file server that finds no parcels, creations or listed files, without calling the chain", async () => {
+  it("finds no parcels, creations or pinned files in the file server, without calling the chain", async () => {
     const request = () => Promise.reject(new Error("The file server must not call the chain."));
     const chain = chainAt({ request, addressOf: async () => undefined }, log);
     const found = [await chain.sceneAt(0, 0), await chain.creationOf("1"), await chain.listingOf(ZeroAddress, "")];

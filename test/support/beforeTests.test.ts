@@ -41,12 +41,12 @@ function runInParallel(source: string): string {
   return spawnSync(process.execPath, args, { encoding: "utf8", env: { ...process.env, FORBID_ANVIL: "" } }).stdout;
 }
 
-describe("a parallel test run", () => {
+describe("Mocha setup for parallel test runs", () => {
   it("fails a test outside test/e2e that starts anvil", () => {
     expect(runInParallel(STARTING_ANVIL)).to.include("1 failing").and.include("FORBID_ANVIL");
   });
 
-  it("names the tests and hooks whose errors hold a bigint, and keeps the other results of their file", () => {
+  it("reports failed tests and hooks whose errors contain a bigint, and keeps the file's other results", () => {
     const stdout = runInParallel(FAILING);
     expect(stdout).to.include("1 passing").and.include("2 failing");
     expect(stdout).to.include("1) fails").and.include('2) "before all" hook: prepares');

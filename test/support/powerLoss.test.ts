@@ -36,8 +36,8 @@ const passes = (check: Promise<void>): Promise<boolean> =>
     () => false,
   );
 
-describe("the simulated power loss", () => {
-  it("can keep a rename and lose or tear the content if the file was not flushed", async () => {
+describe("Power loss simulator (test helper)", () => {
+  it("can keep a rename but lose or corrupt the content if the file was not flushed", async () => {
     const contents = await contentsOf("new", async (disk) => {
       await disk.writeFile(join(disk.root, "old"), "abcd");
       await disk.rename(join(disk.root, "old"), join(disk.root, "new"));
@@ -61,7 +61,7 @@ describe("the simulated power loss", () => {
     expect(await survives("folder", ".")).to.equal(true);
   });
 
-  it("can lose a file that a killed process left, unless the next process flushes it", async () => {
+  it("can lose a file written by a killed process, unless the next process flushes it", async () => {
     const scenario = creation((disk) => createFile(disk, ["folder", "."]));
     expect(await passes(expectToSurvivePowerLossAfterCrash(scenario, async (disk) => disk.acknowledge(true)))).to.equal(
       false,

@@ -81,7 +81,7 @@ const BOB = "0x70997970C51812dc3A010C7d01b50e0d17dc79C8";
 
 describe("airdrop tasks", () => {
   describe("airdrop:build", () => {
-    it("gives the same bytes for the same list, with or without heading, carriage returns and capitals", async () => {
+    it("writes an identical Merkle tree file regardless of the CSV's header row, line endings and letter case", async () => {
       const { file, bytes } = await build(`account,amount\n${ALICE},12.5\n${BOB},0.000000000000000001\n`);
       expect(file.total).to.equal("12500000000000000001");
       expect(file.entries.map(({ account, amount }) => [account, amount])).to.deep.equal([
@@ -98,7 +98,7 @@ describe("airdrop tasks", () => {
       expect(JSON.parse(bytes)).to.deep.equal(file);
     });
 
-    it("reads lists as spreadsheets and block explorers export them", async () => {
+    it("accepts CSV files in the formats that spreadsheets and block explorers export", async () => {
       const { bytes } = await build(`${ALICE},5\n${BOB},6`);
       for (const same of [
         `address,amount\n"${ALICE}","5"\n\n"${BOB}","6"\n\n`,
@@ -112,7 +112,7 @@ describe("airdrop tasks", () => {
       expect((await build(`${ALICE},${parseEther("5")}\n${BOB},${parseEther("6")}`, "wei")).bytes).to.equal(bytes);
     });
 
-    it("never guesses what an ambiguous list means", async () => {
+    it("rejects ambiguous amounts and columns with advice on how to fix them", async () => {
       for (const [text, advice, unit] of [
         [`${ALICE},${parseEther("5")}`, "--unit wei"],
         [`${ALICE},1.5`, "whole number of wei", "wei"],
@@ -129,7 +129,7 @@ describe("airdrop tasks", () => {
       }
     });
 
-    it("names every line that is wrong, and builds nothing", async () => {
+    it("reports every invalid CSV line, and writes no output file", async () => {
       const files = await folder();
       const swapped = ALICE.replace("f39F", "F39f");
       const lines = [
@@ -158,12 +158,12 @@ describe("airdrop tasks", () => {
       );
     });
 
-    it("names at most 20 lines", async () => {
+    it("reports at most 20 invalid lines", async () => {
       const words = await errorMessageOf(build("x\n".repeat(25)));
       expect(words).to.contain("line 20: ").and.contain("and 5 more").and.not.contain("line 21: ");
     });
 
-    it("refuses an empty list, one that is beyond counting, and files that it cannot read or write", async () => {
+    it("rejects an empty list, a total that overflows, and files that it cannot read or write", async () => {
       expect(await errorMessageOf(build("account,amount\n"))).to.contain("has no entries");
       expect(await errorMessageOf(build(`${ALICE},340282366920938463464\n`))).to.contain("line 1: the amounts sum to");
       const files = await folder();
@@ -177,7 +177,7 @@ describe("airdrop tasks", () => {
   });
 
   describe("airdrop:open", () => {
-    it("prints the multisig's calls where the caller has no role", async () => {
+    it("prints the calls for the multisig to send if the sender lacks the required role", async () => {
       const fixture = await loadFixture(home);
       const { multisig } = await parts();
       for (const step of ["schedule", "execute"]) {
@@ -192,7 +192,7 @@ describe("airdrop tasks", () => {
       expect([round.start, round.end]).to.deep.equal([fixture.start, fixture.end]);
     });
 
-    it("schedules both calls as the multisig, and executes them after the delay", async () => {
+    it("schedules the approval and the round's opening when run as the multisig, and executes them after the timelock", async () => {
       const fixture = await loadFixture(home);
       const first = await open(fixture, { from: "1" });
       expect([first.approval?.outcome, first.opening.outcome]).to.deep.equal(["scheduled", "scheduled"]);
@@ -202,7 +202,7 @@ describe("airdrop tasks", () => {
       expect(await fixture.token.airdrop.roundCount()).to.equal(1n);
     });
 
-    it("takes times in words", async () => {
+    it("accepts ISO 8601 dates for --start and --end", async () => {
       const fixture = await loadFixture(home);
       const at = (seconds: bigint): string => new Date(Number(seconds) * 1_000).toISOString();
       const { opening } = await open(fixture, { start: at(fixture.start), end: at(fixture.end) });
@@ -214,7 +214,7 @@ describe("airdrop tasks", () => {
       expect([start, end]).to.deep.equal([fixture.start, fixture.end]);
     });
 
-    it("refuses a window, a tree and a sum that cannot be", async () => {
+    it("rejects an invalid claim window, an invalid or modified tree file, and a total above the vault's balance", async () => {
       const fixture = await loadFixture(home);
       const rejected = async (change: Readonly<Record<string, string>>): Promise<string> =>
         errorMessageOf(open(fixture, change));
@@ -238,7 +238,7 @@ describe("airdrop tasks", () => {
   });
 
   describe("airdrop:claim", () => {
-    it("pays the sender, once", async () => {
+    it("pays the sender's allocation, and rejects a second claim", async () => {
       const { files, token, accounts } = await loadFixture(opened);
       const args = { tree: files.tree, round: "0" };
       const done = await run(files, "airdrop:claim", args);
@@ -249,7 +249,7 @@ describe("airdrop tasks", () => {
       );
     });
 
-    it("prints what another account has to sign, and pays it with its signature", async () => {
+    it("prints the typed data that another account must sign, and claims for that account with a valid signature", async () => {
       const { files, token, accounts } = await loadFixture(opened);
       const account = accounts[2] ?? "";
       const args = { tree: files.tree, round: "0", account };
@@ -275,7 +275,7 @@ describe("airdrop tasks", () => {
       expect(await token.cos.balanceOf(account)).to.equal(parseEther("102.5"));
     });
 
-    it("refuses what the round does not hold, before it sends", async () => {
+    it("rejects an unknown or ended round, an unlisted account, a malformed signature and the wrong tree file", async () => {
       const fixture = await loadFixture(opened);
       const { files } = fixture;
       const claim = (change: Readonly<Record<string, string>>): Promise<string> =>
@@ -291,7 +291,7 @@ describe("airdrop tasks", () => {
       expect(await claim({})).to.contain("ended at");
     });
 
-    it("refuses before the start", async () => {
+    it("rejects a claim before the round starts", async () => {
       const fixture = await loadFixture(home);
       await open(fixture, { from: "1" });
       await time.increase(61);
@@ -303,7 +303,7 @@ describe("airdrop tasks", () => {
 });
 
 describe("vesting:release", () => {
-  it("pays the beneficiary what has vested, whoever sends, until nothing is left", async () => {
+  it("lets any account release the vested tokens to the beneficiary, and fails once all are released", async () => {
     const { files, deployment } = await loadFixture(home);
     await time.increase(730 * 86_400);
     const done = await run(files, "vesting:release", { group: "advisors", from: "7" });
@@ -311,7 +311,7 @@ describe("vesting:release", () => {
     expect(await errorMessageOf(run(files, "vesting:release", { group: "advisors" }))).to.contain("released already");
   });
 
-  it("refuses another group and a time before the cliff", async () => {
+  it("rejects an unknown --group, and a release before the cliff", async () => {
     const { files } = await loadFixture(home);
     expect(await errorMessageOf(run(files, "vesting:release", { group: "friends" }))).to.contain("--group friends");
     const later = await folder();

@@ -15,8 +15,8 @@ function environment(network: string): { readonly hre: BuildEnvironment; readonl
   return { hre, ran };
 }
 
-describe("contracts that a task talks to", () => {
-  it("are compiled once where no packed build is current", async () => {
+describe("taskArtifacts (contract artifacts for Hardhat tasks)", () => {
+  it("compiles once, on first use, if there is no up-to-date prebuilt bundle", async () => {
     const { hre, ran } = environment("localhost");
     const artifacts = taskArtifacts(hre, false);
     expect(ran).to.deep.equal([]);
@@ -25,7 +25,7 @@ describe("contracts that a task talks to", () => {
     expect(ran).to.deep.equal(["compile"]);
   });
 
-  it("are read once for all tasks of a process, and again after a compilation", async () => {
+  it("caches artifacts for all tasks of a process, and reloads them after a compilation", async () => {
     const { hre } = environment("hardhat");
     const first = await taskArtifacts(hre, false)("Gateway");
     expect(await taskArtifacts(hre, false)("Gateway")).to.equal(first);
@@ -33,7 +33,7 @@ describe("contracts that a task talks to", () => {
     expect(await taskArtifacts(hre, false)("Gateway")).not.to.equal(first);
   });
 
-  it("are those of the build as it is on the in-process chain, and where the task asks for them", async () => {
+  it("skips compilation on the in-process Hardhat network, or if the task asks to use the existing build", async () => {
     for (const [network, useBuildAsIs] of [
       ["hardhat", false],
       ["localhost", true],

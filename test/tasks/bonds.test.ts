@@ -63,9 +63,9 @@ async function bonded(): Promise<BondsFixture> {
 const run = <Result = unknown>({ file, validator }: BondsFixture, name: string, args: object = {}) =>
   runTask<Result>(file, name, { from: String(DELEGATOR), validator, ...args });
 
-describe("tasks of bonds", () => {
+describe("Delegation tasks", () => {
   describe("validator:delegate", () => {
-    it("bonds in one transaction, and shows the bond", async () => {
+    it("delegates COS in a single transaction, and returns the delegated amount", async () => {
       const fixture = await loadFixture(opened);
       const { delegation, cos, delegator, validator } = fixture;
       const sent = await ethers.provider.getTransactionCount(delegator);
@@ -76,7 +76,7 @@ describe("tasks of bonds", () => {
       expect(await cos.allowance(delegator, await delegation.getAddress())).to.equal(0n);
     });
 
-    it("approves nothing where enough is approved", async () => {
+    it("uses the existing allowance if it is large enough", async () => {
       const fixture = await loadFixture(opened);
       const { delegation, cos, delegator } = fixture;
       const address = await delegation.getAddress();
@@ -85,7 +85,7 @@ describe("tasks of bonds", () => {
       expect(await cos.allowance(delegator, address)).to.equal(parseEther("30"));
     });
 
-    it("refuses bad input in words, before it pays for an approval", async () => {
+    it("rejects an invalid validator or amount with a readable error, without sending a transaction", async () => {
       const fixture = await loadFixture(opened);
       const { delegator } = fixture;
       const before = await ethers.provider.getTransactionCount(delegator);
@@ -100,7 +100,7 @@ describe("tasks of bonds", () => {
   });
 
   describe("validator:undelegate and validator:withdraw", () => {
-    it("take a part out, and pay it 15 days later", async () => {
+    it("undelegate part of a delegation, and pay it out only after the 15-day unbonding period", async () => {
       const fixture = await loadFixture(bonded);
       const { delegation, cos, delegator, validator } = fixture;
       const { id } = await run<{ id: bigint }>(fixture, "validator:undelegate", { amount: "30" });
@@ -115,7 +115,7 @@ describe("tasks of bonds", () => {
       expect(await cos.balanceOf(delegator)).to.equal(parseEther("900"));
     });
 
-    it("take all out without an amount, in COS after a slash, and pay all that is ready", async () => {
+    it("interpret --amount as COS after a slash, undelegate everything if it is omitted, and withdraw all matured requests", async () => {
       const fixture = await loadFixture(bonded);
       const { delegation, cos, delegator, validator } = fixture;
       await fixture.slash(3_000);
@@ -135,7 +135,7 @@ describe("tasks of bonds", () => {
       expect(await cos.balanceOf(delegator)).to.be.within(parseEther("970") - 3n, parseEther("970"));
     });
 
-    it("take exactly the whole bond out by its amount", async () => {
+    it("leave no shares if --amount equals the whole delegation after a slash", async () => {
       const fixture = await loadFixture(bonded);
       const { delegation, delegator, validator } = fixture;
       await fixture.slash(5_000);
@@ -143,7 +143,7 @@ describe("tasks of bonds", () => {
       expect((await delegation.positionOf(validator, delegator)).shares).to.equal(0n);
     });
 
-    it("refuse bad input in words", async () => {
+    it("reject an excessive amount, a missing delegation and an invalid request ID with readable errors", async () => {
       const fixture = await loadFixture(bonded);
       expect(await errorMessageOf(run(fixture, "validator:undelegate", { amount: "101" }))).to.contain(
         "Your delegation is 100.0 COS",
@@ -162,7 +162,7 @@ describe("tasks of bonds", () => {
   });
 
   describe("validator:claim", () => {
-    it("pays a delegator, and the validator its commission", async () => {
+    it("pays a delegator its rewards and a validator its commission", async () => {
       const fixture = await loadFixture(bonded);
       const { cos, delegator, validator } = fixture;
       expect(await errorMessageOf(run(fixture, "validator:claim"))).to.contain("wait for the next");
@@ -178,7 +178,7 @@ describe("tasks of bonds", () => {
   });
 
   describe("validator:commission", () => {
-    it("changes it a day after the opening, within its bounds", async () => {
+    it("changes the commission only after 24 hours, and only within the pool's max rate and max step", async () => {
       const fixture = await loadFixture(opened);
       const set = (percent: string) => run(fixture, "validator:commission", { percent, from: String(VALIDATOR) });
       expect(await errorMessageOf(set("12"))).to.contain("one change in 24 hours");

@@ -7,8 +7,8 @@ import { DAY } from "../support/contracts/cover";
 import { signerAs } from "../support/scenes/accountScene";
 import { afresh, errorMessageOf, run, running } from "./support";
 
-describe("The tasks of mutual cover", () => {
-  it("found a club, admit, pay a claim, expel and leave", async () => {
+describe("cover:* tasks (mutual insurance clubs)", () => {
+  it("create a club, admit members, pay a claim by vote, expel a member and let another leave", async () => {
     const { file, deployment } = await afresh(running);
     const ask = (name: string, from: number, args: object = {}) =>
       run(file, `cover:${name}`, { from: `${5 + from}`, club: "1", ...args });
@@ -44,7 +44,7 @@ describe("The tasks of mutual cover", () => {
     expect(await cos.balanceOf(people[2]!)).to.equal(parseEther("6"));
   });
 
-  it("name the value that a deployment without clubs lacks", async () => {
+  it("report that the cover application is not deployed if the Mutual contract is missing", async () => {
     const { file, deployment } = await afresh(running);
     const contracts = Object.fromEntries(
       Object.entries(deployment.deploymentFile.contracts).filter(([name]) => name !== "Mutual"),

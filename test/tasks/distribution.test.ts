@@ -40,11 +40,11 @@ async function certified() {
   };
 }
 
-describe("A token with its distribution", () => {
+describe("qsc:create --allocations and qsc:release tasks (token vesting)", () => {
   // Turns the clock back for later files.
   after(() => loadFixture(certified));
 
-  it("runs CHAOS's table: a fixed supply, and a reserve that is locked for two years and then gives a fifth a year", async () => {
+  it("create the chaos.yaml example token with a fixed supply and a reserve that unlocks 20% a year after a two-year lock", async () => {
     const { account, create, release } = await loadFixture(certified);
     const { token, start } = await create(CHAOS);
     const balances = () => Promise.all([4, 5, 3, 1].map((index) => token.balanceOf(account(index))));
@@ -65,7 +65,7 @@ describe("A token with its distribution", () => {
     expect(await errorMessageOf(release({ from: "3" }))).to.contain("no wallet");
   });
 
-  it("runs QOS's table: 49 % at once, and 51 % as the emission's seven phases give them", async () => {
+  it("create the qos.yaml example token with 49% paid at once and 51% released over seven emission phases", async () => {
     const { account, create, release } = await loadFixture(certified);
     const { token, start } = await create(QOS);
     const percent = (await token.CAP()) / 100n;
@@ -79,7 +79,7 @@ describe("A token with its distribution", () => {
     expect(await token.balanceOf(account(5))).to.equal(51n * percent);
   });
 
-  it("leaves no token if it stops after the declaration, and makes all of it in one transaction when run again [DIST-4]", async () => {
+  it("create no token if the run fails after declaring the allocations, and mint them all in one transaction on a rerun [DIST-4]", async () => {
     const { deployment, account, create } = await loadFixture(certified);
     const { qscFactory, distributions } = deployment;
     const certifier = qscFactory.connect(await ethers.getSigner(account(1)));
@@ -96,7 +96,7 @@ describe("A token with its distribution", () => {
     for (const wallet of abandoned) expect(await token.balanceOf(wallet)).to.equal(0);
   });
 
-  it("fits the longest table into BSC's transactions, for a name, and releases all wallets that are not frozen", async () => {
+  it("fit the max number of vesting wallets into BSC's gas limit, and release all unfrozen ones to a beneficiary given by name", async () => {
     const { deployment, account, create, release, write } = await loadFixture(certified);
     await buyName(deployment, "miner", account(5));
     const row = `{ label: ${"x".repeat(34)}, share: 100%, to: miner, vestDays: 1, phases: 16 }`;
@@ -117,7 +117,7 @@ describe("A token with its distribution", () => {
     expect(await release({ from: "5" })).to.deep.equal({ amount: parseEther("50") });
   });
 
-  it("sends nothing for a bad file, a token that the factory refuses, or a deployment without the part", async () => {
+  it("send no transaction if the allocations file or options are invalid, or if Distributions is not deployed", async () => {
     const { deployment, account, create, write } = await loadFixture(certified);
     const changed = (from: string, to: string) => write(readFileSync(CHAOS, "utf8").replace(from, to));
     const block = await ethers.provider.getBlockNumber();
@@ -141,7 +141,7 @@ describe("A token with its distribution", () => {
     expect(await ethers.provider.getBlockNumber()).to.equal(block);
   });
 
-  it("refuses the examples' accounts on a live network, since everybody has their keys", async () => {
+  it("reject the example files' accounts on a live network, because their private keys are public", async () => {
     const session = { ...(await openSession(hre, { quiet: true })), live: true };
     expect(await errorMessageOf(readDistribution(session, CHAOS, 18n))).to.contain("Angels");
   });

@@ -8,7 +8,7 @@ import { easScene, type EasScene } from "../support/scenes/easScene";
 import { temporaryFolder } from "../support/temporaryFolder";
 import { afresh, recordingSay, errorMessageOf, run, running, type TasksFixture } from "./support";
 
-describe("The tasks of records", () => {
+describe("eas:* tasks (attestations)", () => {
   let fixture: TasksFixture;
   let scene: EasScene;
   let file: string;
@@ -24,12 +24,12 @@ describe("The tasks of records", () => {
     writeFileSync(file, "Repaid on time");
   });
 
-  it("name the value that a deployment without records lacks", async () => {
+  it("report that the eas application is not deployed if the deployment file lacks it", async () => {
     await fileDeploymentStore(fixture.file).save(fixture.deployment.deploymentFile);
     expect(await errorMessageOf(ask(scene.farm, "schemas", {}))).to.contain("eas application is not deployed");
   });
 
-  it("register only the schemas that nobody has registered, before or meanwhile", async () => {
+  it("register only missing schemas, and tolerate another account registering one at the same time", async () => {
     const reader = await scene.reader();
     await reader.register("trace", async ({ to, data }) => {
       for (const from of [scene.stranger, scene.farm]) await scene.send(from, data, to);
@@ -40,7 +40,7 @@ describe("The tasks of records", () => {
     expect(sent).to.deep.equal([]);
   });
 
-  it("trace a lot by named writers only, publish a notice, and check a file", async () => {
+  it("let only the designated next attester extend a product's trace, publish an irrevocable notice, and verify a file's hash", async () => {
     const { farm, mill, stranger } = scene;
     await buyName(fixture.deployment, "miller", mill);
     expect(await errorMessageOf(ask(farm, "trace", { lot: " ", text: "Picked" }))).to.contain("--lot");
@@ -56,7 +56,7 @@ describe("The tasks of records", () => {
     expect(await errorMessageOf(ask(farm, "revoke", { uid: notice }))).to.contain("cannot be revoked");
   });
 
-  it("share a salted record with its subject's consent, and revoke either", async () => {
+  it("show a credit attestation only with its subject's consent, and revoke the attestation or the consent", async () => {
     const { farm, shop } = scene;
     const copy = `${file}.salted`;
     const uid = await ask(farm, "credit", { subject: shop, file });

@@ -44,7 +44,7 @@ async function bonded(): Promise<TasksFixture> {
   return fixture;
 }
 
-describe("The tasks of governance", () => {
+describe("govern:* tasks", () => {
   let fixture: TasksFixture;
   beforeEach(async () => {
     fixture = await afresh(bonded);
@@ -66,7 +66,7 @@ describe("The tasks of governance", () => {
     await time.increase(DELAY);
   }
 
-  it("hand the parameters over, and change the market's fee by a vote that verify:state follows", async () => {
+  it("hand the parameters role to the governor, and change the marketplace fee by a proposal that verify:state accepts", async () => {
     expect(await errorMessageOf(propose("Marketplace.setFee(300)"))).to.contain("does not have the role");
     await handedOver("parameters");
     const call = { contract: "Marketplace", function: "setFee", args: "300" };
@@ -94,7 +94,7 @@ describe("The tasks of governance", () => {
     expect(await ask("govern:execute", HOLDER, { proposal: fullId })).to.equal("executed");
   });
 
-  it("execute no part of a hand-over while another part is not scheduled", async () => {
+  it("execute no call of a role handover while another of its calls is not scheduled", async () => {
     const { accessManager, governor } = fixture.deployment;
     const { multisig } = await parts();
     await handOver("parameters");
@@ -108,7 +108,7 @@ describe("The tasks of governance", () => {
     expect((await accessManager.hasRole(PARAMETERS_ROLE, multisig)).isMember).to.equal(true);
   });
 
-  it("hand nothing over while the guardian could cancel ADMIN's calls, which verify:state shows", async () => {
+  it("refuse a role handover if the guardian could cancel the admin's calls, which verify:state also reports", async () => {
     const manager = fixture.deployment.accessManager.connect((await parts()).multisig);
     const { selector } = manager.interface.getFunction("revokeRole");
     const { data } = callTo(manager, "setTargetFunctionRole", manager.target, [selector], PARAMETERS_ROLE);
@@ -119,7 +119,7 @@ describe("The tasks of governance", () => {
     expect((await differences(fixture)).map(({ subject }) => subject)).to.deep.equal(["AccessManager.revokeRole role"]);
   });
 
-  it("hand nothing over while an account other than the airdrop can spend from a vault", async () => {
+  it("refuse a role handover while an account other than the airdrop contract has an allowance from a vault", async () => {
     const { cos, airdrop } = fixture.deployment.token!;
     const approve = async (contract: string, spender: unknown, amount: number) => {
       const call = { contract, function: "approve", args: [cos.target, spender, amount].join() };
@@ -135,7 +135,7 @@ describe("The tasks of governance", () => {
     expect(await handOver("parameters")).to.deep.equal(["scheduled", "scheduled"]);
   });
 
-  it("pay a grant, and rule on a complaint", async () => {
+  it("pay a grant and rule on a file complaint through proposals", async () => {
     const { token, files } = fixture.deployment;
     const { address: to } = Wallet.createRandom();
     const { user } = await parts();
@@ -160,7 +160,7 @@ describe("The tasks of governance", () => {
     ]);
   });
 
-  it("warn of a call that nobody can decode, and let the guardian cancel it although its description is no text", async () => {
+  it("warn about a proposal whose call cannot be decoded, and let the guardian cancel it even if its description is not UTF-8", async () => {
     const governor = fixture.deployment.governor!;
     const { operators } = await parts();
     const calls = callArguments([{ to: Wallet.createRandom().address, value: "0", data: "0x12345678" }]);
@@ -172,7 +172,7 @@ describe("The tasks of governance", () => {
     expect(await ask("govern:cancel", GUARDIAN, { proposal })).to.equal("cancelled");
   });
 
-  it("allow one open proposal, which anyone can cancel once its proposer is below the threshold", async () => {
+  it("allow one open proposal per proposer, and let anyone cancel it once the proposer's votes fall below the threshold", async () => {
     const delegation = fixture.deployment.delegation!;
     const { operators, user } = await parts();
     const to = await user.getAddress();
@@ -190,7 +190,7 @@ describe("The tasks of governance", () => {
     expect(await ask("govern:cancel", HOLDER, { proposal })).to.equal("cancelled");
   });
 
-  it("hand nothing over until three times the quorum is staked or delegated", async () => {
+  it("refuse a role handover until three times the quorum is staked or delegated", async () => {
     const { operators, user } = await parts();
     const delegation = fixture.deployment.delegation!.connect(user);
     await delegation.undelegate(operators[0]!, parseEther("20000"));
@@ -198,7 +198,7 @@ describe("The tasks of governance", () => {
     expect(await errorMessageOf(handOver("parameters"))).to.contain("needs 30000.0");
   });
 
-  it("change a future issuance phase within the budget, unless the guardian vetoes it", async () => {
+  it("change a future COS issuance phase by proposal, unless it exceeds the budget or the guardian cancels it", async () => {
     const schedule = fixture.deployment.token!.releaseSchedule;
     const { total } = await schedule.phaseOf(6);
     await handedOver("parameters");
@@ -217,7 +217,7 @@ describe("The tasks of governance", () => {
     expect(await differences(fixture)).to.deep.equal([]);
   });
 
-  it("leave the vaults and the roles out of the governor's reach after both hand-overs [GOV-5]", async () => {
+  it("give the governor no access to the vaults or to role grants after the parameters and arbitration handovers [GOV-5]", async () => {
     const cos = fixture.deployment.token!.cos.target;
     const account = Wallet.createRandom().address;
     for (const role of ["parameters", "arbitration"]) await handedOver(role);

@@ -21,7 +21,7 @@ const REMOTE_CHAIN_ID = 31_338n;
 const POTION = idOf("item", 1n);
 const MEDAL = idOf("item", 2n, { bound: true });
 
-describe("tasks for items on other chains", () => {
+describe("asset:* tasks: bridging items", () => {
   let node: InProcessNode;
   let provider: LocalProvider;
   let home: TasksFixture;
@@ -68,7 +68,7 @@ describe("tasks for items on other chains", () => {
     await node.stop();
   });
 
-  it("deploy a counterpart only with its lockbox", async () => {
+  it("require ITEM_LOCKBOX to deploy the item contract on a remote chain, and verify that deployment", async () => {
     const read = (values: object) =>
       readApplications(new EnvironmentReader({ APPS: "items", ...values }), { isHome: false, isLive: true });
     const { items } = remoteDeployment.parameters.apps;
@@ -78,7 +78,7 @@ describe("tasks for items on other chains", () => {
     expect(findings.map(({ verdict }) => verdict)).to.deep.equal(["same", "same"]);
   });
 
-  it("link only the true counterpart, and report a link that is not recorded", async () => {
+  it("link only a genuine BridgedItems contract, and report a link that is missing from the deployment file", async () => {
     expect(await errorMessageOf(task("asset:bridge"))).to.contain("asset:link");
     expect(await errorMessageOf(task("asset:link"))).to.contain("qcp:add-lane");
     expect(await errorMessageOf(task("asset:link", { chain: "56" }))).to.contain("not this build's BridgedItems");
@@ -92,7 +92,7 @@ describe("tasks for items on other chains", () => {
     expect(await differences(home)).to.deep.equal([]);
   });
 
-  it("raise a limit, and refuse in words what would not arrive", async () => {
+  it("raise an item's inbound limit, and reject transfers that would fail on the target chain with readable errors", async () => {
     await decide("asset:limit", { limit: "1500" });
     expect(await task("asset:limit")).to.deep.equal({ capacity: 1_500n, available: 1_500n });
     for (const [args, words] of [
@@ -105,7 +105,7 @@ describe("tasks for items on other chains", () => {
     }
   });
 
-  it("send and describe an item, and reclaim it after a failure", async () => {
+  it("bridge an item and its metadata, and reclaim the item only after the delivery has failed", async () => {
     const { gateway, games } = home.deployment;
     const { user } = await parts();
     const { transaction } = await task<{ transaction: string }>("asset:bridge", { amount: "3" });

@@ -15,7 +15,7 @@ import { errorOf } from "../support/expectError";
 
 const CHAIN = 31_337n;
 
-describe("a transaction of which nobody said what became of it", () => {
+describe("Hardhat tasks: retry after the wallet times out", () => {
   let wallet: InProcessEndpoint;
   let signer: TaskSigner;
   let isLate = true;
@@ -35,7 +35,7 @@ describe("a transaction of which nobody said what became of it", () => {
     signer: () => Promise.resolve(signer),
   });
 
-  it("is not sent again by a run with its nonce: one node is pledged, not two", async () => {
+  it("does not send a staking transaction twice if the task is rerun with the --nonce from the error message", async () => {
     const { deployment, file } = await afresh(running);
     const pool = deployment.nodeStaking;
     if (pool === undefined) throw new Error("no nodes here");
@@ -57,7 +57,7 @@ describe("a transaction of which nobody said what became of it", () => {
       .and.lessThan(2n * call.value);
   });
 
-  it("is found on the chain by the next run of a deployment, which needs no nonce for that", async () => {
+  it("finds the timed-out transaction on chain when deploy is rerun, without needing a --nonce option", async () => {
     const sent: string[] = [];
     const observe = ({ step, phase }: DeploymentEvent): void => {
       if (phase !== "sending") return;
@@ -75,7 +75,7 @@ describe("a transaction of which nobody said what became of it", () => {
     expect(paramDefinitions).to.include.keys("from").and.not.include.keys("nonce");
   });
 
-  it("is made by that run where it never was sent", async () => {
+  it("sends the transactions if the given --nonce has not been used yet", async () => {
     const { file } = await afresh(running);
     const [sender] = await ethers.getSigners();
     const to = new Wallet(id("a payee of a second run")).address;

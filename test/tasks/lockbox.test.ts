@@ -20,7 +20,7 @@ import { afresh, differences, errorMessageOf, recordingSay, run, running, type T
 const HOME = 31_337n;
 const CHAIN = `${REMOTE_CHAIN}`;
 
-describe("tasks for a lockbox", () => {
+describe("qsc:* tasks: lockbox for an existing ERC-20", () => {
   let other: CounterpartChain;
   let counterpart: string;
   before(async () => {
@@ -48,7 +48,7 @@ describe("tasks for a lockbox", () => {
     return new RemoteChain({ chainId: HOME, gateway: await gateway.getAddress() }, REMOTE_CHAIN, REMOTE_GATEWAY);
   }
 
-  it("create one for COS, record it as the chain has it, and do nothing the second time", async () => {
+  it("create a lockbox for COS, save it in the deployment file, and send nothing on a second run", async () => {
     const { file, deployment } = await afresh(running);
     const created = await create(file);
     const { contracts, roleMembers } = deployment.deploymentFile;
@@ -71,14 +71,14 @@ describe("tasks for a lockbox", () => {
     expect(await errorMessageOf(create(file, { limit: "501" }))).to.contain(`leads to chain ${CHAIN} already`);
   });
 
-  it("do not make a guardian that has been revoked the pauser", async () => {
+  it("require --pauser if the guardian, who is the default pauser, has been revoked", async () => {
     const { file, deployment } = await afresh(running);
     const { multisig: council, guardian } = await parts();
     await deployment.accessManager.connect(council).revokeGuardian(guardian);
     expect(await errorMessageOf(create(file))).to.contain("--pauser");
   });
 
-  it("record one that an earlier run created and could not record", async () => {
+  it("add a lockbox to the deployment file if an earlier run created it but failed to save it", async () => {
     const { file, deployment } = await afresh(running);
     const created = await create(file);
     await fileDeploymentStore(file).save(deployment.deploymentFile);
@@ -87,7 +87,7 @@ describe("tasks for a lockbox", () => {
     expect(await differences({ file, deployment })).to.deep.equal([]);
   });
 
-  it("refuse a counterpart that could mint what was never locked", async () => {
+  it("reject a counterpart token with the wrong bytecode, origin chain, decimals or gateway", async () => {
     const { file } = await afresh(running);
     const rejected = async (changes: Readonly<Record<string, unknown>>): Promise<string> =>
       errorMessageOf(create(file, changes));
@@ -104,7 +104,7 @@ describe("tasks for a lockbox", () => {
     expect((await fileDeploymentStore(file).load())?.lockboxes).to.equal(undefined);
   });
 
-  it("are named to one who links a counterpart before its home has a lockbox", async () => {
+  it("suggest qsc:lockbox if a counterpart is linked before its origin chain has a lockbox", async () => {
     const { file } = await afresh(running);
     const home = await startInProcessEndpoint();
     const hre = { config: { networks: { custom: { url: home.url, chainId: Number(HOME) } } } };
@@ -123,7 +123,7 @@ describe("tasks for a lockbox", () => {
     }
   });
 
-  it("refuse what is no existing token, and a chain without a lane", async () => {
+  it("reject a chain without a lane, a non-ERC-20 address, a token that is already bridgeable and a negative limit", async () => {
     const { file, deployment } = await afresh(running);
     expect(await errorMessageOf(create(file, { chain: "97" }))).to.contain("no lane to chain 97");
     const gateway = await deployment.gateway.getAddress();
@@ -135,7 +135,7 @@ describe("tasks for a lockbox", () => {
     expect(await errorMessageOf(create(file, { limit: "-1" }))).to.contain("--limit -1");
   });
 
-  it("try a token's way in and out before they create one", async () => {
+  it("simulate a lock and unlock first, and reject a token with a transfer fee or excessive transfer gas", async () => {
     const { file } = await afresh(running);
     const { carol } = await actors();
     const taxing = await ethers.deployContract("TaxingERC20Mock", [carol, parseEther("5")]);
@@ -152,14 +152,14 @@ describe("tasks for a lockbox", () => {
     expect(await taxing.balanceOf(carol)).to.equal(parseEther("5"));
   });
 
-  it("read a symbol of 32 bytes, and tell the highest limit in whole tokens", async () => {
+  it("read a bytes32 token symbol, and report the max --limit in whole tokens", async () => {
     const { file } = await afresh(running);
     const old = { token: (await ethers.deployContract("WordSymbolERC20Mock")).target, untried: true };
     expect(await errorMessageOf(create(file, { ...old, limit: "420000000000" }))).to.contain("at most 79228162514.26");
     expect(await create(file, old)).to.include({ symbol: "OLD" });
   });
 
-  it("name the gas that a costly token needs on its way back", async () => {
+  it("raise a bridge transfer's gas limit if unlocking the token on its origin chain needs more gas", async () => {
     const { file, deployment } = await afresh(running);
     const holder = await (await parts()).deployer.getAddress();
     await run(file, "qsc:certify", { from: "1", issuer: holder });
@@ -193,7 +193,7 @@ describe("tasks for a lockbox", () => {
     expect(await errorMessageOf(gasOf())).to.contain("it fails even with 5000000 gas");
   });
 
-  it("lock and send, and unlock what comes back", async () => {
+  it("lock tokens when they are bridged out, and unlock them when they are bridged back", async () => {
     const { file, deployment, lockbox } = await loadFixture(locking);
     const remote = await remoteOf(deployment);
     const cos = deployment.token?.cos;
@@ -216,7 +216,7 @@ describe("tasks for a lockbox", () => {
     expect(await cos.balanceOf(holder)).to.equal(before - parseEther("60"));
   });
 
-  it("reclaim what the other chain refused, and say so to who waits", async () => {
+  it("reclaim a transfer that failed on the target chain, and suggest qcp:reclaim to a sender who used --wait", async () => {
     const { file, deployment, lockbox } = await loadFixture(locking);
     const remote = await remoteOf(deployment);
     const holder = await (await parts()).multisig.getAddress();
@@ -234,7 +234,7 @@ describe("tasks for a lockbox", () => {
     expect(await errorMessageOf(run(file, "qcp:reclaim", reclaim))).to.contain("Nothing to reclaim");
   });
 
-  it("refuse in words what cannot be locked", async () => {
+  it("reject a bridge transfer with readable errors if funds, the lockbox or the link are missing, or the lockbox is paused", async () => {
     const { file, deployment, lockbox } = await loadFixture(locking);
     const { multisig, guardian } = await parts();
     const holder = await multisig.getAddress();
@@ -255,7 +255,7 @@ describe("tasks for a lockbox", () => {
     expect(await differences({ file, deployment })).to.have.lengthOf(1);
   });
 
-  it("show its limit, and lower it at once", async () => {
+  it("show a lockbox's inbound limit, and lower it without a delay", async () => {
     const { file } = await loadFixture(locking);
     const limit = { token: "COS", chain: CHAIN };
     expect(await run(file, "qsc:limit", limit)).to.include({ capacity: parseEther("500"), nextFrom: 0n });
@@ -264,7 +264,7 @@ describe("tasks for a lockbox", () => {
 });
 
 describe("qsc:renounce", () => {
-  it("gives up the linker's role, then begins to give up the admin's, and does it after the delay", async () => {
+  it("renounces a token's linker role first, and then its admin role after the admin delay", async () => {
     const { file, deployment } = await afresh(running);
     const issuer = await (await parts()).deployer.getAddress();
     await run(file, "qsc:certify", { from: "1", issuer });
@@ -283,7 +283,7 @@ describe("qsc:renounce", () => {
     expect(await renounce()).to.deep.equal({ step: "done" });
   });
 
-  it("lists the links, waits for a scheduled limit, and can be cancelled", async () => {
+  it("lists the token's links, waits for a scheduled limit to take effect, and can be canceled with --cancel", async () => {
     const { file, deployment } = await afresh(running);
     const issuer = await (await parts()).deployer.getAddress();
     await run(file, "qsc:certify", { from: "1", issuer });

@@ -8,8 +8,8 @@ import { buyName } from "../support/scenes/buyName";
 import { signerAs } from "../support/scenes/accountScene";
 import { afresh, errorMessageOf, run, running } from "./support";
 
-describe("The tasks of consumption mining", () => {
-  it("create and fund a programme, pay a shop by its name, lock, and take everything out", async () => {
+describe("mining:* tasks (payment rewards)", () => {
+  it("create and fund a reward campaign, pay a shop by its registered name, and claim and unlock the tokens", async () => {
     const { deployment, file } = await afresh(running);
     const { admin, alice, bob } = await actors();
     const { cos, ecosystemVault } = deployment.token!;
@@ -44,7 +44,7 @@ describe("The tasks of consumption mining", () => {
     ]);
   });
 
-  it("name the missing value in a deployment without this part", async () => {
+  it("report that the mining application is not deployed if ConsumptionMining is missing", async () => {
     const {
       deployment: { deploymentFile },
       file,

@@ -6,7 +6,7 @@ import { buyName } from "../support/scenes/buyName";
 import { signerAs } from "../support/scenes/accountScene";
 import { afresh, errorMessageOf, run, running, type TasksFixture } from "./support";
 
-describe("The tasks of names", () => {
+describe("name:* tasks (account names)", () => {
   let fixture: TasksFixture;
   let ada = "";
   let bob = "";
@@ -17,7 +17,7 @@ describe("The tasks of names", () => {
     [ada, bob] = (await ethers.getSigners()).slice(5).map(({ address }) => address) as [string, string];
   });
 
-  it("buy a name, give one below it, and choose the shown one", async () => {
+  it("register a name, give a subdomain to another account, and set and clear the primary name", async () => {
     const { token, names } = fixture.deployment;
     expect(await errorMessageOf(ask("name:register", { name: "Dice_" }))).to.contain("not a valid name");
     expect(await errorMessageOf(ask("name:register", { name: "dice" }))).to.contain("dice.cos costs");
@@ -34,13 +34,13 @@ describe("The tasks of names", () => {
     expect(await ask("name:show", {})).to.deep.equal({ address: ada, name: "" });
   });
 
-  it("refuse a name on a chain that has none, and say where its address is told", async () => {
+  it("reject a name in place of an address on a chain without the name registry, and suggest name:show", async () => {
     const session = await openSession(hre, { deployment: `${fixture.file}.other`, quiet: true });
     expect(await errorMessageOf(session.account("to", "ada"))).to.contain("name:show prints on the home chain");
     expect(await session.account("to", ada)).to.equal(ada);
   });
 
-  it("refuse a name that nobody has, a number, and a name that changes hands before it is confirmed", async () => {
+  it("reject an unregistered name, a bare number, and a name whose owner changes before the user confirms", async () => {
     await buyName(fixture.deployment, "12345", ada);
     const session = await openSession(hre, { deployment: fixture.file, quiet: true });
     expect(await errorMessageOf(session.account("to", "nobody"))).to.contain("the name is not registered");

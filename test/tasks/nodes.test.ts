@@ -26,8 +26,8 @@ function formatTime(seconds: bigint): string {
   return new Date(Number(seconds) * 1_000).toISOString();
 }
 
-describe("the tasks of nodes", () => {
-  it("pledge, claim, renew and withdraw, each not before its time", async () => {
+describe("node:* tasks (BNB staking)", () => {
+  it("stake BNB, and allow claiming, renewing and withdrawing only after the two-year lock", async () => {
     const { deployment, file } = await loadFixture(funded);
     const pool = deployment.nodeStaking!;
     const { position, end } = await run<NodeResult>(file, "node:pledge", { kind: "cellular", from: "9" });
@@ -55,7 +55,7 @@ describe("the tasks of nodes", () => {
     expect(await pool.totalPrincipal()).to.equal(0);
   });
 
-  it("refuse an unknown kind, a core node too early, and rewards that end too early", async () => {
+  it("reject an unknown --kind, a core node before those are open, and a --rewards-until beyond the funded period", async () => {
     const { file } = await loadFixture(funded);
     const pledge = (args: Readonly<Record<string, string>>): Promise<unknown> =>
       run(file, "node:pledge", { from: "9", ...args });
@@ -71,7 +71,7 @@ describe("the tasks of nodes", () => {
     );
   });
 
-  it("refuse another's node, and the bond of a validator", async () => {
+  it("reject another account's position, an unknown position, and withdrawing a validator's collateral", async () => {
     const { deployment, file } = await loadFixture(funded);
     await startValidators(deployment);
     await time.increase(2n * LOCK);

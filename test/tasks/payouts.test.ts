@@ -29,29 +29,29 @@ async function owing() {
   return { token, amounts, to: Wallet.createRandom().address };
 }
 
-describe("payouts", () => {
-  it("shows what each contract owes in each token, to any address, and sends nothing", async () => {
+describe("payouts task", () => {
+  it("lists the amounts that each contract owes an address in each token", async () => {
     const { token, amounts, to } = await loadFixture(owing);
     expect(await amounts()).to.deep.equal([5n, 3n, 7n, 70n]);
     expect(await amounts({ token: await token.getAddress() })).to.deep.equal([3n, 70n]);
     expect(await amounts({ from: to })).to.deep.equal([]);
   });
 
-  it("finds a token that only old logs name if it is asked to search all logs", async () => {
+  it("finds a token that appears only in logs older than 30 days if --all is given", async () => {
     const { amounts } = await loadFixture(owing);
     await time.increase(31 * 86_400);
     expect(await amounts()).to.deep.equal([5n, 7n]);
     expect(await amounts({ all: true })).to.deep.equal([5n, 3n, 7n, 70n]);
   });
 
-  it("withdraws all of it", async () => {
+  it("withdraws all owed amounts with --withdraw", async () => {
     const { token, amounts, to } = await loadFixture(owing);
     await amounts({ withdraw: true, to });
     expect([await ethers.provider.getBalance(to), await token.balanceOf(to)]).to.deep.equal([12n, 73n]);
     expect(await amounts()).to.deep.equal([]);
   });
 
-  it("withdraws the rest where one token refuses, and fails", async () => {
+  it("still withdraws the other amounts if one token's transfer fails, and then throws", async () => {
     const { token, amounts, to } = await loadFixture(owing);
     await token.setReturnsFalse(true);
     await errorMessageOf(amounts({ withdraw: true, to }));

@@ -30,8 +30,8 @@ async function funded(): Promise<PledgesFixture> {
   return { deployment, file, pledge: (args) => run(file, "cos:pledge", { from: "5", ...args }) };
 }
 
-describe("the tasks of pledges", () => {
-  it("pledge, claim and withdraw after the term, by days", async () => {
+describe("cos:* tasks (COS staking)", () => {
+  it("stake COS for 90 days, and allow claiming and withdrawing only once, after the lock period", async () => {
     const { deployment, file, pledge } = await loadFixture(funded);
     const { position, end, daily } = await pledge({ amount: "250.5", term: "90" });
     const pool = deployment.cosStaking!;
@@ -59,21 +59,21 @@ describe("the tasks of pledges", () => {
     );
   });
 
-  it("return to the vault what the pools did not pay", async () => {
+  it("return the staking pools' undistributed rewards to the ecosystem vault with cos:sweep", async () => {
     const { deployment, file } = await loadFixture(funded);
     await time.increase(DAY);
     expect(await run<bigint>(file, "cos:sweep", {})).to.be.closeTo(parseEther(`${DAY}`), parseEther("1000"));
     expect(await deployment.cosStaking?.undistributed()).to.equal(0n);
   });
 
-  it("pledge in one transaction", async () => {
+  it("stake in a single transaction, without a separate approval", async () => {
     const { pledge } = await loadFixture(funded);
     const height = await ethers.provider.getBlockNumber();
     for (const amount of ["100", "200"]) await pledge({ amount, term: "90" });
     expect(await ethers.provider.getBlockNumber()).to.equal(height + 2);
   });
 
-  it("leave an open-ended pledge first, and pay it when run again after the cooldown", async () => {
+  it("start the cooldown of a flexible stake on the first cos:withdraw, and pay out on a second run after it", async () => {
     const { file, pledge } = await loadFixture(funded);
     const { position } = await pledge({ amount: "100", term: "open" });
     const args = { position: `${position}`, from: "5" };
@@ -90,7 +90,7 @@ describe("the tasks of pledges", () => {
     });
   });
 
-  it("take terms of hours, and refuse one that there is not", async () => {
+  it("accept a lock period given in hours, and reject one that the pool does not offer", async () => {
     const { file, pledge } = await loadFixture(funded);
     const { end } = await pledge({ amount: "100", term: "1h" });
     expect(end).to.equal(BigInt(await time.latest()) + 3_600n);
@@ -99,7 +99,7 @@ describe("the tasks of pledges", () => {
     );
   });
 
-  it("refuse too little, more than there is, and rewards that end too early", async () => {
+  it("reject an amount below the minimum or above the balance, and a --rewards-until beyond the funded period", async () => {
     const { pledge } = await loadFixture(funded);
     expect(await errorMessageOf(pledge({ amount: "99.9", term: "90d" }))).to.contain("at least 100.0 COS");
     expect(await errorMessageOf(pledge({ amount: "1000.1", term: "90d" }))).to.contain("has 1000.0 COS");
@@ -109,7 +109,7 @@ describe("the tasks of pledges", () => {
     );
   });
 
-  it("refuse another's position, and one that there is not", async () => {
+  it("reject another account's position and a nonexistent position", async () => {
     const { file, pledge } = await loadFixture(funded);
     await pledge({ amount: "100", term: "90d" });
     expect(await errorMessageOf(run(file, "cos:withdraw", { position: "1", from: "6" }))).to.contain(

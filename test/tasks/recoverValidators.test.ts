@@ -47,7 +47,7 @@ async function slowAdmin(): Promise<TasksFixture> {
   return fixture;
 }
 
-describe("validator:recover and its guide", () => {
+describe("validator:recover task and the recovery guide", () => {
   let fixture: TasksFixture;
   beforeEach(async () => {
     fixture = await afresh(slowAdmin);
@@ -94,7 +94,7 @@ describe("validator:recover and its guide", () => {
     return run<Recovery>(fixture.file, "validator:recover", { candidate: address, from: MULTISIG, ...args });
   }
 
-  it("restores the signer set and the lane after three of four validators were slashed", async () => {
+  it("restores the signer set and unpauses the lane after three of four validators were slashed", async () => {
     const { gateway } = fixture.deployment;
     const candidates = CANDIDATES.slice(0, 3);
     expect(COMMANDS).to.have.lengthOf(STEPS.length);
@@ -139,7 +139,7 @@ describe("validator:recover and its guide", () => {
     expect((await gateway.laneState(REMOTE_CHAIN)).paused).to.equal(false);
   });
 
-  it("names each step in turn if two of four validators are on strike", async () => {
+  it("reports each next step until the candidate is admitted, if two of four validators do not vote", async () => {
     const candidate = CANDIDATES[0]!;
     const { lines, ...scheduled } = await recordingSay(() => recover(candidate, { quiet: false }));
     expect(scheduled).to.deep.equal({ votes: 0n, needed: 2n, next: "register", outcome: "scheduled" });
@@ -160,7 +160,7 @@ describe("validator:recover and its guide", () => {
     expect(await registry().members()).to.equal(5n);
   });
 
-  it("needs no vote if no operator is left", async () => {
+  it("admits a candidate without votes if all validators have been slashed", async () => {
     const candidate = CANDIDATES[0]!;
     await slash(4);
     expect(await recover(candidate)).to.include({ needed: 0n, outcome: "scheduled" });
@@ -169,7 +169,7 @@ describe("validator:recover and its guide", () => {
     expect(await recover(candidate)).to.include({ next: "admit", outcome: "executed" });
   });
 
-  it("names the closing of jailed operators as the next step if they raise the votes needed", async () => {
+  it("suggests closing jailed validators if they raise the number of votes needed", async () => {
     const candidate = CANDIDATES[0]!;
     const jailed = await Promise.all(OPERATORS.slice(1).map(accountOf));
     const liveness = await registry().liveness();
@@ -187,7 +187,7 @@ describe("validator:recover and its guide", () => {
     expect(await recover(candidate)).to.include({ next: "admit", outcome: "executed" });
   });
 
-  it("gives the expiry of the scheduled call as the deadline if the proposal lasts longer", async () => {
+  it("reports the scheduled call's expiry as the voting deadline if the proposal would last longer", async () => {
     const candidate = CANDIDATES[0]!;
     await recover(candidate);
     const expiresAt = BigInt((await time.latest()) + DELAY) + (await fixture.deployment.accessManager.expiration());
@@ -197,7 +197,7 @@ describe("validator:recover and its guide", () => {
     expect(lines.at(-1)).to.contain(`must vote before ${formatTime(expiresAt)}`);
   });
 
-  it("names the cancellation as the next step if the normal vote has admitted the candidate", async () => {
+  it("suggests canceling the scheduled call if a normal vote has already admitted the candidate", async () => {
     const candidate = CANDIDATES[0]!;
     await recover(candidate);
     await register(candidate);
@@ -213,7 +213,7 @@ describe("validator:recover and its guide", () => {
     expect(await recover(candidate)).to.include({ outcome: "scheduled" });
   });
 
-  it("schedules nothing for a slashed account", async () => {
+  it("rejects a candidate that has been slashed", async () => {
     await slash(1);
     expect(await errorMessageOf(recover(OPERATORS[0]!))).to.contain("is slashed");
   });

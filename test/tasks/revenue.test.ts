@@ -33,8 +33,8 @@ async function sold(): Promise<TasksFixture> {
   return fixture;
 }
 
-describe("tasks of revenue", () => {
-  it("settle the weeks of a token in both pools, as many as they are told", async () => {
+describe("revenue:* tasks", () => {
+  it("close a token's weekly revenue periods in both staking pools, or up to --max periods in one pool", async () => {
     const { file } = await loadFixture(sold);
     await time.increase(5n * EPOCH);
     const current = BigInt(await time.latest()) / EPOCH;
@@ -49,14 +49,14 @@ describe("tasks of revenue", () => {
     await run(file, "revenue:close-epoch", { token: "COS" });
   });
 
-  it("pay a developer, to itself or to whom it says", async () => {
+  it("pay a developer's share to the --to address through the payouts task", async () => {
     const { file } = await loadFixture(sold);
     await run(file, "payouts", { token: "BNB", to: RECEIVER, withdraw: true });
     expect(await ethers.provider.getBalance(RECEIVER)).to.equal((SALE * 7n) / 10n);
     expect(await errorMessageOf(run(file, "revenue:withdraw", { token: "BNB" }))).to.contain("payouts --withdraw");
   });
 
-  it("pay the treasury", async () => {
+  it("pay the treasury its share with --treasury", async () => {
     const { file, deployment } = await loadFixture(sold);
     const treasury = deployment.parameters.revenue?.treasury ?? ZeroAddress;
     const before = await ethers.provider.getBalance(treasury);
@@ -65,7 +65,7 @@ describe("tasks of revenue", () => {
     expect((await ethers.provider.getBalance(treasury)) - before).to.equal(SALE / 10n);
   });
 
-  it("pay what a position earned, to its owner", async () => {
+  it("pay a staking position's share of revenue only at its owner's request", async () => {
     const { file, deployment } = await loadFixture(sold);
     await time.increase(2n * EPOCH);
     const args = { token: "BNB", pool: "node", position: "1", to: RECEIVER };
@@ -80,7 +80,7 @@ describe("tasks of revenue", () => {
     );
   });
 
-  it("refuse bad input in words", async () => {
+  it("reject invalid tokens, pools, positions and option combinations with readable errors", async () => {
     const { file } = await loadFixture(sold);
     const withdraw = (args: Readonly<Record<string, unknown>>): Promise<string> =>
       errorMessageOf(run(file, "revenue:withdraw", { token: "BNB", ...args }));
@@ -95,7 +95,7 @@ describe("tasks of revenue", () => {
     expect(await errorMessageOf(run(file, "revenue:close-epoch", close))).to.contain("--max few");
   });
 
-  it("refuse a token in which no revenue ever came", async () => {
+  it("reject a token that has never been allowed as revenue", async () => {
     const { file } = await loadFixture(sold);
     const { deployer } = await parts();
     await run(file, "qsc:certify", { from: "1", issuer: await deployer.getAddress() });

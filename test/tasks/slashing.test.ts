@@ -62,7 +62,7 @@ describe("validator:slash", () => {
   const forged = (): string =>
     encodeDelivery(new RemoteChain(REMOTE_TARGET).delivery(attesters(), { header: { ...lane.late, toSeq: 999n } }));
 
-  it("slashes each signer of a forged delivery once, and leaves the lanes paused", async () => {
+  it("slashes each signer of a forged delivery once, and pauses the lane", async () => {
     const input = GATEWAY.encodeFunctionData("deliver", [forged()]);
     await errorMessageOf(slash(input));
     await errorMessageOf(run(lane.file, "validator:pause-lanes", {}));
@@ -71,7 +71,7 @@ describe("validator:slash", () => {
     expect((await lane.gateway.laneState(REMOTE_CHAIN)).paused).to.equal(true);
   });
 
-  it("reads a call without its padding, which a gateway accepts", async () => {
+  it("parses deliver calldata without trailing ABI padding, which the gateway also accepts", async () => {
     const unpadded = (packed: string): string =>
       dataSlice(GATEWAY.encodeFunctionData("deliver", [packed]), 0, 68 + dataLength(packed));
     const remote = new RemoteChain(lane.remote.target);
@@ -83,7 +83,7 @@ describe("validator:slash", () => {
     expect(await slash(unpadded(forged()), { chain: "56" })).to.have.length(3);
   });
 
-  it("reads a delivery whose message has flags that no outbox gives", async () => {
+  it("parses a forged delivery whose message has invalid flags", async () => {
     const remote = new RemoteChain(REMOTE_TARGET);
     remote.send({ recipient: REMOTE_GATEWAY });
     const delivery = remote.delivery(attesters(), { header: { ...lane.early, toSeq: 1n } });
@@ -92,7 +92,7 @@ describe("validator:slash", () => {
     expect(await slash(input, { chain: "56" })).to.have.length(3);
   });
 
-  it("reads a transaction at --rpc, only if that serves the named chain", async () => {
+  it("fetches the evidence transaction from --rpc, and rejects an endpoint that serves another chain than --chain", async () => {
     const data = GATEWAY.encodeFunctionData("deliver", [forged()]);
     const { hash } = await (await ethers.provider.getSigner()).sendTransaction({ to: REMOTE_GATEWAY });
     let served = "0x1";
@@ -110,7 +110,7 @@ describe("validator:slash", () => {
     }
   });
 
-  it("slashes all signers though the pause fails, which validator:pause-lanes then makes", async () => {
+  it("slashes all signers even if pausing the lanes fails, and validator:pause-lanes can pause them later", async () => {
     const registry = lane.deployment.validatorRegistry!;
     const manager = await lane.gateway.authority();
     const code = await ethers.provider.getCode(manager);
@@ -124,18 +124,18 @@ describe("validator:slash", () => {
   });
 
   for (const when of ["early", "late"] as const) {
-    it(`proves false messages ${when} in a lane by its logs`, async () => {
+    it(`proves a signed lane header with a wrong message hash ${when} in the lane's history, from a relayer's log`, async () => {
       expect(await slash(logged(REMOTE_TARGET, { ...lane[when], acc: FALSE }))).to.deep.equal([OFFENCE.invalidHead]);
     });
 
-    it(`proves false results ${when} in a lane by its logs`, async () => {
+    it(`proves a signed lane header with a wrong acknowledgment hash ${when} in the lane's history, from a relayer's log`, async () => {
       expect(await slash(logged(REMOTE_TARGET, { ...lane[when], resAcc: FALSE }))).to.deep.equal([
         OFFENCE.invalidResult,
       ]);
     });
   }
 
-  it("builds both proofs from the gateway's checkpoints if the lane's first logs are pruned", async () => {
+  it("builds message and acknowledgment proofs from the gateway's checkpoints if the lane's oldest logs are pruned", async () => {
     const { gateway, remote, deployment } = lane;
     // The acknowledgments are continued from message 256, which is in the third batch.
     const oldestKept = (await gateway.queryFilter(gateway.filters.BatchDelivered()))[2]!.blockNumber;
@@ -168,7 +168,7 @@ describe("validator:slash", () => {
     await errorMessageOf(history.head(2n));
   });
 
-  it("proves an equivocation about another chain, and nothing by true headers or by a single one of there", async () => {
+  it("slashes for two conflicting headers of a remote chain's lane, but not for a valid header or a single remote one", async () => {
     const { target } = lane.remote;
     const header = lane.remote.header();
     for (const text of [logged(REMOTE_TARGET, lane.early), logged(target, header), "0x1234", ""]) {
@@ -177,14 +177,14 @@ describe("validator:slash", () => {
     expect(await slash(logged(target, header, lane.remote.header({ acc: FALSE })))).to.deep.equal([OFFENCE.messages]);
   });
 
-  it("slashes the signers of a rotation that the registry has not published", async () => {
+  it("slashes the signers of a signer set rotation that the registry has not published", async () => {
     const rotation = { epoch: 2n, validUntil: 2n ** 40n, signers: [REMOTE_GATEWAY] };
     const { signers, signatures } = signRotation(attesters(), rotation, REMOTE_TARGET);
     const input = GATEWAY.encodeFunctionData("rotate", [rotation, signers, signatures]);
     expect(await slash(input, { chain: "56" })).to.deep.equal(Array(3).fill(OFFENCE.invalidRotation));
   });
 
-  it("slashes the certifiers of a batch by their transaction, once it is refuted", async () => {
+  it("slashes the validators who certified a rollup batch, but only after the batch is proven invalid", async () => {
     const { rollup } = lane;
     const layer2 = await lane.layer2.copy();
     const lie = await layer2.post(Layer2.lie(await layer2.draft([bodyOf(layer2, 0)]), 0));
@@ -197,7 +197,7 @@ describe("validator:slash", () => {
     expect(await slash("", { transaction })).to.deep.equal(Array(3).fill(OFFENCE.invalidCertificate));
   });
 
-  it("slashes the signers of a descendant of an invalid batch, from a transaction or a relayer's certificates", async () => {
+  it("slashes validators who certified a batch built on an invalid one, using a transaction or a relayer's certificates", async () => {
     const { rollup } = lane;
     const layer2 = await lane.layer2.copy();
     const valid = layer2.latest;

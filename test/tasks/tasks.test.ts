@@ -66,8 +66,8 @@ async function remoteOf({ gateway }: Deployment): Promise<RemoteChain> {
   return new RemoteChain({ chainId, gateway: await gateway.getAddress() }, REMOTE_CHAIN, REMOTE_GATEWAY);
 }
 
-describe("tasks", () => {
-  it("of the home chain refuse a business chain", async () => {
+describe("Hardhat tasks", () => {
+  it("reject home-chain-only tasks when connected to a remote chain", async () => {
     const { file } = await loadFixture(business);
     for (const [name, args] of Object.entries({
       "validator:claim": { validator: REMOTE_GATEWAY },
@@ -91,7 +91,7 @@ describe("tasks", () => {
       return { file, lines, deploymentFile };
     }
 
-    it("deploy, do nothing the second time, and find no difference", async () => {
+    it("deploy the contracts, send nothing on a second run, and verify the state without differences", async () => {
       const { file, lines, deploymentFile } = await loadFixture(deployedByTask);
       expect(lines.join("\n")).to.contain("of the supply) in the first 30 days");
       expect(await fileDeploymentStore(file).load()).to.deep.equal(deploymentFile);
@@ -101,7 +101,7 @@ describe("tasks", () => {
       expect(await run<readonly unknown[]>(file, "verify:state", { noCompile: true })).to.have.length.greaterThan(40);
     });
 
-    it("refuse roles that are not as in roles.ts, whoever lacks or holds them", async () => {
+    it("fail if the roles on chain differ from roles.ts, and list the missing role", async () => {
       const { file, deploymentFile } = await loadFixture(deployedByTask);
       const { contracts } = deploymentFile;
       const { guardian } = await parts();
@@ -112,7 +112,7 @@ describe("tasks", () => {
       );
     });
 
-    it("refuse a state that differs, with what was found", async () => {
+    it("fail if the on-chain state differs from the deployment file, and show the expected and actual values", async () => {
       const { file, deployment } = await afresh(running);
       const { guardian } = await parts();
       await deployment.gateway.connect(guardian).pauseAll();
@@ -121,7 +121,7 @@ describe("tasks", () => {
       );
     });
 
-    it("refuse to go on without a record", async () => {
+    it("fail and suggest running deploy if the deployment file is missing", async () => {
       const missing = join(tmpdir(), "no", "record.json");
       expect(await errorMessageOf(run(missing, "verify:state", { noCompile: true }))).to.contain(
         "npx hardhat deploy --network hardhat",
@@ -133,7 +133,7 @@ describe("tasks", () => {
   describe("qcp:add-lane", () => {
     const lane = { chain: "97", gateway: REMOTE_GATEWAY, headerInterval: "4", maxGas: "1000000", maxBytes: "1000" };
 
-    it("prints the multisig's next step, one after the other, and then records the lane", async () => {
+    it("prints the multisig's schedule and execute calls in turn, and then saves the lane in the deployment file", async () => {
       const { file, deployment } = await afresh(running);
       const { multisig } = await parts();
       for (const step of ["schedule", "execute"]) {
@@ -153,7 +153,7 @@ describe("tasks", () => {
       expect(await errorMessageOf(run(file, "qcp:add-lane", lane))).to.contain("A lane is permanent");
     });
 
-    it("schedules as the multisig, executes after the delay and records the lane", async () => {
+    it("schedules the call as the multisig, executes it after the timelock, and saves the lane in the deployment file", async () => {
       const { file, deployment } = await afresh(running);
       const first = await run<RoleOutcome>(file, "qcp:add-lane", { ...lane, from: "1" });
       expect(first.outcome).to.equal("scheduled");
@@ -167,7 +167,7 @@ describe("tasks", () => {
       expect((await fileDeploymentStore(file).load())?.lanes).to.have.lengthOf(2);
     });
 
-    it("refuses to schedule, or to print, what cannot be executed later", async () => {
+    it("refuses to schedule or print a call that would revert when its timelock ends", async () => {
       const { file } = await afresh(running);
       const { multisig } = await parts();
       const sent = await multisig.getNonce();
@@ -178,13 +178,13 @@ describe("tasks", () => {
       expect(await multisig.getNonce()).to.equal(sent);
     });
 
-    it("refuses while another task writes the record", async () => {
+    it("fails while another task holds the lock on the deployment file", async () => {
       const { file } = await afresh(running);
       const busy = withDeploymentLock(file, () => errorMessageOf(run(file, "qcp:add-lane", { ...lane, from: "1" })));
       expect(await busy).to.contain("Another task is writing");
     });
 
-    it("refuses a lane that is open, a chain without a number and the chain itself", async () => {
+    it("rejects an existing lane, a non-numeric --chain, and the ID of the connected chain", async () => {
       const { file } = await afresh(running);
       expect(await errorMessageOf(run(file, "qcp:add-lane", { ...lane, chain: "56" }))).to.contain(
         "A lane is permanent",
@@ -200,7 +200,7 @@ describe("tasks", () => {
     const prices = { chain: "56", base: "9000000", perGas: "100", perByte: "6400" };
     const fee = (9_000_000n + 100n * 200_000n + 6_400n * 2n) * 1_000_000n;
 
-    it("set what a message costs, pay it, raise it, and pay it out to its deliverer", async () => {
+    it("set a lane's message fees, charge and top up a message's fee, and pay it out to the deliverer", async () => {
       const { file, deployment } = await afresh(running);
       const { gateway } = deployment;
       await run<RoleOutcome>(file, "qcp:fees", { ...prices, from: "1" });
@@ -225,7 +225,7 @@ describe("tasks", () => {
       expect(await ethers.provider.getBalance(to)).to.equal(fee + ethers.parseEther("0.5"));
     });
 
-    it("refuse what is incomplete, not pending or not earned, in words", async () => {
+    it("reject incomplete fee options and a top-up of a message that is not pending, and withdraw nothing if nothing is owed", async () => {
       const { file } = await afresh(running);
       expect(await errorMessageOf(run(file, "qcp:fees", { chain: "56" }))).to.contain("--per-byte");
       expect(await errorMessageOf(run(file, "qcp:top-up", { id: "0x12", amount: "1" }))).to.contain("32 bytes");
@@ -255,7 +255,7 @@ describe("tasks", () => {
       expect([lane?.sent, lane?.acknowledged]).to.deep.equal([1n, 0n]);
     });
 
-    it("offer a further chain no signer set to start with if it contains a slashed key", async () => {
+    it("omit the GENESIS_SIGNERS setting for new remote chains if the signer set contains a slashed key", async () => {
       const { file, deployment } = await afresh(running);
       const status = async () =>
         (await recordingSay(() => run<object>(file, "qcp:status", { quiet: false }))).lines.join();
@@ -266,13 +266,13 @@ describe("tasks", () => {
         .and.not.contain("GENESIS_");
     });
 
-    it("take an ERC-7930 recipient", async () => {
+    it("accept an ERC-7930 interoperable address as the recipient", async () => {
       const { file } = await afresh(running);
       const recipient = interoperableAddress(56n, REMOTE_GATEWAY);
       expect((await run<{ seq: bigint }>(file, "qcp:send", { recipient, payload: "0x" })).seq).to.equal(1n);
     });
 
-    it("refuse bad input in words", async () => {
+    it("reject invalid chains, recipients, payloads, gas limits, deadlines and senders with readable errors", async () => {
       const { file } = await afresh(running);
       const send = (change: Readonly<Record<string, unknown>>): Promise<string> =>
         errorMessageOf(run(file, "qcp:send", { ...message, ...change }));
@@ -289,7 +289,7 @@ describe("tasks", () => {
       expect(await send({ from: REMOTE_GATEWAY })).to.contain("no key is configured for this account");
     });
 
-    it("refuse an id of other chains or of no message", async () => {
+    it("reject a malformed message ID, and the ID of a message between other chains", async () => {
       const { file } = await afresh(running);
       const status = (id: string): Promise<string> => errorMessageOf(run(file, "qcp:status", { id }));
       expect(await status("0x12")).to.contain("32 bytes");
@@ -300,7 +300,7 @@ describe("tasks", () => {
   });
 
   describe("qcp:retry", () => {
-    it("executes a message that had failed", async () => {
+    it("re-executes a failed message, and rejects a retry after it has succeeded", async () => {
       const { file, deployment } = await afresh(running);
       const remote = await remoteOf(deployment);
       const receiver = await ethers.deployContract("ReceiverMock");
@@ -319,7 +319,7 @@ describe("tasks", () => {
       expect(await errorMessageOf(run(file, "qcp:retry", args))).to.contain("Not retriable (sourceChainId 56, seq 1)");
     });
 
-    it("finds a message by its id on the chain that sent it", async () => {
+    it("looks up a failed message by its ID in the source chain's logs, and retries it", async () => {
       const node = await startInProcessNode({ chainId: 31_338 });
       const source = providerAt(node.url, node.chainId);
       try {
@@ -373,7 +373,7 @@ describe("tasks", () => {
       }
     });
 
-    it("refuses bad input in words", async () => {
+    it("rejects missing or malformed options with readable errors", async () => {
       const { file } = await afresh(running);
       const retry = (args: Readonly<Record<string, unknown>>): Promise<string> =>
         errorMessageOf(run(file, "qcp:retry", args));
@@ -421,7 +421,7 @@ describe("tasks", () => {
       return { epoch: 2n, validUntil: now + 86_400n, signers: sortSigners(attesters().map(({ address }) => address)) };
     }
 
-    it("publishes the next epoch on the home chain once it is due", async () => {
+    it("publishes the next signer set on the home chain once it is due, and not earlier", async () => {
       const { file, deployment } = await afresh(running);
       await time.increase(301);
       expect((await run<{ epoch: bigint }>(file, "qcp:rotate", {})).epoch).to.equal(2n);
@@ -436,7 +436,7 @@ describe("tasks", () => {
       expect(await deployment.gateway.epochValidUntil(2n)).to.be.above(await time.latest());
     });
 
-    it("collects a quorum of signatures and rotates a business chain", async () => {
+    it("collects a quorum of signatures from validators, and rotates a remote chain's signer set", async () => {
       const { file, deployment } = await loadFixture(business);
       await time.increase(30);
       const peerUrls = await serve(deployment, await nextRotation(), 3);
@@ -445,7 +445,7 @@ describe("tasks", () => {
       expect(await deployment.gateway.currentEpoch()).to.equal(2n);
     });
 
-    it("refuses too few signatures, silent endpoints and no endpoints", async () => {
+    it("fails if there are too few signatures, lists unavailable peers, and rejects missing or invalid --peer-urls", async () => {
       const { file, deployment } = await loadFixture(business);
       const peerUrls = await serve(deployment, await nextRotation(), 2);
       const few = await errorMessageOf(run(file, "qcp:rotate", { peerUrls: `${peerUrls},http://127.0.0.1:1` }));
@@ -455,8 +455,8 @@ describe("tasks", () => {
     });
   });
 
-  describe("tokens", () => {
-    it("are created by a certified issuer with their cap and holders", async () => {
+  describe("qsc:* tasks (bridgeable tokens)", () => {
+    it("let a certified issuer create a token with a supply cap and initial holders", async () => {
       const { deployment, token, holder } = await loadFixture(withToken);
       expect(await deployment.qscFactory.issuerOf(token)).to.equal(holder);
       const qsc = await ethers.getContractAt("QSC", token);
@@ -464,7 +464,7 @@ describe("tasks", () => {
       expect(await qsc.CAP()).to.equal(ethers.parseEther("1000"));
     });
 
-    it("are not created without a certificate or with bad input", async () => {
+    it("reject creating a token without an issuer certificate or with invalid options", async () => {
       const { file } = await loadFixture(withToken);
       const create = (change: Readonly<Record<string, unknown>>): Promise<string> =>
         errorMessageOf(run(file, "qsc:create", { name: "Game", symbol: "NEXT", ...change }));
@@ -479,14 +479,14 @@ describe("tasks", () => {
       expect(await create({ decimals: "99" })).to.contain("--decimals");
     });
 
-    it("are certified by the multisig only", async () => {
+    it("only print the multisig's call if another account runs qsc:certify", async () => {
       const { file, holder } = await loadFixture(withToken);
       const result = await run<RoleOutcome>(file, "qsc:certify", { issuer: holder });
       expect(result.outcome).to.equal("printed");
       expect(await errorMessageOf(run(file, "qsc:certify", { issuer: "0x12" }))).to.contain("--issuer 0x12");
     });
 
-    it("are linked once, by the linker", async () => {
+    it("send no link transaction without the linker role, and reject the connected chain or an invalid counterpart", async () => {
       const { file } = await loadFixture(withToken);
       const link = { token: "GAME", chain: "97", counterpart: REMOTE_GATEWAY, limit: "10" };
       expect(await run(file, "qsc:link", { ...link, from: "7" })).to.deep.equal({ transaction: undefined });
@@ -496,7 +496,7 @@ describe("tasks", () => {
       expect(await errorMessageOf(run(file, "qsc:link", { ...link, counterpart: "x" }))).to.contain("--counterpart x");
     });
 
-    it("are limited to 1,000 a day where the link names no limit", async () => {
+    it("apply an inbound limit of 1,000 tokens a day if qsc:link is run without --limit", async () => {
       const { file } = await loadFixture(withToken);
       await run(file, "qsc:link", { token: "GAME", chain: "97", counterpart: REMOTE_GATEWAY });
       const limit = () =>
@@ -505,7 +505,7 @@ describe("tasks", () => {
       expect(await limit()).to.include({ capacity: ethers.parseEther("1000"), window: 86_400n });
     });
 
-    it("are limited in what another chain may release: lower at once, higher later", async () => {
+    it("lower a token's inbound limit immediately, but raise it only after a delay", async () => {
       const { file } = await loadFixture(withToken);
       const limit = (change: Readonly<Record<string, unknown>>) =>
         run<{ capacity: bigint; window: bigint; available: bigint; nextFrom: bigint }>(file, "qsc:limit", {
@@ -524,7 +524,7 @@ describe("tasks", () => {
       expect(await errorMessageOf(limit({ chain: "97" }))).to.contain("no counterpart on chain 97");
     });
 
-    it("are issued within the cap, by the banker", async () => {
+    it("mint tokens only within the supply cap, and only for an account with the banker role", async () => {
       const { file, holder } = await loadFixture(withToken);
       const issue = { token: "GAME", to: holder, amount: "9.5" };
       expect(await run(file, "qsc:issue", issue)).to.deep.equal({
@@ -542,7 +542,7 @@ describe("tasks", () => {
       expect(nowhere).to.contain("no contract at this address");
     });
 
-    it("are frozen and unfrozen by the freezer", async () => {
+    it("freeze and unfreeze part of a balance, only for an account with the freezer role", async () => {
       const { file, holder } = await loadFixture(withToken);
       const part = { token: "GAME", account: holder, amount: "100" };
       expect(await run(file, "qsc:freeze", part)).to.deep.equal({
@@ -567,7 +567,7 @@ describe("tasks", () => {
       }
     });
 
-    it("are paused and resumed by the pauser", async () => {
+    it("pause and unpause a token, and reject bridge transfers while it is paused", async () => {
       const { file, holder } = await loadFixture(withToken);
       expect(await run(file, "qsc:pause", { token: "GAME" })).to.deep.equal({ paused: true });
       const exchange = { token: "GAME", chain: "56", to: holder, amount: "1", unchecked: true };
@@ -581,7 +581,7 @@ describe("tasks", () => {
       expect(await errorMessageOf(run(file, "qsc:pause", { token: "NONE" }))).to.contain("no token with this symbol");
     });
 
-    it("are paused by a Safe from the file that is written for it", async () => {
+    it("write a Safe batch file that pauses the token when it is executed", async () => {
       const { file, token, holder } = await loadFixture(withToken);
       const safe = join(dirname(file), "batch.json");
       expect(await run(file, "qsc:pause", { token: "GAME", safe })).to.deep.equal({ paused: false });
@@ -591,7 +591,7 @@ describe("tasks", () => {
       expect(await (await ethers.getContractAt("QSC", token)).paused()).to.equal(true);
     });
 
-    it("are exchanged, and reclaimed once after a failure", async () => {
+    it("bridge tokens, and refund them exactly once after the delivery fails", async () => {
       const { file, deployment, holder, token } = await loadFixture(withToken);
       const sent = await run<{ id: string }>(file, "qsc:exchange", {
         token,
@@ -618,7 +618,7 @@ describe("tasks", () => {
       expect(await errorMessageOf(run(file, "qcp:reclaim", { token: "GAME", id: "0x1" }))).to.contain("32 bytes");
     });
 
-    describe("that the other chain does not release yet", () => {
+    describe("when the target chain's inbound limit would block a bridge transfer", () => {
       const from = 1_900_000_000n;
       const none = [0n, 0n];
       /** The other chain's answers about its limit: the present one, what is left of it, the next one, and its time. */
@@ -630,7 +630,7 @@ describe("tasks", () => {
       };
       const words = ["from 2030-03-17", "will allow this amount from", "send it in parts", "link it there first"];
       for (const [index, [name, limit]] of Object.entries(cases).entries()) {
-        it(`${name}, and stay`, async () => {
+        it(`send no transaction, and senders ${name}`, async () => {
           const { file, holder } = await loadFixture(withToken);
           const qsc = new Interface((await testArtifacts("QSC")).abi);
           const other = await startCannedEndpoint({
@@ -652,7 +652,7 @@ describe("tasks", () => {
       }
     });
 
-    it("are not exchanged to a chain that is not linked", async () => {
+    it("reject a bridge transfer to a chain that the token is not linked to", async () => {
       const { file, holder } = await loadFixture(withToken);
       const exchange = { token: "GAME", chain: "97", to: holder, amount: "1" };
       const words = await errorMessageOf(run(file, "qsc:exchange", exchange));

@@ -70,9 +70,9 @@ async function registration({ deployment, candidate, position }: ValidatorsFixtu
 
 const operator = async (index: number): Promise<string> => (await parts()).operators[index]!.getAddress();
 
-describe("tasks of validators", () => {
+describe("validator:* tasks", () => {
   describe("validator:register", () => {
-    it("makes the owner of a core node a candidate, with its commission", async () => {
+    it("registers the owner of a core node (100 BNB stake) as a candidate with the given commission", async () => {
       const fixture = await loadFixture(running);
       const { deployment, candidate } = fixture;
       expect(await run(fixture.file, "validator:register", await registration(fixture))).to.deep.equal({
@@ -90,7 +90,7 @@ describe("tasks of validators", () => {
       return { address, args: { ...args, from: String(index), position: undefined } };
     }
 
-    it("pledges a core node for an account without one, and only once if the registration fails at first", async () => {
+    it("stakes a core node for an account without one, and only once if the first registration fails", async () => {
       const fixture = await loadFixture(running);
       const nodes = fixture.deployment.nodeStaking!;
       const { address, args } = await newcomer(fixture, 13);
@@ -104,7 +104,7 @@ describe("tasks of validators", () => {
       expect(await nodes.totalPrincipal()).to.equal(before + parseEther("100"));
     });
 
-    describe("with a machine that needs 90% of its time to follow the rollup", () => {
+    describe("on a machine that is too slow to follow the rollup safely", () => {
       const slow: MeasureMachine = async () => ({ share: 0.9, cores: 2, hasNativeRecovery: true });
 
       /** A session of account 13 that treats the local deployment as one on a live chain, and records its output. */
@@ -139,7 +139,7 @@ describe("tasks of validators", () => {
         expect(lines.at(-1)).to.match(/^! .*90%/);
       });
 
-      it("measures nothing with --skip-speed-check, or on a local chain", async () => {
+      it("skips the speed check with --skip-speed-check, or on a local chain", async () => {
         const session = await sessionOn(56n, await loadFixture(running));
         const unmeasured: MeasureMachine = () => expect.fail("the machine was measured");
         await requireFastMachine(session, { skipSpeedCheck: true }, unmeasured);
@@ -147,7 +147,7 @@ describe("tasks of validators", () => {
       });
     });
 
-    it("pledges nothing while a transaction waits, or if an older node may exist", async () => {
+    it("refuses to stake a new core node while the account has a pending transaction or may already own one", async () => {
       const fixture = await loadFixture(running);
       const nodes = fixture.deployment.nodeStaking!;
       const { address, args } = await newcomer(fixture, 13);
@@ -166,7 +166,7 @@ describe("tasks of validators", () => {
       }
     });
 
-    it("takes no cellular node, and no core node that has ended", async () => {
+    it("selects only an active core node as collateral, and not a cellular node or a withdrawn one", async () => {
       const { deployment, candidate, position } = await loadFixture(running);
       const nodes = deployment.nodeStaking!;
       const client = new NodeStakingClient(ethers.provider, addressesOf(deployment.deploymentFile));
@@ -176,7 +176,7 @@ describe("tasks of validators", () => {
       expect(await heldBy(client, candidate)).to.equal(undefined);
     });
 
-    it("names the account to fund, and the price of a core node", async () => {
+    it("reports the account to fund and the price of a core node if the balance is too low", async () => {
       const fixture = await loadFixture(running);
       const { address, args } = await newcomer(fixture, 13);
       await setBalance(address, parseEther("1"));
@@ -201,7 +201,7 @@ describe("tasks of validators", () => {
       );
     });
 
-    it("refuses bad input in words", async () => {
+    it("rejects invalid options and an already registered account with readable errors", async () => {
       const fixture = await loadFixture(running);
       const valid = await registration(fixture);
       const words = (args: Readonly<Record<string, unknown>>): Promise<string> =>
@@ -217,7 +217,7 @@ describe("tasks of validators", () => {
   });
 
   describe("validator:vote", () => {
-    it("admits the candidate with the vote that is enough", async () => {
+    it("admits the candidate once enough validators have voted, and rejects duplicate or unauthorized votes", async () => {
       const fixture = await loadFixture(registered);
       const { candidate } = fixture;
       const vote = (from: number) => run(fixture.file, "validator:vote", { candidate, from: String(from) });
@@ -229,7 +229,7 @@ describe("tasks of validators", () => {
       expect(await errorMessageOf(vote(FIRST + 3))).to.contain("is active");
     });
 
-    it("asks again for a candidate whose proposal has expired", async () => {
+    it("lets a candidate reopen its admission proposal only after the previous one has expired", async () => {
       const fixture = await loadFixture(registered);
       const { candidate, deployment } = fixture;
       const registry = deployment.validatorRegistry!;
@@ -247,7 +247,7 @@ describe("tasks of validators", () => {
   });
 
   describe("validator:revoke, validator:unjail and validator:close", () => {
-    it("take a validator out and bring it back", async () => {
+    it("deactivate a validator, and reactivate it with validator:unjail", async () => {
       const fixture = await loadFixture(running);
       const from = String(FIRST);
       const { status } = await run<{ status: string }>(fixture.file, "validator:revoke", { from });
@@ -256,7 +256,7 @@ describe("tasks of validators", () => {
       expect(await errorMessageOf(run(fixture.file, "validator:unjail", { from }))).to.contain("Wrong operator status");
     });
 
-    it("close it for good once it cannot return", async () => {
+    it("permanently close a validator only after it has been inactive for the waiting period", async () => {
       const fixture = await loadFixture(running);
       const from = String(FIRST);
       const validator = await operator(0);
@@ -272,7 +272,7 @@ describe("tasks of validators", () => {
       expect((await fixture.deployment.delegation!.poolOf(validator)).closed).to.equal(true);
     });
 
-    it("close a candidate at once", async () => {
+    it("close a candidate immediately when it runs validator:revoke", async () => {
       const fixture = await loadFixture(registered);
       expect(await run(fixture.file, "validator:revoke", { from: String(CANDIDATE) })).to.deep.equal({
         status: "closed",
@@ -282,7 +282,7 @@ describe("tasks of validators", () => {
   });
 
   describe("validator:rotate-key", () => {
-    it("replaces the key from the next epoch on", async () => {
+    it("replaces a validator's signing key, and rejects a key that is already in use", async () => {
       const fixture = await loadFixture(running);
       const { deployment } = fixture;
       const registry = deployment.validatorRegistry!;
@@ -309,7 +309,7 @@ describe("tasks of validators", () => {
       expect([after.signer, after.publicUrl]).to.deep.equal([before.signer, publicUrl]);
     });
 
-    it("refuses bad input in words", async () => {
+    it("rejects an invalid URL, and an account that is not a validator", async () => {
       const fixture = await loadFixture(running);
       const words = (args: Readonly<Record<string, unknown>>): Promise<string> =>
         errorMessageOf(run(fixture.file, "validator:change", { from: String(FIRST), ...args }));
@@ -319,7 +319,7 @@ describe("tasks of validators", () => {
   });
 
   describe("validator:status", () => {
-    it("shows every validator with what stands behind it", async () => {
+    it("lists every validator with its status, collateral, delegations and missed signatures", async () => {
       const fixture = await loadFixture(registered);
       const all = await run<readonly ValidatorStatus[]>(fixture.file, "validator:status");
       expect(all.map(({ status }) => status)).to.deep.equal(["active", "active", "active", "active", "candidate"]);
@@ -328,7 +328,7 @@ describe("tasks of validators", () => {
       }
     });
 
-    it("shows all although an endpoint is no UTF-8, and lets no endpoint write over the terminal", async () => {
+    it("lists all validators even if a public URL is not valid UTF-8, and replaces control characters in URLs", async () => {
       const fixture = await loadFixture(registered);
       const [first, second] = (await parts()).operators;
       await announceBytes(fixture.deployment, first!, Uint8Array.of(0xff));
@@ -339,7 +339,7 @@ describe("tasks of validators", () => {
       await run(fixture.file, "validator:change", { from: String(FIRST), publicUrl: "https://me.example" });
     });
 
-    it("shows one, in each status", async () => {
+    it("shows a single candidate or inactive validator, and rejects an address that never registered", async () => {
       const fixture = await loadFixture(registered);
       const of = async (validator: string) =>
         (await run<readonly ValidatorStatus[]>(fixture.file, "validator:status", { validator }))[0];

@@ -27,7 +27,7 @@ function written(bytes: Buffer | string): string {
   return path;
 }
 
-describe("The tasks of the world", () => {
+describe("world:* and files:* tasks", () => {
   let fixture: TasksFixture;
   let account: string;
   const ask = <Result>(name: string, args: object) => run<Result>(fixture.file, name, { from: "5", ...args });
@@ -38,7 +38,7 @@ describe("The tasks of the world", () => {
     account = (await ethers.getSigners())[5]!.address;
   });
 
-  it("claim a parcel, build on it, and pass its price on", async () => {
+  it("claim a land parcel, set its scene, and collect the revenue from its sale", async () => {
     const { world, parameters } = fixture.deployment;
     expect(await errorMessageOf(ask("world:claim", { at: "151,0" }))).to.contain("--at 151,0");
     expect(await errorMessageOf(ask("world:claim", { at: "1,1" }))).to.contain("No neighbour");
@@ -54,7 +54,7 @@ describe("The tasks of the world", () => {
     expect(await ask("world:collect", {})).to.equal(0n);
   });
 
-  it("list a file against a pledge, and drop it", async () => {
+  it("pin a file only if the account has staked COS, and unpin it", async () => {
     const file = written(SCENE);
     const size = () => fixture.deployment.files!.sizeOf(account, sha256(SCENE));
     expect(await errorMessageOf(ask("files:pin", { file }))).to.contain("Nothing pledged");
@@ -66,7 +66,7 @@ describe("The tasks of the world", () => {
     expect(await size()).to.equal(0n);
   });
 
-  it("complain, answer, rule by the role, and let a complaint lapse", async () => {
+  it("file a complaint, respond to it, rule on it as the multisig, and expire one that gets no ruling", async () => {
     const { files, world } = fixture.deployment;
     const parcel = (await world!.LAND()) + 1n;
     expect(await errorMessageOf(ask("files:complain", { subject: "7", reason: "" }))).to.contain("--subject 7");

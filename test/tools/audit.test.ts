@@ -5,7 +5,7 @@ import { pageOf } from "../../tools/audit/page";
 import { runStep } from "../../tools/audit/step";
 import { temporaryFolder } from "../support/temporaryFolder";
 
-describe("The report for auditors", () => {
+describe("Audit report generator", () => {
   let folder: string;
   beforeEach(() => {
     folder = temporaryFolder("audit-");
@@ -17,7 +17,7 @@ describe("The report for auditors", () => {
     return pageOf({ commit: "abc123", date: "", machine: "", outcomes: [outcome], mutation: [], documents: [] });
   }
 
-  it("names the commit, sums a step up, and links its output and a copy of its product", async () => {
+  it("shows the commit and each step's summary, and links the step's log and a copy of its output file", async () => {
     const page = await reportOf(0);
     for (const part of ["abc123", "A step: passed", "42 &#60;b&#62;"]) expect(page).to.contain(part);
     expect(page.match(/(?<=href=")[^"]+/g))
@@ -26,7 +26,7 @@ describe("The report for auditors", () => {
     expect(readFileSync(join(folder, "a-step.txt"), "utf8")).to.contain("42 <b>");
   });
 
-  it("shows a failed step as failed, without the product of an earlier run", async () => {
+  it("marks a failed step as failed, and omits the output file left by an earlier run", async () => {
     expect(await reportOf(3)).to.contain("<strong>failed</strong>");
     expect(readdirSync(folder)).to.deep.equal(["a-step.txt"]);
   });

@@ -61,12 +61,12 @@ contract Purse is Owned {
     }
 }`;
 
-describe("The generated contract reference", () => {
+describe("contractReference (documentation generator)", () => {
   it("reports a function without NatSpec, but not one that inherits it", () => {
     expect(referenceTo({ Purse: PURSE }).problems).to.deep.equal(["Purse.held() has no NatSpec."]);
   });
 
-  it("reports a second tag on a line, which the compiler takes for text", () => {
+  it("reports a second NatSpec tag on one line, which the compiler would treat as text", () => {
     const hidden =
       "interface IBox {\n/// @param a One. @param b Two.\nfunction sum(uint8 a, uint8 b) external view;\n}";
     expect(referenceTo({ IBox: hidden }).problems).to.deep.equal([
@@ -74,7 +74,7 @@ describe("The generated contract reference", () => {
     ]);
   });
 
-  it("reports a state-changing function that does not name its callers, or names the wrong role", () => {
+  it("reports a state-changing function whose NatSpec omits who may call it or gives the wrong role", () => {
     const Gateway = `contract Gateway {
       /// @notice Pauses everything. Requires the \`GUARDIAN\` role.
       function pauseAll() external {}
@@ -96,7 +96,7 @@ describe("The generated contract reference", () => {
     expect(others).to.deep.equal([]);
   });
 
-  it("shows a function's signature, its callers, and the errors of its modifiers and most derived overrides", () => {
+  it("documents a function's signature, allowed callers, and the errors of its modifiers and most derived overrides", () => {
     const page = referenceTo({ Purse: PURSE }).pages.get("contracts/crosschain/Purse.md") ?? "";
     expect(page).to.include(
       [

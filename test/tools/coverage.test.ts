@@ -36,8 +36,8 @@ const more: Coverage = { [SOURCE]: covered({ 3: 3, 4: 1 }, { 1: [0, 3], 2: [1, 0
 const where = { source: "module/Thing.sol", function: "act" };
 const IF = "if (a == 0 || a > 9) revert Wrong(a);";
 
-describe("coverage of the contracts", () => {
-  it("names lines and ways that are missing by what stands there", () => {
+describe("Contract coverage report", () => {
+  it("identifies uncovered lines and branches by their source text", () => {
     expect(gapsOf(some, () => TEXT)).to.deep.equal([
       { ...where, text: "b = a > 5 ? 1 : 2;" },
       { ...where, text: IF, way: "where it holds" },
@@ -48,7 +48,7 @@ describe("coverage of the contracts", () => {
     ]);
   });
 
-  it("wants a reason for each gap, and a gap for each reason", () => {
+  it("separates explained from unexplained coverage gaps, and reports explanations that no longer match a gap", () => {
     const gaps = gapsOf(more, () => TEXT);
     const known = { ...where, text: IF, way: "where it holds", reason: "nobody can" };
     const closed = { ...where, text: IF, way: "where this decides: a == 0", reason: "nobody could" };
@@ -57,7 +57,7 @@ describe("coverage of the contracts", () => {
     expect(unexplained.map(({ way }) => way)).to.deep.equal(["where this decides: a > 9", "where it is 2"]);
   });
 
-  it("is counted by module and in all, and never rounded up", () => {
+  it("sums coverage per module and in total, and never rounds a percentage up", () => {
     const contracts = byContract(more);
     const stats = { lines: { covered: 2, all: 2 }, branches: { covered: 3, all: 6 } };
     expect([contracts, byModule(contracts)]).to.deep.equal([{ "module/Thing.sol": stats }, { module: stats }]);
@@ -67,14 +67,14 @@ describe("coverage of the contracts", () => {
     expect(percent({ covered: 0, all: 0 })).to.equal(100);
   });
 
-  it("is written where the document has a place for it", () => {
+  it("escapes pipe characters in source code for its Markdown tables", () => {
     const snapshot = snapshotOf(byContract(some), [
       { ...where, text: IF, way: "where it holds", reason: "nobody can" },
     ]);
     expect(tables(snapshot)).to.include(String.raw`if (a == 0 \|\| a > 9) revert Wrong(a);`);
   });
 
-  it("is measured by the tests of contracts, not by models nor by processes", () => {
+  it("runs only contract tests, and not model-based tests, relayer tests or helper files", () => {
     const files = testsOf(".");
     expect(files).to.include.members([
       "test/contracts/layer2/fraud.test.ts",
@@ -90,18 +90,18 @@ describe("coverage of the contracts", () => {
   });
 });
 
-describe("The tests that --testfiles selects", () => {
+describe("Contract coverage: --testfiles option", () => {
   const root = process.cwd();
   const all = testsOf(root).filter((file) => file.startsWith("test/contracts/staking/"));
 
-  it("are named by a file, a folder or a glob", () => {
+  it("accepts a file, a folder or a glob", () => {
     expect(testsMatching(root, `./${all[0]}`)).to.deep.equal([all[0]]);
     for (const pattern of ["test/contracts/staking/", `${root}/test/contracts/staking`, "test/*/staking/**/*.ts"]) {
       expect(testsMatching(root, pattern), pattern).to.deep.equal(all);
     }
   });
 
-  it("are only those of the contracts' modules", () => {
+  it("throws RangeError if the pattern matches no contract tests", () => {
     for (const pattern of ["test/deploy/preflight.test.ts", "test/contracts/stak", "test/sdk/**/*.ts"]) {
       expect(() => testsMatching(root, pattern), pattern).to.throw(RangeError);
     }

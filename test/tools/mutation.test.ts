@@ -4,12 +4,12 @@ import { EQUIVALENT } from "../../tools/mutation/equivalent";
 import { SOURCES, load } from "../../tools/mutation/record";
 import { TARGETS } from "../../tools/mutation/targets";
 
-describe("Mutation testing", () => {
-  it("names tests that exist", () => {
+describe("Mutation testing configuration", () => {
+  it("refers only to test files that exist", () => {
     expect(TARGETS.flatMap(({ tests }) => tests).filter((file) => !existsSync(file))).to.deep.equal([]);
   });
 
-  it("has hand-written and equivalent mutants that fit the sources as they are", () => {
+  it("lists only hand-written and equivalent mutants that still apply to the current sources", () => {
     expect(SOURCES).to.include.members(Object.keys(EQUIVALENT));
     for (const source of SOURCES) {
       const changes = load(source).mutants.map(({ before, after }) => `${before} → ${after}`);

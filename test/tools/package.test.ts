@@ -3,8 +3,8 @@ import { expect } from "chai";
 import { mergeImports } from "../../tools/package/mergeImports";
 import { publicDeclarations } from "../../tools/package/publicDeclarations";
 
-describe("Packing the SDK", () => {
-  it("imports each name once, and leaves property names and exported names as they are", () => {
+describe("SDK packaging tool", () => {
+  it("merges duplicate imports without changing property names or exported names", () => {
     const bundled = [
       'import "./chunk-1.js";',
       'import { id } from "ethers";',
@@ -19,7 +19,7 @@ describe("Packing the SDK", () => {
     ]);
   });
 
-  it("keeps only the declarations that an entry point reaches, with their documentation", () => {
+  it("keeps only the type declarations that are reachable from an entry point, with their doc comments", () => {
     const files = {
       entry: 'export { Client } from "./client";',
       client: `import type { Options, Hidden } from "./options";

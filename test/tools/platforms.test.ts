@@ -43,8 +43,8 @@ describe("The lockfile", () => {
   }
 });
 
-describe("The names of the project's files", () => {
-  it("differ by more than case, also without the extension that an import leaves out", async () => {
+describe("Repository file names", () => {
+  it("differ by more than letter case, even without their extensions", async () => {
     const names = new Set((await projectFiles()).map((path) => path.replace(/\.(tsx?|[cm]?js|json)$/, "")));
     const lowerCase = [...names].map((name) => name.toLowerCase());
     expect(lowerCase.filter((name, index) => lowerCase.indexOf(name) !== index)).to.deep.equal([]);

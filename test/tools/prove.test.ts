@@ -24,26 +24,26 @@ const plant = (...bugs: readonly Omit<Plant, "breaks">[]): string | undefined =>
     () => SOURCE,
   ).get("contracts/Sample.sol");
 
-describe("npm run prove", () => {
+describe("npm run prove (invariant and symbolic tests)", () => {
   const suites = readSuites(".");
 
-  it("stops a program that exceeds its time limit, and says so", () => {
+  it("stops a subprocess that exceeds its time limit, and reports the timeout", () => {
     const { passed, text } = run(process.execPath, ["--eval", "setTimeout(() => {}, 30_000)"], { timeout: 10 });
     expect(passed).to.equal(false);
     expect(text).to.contain("exceeded its time limit");
   });
 
-  it("has a planted bug for every property", () => {
+  it("has a deliberately injected bug for every property, to show that the check can fail", () => {
     expect(plantingGaps(suites, PLANTS)).to.deep.equal([]);
   });
 
-  it("can plant every bug in the current contracts", () => {
+  it("can apply every injected bug to the current contract sources", () => {
     for (const method of ["invariants", "symbolic"] as const) {
       expect(plantAll(plantsOf(suites, method), (file) => readFileSync(file, "utf8")).size).to.be.greaterThan(1);
     }
   });
 
-  it("finds the text of every property and required state in the campaigns", () => {
+  it("extracts the names of properties and required states from the invariant test sources", () => {
     const source =
       '_check(a == f(b, c), "One");\n_check(\n  d,\n  "Two; or three"\n);\n_reach(e, concat("f", g));\nh(i, "j");';
     expect(literalsOf(source, "_check")).to.deep.equal(["One", "Two; or three"]);
@@ -52,7 +52,7 @@ describe("npm run prove", () => {
     expect(pools.map(({ name }) => name)).to.deep.equal(["COSStaking", "NodeStaking"]);
   });
 
-  it("reports a property without a bug, and a bug for an unknown property", () => {
+  it("reports a property without an injected bug, and an injected bug for an unknown property", () => {
     const suite: Suite = { name: "A", method: "invariants", file: "", contract: "", properties: ["One"], states: [] };
     const bugFor = (property: string) => [{ breaks: [property], at: "", bug: "" }];
     expect(plantingGaps([suite], { A: bugFor("One") })).to.have.lengthOf(0);
@@ -61,7 +61,7 @@ describe("npm run prove", () => {
     expect(plantingGaps([suite], { B: bugFor("One") })).to.have.lengthOf(1);
   });
 
-  it("puts each bug behind its own switch, and keeps the original code for when it is off", () => {
+  it("guards each injected bug with its own switch, and keeps the original code for when the switch is off", () => {
     const source = plant(
       { at: "Sample.sol:pay", code: "paid += amount;", bug: "" },
       { at: "Sample.sol:pay", code: "limit", bug: "limit + 1" },
@@ -72,7 +72,7 @@ describe("npm run prove", () => {
     expect(source).to.include("(uint256) {{ if (planted(3)) { return 0; } else {  } }\n        return limit;");
   });
 
-  it("rejects a bug whose code is missing, ambiguous or part of another bug", () => {
+  it("rejects an injected bug whose target code is missing, ambiguous or overlaps another bug", () => {
     const at = "Sample.sol:pay";
     expect(() => plant({ at, code: "return limit;", bug: "" })).to.throw("no longer applies");
     expect(() => plant({ at: "Sample.sol:gone", bug: "" })).to.throw("no longer applies");
@@ -82,7 +82,7 @@ describe("npm run prove", () => {
     );
   });
 
-  it("counts a state as missed if no run reached it, or if no run even considered it", () => {
+  it("counts zero hits for a required state that no fuzzing run reached or logged", () => {
     expect(countStates("1 often\n0 never\n1 often\n0 often\n", ["often", "unseen"])).to.deep.equal([
       ["unseen", 0],
       ["never", 0],

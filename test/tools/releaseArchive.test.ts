@@ -13,8 +13,8 @@ async function archiveOf(text: string, mode: number, modifiedAt: number): Promis
   return readFileSync(join(parent, "app.tar.gz"));
 }
 
-describe("A release archive", () => {
-  it("depends on the contents of its files, but not on their permissions or times", async () => {
+describe("writeArchive (reproducible release archives)", () => {
+  it("produces bytes that depend on the files' contents, but not on their permissions or modification times", async () => {
     const archive = await archiveOf("one", 0o644, 1_000);
     expect(await archiveOf("one", 0o600, 2_000)).to.deep.equal(archive);
     expect(await archiveOf("two", 0o644, 1_000)).to.not.deep.equal(archive);

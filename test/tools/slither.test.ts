@@ -23,15 +23,15 @@ const taken = { type: "variable", name: "taken", type_specific_fields: { parent:
 const finding = (check: string, ...elements: Finding["elements"]): Finding => ({ check, description: "…", elements });
 const reason = "because it is so, and nobody gains by it";
 
-describe("the triage of what Slither finds", () => {
-  it("knows a finding by its contract, function and variable, whatever its lines", () => {
+describe("Slither triage", () => {
+  it("identifies a finding by its contract, function and variable instead of by line numbers", () => {
     const node = { type: "node", name: "taken != amount", type_specific_fields: { parent: fund } };
     expect(
       [finding("a", vault), finding("a", fund), finding("a", node, taken), finding("a")].map(subjectOf),
     ).to.deep.equal(["Vault", "Vault.fund", "Vault.fund.taken", ""]);
   });
 
-  it("takes a reason for a function or for a whole contract, of the same detector alone", () => {
+  it("applies a justification for a function or a whole contract only to findings of the same detector", () => {
     const found = [finding("a", fund), finding("b", fund), finding("c", taken)];
     const { unexplained, stale, triaged } = compare(found, [
       { check: "a", where: ["Vault.fund"], reason },
@@ -43,7 +43,7 @@ describe("the triage of what Slither finds", () => {
     expect(triaged).to.equal(2);
   });
 
-  it("drops what is about a dependency or a mock, and keeps what only touches one", () => {
+  it("ignores findings located in a dependency or a mock, and keeps those that only reference a dependency", () => {
     const inFile = (element: object, filename_relative: string) =>
       ({ ...element, source_mapping: { filename_relative } }) as Finding["elements"][number];
     const ours = inFile(fund, "contracts/token/Vault.sol");
@@ -56,7 +56,7 @@ describe("the triage of what Slither finds", () => {
     expect(findings.map(isOurs)).to.deep.equal([true, false, false, true]);
   });
 
-  it("counts a function that Slither has skipped as a finding, once", () => {
+  it("reports each function that Slither failed to analyze as one finding", () => {
     const skipped = (name: string) =>
       `Impossible to generate IR for ${name} (contracts/crosschain/Quorum.sol#31-60):\n 'x'\n`;
     const found = notAnalysed(
@@ -68,7 +68,7 @@ describe("the triage of what Slither finds", () => {
     expect(notAnalysed("INFO:Slither:. analyzed")).to.deep.equal([]);
   });
 
-  it("has a reason for each place once", () => {
+  it("lists each detector and location only once in the triage file, apart from one known exception", () => {
     const triage = readTriage();
     const places = triage.flatMap(({ check, where }) => where.map((place) => `${check} ${place}`));
     const again = places.filter((place, at) => places.indexOf(place) < at);
@@ -76,14 +76,14 @@ describe("the triage of what Slither finds", () => {
     expect(again).to.deep.equal(["unused-return LedgerItems.mint"]);
   });
 
-  it("refuses an output of another form", () => {
+  it("rejects Slither output that does not match the expected JSON schema", () => {
     expect(() => slitherOutputSchema.parse({ success: true, results: { detectors: [{ check: "a" }] } })).to.throw();
     expect(slitherOutputSchema.parse({ success: true, error: null, results: {} }).results.detectors).to.deep.equal([]);
   });
 });
 
 describe("npm run slither", () => {
-  it("ends with 3 where there is no Slither: not run is no result", () => {
+  it("exits with code 3 if Slither is not installed", () => {
     const { status, stderr } = spawnSync(process.execPath, ["--import", "tsx", "tools/slither/runSlither.ts"], {
       cwd: REPOSITORY,
       env: { PATH: "/nonexistent" },

@@ -2,8 +2,8 @@ import { expect } from "chai";
 import { differences, settled } from "../../tools/snapshots/differences";
 import { abiOf, layoutOf, sizeOf } from "../../tools/snapshots/views";
 
-describe("snapshots of the contracts", () => {
-  it("tell what came, what went and what changed, line by line", () => {
+describe("Contract snapshot tool", () => {
+  it("lists added, removed, changed and reordered entries, one per line", () => {
     const before = { Gone: 1, Larger: 10, Same: ["a"], Changed: ["a", "b"], Moved: ["a", "b"] };
     const now = { Larger: 11, Same: ["a"], Changed: ["b", "c"], Moved: ["b", "a"], New: ["a"] };
     expect(differences(before, now)).to.deep.equal([
@@ -17,7 +17,7 @@ describe("snapshots of the contracts", () => {
     expect(differences(now, now)).to.deep.equal([]);
   });
 
-  it("pass over a thousandth of a figure of gas, and over no more", () => {
+  it("ignores gas changes of up to 0.1%, and reports larger ones", () => {
     const before = { send: 100_000, deliver: 100_000, gone: 1 };
     const now = settled(before, { send: 100_100, deliver: 99_899, new: 1 });
     expect(differences(before, now)).to.deep.equal(["deliver 100000 → 99899", "gone is gone", "new is new"]);
@@ -62,7 +62,7 @@ describe("snapshots of the contracts", () => {
     },
   };
 
-  it("say where each variable lies, and once where the members of a struct do", () => {
+  it("lists each storage variable's slot and offset, and each struct's members only once", () => {
     expect(layoutOf(compiled)).to.deep.equal([
       "0:0 _owner: address",
       "1:0 _pots: mapping(uint256 => struct Pot)",
@@ -72,12 +72,12 @@ describe("snapshots of the contracts", () => {
     ]);
   });
 
-  it("say how large the code is, and all that it offers", () => {
+  it("reports a contract's bytecode size and its ABI", () => {
     expect(sizeOf(compiled)).to.equal(3);
     expect(abiOf(compiled)).to.deep.equal(["error Empty()", "function pay(address to, uint256 amount) payable"]);
   });
 
-  it("want a layout that the compiler was asked for", () => {
+  it("throws if the compiler output has no storage layout", () => {
     expect(() => layoutOf({ ...compiled, output: {} })).to.throw(Error, /Vault/);
   });
 });

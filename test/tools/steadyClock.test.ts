@@ -4,7 +4,7 @@ import { expect } from "chai";
 import { ethers } from "hardhat";
 import { steadyClock } from "../../tools/hardhat/steadyClock";
 
-describe("The steady clock", () => {
+describe("steadyClock (deterministic block timestamps in tests)", () => {
   before(() => {
     steadyClock.isOn = true;
   });
@@ -17,7 +17,7 @@ describe("The steady clock", () => {
     await signer.sendTransaction({ to: signer });
   }
 
-  it("adds one second per block, also after a pause and for concurrent transactions", async () => {
+  it("adds exactly one second per block, even after a real-time delay or with concurrent transactions", async () => {
     const start = await time.increase(1);
     await delay(2_100);
     await send();

@@ -4,7 +4,7 @@ import { dirname, join } from "node:path";
 import { testFilesIn } from "../../tools/testFiles";
 import { temporaryFolder } from "../support/temporaryFolder";
 
-describe("the two tiers of tests", () => {
+describe("testFilesIn (test discovery)", () => {
   const root = temporaryFolder("tiers-");
   const at = (...paths: readonly string[]): string[] => paths.map((path) => join(root, path));
 
@@ -15,12 +15,12 @@ describe("the two tiers of tests", () => {
     }
   });
 
-  it("have each test once, also that of a new folder, and no helper", () => {
+  it("finds test files in nested folders, skips helpers, and includes e2e tests only if that folder is requested", () => {
     expect(testFilesIn([root])).to.deep.equal(at("new/deep/a.test.ts", "token/a.test.ts"));
     expect(testFilesIn(at("e2e"))).to.deep.equal(at("e2e/models/a.test.ts"));
   });
 
-  it("run a file that is named, and refuse a path that does not exist", () => {
+  it("returns a file that is given explicitly, and throws for a path that does not exist", () => {
     expect(testFilesIn(at("e2e/models/a.test.ts"))).to.deep.equal(at("e2e/models/a.test.ts"));
     expect(() => testFilesIn(at("tokens"))).to.throw(Error);
   });

@@ -4,7 +4,7 @@ import { join } from "node:path";
 import { filesOfShard } from "../../tools/testShards";
 import { temporaryFolder } from "../support/temporaryFolder";
 
-describe("Shards of a test run", () => {
+describe("filesOfShard (test sharding)", () => {
   const folder = temporaryFolder("shards-");
   const files = [10, 60, 0, 20, 30, 10, 50].map((bytes, index) => {
     const file = join(folder, `${index}.test.ts`);
@@ -14,7 +14,7 @@ describe("Shards of a test run", () => {
   const shardsOf = (count: number): string[][] =>
     Array.from({ length: count }, (_, at) => filesOfShard(files, { index: at + 1, count }));
 
-  it("contain every file exactly once and in its order, for any number of shards", () => {
+  it("assigns every file to exactly one shard and preserves the order, for any number of shards", () => {
     for (let count = 1; count <= files.length + 2; count++) {
       const shards = shardsOf(count);
       expect(shards.flat().sort()).to.deep.equal(files);
@@ -22,7 +22,7 @@ describe("Shards of a test run", () => {
     }
   });
 
-  it("are balanced by file size", () => {
+  it("balances the shards by total file size", () => {
     const bytes = shardsOf(3).map((shard) => shard.reduce((sum, file) => sum + statSync(file).size, 0));
     expect(bytes).to.deep.equal([60, 60, 60]);
   });

@@ -19,7 +19,7 @@ function pagesOf(files: Readonly<Record<string, string | Uint8Array | undefined>
   return folder;
 }
 
-describe("The comparison of a site with a build", () => {
+describe("differencesOf (compare a live site with a local build)", () => {
   async function compare(changes: Parameters<typeof pagesOf>[0]): Promise<readonly string[]> {
     const nowhere = "http://127.0.0.1:9";
     const web = await buildWeb(
@@ -43,11 +43,11 @@ describe("The comparison of a site with a build", () => {
     return differencesOf(origin, pagesOf(BUILD)).finally(() => web.close());
   }
 
-  it("finds no difference in the same files", async () => {
+  it("reports no difference if the site serves the same files", async () => {
     expect(await compare({ "assets/a.js.gz": gzipSync("a") })).to.deep.equal([]);
   });
 
-  it("ignores a link preview, but nothing that only looks like one", async () => {
+  it("ignores Open Graph link preview tags, but reports tampering that imitates them", async () => {
     const tag = '<meta property="og:title" content="Heist" />';
     const after = (place: string, text: string): string => PAGE.replace(place, place + text);
     expect(await compare({ "index.html": after("</title>", `\n  ${tag}${tag}`) })).to.deep.equal([]);
@@ -59,7 +59,7 @@ describe("The comparison of a site with a build", () => {
     for (const page of tampered) expect(await compare({ "index.html": page }), page).to.have.lengthOf(2);
   });
 
-  it("finds another page, a missing file, and a file that differs only when it is compressed", async () => {
+  it("reports a changed page, a missing file, and a file whose compressed version differs", async () => {
     const changes = { "index.html": "theft", "assets/a.js.gz": gzipSync("theft"), "assets/b.js": undefined };
     expect(await compare(changes)).to.have.members([
       "/: other content",

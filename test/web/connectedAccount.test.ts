@@ -39,7 +39,7 @@ const SIGN = "eth_signTypedData_v4";
 const SEND = "eth_sendTransaction";
 const FRIEND = Wallet.createRandom().address;
 
-describe("A holder, by the pages' code", () => {
+describe("Web app: connected account", () => {
   let home: Awaited<ReturnType<typeof deployForWebApp>>;
   let scene: ReturnType<typeof accountScene>;
   let user: ConnectedAccount;
@@ -79,7 +79,7 @@ describe("A holder, by the pages' code", () => {
     if (method === wanted) throw error;
   };
 
-  it("earns the rate that was shown, claims after two years, renews, and withdraws two more years later", async () => {
+  it("earns the displayed rate on a BNB stake, claims after two years, renews, and withdraws two years later", async () => {
     const { nodePool, nodes } = await view();
     const daily = dailyReward(nodePool, nodes[0]!.stake);
     const before = await cos();
@@ -100,7 +100,7 @@ describe("A holder, by the pages' code", () => {
     expect((await view()).positions).to.deep.equal({ rows: [], isComplete: true });
   });
 
-  it("is offered, and shown as earned, no more than the yearly rate while it is the only pledger", async () => {
+  it("sees offered and earned COS rewards capped at the max yearly rate while it is the only staker", async () => {
     const { cos: offer } = await view();
     const daily = dailyReward(offer.pool, { amount: THOUSAND, weight: 4n * THOUSAND });
     expect(daily).to.be.closeTo(THOUSAND / 730n, DAY);
@@ -109,7 +109,7 @@ describe("A holder, by the pages' code", () => {
     expect((await position("cos"))?.state).to.match(/about 500(\.000\d)? COS/);
   });
 
-  it("is not asked to sign what the contract would refuse, or what it cannot pay [WEBAPP-12]", async () => {
+  it("gets no wallet prompt for a transaction that would revert or that it cannot afford [WEBAPP-12]", async () => {
     expect(await codeOf(transact(user, await node(1)))).to.equal("CoreNotOpen");
     expect(await codeOf(spend(user, delegation(scene.site, FRIEND, (await cos()) + 1n)))).to.equal("TOO_LITTLE");
     expect(await codeOf(spend(user, delegation(scene.site, FRIEND, THOUSAND)))).to.equal("UnknownPool");
@@ -120,7 +120,7 @@ describe("A holder, by the pages' code", () => {
     expect(scene.prompts).to.deep.equal([]);
   });
 
-  it("pledges COS with one signature and one transaction, leaves, and withdraws after the cooldown", async () => {
+  it("stakes COS with one permit and one transaction, unstakes, and withdraws after the cooldown", async () => {
     const { cos: offer } = await view();
     const before = await cos();
     await spend(user, cosPledge(scene.site, offer, offer.terms[0] as LockPeriod, THOUSAND));
@@ -133,7 +133,7 @@ describe("A holder, by the pages' code", () => {
     expect(await cos()).to.be.above(before);
   });
 
-  it("approves the exact amount if the wallet cannot sign a permit, but not if it declines", async () => {
+  it("falls back to an exact approval if the wallet cannot sign a permit, but not if the user declines", async () => {
     const spending = delegation(scene.site, (await home.validatorRegistry.operators())[0] as string, THOUSAND);
     scene.script.wallet = fail(SIGN, { code: 4001 });
     expect(await codeOf(spend(user, spending))).to.equal("DECLINED");
@@ -143,12 +143,12 @@ describe("A holder, by the pages' code", () => {
     expect(await home.token.cos.allowance(user.address, home.delegation)).to.equal(0n);
   });
 
-  it("is offered the capped yearly rate of bonds, less the commission, while the schedule releases more", async () => {
+  it("sees the capped yearly delegation rate minus the validator's commission", async () => {
     const [validator] = (await view()).delegation.validators;
     expect(validator?.yearlyBps).to.equal((5_000n * (10_000n - (validator?.commissionBps ?? 0n))) / 10_000n);
   });
 
-  it("undelegates with enough gas, if that was estimated in the second of the delegation", async () => {
+  it("undelegates with enough gas even if the estimate was made in the same second as the delegation", async () => {
     const [validator = ""] = await home.validatorRegistry.operators();
     await spend(user, delegation(scene.site, validator, THOUSAND));
     // BSC estimates in the last block, where this node would take the next.
@@ -157,7 +157,7 @@ describe("A holder, by the pages' code", () => {
     expect((await next("bond", "option")).state).to.equal("done");
   });
 
-  it("gets back what a slash has left of a bond, and sees a slashed node without a withdrawal", async () => {
+  it("withdraws the rest of a slashed delegation, and is offered no withdrawal of slashed collateral", async () => {
     const [validator = ""] = await home.validatorRegistry.operators();
     const before = await cos();
     await spend(user, delegation(scene.site, validator, THOUSAND));
@@ -177,7 +177,7 @@ describe("A holder, by the pages' code", () => {
     expect(await position("node")).to.include({ action: undefined, option: undefined });
   });
 
-  it("collects revenue after more weeks than one claim settles, and withdraws what is owed", async () => {
+  it("claims two years of staking revenue in two transactions, and withdraws its developer revenue", async () => {
     await transact(user, await node());
     await credit(user.address);
     await time.increase(730 * DAY);
@@ -191,7 +191,7 @@ describe("A holder, by the pages' code", () => {
     expect((await nativeBalance()) - before).to.be.closeTo(parseEther("401.6"), parseEther("0.02"));
   });
 
-  it("finds an old node by the index, believes it no other one, and withdraws while the pool is behind", async () => {
+  it("finds an old staking position through the indexer, ignores others' positions, and withdraws while the pool has a backlog", async () => {
     await transact(user, await node());
     await crowd(110);
     expect((await view()).positions).to.deep.equal({ rows: [], isComplete: false });
@@ -205,7 +205,7 @@ describe("A holder, by the pages' code", () => {
     expect(await position("node")).to.equal(undefined);
   });
 
-  it("claims an airdrop once, and releases what has vested", async () => {
+  it("claims an airdrop once, and releases vested tokens", async () => {
     become(LOCAL_AIRDROP.entries[0]?.account ?? "");
     await next("airdrop");
     expect([await cos(), await position("airdrop")]).to.deep.equal([parseEther("500"), undefined]);
@@ -214,7 +214,7 @@ describe("A holder, by the pages' code", () => {
     expect([await cos(), await position("vesting-Advisors")]).to.deep.equal([parseEther("50000000"), undefined]);
   });
 
-  it("never takes an endpoint's failure for an amount of 0", async () => {
+  it("gets an RpcError instead of a zero reward if an RPC call fails", async () => {
     await transact(user, await node());
     await time.increase(730 * DAY);
     scene.script.chain = (_, [call]) => {
@@ -223,7 +223,7 @@ describe("A holder, by the pages' code", () => {
     expect(await view().catch((error: unknown) => error)).to.be.instanceOf(RpcError);
   });
 
-  it("sends nothing from a wallet that is locked, has another account, or stays on another chain", async () => {
+  it("sends nothing if the wallet is locked, has switched accounts, or stays on the wrong chain", async () => {
     const action = await node();
     for (const [asked, respond, code] of [
       ["eth_accounts", [], "WALLET_LOCKED"],
@@ -236,13 +236,13 @@ describe("A holder, by the pages' code", () => {
     expect(scene.prompts).to.deep.equal([]);
   });
 
-  it("sends once from two tabs at the same moment [WEBAPP-13]", async () => {
+  it("sends only one transaction if two browser tabs submit the same action at once [WEBAPP-13]", async () => {
     const action = await node();
     const tabs = [user, connectAccount(scene.site, user, user.store, user.review)];
     expect(await Promise.all(tabs.map((tab) => codeOf(transact(tab, action))))).to.have.members(["done", "STILL_OPEN"]);
   });
 
-  it("does not send again while it is unknown whether the wallet did, and learns it from the nonce", async () => {
+  it("does not resend after a wallet error with an unknown outcome, and detects from the nonce that it was sent", async () => {
     const action = await node();
     scene.script.wallet = async (method, [request]) => {
       if (method !== SEND) return;
@@ -260,7 +260,7 @@ describe("A holder, by the pages' code", () => {
     expect(states).to.deep.equal(["asked", "asked", "asked", "asked", "sent"]);
   });
 
-  it("reviews each payment once, with all its digits, and signs nothing after a no [WEBAPP-12]", async () => {
+  it("reviews each payment once with its exact amount, and signs nothing if the review is canceled [WEBAPP-12]", async () => {
     const validator = (await home.validatorRegistry.operators())[0] as string;
     const spending = delegation(scene.site, validator, THOUSAND + 1n);
     scene.script.review = () => Promise.reject({ code: "CANCELLED" });
@@ -281,7 +281,7 @@ describe("A holder, by the pages' code", () => {
     expect(before - (await nativeBalance())).to.be.within(1n, scene.reviews[2]?.gas?.wei ?? 0n);
   });
 
-  it("follows a transaction that its wallet sped up, and is told of one that it cancelled", async () => {
+  it("follows a transaction that the wallet sped up, and gets WALLET_CANCELLED for one that the wallet canceled", async () => {
     const replace = (changes: object): void => {
       scene.script.wallet = async (method, [request]) => {
         if (method !== SEND) return;
@@ -300,7 +300,7 @@ describe("A holder, by the pages' code", () => {
     expect(await codeOf(transact(user, await node()))).to.equal("WALLET_CANCELLED");
   });
 
-  describe("whose wallet sends privately, behind a transaction that uses the presumed nonce", () => {
+  describe("when the wallet sends privately and another transaction takes the expected nonce", () => {
     /** Sends an action, and returns it with its unpublished transaction once the journal has found the other one. */
     async function displace() {
       const { wallet } = scene;
@@ -322,20 +322,20 @@ describe("A holder, by the pages' code", () => {
       return { outcome, raw };
     }
 
-    it("keeps waiting, and is told that its own transaction was mined", async () => {
+    it("keeps waiting, and succeeds once its own transaction is mined", async () => {
       const { outcome, raw } = await displace();
       await network.provider.send("eth_sendRawTransaction", [raw]);
       expect(await outcome).to.equal("done");
     });
 
-    it("stops waiting after ten minutes, without being told that it failed", async () => {
+    it("stops waiting after ten minutes with REPLACED instead of reporting a failure", async () => {
       const { outcome } = await displace();
       await time.increase(601);
       expect(await outcome).to.equal("REPLACED");
     });
   });
 
-  it("has an unknown chain added, however its wallet reports that, but is not asked again after declining", async () => {
+  it("adds an unknown chain to the wallet, whichever error the wallet returns, unless the user declined the switch", async () => {
     for (const [error, code] of [
       [{ code: -32_603, data: { originalError: { code: 4902 } } }, "done"],
       [new Error("Chaîne non prise en charge"), "done"],
@@ -364,7 +364,7 @@ describe("A holder, by the pages' code", () => {
     }
   });
 
-  it("proves that it has a key before its first deposit, because a smart wallet may have no code yet", async () => {
+  it("must prove by a signature that it is an EOA before its first deposit, since an undeployed smart wallet has no code", async () => {
     const own = Wallet.createRandom();
     const owner = Wallet.createRandom();
     const check = (sign: (signature: (key: typeof own) => Promise<string>) => Promise<string>) => {
@@ -385,7 +385,7 @@ describe("A holder, by the pages' code", () => {
     ]).to.deep.equal(["done", "done", "NO_KEY", "NO_KEY"]);
   });
 
-  it("continues an action once a shortfall of its amount, its tokens or its gas has been covered", async () => {
+  it("continues an action after a shortfall of BNB, tokens or gas money has been covered", async () => {
     const [validator = ""] = await home.validatorRegistry.operators();
     const covered: string[] = [];
     const fund: Funder = async ({ token, amount, isForFees }) => {
@@ -407,7 +407,7 @@ describe("A holder, by the pages' code", () => {
     ]);
   });
 
-  it("pays no higher gas price than it has reviewed, with a key that has no window", async () => {
+  it("pays the gas price shown in the review when it signs with an in-browser key, even if the price has since risen", async () => {
     scene.script.review = () => {
       scene.script.chain = (method) => (method === "eth_gasPrice" ? toQuantity(10n ** 10n) : undefined);
     };
@@ -416,7 +416,7 @@ describe("A holder, by the pages' code", () => {
     expect(gasPrice * gasLimit).to.equal(scene.reviews[0]?.gas?.wei);
   });
 
-  it("is told if its wallet has lowered the gas limit", async () => {
+  it("gets GAS_LOWERED if the transaction fails because the wallet lowered the gas limit", async () => {
     scene.script.wallet = async (method, [request]) => {
       if (method !== SEND) return;
       await scene.key.request({ method, params: [{ ...(request as object), gas: toQuantity(50_000) }] }).catch(String);
@@ -425,7 +425,7 @@ describe("A holder, by the pages' code", () => {
     expect(await codeOf(transact(user, await node()))).to.equal("GAS_LOWERED");
   });
 
-  describe("that is a Safe", () => {
+  describe("when the account is a Safe", () => {
     type Proposal = Awaited<ReturnType<typeof signBySafe>>;
 
     /** Makes the holder a Safe with exactly the price of a node, whose wallet answers a transaction by `respond`. */
@@ -441,7 +441,7 @@ describe("A holder, by the pages' code", () => {
       user = connectAccount(scene.site, { address, wallet: { request } }, user.store, user.review);
     }
 
-    it("is not told “done” if its call fails inside a transaction that succeeds", async () => {
+    it("sees a failure if the inner call fails although the Safe transaction succeeds", async () => {
       await becomeSafe(async ({ execute }) => {
         await setBalance(user.address, 1n);
         return (await execute()).hash;
@@ -450,7 +450,7 @@ describe("A holder, by the pages' code", () => {
       expect(user.journal.entries()[0]?.state).to.equal("failed");
     });
 
-    it("waits for its owners without barring other transactions, and finds the execution by its event [WEBAPP-13]", async () => {
+    it("can send other transactions while a proposal awaits the owners, and detects its execution from an event [WEBAPP-13]", async () => {
       const proposals: Proposal[] = [];
       await becomeSafe(async (proposal) => {
         proposals.push(proposal);
@@ -470,13 +470,13 @@ describe("A holder, by the pages' code", () => {
     });
   });
 
-  it("does not let an endpoint turn a guest's coins into fees", async () => {
+  it("gets GAS_PRICE_TOO_HIGH and sends nothing if the RPC endpoint returns an excessive gas price", async () => {
     scene.script.chain = (method) => (method === "eth_gasPrice" ? toQuantity(10n ** 14n) : undefined);
     expect(await codeOf(transact(user, await node()))).to.equal("GAS_PRICE_TOO_HIGH");
     expect(user.journal.entries()).to.deep.equal([]);
   });
 
-  it("moves tokens and items to a wallet, and the coins only once nothing else can need gas", async () => {
+  it("moves all tokens and items to another address, and moves BNB only once nothing else needs gas", async () => {
     const { assets, registry } = home.games;
     const { user: creator } = await parts();
     await registry
@@ -504,7 +504,7 @@ describe("A holder, by the pages' code", () => {
     expect(await nativeBalance()).to.be.below(parseEther("0.001"));
   });
 
-  it("sends a signed transaction again after an endpoint's error, which does not prove that it was not sent", async () => {
+  it("rebroadcasts a signed transaction after an ambiguous RPC error, even after a page reload", async () => {
     const action = await node();
     scene.script.chain = fail("eth_sendRawTransaction", new Error("nonce too low"));
     expect(await codeOf(transact(user, action))).to.equal("PENDING");
@@ -515,14 +515,14 @@ describe("A holder, by the pages' code", () => {
     expect([await poll(), await poll()], "after a reload").to.deep.equal(["sent", "done"]);
   });
 
-  describe("whose transaction a node rejects", () => {
+  describe("when the RPC node rejects the transaction", () => {
     const pay = () => {
       const reloaded = connectAccount(scene.site, user, user.store, user.review);
       const call = { chainId: scene.site.home.chainId, to: FRIEND, data: "0x", value: 1n };
       return codeOf(transact(reloaded, { label: "Pay", call }));
     };
 
-    it("is not blocked, and retries with the same nonce although the node counts it as pending", async () => {
+    it("can retry at once with the same nonce, even if the node still counts that nonce as pending", async () => {
       for (const reason of ["transaction underpriced", "insufficient funds for gas * price + value"]) {
         scene.script.chain = fail("eth_sendRawTransaction", new Error(reason));
         expect([await pay(), user.journal.entries()]).to.deep.equal(["NODE_REJECTED", []]);
@@ -533,7 +533,7 @@ describe("A holder, by the pages' code", () => {
       expect([await pay(), await pay(), await nativeBalance(FRIEND)]).to.deep.equal(["done", "done", 2n]);
     });
 
-    it("is warned once if it was mined anyway", async () => {
+    it("gets one NONCE_MOVED warning before paying again if the rejected transaction was mined anyway", async () => {
       scene.script.chain = (method, params) =>
         method === "eth_sendRawTransaction"
           ? network.provider.send(method, [...params]).then(() => Promise.reject(new Error("transaction underpriced")))
@@ -543,7 +543,7 @@ describe("A holder, by the pages' code", () => {
       expect([await pay(), await nativeBalance(FRIEND), await pay()]).to.deep.equal(["NONCE_MOVED", 1n, "done"]);
     });
 
-    it("stops sending it again", async () => {
+    it("stops rebroadcasting a pending transaction once the node rejects it as underpriced", async () => {
       scene.script.chain = fail("eth_sendRawTransaction", new Error("request timed out"));
       expect(await pay()).to.equal("PENDING");
       scene.script.chain = fail("eth_sendRawTransaction", new Error("transaction underpriced"));
@@ -553,7 +553,7 @@ describe("A holder, by the pages' code", () => {
     });
   });
 
-  it("sends nothing after a cancellation, even one that comes while its key is signing", async () => {
+  it("sends nothing after the user cancels, even if the cancellation arrives during signing", async () => {
     const closed = new AbortController();
     scene.script.wallet = (method) => void (method === SEND && closed.abort());
     const attempt = async () => codeOf(transact(cancellable(user, closed.signal), await node()));
@@ -565,7 +565,7 @@ describe("A holder, by the pages' code", () => {
     ]);
   });
 
-  it("sees its coins, and that items may be missing, if the index is behind or has left out a stranger's list", async () => {
+  it("sees its BNB balance with the asset list marked incomplete if the indexer lags or truncated a spam transfer", async () => {
     const spam = { name: "TransferBatch", args: { ids: "(9000 characters left out)" } };
     for (const script of [
       { events: [], lag: DAY },
@@ -577,7 +577,7 @@ describe("A holder, by the pages' code", () => {
     }
   });
 
-  it("sees an account of layer 2 that strangers' accounts have pushed out of the sequencer's short list", async () => {
+  it("sees its L2 balance even if accounts created by others have pushed it out of the sequencer's short list", async () => {
     const owner = user.address.toLowerCase();
     const account = { index: 40, kind: "Account", owner, nonce: "0", keys: [] };
     const balances = [{ index: 41, kind: "Balance", account: 40, asset: 0, amount: "7" }];
@@ -590,13 +590,13 @@ describe("A holder, by the pages' code", () => {
     expect((await assetsOnLayer2(scene.site, owner)).rows.map(({ amount }) => amount)).to.deep.equal([7n]);
   });
 
-  it("is told that layer 2 has not started, and signs no deposit", async () => {
+  it("gets RollupNotLaunched for a deposit before the rollup has launched", async () => {
     const { site } = scene;
     const sent = deposit(user, site.tokens[0] as Token, 1n, await depositFee(site));
     expect(await sent.catch((error: unknown) => error)).to.include({ code: "RollupNotLaunched" });
   });
 
-  it("is told that deposits are stopped before an item's approval, and is offered no deposit", async () => {
+  it("gets DepositsAreStopped before any approval is sent while deposits are stopped", async () => {
     const { site } = scene;
     const { guardian } = await parts();
     const vault = await ethers.getContractAt("RollupVault", site.addressOf("RollupVault"), guardian);
@@ -613,7 +613,7 @@ describe("A holder, by the pages' code", () => {
     expect(await ethers.provider.getTransactionCount(user.address)).to.equal(nonce);
   });
 
-  it("is told that a deposit above the cap would fail", async () => {
+  it("gets DepositCapExceeded for a deposit above the cap", async () => {
     const { site } = scene;
     const token = site.tokens[0] as Token;
     const cap = await requireDepositRoom(site, token, 1n);
@@ -621,7 +621,7 @@ describe("A holder, by the pages' code", () => {
     expect(await codeOf(requireDepositRoom(site, token, cap + 1n))).to.equal("DepositCapExceeded");
   });
 
-  it("cannot name a receiver that is mistyped, or that would keep what it gets", () => {
+  it("cannot send to a mistyped address, the zero address or a contract that would lock the funds", () => {
     const { site } = scene;
     expect(parseReceiver(site, ` ${FRIEND.toLowerCase()} `)).to.equal(FRIEND);
     for (const [text, code] of [

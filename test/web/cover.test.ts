@@ -11,8 +11,8 @@ import { shortHex } from "../../web/src/ui/text";
 import { DAY, accountAt } from "../support/contracts/cover";
 import { deployForWebApp, accountScene } from "../support/scenes/accountScene";
 
-describe("The pages of mutual cover", () => {
-  it("show an unlisted token by its address, warn before joining and paying, and explain its fee", async () => {
+describe("Web app: mutual insurance clubs", () => {
+  it("shows an unlisted token by its address, warns before joining or depositing, and rejects a fee-on-transfer deposit", async () => {
     const home = await loadFixture(deployForWebApp);
     const { site, user, reviews } = accountScene(home);
     const token = await ethers.deployContract("HostileERC20Mock");
@@ -38,7 +38,7 @@ describe("The pages of mutual cover", () => {
     }
   });
 
-  it("read a club whose name is not UTF-8 and whose token is none, and no club that does not exist", async () => {
+  it("loads a club with a non-UTF-8 name and an invalid token, and returns null for a nonexistent club", async () => {
     const home = await loadFixture(deployForWebApp);
     const { site } = accountScene(home);
     const mutual = home.mutual!;
@@ -53,7 +53,7 @@ describe("The pages of mutual cover", () => {
     expect(await readClub(site, 2n)).to.equal(null);
   });
 
-  it("look up no more candidates than they have asked the indexer for", async () => {
+  it("looks up at most 64 membership candidates on chain, even if the indexer returns more", async () => {
     const home = await loadFixture(deployForWebApp);
     const scene = accountScene(home);
     const { server, network } = scene.site;

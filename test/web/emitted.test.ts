@@ -5,8 +5,8 @@ import { emittedIn } from "../../web/src/chain/emitted";
 const OURS = `0x${"11".repeat(20)}`;
 const STRANGER = `0x${"22".repeat(20)}`;
 
-describe("The events of a holder's transaction", () => {
-  it("are neither hidden nor forged by a stranger's logs in it", () => {
+describe("Web app: emittedIn (receipt log parsing)", () => {
+  it("returns only events of the expected contract, and ignores malformed or forged logs of other contracts", () => {
     const logOf = (address: string, value: number) => ({
       address,
       ...COS_TOKEN.dynamic.encodeEventLog("Transfer", [OURS, OURS, value]),

@@ -87,7 +87,7 @@ async function start() {
   return { home, site, user: { ...user, site }, reviews, validator, governor, indexer, endpoint, settle, lies };
 }
 
-describe("Governance, by the pages' code, the index and the keeper", () => {
+describe("Web app: governance (with indexer and keeper)", () => {
   let scene: Awaited<ReturnType<typeof start>>;
   const closables: Closable[] = [];
   beforeEach(async () => {
@@ -103,7 +103,7 @@ describe("Governance, by the pages' code, the index and the keeper", () => {
   const due = async (account: string) =>
     (await scene.settle().then(() => scene.indexer.get<DueVotes>(`/voters/${account}`))).due;
 
-  it("have words and fields for each function of the roles that votes can hold, and the value of each parameter", async () => {
+  it("has a description and form fields for every function that governance can call, and reads each parameter's value", async () => {
     const roles = ROLES.filter(({ id }) => Object.values(HANDOVERS).some((role) => role === id));
     const wanted = roles.flatMap(({ functions }) =>
       Object.entries(functions).flatMap(([contract, names]) => names.map((name) => `${contract}.${name}`)),
@@ -136,7 +136,7 @@ describe("Governance, by the pages' code, the index and the keeper", () => {
     ]);
   });
 
-  it("tell a call from its bytes alone, and nothing of one that is not exactly a known one", async () => {
+  it("describes a proposal's call from its calldata, but only if it exactly matches a known function", async () => {
     const { site } = scene;
     const typed = { to: STRANGER.toLowerCase(), cos: "12.5", vesting: "30", purpose: "a game\u202e" };
     const grant = call("StakeGovernor.grant", ...(await parseFields(site, typed)));
@@ -155,7 +155,7 @@ describe("Governance, by the pages' code, the index and the keeper", () => {
     expect(await codeOf(parseFields(site, { fee: "2.555" }))).to.equal("BAD_AMOUNT");
   });
 
-  it("simulate a call with the governor's rights", async () => {
+  it("simulates a proposal's call with the governor's permissions, and returns its revert reason", async () => {
     const errorOf = async ({ to, data }: ProposalCall) => {
       const { succeeds, error } = await scene.indexer.get<Simulation>(`/governor/simulation?to=${to}&data=${data}`);
       return succeeds || error;
@@ -170,7 +170,7 @@ describe("Governance, by the pages' code, the index and the keeper", () => {
     );
   });
 
-  it("let a delegator override its validator, and the keeper execute what has passed", async () => {
+  it("lets a delegator override its validator's vote, and the keeper then queues and executes the passed proposal", async () => {
     const { site, user, governor, validator, reviews, home } = scene;
     const key = await propose(user, [call("Marketplace.setFee", 300)], "Lower the fee to 1 %");
     const read = () => readProposal(site, key);
@@ -240,7 +240,7 @@ describe("Governance, by the pages' code, the index and the keeper", () => {
     expect(await home.games.marketplace.feeBps()).to.equal(300);
   });
 
-  it("refuse a second proposal, offer to cancel an abandoned one, and stop reminding a removed validator", async () => {
+  it("rejects a second open proposal, offers to cancel one whose proposer lost its votes, and stops reminding a removed validator", async () => {
     const { site, user, home } = scene;
     const validator = await scene.validator.getAddress();
     const calls = [call("Marketplace.setFee", 1)];
@@ -257,7 +257,7 @@ describe("Governance, by the pages' code, the index and the keeper", () => {
     expect(await due(validator)).to.equal(0);
   });
 
-  it("show no calls that an index has changed, and warn in the review", async () => {
+  it("hides a proposal's calls if the indexer has altered them, and shows a warning before the vote", async () => {
     const { site, user, lies, reviews } = scene;
     const key = await propose(user, [call("Marketplace.setFee", 0x3e8)], "why");
     await time.increase(DELAY);
@@ -268,7 +268,7 @@ describe("Governance, by the pages' code, the index and the keeper", () => {
     expect(reviews.at(-1)?.warning).to.be.a("string");
   });
 
-  it("keep a proposal with votes at the head of a flood, and can cancel one whose description is no text", async () => {
+  it("lists a proposal with votes above a flood of spam proposals, and can cancel one whose description is not UTF-8", async () => {
     const { site, user, governor, home, indexer } = scene;
     const calls = [call("Marketplace.setFee", 1)];
     const spammers = await Promise.all(Array.from({ length: 21 }, (_, count) => fundedAccount(`spammer ${count}`)));

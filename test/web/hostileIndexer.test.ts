@@ -23,7 +23,7 @@ import { easScene, type EasScene } from "../support/scenes/easScene";
 
 const many = (bytes: number): string[] => Array.from({ length: 300 }, (_, count) => toBeHex(count + 1, bytes));
 
-describe("The pages, with an index that lies or is silent", () => {
+describe("Web app: malicious or unavailable indexer", () => {
   let home: Awaited<ReturnType<typeof deployForWebApp>>;
   let records: EasScene;
   let site: Site;
@@ -48,7 +48,7 @@ describe("The pages, with an index that lies or is silent", () => {
     calls = 0;
   });
 
-  it("look up no more records or events than they have asked for", async () => {
+  it("processes no more attestations or events than it requested, even if the indexer returns more", async () => {
     told = { rows: many(32).map((uid) => ({ uid })), withheld: many(32).reverse() };
     await findByFile(site, id("file"));
     expect(calls).to.equal(10);
@@ -57,7 +57,7 @@ describe("The pages, with an index that lies or is silent", () => {
     expect((await eventsOf(site, user.address, undefined, 1)).rows).to.have.length(100);
   });
 
-  it("take neither a hash, a writer, a certificate nor a consent from the index", async () => {
+  it("verifies an attestation's hash, attester, certification and consent on chain instead of trusting the indexer", async () => {
     const { farm, stranger, write } = records;
     const document = id("file");
     const uids = [
@@ -71,7 +71,7 @@ describe("The pages, with an index that lies or is silent", () => {
     expect(marks.certified).to.deep.equal([]);
   });
 
-  it("tell an unknown consent from none, and take a hidden one by its own link", async () => {
+  it("distinguishes unknown consent to an attestation from no consent, and accepts a direct link to a consent that is not listed", async () => {
     const { farm, shop, write } = records;
     const document = id("credit");
     const uid = await write(farm, { kind: "credit", subject: shop, document });
@@ -92,7 +92,7 @@ describe("The pages, with an index that lies or is silent", () => {
     expect(await readAttestation(site, consent)).to.include({ isWithheld: false, listing: "behind" });
   });
 
-  it("warn where they cannot check for a look-alike name, or for a fork", async () => {
+  it("shows a warning if it cannot check for a look-alike name or a conflicting product trace", async () => {
     const warns = async () =>
       [await likenessOf(site, "ada.cos"), await forkWarning(user, { kind: "trace", lot: "tea" })].map(Boolean);
     expect(await warns()).to.deep.equal([true, true]);
@@ -100,7 +100,7 @@ describe("The pages, with an index that lies or is silent", () => {
     expect(await warns()).to.deep.equal([false, false]);
   });
 
-  it("let an arbiter rule on no other subject than the one that is shown", async () => {
+  it("fails with SUBJECT_MISMATCH if a complaint's displayed subject differs from the one on chain", async () => {
     const files = site.contract("Files", FILES);
     const parcel = { x: 0, y: 0 };
     const land = toBeHex((await parcelOn(site, parcel)).id, 32);

@@ -12,7 +12,7 @@ import { buyName as boughtFor } from "../support/scenes/buyName";
 import { deployForWebApp, accountScene } from "../support/scenes/accountScene";
 import { Site } from "../../web/src/chain/site";
 
-describe("Names, by the pages' code", () => {
+describe("Web app: account names", () => {
   let home: Awaited<ReturnType<typeof deployForWebApp>>;
   let scene: ReturnType<typeof accountScene>;
   const commitments = async () => (await home.names!.queryFilter(home.names!.filters.NameCommitted())).length;
@@ -22,7 +22,7 @@ describe("Names, by the pages' code", () => {
     scene = accountScene(home);
   });
 
-  it("are refused as receivers if they are invalid, free, or held by a contract of the network", async () => {
+  it("rejects a recipient name that is invalid, unregistered or owned by a protocol contract", async () => {
     await boughtFor(home, "token", `${home.token.cos.target}`);
     const codes = ["\u0430da", "ada.eth", "nobody", "token", "0x12"].map((text) =>
       codeOf(resolveAccount(scene.site, text)),
@@ -36,7 +36,7 @@ describe("Names, by the pages' code", () => {
     ]);
   });
 
-  it("are not accepted on a network without them, where addresses still are", async () => {
+  it("accepts only addresses on a network without the name registry", async () => {
     const { server, network, chains, contracts } = scene.site;
     const coreOnly = chains.map((chain) => ({ ...chain, optional: {} }));
     const address = Wallet.createRandom().address;
@@ -46,7 +46,7 @@ describe("Names, by the pages' code", () => {
     expect(await resolveAccount(site, address)).to.deep.equal({ address });
   });
 
-  it("stand in a review beside the address, and get nothing if they change hands before it is confirmed", async () => {
+  it("shows the name next to the address in the review, and aborts with NAME_MOVED if its owner changes before confirmation", async () => {
     const { site, user, script, reviews, prompts } = scene;
     const ada = (await ethers.getSigners())[5]!;
     const thief = Wallet.createRandom().address;
@@ -60,7 +60,7 @@ describe("Names, by the pages' code", () => {
     expect([await pay(), prompts.length]).to.deep.equal(["NAME_MOVED", 1]);
   });
 
-  it("are refused if they change hands between their typing and the sending of the form", async () => {
+  it("fails with NAME_MOVED if a name's owner changes between typing it and submitting the form", async () => {
     const [ada, thief] = (await ethers.getSigners()).slice(5);
     await boughtFor(home, "ada-l", ada!.address);
     const shown = await resolveAccount(scene.site, "ada-l");
@@ -73,7 +73,7 @@ describe("Names, by the pages' code", () => {
     ["a minute, with its commitment", 60, 1],
     ["a day, with a new commitment", 86_400, 2],
   ] as const) {
-    it(`are bought by a purchase that goes on after ${pause}`, async () => {
+    it(`resumes an interrupted commit-reveal name purchase after ${pause}`, async () => {
       const { site, user } = scene;
       const closed = (): never => {
         throw new UserFacingError("CLOSED", "The page was closed.");

@@ -48,8 +48,8 @@ async function shopScene() {
   return { ...scene, home, mining, listed, imitation, site, open, user: { ...scene.user, site } };
 }
 
-describe("Paying in a shop", () => {
-  it("takes the shop's name from the chain, whatever the link says, and reviews amount and commission", async () => {
+describe("Web app: shop checkout", () => {
+  it("reads the shop's name from the chain instead of the link, shows amount and commission, and pays a bill only once", async () => {
     const { home, site, user, listed, reviews, open } = await shopScene();
     expect((await open(listed, "&name=bakery")).name).to.equal("");
     await buyName(home, "thief", SHOP);
@@ -62,7 +62,7 @@ describe("Paying in a shop", () => {
     expect(await paidOf(site, checkout, "latest")).to.equal(HUNDRED);
   });
 
-  it("refuses a damaged link, and one to a contract that would keep the payment", async () => {
+  it("rejects a malformed payment link, and one whose payee is a contract that would lock the funds", async () => {
     const { site, mining } = await shopScene();
     const bill = `bill=${toBeHex(2, 16)}`;
     expect(parseBill(site, SHOP, "")).to.include({ payee: SHOP, amount: undefined });
@@ -81,7 +81,7 @@ describe("Paying in a shop", () => {
     }
   });
 
-  it("pays no commission for a stranger's token, or for one that is mined out", async () => {
+  it("charges no commission if the reward token is unlisted or its rewards are exhausted", async () => {
     const { home, user, mining, imitation, open } = await shopScene();
     await payBill(user, await open(imitation), HUNDRED);
     expect(await home.token.cos.balanceOf(mining)).to.equal(0);
@@ -93,7 +93,7 @@ describe("Paying in a shop", () => {
     expect(await home.token.cos.balanceOf(mining)).to.equal(parseEther("1"));
   });
 
-  it("locks no token with a fee, and warns before it takes one out", async () => {
+  it("refuses to lock a reward token that charges a transfer fee, and warns before unlocking one", async () => {
     const { site, user, listed, reviews, open } = await shopScene();
     const read = async () => (await readMinings(site, user.address))[0]!;
     await payBill(user, await open(), HUNDRED);
@@ -108,7 +108,7 @@ describe("Paying in a shop", () => {
     expect(await listed.balanceOf(user.address)).to.equal(parseEther("0.5") - 1n);
   });
 
-  it("lists a shop's payments in the index, where dust hides none", async () => {
+  it("lists a shop's payments from the indexer, and can filter out dust with minAmount", async () => {
     const { home, mining } = await shopScene();
     const block = await ethers.provider.getBlockNumber();
     for (const amount of [HUNDRED, 1n, 2n]) await mining.pay(ZeroAddress, SHOP, amount, toBeHex(2, 16));

@@ -18,7 +18,7 @@ import JUDGED from "../vectors/safeTransaction.json";
 
 const FRIEND = Wallet.createRandom().address;
 
-describe("Savings, by the pages' code and the index", () => {
+describe("Web app: savings Safe with recovery partners", () => {
   let scene: SavingsScene;
   let ada: ConnectedAccount;
   let bob: ConnectedAccount;
@@ -51,7 +51,7 @@ describe("Savings, by the pages' code and the index", () => {
     return query;
   }
 
-  it("are set up after one review, pay within the allowance at once, and schedule the rest", async () => {
+  it("sets up the Safe after one review, pays within the allowance at once, and schedules other payments with a delay", async () => {
     expect(scene.reviews).to.have.length(1);
     await saver(ada, ({ accepted }) => accepted.length === 1);
     expect(await read()).to.deep.include({ key: ada.address, threshold: 3, partners: [cy.address, bob.address] });
@@ -85,7 +85,7 @@ describe("Savings, by the pages' code and the index", () => {
     });
   });
 
-  it("show a thief's change of the Safe before a flood of payments, until all owners replace the key", async () => {
+  it("lists a thief's scheduled owner change above a flood of payments, and clears it when all owners replace the key", async () => {
     await transact(ada, goingAlone(scene.site, await read())[0]!);
     for (let count = 0; count < 20; count++) await act(ada, "schedule", [FRIEND, 1, "0x", 0], 0, 0, 1);
     const flooded = await read();
@@ -99,7 +99,7 @@ describe("Savings, by the pages' code and the index", () => {
     await saver(ada, ({ accepted }) => accepted.length === 0);
   });
 
-  it("take no plan's meaning from the index, and warn if it is silent about older plans", async () => {
+  it("ignores the indexer's false description of a scheduled transaction, and warns if older ones cannot be listed", async () => {
     await act(ada, "schedule", [eve.address, ONE, "0x", 0], 0, DAY, 9);
     await transact(ada, goingAlone(scene.site, await read())[0]!);
     const { server, network } = scene.site;
@@ -122,7 +122,7 @@ describe("Savings, by the pages' code and the index", () => {
     expect(warningsOf(await read(), [])).to.equal(undefined);
   });
 
-  it("warn of an older payment than those that were found right, and name the signatures that a removal leaves", async () => {
+  it("warns about scheduled transactions that the user has not reviewed, and explains who controls the funds after an owner removal", async () => {
     for (const to of [eve.address, FRIEND]) await act(ada, "schedule", [to, 1, "0x", 0], 0, 0, 1);
     const takeover = SAFE.encodeFunctionData("removeOwner", [cy.address, bob.address, 1]);
     await act(ada, "schedule", [safe, 0, takeover, 0], 0, 0, 1);
@@ -131,7 +131,7 @@ describe("Savings, by the pages' code and the index", () => {
     expect(scheduledTxText(scene.site, safe, warned[0]!)).to.contain("the main key alone can take all funds");
   });
 
-  it("count a link's signatures only for what it shows, and only once", async () => {
+  it("accepts a co-signing link's signatures only for the exact change that it shows, and only once", async () => {
     const payment = { token: scene.nativeToken, to: FRIEND, amount: 5n * ONE };
     const query = await signedBy({ partners: [bob.address], payment }, ada, bob, cy);
     const changed = await joint(query.replace(FRIEND, eve.address));
@@ -150,7 +150,7 @@ describe("Savings, by the pages' code and the index", () => {
     ]);
   });
 
-  it("remove partners after 30 days in one order, in which all who are left must sign", async () => {
+  it("removes the partners after 30 days in a fixed order, so that all remaining owners must still sign at each step", async () => {
     for (const action of goingAlone(scene.site, await read())) await transact(ada, action);
     const [second, first] = (await read()).scheduledTxs as [ScheduledTx, ScheduledTx];
     await time.increase(30 * DAY);
@@ -161,7 +161,7 @@ describe("Savings, by the pages' code and the index", () => {
     expect(await read()).to.deep.include({ partners: [], threshold: 1 });
   });
 
-  it("show a recovery from its first vote to the new key", async () => {
+  it("shows an account recovery from the first partner's vote until the new key takes over", async () => {
     await time.increase(90 * DAY);
     await act(bob, "voteForRecovery", eve.address);
     expect(await read()).to.deep.include({ votes: [{ partner: bob.address, newOwner: eve.address }], readyAt: 0 });
@@ -171,7 +171,7 @@ describe("Savings, by the pages' code and the index", () => {
     expect(await read()).to.deep.include({ key: eve.address, votes: [] });
   });
 
-  it("count as accepted only by the account's own call, and as savings only if they are genuine", async () => {
+  it("counts a partner as accepted only after the partner's own call, and ignores forged or corrupted Safes", async () => {
     const named = await scene.save(eve, bob);
     const looped = await scene.save(eve, bob);
     const forged = await scene.save(eve, bob);
@@ -191,8 +191,8 @@ describe("Savings, by the pages' code and the index", () => {
   });
 });
 
-describe("A Safe's transaction", () => {
-  it("has the hash that Safe's Protocol Kit gave it", () => {
+describe("Web app: safeTransaction", () => {
+  it("builds a transaction with the same hash as Safe's Protocol Kit", () => {
     const { chainId, safe, calls, nonce, hash } = JUDGED;
     const transaction = safeTransaction(
       calls.map((call) => ({ ...call, value: BigInt(call.value) })),

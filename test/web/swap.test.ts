@@ -94,7 +94,7 @@ async function setup() {
 const outOf = (amount: bigint, reserveIn: bigint, reserveOut: bigint): bigint =>
   (997n * amount * reserveOut * ONE) / (1_000n * reserveIn * ONE + 997n * amount);
 
-describe("The first deposit into a pool that a stranger has prepared", () => {
+describe("swap:pool task: first deposit into a pool that an attacker has manipulated", () => {
   const ABI = [
     "function factory() view returns (address)",
     "function WETH() view returns (address)",
@@ -132,7 +132,7 @@ describe("The first deposit into a pool that a stranger has prepared", () => {
     return { file, pool, wrapped, stranger, trader, cos: before.token.cos.connect(trader) };
   }
 
-  it("gives nothing away when the stranger inflates the pool between two steps", async () => {
+  it("aborts and loses only dust if the attacker inflates the pool between two of its transactions", async () => {
     const { file, pool, wrapped, stranger, trader, cos } = await loadFixture(withEmptyPool);
     await wrapped.getFunction("transfer")(pool, 1_001n);
     await cos.transfer(pool, 1_001n);
@@ -160,7 +160,7 @@ describe("The first deposit into a pool that a stranger has prepared", () => {
   });
 
   for (const [bnbSent, cosSent, then] of CASES) {
-    it(`sets its own price after ${bnbSent} wei of WBNB, ${cosSent} wei of COS and ${then}`, async () => {
+    it(`sets the intended price after the attacker sends ${bnbSent} wei of WBNB and ${cosSent} wei of COS and calls ${then}`, async () => {
       const { file, pool, wrapped, stranger, trader, cos } = await loadFixture(withEmptyPool);
       await wrapped.getFunction("transfer")(pool, bnbSent);
       await cos.transfer(pool, cosSent);
@@ -178,8 +178,8 @@ describe("The first deposit into a pool that a stranger has prepared", () => {
   }
 });
 
-describe("A swap", () => {
-  it("goes by way of COS, after one review with the least output, and leaves no allowance", async () => {
+describe("Web app: token swaps", () => {
+  it("routes through COS after one review that shows the min output, and leaves no allowance", async () => {
     const { trade, GOLD, HOST, reviews, gold, user, router } = await setup();
     const expected = outOf(outOf(ONE, 1_000n, 10_000n), 10_000n, 1_000n);
     expect(await trade(GOLD, HOST)).to.equal(expected);
@@ -189,7 +189,7 @@ describe("A swap", () => {
     expect(await gold.allowance(user.address, router)).to.equal(0);
   });
 
-  it("warns of a price impact above 3 %, which the task refuses unless it is told", async () => {
+  it("warns of a price impact above 3%, which the swap task rejects without --high-impact", async () => {
     const { trade, BNB, COS, reviews, file } = await setup();
     expect(await trade(BNB, COS, 3n * ONE)).to.equal(outOf(3n * ONE, 100n, 1_000n));
     expect(reviews[0]?.warning).to.contain("3.2%");
@@ -198,7 +198,7 @@ describe("A swap", () => {
     );
   });
 
-  it("is refused if the price moves in front of it, or if it comes late", async () => {
+  it("fails with PRICE_MOVED if the swap is front-run, and with SWAP_EXPIRED after its deadline", async () => {
     const { trade, COS, GOLD, script, file } = await setup();
     script.review = () => run(file, "swap", { sell: "COS", buy: "GOLD", amount: "500", highImpact: true });
     expect(await trade(COS, GOLD)).to.equal("PRICE_MOVED");
@@ -209,7 +209,7 @@ describe("A swap", () => {
     );
   });
 
-  it("takes a token's fee on transfers only within the slippage", async () => {
+  it("swaps a fee-on-transfer token only if the fee is within the slippage tolerance", async () => {
     const { trade, COS, HOST, hostile, file } = await setup();
     await hostile.setFee(200);
     expect([await trade(COS, HOST), await trade(HOST, COS)]).to.deep.equal(["LESS_THAN_QUOTED", "LESS_THAN_QUOTED"]);
@@ -219,7 +219,7 @@ describe("A swap", () => {
     expect(await trade(HOST, COS, ONE, 300n)).to.equal(outOf((98n * ONE) / 100n, 1_000n, 10_000n));
   });
 
-  it("asks for no signature if a token is frozen or paused, has no pool, or the amount buys nothing", async () => {
+  it("requests no signature if a token is frozen, paused or has no pool, or if the amount would buy nothing", async () => {
     const { trade, COS, GOLD, HOST, gold, user, site, prompts, listed } = await setup();
     expect(await trade(COS, listed((await ethers.deployContract("HostileERC20Mock")).target, "NEW"))).to.equal(
       "NO_POOL",
@@ -238,7 +238,7 @@ describe("A swap", () => {
     expect(prompts).to.deep.equal([]);
   });
 
-  it("is one event of the index, also over two pools and into the coin; a stranger's pool is not read", async () => {
+  it("is indexed as one event per swap, even across two pools or into BNB, and pools of unlisted tokens are ignored", async () => {
     const { trade, BNB, COS, GOLD, HOST, router, user, site } = await setup();
     const fromBlock = (await ethers.provider.getBlockNumber()) + 1;
     const bought = await trade(BNB, GOLD);
@@ -264,7 +264,7 @@ describe("A swap", () => {
     ]);
   });
 
-  it("needs a router, which a deployment checks and compares", async () => {
+  it("is unavailable without a swap router, whose address the deployment validates and verifies", async () => {
     const { before, deployment, file, user, COS, router } = await setup();
     expect(accountScene(before).site.home.optional).to.not.have.property("SwapRouter");
     const other = { ...before.parameters, apps: { ...before.parameters.apps, swap: { address: COS.address } } };

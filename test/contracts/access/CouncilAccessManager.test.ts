@@ -46,13 +46,13 @@ async function fixture() {
 }
 
 describe("CouncilAccessManager", () => {
-  it("uses the deployment's role IDs", async () => {
+  it("uses the same GUARDIAN and PAUSER role IDs as the deployment scripts", async () => {
     const { manager } = await loadFixture(fixture);
     expect([await manager.GUARDIAN_ROLE(), await manager.PAUSER_ROLE()]).to.deep.equal([GUARDIAN_ROLE, PAUSER_ROLE]);
   });
 
   describe("cancel", () => {
-    it("lets the council cancel the calls of ADMIN and of any other role [DEPLOY-7]", async () => {
+    it("lets the security council cancel calls scheduled by ADMIN or by another role [DEPLOY-7]", async () => {
       const { manager, vault, admin, treasurer, council, grant, approve } = await loadFixture(fixture);
       for (const [caller, target, data] of [
         [admin, manager, grant],
@@ -68,7 +68,7 @@ describe("CouncilAccessManager", () => {
       }
     });
 
-    it("keeps OpenZeppelin's rules for everyone else", async () => {
+    it("lets the scheduler cancel its own call, and reverts with AccessManagerUnauthorizedCancel for the guardian or another account", async () => {
       const { manager, admin, guardian, stranger, grant } = await loadFixture(fixture);
       await manager.connect(admin).schedule(manager, grant, 0);
       for (const account of [guardian, stranger]) {
@@ -80,7 +80,7 @@ describe("CouncilAccessManager", () => {
       await expect(manager.connect(admin).cancel(admin, manager, grant)).to.emit(manager, "OperationCanceled");
     });
 
-    it("cannot be evaded with a call that is too large to repeat in a transaction [DEPLOY-7]", async () => {
+    it("can cancel a call of the max size, 16,384 bytes, while scheduling a larger one reverts with ScheduledCallTooLarge [DEPLOY-7]", async () => {
       const { manager, admin, council, grant } = await loadFixture(fixture);
       const padded = (size: number): string => concat([grant, new Uint8Array(size - dataLength(grant)).fill(1)]);
       await expect(manager.connect(admin).schedule(manager, padded(16_385), 0))
@@ -95,7 +95,7 @@ describe("CouncilAccessManager", () => {
   });
 
   describe("cancelAll", () => {
-    it("stops the account's calls on every path, and leaves other accounts' calls [DEPLOY-7]", async () => {
+    it("blocks an account's scheduled calls via execute, multicall or a direct call, and keeps other accounts' calls scheduled [DEPLOY-7]", async () => {
       const { manager, vault, token, admin, treasurer, council, stranger, grant, approve } = await loadFixture(fixture);
       await manager.connect(admin).schedule(manager, grant, 0);
       await time.increase(DELAY - DAY);
@@ -120,7 +120,7 @@ describe("CouncilAccessManager", () => {
       }
     });
 
-    it("lets the account schedule the same call again, with its full delay", async () => {
+    it("lets the account schedule a canceled call again, which restarts the full delay", async () => {
       const { manager, admin, council, stranger, grant } = await loadFixture(fixture);
       const operation = await manager.hashOperation(admin, manager, grant);
       await manager.connect(admin).schedule(manager, grant, 0);
@@ -142,7 +142,7 @@ describe("CouncilAccessManager", () => {
       await expect(manager.connect(admin).schedule(manager, grant, 0)).not.to.emit(manager, "OperationCanceled");
     });
 
-    it("is open to the account itself and to ADMIN, but not to the guardian or a stranger", async () => {
+    it("lets an account or ADMIN cancel that account's calls, and reverts with NotActiveCouncil for the guardian or anyone else", async () => {
       const { manager, admin, treasurer, guardian, stranger } = await loadFixture(fixture);
       for (const account of [treasurer, admin]) {
         await expect(manager.connect(account).cancelAll(treasurer)).to.emit(manager, "AllOperationsCanceled");
@@ -165,7 +165,7 @@ describe("CouncilAccessManager", () => {
       }
     });
 
-    it("cancels the account's earlier calls, and does not affect other accounts [DEPLOY-11]", async () => {
+    it("cancels the suspended account's scheduled calls, and does not affect other accounts [DEPLOY-11]", async () => {
       const { manager, vault, admin, treasurer, council, grant, approve } = await loadFixture(fixture);
       await manager.connect(admin).schedule(manager, grant, 0);
       await time.increase(DELAY);
@@ -198,7 +198,7 @@ describe("CouncilAccessManager", () => {
       await expect(manager.connect(admin).schedule(manager, grant, 0)).to.emit(manager, "OperationScheduled");
     });
 
-    it("lasts for 90 days from its renewal if the council renews it", async () => {
+    it("restarts the 90-day suspension if the council suspends the account again", async () => {
       const { manager, admin, council, grant } = await loadFixture(fixture);
       await manager.connect(council).suspend(admin);
       await time.increase(SUSPENSION - DAY);
@@ -210,7 +210,7 @@ describe("CouncilAccessManager", () => {
         .withArgs(admin, until);
     });
 
-    it("ends with the council's term if less than 90 days of it are left [DEPLOY-11]", async () => {
+    it("ends the suspension with the council's term if less than 90 days of the term are left [DEPLOY-11]", async () => {
       const { manager, admin, council, appointedAt, grant } = await loadFixture(fixture);
       await time.increaseTo(appointedAt + TERM - DAY);
       await manager.connect(council).suspend(admin);
@@ -220,7 +220,7 @@ describe("CouncilAccessManager", () => {
       await expect(manager.connect(council).suspend(admin)).to.be.revertedWithCustomError(manager, "NotActiveCouncil");
     });
 
-    it("ends if ADMIN appoints a council, even the same one [DEPLOY-11]", async () => {
+    it("ends the suspension when ADMIN appoints a council, even the same one [DEPLOY-11]", async () => {
       const { manager, vault, admin, treasurer, council, approve } = await loadFixture(fixture);
       const appoint = manager.interface.encodeFunctionData("appointCouncil", [council.address]);
       await manager.connect(council).suspend(treasurer);
@@ -241,7 +241,7 @@ describe("CouncilAccessManager", () => {
         .withArgs(admin);
     });
 
-    it("lets the account schedule again, and does not restore its cancelled calls [DEPLOY-11]", async () => {
+    it("lets the account schedule calls again, and does not restore its canceled calls [DEPLOY-11]", async () => {
       const { manager, admin, council, grant } = await loadFixture(fixture);
       await manager.connect(admin).schedule(manager, grant, 0);
       await manager.connect(council).suspend(admin);
@@ -252,7 +252,7 @@ describe("CouncilAccessManager", () => {
   });
 
   describe("revokeGuardian", () => {
-    it("revokes both roles at once, and only for the council", async () => {
+    it("lets the council revoke GUARDIAN and PAUSER together, and reverts with NotActiveCouncil for ADMIN", async () => {
       const { manager, admin, council, guardian } = await loadFixture(fixture);
       await expect(manager.connect(admin).revokeGuardian(guardian)).to.be.revertedWithCustomError(
         manager,
@@ -264,14 +264,14 @@ describe("CouncilAccessManager", () => {
       }
     });
 
-    it("reaches a guardian that renounced GUARDIAN to keep PAUSER", async () => {
+    it("revokes PAUSER from a former guardian that has already renounced the GUARDIAN role", async () => {
       const { manager, council, guardian } = await loadFixture(fixture);
       await manager.connect(guardian).renounceRole(GUARDIAN_ROLE, guardian);
       await manager.connect(council).revokeGuardian(guardian);
       expect((await manager.hasRole(PAUSER_ROLE, guardian)).isMember).to.equal(false);
     });
 
-    it("cannot take PAUSER from an account that was never a guardian [DEPLOY-8]", async () => {
+    it("reverts with NeverGuardian for an account that has PAUSER but was never a guardian [DEPLOY-8]", async () => {
       const { manager, council, registry } = await loadFixture(fixture);
       await expect(manager.connect(council).revokeGuardian(registry))
         .to.be.revertedWithCustomError(manager, "NeverGuardian")
@@ -280,7 +280,7 @@ describe("CouncilAccessManager", () => {
   });
 
   describe("replaceGuardian", () => {
-    it("lets its role appoint one successor for each revocation, and nobody otherwise", async () => {
+    it("lets only the recovery role appoint a new guardian, and only once after the council has revoked the previous one", async () => {
       const { manager, council, guardian, stranger, registry: recovery } = await loadFixture(fixture);
       const replace = () => manager.connect(recovery).replaceGuardian(stranger);
       await expect(replace()).to.be.revertedWithCustomError(manager, "NoGuardianToReplace");
@@ -298,8 +298,8 @@ describe("CouncilAccessManager", () => {
     });
   });
 
-  describe("the council's term", () => {
-    it("gives the council no role and no way to extend its own term [DEPLOY-8]", async () => {
+  describe("security council's term", () => {
+    it("does not let the council reappoint itself, or schedule or execute calls that need a role [DEPLOY-8]", async () => {
       const { manager, vault, council, grant, approve } = await loadFixture(fixture);
       const own = manager.connect(council);
       const appoint = manager.interface.encodeFunctionData("appointCouncil", [council.address]);
@@ -320,7 +320,7 @@ describe("CouncilAccessManager", () => {
       }
     });
 
-    it("ends after exactly 730 days [DEPLOY-8]", async () => {
+    it("ends the council's powers exactly 730 days after its appointment [DEPLOY-8]", async () => {
       const { manager, admin, council, guardian, appointedAt, grant } = await loadFixture(fixture);
       expect(await manager.councilExpiresAt()).to.equal(appointedAt + TERM);
       await time.increaseTo(appointedAt + TERM - 10);
@@ -338,7 +338,7 @@ describe("CouncilAccessManager", () => {
       await expect(own.revokeGuardian(guardian)).to.be.revertedWithCustomError(manager, "NotActiveCouncil");
     });
 
-    it("is renewed, passed on or ended by a delayed call of ADMIN, and terms do not add up", async () => {
+    it("lets ADMIN renew, replace or remove the council only by a scheduled call, which resets the term to 730 days", async () => {
       const { manager, admin, council, stranger } = await loadFixture(fixture);
       for (const next of [council.address, stranger.address, ZeroAddress]) {
         await expect(manager.connect(admin).appointCouncil(next)).to.be.revertedWithCustomError(

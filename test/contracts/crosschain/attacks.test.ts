@@ -59,9 +59,9 @@ function signedBy(
 
 // Tokens that take a fee or return false are tested behind a bridge in openzeppelin.test.ts: the gateway handles no
 // tokens.
-describe("Known attacks on the message protocol", () => {
-  describe("headers", () => {
-    it("refuses a replay of a header at the current sequence [MSG-2]", async () => {
+describe("Gateway: known attacks on cross-chain messaging", () => {
+  describe("lane headers", () => {
+    it("reverts with NothingToDeliver if a delivery of messages is replayed [MSG-2]", async () => {
       const { gateway, remote, wallets, receiver } = await load(two);
       const packed = encodeDelivery(remote.delivery(wallets));
       await gateway.deliver(packed);
@@ -69,7 +69,7 @@ describe("Known attacks on the message protocol", () => {
       expect(await receiver.executions(remote.receiveId(2n))).to.equal(1n);
     });
 
-    it("refuses the results of a replayed header", async () => {
+    it("reverts with NothingToDeliver if a delivery of acknowledgments is replayed", async () => {
       const { gateway, remote, wallets, recipient } = await load(two);
       await gateway.sendMessage(onRemote(recipient), "0x", []);
       remote.deliverBatch(1n, 1n);
@@ -78,7 +78,7 @@ describe("Known attacks on the message protocol", () => {
       await expect(gateway.deliver(packed)).to.be.revertedWithCustomError(gateway, "NothingToDeliver");
     });
 
-    it("refuses an older header after a newer one, and messages of it that were executed", async () => {
+    it("reverts with NothingToDeliver if executed messages are resubmitted under an older header", async () => {
       const { gateway, remote, wallets, recipient } = await load(two);
       const old = remote.header();
       remote.send({ recipient });
@@ -90,7 +90,7 @@ describe("Known attacks on the message protocol", () => {
       }
     });
 
-    it("refuses old messages under a newer header", async () => {
+    it("reverts if executed messages are resubmitted under a newer header", async () => {
       const { gateway, remote, wallets, recipient } = await load(two);
       await gateway.deliver(encodeDelivery(remote.delivery(wallets)));
       for (let count = 0; count < 2; count++) remote.send({ recipient });
@@ -105,7 +105,7 @@ describe("Known attacks on the message protocol", () => {
       }
     });
 
-    it("refuses a zero accumulator, whatever it is said to hold", async () => {
+    it("reverts with AccumulatorMismatch if the header's hash chain head is zero", async () => {
       const { gateway, remote, wallets } = await load(two);
       for (const toSeq of [1n, 2n]) {
         const header = remote.headerAt(toSeq, { acc: ZeroHash });
@@ -115,7 +115,7 @@ describe("Known attacks on the message protocol", () => {
       }
     });
 
-    it("refuses epoch 0 and epochs that never were", async () => {
+    it("reverts with EpochNotAccepted for epoch 0 or an epoch that was never installed", async () => {
       const { gateway, remote, wallets } = await load(two);
       for (const epoch of [0n, 2n, (1n << 64n) - 1n]) {
         const header = remote.header({ epoch });
@@ -127,7 +127,7 @@ describe("Known attacks on the message protocol", () => {
       }
     });
 
-    it("refuses on a fresh lane a header that holds nothing, its end before its start, and a lane that is none", async () => {
+    it("reverts a lane's first delivery if the header covers no messages, has a wrong hash chain head or an unknown source chain", async () => {
       const { gateway, target, wallets, remote } = await load(two);
       const [one] = remote.delivery(wallets).messages;
       for (const [toSeq, acc] of [
@@ -155,7 +155,7 @@ describe("Known attacks on the message protocol", () => {
   });
 
   describe("signatures", () => {
-    it("refuses those of a removed signer after the overlap, and of one of another epoch in it", async () => {
+    it("rejects a removed signer's signature in the new epoch, and the old epoch's signatures after the overlap period", async () => {
       const fixture = await load(two);
       const { gateway, remote, wallets, target } = fixture;
       await time.increase(ROTATION_DELAY);
@@ -180,14 +180,14 @@ describe("Known attacks on the message protocol", () => {
       await gateway.deliver(encodeDelivery(remote.delivery(next, { header })));
     });
 
-    it("refuses those of an expired epoch", async () => {
+    it("reverts with EpochNotAccepted for signatures of an expired epoch", async () => {
       const { gateway, remote, wallets } = await load(two);
       const packed = encodeDelivery(remote.delivery(wallets));
       await time.increaseTo((await gateway.epochValidUntil(1n)) + 1n);
       await expect(gateway.deliver(packed)).to.be.revertedWithCustomError(gateway, "EpochNotAccepted");
     });
 
-    it("refuses one signer twice or thrice [MSG-6]", async () => {
+    it("reverts with InvalidSignature if one signer's signature is used two or three times [MSG-6]", async () => {
       const fixture = await load(two);
       const { gateway, remote, wallets } = fixture;
       const [a, b] = wallets as [Wallet, Wallet];
@@ -205,7 +205,7 @@ describe("Known attacks on the message protocol", () => {
       }
     });
 
-    it("refuses signatures that recover to zero", async () => {
+    it("reverts with InvalidSignature for signatures that recover to the zero address", async () => {
       const fixture = await load(two);
       const { gateway, remote, wallets } = fixture;
       const worthless = [
@@ -222,7 +222,7 @@ describe("Known attacks on the message protocol", () => {
       }
     });
 
-    it("refuses the high-s twin of a good signature", async () => {
+    it("reverts with InvalidSignature for the malleable high-s form of a valid signature", async () => {
       const fixture = await load(two);
       const { gateway, remote, wallets } = fixture;
       const header = remote.header();
@@ -235,7 +235,7 @@ describe("Known attacks on the message protocol", () => {
       await expect(gateway.deliver(packed)).to.be.revertedWithCustomError(gateway, "InvalidSignature");
     });
 
-    it("refuses the high-s twin where it is the only fault: s just above half the order fits 255 bits", async () => {
+    it("recovers a signature whose s is half the curve order, and returns the zero address for a larger s", async () => {
       const { gateway, target } = await load(two);
       const half = N >> 1n;
       const mock = await deploy<{ recover(digest: string, signature: string): Promise<string> }>(
@@ -249,7 +249,7 @@ describe("Known attacks on the message protocol", () => {
       expect(await gateway.currentEpoch()).to.equal(1n);
     });
 
-    it("refuses truncated ones", async () => {
+    it("reverts if the signatures are truncated", async () => {
       const fixture = await load(two);
       const { gateway, remote, wallets, target } = fixture;
       const header = remote.header();
@@ -261,7 +261,7 @@ describe("Known attacks on the message protocol", () => {
       expect(await inSeqOf(gateway)).to.equal(0n);
     });
 
-    it("refuses q − 1 signatures and an owner's, as the bit of a member or beyond the set", async () => {
+    it("does not count the admin's signature toward a quorum that is one validator short", async () => {
       const fixture = await load(two);
       const { gateway, remote, wallets, target } = fixture;
       const [owner] = await ethers.getSigners();
@@ -281,7 +281,7 @@ describe("Known attacks on the message protocol", () => {
       }
     });
 
-    it("refuses signatures for another lane, gateway, chain or header", async () => {
+    it("reverts with InvalidSignature for signatures made for another lane, gateway, chain or header", async () => {
       const fixture = await load(two);
       const { gateway, remote, wallets, target, recipient } = fixture;
       await gateway.addLane(57n, REMOTE_GATEWAY, { headerInterval: 4, maxGas: 200_000, maxBytes: 10 });
@@ -310,7 +310,7 @@ describe("Known attacks on the message protocol", () => {
       ).to.be.revertedWithCustomError(gateway, "InvalidSignature");
     });
 
-    it("refuses a rotation's signatures as a header's, and the other way round", async () => {
+    it("reverts with InvalidSignature if a signer rotation's signatures are used for a header, or vice versa", async () => {
       const fixture = await load(two);
       const { gateway, remote, wallets, target } = fixture;
       await time.increase(ROTATION_DELAY);
@@ -328,7 +328,7 @@ describe("Known attacks on the message protocol", () => {
       );
     });
 
-    it("refuses every signature of before a fork that changes the chain id", async () => {
+    it("reverts with InvalidSignature for signatures made before a fork that changed the chain ID", async () => {
       const before = await createOtherChain(31_337);
       const after = await createOtherChain(31_338);
       const fixture = await deployGatewayFrom(await before.getSigner());
@@ -352,8 +352,8 @@ describe("Known attacks on the message protocol", () => {
     });
   });
 
-  describe("results", () => {
-    it("refuses a false result under a true accumulator, and takes nothing of such a delivery", async () => {
+  describe("acknowledgments", () => {
+    it("reverts the whole delivery with ResultMismatch if an acknowledgment does not match the signed hash chain", async () => {
       const { gateway, remote, wallets, recipient, target } = await load(two);
       for (let count = 0; count < 2; count++) await gateway.sendMessage(onRemote(recipient), "0x", []);
       remote.deliverBatch(2n, 0n);
@@ -377,8 +377,8 @@ describe("Known attacks on the message protocol", () => {
     });
   });
 
-  describe("targets", () => {
-    it("records a message to the gateway itself as failed, whatever it carries", async () => {
+  describe("messages to special addresses", () => {
+    it("records a message that calls the gateway itself as failed", async () => {
       const { gateway, remote, wallets, target } = await load(deployGatewayWithReceiver);
       // The recipient is not called, so the message's gas is not required.
       const gasLimit = (1n << 32n) - 1n;
@@ -388,7 +388,7 @@ describe("Known attacks on the message protocol", () => {
         .withArgs(REMOTE_CHAIN, 1n, 1n, 1n, PAYOUT);
     });
 
-    it("records a message to a system contract, a precompile or nobody as failed", async () => {
+    it("records a message to the AccessManager, a precompile or an address without code as failed", async () => {
       const { gateway, manager, remote, wallets } = await load(deployGatewayWithReceiver);
       const set = await ethers.provider.getCode(await gateway.getAddress());
       const targets = [await manager.getAddress(), ZeroAddress, PAYOUT, wallets[0]!.address];
@@ -402,7 +402,7 @@ describe("Known attacks on the message protocol", () => {
       expect(await ethers.provider.getCode(await gateway.getAddress())).to.equal(set);
     });
 
-    it("never lets the identity precompile echo the selector", async () => {
+    it("records a message to the identity precompile as failed, although it echoes the expected selector", async () => {
       const { gateway, remote, wallets } = await load(deployGatewayWithReceiver);
       const selector = ethers.id("receiveMessage(bytes32,bytes,bytes)").slice(0, 10);
       for (const payload of ["0x", concat([selector, toBeHex(0, 28)]), `0x${"00".repeat(64)}`]) {
@@ -414,7 +414,7 @@ describe("Known attacks on the message protocol", () => {
     });
   });
 
-  describe("recipients", () => {
+  describe("malicious recipients", () => {
     const faults: Readonly<Record<string, string>> = {
       reverts: PAYLOAD.revert,
       "burns all gas": PAYLOAD.burnGas,
@@ -425,7 +425,7 @@ describe("Known attacks on the message protocol", () => {
       "returns more than the selector in its word": PAYLOAD.dirtySelector,
     };
     for (const [fault, payload] of Object.entries(faults)) {
-      it(`goes on after a recipient that ${fault}`, async () => {
+      it(`marks the message as failed and delivers the next one if the recipient ${fault}`, async () => {
         const { gateway, remote, wallets, recipient, receiver } = await load(deployGatewayWithReceiver);
         remote.send({ recipient });
         remote.send({ recipient, payload, gasLimit: 3_000_000n });
@@ -439,7 +439,7 @@ describe("Known attacks on the message protocol", () => {
       });
     }
 
-    it("never copies a bomb: it costs what the recipient was given, and no more", async () => {
+    it("does not spend gas on copying 1 MB of return data from a recipient", async () => {
       const { gateway, remote, wallets, recipient } = await load(deployGatewayWithReceiver);
       const gasOf = async (payload: string): Promise<bigint> => {
         const snapshot = await takeSnapshot();
@@ -455,7 +455,7 @@ describe("Known attacks on the message protocol", () => {
       expect(spent - (await gasOf(PAYLOAD.revert))).to.be.lessThan(2_600_000n);
     });
 
-    it("refuses a recipient that re-enters deliver or retry, and goes on", async () => {
+    it("blocks a recipient from reentering deliver or retry, and still completes the delivery", async () => {
       const { gateway, remote, wallets, recipient, receiver } = await load(deployGatewayWithReceiver);
       remote.send({ recipient, payload: PAYLOAD.revert });
       await gateway.deliver(encodeDelivery(remote.delivery(wallets)));
@@ -472,7 +472,7 @@ describe("Known attacks on the message protocol", () => {
       }
     });
 
-    it("refuses a recipient that re-enters from a retry", async () => {
+    it("blocks a recipient from reentering retry during a retry", async () => {
       const { gateway, remote, wallets, recipient, receiver } = await load(deployGatewayWithReceiver);
       remote.send({ recipient, payload: PAYLOAD.reenter("0x"), gasLimit: 30_000n });
       await gateway.deliver(encodeDelivery(remote.delivery(wallets)));
@@ -486,7 +486,7 @@ describe("Known attacks on the message protocol", () => {
       );
     });
 
-    it("lets a recipient send while it receives, and keeps both directions right", async () => {
+    it("lets a recipient send a message while it receives one, and updates both sequence numbers", async () => {
       const { gateway, remote, wallets, recipient, receiver, target } = await load(deployGatewayWithReceiver);
       const response = gateway.interface.encodeFunctionData("sendMessage", [onRemote(PAYOUT), "0xc0ffee", []]);
       remote.send({ recipient, payload: PAYLOAD.reenter(response), gasLimit: 2_000_000n });
@@ -498,8 +498,8 @@ describe("Known attacks on the message protocol", () => {
     });
   });
 
-  describe("relayers", () => {
-    it("cannot force a fake failure with any gas limit: all executes, or nothing happened", async function () {
+  describe("malicious relayers", () => {
+    it("either executes every message or reverts, so that no transaction gas limit can make a message fail", async function () {
       const fixture = await load(deployGatewayWithReceiver);
       const { gateway, remote, wallets, recipient, receiver } = fixture;
       // The recipient needs its message's entire gas limit.
@@ -552,7 +552,7 @@ describe("Known attacks on the message protocol", () => {
     });
   });
 
-  describe("blocks", () => {
+  describe("many messages in one block", () => {
     it("delivers 300 messages of one block in two batches under one header", async () => {
       const { gateway, remote, wallets, recipient, receiver } = await load(deployGatewayWithReceiver);
       for (let count = 0; count < 300; count++) remote.send({ recipient, gasLimit: 170_000n });
@@ -565,7 +565,7 @@ describe("Known attacks on the message protocol", () => {
       );
     });
 
-    it("sends 300 messages in one block without a gap, and acknowledges them in two batches", async () => {
+    it("numbers 300 messages sent in one block consecutively, and accepts their acknowledgments in two batches", async () => {
       const { gateway, remote, wallets } = await load(deployGateway);
       await sendBurst(gateway, 300);
       remote.deliverBatch(256n);

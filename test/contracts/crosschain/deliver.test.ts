@@ -27,7 +27,7 @@ async function three(): Promise<ReceiverFixture> {
 }
 
 describe("Inbox.deliver", () => {
-  it("reverts when it brings neither messages nor results", async () => {
+  it("reverts with NothingToDeliver if the delivery has no messages and no acknowledgments", async () => {
     const { gateway, remote, wallets } = await load(three);
     await expect(gateway.deliver(encodeDelivery(remote.delivery(wallets, { from: 4n })))).to.be.revertedWithCustomError(
       gateway,
@@ -35,7 +35,7 @@ describe("Inbox.deliver", () => {
     );
   });
 
-  it("reverts when it brings 257 messages", async () => {
+  it("reverts with BatchTooLarge for more than 256 messages", async () => {
     const { gateway, remote, wallets, recipient } = await load(deployGatewayWithReceiver);
     for (let count = 0; count < 257; count++) remote.send({ recipient });
     await expect(gateway.deliver(encodeDelivery(remote.delivery(wallets))))
@@ -43,7 +43,7 @@ describe("Inbox.deliver", () => {
       .withArgs(257, 256);
   });
 
-  it("reverts when there is no lane to the header's source, 0 included", async () => {
+  it("reverts with UnknownLane if there is no lane for the header's source chain, including chain ID 0", async () => {
     const { gateway, remote, wallets } = await load(three);
     for (const source of [0n, 57n, 31_337n]) {
       await expect(gateway.deliver(encodeDelivery(remote.delivery(wallets, { header: remote.header({ source }) }))))
@@ -62,7 +62,7 @@ describe("Inbox.deliver", () => {
     await gateway.deliver(encodeDelivery(remote.delivery(wallets)));
   });
 
-  it("reverts when the header is at or below the inbox, before it looks at signatures", async () => {
+  it("reverts with NothingToDeliver before checking signatures if the delivery contains nothing new", async () => {
     const { gateway, remote, wallets } = await load(three);
     await gateway.deliver(encodeDelivery(remote.delivery(wallets, { to: 2n })));
     const nothingNew = [
@@ -79,7 +79,7 @@ describe("Inbox.deliver", () => {
     }
   });
 
-  it("reverts when the header ends before the last message", async () => {
+  it("reverts with StaleHeader if the messages go beyond the last one that the header covers", async () => {
     const { gateway, remote, wallets } = await load(three);
     const { messages } = remote.delivery(wallets);
     const delivery = { ...remote.delivery(wallets, { header: remote.headerAt(1n) }), messages, messagesAfter: [] };
@@ -88,7 +88,7 @@ describe("Inbox.deliver", () => {
       .withArgs(1n, 3n);
   });
 
-  it("takes results alone under a header below the inbox", async () => {
+  it("accepts acknowledgments under a header that is older than the last delivered message", async () => {
     const { gateway, remote, wallets, recipient } = await load(three);
     await gateway.sendMessage(interoperableAddress(REMOTE_CHAIN, recipient), "0x", []);
     remote.deliverBatch(1n);
@@ -98,7 +98,7 @@ describe("Inbox.deliver", () => {
     expect((await gateway.laneState(REMOTE_CHAIN)).ackSeq).to.equal(1n);
   });
 
-  it("reverts when it is shorter than its head", async () => {
+  it("reverts with DeliveryMalformed if the data is shorter than its 163-byte fixed prefix", async () => {
     const { gateway, remote, wallets } = await load(three);
     const packed = encodeDelivery(remote.delivery(wallets));
     for (const length of [0, 1, 162]) {
@@ -109,7 +109,7 @@ describe("Inbox.deliver", () => {
     await expect(gateway.deliver(dataSlice(packed, 0, 163))).to.be.revertedWithCustomError(gateway, "SignaturesLength");
   });
 
-  it("reverts when it ends before what it announces, at any byte, or goes on after it", async () => {
+  it("reverts with DeliveryMalformed if the data is truncated or has trailing bytes", async () => {
     const { gateway, remote, wallets } = await load(three);
     await gateway.sendMessage(interoperableAddress(REMOTE_CHAIN, PAYOUT), "0x", []);
     remote.deliverBatch(1n);
@@ -129,7 +129,7 @@ describe("Inbox.deliver", () => {
       .withArgs(dataLength(alone) + 1, dataLength(alone));
   });
 
-  it("reverts when leaves are missing or surplus", async () => {
+  it("reverts with DeliveryMalformed if there are too few or too many hashes for the header's remaining messages", async () => {
     const { gateway, remote, wallets } = await load(three);
     const delivery = remote.delivery(wallets, { to: 1n });
     const { messagesAfter: leaves } = delivery;
@@ -156,7 +156,7 @@ describe("Inbox.deliver", () => {
     }
   });
 
-  it("reverts when a message is not the lane's next", async () => {
+  it("reverts with MessageOutOfOrder if messages are reordered or duplicated", async () => {
     const { gateway, remote, wallets } = await load(three);
     const delivery = remote.delivery(wallets);
     const [one, two, last] = delivery.messages as [string, string, string];
@@ -172,7 +172,7 @@ describe("Inbox.deliver", () => {
     }
   });
 
-  it("reverts when any field of a message, a leaf, or their number was changed [MSG-3]", async () => {
+  it("reverts with AccumulatorMismatch if a message field or the hash of a later message was altered [MSG-3]", async () => {
     const { gateway, remote, wallets } = await load(three);
     const delivery = remote.delivery(wallets, { to: 2n });
     const message = remote.messages[0]!;
@@ -197,7 +197,7 @@ describe("Inbox.deliver", () => {
     ).to.be.revertedWithCustomError(gateway, "AccumulatorMismatch");
   });
 
-  it("reverts when the accumulator before its messages is not the source's, however they are split", async () => {
+  it("reverts with AccumulatorMismatch if the delivery starts from the wrong hash chain head", async () => {
     const { gateway, remote, wallets } = await load(three);
     await gateway.deliver(encodeDelivery(remote.delivery(wallets, { to: 1n })));
     const delivery = remote.delivery(wallets, { from: 2n });
@@ -212,7 +212,7 @@ describe("Inbox.deliver", () => {
     await gateway.deliver(encodeDelivery(delivery));
   });
 
-  it("reverts when its gas would not give the recipient its own, and delivers nothing", async () => {
+  it("reverts with InsufficientGas if the transaction cannot give a recipient its message's gas limit", async () => {
     const { gateway, remote, wallets, recipient } = await load(deployGatewayWithReceiver);
     remote.send({ recipient });
     remote.send({ recipient, gasLimit: 3_000_000n });
@@ -223,7 +223,7 @@ describe("Inbox.deliver", () => {
     await gateway.deliver(encodeDelivery(remote.delivery(wallets)), { gasLimit: 4_000_000 });
   });
 
-  it("hands each recipient its id, the ERC-7930 sender and the payload, in order [MSG-2]", async () => {
+  it("calls recipients in order with the message ID, the ERC-7930 sender address and the payload [MSG-2]", async () => {
     const { gateway, remote, wallets, receiver } = await load(three);
     await gateway.deliver(encodeDelivery(remote.delivery(wallets)));
     expect(await receiver.received()).to.deep.equal([1n, 2n, 3n].map((seq) => remote.receiveId(seq)));
@@ -231,7 +231,7 @@ describe("Inbox.deliver", () => {
     expect(await receiver.lastSender()).to.equal(interoperableAddress(REMOTE_CHAIN, remote.messages[2]!.sender));
   });
 
-  it("hands over payloads of any length after one another without a trace of the longer one", async () => {
+  it("passes exact calldata for consecutive payloads of different lengths, with no leftover bytes from a longer one", async () => {
     const { gateway, remote, wallets, receiver, recipient } = await load(deployGatewayWithReceiver);
     const lengths = [100, 1, 33, 32, 0, 31, 64, 2];
     for (const length of lengths) {
@@ -254,7 +254,7 @@ describe("Inbox.deliver", () => {
     expect(await receiver.received()).to.have.length(lengths.length);
   });
 
-  it("emits BatchDelivered and chains the record that the protocol computes [MSG-4]", async () => {
+  it("emits BatchDelivered and appends each batch's outcome to the acknowledgment hash chain [MSG-4]", async () => {
     const { gateway, remote, wallets, recipient } = await load(three);
     remote.send({ recipient, payload: PAYLOAD.revert });
     remote.send({ recipient });
@@ -273,7 +273,7 @@ describe("Inbox.deliver", () => {
     expect(state.resAcc).to.equal(records.map(resultLeaf).reduce(extend, resultSeed(remote.inbound)));
   });
 
-  it("takes every prefix under one header, the leaves of the rest beside it [MSG-3]", async () => {
+  it("delivers one header's messages in several batches, given the hashes of the remaining messages [MSG-3]", async () => {
     const { gateway, remote, wallets, receiver, recipient } = await load(three);
     for (let count = 0; count < 7; count++) remote.send({ recipient });
     const header = remote.header();
@@ -289,7 +289,7 @@ describe("Inbox.deliver", () => {
     expect(await receiver.received()).to.have.length(10);
   });
 
-  it("takes 256 messages with a failure in the first and in the last bit", async () => {
+  it("delivers 256 messages, and records failures of the first and the last in the failure bitmap", async () => {
     const { gateway, remote, wallets, recipient } = await load(deployGatewayWithReceiver);
     for (let index = 0; index < 256; index++) {
       remote.send({ recipient, payload: index % 255 === 0 ? PAYLOAD.revert : "0x" });
@@ -300,7 +300,7 @@ describe("Inbox.deliver", () => {
       .withArgs(REMOTE_CHAIN, 1n, 256n, (1n << 255n) | 1n, PAYOUT);
   });
 
-  it("records an expired message as failed without a call, from the second after its deadline", async () => {
+  it("executes a message at its deadline, and marks it as failed without calling the recipient one second later", async () => {
     const { gateway, remote, wallets, receiver, recipient } = await load(deployGatewayWithReceiver);
     const deadline = BigInt(await time.latest()) + 100n;
     // The expired one is not called, so its gas is not required.
@@ -316,7 +316,7 @@ describe("Inbox.deliver", () => {
     expect(await receiver.received()).to.deep.equal([remote.receiveId(1n)]);
   });
 
-  it("keeps the leaf of a failed message for a retry, unless it is reclaimable [MSG-5]", async () => {
+  it("stores a failed message's hash for a retry, unless the message is reclaimable [MSG-5]", async () => {
     const { gateway, remote, wallets, recipient } = await load(deployGatewayWithReceiver);
     for (const reclaimable of [false, true]) remote.send({ recipient, reclaimable, payload: PAYLOAD.revert });
     remote.send({ recipient });
@@ -328,7 +328,7 @@ describe("Inbox.deliver", () => {
     expect(await gateway.retriable(REMOTE_CHAIN, 3n)).to.equal(ethers.ZeroHash);
   });
 
-  it("keeps a checkpoint of the results after the batch that reaches message 256 and 512, and none elsewhere", async () => {
+  it("stores an acknowledgment checkpoint only after the batches that reach messages 256 and 512", async () => {
     const { gateway, remote, wallets, recipient } = await load(deployGatewayWithReceiver);
     const checkpoints = () =>
       Promise.all([0n, 1n, 2n, 3n].map((index) => gateway.resultCheckpoint(REMOTE_CHAIN, index)));
@@ -349,7 +349,7 @@ describe("Inbox.deliver", () => {
     expect(await checkpoints()).to.deep.equal([ZeroHash, first, second, ZeroHash]);
   });
 
-  it("brings messages and results together, both directions in one transaction", async () => {
+  it("processes inbound messages and acknowledgments of outbound messages in one transaction", async () => {
     const { gateway, remote, wallets, recipient } = await load(three);
     for (let count = 0; count < 3; count++) {
       await gateway.sendMessage(interoperableAddress(REMOTE_CHAIN, recipient), "0x", []);
@@ -366,14 +366,14 @@ describe("Inbox.deliver", () => {
     expect([state.inSeq, state.ackSeq, state.ackAcc]).to.deep.equal([3n, 3n, remote.resAccs[2]]);
   });
 
-  it("takes a header whose other direction is ahead of what it brings", async () => {
+  it("delivers messages without the new acknowledgments that their header also covers", async () => {
     const { gateway, remote, wallets } = await load(three);
     await gateway.deliver(encodeDelivery(remote.delivery(wallets, { header: remote.header({ ackSeq: 7n }) })));
     const state = await gateway.laneState(REMOTE_CHAIN);
     expect([state.inSeq, state.ackSeq]).to.deep.equal([3n, 0n]);
   });
 
-  it("computes the digest of the protocol", async () => {
+  it("computes the same header digest as the TypeScript implementation", async () => {
     const { gateway, remote, target, wallets } = await load(three);
     const header = remote.header();
     expect(await gateway.headerDigest(header)).to.equal(headerDigest(header, target));

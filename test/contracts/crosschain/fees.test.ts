@@ -46,9 +46,9 @@ async function acknowledge({ gateway, remote, wallets }: GatewayFixture, from: n
   return (by === undefined ? gateway : gateway.connect(by)).deliver(delivery);
 }
 
-describe("Fees", () => {
+describe("Gateway: message fees", () => {
   describe("setFees", () => {
-    it("reverts when there is no lane", async () => {
+    it("reverts with UnknownLane in setFees, laneFees and quote if the lane does not exist", async () => {
       const { gateway } = await load(deployGateway);
       const calls = [() => gateway.setFees(57n, FEES), () => gateway.laneFees(57n), () => gateway.quote(57n, 0n, 0n)];
       for (const call of calls) {
@@ -56,7 +56,7 @@ describe("Fees", () => {
       }
     });
 
-    it("sets all three, up to their width, and leaves the rest of the lane alone", async () => {
+    it("sets the base, per-gas and per-byte fees up to their max values, and leaves the lane's other state unchanged", async () => {
       const { gateway } = await load(deployGateway);
       expect(await gateway.laneFees(REMOTE_CHAIN)).to.deep.equal([0n, 0n, 0n]);
       const before = await gateway.laneState(REMOTE_CHAIN);
@@ -69,7 +69,7 @@ describe("Fees", () => {
       expect(await gateway.quote(REMOTE_CHAIN, 50_000n, 5_000_000n)).to.equal(feeOf(50_000n, 5_000_000n, widest));
     });
 
-    it("quotes no message that exceeds the lane's limits, because its fee could wrap around", async () => {
+    it("makes quote revert if the gas limit or payload size exceeds the lane's limits, so that the fee cannot overflow", async () => {
       const { gateway } = await load(deployPaid);
       for (const gas of [5_000_001n, 1n << 254n]) {
         await expect(gateway.quote(REMOTE_CHAIN, 0n, gas))
@@ -83,13 +83,13 @@ describe("Fees", () => {
       }
     });
 
-    it("is not shown for another gateway's message of the same number", async () => {
+    it("makes feeOf return 0 for another gateway's message with the same sequence number", async () => {
       const { gateway, target } = await load(deployPaid);
       await gateway.sendMessage(TO, "0x", [], { value: feeOf(0n) });
       expect(await gateway.feeOf(sendIdOf({ ...target, gateway: ZeroAddress }, 1n))).to.equal(0n);
     });
 
-    it("binds new messages only", async () => {
+    it("applies new fees only to messages that are sent afterward", async () => {
       const { gateway, target } = await load(deployPaid);
       await gateway.sendMessage(TO, "0x", [], { value: feeOf(0n) });
       await gateway.setFees(REMOTE_CHAIN, { base: 0n, perGas: 0n, perByte: 0n });
@@ -100,7 +100,7 @@ describe("Fees", () => {
   });
 
   describe("sendMessage", () => {
-    it("reverts with anything but the price", async () => {
+    it("reverts with WrongFee unless the value equals the quoted fee exactly", async () => {
       const { gateway } = await load(deployPaid);
       const fee = feeOf(2n);
       for (const value of [0n, fee - 1n, fee + 1n, 2n * fee]) {
@@ -116,7 +116,7 @@ describe("Fees", () => {
       [256, 50_000n],
       [1_000, 5_000_000n],
     ] as const) {
-      it(`takes base, gas and bytes: ${bytes} bytes, ${gas ?? "default"} gas`, async () => {
+      it(`charges the base, per-gas and per-byte fees for a payload of ${bytes} bytes with ${gas ?? "default"} gas`, async () => {
         const { gateway, target } = await load(deployPaid);
         const value = feeOf(BigInt(bytes), gas);
         expect(await gateway.quote(REMOTE_CHAIN, bytes, gas ?? 200_000n)).to.equal(value);
@@ -128,7 +128,7 @@ describe("Fees", () => {
       });
     }
 
-    it("takes nothing and says nothing on a lane without fees", async () => {
+    it("accepts only a zero value and emits no MessageFunded on a lane without fees", async () => {
       const { gateway } = await load(deployGateway);
       await expect(gateway.sendMessage(TO, "0x", [])).to.not.emit(gateway, "MessageFunded");
       await expect(gateway.sendMessage(TO, "0x", [], { value: 1n }))
@@ -138,7 +138,7 @@ describe("Fees", () => {
   });
 
   describe("topUp", () => {
-    it("reverts for what was never sent, and once the result is known", async () => {
+    it("reverts with NotPending for a message that was never sent or is already acknowledged", async () => {
       const fixture = await load(deployPaid);
       const { gateway, remote, target } = fixture;
       const id = sendIdOf(target, 1n);
@@ -153,7 +153,7 @@ describe("Fees", () => {
         .withArgs(id, 3n);
     });
 
-    it("reverts with nothing, or with what is no multiple of the unit", async () => {
+    it("reverts with InvalidTopUp if the value is zero or not a multiple of the fee unit", async () => {
       const { gateway, target } = await load(deployPaid);
       await gateway.sendMessage(TO, "0x", [], { value: feeOf(0n) });
       for (const value of [0n, 1n, UNIT + 1n]) {
@@ -163,7 +163,7 @@ describe("Fees", () => {
       }
     });
 
-    it("reverts above what 64 bits count, and takes that", async () => {
+    it("accepts a fee of up to the uint64 max in fee units, and reverts above that", async () => {
       const { gateway, target } = await load(deployGateway);
       await gateway.sendMessage(TO, "0x", []);
       const rich = await payee();
@@ -177,7 +177,7 @@ describe("Fees", () => {
       expect(await gateway.feeOf(sendIdOf(target, 2n))).to.equal(0n);
     });
 
-    it("adds to one message and to no neighbour, whoever pays, paused or not", async () => {
+    it("lets anyone raise one message's fee without changing other messages' fees, even while the lane is paused", async () => {
       const { gateway, target } = await load(deployPaid);
       for (let seq = 1n; seq <= 9n; seq++) await gateway.sendMessage(TO, "0x", [], { value: feeOf(0n) });
       await gateway.pauseLane(REMOTE_CHAIN);
@@ -192,7 +192,7 @@ describe("Fees", () => {
       }
     });
 
-    it("gives a message of a lane without fees one", async () => {
+    it("adds a fee to a message on a lane without fees, and credits it to the deliverer", async () => {
       const fixture = await load(deployGateway);
       const { gateway, remote, target } = fixture;
       await gateway.sendMessage(TO, "0x", []);
@@ -203,8 +203,8 @@ describe("Fees", () => {
     });
   });
 
-  describe("a result", () => {
-    it("credits the deliverer with the fees of its batch: of what succeeded, failed or expired", async () => {
+  describe("when an acknowledgment arrives", () => {
+    it("credits each deliverer with the fees of its batch, for both successful and failed messages", async () => {
       const fixture = await load(deployPaid);
       const { gateway, remote } = fixture;
       const block = (await ethers.provider.getBlock("latest"))!;
@@ -228,7 +228,7 @@ describe("Fees", () => {
       await expect(sent).to.changeEtherBalance(gateway, 0n);
     });
 
-    it("credits whoever brings it where the deliverer named nobody", async () => {
+    it("credits the account that submits the acknowledgment if the deliverer set no payout address", async () => {
       const fixture = await load(deployPaid);
       const { gateway, remote } = fixture;
       await gateway.sendMessage(TO, "0x", [], { value: feeOf(0n) });
@@ -240,7 +240,7 @@ describe("Fees", () => {
       expect(await gateway.owed(ZeroAddress, ZeroAddress)).to.equal(0n);
     });
 
-    it("credits nothing for messages that paid nothing", async () => {
+    it("emits no FeesCredited for a batch of messages that paid no fee", async () => {
       const fixture = await load(deployPaid);
       const { gateway, remote } = fixture;
       await gateway.sendMessage(TO, "0x", [], { value: feeOf(0n) });
@@ -253,7 +253,7 @@ describe("Fees", () => {
       expect(credits.map(({ args }) => args.amount)).to.deep.equal([feeOf(0n)]);
     });
 
-    it("of 256 messages credits each once, whatever word the batch starts in [MSG-11]", async () => {
+    it("credits each fee in a 256-message batch once, wherever the batch starts within a packed storage slot [MSG-11]", async () => {
       for (const before of [0n, 1n, 2n, 3n]) {
         const fixture = await load(deployGateway);
         const { gateway, remote, target } = fixture;
@@ -291,7 +291,7 @@ describe("Fees", () => {
       return { ...fixture, operator, withdraw };
     };
 
-    it("reverts for whom nothing was credited", async () => {
+    it("reverts with NothingOwed if the caller has no credited fees", async () => {
       const { gateway } = await load(earn);
       const stranger = await payee();
       await expect(gateway.connect(stranger).withdraw(ZeroAddress, stranger))
@@ -299,7 +299,7 @@ describe("Fees", () => {
         .withArgs(ZeroAddress);
     });
 
-    it("pays to whom the payee says, once, also while the lane is paused", async () => {
+    it("pays the caller's credited fees to the address that it specifies, only once, even while the lane is paused", async () => {
       const { gateway, operator, withdraw } = await load(earn);
       await gateway.pauseAll();
       const to = ethers.Wallet.createRandom().address;
@@ -312,7 +312,7 @@ describe("Fees", () => {
       await expect(withdraw(to)).to.be.revertedWithCustomError(gateway, "NothingOwed");
     });
 
-    it("reverts where the receiver refuses, and keeps the credit", async () => {
+    it("reverts and keeps the credit if the recipient rejects the transfer", async () => {
       const { gateway, operator, withdraw } = await load(earn);
       await operator.setRejects(true);
       await expect(withdraw(await operator.getAddress())).to.be.revertedWithCustomError(
@@ -322,7 +322,7 @@ describe("Fees", () => {
       expect(await gateway.owed(operator, ZeroAddress)).to.equal(feeOf(0n));
     });
 
-    it("pays a receiver that re-enters once", async () => {
+    it("pays only once if the recipient reenters withdraw", async () => {
       const { gateway, operator, withdraw } = await load(earn);
       const again = gateway.interface.encodeFunctionData("withdraw", [ZeroAddress, await operator.getAddress()]);
       await operator.setReaction(gateway, again);
@@ -332,7 +332,7 @@ describe("Fees", () => {
       expect(await operator.returnData()).to.equal(locked);
     });
 
-    it("is locked while the gateway delivers", async () => {
+    it("reverts with ReentrancyGuardReentrantCall if a message recipient calls it during a delivery", async () => {
       const { gateway, remote, wallets, recipient, receiver } = await load(deployGatewayWithReceiver);
       const call = gateway.interface.encodeFunctionData("withdraw", [ZeroAddress, recipient]);
       remote.send({ recipient, payload: PAYLOAD.reenter(call), gasLimit: 2_000_000n });
@@ -341,7 +341,7 @@ describe("Fees", () => {
       expect([await receiver.reentered(), await receiver.reentryReturnData()]).to.deep.equal([false, locked]);
     });
 
-    it("pays no coin that was forced in [MSG-10]", async () => {
+    it("does not pay out native tokens that were forcibly sent to the gateway [MSG-10]", async () => {
       const { gateway, withdraw } = await load(earn);
       await setBalance(await gateway.getAddress(), 2n * feeOf(0n) + parseEther("1"));
       await withdraw(ethers.Wallet.createRandom().address);

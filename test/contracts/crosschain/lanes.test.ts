@@ -34,7 +34,7 @@ async function fieldsOf(gateway: Gateway, chainId: bigint): Promise<Record<strin
 
 describe("Gateway lanes", () => {
   describe("addLane", () => {
-    it("reverts when the chain is none or this one, or the gateway has no tag", async () => {
+    it("reverts with InvalidLane for chain ID 0, the local chain, or a remote gateway address whose low 64 bits are zero", async () => {
       const { gateway, target } = await load(deployGateway);
       const untagged = "0xffffffffffffffffffffffff0000000000000000";
       for (const [chainId, remote] of [
@@ -59,7 +59,7 @@ describe("Gateway lanes", () => {
       expect((await gateway.laneState(REMOTE_CHAIN)).remoteGateway).to.equal(REMOTE_GATEWAY);
     });
 
-    it("reverts when there are 64 lanes, all of which pauseAll reaches", async () => {
+    it("reverts with TooManyLanes beyond 64 lanes, all of which pauseAll can pause in one transaction", async () => {
       const { gateway } = await load(deployGateway);
       for (let index = 1n; index < 64n; index++) await gateway.addLane(1_000n + index, OTHER_GATEWAY, LIMITS);
       await expect(gateway.addLane(2_000n, OTHER_GATEWAY, LIMITS))
@@ -71,7 +71,7 @@ describe("Gateway lanes", () => {
       }
     });
 
-    it("opens a lane with the seeds of the protocol", async () => {
+    it("creates a lane with the given limits and the protocol's initial hash chain values", async () => {
       const { gateway, target } = await load(deployGateway);
       const chainId = (1n << 64n) - 1n;
       await expect(gateway.addLane(chainId, OTHER_GATEWAY, LIMITS))
@@ -104,7 +104,7 @@ describe("Gateway lanes", () => {
       });
     });
 
-    it("keeps lanes apart", async () => {
+    it("leaves a lane's state unchanged when another lane is used or paused", async () => {
       const { gateway, target } = await load(deployGateway);
       await gateway.addLane(57n, OTHER_GATEWAY, LIMITS);
       const before = await gateway.laneState(57n);
@@ -121,7 +121,7 @@ describe("Gateway lanes", () => {
       await expect(gateway.laneState(57n)).to.be.revertedWithCustomError(gateway, "UnknownLane").withArgs(57n);
     });
 
-    it("equals what a storage proof reads by protocol/crosschain/laneStorage.ts", async () => {
+    it("matches the values that protocol/crosschain/laneStorage.ts decodes from raw storage slots", async () => {
       const { gateway, remote, wallets, target, recipient } = await load(deployGatewayWithReceiver);
       for (let count = 0; count < 5; count++) await gateway.sendMessage(onRemote(recipient), "0x", []);
       remote.deliverBatch(3n, 0b1n);
@@ -162,14 +162,14 @@ describe("Gateway lanes", () => {
       );
     });
 
-    it("reverts when a message without a gas limit would be refused", async () => {
+    it("reverts with GasBelowDefault if the max gas is below the default message gas limit of 200,000", async () => {
       const { gateway } = await load(deployGateway);
       await expect(gateway.setLimits(REMOTE_CHAIN, { ...LIMITS, maxGas: 199_999 }))
         .to.be.revertedWithCustomError(gateway, "GasBelowDefault")
         .withArgs(199_999, 200_000);
     });
 
-    it("reverts when a message of these limits could not be delivered", async () => {
+    it("reverts with LimitsUndeliverable if a message of the max gas and size would not fit in one transaction", async () => {
       const { gateway } = await load(deployGateway);
       // Both fill a transaction exactly, beside 2,048 leaves, 4,096 bytes and 2,500,000 gas for the rest of a delivery.
       const maxBytes = TX_BYTES - 2_048n * 32n - 4_096n - 58n;
@@ -186,7 +186,7 @@ describe("Gateway lanes", () => {
       }
     });
 
-    it("changes all three, and nothing else", async () => {
+    it("changes only the header interval, the max gas and the max payload size", async () => {
       const { gateway } = await load(deployGateway);
       const before = await fieldsOf(gateway, REMOTE_CHAIN);
       await expect(gateway.setLimits(REMOTE_CHAIN, { headerInterval: 65_535, maxGas: 200_000, maxBytes: 0 }))
@@ -230,7 +230,7 @@ describe("Gateway lanes", () => {
       for (const action of actions) await action();
     });
 
-    it("stops results too, and they arrive after it", async () => {
+    it("blocks acknowledgments while the lane is paused, and accepts them after it is unpaused", async () => {
       const { gateway, remote, wallets, recipient } = await load(deployGatewayWithReceiver);
       await gateway.sendMessage(onRemote(recipient), "0x", []);
       remote.deliverBatch(1n);
@@ -241,7 +241,7 @@ describe("Gateway lanes", () => {
       await gateway.deliver(packed);
     });
 
-    it("of one lane leaves the others open; of all stops each", async () => {
+    it("pauses only the given lane with pauseLane, and every lane with pauseAll", async () => {
       const { gateway, recipient } = await load(deployGatewayWithReceiver);
       await gateway.addLane(57n, OTHER_GATEWAY, LIMITS);
       await gateway.pauseLane(57n);
@@ -257,7 +257,7 @@ describe("Gateway lanes", () => {
       );
     });
 
-    it("never stops a rotation [MSG-8]", async () => {
+    it("allows a signer set rotation while all lanes are paused [MSG-8]", async () => {
       const { gateway, wallets, target } = await load(deployGateway);
       await gateway.pauseAll();
       await time.increase(3_600);
@@ -273,8 +273,8 @@ describe("Gateway lanes", () => {
     });
   });
 
-  describe("authority", () => {
-    it("refuses a stranger every restricted function", async () => {
+  describe("access control", () => {
+    it("reverts every restricted function for an unauthorized account", async () => {
       const { gateway, wallets } = await load(deployGateway);
       const [, stranger] = await ethers.getSigners();
       const as = gateway.connect(stranger!);
@@ -308,7 +308,7 @@ describe("Gateway lanes", () => {
       expect(writing.sort()).to.deep.equal([...open, "setEpoch", ...Object.keys(calls)].sort());
     });
 
-    it("lets a role call its own function and no other", async () => {
+    it("lets a role that is granted pauseLane call it, but not unpauseLane", async () => {
       const { gateway, manager, target } = await load(deployGateway);
       const [, guardian] = await ethers.getSigners();
       const selector = gateway.interface.getFunction("pauseLane").selector;

@@ -23,7 +23,7 @@ function deliver({ gateway, remote, wallets }: ReceiverFixture, gasLimit = 5_000
 }
 
 describe("Gateway.setMinGas", () => {
-  it("reverts without a lane, and above 5,000,000 gas", async () => {
+  it("reverts for an unknown lane, or a minimum above 5,000,000 gas", async () => {
     const { gateway } = await load(deployGatewayWithReceiver);
     await expect(gateway.setMinGas(57n, 1n)).to.be.revertedWithCustomError(gateway, "UnknownLane").withArgs(57n);
     await expect(gateway.setMinGas(REMOTE_CHAIN, 5_000_001n))
@@ -31,7 +31,7 @@ describe("Gateway.setMinGas", () => {
       .withArgs(5_000_001n, 5_000_000n);
   });
 
-  it("changes nothing but the minimum of that lane", async () => {
+  it("changes only the minimum gas of the given lane", async () => {
     const { gateway } = await load(deployGatewayWithReceiver);
     await gateway.addLane(57n, REMOTE_GATEWAY, LIMITS);
     const before = await gateway.laneState(REMOTE_CHAIN);
@@ -68,7 +68,7 @@ describe("Gateway.setMinGas", () => {
     }
   });
 
-  it("makes a delivery revert if the deliverer withholds the minimum [MSG-15]", async () => {
+  it("makes a delivery revert with InsufficientGas if the deliverer supplies less than the minimum gas [MSG-15]", async () => {
     const fixture = await load(deployGatewayWithReceiver);
     const { gateway, remote, recipient } = fixture;
     await gateway.setMinGas(REMOTE_CHAIN, MIN_GAS);

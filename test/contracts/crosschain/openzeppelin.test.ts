@@ -131,7 +131,7 @@ async function lastSendId({ gateway }: End): Promise<string> {
   return (await gateway.queryFilter(gateway.filters.MessageSent())).at(-1)!.args.sendId;
 }
 
-describe("Applications over two gateways", function () {
+describe("Gateway: token bridges between two chains", function () {
   let chains: Chains;
 
   beforeEach(async function () {
@@ -139,7 +139,7 @@ describe("Applications over two gateways", function () {
   });
 
   describe("OpenZeppelin's ERC20Crosschain", function () {
-    it("crosses both ways", async function () {
+    it("bridges tokens in both directions, burning them on one chain and minting them on the other", async function () {
       const { here, there, outward, back } = chains;
       const tokenHere = await ethers.deployContract("OpenZeppelinERC20CrosschainMock", [here.user, SUPPLY], here.user);
       const tokenThere = await ethers.deployContract("OpenZeppelinERC20CrosschainMock", [there.user, 0n], there.user);
@@ -163,7 +163,7 @@ describe("Applications over two gateways", function () {
   });
 
   describe("OpenZeppelin's BridgeERC20", function () {
-    it("locks and releases against a cross-chain token, and a failed release is retried", async function () {
+    it("locks tokens and mints their counterpart, and retries a release that failed for lack of locked tokens", async function () {
       const { here, there, outward, back } = chains;
       const token = await ethers.deployContract("OpenZeppelinERC20CrosschainMock", [here.user, SUPPLY], here.user);
       const bridge = await ethers.deployContract("OpenZeppelinBridgeERC20Mock", [token], here.user);
@@ -201,7 +201,7 @@ describe("Applications over two gateways", function () {
       return { token, bridge, wrapped };
     }
 
-    it("cannot send over a lane that takes fees: it has no way to pay them", async function () {
+    it("reverts with WrongFee on a lane that charges fees, because the bridge sends no value", async function () {
       const { here, there } = chains;
       const { token, bridge } = await bridgeOdd();
       await here.gateway.setFees(there.chainId, { base: 1n, perGas: 0n, perByte: 0n });
@@ -211,7 +211,7 @@ describe("Applications over two gateways", function () {
       expect(await token.balanceOf(bridge)).to.equal(0n);
     });
 
-    it("sends nothing of a token that returns false, and retries what such a token did not release", async function () {
+    it("sends no message if the token's transfer returns false, and can retry a release that failed for the same reason", async function () {
       const { here, there, outward, back } = chains;
       const { token, bridge, wrapped } = await bridgeOdd();
       await token.setRejects(true);
@@ -237,7 +237,7 @@ describe("Applications over two gateways", function () {
       expect(await token.balanceOf(here.admin)).to.equal(300n);
     });
 
-    it("keeps for a retry what the fee of a token left uncovered, and goes on with the lane", async function () {
+    it("leaves a release retriable if a transfer fee left the bridge short of tokens, and still delivers later messages", async function () {
       const { here, there, outward, back } = chains;
       const { token, bridge, wrapped } = await bridgeOdd();
       await token.setFeeBps(1_000n);
@@ -258,7 +258,7 @@ describe("Applications over two gateways", function () {
     });
   });
 
-  describe("QSC", function () {
+  describe("QSC (bridgeable token)", function () {
     async function deployQSC(end: End, homeChainId: bigint): Promise<QSC> {
       const admin = await end.admin.getAddress();
       const home = homeChainId === end.chainId;
@@ -289,7 +289,7 @@ describe("Applications over two gateways", function () {
       return { home: home.connect(here.user), remote: remote.connect(there.user) };
     }
 
-    it("crosses both ways, with votes, and its supply is constant", async function () {
+    it("bridges tokens in both directions, updates voting power, and keeps the total supply constant", async function () {
       const { here, there, outward, back } = chains;
       const { home, remote } = await deployBoth();
       await remote.delegate(there.admin);
@@ -309,7 +309,7 @@ describe("Applications over two gateways", function () {
       expect(await home.issued()).to.equal(SUPPLY);
     });
 
-    it("reclaims what the other end refused, once, and never what arrived", async function () {
+    it("refunds once a transfer that the target chain rejected, and never refunds a transfer that arrived", async function () {
       const { here, there, outward, back } = chains;
       const { home, remote } = await deployBoth();
       await home.qcpExchange(await on(there, there.user), 100n);
@@ -340,7 +340,7 @@ describe("Applications over two gateways", function () {
       expect(await there.gateway.retriable(here.chainId, 2n)).to.equal(`0x${"0".repeat(64)}`);
     });
 
-    it("reclaims what expired", async function () {
+    it("refunds a transfer that missed its deadline", async function () {
       const { here, there, outward, back } = chains;
       const { home, remote } = await deployBoth();
       const deadline = BigInt((await here.user.provider!.getBlock("latest"))!.timestamp) + 1_000n;
@@ -355,7 +355,7 @@ describe("Applications over two gateways", function () {
       expect(await home.exchangeOf(sendId)).to.deep.equal([ZeroAddress, 0n]);
     });
 
-    it("pays for the gas that the sender names, from 250,000 to the lane's limit", async function () {
+    it("charges for the gas limit that the sender chooses, from a minimum of 250,000 up to the lane's max", async function () {
       const { here, there } = chains;
       const { home } = await deployBoth();
       await here.gateway.setFees(there.chainId, { base: 0n, perGas: 1n, perByte: 0n });
@@ -374,7 +374,7 @@ describe("Applications over two gateways", function () {
         .withArgs(maxGas + 1n, maxGas);
     });
 
-    it("pays the lane's fee, exactly, to whom the result names", async function () {
+    it("requires the lane's exact fee, and credits it to the payout address in the acknowledgment", async function () {
       const { here, there, outward, back } = chains;
       const { home } = await deployBoth();
       await here.gateway.setFees(there.chainId, { base: 5_000_000n, perGas: 100n, perByte: 6_400n });
@@ -392,7 +392,7 @@ describe("Applications over two gateways", function () {
       expect(await here.gateway.owed("0x000000000000000000000000000000000000dEaD", ZeroAddress)).to.equal(fee);
     });
 
-    it("refuses an exchange that the counterpart did not send", async function () {
+    it("mints nothing for a transfer message that was not sent by the counterpart token", async function () {
       const { here, there, outward, back } = chains;
       const { remote } = await deployBoth();
       const thief = await there.user.getAddress();

@@ -43,8 +43,8 @@ const failuresOf = (first: bigint, last: bigint): bigint => {
   return failures;
 };
 
-describe("A delivery of which somebody delivered a part", () => {
-  it("executes the rest, and its deliverer is named for the rest alone [MSG-12]", async () => {
+describe("Gateway: delivery of a batch that was already partly delivered", () => {
+  it("executes only the remaining messages, and records the second deliverer for those alone [MSG-12]", async () => {
     const { gateway, remote, wallets, receiver } = await load(ten);
     const header = remote.header();
     const batch = encodeDelivery(remote.delivery(wallets, { header }));
@@ -65,7 +65,7 @@ describe("A delivery of which somebody delivered a part", () => {
     expect(await receiver.received()).to.deep.equal(executed);
   });
 
-  it("keeps what failed in the rest for a retry, under its own sequence", async () => {
+  it("keeps a failed message of the remainder retriable under its own sequence number", async () => {
     const { gateway, remote, wallets, receiver } = await load(ten);
     const header = remote.header();
     await gateway.deliver(encodeDelivery(remote.delivery(wallets, { header, to: 6n })));
@@ -77,7 +77,7 @@ describe("A delivery of which somebody delivered a part", () => {
     await expect(gateway.retry(REMOTE_CHAIN, eighth)).to.be.revertedWithCustomError(gateway, "NotRetriable");
   });
 
-  it("replays the other results, each once", async () => {
+  it("records only the acknowledgments that are new", async () => {
     const { gateway, remote, wallets, target } = await load(ten);
     const header = remote.header();
     const delivery = (resultsTo: number) =>
@@ -93,7 +93,7 @@ describe("A delivery of which somebody delivered a part", () => {
     expect(await gateway.statusOf(sendIdOf(target, 5n))).to.equal(3n);
   });
 
-  it("credits each message's fee once, to whom its record names", async () => {
+  it("credits each message's fee once to the acknowledged deliverer, even if acknowledgments are resubmitted", async () => {
     const { gateway, remote, wallets, target } = await load(ten);
     for (let seq = 1n; seq <= 10n; seq++) await gateway.topUp(sendIdOf(target, seq), { value: 1_000_000n * seq });
     const header = remote.header();
@@ -103,7 +103,7 @@ describe("A delivery of which somebody delivered a part", () => {
     expect(await gateway.owed(remote.results[0]!.payout, ZeroAddress)).to.equal(55_000_000n);
   });
 
-  it("executes the rest of its messages where all of its results are known, and the other way round", async () => {
+  it("processes new messages if all acknowledgments are already recorded, and new acknowledgments if all messages are", async () => {
     const { gateway, remote, wallets } = await load(ten);
     const header = remote.header();
     const both = encodeDelivery(remote.delivery(wallets, { header, to: 5n, resultsFrom: 0, resultsTo: 2 }));
@@ -125,7 +125,7 @@ describe("A delivery of which somebody delivered a part", () => {
     expect([state.inSeq, state.ackSeq]).to.deep.equal([10n, 4n]);
   });
 
-  it("executes its messages under a header that is older than what is known of the other direction", async () => {
+  it("executes new messages under a header that is older than the last recorded acknowledgment", async () => {
     const { gateway, remote, wallets } = await load(ten);
     const old = remote.header({ ackSeq: 4n, resAcc: remote.resAccs[2]! });
     await gateway.deliver(encodeDelivery(remote.delivery(wallets, { from: 11n, resultsFrom: 0 })));
@@ -134,7 +134,7 @@ describe("A delivery of which somebody delivered a part", () => {
     expect([state.inSeq, state.ackSeq]).to.deep.equal([10n, 10n]);
   });
 
-  it("reverts where nothing of it is left", async () => {
+  it("reverts with NothingToDeliver if all of its messages and acknowledgments were already processed", async () => {
     const { gateway, remote, wallets } = await load(ten);
     const header = remote.header();
     const part = encodeDelivery(remote.delivery(wallets, { header, to: 5n, resultsFrom: 0, resultsTo: 2 }));
@@ -146,7 +146,7 @@ describe("A delivery of which somebody delivered a part", () => {
     }
   });
 
-  it("reverts where what it skips is not what was delivered", async () => {
+  it("reverts if the already delivered messages in the batch are altered, duplicated, missing or reordered", async () => {
     const { gateway, remote, wallets } = await load(ten);
     const delivery = remote.delivery(wallets);
     await gateway.deliver(encodeDelivery(remote.delivery(wallets, { to: 4n })));
@@ -173,7 +173,7 @@ describe("A delivery of which somebody delivered a part", () => {
     expect((await gateway.laneState(REMOTE_CHAIN)).inSeq).to.equal(4n);
   });
 
-  it("reverts where it begins beyond the next message, or at none", async () => {
+  it("reverts with MessageOutOfOrder if the batch skips the next message or starts at sequence number 0", async () => {
     const { gateway, remote, wallets, recipient } = await load(ten);
     await gateway.deliver(encodeDelivery(remote.delivery(wallets, { to: 4n })));
     await expect(gateway.deliver(encodeDelivery(remote.delivery(wallets, { from: 6n }))))
@@ -186,7 +186,7 @@ describe("A delivery of which somebody delivered a part", () => {
       .withArgs(0n, 5n);
   });
 
-  it("gives every message one outcome and one record, whatever parts come in whatever order [MSG-12]", async () => {
+  it("executes and acknowledges each message once for random overlapping deliveries in any order [MSG-12]", async () => {
     const part = fc.record({
       // An earlier header, its number of messages and results, and the deliverer.
       toSeq: fc.integer({ min: 1, max: 10 }),

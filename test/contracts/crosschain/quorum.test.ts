@@ -89,10 +89,10 @@ async function genesisWith(
   return deploy<Gateway>("Gateway", [owner!.address, minSigners, delay, overlap, genesis]);
 }
 
-describe("Quorum", () => {
-  describe("of n signers", () => {
+describe("Gateway: validator quorum and signer sets", () => {
+  describe("signature verification", () => {
     for (let n = 4; n <= 21; n++) {
-      it(`takes exactly the least k with 3k ≥ 2n for n = ${n}, and no other number [MSG-6]`, async () => {
+      it(`requires signatures from exactly two thirds of ${n} signers, rounded up, and reverts for any other count [MSG-6]`, async () => {
         const { gateway, remote, wallets, target } = await deployGateway(n);
         remote.send({ recipient: "0x1111111111111111111111111111111111111111" });
         const needed = Array.from({ length: n + 1 }, (_, k) => k).find((k) => 3 * k >= 2 * n)!;
@@ -116,7 +116,7 @@ describe("Quorum", () => {
       });
     }
 
-    it("reverts when a bit is set beyond the set", async () => {
+    it("reverts with SignerBitOutOfRange if the signer bitmap has a bit beyond the size of the signer set", async () => {
       const { gateway, remote, wallets, target } = await load(ready);
       const base = remote.delivery(wallets);
       const digest = headerDigest(base.header, target);
@@ -129,7 +129,7 @@ describe("Quorum", () => {
       }
     });
 
-    it("reverts when signatures are missing, truncated or surplus", async () => {
+    it("reverts if signatures are missing, truncated or followed by extra bytes", async () => {
       const { gateway, remote, wallets, target } = await load(ready);
       const base = remote.delivery(wallets);
       const all = signBits(wallets, 0b1111n, headerDigest(base.header, target)).signatures;
@@ -150,7 +150,7 @@ describe("Quorum", () => {
       }
     });
 
-    it("reverts when a signature is not of the member at its bit", async () => {
+    it("reverts with InvalidSignature if a signature is not from the signer that the bitmap specifies", async () => {
       const { gateway, remote, wallets, target } = await load(ready);
       const base = remote.delivery(wallets);
       const { signatures } = signBits(wallets, 0b0111n, headerDigest(base.header, target));
@@ -161,14 +161,14 @@ describe("Quorum", () => {
   });
 
   describe("constructor", () => {
-    it("reverts when the least set is empty", async () => {
+    it("reverts with MinSignersTooFew if the minimum signer count is zero", async () => {
       const { gateway } = await load(deployGateway);
       await expect(genesisWith({ minSigners: 0 }))
         .to.be.revertedWithCustomError(gateway, "MinSignersTooFew")
         .withArgs(0, 1);
     });
 
-    it("reverts when the overlap exceeds the delay, so that three epochs could be valid [MSG-7]", async () => {
+    it("reverts with OverlapTooLong if the old set's overlap period exceeds the rotation delay, which would allow three valid epochs [MSG-7]", async () => {
       const { gateway } = await load(deployGateway);
       await expect(genesisWith({ delay: 10n, overlap: 11n }))
         .to.be.revertedWithCustomError(gateway, "OverlapTooLong")
@@ -177,7 +177,7 @@ describe("Quorum", () => {
       expect([await equal.ROTATION_DELAY(), await equal.OVERLAP()]).to.deep.equal([10n, 10n]);
     });
 
-    it("takes a set of one on a local chain, and on no other fewer than four", async () => {
+    it("allows a minimum of one signer on local chains, and reverts with MinSignersTooFew below four on other chains", async () => {
       const local = await genesisWith({ minSigners: 1, signers: addresses(signerWallets(1)) });
       expect(await local.MIN_SIGNERS()).to.equal(1n);
       const provider = await createOtherChain(97);
@@ -205,7 +205,7 @@ describe("Quorum", () => {
       await away.call(await factory.getDeployTransaction(...parameters(1)));
     });
 
-    it("starts without any epoch where the genesis is 0, which no signature can pass", async () => {
+    it("starts without a signer set if the genesis epoch is 0, so that a rotation reverts with EpochNotAccepted", async () => {
       const gateway = await genesisWith({ epoch: 0n });
       expect(await gateway.currentEpoch()).to.equal(0n);
       expect(await gateway.signersOf(0n)).to.deep.equal([]);
@@ -214,7 +214,7 @@ describe("Quorum", () => {
       await expect(gateway.rotate(rotation, 0n, "0x")).to.be.revertedWithCustomError(gateway, "EpochNotAccepted");
     });
 
-    it("reports the first epoch", async () => {
+    it("installs the genesis signer set as epoch 1", async () => {
       const { gateway, wallets } = await load(deployGateway);
       expect(await gateway.currentEpoch()).to.equal(1n);
       expect(await gateway.signersOf(1n)).to.deep.equal(addresses(wallets));
@@ -224,8 +224,8 @@ describe("Quorum", () => {
     });
   });
 
-  describe("a new set", () => {
-    it("reverts when it is smaller than the least or larger than 21", async () => {
+  describe("validation of a new signer set", () => {
+    it("reverts with SetSizeOutOfRange for fewer than 4 or more than 21 signers", async () => {
       const { gateway } = await load(deployGateway);
       for (const size of [0, 3, 22]) {
         await expect(genesisWith({ signers: addresses(signerWallets(size)) }))
@@ -234,7 +234,7 @@ describe("Quorum", () => {
       }
     });
 
-    it("reverts when its signers do not ascend strictly", async () => {
+    it("reverts with SignersNotAscending if the signers are unsorted or contain a duplicate", async () => {
       const { gateway } = await load(deployGateway);
       const [a, b, c, d] = addresses(signerWallets(4)) as [string, string, string, string];
       const unordered: readonly [string[], number][] = [
@@ -250,7 +250,7 @@ describe("Quorum", () => {
       }
     });
 
-    it("reverts when one of its signers is zero", async () => {
+    it("reverts with SignersNotAscending if a signer is the zero address", async () => {
       const { gateway } = await load(deployGateway);
       const rest = addresses(signerWallets(3));
       await expect(genesisWith({ signers: [ZeroAddress, ...rest] }))
@@ -262,7 +262,7 @@ describe("Quorum", () => {
       await genesisWith({ signers: [toBeHex(1, 20), ...rest] });
     });
 
-    it("keeps sets of every size in their order", async () => {
+    it("stores sets of 4 to 21 signers in their given order", async () => {
       for (let size = 4; size <= 21; size++) {
         const signers = addresses(signerWallets(size, "order"));
         expect(await (await genesisWith({ signers })).signersOf(1n)).to.deep.equal(signers);
@@ -271,7 +271,7 @@ describe("Quorum", () => {
   });
 
   describe("rotate", () => {
-    it("takes the newest set at once from whoever has it, though somebody shows an older one first [MSG-7]", async () => {
+    it("accepts consecutive rotations without a delay, so that submitting an older one first cannot block the newest [MSG-7]", async () => {
       const { gateway, wallets, target } = await load(deployGateway);
       for (const epoch of [2n, 3n]) {
         const rotation = await nextRotation(epoch, wallets);
@@ -281,7 +281,7 @@ describe("Quorum", () => {
       }
     });
 
-    it("reverts when more come than one in each delay, over the longest time that a set is valid", async () => {
+    it("reverts with RotationTooEarly if rotations over the last 7 days average more than one per rotation delay", async () => {
       const { wallets } = await load(deployGateway);
       const delay = 2n * DAY;
       const gateway = await genesisWith({ signers: addresses(wallets), delay });
@@ -304,7 +304,7 @@ describe("Quorum", () => {
       expect(await gateway.currentEpoch()).to.equal(6n);
     });
 
-    it("reverts when the current set has expired", async () => {
+    it("reverts with EpochNotAccepted if the current signer set has expired", async () => {
       const fixture = await load(ready);
       const { gateway, wallets, target } = fixture;
       const validUntil = await gateway.epochValidUntil(1n);
@@ -316,7 +316,7 @@ describe("Quorum", () => {
         .withArgs(1n, validUntil, validUntil + 1n);
     });
 
-    it("reverts when fewer or more than a quorum of the current set signed", async () => {
+    it("reverts unless exactly a quorum of the current signer set signed", async () => {
       const { gateway, wallets, target } = await load(ready);
       const rotation = await nextRotation(2n, signerWallets(5, "next"));
       const digest = rotationDigest(rotation, target);
@@ -341,7 +341,7 @@ describe("Quorum", () => {
         .withArgs(1n << 200n, 4);
     });
 
-    it("reverts when the next set signed for itself, or the one before the current did", async () => {
+    it("reverts if the rotation is signed by the new or the previous signer set instead of the current one", async () => {
       const fixture = await load(ready);
       const { gateway, wallets, target } = fixture;
       const next = signerWallets(4, "epoch 2");
@@ -360,7 +360,7 @@ describe("Quorum", () => {
         .withArgs(3 * 64, quorumOf(current.length) * 64);
     });
 
-    it("reverts when anything that was signed was changed", async () => {
+    it("reverts with InvalidSignature if the epoch, expiry or signer list was changed after signing", async () => {
       const { gateway, wallets, target } = await load(ready);
       const rotation = await nextRotation(2n, signerWallets(5, "next"));
       const { signers, signatures } = signRotation(wallets, rotation, target);
@@ -388,7 +388,7 @@ describe("Quorum", () => {
       }
     });
 
-    it("reverts when the epoch is more than 2^32 above the current one, lest no number be left", async () => {
+    it("reverts with EpochTooFar if the epoch is more than 2^32 above the current one, so that epoch numbers cannot run out", async () => {
       const { gateway, wallets, target } = await load(deployGateway);
       const farthest = 1n + (1n << 32n);
       await time.increase(ROTATION_DELAY);
@@ -403,7 +403,7 @@ describe("Quorum", () => {
       expect(await gateway.currentEpoch()).to.equal(farthest);
     });
 
-    it("reverts when the new validity is not ahead, or beyond seven days", async () => {
+    it("reverts with ValidityOutOfRange if the new set's expiry is not in the future or is more than 7 days away", async () => {
       const { gateway, wallets, target } = await load(ready);
       const now = BigInt(await time.latest()) + 100n;
       for (const validUntil of [0n, now, now + WEEK + 1n, (1n << 64n) - 1n]) {
@@ -422,7 +422,7 @@ describe("Quorum", () => {
       }
     });
 
-    it("reverts when the new set is invalid", async () => {
+    it("reverts with SetSizeOutOfRange if the new signer set is too small", async () => {
       const { gateway, wallets, target } = await load(ready);
       const rotation = await nextRotation(2n, signerWallets(3, "next"));
       const { signers, signatures } = signRotation(wallets, rotation, target);
@@ -431,7 +431,7 @@ describe("Quorum", () => {
         .withArgs(3, 4, 21);
     });
 
-    it("installs the set for anyone who brings a quorum's signatures, also while the lane is paused", async () => {
+    it("lets anyone install a new signer set with a quorum's signatures, even while the lanes are paused", async () => {
       const { gateway, wallets, target } = await load(ready);
       const [, stranger] = await ethers.getSigners();
       await gateway.pauseAll();
@@ -447,7 +447,7 @@ describe("Quorum", () => {
       expect(await gateway.epochValidUntil(5n)).to.equal(rotation.validUntil);
     });
 
-    it("keeps the set before for the overlap, to the second", async () => {
+    it("accepts the previous signer set until the last second of the overlap period, and not afterward", async () => {
       const fixture = await load(ready);
       const { gateway, wallets, remote } = fixture;
       const { at } = await rotateTo(fixture, 2n, wallets);
@@ -461,7 +461,7 @@ describe("Quorum", () => {
         .withArgs(1n, at + OVERLAP, at + OVERLAP + 1n);
     });
 
-    it("never lengthens the validity of the set before", async () => {
+    it("does not extend the previous signer set's validity beyond its original expiry", async () => {
       const fixture = await load(ready);
       const { gateway, wallets } = fixture;
       const validUntil = await gateway.epochValidUntil(1n);
@@ -470,7 +470,7 @@ describe("Quorum", () => {
       expect(await gateway.epochValidUntil(1n)).to.equal(validUntil);
     });
 
-    it("lets the new set deliver at once, and only under its own epoch", async () => {
+    it("accepts deliveries from the new signer set immediately, and only under its own epoch number", async () => {
       const fixture = await load(ready);
       const { gateway, wallets, remote } = fixture;
       const { wallets: next } = await rotateTo(fixture, 2n, wallets);
@@ -485,7 +485,7 @@ describe("Quorum", () => {
       await gateway.deliver(encodeDelivery(remote.delivery(next)));
     });
 
-    it("accepts a set until its last second and not after it", async () => {
+    it("accepts a signer set until the second of its expiry, and then reverts with EpochNotAccepted", async () => {
       const { gateway, wallets, remote } = await load(ready);
       const validUntil = await gateway.epochValidUntil(1n);
       const delivery = remote.delivery(wallets);
@@ -506,7 +506,7 @@ describe("Quorum", () => {
         .withArgs(1n, 1n);
     });
 
-    it("never leaves more than two epochs valid, however fast they follow [MSG-7]", async () => {
+    it("keeps at most two epochs valid, however quickly new ones are set [MSG-7]", async () => {
       const gateway = await loadFixture(atHome);
       for (const epoch of [2n, 3n, 7n]) {
         const rotation = await nextRotation(epoch, signerWallets(4, `epoch ${epoch}`));
@@ -525,7 +525,7 @@ describe("Quorum", () => {
       expect(await gateway.epochValidUntil(2n)).to.equal(0n);
     });
 
-    it("is closed for good, also to ADMIN, at a gateway that started with an epoch", async () => {
+    it("cannot be enabled or called, even by ADMIN, on a gateway that was deployed with a genesis signer set", async () => {
       const [admin] = await ethers.getSigners();
       const { gateway } = await load(deployGateway);
       await expect(gateway.setRegistry(admin!)).to.be.revertedWithCustomError(gateway, "EpochsBegun");
@@ -534,7 +534,7 @@ describe("Quorum", () => {
         .withArgs(admin, ZeroAddress);
     });
 
-    it("is the only way to install a set, so a signed rotation reverts with WrongCaller [VAL-15]", async () => {
+    it("is the only way to install a signer set on a gateway that has a registry, so rotate reverts with WrongCaller [VAL-15]", async () => {
       const [registry, stranger] = await ethers.getSigners();
       const gateway = await loadFixture(atHome);
       const rotation = await nextRotation(2n, signerWallets(4));
@@ -544,7 +544,7 @@ describe("Quorum", () => {
         .withArgs(stranger, registry);
     });
 
-    it("opens a gateway that started without an epoch", async () => {
+    it("installs the first signer set on a gateway that was deployed without one", async () => {
       const gateway = await loadFixture(atHome);
       expect(await gateway.currentEpoch()).to.equal(1n);
       expect(await gateway.epochValidUntil(0n)).to.equal(0n);
@@ -552,7 +552,7 @@ describe("Quorum", () => {
   });
 
   describe("restoreEpoch", () => {
-    it("reverts while the current set is valid, its last second included", async () => {
+    it("reverts with EpochStillValid until the current signer set has expired", async () => {
       const { gateway } = await load(ready);
       const validUntil = await gateway.epochValidUntil(1n);
       const rotation = await nextRotation(2n, mixed(3, 1), { validUntil: validUntil + DAY });
@@ -574,7 +574,7 @@ describe("Quorum", () => {
         .withArgs(1n, 1n);
     });
 
-    it("accepts exactly the sets whose every quorum has more than a third of the elected keys [MSG-14]", async () => {
+    it("reverts with TooFewSignersRetained unless every quorum of the new set includes over a third of the last elected signers [MSG-14]", async () => {
       for (const elected of [4, 6, 21]) {
         const { gateway } = await deployGateway(elected);
         await time.increase(WEEK);
@@ -593,7 +593,7 @@ describe("Quorum", () => {
       }
     });
 
-    it("lets 7 of 21 elected keys neither deliver nor rotate, however often and late it is called [MSG-14]", async () => {
+    it("does not let an attacker with 7 of 21 elected keys and all added keys deliver or rotate, even after repeated restorations [MSG-14]", async () => {
       const { gateway, remote, target } = await deployGateway(21);
       const restored = mixed(15, 6);
       const held = [...addresses(signerWallets(7)), ...addresses(signerWallets(6, "added"))];
@@ -622,7 +622,7 @@ describe("Quorum", () => {
       }
     });
 
-    it("counts a kept key in every place of the set", async () => {
+    it("counts a retained signer at any position in the new set", async () => {
       const { gateway, wallets } = await load(ready);
       await time.increase(WEEK);
       for (const [place, { address }] of wallets.entries()) {
@@ -633,7 +633,7 @@ describe("Quorum", () => {
       }
     });
 
-    it("does not count the keys that an earlier restoration added [MSG-14]", async () => {
+    it("does not count signers added by an earlier restoration as retained from the last elected set [MSG-14]", async () => {
       const { gateway } = await load(ready);
       await time.increase(WEEK);
       await gateway.restoreEpoch(await nextRotation(2n, mixed(4, 4)));
@@ -644,7 +644,7 @@ describe("Quorum", () => {
         .withArgs(0, 3);
     });
 
-    it("does not count the keys that a rotation replaced", async () => {
+    it("does not count signers that a rotation replaced as retained from the last elected set", async () => {
       const fixture = await load(ready);
       const { gateway } = fixture;
       const { wallets } = await rotateTo(fixture, 2n, fixture.wallets);
@@ -655,7 +655,7 @@ describe("Quorum", () => {
       await gateway.restoreEpoch(await nextRotation(3n, wallets));
     });
 
-    it("brings a dead lane back, without a quorum of the old set", async () => {
+    it("resumes deliveries after the signer set expired, without needing a quorum of the old set", async () => {
       const { gateway, wallets, remote, target } = await load(ready);
       await time.increaseTo((await gateway.epochValidUntil(1n)) + 1n);
       const restored = mixed(3, 1);
@@ -673,12 +673,12 @@ describe("Quorum", () => {
   });
 
   describe("raiseFloor", () => {
-    it("reverts when the floor is above the current epoch", async () => {
+    it("reverts with FloorAboveCurrent if the minimum accepted epoch would exceed the current epoch", async () => {
       const { gateway } = await load(ready);
       await expect(gateway.raiseFloor(2n)).to.be.revertedWithCustomError(gateway, "FloorAboveCurrent").withArgs(2n, 1n);
     });
 
-    it("ends the overlap at once and leaves the current set", async () => {
+    it("invalidates the previous signer set immediately, and keeps the current set valid", async () => {
       const fixture = await load(ready);
       const { gateway, wallets, remote } = fixture;
       const { wallets: next } = await rotateTo(fixture, 2n, wallets);
@@ -697,7 +697,7 @@ describe("Quorum", () => {
     });
   });
 
-  it("refuses a signature whose recovery id was flipped", async () => {
+  it("reverts with InvalidSignature if a signature's recovery ID is flipped", async () => {
     const { gateway, wallets, remote, target } = await load(ready);
     const base = remote.delivery(wallets);
     const digest = headerDigest(base.header, target);

@@ -43,8 +43,8 @@ async function statuses({ gateway, target }: GatewayFixture, first: bigint, last
   return Promise.all(all);
 }
 
-describe("Outbox results", () => {
-  it("reverts when the header acknowledges what was never sent", async () => {
+describe("Outbox: acknowledgments", () => {
+  it("reverts with AckAhead if the header acknowledges a message that was never sent", async () => {
     const { gateway, remote, wallets } = await load(ten);
     remote.deliverBatch(11n);
     await expect(gateway.deliver(encodeDelivery(remote.delivery(wallets, { resultsFrom: 0 }))))
@@ -52,7 +52,7 @@ describe("Outbox results", () => {
       .withArgs(11n, 10n);
   });
 
-  it("reverts when the same records come twice, or a header that acknowledges no more than is known", async () => {
+  it("reverts with NothingToDeliver if all submitted acknowledgments are already recorded", async () => {
     const { gateway, remote, wallets } = await load(ten);
     remote.deliverBatch(4n);
     const old = remote.header();
@@ -73,7 +73,7 @@ describe("Outbox results", () => {
     "goes beyond the header": [1n, 6n],
   };
   for (const [fault, [first, last]] of Object.entries(misplaced)) {
-    it(`reverts when a record ${fault}`, async () => {
+    it(`reverts with ResultOutOfOrder if an acknowledgment's message range ${fault}`, async () => {
       const { gateway, remote, wallets } = await load(ten);
       remote.record({ first, last, failures: 0n, payout: PAYOUT });
       await expect(
@@ -86,7 +86,7 @@ describe("Outbox results", () => {
     });
   }
 
-  it("reverts when a record ends before it starts", async () => {
+  it("reverts with ResultOutOfOrder if an acknowledgment's message range ends before it starts", async () => {
     const { gateway, remote, wallets } = await load(ten);
     remote.deliverBatch(4n);
     remote.record({ first: 5n, last: 4n, failures: 0n, payout: PAYOUT });
@@ -96,7 +96,7 @@ describe("Outbox results", () => {
       .withArgs(5n, 4n, 5n);
   });
 
-  it("reverts when a later record overlaps the one before", async () => {
+  it("reverts with ResultOutOfOrder if an acknowledgment's message range overlaps the previous one", async () => {
     const { gateway, remote, wallets } = await load(ten);
     remote.deliverBatch(4n);
     remote.record({ first: 4n, last: 5n, failures: 0n, payout: PAYOUT });
@@ -105,7 +105,7 @@ describe("Outbox results", () => {
       .withArgs(4n, 5n, 5n);
   });
 
-  it("reverts when a record marks a failure beyond its batch", async () => {
+  it("reverts with FailureOutOfRange if an acknowledgment marks a failure outside its message range", async () => {
     const { gateway, remote, wallets } = await load(ten);
     remote.record({ first: 1n, last: 4n, failures: 1n << 4n, payout: PAYOUT });
     await expect(gateway.deliver(encodeDelivery(remote.delivery(wallets, { resultsFrom: 0 }))))
@@ -113,7 +113,7 @@ describe("Outbox results", () => {
       .withArgs(1n << 4n, 4n);
   });
 
-  it("reverts when a record covers 257 messages, and takes 256", async () => {
+  it("accepts an acknowledgment of 256 messages, and reverts with ResultOutOfOrder for 257", async () => {
     const fixture = await load(sixHundred);
     const { gateway, remote, wallets } = fixture;
     const other = remote.copy();
@@ -128,7 +128,7 @@ describe("Outbox results", () => {
     expect(await statuses(fixture, 255n, 256n)).to.deep.equal([SUCCEEDED, FAILED]);
   });
 
-  it("reverts when a part of a leaf follows the records", async () => {
+  it("reverts with DeliveryMalformed if an incomplete hash follows the acknowledgments", async () => {
     const { gateway, remote, wallets } = await load(ten);
     remote.deliverBatch(4n);
     await expect(gateway.deliver(`${encodeDelivery(remote.delivery(wallets, { resultsFrom: 0 }))}00`))
@@ -136,7 +136,7 @@ describe("Outbox results", () => {
       .withArgs(1, 32);
   });
 
-  it("reverts when any field of a record, or a leaf after it, was changed", async () => {
+  it("reverts with ResultMismatch if an acknowledgment field or the hash of a later acknowledgment was altered", async () => {
     const { gateway, remote, wallets } = await load(ten);
     remote.deliverBatch(4n, 0b0101n);
     remote.deliverBatch(6n);
@@ -162,7 +162,7 @@ describe("Outbox results", () => {
     }
   });
 
-  it("emits ResultRecorded for each record and chains them, in any split into prefixes", async () => {
+  it("emits ResultRecorded for each acknowledgment and extends the hash chain, also across several deliveries", async () => {
     const { gateway, remote, wallets } = await load(ten);
     remote.deliverBatch(1n, 1n, "0x00000000000000000000000000000000000000A1");
     remote.deliverBatch(5n, 0b1010n, "0x00000000000000000000000000000000000000A2");
@@ -180,7 +180,7 @@ describe("Outbox results", () => {
     expect([state.ackSeq, state.ackAcc]).to.deep.equal([9n, remote.resAccs[3]]);
   });
 
-  it("leaves the inbox's own chains as they are", async () => {
+  it("leaves the inbox state and the outbound message hash chain unchanged when it records an acknowledgment", async () => {
     const { gateway, remote, wallets } = await load(ten);
     const before = await gateway.laneState(REMOTE_CHAIN);
     remote.deliverBatch(4n, 0b1n);
@@ -189,7 +189,7 @@ describe("Outbox results", () => {
     expect([after.inSeq, after.resAcc, after.outAcc]).to.deep.equal([before.inSeq, before.resAcc, before.outAcc]);
   });
 
-  it("records the failures of every bit where batches span two words", async () => {
+  it("records each message's failure correctly when a batch spans two 256-bit storage words", async () => {
     const fixture = await load(sixHundred);
     const { gateway, remote, wallets } = fixture;
     const everyThird = BigInt(`0b${"001".repeat(85)}1`);
@@ -211,7 +211,7 @@ describe("Outbox results", () => {
 });
 
 describe("Outbox.statusOf", () => {
-  it("tells Pending, Succeeded, Failed and FailedFinal apart, message by message", async () => {
+  it("returns Pending, Succeeded, Failed or FailedFinal for each message according to its acknowledgment", async () => {
     const fixture = await load(ten);
     const { gateway, remote, wallets } = fixture;
     expect(await statuses(fixture, 1n, 10n)).to.deep.equal(Array<bigint>(10).fill(PENDING));
@@ -232,7 +232,7 @@ describe("Outbox.statusOf", () => {
     ]);
   });
 
-  it("goes on while the lane is paused [MSG-8]", async () => {
+  it("returns message statuses while the lane is paused [MSG-8]", async () => {
     const fixture = await load(ten);
     const { gateway, remote, wallets } = fixture;
     remote.deliverBatch(2n, 0b10n);
@@ -241,7 +241,7 @@ describe("Outbox.statusOf", () => {
     expect(await statuses(fixture, 1n, 3n)).to.deep.equal([SUCCEEDED, FAILED_FINAL, PENDING]);
   });
 
-  it("is Unknown for every id that this gateway never gave", async () => {
+  it("returns Unknown for any message ID that this gateway did not issue", async () => {
     const { gateway, target, remote, wallets } = await load(ten);
     remote.deliverBatch(10n);
     await gateway.deliver(encodeDelivery(remote.delivery(wallets, { resultsFrom: 0 })));

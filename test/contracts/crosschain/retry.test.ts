@@ -84,7 +84,7 @@ describe("Inbox.retry", () => {
       .withArgs(REMOTE_CHAIN, 9n);
   });
 
-  it("reverts when the deadline has passed, and not at the deadline", async () => {
+  it("allows a retry at the message's deadline, and reverts with MessageExpired one second later", async () => {
     const { gateway, remote, receiver, deadline } = await load(failed);
     await receiver.setHealed(true);
     const packed = encodeMessage(remote.messages[3]!);
@@ -96,7 +96,7 @@ describe("Inbox.retry", () => {
       .withArgs(4n, deadline);
   });
 
-  it("reverts when its gas is below the recipient's own", async () => {
+  it("reverts with InsufficientGas if the transaction cannot give the recipient the message's gas limit", async () => {
     const { gateway, remote, receiver } = await load(failed);
     await receiver.setHealed(true);
     await expect(
@@ -104,7 +104,7 @@ describe("Inbox.retry", () => {
     ).to.be.revertedWithCustomError(gateway, "InsufficientGas");
   });
 
-  it("reverts when it fails again, and can be retried after that", async () => {
+  it("reverts with RetryFailed if the recipient fails again, and keeps the message retriable", async () => {
     const { gateway, remote, receiver } = await load(failed);
     const packed = encodeMessage(remote.messages[0]!);
     await expect(gateway.retry(REMOTE_CHAIN, packed))
@@ -116,7 +116,7 @@ describe("Inbox.retry", () => {
     expect(await receiver.executions(remote.receiveId(1n))).to.equal(1n);
   });
 
-  it("executes once and forgets the message [MSG-2]", async () => {
+  it("executes a failed message once, and reverts with NotRetriable on a second retry [MSG-2]", async () => {
     const { gateway, remote, receiver } = await load(failed);
     await receiver.setHealed(true);
     const packed = encodeMessage(remote.messages[0]!);
@@ -129,7 +129,7 @@ describe("Inbox.retry", () => {
     expect(await receiver.received()).to.deep.equal([remote.receiveId(3n), remote.receiveId(1n)]);
   });
 
-  it("gives the recipient more than its gas limit where the caller does", async () => {
+  it("gives the recipient more than the message's gas limit if the caller supplies more", async () => {
     const { gateway, remote, wallets, receiver, recipient } = await load(deployGatewayWithReceiver);
     remote.send({ recipient, gasLimit: 20_000n });
     await gateway.deliver(encodeDelivery(remote.delivery(wallets)));
@@ -138,7 +138,7 @@ describe("Inbox.retry", () => {
     expect(await receiver.lastGas()).to.be.greaterThan(1_000_000n);
   });
 
-  it("leaves the results as they are: the first attempt's is the only one [MSG-4]", async () => {
+  it("leaves the acknowledgment of the first attempt unchanged after a successful retry [MSG-4]", async () => {
     const { gateway, remote, receiver } = await load(failed);
     const before = await gateway.laneState(REMOTE_CHAIN);
     await receiver.setHealed(true);
@@ -146,7 +146,7 @@ describe("Inbox.retry", () => {
     expect(await gateway.laneState(REMOTE_CHAIN)).to.deep.equal(before);
   });
 
-  it("refuses a message whose recipient is the gateway", async () => {
+  it("reverts with RetryFailed if the message's recipient is the gateway itself", async () => {
     const { gateway, remote, wallets, target } = await load(deployGatewayWithReceiver);
     remote.send({ recipient: target.gateway });
     await gateway.deliver(encodeDelivery(remote.delivery(wallets)));

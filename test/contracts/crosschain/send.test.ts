@@ -67,7 +67,7 @@ describe("Outbox.sendMessage", () => {
     "has 1,000 bytes behind it": concat([interoperableAddress(REMOTE_CHAIN, RECIPIENT), `0x${"ab".repeat(1_000)}`]),
   };
   for (const [fault, recipient] of Object.entries(malformed)) {
-    it(`reverts when the recipient ${fault}`, async () => {
+    it(`reverts with InvalidRecipient if the ERC-7930 recipient address ${fault}`, async () => {
       const { gateway } = await load(deployGateway);
       await expect(gateway.sendMessage(recipient, "0x", []))
         .to.be.revertedWithCustomError(gateway, "InvalidRecipient")
@@ -75,7 +75,7 @@ describe("Outbox.sendMessage", () => {
     });
   }
 
-  it("reverts when the chain id exceeds 64 bits, whatever its low bits are", async () => {
+  it("reverts with UnknownLane if the chain ID exceeds 64 bits, even if its low bits match a lane", async () => {
     const { gateway } = await load(deployGateway);
     for (const chainId of [(1n << 64n) + REMOTE_CHAIN, (1n << 255n) + REMOTE_CHAIN]) {
       await expect(gateway.sendMessage(interoperableAddress(chainId, RECIPIENT), "0x", []))
@@ -87,7 +87,7 @@ describe("Outbox.sendMessage", () => {
     await gateway.sendMessage(interoperableAddress(highest, RECIPIENT), "0x", []);
   });
 
-  it("reverts when there is no lane to the chain, or the address names none", async () => {
+  it("reverts with UnknownLane if the recipient's chain has no lane or the address has no chain ID", async () => {
     const { gateway, target } = await load(deployGateway);
     const unknown: readonly [bigint, string][] = [
       [target.chainId, interoperableAddress(target.chainId, RECIPIENT)],
@@ -109,7 +109,7 @@ describe("Outbox.sendMessage", () => {
       .withArgs(REMOTE_CHAIN);
   });
 
-  it("reverts when exactly 2,048 messages await acknowledgement, and goes on after one arrived", async () => {
+  it("reverts with LaneFull while 2,048 messages are unacknowledged, and sends again after an acknowledgment", async () => {
     const { gateway, remote, wallets } = await load(full);
     await gateway.sendMessage(TO, "0x", []);
     await expect(gateway.sendMessage(TO, "0x", []))
@@ -132,7 +132,7 @@ describe("Outbox.sendMessage", () => {
     await gateway.sendMessage(TO, `0x${"ab".repeat(LIMITS.maxBytes)}`, []);
   });
 
-  it("reverts when an attribute is shorter than a selector", async () => {
+  it("reverts with InvalidAttribute if an ERC-7786 attribute is shorter than a 4-byte selector", async () => {
     const { gateway } = await load(deployGateway);
     for (const short of ["0x", "0x01", ATTRIBUTE.gasLimit(1n).slice(0, 8)]) {
       await expect(gateway.sendMessage(TO, "0x", [short]))
@@ -151,7 +151,7 @@ describe("Outbox.sendMessage", () => {
     }
   });
 
-  it("reverts when an attribute comes twice, equal or not, next to itself or not", async () => {
+  it("reverts with DuplicateAttribute if an attribute appears twice, with any value and in any position", async () => {
     const { gateway } = await load(deployGateway);
     const far = BigInt(await time.latest()) + 1_000n;
     const twice = [
@@ -166,7 +166,7 @@ describe("Outbox.sendMessage", () => {
     }
   });
 
-  it("reverts when an attribute is not a selector and one word", async () => {
+  it("reverts with InvalidAttribute unless an attribute is a 4-byte selector followed by exactly 32 bytes", async () => {
     const { gateway } = await load(deployGateway);
     for (const wrong of [
       ATTRIBUTE.gasLimit(1n).slice(0, -2),
@@ -179,7 +179,7 @@ describe("Outbox.sendMessage", () => {
     }
   });
 
-  it("reverts when the gas limit is above the lane's, also where its low bits are not", async () => {
+  it("reverts with GasLimitTooHigh above the lane's max gas, even if the value's low 32 bits are within it", async () => {
     const { gateway } = await load(deployGateway);
     for (const gas of [BigInt(LIMITS.maxGas) + 1n, (1n << 32n) + 1n, 1n << 255n]) {
       await expect(gateway.sendMessage(TO, "0x", [ATTRIBUTE.gasLimit(gas)]))
@@ -201,7 +201,7 @@ describe("Outbox.sendMessage", () => {
     await gateway.sendMessage(TO, "0x", [ATTRIBUTE.deadline(now + 1n)]);
   });
 
-  it("reverts when reclaimable is neither 0 nor 1", async () => {
+  it("reverts with InvalidAttribute if the reclaimable attribute is neither 0 nor 1", async () => {
     const { gateway } = await load(deployGateway);
     for (const value of [2n, 1n << 255n]) {
       const wrong = attribute("reclaimable(bool)", value);
@@ -211,7 +211,7 @@ describe("Outbox.sendMessage", () => {
     }
   });
 
-  it("emits MessageSent with the id that it returns, which names chains, gateway and sequence", async () => {
+  it("returns and emits in MessageSent an ID made of both chain IDs, the gateway and the sequence number", async () => {
     const { gateway, target } = await load(deployGateway);
     const [sender] = await ethers.getSigners();
     const from = interoperableAddress(target.chainId, sender!.address);
@@ -225,7 +225,7 @@ describe("Outbox.sendMessage", () => {
     }
   });
 
-  it("takes a chain reference with leading zeros as the same lane", async () => {
+  it("uses the same lane if the recipient's chain ID is encoded with leading zeros", async () => {
     const { gateway, target } = await load(deployGateway);
     const padded = concat(["0x0001000020", toBeHex(REMOTE_CHAIN, 32), "0x14", RECIPIENT]);
     await expect(gateway.sendMessage(padded, "0x", []))
@@ -234,7 +234,7 @@ describe("Outbox.sendMessage", () => {
     expect((await gateway.laneState(REMOTE_CHAIN)).outSeq).to.equal(1n);
   });
 
-  it("keeps the hash chain that the protocol computes over every field [MSG-1]", async () => {
+  it("extends the message hash chain over every message field, matching the TypeScript implementation [MSG-1]", async () => {
     const fixture = await load(deployGateway);
     const { gateway, remote } = fixture;
     const deadline = BigInt(await time.latest()) + 1_000n;
@@ -260,7 +260,7 @@ describe("Outbox.sendMessage", () => {
     expect(state.outAcc).to.equal(extendAll(messageSeed(remote.outbound), sent.map(messageLeaf)));
   });
 
-  it("keeps a checkpoint after message 256 and 512, and none elsewhere", async () => {
+  it("stores a hash chain checkpoint only after messages 256 and 512", async () => {
     const fixture = await load(deployGateway);
     const { gateway } = fixture;
     await sendBurst(gateway, 255);
@@ -277,7 +277,7 @@ describe("Outbox.sendMessage", () => {
     expect(await gateway.checkpoint(REMOTE_CHAIN + 1n, 1)).to.equal(ethers.ZeroHash);
   });
 
-  it("binds new messages only by a lowered limit", async () => {
+  it("applies lowered gas and payload limits only to new messages", async () => {
     const fixture = await load(deployGateway);
     const { gateway, target } = fixture;
     await send(fixture, 1n, `0x${"11".repeat(500)}`, [ATTRIBUTE.gasLimit(4_000_000n)]);
@@ -295,7 +295,7 @@ describe("Outbox.sendMessage", () => {
     await send(fixture, 2n, `0x${"11".repeat(100)}`);
   });
 
-  it("supports its three attributes and no other", async () => {
+  it("reports support for only the gasLimit, deadline and reclaimable attributes", async () => {
     const { gateway } = await load(deployGateway);
     const selector = (signature: string): string => id(signature).slice(0, 10);
     for (const known of ["gasLimit(uint256)", "deadline(uint256)", "reclaimable(bool)"]) {

@@ -163,7 +163,7 @@ function messageOf(vector: Record<keyof Message, string>): Message {
   };
 }
 
-describe("QCP vectors", () => {
+describe("Cross-chain messaging (QCP) test vectors", () => {
   let vectors: Vectors;
   let solidity: CrosschainVectorsMock;
 
@@ -173,11 +173,11 @@ describe("QCP vectors", () => {
     solidity = await deploy<CrosschainVectorsMock>("CrosschainVectorsMock");
   });
 
-  it("are those that TypeScript makes", () => {
+  it("match the vectors that the TypeScript implementation generates", () => {
     expect(generate()).to.deep.equal(vectors);
   });
 
-  it("of messages hold in both languages, back and forth", async () => {
+  it("give the same message encoding and decoding in Solidity and TypeScript", async () => {
     for (const vector of vectors.messages) {
       const value = messageOf(vector);
       expect(decodeMessage(vector.packed)).to.deep.equal(value);
@@ -199,13 +199,13 @@ describe("QCP vectors", () => {
     }
   });
 
-  it("of malformed messages are refused by TypeScript", () => {
+  it("include malformed messages that the TypeScript decoder rejects with a RangeError", () => {
     for (const packed of vectors.malformedMessages) {
       expect(() => decodeMessage(packed), packed).to.throw(RangeError);
     }
   });
 
-  it("of ids hold in both languages", async () => {
+  it("give the same message IDs in Solidity and TypeScript", async () => {
     for (const { sourceChainId, targetChainId, sourceGateway, seq, id: expected } of vectors.ids) {
       expect(await solidity.idOf(sourceChainId, targetChainId, sourceGateway, seq)).to.equal(expected);
       expect(messageIdSeq(expected)).to.equal(BigInt(seq));
@@ -219,7 +219,7 @@ describe("QCP vectors", () => {
     }
   });
 
-  it("of seeds hold in both languages", async () => {
+  it("give the same initial hash chain values for a lane in Solidity and TypeScript", async () => {
     for (const ends of vectors.lanes) {
       const parts = [ends.sourceChainId, ends.sourceGateway, ends.targetChainId, ends.targetGateway] as const;
       expect(await solidity.messageSeed(...parts)).to.equal(ends.messageSeed);
@@ -227,13 +227,13 @@ describe("QCP vectors", () => {
     }
   });
 
-  it("of hash chains hold in both languages", async () => {
+  it("give the same hash chain heads in Solidity and TypeScript", async () => {
     for (const { acc, leaves, extended } of vectors.chains) {
       expect(await solidity.extendAll(acc, concat(leaves))).to.equal(extended);
     }
   });
 
-  it("of results hold in both languages", async () => {
+  it("give the same acknowledgment hashes in Solidity and TypeScript", async () => {
     for (const { first, last, failures, payout, leaf } of vectors.results) {
       expect(await solidity.resultLeaf(first, last, failures, payout)).to.equal(leaf);
       const record = { first: BigInt(first), last: BigInt(last), failures: BigInt(failures), payout };
@@ -241,7 +241,7 @@ describe("QCP vectors", () => {
     }
   });
 
-  it("of ERC-7930 addresses hold in both languages", async () => {
+  it("give the same ERC-7930 address encoding in Solidity and TypeScript", async () => {
     for (const { chainId, account: of, encoded } of vectors.addresses) {
       expect(await solidity.formatAddress(chainId, of)).to.equal(encoded);
       expect(parseInteroperableAddress(encoded)).to.deep.equal({ chainId: BigInt(chainId), account: of });
@@ -249,7 +249,7 @@ describe("QCP vectors", () => {
     }
   });
 
-  it("of ERC-7930 addresses are read as OpenZeppelin reads them, unless anything follows", async () => {
+  it("parse as ERC-7930 addresses the same way as in OpenZeppelin's parser, except that trailing bytes are rejected", async () => {
     const example = vectors.addresses[0]?.encoded as string;
     const changed = Array.from({ length: dataLength(example) }, (_, index) => {
       const before = example.slice(0, 2 + 2 * index);
@@ -270,13 +270,13 @@ describe("QCP vectors", () => {
     }
   });
 
-  it("of headers hold in both languages", async () => {
+  it("give the same lane header digests in Solidity and TypeScript", async () => {
     for (const { chainId, gateway, digest, ...fields } of vectors.headers) {
       expect(await solidity.headerDigest(fields, chainId, gateway)).to.equal(digest);
     }
   });
 
-  it("of rotations hold in both languages", async () => {
+  it("give the same signer rotation digests in Solidity and TypeScript", async () => {
     for (const { chainId, gateway, digest, epoch, validUntil, signers } of vectors.rotations) {
       expect(await solidity.rotationDigest({ epoch, validUntil, signers: [...signers] }, chainId, gateway)).to.equal(
         digest,
@@ -284,7 +284,7 @@ describe("QCP vectors", () => {
     }
   });
 
-  it("of signatures hold in both languages", async () => {
+  it("recover the same signer from a signature in Solidity and TypeScript", async () => {
     for (const { digest, signature, signer } of vectors.signatures) {
       expect(recoverSigner(digest, signature)).to.equal(signer);
       expect(await solidity.recover(digest, signature)).to.equal(signer);
@@ -292,7 +292,7 @@ describe("QCP vectors", () => {
   });
 });
 
-describe("Assembly of the crosschain libraries", () => {
+describe("Cross-chain libraries: inline assembly", () => {
   let mock: CrosschainVectorsMock;
   const options = { seed: SEED, numRuns: scaled(20, 60) };
 
@@ -300,7 +300,7 @@ describe("Assembly of the crosschain libraries", () => {
     mock = await deploy<CrosschainVectorsMock>("CrosschainVectorsMock");
   });
 
-  it("reads messages as its plain twin does", async () => {
+  it("decodes messages the same way as the plain Solidity reference", async () => {
     await fc.assert(
       fc.asyncProperty(fc.uint8Array({ minLength: MESSAGE_OVERHEAD_BYTES, maxLength: 200 }), async (bytes) => {
         expect(await mock.decodeMessage(bytes)).to.deep.equal(await mock.decodeMessagePlain(bytes));
@@ -309,7 +309,7 @@ describe("Assembly of the crosschain libraries", () => {
     );
   });
 
-  it("recovers signers as its plain twin does, good and bad signatures alike", async () => {
+  it("recovers signers from valid and invalid signatures the same way as the plain Solidity reference", async () => {
     const wallet = signerWallets(1, "twin")[0]!;
     const good = word.map((digest) => ({ digest, signature: signDigest(wallet, digest) }));
     const broken = fc.tuple(good, fc.nat(63), fc.integer({ min: 1, max: 255 })).map(([value, at, mask]) => {
@@ -331,7 +331,7 @@ describe("Assembly of the crosschain libraries", () => {
     );
   });
 
-  it("checks the signatures of a set as its plain twin does, whoever signed what", async () => {
+  it("checks valid, wrong, missing and extra signatures of a signer set the same way as the plain Solidity reference", async () => {
     const wallets = signerWallets(7, "set");
     const pointer = await mock.storeSigners.staticCall(wallets.map((wallet) => wallet.address));
     await mock.storeSigners(wallets.map((wallet) => wallet.address));
@@ -359,7 +359,7 @@ describe("Assembly of the crosschain libraries", () => {
     );
   });
 
-  it("formats ERC-7930 addresses as its plain twin does, for chain ids of every length", async () => {
+  it("formats ERC-7930 addresses the same way as the plain Solidity reference, for chain IDs of every length", async () => {
     const chainIds = Array.from({ length: 65 }, (_, bits) => (1n << BigInt(bits)) - 1n).flatMap((max) => [
       max,
       max + 1n,
@@ -370,7 +370,7 @@ describe("Assembly of the crosschain libraries", () => {
     }
   });
 
-  it("hashes results as its plain twin does", async () => {
+  it("hashes acknowledgments the same way as the plain Solidity reference", async () => {
     await fc.assert(
       fc.asyncProperty(result, async ({ first, last, failures, payout }) => {
         const leaf = await mock.resultLeaf(first, last, failures, payout);
@@ -380,7 +380,7 @@ describe("Assembly of the crosschain libraries", () => {
     );
   });
 
-  it("reads the header of a packed delivery as the struct hash does", async () => {
+  it("computes the same header digest from a packed delivery as from the header struct", async () => {
     await fc.assert(
       fc.asyncProperty(header, target, word, async (value, to, junk) => {
         const packed = encodeDelivery({
@@ -401,7 +401,7 @@ describe("Assembly of the crosschain libraries", () => {
     );
   });
 
-  it("decodes what it encoded, and refuses every shorter delivery", () => {
+  it("round-trips a delivery through the TypeScript encoder and decoder, which throws if a byte is missing or added", () => {
     const parts = fc.record({
       header,
       payout: account,
@@ -446,7 +446,7 @@ describe("Assembly of the crosschain libraries", () => {
     );
   });
 
-  it("stores and loads signer sets of every size, and none from an account without code", async () => {
+  it("stores and loads signer sets of 0 to 21 signers, and loads an empty set from an address without code", async () => {
     for (let size = 0; size <= 21; size++) {
       const signers = signerWallets(size, `size ${size}`).map((wallet) => wallet.address);
       const pointer = await mock.storeSigners.staticCall(signers);
@@ -456,7 +456,7 @@ describe("Assembly of the crosschain libraries", () => {
     expect(await mock.loadSigners(getAddress(toBeHex(0xdead, 20)))).to.deep.equal([]);
   });
 
-  it("stores a signer set whole or not at all, whatever gas it is given", async () => {
+  it("reverts with FailedDeployment if there is too little gas to store a signer set", async () => {
     const signers = signerWallets(21, "gas").map((wallet) => wallet.address);
     const outcomes = { stored: 0, failed: 0 };
     for (let gasLimit = 60_000; gasLimit <= 600_000; gasLimit += scaled(12_000, 4_000)) {
@@ -472,7 +472,7 @@ describe("Assembly of the crosschain libraries", () => {
     expect(outcomes.failed).to.be.greaterThan(0);
   });
 
-  it("builds the call of a recipient as abi.encodeCall does", async () => {
+  it("builds the same calldata for a recipient as abi.encodeCall", async () => {
     const sources = [0n, 1n, 255n, 256n, (1n << 32n) - 1n, (1n << 48n) - 1n, 1n << 48n, U64];
     await fc.assert(
       fc.asyncProperty(

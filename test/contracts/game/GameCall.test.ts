@@ -51,9 +51,9 @@ const FAILURES = [
   [false, false, []],
 ];
 
-describe("GameCall", () => {
+describe("GameCall (calls to untrusted game rules)", () => {
   for (const { title, returnData, state } of STATES) {
-    it(`${state === undefined ? "refuses" : "takes"} ${title}`, async () => {
+    it(`${state === undefined ? "refuses" : "takes"} this return data from start, play and expire: ${title}`, async () => {
       const { call, rules } = await responding(returnData);
       const expected = state === undefined ? [false, "0x"] : [true, state];
       expect(await call.start(rules, "0x", 2)).to.deep.equal(expected);
@@ -63,14 +63,14 @@ describe("GameCall", () => {
   }
 
   for (const { title, returnData, player } of TURNS) {
-    it(`${player === undefined ? "refuses" : "takes"} ${title} as the turn`, async () => {
+    it(`${player === undefined ? "refuses" : "takes"} this return data from turn: ${title}`, async () => {
       const { call, rules } = await responding(returnData);
       expect(await call.turn(rules, STATE)).to.deep.equal(player === undefined ? [false, 0n] : [true, player]);
     });
   }
 
   for (const { title, returnData, players, outcome } of OUTCOMES) {
-    it(`${outcome === undefined ? "refuses" : "takes"} ${title} as the outcome`, async () => {
+    it(`${outcome === undefined ? "refuses" : "takes"} this return data from outcome: ${title}`, async () => {
       const { call, rules } = await responding(returnData);
       const expected = outcome === undefined ? [false, false, []] : [true, outcome.over, outcome.shareBps];
       expect(plain(await call.outcome(rules, STATE, players))).to.deep.equal(expected);
@@ -78,25 +78,25 @@ describe("GameCall", () => {
   }
 
   for (const behaviour of ["Revert", "BurnGas", "ReturnBomb", "RevertBomb", "Write"] as const) {
-    it(`takes rules that ${behaviour} for a failure`, async () => {
+    it(`reports a failed call for all five game functions if the rules contract misbehaves with ${behaviour}`, async () => {
       const fixture = await responding(encodeState(bytes(5)));
       await fixture.rules.setBehaviour(BEHAVIOUR[behaviour]);
       expect(await all(fixture, await fixture.rules.getAddress())).to.deep.equal(FAILURES);
     });
   }
 
-  it("takes an account without code for a failure", async () => {
+  it("reports a failed call if the rules address has no code", async () => {
     const fixture = await loadFixture(deployed);
     expect(await all(fixture, "0x00000000000000000000000000000000000e0a00")).to.deep.equal(FAILURES);
   });
 
-  it("survives rules that call themselves as deep as the gas lasts", async () => {
+  it("returns the result of a rules contract that calls itself recursively as deep as its gas allows", async () => {
     const { call, rules } = await responding(encodeState(bytes(5)));
     await rules.setBehaviour(BEHAVIOUR.Recurse);
     expect(await call.expire(rules, STATE)).to.deep.equal([true, bytes(5)]);
   });
 
-  it("passes on the call exactly as Solidity encodes it", async () => {
+  it("sends the rules contract the same calldata as standard ABI encoding", async () => {
     const { call, rules } = await responding("0x");
     await rules.setBehaviour(BEHAVIOUR.Echo);
     const setup = bytes(33);
@@ -108,13 +108,13 @@ describe("GameCall", () => {
     expect(await call.expire(rules, state)).to.deep.equal([true, IGAME.encodeFunctionData("expire", [state])]);
   });
 
-  it("gives the rules each player's item at a start with items", async () => {
+  it("passes each player's item to the rules when a table that allows items starts", async () => {
     const scene = await Scene.open();
     await scene.apply(openOf({ allowsItems: 1, setup: Uint8Array.of(0, 0) }), joinOf({ item: MANY_SWORDS }));
     expect(hexlify(scene.leaf(NEXT, "Session").state)).to.equal(scripted("nothing", "nothing", [0, 7]));
   });
 
-  it("asks about the turn and the outcome of the state that it was given", async () => {
+  it("passes the given game state to the rules' turn and outcome functions", async () => {
     const { call } = await loadFixture(deployed);
     // The state's first word, at offset 68 of the calldata: CALLDATALOAD(68), as one word or as the second share.
     await setCode(CODE_AT, "0x6044355f5260205ff3");
@@ -124,24 +124,24 @@ describe("GameCall", () => {
     expect(plain(outcome)).to.deep.equal([true, false, [0n, 78n]]);
   });
 
-  it("keeps an answer whatever happens in memory behind it", async () => {
+  it("keeps a returned state intact when memory is allocated after it", async () => {
     for (const length of [1, 32, 33]) {
       const { call, rules } = await responding(encodeState(bytes(length)));
       expect(await call.twice(rules, STATE)).to.deep.equal([bytes(length), bytes(length)]);
     }
   });
 
-  describe("without a call", () => {
+  describe("input limits", () => {
     /** Rules that accept everything. */
     const willing = (): Promise<Fixture> => responding(encodeState(bytes(5)));
 
-    it("refuses a setup over 256 bytes, and takes one of 256", async () => {
+    it("accepts a setup of 256 bytes, and rejects a longer one", async () => {
       const { call, rules } = await willing();
       expect(await call.start(rules, bytes(256), 2)).to.deep.equal([true, bytes(5)]);
       expect(await call.start(rules, bytes(257), 2)).to.deep.equal([false, "0x"]);
     });
 
-    it("refuses to start with no player or more than 16", async () => {
+    it("rejects a start with zero or more than 16 players", async () => {
       const { call, rules } = await willing();
       for (const players of [1, 16]) {
         expect(await call.start(rules, "0x", players)).to.deep.equal([true, bytes(5)]);
@@ -151,14 +151,14 @@ describe("GameCall", () => {
       }
     });
 
-    it("refuses a move over 256 bytes, and takes one of 256", async () => {
+    it("accepts a move of 256 bytes, and rejects a longer one", async () => {
       const { call, rules } = await willing();
       expect(await call.play(rules, STATE, 0, bytes(256))).to.deep.equal([true, bytes(5)]);
       expect(await call.play(rules, STATE, 0, bytes(257))).to.deep.equal([false, "0x"]);
     });
 
     for (const length of [0, 1_025]) {
-      it(`refuses a state of ${length} bytes`, async () => {
+      it(`rejects a game state of ${length} bytes`, async () => {
         const { call, rules } = await willing();
         const state = bytes(length);
         expect(await call.play(rules, state, 0, "0x")).to.deep.equal([false, "0x"]);
@@ -170,7 +170,7 @@ describe("GameCall", () => {
       });
     }
 
-    it("takes a state of 1,024 bytes", async () => {
+    it("accepts a game state of 1,024 bytes", async () => {
       const { call, rules } = await willing();
       const state = bytes(1_024);
       expect(await call.play(rules, state, 0, "0x")).to.deep.equal([true, bytes(5)]);
@@ -182,7 +182,7 @@ describe("GameCall", () => {
     });
   });
 
-  describe("[gas]", () => {
+  describe("gas forwarding [gas]", () => {
     /** Code that answers with one word after it touched the last of `words` words of memory. */
     const touch = (words: number): string => concat(["0x62", toBeHex((words - 1) * 32, 3), "0x515f5260205ff3"]);
     /** Gas of `touch`: 16 for its opcodes, plus memory. */
@@ -193,7 +193,7 @@ describe("GameCall", () => {
       return words;
     })();
 
-    it("gives the rules one million", async () => {
+    it("gives the rules contract exactly 1,000,000 gas, however much the transaction has", async () => {
       const { call } = await loadFixture(deployed);
       // GAS PUSH0 MSTORE PUSH1 32 PUSH0 RETURN: the opcode itself costs 2.
       await setCode(CODE_AT, "0x5a5f5260205ff3");
@@ -201,14 +201,14 @@ describe("GameCall", () => {
       expect(await call.turn(CODE_AT, STATE, { gasLimit: 10_000_000 })).to.deep.equal([true, 999_998n]);
     });
 
-    it("pays no more for a bomb of returndata than for its gas", async () => {
+    it("does not spend gas on copying oversized return data from the rules contract", async () => {
       const { call } = await loadFixture(deployed);
       // Returns as much memory as its gas can buy: a copy would cost the caller the same again.
       await setCode(CODE_AT, concat(["0x62", toBeHex((maxWords - 1) * 32, 3), "0x5ff3"]));
       expect(await call.expire(CODE_AT, STATE, { gasLimit: 1_100_000 })).to.deep.equal([false, "0x"]);
     });
 
-    it("reverts where not all of it can be passed on, and never takes that for the rules' failure", async () => {
+    it("reverts with NotEnoughGas, instead of reporting a rules failure, if it cannot forward the full gas allowance", async () => {
       const { call } = await loadFixture(deployed);
       await setCode(CODE_AT, touch(maxWords + 1));
       expect(await call.turn(CODE_AT, STATE)).to.deep.equal([false, 0n]);
@@ -236,7 +236,7 @@ describe("GameCall", () => {
       expect(seen.taken).to.be.greaterThan(10);
     });
 
-    it("reverts with what is left and what is required", async () => {
+    it("includes the remaining and the required gas in the NotEnoughGas error", async () => {
       const { call, rules } = await responding(encodeState(bytes(5)));
       await expect(call.expire(rules, STATE, { gasLimit: 1_000_000 }))
         .to.be.revertedWithCustomError(call, "NotEnoughGas")

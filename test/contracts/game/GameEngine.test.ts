@@ -36,7 +36,7 @@ async function now(): Promise<number> {
 
 describe("GameEngine", () => {
   describe("createGame", () => {
-    it("reverts where the terms are out of range", async () => {
+    it("reverts if the player count, invitations, game duration, move time or wager token is invalid", async () => {
       const { engine, alice, bob } = await loaded();
       const account = await alice.getAddress();
       for (const [choice, error, args] of [
@@ -70,7 +70,7 @@ describe("GameEngine", () => {
         .withArgs(1);
     });
 
-    it("reverts where the rules refuse the start, fail at it, or begin with a game that is over", async () => {
+    it("reverts with StartRejected if the rules reject the setup, fail, or return a game that is already over", async () => {
       const { engine } = await loaded();
       const names: readonly Deed[] = ["revert", "burnGas", "returnBomb", "revertBomb", "malformed", "truncated"];
       for (const setup of [
@@ -87,7 +87,7 @@ describe("GameEngine", () => {
       }
     });
 
-    it("leaves whoever is about to lose no way to its stake by letting the session end", async () => {
+    it("requires a game duration of at least 100 move times, so that a losing player cannot get a refund by stalling", async () => {
       const fixture = await loaded();
       const { engine, alice, bob } = fixture;
       // With a duration of a single move, stopping would return the stake: such a session cannot be opened.
@@ -106,7 +106,7 @@ describe("GameEngine", () => {
       expect(await engine.MAX_LIFE_SECONDS()).to.equal(MAX_LIFE);
     });
 
-    it("reverts where the value is not the stake", async () => {
+    it("reverts with StakeValueMismatch if the BNB sent does not match the wager", async () => {
       const { engine, gold } = await loaded();
       await expect(engine.createGame(1, terms(), { value: STAKE - 1n }))
         .to.be.revertedWithCustomError(engine, "StakeValueMismatch")
@@ -119,7 +119,7 @@ describe("GameEngine", () => {
         .withArgs(1, 0);
     });
 
-    it("reverts with a token that takes a fee, and with one that says no", async () => {
+    it("reverts if the wager token charges a transfer fee or returns false", async () => {
       const { engine, gold, alice } = await loaded();
       await gold.setFee(100);
       await expect(engine.connect(alice).createGame(1, terms({ token: gold })))
@@ -132,7 +132,7 @@ describe("GameEngine", () => {
         .withArgs(gold);
     });
 
-    it("takes the creator's stake and seat, and keeps the terms and the first state", async () => {
+    it("takes the creator's wager, seats the creator, and stores the table's settings and initial state", async () => {
       const { engine, registry, alice } = await loaded();
       const chosen = terms();
       const sent = engine.connect(alice).createGame(1, chosen, { value: STAKE });
@@ -164,7 +164,7 @@ describe("GameEngine", () => {
       expect(await engine.sessionCount()).to.equal(1);
     });
 
-    it("takes a stake in a token, or none at all", async () => {
+    it("accepts a wager in an ERC-20 token, or a wager of zero", async () => {
       const fixture = await loaded();
       const { engine, gold, alice } = fixture;
       await expect(engine.connect(alice).createGame(1, terms({ token: gold }))).to.changeTokenBalances(
@@ -177,7 +177,7 @@ describe("GameEngine", () => {
       expect(await ethers.provider.getBalance(engine)).to.equal(0);
     });
 
-    it("plays for nothing in a token that nobody has approved, and that moves nowhere", async () => {
+    it("runs a zero-wager game without any token approval or transfer", async () => {
       const fixture = await loaded();
       const { engine, gold, alice, bob } = fixture;
       for (const player of [alice, bob]) await gold.connect(player).approve(engine, 0);
@@ -188,13 +188,13 @@ describe("GameEngine", () => {
       expect([await engine.owed(alice, gold), await engine.rakeDue(1, gold)]).to.deep.equal([0n, 0n]);
     });
 
-    it("begins the game with the setup that was asked for", async () => {
+    it("derives the initial game state from the requested setup", async () => {
       const fixture = await loaded();
       const setup = scripted("nothing", "finish", [1, 2]);
       expect(await fixture.engine.stateOf(await create(fixture, { setup }))).to.equal(setup);
     });
 
-    it("starts a session of one at once", async () => {
+    it("starts a single-player table immediately", async () => {
       const fixture = await loaded();
       const { engine, alice } = fixture;
       const sent = engine.connect(alice).createGame(1, terms({ players: 1 }), { value: STAKE });
@@ -208,7 +208,7 @@ describe("GameEngine", () => {
   });
 
   describe("joinGame", () => {
-    it("reverts for a session that is unknown, full or over", async () => {
+    it("reverts with WrongPhase if the table does not exist or has already started", async () => {
       const fixture = await loaded();
       const { engine, players } = fixture;
       await expect(engine.joinGame(1, { value: STAKE }))
@@ -220,7 +220,7 @@ describe("GameEngine", () => {
         .withArgs(1, PHASE.playing, PHASE.open);
     });
 
-    it("reverts for whoever has joined already", async () => {
+    it("reverts with AlreadyJoined if the account is already seated", async () => {
       const fixture = await loaded();
       const { engine, alice, bob } = fixture;
       await create(fixture);
@@ -230,7 +230,7 @@ describe("GameEngine", () => {
         .withArgs(1, alice);
     });
 
-    it("reverts for whoever was not invited", async () => {
+    it("reverts with NotInvited if an uninvited account joins an invitation-only table", async () => {
       const fixture = await loaded();
       const { engine, bob, players } = fixture;
       await create(fixture, { invited: [bob] });
@@ -244,7 +244,7 @@ describe("GameEngine", () => {
       expect(await engine.mayJoin(1, bob)).to.equal(false);
     });
 
-    it("reverts where the value is not the stake, or the token takes a fee by now", async () => {
+    it("reverts if the BNB sent does not match the wager, or the wager token has started to charge a transfer fee", async () => {
       const fixture = await loaded();
       const { engine, bob, gold } = fixture;
       await create(fixture);
@@ -258,7 +258,7 @@ describe("GameEngine", () => {
         .withArgs(STAKE - 10n, STAKE);
     });
 
-    it("reverts once the game is retired: nothing new begins", async () => {
+    it("reverts with GameIsRetired once the game is retired, while the creator can still leave for a refund", async () => {
       const fixture = await loaded();
       const { engine, registry, developer, alice, bob } = fixture;
       await create(fixture);
@@ -270,7 +270,7 @@ describe("GameEngine", () => {
       expect(await engine.owed(alice, BNB)).to.equal(STAKE);
     });
 
-    it("takes the stake, and starts the session with the last seat", async () => {
+    it("takes each player's wager, and starts the game when the last seat is filled", async () => {
       const fixture = await loaded();
       const { engine, players } = fixture;
       await create(fixture, { players: 3 });
@@ -292,7 +292,7 @@ describe("GameEngine", () => {
   });
 
   describe("leaveGame", () => {
-    it("reverts for whoever has not joined, and once the session runs", async () => {
+    it("reverts with NotSeated if the caller has not joined, and with WrongPhase once the game has started", async () => {
       const fixture = await loaded();
       const { engine, alice, bob } = fixture;
       await create(fixture, { invited: [bob] });
@@ -307,7 +307,7 @@ describe("GameEngine", () => {
         .withArgs(1, PHASE.playing, PHASE.open);
     });
 
-    it("gives the stake back, and the seat to the last one", async () => {
+    it("refunds the wager, and moves the last seated player into the vacated seat", async () => {
       const fixture = await loaded();
       const { engine, alice, bob, players } = fixture;
       await create(fixture, { players: 4 });
@@ -325,7 +325,7 @@ describe("GameEngine", () => {
       expect(await engine.owed(alice, BNB)).to.equal(2n * STAKE);
     });
 
-    it("leaves those who were invited, and the creator, free to come back", async () => {
+    it("lets the creator rejoin an invitation-only table after leaving it", async () => {
       const fixture = await loaded();
       const { engine, alice, bob, players } = fixture;
       await create(fixture, { players: 3, invited: [bob, players[2]!] });
@@ -335,7 +335,7 @@ describe("GameEngine", () => {
       expect(await engine.accountsOf(1)).to.deep.equal([await bob.getAddress(), await alice.getAddress()]);
     });
 
-    it("is the end of the session with its last player", async () => {
+    it("voids the table and refunds the wager when the last player leaves", async () => {
       const fixture = await loaded();
       const { engine, alice, bob } = fixture;
       await create(fixture);
@@ -348,7 +348,7 @@ describe("GameEngine", () => {
   });
 
   describe("playGame", () => {
-    it("reverts before the start and after the end", async () => {
+    it("reverts with WrongPhase before the game starts and after it ends", async () => {
       const fixture = await loaded();
       const { engine, alice, bob } = fixture;
       await create(fixture);
@@ -362,7 +362,7 @@ describe("GameEngine", () => {
         .withArgs(1, PHASE.settled, PHASE.playing);
     });
 
-    it("reverts for whoever does not play, invited or not", async () => {
+    it("reverts with NotSeated if the caller is not a player at the table", async () => {
       const fixture = await loaded();
       const { engine, players } = fixture;
       await play(fixture);
@@ -371,7 +371,7 @@ describe("GameEngine", () => {
         .withArgs(1, players[2]!);
     });
 
-    it("reverts for a move that the rules refuse, and for one that is too long", async () => {
+    it("reverts with MoveRejected if the rules reject the move or it exceeds 256 bytes", async () => {
       const fixture = await loaded();
       const { engine, bob } = fixture;
       await play(fixture);
@@ -385,7 +385,7 @@ describe("GameEngine", () => {
       expect(await engine.sessionOf(1)).to.deep.equal(before);
     });
 
-    it("reverts for a move at which the rules burn all gas or answer badly, and changes nothing", async () => {
+    it("reverts with MoveRejected and keeps the state if the rules burn all gas or return malformed data", async () => {
       const fixture = await loaded();
       const { engine, alice } = fixture;
       await play(fixture);
@@ -397,7 +397,7 @@ describe("GameEngine", () => {
       expect(await engine.stateOf(1)).to.equal(FRESH);
     });
 
-    it("cannot be made to refuse or void a lawful move by too little gas [GAME-1]", async () => {
+    it("fails only with NotEnoughGas or out of gas if a legal move has too little gas, instead of rejecting it or voiding the game [GAME-1]", async () => {
       const fixture = await loaded();
       const { engine, alice } = fixture;
       await play(fixture);
@@ -414,7 +414,7 @@ describe("GameEngine", () => {
       }
     });
 
-    it("keeps the next state and gives the next move its time", async () => {
+    it("stores the next state and restarts the move deadline", async () => {
       const fixture = await loaded();
       const { engine, bob } = fixture;
       await play(fixture);
@@ -424,7 +424,7 @@ describe("GameEngine", () => {
       expect((await engine.sessionOf(1)).deadline).to.equal((await now()) + MOVE_SECONDS);
     });
 
-    it("keeps short and long states after each other", async () => {
+    it("stores game states of different lengths for two tables independently", async () => {
       const fixture = await loaded();
       const { engine, alice } = fixture;
       await play(fixture, { players: 2 });
@@ -435,7 +435,7 @@ describe("GameEngine", () => {
       expect(await engine.stateOf(sixteen)).to.equal(scripted("nothing", "nothing", Array(16).fill(7)));
     });
 
-    it("gives no move time beyond the session's end", async () => {
+    it("never sets a move deadline later than the end of the max game duration", async () => {
       const fixture = await loaded();
       const { engine, alice } = fixture;
       await play(fixture);
@@ -458,8 +458,8 @@ describe("GameEngine", () => {
     });
   });
 
-  describe("the deadline's edge", () => {
-    it("lets a move be made in its last second, and nobody expire it then", async () => {
+  describe("at the move deadline", () => {
+    it("accepts a move in the deadline's last second, when expireGame still reverts with MoveStillDue", async () => {
       const fixture = await loaded();
       const { engine, alice } = fixture;
       await play(fixture);
@@ -474,7 +474,7 @@ describe("GameEngine", () => {
       await engine.connect(alice).playGame(again, FRESH);
     });
 
-    it("lets anyone expire it in the next second, and no move be made then", async () => {
+    it("reverts a move with MoveTooLate one second after the deadline, when anyone can call expireGame", async () => {
       const fixture = await loaded();
       const { engine, alice } = fixture;
       await play(fixture);
@@ -492,7 +492,7 @@ describe("GameEngine", () => {
   });
 
   describe("expireGame", () => {
-    it("reverts for a session that does not run", async () => {
+    it("reverts with WrongPhase if the game has not started", async () => {
       const fixture = await loaded();
       const { engine } = fixture;
       await create(fixture);
@@ -501,7 +501,7 @@ describe("GameEngine", () => {
         .withArgs(1, PHASE.open, PHASE.playing);
     });
 
-    it("settles by the rules, whoever calls and however late", async () => {
+    it("settles a missed move by the game's rules, for any caller and at any time after the deadline", async () => {
       for (const late of [1n, 10_000_000n]) {
         const fixture = await loaded();
         const { engine, alice, bob, players } = fixture;
@@ -517,7 +517,7 @@ describe("GameEngine", () => {
       }
     });
 
-    it("gives each its stake back where the rules fail at it, change nothing, or answer badly", async () => {
+    it("refunds all wagers if the rules' expire function fails, leaves the state unchanged or returns malformed data", async () => {
       const fixture = await loaded();
       const { engine, alice, bob } = fixture;
       const names: readonly Deed[] = [
@@ -543,7 +543,7 @@ describe("GameEngine", () => {
       expect(await engine.rakeDue(1, BNB)).to.equal(0);
     });
 
-    it("goes on where the rules say so, with the time for a move", async () => {
+    it("continues the game with a new move deadline if the rules do not end it after a missed move", async () => {
       const fixture = await loaded();
       const { engine } = fixture;
       await play(fixture, { setup: scripted("nothing", "change", [10_000, 0]) });
@@ -555,7 +555,7 @@ describe("GameEngine", () => {
       expect(await engine.stateOf(1)).to.equal(scripted("nothing", "change", [10_000, 1]));
     });
 
-    it("ends a game whose rules would expire for ever, at the session's end", async () => {
+    it("refunds all wagers at the max game duration if the rules never end the game after missed moves", async () => {
       const fixture = await loaded();
       const { engine, alice, bob } = fixture;
       await play(fixture, { setup: scripted("nothing", "change", [10_000, 0]) });
@@ -573,7 +573,7 @@ describe("GameEngine", () => {
       expect(await engine.owed(bob, BNB)).to.equal(STAKE);
     });
 
-    it("ends such a game with one call where nobody called until after its end", async () => {
+    it("voids an unfinished game in one call if its max duration has already passed", async () => {
       const fixture = await loaded();
       const { engine, alice } = fixture;
       await play(fixture, { setup: scripted("nothing", "change", [10_000, 0]) });
@@ -583,7 +583,7 @@ describe("GameEngine", () => {
       expect(await engine.owed(alice, BNB)).to.equal(STAKE);
     });
 
-    it("has a session of the last second of its time go on, for no second more", async () => {
+    it("keeps a game running in the last second of its max duration, and voids it one second later", async () => {
       const fixture = await loaded();
       const { engine, alice } = fixture;
       await play(fixture, { setup: scripted("nothing", "change", [10_000, 0]) });
@@ -598,7 +598,7 @@ describe("GameEngine", () => {
       expect(await engine.owed(alice, BNB)).to.equal(STAKE);
     });
 
-    it("does not ask the rules about a move whose time the session's end cut short", async () => {
+    it("refunds all wagers instead of penalizing a missed move if the max game duration shortened that move's time", async () => {
       const fixture = await loaded();
       const { engine, alice, bob } = fixture;
       const state = scripted("nothing", "finish", [0, 10_000]);
@@ -615,7 +615,7 @@ describe("GameEngine", () => {
       for (const player of [alice, bob]) expect(await engine.owed(player, BNB)).to.equal(STAKE);
     });
 
-    it("gives each its stake back where the outcome of a missed move is not well-formed", async () => {
+    it("refunds the wagers if the rules return an invalid outcome after a missed move", async () => {
       const fixture = await loaded();
       const { engine, bob } = fixture;
       await play(fixture, { setup: scripted("nothing", "finish", [9_999, 0]) });
@@ -627,8 +627,8 @@ describe("GameEngine", () => {
     });
   });
 
-  describe("the end of a game", () => {
-    it("divides the stakes by the outcome, after the rake", async () => {
+  describe("settlement", () => {
+    it("divides the wagers by the outcome's shares, after deducting the rake", async () => {
       const fixture = await loaded();
       const { engine, alice, bob } = fixture;
       await play(fixture);
@@ -647,7 +647,7 @@ describe("GameEngine", () => {
         .withArgs(1, PHASE.settled, PHASE.playing);
     });
 
-    it("gives the last player what rounding leaves, so that exactly the stakes are paid [GAME-4]", async () => {
+    it("gives the rounding remainder to the last player, so that payouts and rake add up to the wagers [GAME-4]", async () => {
       const fixture = await loaded();
       const { engine, players } = fixture;
       await play(fixture, { players: 3, stake: 7n, setup: scripted("nothing", "nothing", [0, 0, 0]) });
@@ -657,7 +657,7 @@ describe("GameEngine", () => {
         .withArgs(1, [6, 6, 8], 1);
     });
 
-    it("gives each its stake back, without a rake, where the outcome is not well-formed", async () => {
+    it("refunds all wagers without a rake if the rules return an invalid outcome", async () => {
       const fixture = await loaded();
       const { engine, alice, bob } = fixture;
       let back = 0n;
@@ -688,7 +688,7 @@ describe("GameEngine", () => {
       expect(await engine.rakeDue(1, BNB)).to.equal(0);
     });
 
-    it("comes as if the game had not been retired meanwhile [GAME-6]", async () => {
+    it("settles a running game normally even if the game was retired after it started [GAME-6]", async () => {
       const fixture = await loaded();
       const { engine, registry, developer, alice } = fixture;
       await play(fixture);
@@ -700,7 +700,7 @@ describe("GameEngine", () => {
       await engine.creditRevenue(1, BNB);
     });
 
-    it("takes the rake that the game had when the session was created, whoever its developer is by now", async () => {
+    it("deducts the rake rate that the table's game was registered with", async () => {
       const fixture = await loaded();
       const { engine, registry, rules, alice } = fixture;
       await registry.registerGame(await rules.getAddress(), 1_000, 1_000_000, "", 0);
@@ -710,7 +710,7 @@ describe("GameEngine", () => {
       expect(await engine.rakeDue(2, BNB)).to.equal(POT / 10n);
     });
 
-    it("costs a bounded amount of gas with 16 players", async () => {
+    it("uses less than 700,000 gas to settle a game of 16 players", async () => {
       const fixture = await loaded();
       const { engine, alice, gold } = fixture;
       const shares = Array<number>(16).fill(625);
@@ -730,7 +730,7 @@ describe("GameEngine", () => {
   });
 
   describe("withdraw", () => {
-    it("reverts to nobody, and where nothing is owed", async () => {
+    it("reverts with ZeroReceiver for the zero address, and with NothingOwed if the caller has no balance", async () => {
       const { engine, splitter, alice } = await loaded();
       await expect(engine.connect(alice).withdraw(BNB, ZeroAddress)).to.be.revertedWithCustomError(
         splitter,
@@ -741,7 +741,7 @@ describe("GameEngine", () => {
         .withArgs(BNB);
     });
 
-    it("pays what is owed in BNB or in a token, once, to whom the caller says", async () => {
+    it("pays the caller's BNB or token balance to the address that it specifies, only once", async () => {
       const fixture = await loaded();
       const { engine, alice, gold } = fixture;
       for (const token of [BNB, await gold.getAddress()]) {
@@ -762,7 +762,7 @@ describe("GameEngine", () => {
       }
     });
 
-    it("lets a player that refuses coin keep nobody from anything, and be paid elsewhere [GAME-5]", async () => {
+    it("lets a player contract that rejects BNB withdraw to another address, without blocking the other player [GAME-5]", async () => {
       const fixture = await loaded();
       const { engine, alice } = fixture;
       const wallet = await walletPlayer(fixture, alice);
@@ -778,7 +778,7 @@ describe("GameEngine", () => {
       expect(await ethers.provider.getBalance(RECEIVER)).to.equal(PRIZE / 2n);
     });
 
-    it("pays a receiver that calls back no second time", async () => {
+    it("does not pay twice if the recipient reenters withdraw", async () => {
       const fixture = await loaded();
       const { engine, alice } = fixture;
       const wallet = await walletPlayer(fixture, alice);
@@ -792,7 +792,7 @@ describe("GameEngine", () => {
       expect(await ethers.provider.getBalance(wallet)).to.equal(PRIZE / 2n);
     });
 
-    it("goes on in every other token where one is broken", async () => {
+    it("still pays out other tokens while one token's transfers fail", async () => {
       const fixture = await loaded();
       const { engine, alice, gold, silver } = fixture;
       for (const token of [gold, silver]) {
@@ -810,8 +810,8 @@ describe("GameEngine", () => {
     });
   });
 
-  describe("a token that calls back", () => {
-    it("finds every door closed while a stake moves", async () => {
+  describe("reentrancy", () => {
+    it("blocks a wager token from reentering any state-changing function during a transfer", async () => {
       const fixture = await loaded();
       const { engine, alice, bob, gold } = fixture;
       await play(fixture);
@@ -837,12 +837,12 @@ describe("GameEngine", () => {
   });
 
   describe("creditRevenue", () => {
-    it("reverts where no rake waits", async () => {
+    it("reverts with NothingOwed if no rake has accrued", async () => {
       const { engine } = await loaded();
       await expect(engine.creditRevenue(1, BNB)).to.be.revertedWithCustomError(engine, "NothingOwed").withArgs(BNB);
     });
 
-    it("passes the rake on, in BNB and in a token, whoever calls", async () => {
+    it("lets anyone forward the accrued rake to the revenue splitter, in BNB or in a token", async () => {
       const fixture = await loaded();
       const { engine, splitter, developer, treasury, alice, gold, players } = fixture;
       for (const token of [BNB, await gold.getAddress()]) {
@@ -859,7 +859,7 @@ describe("GameEngine", () => {
       expect(treasury).to.equal(await splitter.treasury());
     });
 
-    it("keeps the rake waiting while the splitter does not allow the token, and nothing else", async () => {
+    it("holds the rake while the revenue splitter disallows the token, without blocking existing tables or withdrawals", async () => {
       const fixture = await loaded();
       const { engine, splitter, alice, bob, gold } = fixture;
       const sessionId = await play(fixture, { token: gold });
@@ -881,7 +881,7 @@ describe("GameEngine", () => {
     });
   });
 
-  it("is not moved by BNB or tokens that are forced in [GAME-3]", async () => {
+  it("ignores forcibly sent BNB and tokens in its accounting, and rejects plain BNB transfers [GAME-3]", async () => {
     const fixture = await loaded();
     const { engine, alice, gold } = fixture;
     await play(fixture, { token: gold });

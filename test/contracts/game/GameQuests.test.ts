@@ -89,7 +89,7 @@ async function define(fixture: QuestFixture, change: object = { played: 1 }, by 
 
 describe("GameQuests", () => {
   describe("defineQuest", () => {
-    it("reverts for whoever does not speak for the game, and for a retired game", async () => {
+    it("reverts if the caller is neither the game's developer nor its operator, or if the game is retired", async () => {
       const fixture = await loaded();
       const { quests, assets, registry, developer, alice } = fixture;
       await expect(quests.connect(alice).defineQuest(await quest(fixture, { played: 1 })))
@@ -101,7 +101,7 @@ describe("GameQuests", () => {
         .withArgs(1);
     });
 
-    it("reverts for a quest that cannot be", async () => {
+    it("reverts if the quest has already ended, has no goal, reward or claims, or requires more than 100 games", async () => {
       const fixture = await loaded();
       const { quests, developer } = fixture;
       const past = (await time.latest()) - 10;
@@ -123,7 +123,7 @@ describe("GameQuests", () => {
       }
     });
 
-    it("reverts with NotAuthorizedForGame if the caller has rights over only one of the two games [GAME-8]", async () => {
+    it("reverts with NotAuthorizedForGame unless the caller is authorized for both the quest's game and the reward item's game [GAME-8]", async () => {
       const fixture = await loaded();
       const { quests, registry, developer, alice, bob, shield } = fixture;
       await registry.connect(developer).setOperator(1, alice, true);
@@ -137,7 +137,7 @@ describe("GameQuests", () => {
         .withArgs(1, bob);
     });
 
-    it("announces the quest and keeps it", async () => {
+    it("stores the quest and emits QuestDefined", async () => {
       const fixture = await loaded();
       const { quests, registry, developer, alice, sword } = fixture;
       await registry.connect(developer).setOperator(1, alice, true);
@@ -153,7 +153,7 @@ describe("GameQuests", () => {
   });
 
   describe("claimQuest", () => {
-    it("reverts for an unknown quest, and from the second after its end on", async () => {
+    it("reverts with UnknownQuest for an unknown quest, and with QuestEndPassed after the quest ends", async () => {
       const fixture = await loaded();
       const { quests, alice } = fixture;
       await expect(quests.connect(alice).claimQuest(1, alice, []))
@@ -168,7 +168,7 @@ describe("GameQuests", () => {
         .withArgs(until, until + 1n);
     });
 
-    it("may be made by anyone for a player, who gets the reward, once", async () => {
+    it("lets anyone claim on behalf of a player, who receives the reward only once", async () => {
       const fixture = await loaded();
       const { quests, alice, players, assets, sword } = fixture;
       await define(fixture);
@@ -186,7 +186,7 @@ describe("GameQuests", () => {
         .withArgs(1, alice);
     });
 
-    it("may be made in the quest's last second", async () => {
+    it("accepts a claim in the quest's last second", async () => {
       const fixture = await loaded();
       const { quests, alice, assets, sword } = fixture;
       await define(fixture);
@@ -196,7 +196,7 @@ describe("GameQuests", () => {
       expect(await assets.balanceOf(alice, sword)).to.equal(3);
     });
 
-    it("reverts the second time, and once all have been given", async () => {
+    it("reverts with QuestClaimedAlready for a player's second claim, and with QuestExhausted once all rewards are claimed", async () => {
       const fixture = await loaded();
       const { quests, alice, bob, players, engine } = fixture;
       await define(fixture);
@@ -213,7 +213,7 @@ describe("GameQuests", () => {
       expect(await engine.sessionCount()).to.equal(1);
     });
 
-    it("reverts for sessions that do not count", async () => {
+    it("reverts with SessionNotCounted for a table that is unsettled, predates the quest, or is of another game or other players", async () => {
       const fixture = await loaded();
       const { quests, engine, alice, bob, players } = fixture;
       const early = await settle(fixture);
@@ -238,7 +238,7 @@ describe("GameQuests", () => {
       await quests.connect(alice).claimQuest(1, alice, [settled]);
     });
 
-    it("counts what was settled and granted in the second of the quest's definition", async () => {
+    it("counts games settled and achievements granted in the same block as the quest's definition", async () => {
       const fixture = await loaded();
       const { quests, engine, developer, alice } = fixture;
       const sessionId = await play(fixture, { stake: 0n });
@@ -256,7 +256,7 @@ describe("GameQuests", () => {
       await quests.connect(alice).claimQuest(1, alice, [sessionId]);
     });
 
-    it("counts no session twice", async () => {
+    it("reverts if the list of played tables has duplicates, is unsorted or has more than 100 entries", async () => {
       const fixture = await loaded();
       const { quests, alice } = fixture;
       await define(fixture, { played: 2 });
@@ -277,7 +277,7 @@ describe("GameQuests", () => {
       await quests.connect(alice).claimQuest(1, alice, [first, second]);
     });
 
-    it("reverts where too few were played or won: an equal share is no victory", async () => {
+    it("reverts with QuestNotFulfilled if the player played or won too few games, where a draw is not a win", async () => {
       const fixture = await loaded();
       const { quests, alice, bob } = fixture;
       await define(fixture, { played: 2, won: 1 });
@@ -305,7 +305,7 @@ describe("GameQuests", () => {
       expect(await assets.balanceOf(bob, sword)).to.equal(3);
     });
 
-    it("mints nothing once the contract is no operator of the game any more", async () => {
+    it("reverts with NotAuthorizedForGame once the quest contract is no longer an operator of the game", async () => {
       const fixture = await loaded();
       const { quests, registry, assets, developer, alice } = fixture;
       await define(fixture);
@@ -317,7 +317,7 @@ describe("GameQuests", () => {
       expect(await quests.hasClaimed(1, alice)).to.equal(false);
     });
 
-    it("ends with the operator that defined it, and comes back with it", async () => {
+    it("reverts with QuestDefinerGone while the operator that defined the quest is removed, and works once it is reappointed", async () => {
       const fixture = await loaded();
       const { quests, registry, developer, alice, bob } = fixture;
       await registry.connect(developer).setOperator(1, bob, true);
@@ -331,7 +331,7 @@ describe("GameQuests", () => {
       await quests.connect(alice).claimQuest(1, alice, [sessionId]);
     });
 
-    it("ends with the developer that defined it, though the next one admits this contract", async () => {
+    it("reverts with QuestDefinerGone after the game changes developer, even if the new one authorizes the quest contract", async () => {
       const fixture = await loaded();
       const { quests, registry, developer, alice, bob } = fixture;
       await define(fixture);
@@ -344,7 +344,7 @@ describe("GameQuests", () => {
         .withArgs(1, developer);
     });
 
-    it("reverts with QuestDefinerGone if the game's new developer appoints the definer as an operator [GAME-8]", async () => {
+    it("reverts with QuestDefinerGone after the game changes developer, even if the quest's author is made an operator [GAME-8]", async () => {
       const fixture = await loaded();
       const { quests, registry, developer, alice, bob, shield } = fixture;
       await define(fixture, { played: 1, item: shield });
@@ -370,7 +370,7 @@ describe("GameQuests", () => {
     for (const gameId of [1, 2]) {
       const game = gameId === 1 ? "the quest's game" : "the reward's game";
 
-      it(`reverts with QuestDefinerGone if the definer loses its rights over ${game} [GAME-8]`, async () => {
+      it(`reverts with QuestDefinerGone if the quest's author is no longer an operator of ${game} [GAME-8]`, async () => {
         const fixture = await loaded();
         const { quests, registry, developer, alice, bob, shield } = fixture;
         await registry.connect(developer).setOperator(1, bob, true);
@@ -413,7 +413,7 @@ describe("GameQuests", () => {
       }
     });
 
-    it("asks for achievements since the quest was defined", async () => {
+    it("reverts with AchievementMissing unless each required achievement was earned after the quest was defined", async () => {
       const fixture = await loaded();
       const { quests, developer, alice, bob } = fixture;
       await quests.connect(developer).grantAchievements(1, alice, 4n);
@@ -437,7 +437,7 @@ describe("GameQuests", () => {
   });
 
   describe("recordAchievements", () => {
-    it("reverts for a session that is not settled, and for who did not play", async () => {
+    it("reverts with SessionNotCounted if the table is not settled or the account did not play at it", async () => {
       const fixture = await loaded();
       const { quests, engine, alice, bob, players } = fixture;
       const running = await play(fixture, { stake: 0n });
@@ -453,7 +453,7 @@ describe("GameQuests", () => {
       await rejects(await settle(fixture), players[2]!);
     });
 
-    it("keeps what the rules say of each player, with the session's time, whoever calls and however often", async () => {
+    it("stores the achievements that the rules report for a player with the game's end time, and ignores a repeated call", async () => {
       const fixture = await loaded();
       const { quests, engine, alice, bob } = fixture;
       const first = await settle(fixture, [0, 10_000]);
@@ -479,7 +479,7 @@ describe("GameQuests", () => {
       expect(await quests.earnedAt(1, bob, 4)).to.equal(endedAt);
     });
 
-    it("keeps the later time where an achievement is reached again, whichever was recorded first", async () => {
+    it("keeps the later timestamp if an achievement is earned twice, even if the earlier game is recorded last", async () => {
       const fixture = await loaded();
       const { quests, engine, bob } = fixture;
       const first = await settle(fixture);
@@ -489,7 +489,7 @@ describe("GameQuests", () => {
       expect(await quests.earnedAt(1, bob, 4)).to.equal((await engine.sessionOf(second)).endedAt);
     });
 
-    it("keeps nothing where the rules fail at it, or answer badly", async () => {
+    it("records nothing if the rules' achievements function fails or returns malformed data", async () => {
       const fixture = await loaded();
       const { quests, bob } = fixture;
       const names: readonly Deed[] = [
@@ -504,7 +504,7 @@ describe("GameQuests", () => {
       expect(await quests.achievementsOf(1, bob)).to.equal(0);
     });
 
-    it("keeps nothing where the rules know no achievements", async () => {
+    it("records nothing if the game's rules do not implement achievements", async () => {
       const fixture = await loaded();
       const { quests, registry, engine, developer, alice, bob } = fixture;
       const plain = await deployPureRules("TicTacToe");
@@ -526,14 +526,14 @@ describe("GameQuests", () => {
   });
 
   describe("grantAchievements", () => {
-    it("reverts for whoever does not speak for the game", async () => {
+    it("reverts with NotAuthorizedForGame if the caller is neither the game's developer nor its operator", async () => {
       const { quests, assets, alice } = await loaded();
       await expect(quests.connect(alice).grantAchievements(1, alice, 1))
         .to.be.revertedWithCustomError(assets, "NotAuthorizedForGame")
         .withArgs(1, alice);
     });
 
-    it("keeps what is granted, of that game alone, up to the highest bit", async () => {
+    it("stores the granted achievement bits, from bit 0 to bit 255, for that game only", async () => {
       const { quests, developer, alice } = await loaded();
       const bits = (1n << 255n) | 1n;
       await expect(quests.connect(developer).grantAchievements(1, alice, bits))

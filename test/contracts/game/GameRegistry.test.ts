@@ -15,7 +15,7 @@ import {
 
 describe("GameRegistry", () => {
   describe("constructor", () => {
-    it("reverts where the shares are not whole", async () => {
+    it("reverts with RevenueNotWhole if the revenue shares do not add up to 100%", async () => {
       const { manager, registry } = await loadFixture(deployGames);
       const factory = await ethers.getContractFactory("GameRegistry");
       await expect(factory.deploy(manager, 7_000, 2_000, 1_001))
@@ -23,7 +23,7 @@ describe("GameRegistry", () => {
         .withArgs(10_001, 10_000);
     });
 
-    it("announces the first shares", async () => {
+    it("stores the initial revenue shares and emits SharesSet", async () => {
       const { manager } = await loadFixture(deployGames);
       const registry = await (await ethers.getContractFactory("GameRegistry")).deploy(manager, 1, 9_998, 1);
       await expect(registry.deploymentTransaction()).to.emit(registry, "SharesSet").withArgs(1, 9_998, 1);
@@ -32,7 +32,7 @@ describe("GameRegistry", () => {
   });
 
   describe("registerGame", () => {
-    it("reverts for a rake above the highest", async () => {
+    it("reverts with RakeTooHigh for a rake above 10%", async () => {
       const { registry, rules } = await loadFixture(deployGames);
       await expect(registry.registerGame(await rules.getAddress(), 1_001, 1_000_000, "", 0))
         .to.be.revertedWithCustomError(registry, "RakeTooHigh")
@@ -41,7 +41,7 @@ describe("GameRegistry", () => {
       expect(await registry.MAX_RAKE_BPS()).to.equal(MAX_RAKE_BPS);
     });
 
-    it("reverts for code that is not pure, and for none [GAME-2]", async () => {
+    it("reverts with ImpureCode if the rules' bytecode is not pure, and with NoCode if the address has no code [GAME-2]", async () => {
       const { registry, alice } = await loadFixture(deployGames);
       await expect(registry.registerGame(alice, 0, 1_000_000, "", 0))
         .to.be.revertedWithCustomError(registry, "NoCode")
@@ -53,7 +53,7 @@ describe("GameRegistry", () => {
       expect(await registry.gameCount()).to.equal(1);
     });
 
-    it("numbers games from 1 on, and tells all of them", async () => {
+    it("assigns the next game ID, stores the game's settings, and emits GameRegistered and MetadataSet", async () => {
       const { registry, rules, developer, alice } = await loadFixture(deployGames);
       expect(await registry.gameCount()).to.equal(1);
       const sent = registry.connect(alice).registerGame(await rules.getAddress(), 7, 1_000_000, "ipfs://two", 0);
@@ -77,7 +77,7 @@ describe("GameRegistry", () => {
       expect(await registry.rulesForNew(2)).to.deep.equal([copy, (await registry.gameOf(2)).callGas]);
     });
 
-    it("reverts if the game would get another number than its developer expects", async () => {
+    it("reverts with GameIdMismatch if the game would get a different ID than the caller expects", async () => {
       const { registry, rules } = await loadFixture(deployGames);
       const register = async (expected: number) =>
         registry.registerGame(await rules.getAddress(), 0, 1_000_000, "", expected);
@@ -86,14 +86,14 @@ describe("GameRegistry", () => {
       await expect(register(2)).to.be.revertedWithCustomError(registry, "GameIdMismatch").withArgs(3, 2);
     });
 
-    it("runs a copy of the rules, with the same code at an address of its own [GAME-2]", async () => {
+    it("deploys a copy of the rules' bytecode at a new address and registers the copy [GAME-2]", async () => {
       const { registry, rules } = await loadFixture(deployGames);
       const { rules: copy } = await registry.gameOf(1);
       expect(copy).not.to.equal(await rules.getAddress());
       expect(await ethers.provider.getCode(copy)).to.equal(await ethers.provider.getCode(rules));
     });
 
-    it("cannot be made to give anybody another's number, whichever rules it registers", async () => {
+    it("does not let a caller take over an existing game ID by registering the same rules again", async () => {
       const { registry, rules, developer, alice } = await loadFixture(deployGames);
       // In the white paper the caller chooses the number; here the same rules become another game.
       await registry.connect(alice).registerGame(await rules.getAddress(), 0, 1_000_000, "mine", 0);
@@ -121,7 +121,7 @@ describe("GameRegistry", () => {
         .withArgs(2);
     });
 
-    it("cannot be made to call anything else as the registry, whatever the rules are", async () => {
+    it("reverts with NotAGameFunction for any other selector, so that it cannot make arbitrary calls as the registry", async () => {
       const { registry, rules, alice, gold } = await loadFixture(deployGames);
       // In the white paper the registry calls any registered contract, with any data, as itself.
       await gold.mint(registry, 5);
@@ -144,7 +144,7 @@ describe("GameRegistry", () => {
       expect(await gold.balanceOf(registry)).to.equal(5);
     });
 
-    it("reverts where the rules do, burn their gas or answer too much [GAME-1]", async () => {
+    it("reverts with GameCallFailed if the rules revert, burn all gas or return too much data [GAME-1]", async () => {
       const { registry, rules } = await loadFixture(deployGames);
       for (const name of ["revert", "burnGas", "returnBomb", "revertBomb"] as const) {
         const call = rules.interface.encodeFunctionData("start", [deed(name), 2]);
@@ -154,7 +154,7 @@ describe("GameRegistry", () => {
       }
     });
 
-    it("returns what any of the five functions of a game returns", async () => {
+    it("returns the result of the game's start, play, turn, expire and outcome functions", async () => {
       const { registry, rules } = await loadFixture(deployGames);
       const state = scripted("finish", "finish", [4_000, 6_000]);
       const { interface: coder } = rules;
@@ -177,7 +177,7 @@ describe("GameRegistry", () => {
       );
     });
 
-    it("returns the longest state", async () => {
+    it("returns a state of 1,024 bytes, and reverts with GameCallFailed for a longer one", async () => {
       const { registry, rules } = await loadFixture(deployGames);
       const longest = `0x${"11".repeat(1_024)}`;
       const call = rules.interface.encodeFunctionData("start", [longest, 2]);
@@ -189,8 +189,8 @@ describe("GameRegistry", () => {
     });
   });
 
-  describe("what only a game's developer may do", () => {
-    it("reverts for anybody else, and for an unknown game", async () => {
+  describe("developer-only functions", () => {
+    it("reverts with NotDeveloper for a game operator or the admin, and with UnknownGame for an unknown game", async () => {
       const { registry, developer, alice, admin } = await loadFixture(deployGames);
       await registry.connect(developer).setOperator(1, alice, true);
       const calls = (gameId: bigint) =>
@@ -214,7 +214,7 @@ describe("GameRegistry", () => {
       }
     });
 
-    it("sets the metadata", async () => {
+    it("lets the developer set the game's metadata URI", async () => {
       const { registry, developer } = await loadFixture(deployGames);
       await expect(registry.connect(developer).setMetadata(1, "ipfs://new"))
         .to.emit(registry, "MetadataSet")
@@ -222,7 +222,7 @@ describe("GameRegistry", () => {
       expect(await registry.metadataOf(1)).to.equal("ipfs://new");
     });
 
-    it("admits an operator and dismisses it", async () => {
+    it("lets the developer add and remove a game operator", async () => {
       const { registry, developer, alice, bob } = await loadFixture(deployGames);
       expect(await registry.isDeveloperOrOperator(1, developer)).to.equal(true);
       expect(await registry.isDeveloperOrOperator(1, alice)).to.equal(false);
@@ -240,7 +240,7 @@ describe("GameRegistry", () => {
   });
 
   describe("retirement", () => {
-    it("is the developer's, once", async () => {
+    it("lets the developer retire its game, and reverts with GameIsRetired the second time", async () => {
       const { registry, developer } = await loadFixture(deployGames);
       const { rules } = await registry.gameOf(1);
       await expect(registry.connect(developer).retire(1)).to.emit(registry, "GameRetired").withArgs(1, developer);
@@ -252,7 +252,7 @@ describe("GameRegistry", () => {
         .withArgs(1);
     });
 
-    it("is the guardian's, of a game that harms", async () => {
+    it("lets only the guardian retire a game with retireUnsafe", async () => {
       const { registry, manager, admin, developer } = await loadFixture(deployGames);
       await expect(registry.connect(developer).retireUnsafe(1))
         .to.be.revertedWithCustomError(registry, "AccessManagedUnauthorized")
@@ -263,7 +263,7 @@ describe("GameRegistry", () => {
       await expect(registry.retireUnsafe(1)).to.be.revertedWithCustomError(registry, "AccessManagedUnauthorized");
     });
 
-    it("by the guardian is reversed by the recovery role, once [GAME-7]", async () => {
+    it("lets the recovery role reinstate a game that the guardian retired, only once [GAME-7]", async () => {
       const { registry, developer } = await loadFixture(deployGames);
       const before = await registry.gameOf(1);
       await registry.retireUnsafe(1);
@@ -286,7 +286,7 @@ describe("GameRegistry", () => {
       ["retireUnsafe", "retire", "reinstate"],
       ["retireUnsafe", "reinstate", "retire"],
     ] as const) {
-      it(`keeps the two retirements apart in the order ${steps.join(", ")} [GAME-7]`, async () => {
+      it(`tracks the developer's and the guardian's retirement separately when called in the order ${steps.join(", ")} [GAME-7]`, async () => {
         const { registry, developer } = await loadFixture(deployGames);
         let byDeveloper = false;
         let byGuardian = false;
@@ -317,8 +317,8 @@ describe("GameRegistry", () => {
     });
   });
 
-  describe("another developer", () => {
-    it("takes over only what it was offered, and only by its own call", async () => {
+  describe("transferring a game to another developer", () => {
+    it("transfers the game only when the account that it was offered to accepts", async () => {
       const { registry, developer, alice, bob } = await loadFixture(deployGames);
       await expect(registry.connect(developer).offerDeveloper(1, alice))
         .to.emit(registry, "DeveloperOffered")
@@ -339,7 +339,7 @@ describe("GameRegistry", () => {
         .withArgs(alice, ZeroAddress);
     });
 
-    it("takes over nothing once the offer is withdrawn", async () => {
+    it("reverts with NotOfferedDeveloper once the offer is withdrawn", async () => {
       const { registry, developer, alice } = await loadFixture(deployGames);
       await registry.connect(developer).offerDeveloper(1, alice);
       await registry.connect(developer).offerDeveloper(1, ZeroAddress);
@@ -348,7 +348,7 @@ describe("GameRegistry", () => {
         .withArgs(alice, ZeroAddress);
     });
 
-    it("does not take over the operators of the one before", async () => {
+    it("revokes the operators that the previous developer appointed", async () => {
       const { registry, developer, alice, bob } = await loadFixture(deployGames);
       await registry.connect(developer).setOperator(1, bob, true);
       await registry.connect(developer).offerDeveloper(1, alice);
@@ -358,7 +358,7 @@ describe("GameRegistry", () => {
       expect(await registry.isDeveloperOrOperator(1, bob)).to.equal(true);
     });
 
-    it("does not get its earlier operators back when the game returns", async () => {
+    it("does not restore a developer's earlier operators when the game is transferred back", async () => {
       const { registry, developer, alice, bob } = await loadFixture(deployGames);
       await registry.connect(developer).setOperator(1, bob, true);
       await registry.connect(developer).offerDeveloper(1, alice);
@@ -370,7 +370,7 @@ describe("GameRegistry", () => {
   });
 
   describe("setShares", () => {
-    it("reverts without the role, and where they are not whole", async () => {
+    it("reverts for an unauthorized caller, or if the revenue shares do not add up to 100%", async () => {
       const { registry, developer } = await loadFixture(deployGames);
       await expect(registry.connect(developer).setShares(1, 2, 3))
         .to.be.revertedWithCustomError(registry, "AccessManagedUnauthorized")
@@ -383,7 +383,7 @@ describe("GameRegistry", () => {
         .withArgs(9_999, 10_000);
     });
 
-    it("divides the revenue of games registered later, and of those alone", async () => {
+    it("applies new revenue shares only to games that are registered afterward", async () => {
       const { registry, manager, admin, rules, developer, alice } = await loadFixture(deployGames);
       await expect(registry.setShares(5_000, 4_000, 1_000))
         .to.emit(registry, "SharesSet")
@@ -401,7 +401,7 @@ describe("GameRegistry", () => {
     });
   });
 
-  it("answers no question about a game that it does not know", async () => {
+  it("reverts its getters with UnknownGame for an unregistered game ID", async () => {
     const { registry } = await loadFixture(deployGames);
     for (const name of ["gameOf", "rulesForNew", "sharesOf", "metadataOf"] as const) {
       for (const gameId of [0, 2]) {
@@ -413,7 +413,7 @@ describe("GameRegistry", () => {
     expect(await registry.isDeveloperOrOperator(0, ZeroAddress)).to.equal(false);
   });
 
-  it("has no balance that anything could take, and no role", async () => {
+  it("has no payable function", async () => {
     const { registry } = await loadFixture(deployGames);
     const payable = registry.interface.fragments.filter(
       (fragment) => "payable" in fragment && fragment.payable === true,

@@ -12,7 +12,7 @@ const loaded = () => loadFixture(deployGames);
 
 describe("GameRevenue", () => {
   describe("credit", () => {
-    it("reverts for whoever neither has the role nor speaks for the game", async () => {
+    it("reverts unless the caller has the creditor role or is the game's developer or operator", async () => {
       const { revenue, alice, registry, developer } = await loaded();
       await expect(revenue.connect(alice).credit(1, BNB, SALE, { value: SALE }))
         .to.be.revertedWithCustomError(revenue, "AccessManagedUnauthorized")
@@ -25,7 +25,7 @@ describe("GameRevenue", () => {
         .withArgs(developer);
     });
 
-    it("reverts for an unknown game, also for who has the role", async () => {
+    it("reverts with UnknownGame for an unknown game, even if the caller has the creditor role", async () => {
       const { revenue, manager, registry, alice } = await loaded();
       await manager.grantRole(GAME_CREDITOR_ROLE, alice, 0);
       await expect(revenue.connect(alice).credit(2, BNB, SALE, { value: SALE }))
@@ -33,7 +33,7 @@ describe("GameRevenue", () => {
         .withArgs(2);
     });
 
-    it("reverts where the value is not the amount in BNB, or comes with a token", async () => {
+    it("reverts with RevenueValueMismatch if the BNB sent differs from the amount, or is sent with a token payment", async () => {
       const { revenue, developer, gold } = await loaded();
       await expect(revenue.connect(developer).credit(1, BNB, SALE, { value: SALE - 1n }))
         .to.be.revertedWithCustomError(revenue, "RevenueValueMismatch")
@@ -43,7 +43,7 @@ describe("GameRevenue", () => {
         .withArgs(SALE, 0);
     });
 
-    it("reverts for nothing, and in a token that the splitter does not allow", async () => {
+    it("reverts for a zero amount, or for a token that the revenue splitter does not allow", async () => {
       const { revenue, splitter, developer, gold } = await loaded();
       await expect(revenue.connect(developer).credit(1, BNB, 0))
         .to.be.revertedWithCustomError(splitter, "NothingReceived")
@@ -57,7 +57,7 @@ describe("GameRevenue", () => {
       expect(await gold.balanceOf(developer)).to.equal(SALE);
     });
 
-    it("divides BNB and tokens by the game's shares, for its present developer, and keeps nothing", async () => {
+    it("splits BNB and token revenue by the game's shares, even for a retired game, and keeps no balance", async () => {
       const { revenue, registry, splitter, developer, alice, gold } = await loaded();
       await registry.setShares(0, 10_000, 0);
       await registry.connect(developer).setOperator(1, alice, true);
@@ -79,7 +79,7 @@ describe("GameRevenue", () => {
       expect(await gold.allowance(revenue, splitter)).to.equal(0);
     });
 
-    it("divides what arrives of a token that takes a fee on each way", async () => {
+    it("credits only the amount actually received of a fee-on-transfer token", async () => {
       const { revenue, splitter, registry, developer, alice, gold } = await loaded();
       await registry.connect(developer).setOperator(1, alice, true);
       await gold.connect(alice).approve(revenue, SALE);
@@ -91,7 +91,7 @@ describe("GameRevenue", () => {
       expect(await gold.balanceOf(revenue)).to.equal(0);
     });
 
-    it("passes on only what came, whatever was forced in before", async () => {
+    it("forwards only the credited amount, and not tokens that were sent to the contract directly", async () => {
       const { revenue, splitter, registry, developer, alice, gold } = await loaded();
       await registry.connect(developer).setOperator(1, alice, true);
       await gold.mint(revenue, 77n);
@@ -101,7 +101,7 @@ describe("GameRevenue", () => {
       expect(await gold.balanceOf(revenue)).to.equal(77);
     });
 
-    it("is closed while a token moves", async () => {
+    it("blocks a token from reentering credit during a transfer", async () => {
       const { revenue, registry, developer, alice, gold } = await loaded();
       await registry.connect(developer).setOperator(1, alice, true);
       await registry.connect(developer).setOperator(1, gold, true);
@@ -114,8 +114,8 @@ describe("GameRevenue", () => {
   });
 });
 
-describe("the life of a game's stakes", () => {
-  it("goes from two players to the winner, and its rake to developer, treasury, nodes and pledges", async () => {
+describe("Game wagers and revenue, end to end", () => {
+  it("pays two players' wagers to the winner, and the rake to the developer, the treasury, BNB stakers and COS stakers", async () => {
     const fixture = await loaded();
     const { engine, splitter, nodes, pledges, developer, treasury, alice, bob, players, gold } = fixture;
     // One staker in each pool, before and after.

@@ -44,7 +44,7 @@ async function round(rules: Heist, state: string, places: readonly number[], sal
   return state;
 }
 
-describe("Heist", () => {
+describe("Heist (game rules)", () => {
   let rules: Heist;
   let fresh: string;
 
@@ -53,33 +53,33 @@ describe("Heist", () => {
     fresh = await rules.start("0x", 2);
   });
 
-  it("is for two players, without options, and begins at the safe of 4", async () => {
+  it("starts only with two players and no setup options, and opens with the safe that is worth 4 points", async () => {
     await expect(rules.start("0x00", 2)).to.be.revertedWithCustomError(ERRORS, "IllegalSetup").withArgs("0x00");
     await expect(rules.start("0x", 3)).to.be.revertedWithCustomError(ERRORS, "PlayersOutOfRange").withArgs(3, 2, 2);
     expect(read(fresh)).to.deep.include({ loot: 4, safes: [1, 2, 3, 5, 6, 7] });
     expect(await rules.turn(fresh)).to.equal(MaxUint256);
   });
 
-  it("changes a crew by its own two items, and by no other game's", async () => {
+  it("changes a player's thieves with this game's Giant and Twins items, and ignores all other items", async () => {
     const state = await round(rules, await rules.startWithItems("0x", [item(GIANT), item(TWINS)]), [6, 1]);
     expect(read(state).players.map(({ last }) => last)).to.deep.equal([8, 1]);
     expect(await rules.startWithItems("0x", [item(GIANT, GAME + 1n), item(3n)])).to.equal(fresh);
   });
 
-  it("gives the loot to the stronger thief, and adds it to the next safe after a tie", async () => {
+  it("awards a safe's loot to the player with the stronger thief, and carries the loot over to the next safe after a tie", async () => {
     const tied = await round(rules, fresh, [2, 2]);
     const { loot, safes } = read(tied);
     expect([1, 2, 3, 5, 6, 7].filter((value) => !safes.includes(value))).to.deep.equal([loot - 4]);
     expect(read(await round(rules, tied, [0, 1])).players.map(({ score }) => score)).to.deep.equal([0, loot]);
   });
 
-  it("lets the salts choose any of the closed safes", async () => {
+  it("picks the next safe from the players' revealed salts, and can pick any unopened safe", async () => {
     const next = new Set<number>();
     for (let salt = 0; salt < 24; salt++) next.add(read(await round(rules, fresh, [1, 0], id(`${salt}`))).loot);
     expect([...next]).to.have.members([1, 2, 3, 5, 6, 7]);
   });
 
-  it("ends above 14, and in a draw if all safes are tied", async () => {
+  it("ends once a player has more than 14 points, and splits the pot if every round is a tie", async () => {
     let won = fresh;
     let tied = fresh;
     for (let place = 0; place < 7; place++) {
@@ -93,7 +93,7 @@ describe("Heist", () => {
     await expect(rules.expire(tied)).to.be.revertedWithCustomError(ERRORS, "GameIsOver");
   });
 
-  it("is won by the second player above 14", async () => {
+  it("gives the pot to the second player once they have more than 14 points", async () => {
     let state = fresh;
     for (let place = 0; place < 6 && !(await rules.outcome(state)).over; place++) {
       state = await round(rules, state, [place, place + 1]);
@@ -101,14 +101,14 @@ describe("Heist", () => {
     expect(await rules.outcome(state)).to.deep.equal([true, [0n, 10_000n]]);
   });
 
-  it("is lost by a player who is late or resigns, and split if both are late", async () => {
+  it("gives the pot to the opponent if a player times out or resigns, and splits it if both time out", async () => {
     const shares = async (state: Promise<string>) => (await rules.outcome(await state)).shareBps;
     expect(await shares(rules.expire(fresh))).to.deep.equal([5_000n, 5_000n]);
     expect(await shares(rules.expire(await rules.play(fresh, 1, id("seal"))))).to.deep.equal([0n, 10_000n]);
     expect(await shares(rules.play(fresh, 1, "0x"))).to.deep.equal([10_000n, 0n]);
   });
 
-  it("refuses a second commitment, a stranger, a copied commitment, and a thief who is gone", async () => {
+  it("reverts for a second commitment, a non-player, a copied commitment, or a thief that was already used", async () => {
     const illegal = (state: string, player: number, move: string) =>
       expect(rules.play(state, player, move))
         .to.be.revertedWithCustomError(ERRORS, "IllegalMove")
@@ -127,7 +127,7 @@ describe("Heist", () => {
     }
   });
 
-  it("refuses states that no game comes to", async () => {
+  it("reverts with IllegalState for malformed or unreachable game states", async () => {
     const sealed = put(put(fresh, 13, 1), 45, 1);
     for (const bad of [
       dataSlice(fresh, 1),
@@ -147,7 +147,7 @@ describe("Heist", () => {
     }
   });
 
-  it("lets each crew win 42 to 58 % between simple programs, within its gas [gas]", async () => {
+  it("gives each item choice a win rate of 42% to 58% between simple bots, and stays within the game's gas limit [gas]", async () => {
     const local = await rulesOfCode(withGameId((await artifacts.readArtifact("Heist")).deployedBytecode, GAME));
     const dice = new Random(36);
     const GAMES = 400;

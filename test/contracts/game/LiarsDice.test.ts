@@ -201,9 +201,9 @@ function illegal(rules: LiarsDice, model: Model, player: BigNumberish, move: str
     .withArgs(move);
 }
 
-describe("LiarsDice", () => {
+describe("LiarsDice (game rules)", () => {
   describe("start", () => {
-    it("reverts for fewer than two or more than six", async () => {
+    it("reverts with PlayersOutOfRange for fewer than two or more than six players", async () => {
       const rules = await loadFixture(deployed);
       for (const players of [0n, 1n, 7n, MaxUint256]) {
         await expect(rules.start("0x", players))
@@ -212,14 +212,14 @@ describe("LiarsDice", () => {
       }
     });
 
-    it("reverts for no dice, for more than five, and for more bytes", async () => {
+    it("reverts with IllegalSetup for zero dice, more than five dice, or a setup longer than one byte", async () => {
       const rules = await loadFixture(deployed);
       for (const setup of ["0x00", "0x06", "0x0505"]) {
         await expect(rules.start(setup, 2)).to.be.revertedWithCustomError(ERRORS, "IllegalSetup").withArgs(setup);
       }
     });
 
-    it("gives everybody so many dice, five by default", async () => {
+    it("gives each player the configured number of dice, five by default", async () => {
       const rules = await loadFixture(deployed);
       expect(await rules.start("0x", 6)).to.equal(new Model(6, 5).encode());
       expect(await rules.start("0x05", 6)).to.equal(new Model(6, 5).encode());
@@ -228,7 +228,7 @@ describe("LiarsDice", () => {
   });
 
   describe("play", () => {
-    it("reverts for who has moved in a phase of all, for who is out, and for who does not play", async () => {
+    it("reverts with NotYourTurn if the player has already moved in this phase, is eliminated or is not in the game", async () => {
       const rules = await loadFixture(deployed);
       const model = new Model(4, 2);
       model.dice[3] = 0;
@@ -252,14 +252,14 @@ describe("LiarsDice", () => {
         .withArgs(1, 0);
     });
 
-    it("reverts for a commitment of 0 or of another length", async () => {
+    it("reverts with IllegalMove for a commitment that is zero or not 32 bytes long", async () => {
       const rules = await loadFixture(deployed);
       for (const bad of [ZeroHash, "0x00", "0x0101", `0x${"11".repeat(33)}`]) {
         await illegal(rules, new Model(2, 1), 0, bad);
       }
     });
 
-    it("reverts for an image that was not committed to", async () => {
+    it("reverts with IllegalMove if the revealed seed contribution does not match the player's commitment", async () => {
       const rules = await loadFixture(deployed);
       const model = new Model(2, 1);
       for (const player of [0, 1]) model.commit(player, secretOf(model, player));
@@ -269,7 +269,7 @@ describe("LiarsDice", () => {
       }
     });
 
-    it("does not mix an image that was copied", async () => {
+    it("reverts with IllegalMove if a player copies another player's commitment and seed contribution", async () => {
       const rules = await loadFixture(deployed);
       const model = new Model(2, 1);
       const copied = hash(hash(secretOf(model, 0), 0, 0), 0, 0);
@@ -282,7 +282,7 @@ describe("LiarsDice", () => {
         .withArgs(image);
     });
 
-    it("reverts for a bid that is none, or no higher, or more than there are dice", async () => {
+    it("reverts with IllegalMove for a bid that is malformed, not higher than the last, or above the total number of dice", async () => {
       const rules = await loadFixture(deployed);
       const model = toBids(new Model(2, 2));
       for (const bad of ["0x00", "0x01", "0x010101", "0x0001", "0x0100", "0x0107", "0x0501"]) {
@@ -293,7 +293,7 @@ describe("LiarsDice", () => {
       for (const good of ["0x0204", "0x0301", "0x0406"]) await rules.play(model.encode(), 1, good);
     });
 
-    it("reverts for a secret that is not the image's", async () => {
+    it("reverts with IllegalMove if the secret revealed at the showdown does not match the player's earlier hash", async () => {
       const rules = await loadFixture(deployed);
       const model = toBids(new Model(2, 1));
       model.raise(1, 1);
@@ -332,7 +332,7 @@ describe("LiarsDice", () => {
     });
   }
 
-  it("gives the pot to the last with dice", async () => {
+  it("gives the pot to the last player who has dice", async () => {
     const rules = await loadFixture(deployed);
     const model = toBids(new Model(2, 1));
     const face = model.handOf(0)[0] ?? 0;
@@ -342,14 +342,14 @@ describe("LiarsDice", () => {
     expect(await rules.outcome(state)).to.deep.equal([true, [10_000n, 0n]]);
   });
 
-  it("lets one of two resign in any phase, also out of turn", async () => {
+  it("lets a player resign a two-player game before or during bidding, even out of turn", async () => {
     const rules = await loadFixture(deployed);
     for (const model of [new Model(2, 2), toBids(new Model(2, 2))]) {
       expect(await rules.outcome(await rules.play(model.encode(), 1, "0x"))).to.deep.equal([true, [10_000n, 0n]]);
     }
   });
 
-  it("lets one of three resign only in place of a bid, and then voids the round", async () => {
+  it("lets a player resign a three-player game only on their turn to bid, which voids the round", async () => {
     const rules = await loadFixture(deployed);
     const model = new Model(3, 2);
     await illegal(rules, model, 0, "0x");
@@ -362,7 +362,7 @@ describe("LiarsDice", () => {
     await expect(rules.play(model.encode(), 0, "0x")).to.be.revertedWithCustomError(ERRORS, "NotYourTurn");
   });
 
-  it("makes another seed of any other secret, and so other dice for all", async () => {
+  it("deals a player different dice when another player's secret changes, in the TypeScript reference model", async () => {
     const hands = [0, 1, 2, 3].map((variant) => {
       const model = new Model(3, 5);
       for (const player of [0, 1, 2]) {
@@ -376,7 +376,7 @@ describe("LiarsDice", () => {
 
   describe("expire", () => {
     for (const phase of ["commit", "mix", "show"] as const) {
-      it(`lets who does not move in the phase ${phase} lose all, and begins anew`, async () => {
+      it(`eliminates a player who times out in the ${phase} phase, and starts a new round`, async () => {
         const rules = await loadFixture(deployed);
         const model = new Model(3, 2);
         if (phase !== "commit") for (const player of [0, 1, 2]) model.commit(player, secretOf(model, player));
@@ -400,7 +400,7 @@ describe("LiarsDice", () => {
       });
     }
 
-    it("lets who does not bid lose all, and the next one begins anew", async () => {
+    it("eliminates a player who does not bid in time, and lets the next player start a new round", async () => {
       const rules = await loadFixture(deployed);
       const model = toBids(new Model(3, 2));
       model.raise(1, 1);
@@ -410,14 +410,14 @@ describe("LiarsDice", () => {
       expect(await rules.expire(model.encode())).to.equal(expected.encode());
     });
 
-    it("gives the pot to the last who was not late", async () => {
+    it("gives the pot to the only player who did not time out", async () => {
       const rules = await loadFixture(deployed);
       const model = new Model(3, 2);
       model.commit(1, secretOf(model, 1));
       expect(await rules.outcome(await rules.expire(model.encode()))).to.deep.equal([true, [0n, 10_000n, 0n]]);
     });
 
-    it("shares the pot among all who were still in, where all are late", async () => {
+    it("splits the pot among the remaining players if all of them time out", async () => {
       const rules = await loadFixture(deployed);
       const model = new Model(4, 2);
       model.dice[1] = 0;
@@ -426,7 +426,7 @@ describe("LiarsDice", () => {
     });
   });
 
-  it("refuses states that no game comes to, in every function", async () => {
+  it("reverts with IllegalState for malformed or unreachable states in play, turn, expire and outcome", async () => {
     const rules = await loadFixture(deployed);
     const fresh = new Model(3, 2).encode();
     const bids = toBids(new Model(3, 2));
@@ -495,7 +495,7 @@ describe("LiarsDice", () => {
     }
   });
 
-  it("agrees with the model in random moves, lawful and not", async () => {
+  it("matches the TypeScript reference model over random legal and illegal moves", async () => {
     const rules = await loadFixture(deployed);
     const random = new Random(20_261_121);
     const seen = { commit: 0, mix: 0, bid: 0, doubt: 0, show: 0, rejected: 0, late: 0, ended: 0 };
@@ -559,7 +559,7 @@ describe("LiarsDice", () => {
     for (const [kind, count] of Object.entries(seen)) expect(count, kind).to.be.greaterThan(5);
   });
 
-  it("stays within the limits of a call with six players [gas]", async () => {
+  it("stays within the state size and gas limits with six players [gas]", async () => {
     const rules = await loadFixture(deployed);
     const call: GameCallMock = await ethers.deployContract("GameCallMock");
     const model = toBids(new Model(6, 5));

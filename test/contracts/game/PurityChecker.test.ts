@@ -88,7 +88,7 @@ async function expectResult(checker: PurityCheckerMock, code: string, expected: 
 
 describe("PurityChecker", () => {
   for (let high = 0; high < 16; ++high) {
-    it(`admits of 0x${high.toString(16)}0 – 0x${high.toString(16)}f only what cannot differ`, async () => {
+    it(`accepts only the pure, deterministic opcodes in the range 0x${high.toString(16)}0 – 0x${high.toString(16)}f`, async () => {
       const { checker } = await loadFixture(deployed);
       for (let opcode = high * 16; opcode < high * 16 + 16; ++opcode) {
         const expected: Purity = ADMITTED.has(opcode) ? { kind: "pure" } : { kind: "impure", offset: 1, opcode };
@@ -98,7 +98,7 @@ describe("PurityChecker", () => {
   }
 
   for (const { title, code, pure, offset, opcode } of vectors) {
-    it(`${pure ? "admits" : "refuses"} ${title}`, async () => {
+    it(`${pure ? "admits" : "refuses"} the bytecode test vector: ${title}`, async () => {
       const { checker } = await loadFixture(deployed);
       const impure: Purity =
         offset === undefined ? { kind: "empty" } : { kind: "impure", offset, opcode: opcode ?? Number.NaN };
@@ -116,7 +116,7 @@ describe("PurityChecker", () => {
   }
 
   for (let size = 1; size <= 32; ++size) {
-    it(`skips the data of PUSH${size}, and no more`, async () => {
+    it(`skips exactly the immediate data bytes of PUSH${size} when scanning for opcodes`, async () => {
       const { checker } = await loadFixture(deployed);
       const push = toBeHex(0x5f + size, 1);
       const data = `0x${"42".repeat(size)}`;
@@ -127,7 +127,7 @@ describe("PurityChecker", () => {
     });
   }
 
-  it("agrees with its plain twin and with TypeScript on random codes", async () => {
+  it("matches the plain Solidity reference and the TypeScript checker on random bytecode", async () => {
     const { checker } = await loadFixture(deployed);
     const random = new Random(20_261_121);
     const admitted = [...ADMITTED];
@@ -147,7 +147,7 @@ describe("PurityChecker", () => {
 
   describe("copyOf", () => {
     for (const size of [1, 31, 32, 33, MAX_CODE_BYTES]) {
-      it(`deploys exactly the same ${size} bytes`, async () => {
+      it(`deploys an identical copy of ${size} bytes of code`, async () => {
         const { checker } = await loadFixture(deployed);
         const code = hexlify(Uint8Array.from({ length: size }, (_, i) => 0x80 + (i % 32)));
         await setCode(CODE_AT, code);
@@ -157,7 +157,7 @@ describe("PurityChecker", () => {
       });
     }
 
-    it("reverts for code that is refused, and for none", async () => {
+    it("reverts with ImpureCode for impure bytecode, and with NoCode for an address without code", async () => {
       const { checker } = await loadFixture(deployed);
       await setCode(CODE_AT, "0x5b54");
       await expect(checker.copyOf(CODE_AT))
@@ -169,7 +169,7 @@ describe("PurityChecker", () => {
         .withArgs(CODE_AT);
     });
 
-    it("reverts where the gas that is left does not pay for a copy", async () => {
+    it("reverts with FailedDeployment if there is too little gas to deploy the copy", async () => {
       const { checker } = await loadFixture(deployed);
       const size = scaled(4_096, MAX_CODE_BYTES);
       await setCode(CODE_AT, `0x${"5b".repeat(size)}`);
@@ -180,7 +180,7 @@ describe("PurityChecker", () => {
       );
     });
 
-    it("outlives rules that were made to vanish and to give way to others", async () => {
+    it("keeps the copy unchanged if the original self-destructs and is redeployed with different code", async () => {
       const { checker } = await loadFixture(deployed);
       const maker = await ethers.deployContract("VanishingRulesMock");
       const { bytecode } = await ethers.getContractFactory("ShellMock");
@@ -206,9 +206,9 @@ describe("PurityChecker", () => {
     });
   });
 
-  describe("[gas]", () => {
+  describe("compiled games and max-size bytecode [gas]", () => {
     for (const name of ["TicTacToe", "RockPaperScissors", "LiarsDice"] as const) {
-      it(`admits ${name} as it is compiled`, async () => {
+      it(`accepts the compiled bytecode of ${name} as pure`, async () => {
         const { checker } = await loadFixture(deployed);
         const rules = await ethers.deployContract(name);
         await expect(checker.check(rules))
@@ -231,7 +231,7 @@ describe("PurityChecker", () => {
       });
     }
 
-    it("finds the last of 24,576 bytes", async () => {
+    it("detects an impure opcode in the last of 24,576 bytes", async () => {
       const { checker } = await loadFixture(deployed);
       await setCode(CODE_AT, `0x${"5b".repeat(MAX_CODE_BYTES - 1)}42`);
       expect(await checker.inspect(CODE_AT)).to.deep.equal([false, BigInt(MAX_CODE_BYTES - 1), 0x42n]);

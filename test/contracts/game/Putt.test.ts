@@ -33,7 +33,7 @@ function stateOf({ barrier = 0, cupRow, coinRow, hole = 0, strokes = 0 }: Layout
   return ethers.solidityPacked(types, [0, course, hole, 0, strokes, 0, 0, 4.5 * 4_096, 8.5 * 4_096, cup, coin, 0xffff]);
 }
 
-describe("Putt", () => {
+describe("Putt (mini golf game rules)", () => {
   let putt: Putt;
   let rules: TestRules;
 
@@ -46,13 +46,13 @@ describe("Putt", () => {
   const shoot = async (layout: Layout, power: number, angle = UP): Promise<PuttView> =>
     readPutt(getBytes(await putt.play(stateOf(layout), 0, shotOf(angle, power))));
 
-  it("sinks a slow ball for 100 points less per stroke, and lets a fast one roll over the cup", async () => {
+  it("sinks a slow ball and scores 100 points fewer per extra stroke, while a fast ball rolls over the cup", async () => {
     expect(await shoot({ cupRow: 6 }, 0.3)).to.include({ phase: "sunk", points: 800 });
     expect(await shoot({ cupRow: 6, strokes: 7 }, 0.3)).to.include({ phase: "sunk", points: 100 });
     expect(await shoot({ cupRow: 7 }, 0.7)).to.include({ phase: "aiming", points: 0 });
   });
 
-  it("bounces off walls and edges, slows down in sand, and pays for a coin once", async () => {
+  it("bounces the ball off walls and edges, slows it in sand, and scores a collected coin once", async () => {
     const bounced = await shoot({ barrier: 1, coinRow: 7 }, 0.3);
     expect(bounced.ball[1]).to.be.above(8.5);
     expect(bounced).to.deep.include({ points: 75, coins: [] });
@@ -60,13 +60,13 @@ describe("Putt", () => {
     expect((await shoot({ barrier: 2 }, 0.4)).ball[1]).to.be.above(3 + (await shoot({}, 0.4)).ball[1]);
   });
 
-  it("pays nothing for a ball that only crosses a corner of a coin's tile", async () => {
+  it("scores no points if the ball crosses only a corner of a coin's tile", async () => {
     const { path, points, coins } = await shoot({ coinRow: 7 }, 0.3, UP + 0.6);
     expect(path.map((point) => point.map(Math.floor))).to.deep.include([4, 7]);
     expect([points, coins.length]).to.deep.equal([0, 1]);
   });
 
-  it("returns a ball from water for a second stroke, and ends a hole after eight strokes", async () => {
+  it("puts the ball back with a penalty stroke if it lands in water, and ends a hole after eight strokes", async () => {
     expect(await shoot({ barrier: 3 }, 0.3)).to.deep.include({ phase: "splashed", strokes: 2, ball: [4.5, 8.5] });
     expect(await shoot({ barrier: 3, strokes: 6 }, 0.3)).to.include({ phase: "missed", points: 0 });
     expect(await shoot({ strokes: 7 }, 0.1)).to.include({ phase: "missed" });
@@ -92,7 +92,7 @@ describe("Putt", () => {
     expect(kinds).to.deep.equal(["grass,wall", dry, wet, dry, wet]);
   });
 
-  it("rejects other players, malformed input and too much power, and lets the player give up", async () => {
+  it("reverts for a second player, malformed input or too much shot power, and ends the game on resignation or timeout", async () => {
     const state = stateOf({});
     await expect(putt.start("0x", 2)).to.be.revertedWithCustomError(putt, "PlayersOutOfRange");
     await expect(putt.play(state, 1, "0x0001")).to.be.revertedWithCustomError(putt, "NotYourTurn");
@@ -105,7 +105,7 @@ describe("Putt", () => {
     }
   });
 
-  it("keeps the ball on the course and out of walls, within its gas [gas]", async () => {
+  it("keeps the ball on the course and out of walls in random games, and stays within the game's gas limit [gas]", async () => {
     const random = new Random(64);
     const heaviest = { used: 0n };
     await rules.play(getBytes(stateOf({})), 0n, shotOf(-2.1, 1), heaviest);
@@ -126,7 +126,7 @@ describe("Putt", () => {
     expect(MAX_MOVES * SAMPLE_CALL_GAS.Putt).to.be.below(RUN_LIMITS.gas);
   });
 
-  it("generates holes that can be sunk [gas]", async () => {
+  it("generates holes that a bot can finish within the stroke limit [gas]", async () => {
     let state = await rules.start(Uint8Array.of(7), 1n);
     while (!(await rules.outcome(state, 1n)).over) {
       state = await rules.play(

@@ -93,9 +93,9 @@ async function after(rules: RockPaperScissors, setup: string, rounds: readonly [
   return state;
 }
 
-describe("RockPaperScissors", () => {
+describe("RockPaperScissors (game rules)", () => {
   describe("start", () => {
-    it("reverts for more or fewer than two", async () => {
+    it("reverts with PlayersOutOfRange unless there are exactly two players", async () => {
       const rules = await loadFixture(deployed);
       for (const players of [0, 1, 3]) {
         await expect(rules.start("0x", players))
@@ -104,14 +104,14 @@ describe("RockPaperScissors", () => {
       }
     });
 
-    it("reverts for no round, for more than 24, and for more bytes", async () => {
+    it("reverts with IllegalSetup for zero rounds, more than 24 rounds, or a setup longer than one byte", async () => {
       const rules = await loadFixture(deployed);
       for (const setup of ["0x00", "0x19", "0xff", "0x0303"]) {
         await expect(rules.start(setup, 2)).to.be.revertedWithCustomError(ERRORS, "IllegalSetup").withArgs(setup);
       }
     });
 
-    it("begins a game of so many rounds, of three by default", async () => {
+    it("starts a game with the configured number of rounds, three by default", async () => {
       const rules = await loadFixture(deployed);
       expect(await rules.start("0x", 2)).to.equal(encode(fresh(3)));
       expect(await rules.start("0x01", 2)).to.equal(encode(fresh(1)));
@@ -119,7 +119,7 @@ describe("RockPaperScissors", () => {
     });
   });
 
-  it("lets either player resign by an empty move, and no stranger", async () => {
+  it("lets either player resign with an empty move, and reverts with NotYourTurn for a non-player", async () => {
     const rules = await loadFixture(deployed);
     const state = encode(fresh(3));
     for (const player of [0, 1]) {
@@ -130,7 +130,7 @@ describe("RockPaperScissors", () => {
       .withArgs(2, MaxUint256);
   });
 
-  it("ends before the 100 moves of the shortest life, so that nobody drags it there to have the stake back", async () => {
+  it("ends the longest game in under 100 moves, so that nobody can stall until the max game duration for a refund", async () => {
     const rules = await loadFixture(deployed);
     const draws = Array.from({ length: 24 }, (): [number, number] => [ROCK, ROCK]);
     const moves = 4 * draws.length;
@@ -150,7 +150,7 @@ describe("RockPaperScissors", () => {
     [PAPER, SCISSORS, 1],
     [ROCK, PAPER, 1],
   ] as const) {
-    it(`gives ${first} against ${second} to ${winner ?? "nobody"}`, async () => {
+    it(`decides choice ${first} against ${second} (1 rock, 2 paper, 3 scissors) with winning player: ${winner ?? "nobody"}`, async () => {
       const rules = await loadFixture(deployed);
       const state = await after(rules, "0x01", [[first, second]]);
       const expected = winner === undefined ? [5_000n, 5_000n] : winner === 0 ? [10_000n, 0n] : [0n, 10_000n];
@@ -158,7 +158,7 @@ describe("RockPaperScissors", () => {
     });
   }
 
-  it("ends as soon as the one behind cannot catch up", async () => {
+  it("ends the game as soon as the trailing player cannot catch up", async () => {
     const rules = await loadFixture(deployed);
     const one: [number, number] = [ROCK, SCISSORS];
     expect((await rules.outcome(await after(rules, "0x05", [one, one]))).over).to.equal(false);
@@ -167,7 +167,7 @@ describe("RockPaperScissors", () => {
     await expect(rules.play(state, 0, keccak256("0x"))).to.be.revertedWithCustomError(ERRORS, "GameIsOver");
   });
 
-  it("splits the pot after the last round if both won as many", async () => {
+  it("splits the pot if both players have won the same number of rounds at the end", async () => {
     const rules = await loadFixture(deployed);
     const state = await after(rules, "0x02", [
       [ROCK, SCISSORS],
@@ -177,7 +177,7 @@ describe("RockPaperScissors", () => {
   });
 
   describe("play", () => {
-    it("reverts for who has committed already, and for who does not play", async () => {
+    it("reverts with NotYourTurn if the player has already committed or is not in the game", async () => {
       const rules = await loadFixture(deployed);
       const state = await rules.play(await rules.start("0x", 2), 0, keccak256("0x"));
       await expect(rules.play(state, 0, keccak256("0x")))
@@ -193,7 +193,7 @@ describe("RockPaperScissors", () => {
       }
     });
 
-    it("reverts for a commitment of 0 or of another length", async () => {
+    it("reverts with IllegalMove for a commitment that is zero or not 32 bytes long", async () => {
       const rules = await loadFixture(deployed);
       const state = await rules.start("0x", 2);
       for (const bad of [ZeroHash, "0x01", opening(ROCK, SALT[0])]) {
@@ -203,7 +203,7 @@ describe("RockPaperScissors", () => {
       }
     });
 
-    it("reverts for an opening of another choice, salt, player or round, and for none", async () => {
+    it("reverts with IllegalMove if a reveal is malformed or does not match the committed choice, salt or round", async () => {
       const rules = await loadFixture(deployed);
       let state = await rules.start("0x", 2);
       state = await rules.play(state, 0, commitment(0, 0, ROCK, SALT[0]));
@@ -221,7 +221,7 @@ describe("RockPaperScissors", () => {
         .withArgs(late);
     });
 
-    it("reverts for a choice that is none, though it was committed to", async () => {
+    it("reverts with IllegalMove if the revealed choice is not rock, paper or scissors, even if it was committed", async () => {
       const rules = await loadFixture(deployed);
       for (const choice of [0, 4, 255]) {
         let state = await rules.play(await rules.start("0x", 2), 0, commitment(0, 0, choice, SALT[0]));
@@ -233,7 +233,7 @@ describe("RockPaperScissors", () => {
       }
     });
 
-    it("does not open a commitment that was copied", async () => {
+    it("does not let a player reveal a commitment that was copied from the opponent", async () => {
       const rules = await loadFixture(deployed);
       const copied = commitment(0, 0, ROCK, SALT[0]);
       let state = await rules.play(await rules.start("0x", 2), 0, copied);
@@ -248,7 +248,7 @@ describe("RockPaperScissors", () => {
   });
 
   describe("expire", () => {
-    it("lets who did not commit lose, whoever leads", async () => {
+    it("gives the pot to the opponent if a player does not commit in time, even if that player is ahead", async () => {
       const rules = await loadFixture(deployed);
       for (const late of [0, 1] as const) {
         const leading = await after(rules, "0x05", [late === 0 ? [ROCK, SCISSORS] : [SCISSORS, ROCK]]);
@@ -258,7 +258,7 @@ describe("RockPaperScissors", () => {
       }
     });
 
-    it("lets who did not open lose", async () => {
+    it("gives the pot to the opponent if a player does not reveal in time", async () => {
       const rules = await loadFixture(deployed);
       let state = await rules.start("0x", 2);
       for (const player of [0, 1] as const) {
@@ -270,14 +270,14 @@ describe("RockPaperScissors", () => {
       }
     });
 
-    it("splits the pot where both are late, whoever leads", async () => {
+    it("splits the pot if both players time out, even if one is ahead", async () => {
       const rules = await loadFixture(deployed);
       const state = await rules.expire(await after(rules, "0x05", [[ROCK, SCISSORS]]));
       expect(await rules.outcome(state)).to.deep.equal([true, [5_000n, 5_000n]]);
     });
   });
 
-  it("refuses states that no game comes to, in every function", async () => {
+  it("reverts with IllegalState for malformed or unreachable states in play, turn, expire and outcome", async () => {
     const rules = await loadFixture(deployed);
     const good = encode(fresh(3));
     const put = (at: number, value: number): string =>
@@ -315,7 +315,7 @@ describe("RockPaperScissors", () => {
     }
   });
 
-  it("agrees with the model in random moves, lawful and not", async () => {
+  it("matches the TypeScript reference model over random legal and illegal moves", async () => {
     const rules = await loadFixture(deployed);
     const random = new Random(20_261_121);
     const seen = { accepted: 0, rejected: 0, ended: 0, late: 0 };

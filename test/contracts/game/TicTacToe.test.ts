@@ -11,14 +11,14 @@ async function deployed(): Promise<TicTacToe> {
 
 const ERRORS = { interface: GameErrors__factory.createInterface() };
 
-describe("TicTacToe", () => {
+describe("TicTacToe (game rules)", () => {
   describe("start", () => {
     it("begins with an empty board", async () => {
       const rules = await loadFixture(deployed);
       expect(await rules.start("0x", 2)).to.equal("0x000000");
     });
 
-    it("reverts for a setup, and for more or fewer than two", async () => {
+    it("reverts for a non-empty setup, or unless there are exactly two players", async () => {
       const rules = await loadFixture(deployed);
       await expect(rules.start("0x00", 2)).to.be.revertedWithCustomError(ERRORS, "IllegalSetup").withArgs("0x00");
       for (const players of [0, 1, 3]) {
@@ -46,7 +46,7 @@ describe("TicTacToe", () => {
       await expect(rules.play(late, 0, "0x00")).to.be.revertedWithCustomError(ERRORS, "GameIsOver");
     });
 
-    it("lets either player resign by an empty move, and no stranger", async () => {
+    it("lets either player resign with an empty move, and reverts with NotYourTurn for a non-player", async () => {
       const rules = await loadFixture(deployed);
       for (const late of [0, 1] as const) {
         expect(await rules.play("0x000000", late, "0x")).to.equal(encode({ ...EMPTY, late }));
@@ -56,7 +56,7 @@ describe("TicTacToe", () => {
         .withArgs(2, 0);
     });
 
-    it("reverts out of turn", async () => {
+    it("reverts with NotYourTurn for a move out of turn", async () => {
       const rules = await loadFixture(deployed);
       for (const player of [1n, 2n, (1n << 256n) - 1n]) {
         await expect(rules.play("0x000000", player, "0x00"))
@@ -65,7 +65,7 @@ describe("TicTacToe", () => {
       }
     });
 
-    it("reverts for a cell that is taken or is none, and for any other number of bytes", async () => {
+    it("reverts with IllegalMove if the cell is taken or off the board, or the move is longer than one byte", async () => {
       const rules = await loadFixture(deployed);
       const state = await rules.play("0x000000", 0, "0x04");
       for (const bad of ["0x04", "0x09", "0xff", "0x0004", `0x${"00".repeat(32)}`]) {
@@ -75,7 +75,7 @@ describe("TicTacToe", () => {
       }
     });
 
-    it("reverts for a state that no game comes to", async () => {
+    it("reverts with IllegalState for a malformed or unreachable board", async () => {
       const rules = await loadFixture(deployed);
       // Wrong length; a cell taken twice; out of turn; both late; two lines; a move after a line; late after a line.
       for (const bad of ["0x", "0x0000", "0x00000000", "0x000201", "0x000200", "0x0c0000", "0x007007", "0x003807"]) {
@@ -86,7 +86,7 @@ describe("TicTacToe", () => {
     });
   });
 
-  it("plays a game to its end", async () => {
+  it("alternates turns through a full game, and splits the pot after a draw", async () => {
     const rules = await loadFixture(deployed);
     let state = await rules.start("0x", 2);
     let position = EMPTY;
@@ -105,7 +105,7 @@ describe("TicTacToe", () => {
     ["first", [0, 3, 1, 4, 2], [10_000n, 0n]],
     ["second", [0, 3, 1, 4, 8, 5], [0n, 10_000n]],
   ] as const) {
-    it(`gives the pot to the ${title} player for a line`, async () => {
+    it(`gives the pot to the ${title} player for three in a row`, async () => {
       const rules = await loadFixture(deployed);
       let state = await rules.start("0x", 2);
       for (const [turn, cell] of cells.entries()) state = await rules.play(state, turn % 2, toBeHex(cell, 1));
@@ -114,7 +114,7 @@ describe("TicTacToe", () => {
     });
   }
 
-  it("gives the pot to the other where a player is late", async () => {
+  it("gives the pot to the opponent if a player times out", async () => {
     const rules = await loadFixture(deployed);
     const first = await rules.expire("0x000000");
     expect(await rules.outcome(first)).to.deep.equal([true, [0n, 10_000n]]);

@@ -11,8 +11,8 @@ import { Bout, deployChannels, deposit, newChannel } from "../../support/contrac
 
 const ROUNDS = 5;
 
-describe("The gas that a game names for its calls", () => {
-  it("is 10,000 to 1,000,000", async () => {
+describe("Per-game gas limit for calls to the rules (callGas)", () => {
+  it("reverts registration with CallGasOutOfRange below 10,000 or above 1,000,000", async () => {
     const { registry, rules } = await loadFixture(deployGames);
     const register = async (callGas: number) => registry.registerGame(await rules.getAddress(), 0, callGas, "", 0);
     for (const callGas of [9_999, 1_000_001]) {
@@ -24,7 +24,7 @@ describe("The gas that a game names for its calls", () => {
     expect((await registry.gameOf(2)).callGas).to.equal(10_000);
   });
 
-  it("is exactly what a call gets on chain", async () => {
+  it("gives an on-chain call to the rules exactly the registered gas, so that one gas less makes it fail", async () => {
     const fixture = await loadFixture(deployGames);
     const { registry, engine, rules, alice, bob } = fixture;
     const { address, gas } = await deployFurnace(ROUNDS);
@@ -44,7 +44,7 @@ describe("The gas that a game names for its calls", () => {
     expect((await engine.sessionOf(session)).endedAt).to.equal(0);
   });
 
-  it("is a term of a channel, which cannot name another", async () => {
+  it("reverts a state channel deposit with WrongCallGas if the channel's value differs from the game's", async () => {
     const fixture = await loadFixture(deployChannels);
     await expect(deposit(fixture, await newChannel(fixture, { callGas: 999_999n }), 0))
       .to.be.revertedWithCustomError(fixture.channels, "WrongCallGas")
@@ -54,7 +54,7 @@ describe("The gas that a game names for its calls", () => {
   for (const missing of [0, 1]) {
     const result = missing === 0 ? "suffices to the last unit" : "is one unit short, and the game ends";
 
-    it(`in a channel ${result}`, async () => {
+    it(`applies to a state channel dispute, where the registered gas ${result}`, async () => {
       const fixture = await loadFixture(deployChannels);
       const { address, gas } = await deployFurnace(ROUNDS);
       await fixture.registry.registerGame(address, 0, gas - missing, "", 0);
@@ -67,7 +67,7 @@ describe("The gas that a game names for its calls", () => {
       else await expect(move).to.be.revertedWithCustomError(fixture.channels, "NothingToPlay").withArgs(bout.id);
     });
 
-    it(`on layer 2 ${result}`, async () => {
+    it(`applies to a settlement on the rollup, where the registered gas ${result}`, async () => {
       const { address, gas } = await deployFurnace(ROUNDS);
       const layer2 = await furnaceScene(address, gas - missing);
       const { rollup, prover } = layer2.fixture;

@@ -55,8 +55,8 @@ async function played() {
   return { ...fixture, bankOf, quests, terms, opening, running, seatOf, lost: seatOf(0), won: seatOf(1) };
 }
 
-describe("a finished session of layer 2", () => {
-  it("counts for quests that were defined by its end, once, and as a win for its winner alone", async () => {
+describe("GameQuests: games finished on the rollup", () => {
+  it("counts a recorded game once, only for quests defined by the time it ended, and as a win only for its winner", async () => {
     const { bankOf, quests, assets, sword, terms, opening, lost, won } = await load(played);
     await bankOf.finalize();
     const by = ({ key }: typeof bob) => quests.connect(new ethers.Wallet(key, ethers.provider));
@@ -82,7 +82,7 @@ describe("a finished session of layer 2", () => {
       .withArgs(opening, bob.address);
   });
 
-  it("counts a seat for one owner, though its account changes hands", async () => {
+  it("reverts with SessionNotCounted if a recorded seat is recorded again for the rollup account's new owner", async () => {
     const { bankOf, quests, opening, seatOf, won } = await load(played);
     const newOwner = somebody(2).address;
     await bankOf.post([bob.key, { kind: "ChangeOwner", account: 3, to: bytesOf(newOwner) }, 1n]);
@@ -94,7 +94,7 @@ describe("a finished session of layer 2", () => {
       .withArgs(opening, newOwner);
   });
 
-  it("is not recorded before it is final, while it runs, or for another seat", async () => {
+  it("reverts if the game's batch is not final, the game is still running, or the proof is for another seat", async () => {
     const { bankOf, quests, rollup, running, lost, won } = await load(played);
     await expect(quests.recordLayer2Session(won)).to.be.revertedWithCustomError(rollup, "BatchNotFinal");
     await bankOf.finalize();
@@ -110,7 +110,7 @@ describe("a finished session of layer 2", () => {
     }
   });
 
-  it("is not paid again after a freeze", async () => {
+  it("does not let the escape hatch pay out a finished game again after the rollup is frozen", async () => {
     const { bankOf, bank, lost, won } = await load(played);
     const batch = await bankOf.freeze();
     await expect(

@@ -108,7 +108,7 @@ function onLayer2(state: string, seconds: number): readonly bigint[] {
   return [2, 4].map((index) => ledger.leaf(index)).flatMap((leaf) => (leaf?.kind === "Balance" ? [leaf.amount] : []));
 }
 
-describe("A game that its players leave, in the engine, in a channel and on layer 2", () => {
+describe("Abandoned games settle the same way in GameEngine, in a state channel and on the rollup", () => {
   const returned = [STAKE, STAKE];
   const won = [2n * STAKE, 0n];
   for (const [title, state, payouts] of [
@@ -120,7 +120,7 @@ describe("A game that its players leave, in the engine, in a channel and on laye
     ["pays the winner of a missed move", scripted("nothing", "finish", WIN), won],
     ["pays the winner of a finished game", scripted("finish", "revert", WIN), won],
   ] as const) {
-    it(`${title}, before the end of its life and after it`, async () => {
+    it(`${title}, both before and after the max game duration`, async () => {
       for (const seconds of [2 * TIMES.moveSeconds, 2 * TIMES.lifeSeconds]) {
         const paid = [await inEngine(state, seconds), await inChannel(state, seconds), onLayer2(state, seconds)];
         expect(paid, `after ${seconds} s`).to.deep.equal([payouts, payouts, payouts]);

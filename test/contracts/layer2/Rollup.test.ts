@@ -9,7 +9,7 @@ const ALICE = player(0);
 const BURNED = "0x000000000000000000000000000000000000dEaD";
 
 describe("Rollup", () => {
-  it("takes a true batch, and rolls back a false one that is proven, with its poster's bond", async () => {
+  it("accepts a valid batch, and on a fraud proof rolls back an invalid one and slashes its poster's bond", async () => {
     const { layer2, ...fixture } = await loadPlayed();
     const { rollup, sequencer, prover } = fixture;
     const first = layer2.batches[1]!;
@@ -41,7 +41,7 @@ describe("Rollup", () => {
     expect(await ethers.provider.getBalance(rollup)).to.equal(PARAMS.bond);
   });
 
-  it("gives the state of a batch once it is final, and refuses to prove a true segment", async () => {
+  it("returns a batch's state only once it is final, and reverts a fraud proof against a valid segment", async () => {
     const { layer2, ...fixture } = await loadPlayed();
     const { rollup, prover } = fixture;
     const posted = layer2.batches[1]!;

@@ -98,8 +98,8 @@ async function rollBack(layer2: Layer2, posted: PostedBatch): Promise<void> {
   await layer2.fixture.rollup.connect(layer2.fixture.sequencer).payBond({ value: PARAMS.bond });
 }
 
-describe("The work clock", () => {
-  it("saves up an hour, and then admits a second of work each second [ROLLUP-9]", async () => {
+describe("Rollup: batch rate limit on execution work", () => {
+  it("accumulates at most one hour of allowance, then accepts one second of execution work per second [ROLLUP-9]", async () => {
     const { rollup, layer2, now } = await idle();
     const rejects = (at: bigint, work: bigint) =>
       expect(claim(layer2, at, { work }))
@@ -112,13 +112,13 @@ describe("The work clock", () => {
     expect((await rollup.rateLimitState()).busyUntil).to.equal((now + 2n) * MICROS);
   });
 
-  it("saves up no more than half the challenge window", async () => {
+  it("caps the accumulated allowance at half of the challenge period", async () => {
     const fixture = await deployRollupFrom(await ethers.getSigners(), { ...TERMS, challengeSeconds: 20n });
     const { batch } = await new Layer2(fixture).run([segmentOf(0)]);
     expect((await fixture.rollup.rateLimitState()).busyUntil).to.equal((batch.postedAt - 10n) * MICROS + 101_750n);
   });
 
-  it("refuses counters that fall, or that are at their ends", async () => {
+  it("reverts if a batch lowers its work or leaf counter, or raises either close to its integer maximum", async () => {
     const { rollup, layer2, now } = await idle();
     await claim(layer2, now, { work: 5n, leaves: 2 });
     await expect(claim(layer2, now + 1n, { work: -1n }))
@@ -137,7 +137,7 @@ describe("The work clock", () => {
     );
   });
 
-  it("charges every blob, also those without a segment", async () => {
+  it("charges the rate limit for every blob of a batch, including blobs that hold no segment", async () => {
     const { rollup, wallet, layer2, now } = await idle();
     await time.setNextBlockTimestamp(now);
     await rollup
@@ -146,7 +146,7 @@ describe("The work clock", () => {
     expect((await rollup.rateLimitState()).busyUntil).to.equal((now - HOUR) * MICROS + 161_750n);
   });
 
-  it("admits 128 due timeouts of the heaviest game 13 seconds after it was drained, and no batch without them [ROLLUP-10]", async () => {
+  it("accepts 128 overdue forced timeouts of max gas 13 seconds after the allowance ran out, and reverts a batch that skips any [ROLLUP-10]", async () => {
     const { rollup, stranger, layer2 } = await idle();
     await layer2.launch();
     // All in one block, so that they are due in the same second.
@@ -174,7 +174,7 @@ describe("The work clock", () => {
     await claim(layer2, drained + 13n, all);
   });
 
-  it("never falls, however many batches are rolled back [ROLLUP-9]", async () => {
+  it("does not refund the charged work when invalid batches are rolled back repeatedly [ROLLUP-9]", async () => {
     const { rollup, sequencer, layer2, now } = await idle();
     await setBalance(await sequencer.getAddress(), 2_000n * PARAMS.bond);
     await rollBack(layer2, await claim(layer2, now, { work: HOUR_OF_WORK }));
@@ -185,7 +185,7 @@ describe("The work clock", () => {
     }
   });
 
-  it("has no rate of zero", async () => {
+  it("reverts deployment with ZeroRate if any of the rate limit's parameters is zero", async () => {
     const fixture = await loadFixture(deployIdle);
     const { rollup, manager, gateway, verifier, calldataSegments, blobSegments } = fixture;
     expect(await rollup.workRates()).to.deep.equal(Object.values(RATES));
@@ -197,7 +197,7 @@ describe("The work clock", () => {
     }
   });
 
-  it("agrees with its twin near the ends of both clocks", async () => {
+  it("matches the TypeScript rate limiter for random batches close to the work and leaf limits", async () => {
     const { rollup, layer2, now: first } = await idle();
     await claim(layer2, first, { work: HOUR_OF_WORK, leaves: WEEK_OF_LEAVES });
     const random = new Random(5);
@@ -220,7 +220,7 @@ describe("The work clock", () => {
   });
 });
 
-describe("The cost of posting", () => {
+describe("Rollup: recorded gas cost of posting batches", () => {
   const GWEI = 10n ** 9n;
 
   /** Wei that a posting is counted with; never more than its sender has paid. */
@@ -232,7 +232,7 @@ describe("The cost of posting", () => {
     return cost;
   }
 
-  it("is never above the receipt's, by calldata and by blobs, also where a rollback makes a batch cheaper", async () => {
+  it("never exceeds the transaction fee actually paid, for calldata and blob batches, also after a rollback", async () => {
     const { rollup, wallet, layer2 } = await idle();
     const price = { maxFeePerGas: 2n * GWEI, maxPriorityFeePerGas: 2n * GWEI };
     const zeros = `0x1770${"00".repeat(6_000)}`;
@@ -254,7 +254,7 @@ describe("The cost of posting", () => {
     }
   });
 
-  it("counts a gas price up to 10 gwei: a poster who builds blocks pays any price to itself", async () => {
+  it("caps the gas price at 10 gwei, so that a poster who builds blocks cannot inflate the cost", async () => {
     const { rollup, sequencer, layer2 } = await idle();
     const send = async () =>
       rollup.connect(sequencer).postBatch(await claimOn(layer2), IDLE, { gasPrice: 99n * GWEI, gasLimit: 1_000_000n });
@@ -262,8 +262,8 @@ describe("The cost of posting", () => {
   });
 });
 
-describe("The growth clock", () => {
-  it("saves up a week, and then admits two leaves a second, and two more for each entry [ROLLUP-10]", async () => {
+describe("Rollup: rate limit on new state tree leaves", () => {
+  it("accumulates a week of allowance, then accepts two new leaves per second plus two per L1 queue entry [ROLLUP-10]", async () => {
     const { rollup, wallet, layer2, now } = await idle();
     const rejects = (at: bigint, more: { leaves: number; entries?: number }, beyond: bigint) =>
       expect(claim(layer2, at, more))
@@ -286,7 +286,7 @@ describe("The growth clock", () => {
     await expect(posting).to.be.revertedWithCustomError(rollup, "LeafRateLimitExceeded");
   });
 
-  it("returns the leaves that a false batch claimed", async () => {
+  it("restores the leaf allowance that an invalid batch used when the batch is rolled back", async () => {
     const { rollup, layer2, now } = await idle();
     await rollBack(layer2, await claim(layer2, now, { leaves: WEEK_OF_LEAVES }));
     await claim(layer2, (await layer2.now()) + 1n, { leaves: WEEK_OF_LEAVES });
@@ -294,7 +294,7 @@ describe("The growth clock", () => {
   });
 });
 
-describe("The work in a state", () => {
+describe("Rollup: work counter in the L2 state", () => {
   const CALL_GAS = 50_000;
   const running = async (): Promise<Layer2> => furnaceScene((await deployFurnace(1)).address, CALL_GAS);
 
@@ -315,7 +315,7 @@ describe("The work in a state", () => {
     expect(after.busyUntil - (posted.batch.postedAt - HOUR) * MICROS).to.equal(micros);
   }
 
-  it("grows by all gas of each call, also if a forced transaction is refused, and by no gas without a call", async () => {
+  it("adds the full gas limit for each call to the game rules, even a rejected one, and no call gas if the rules are not called", async () => {
     const layer2 = await running();
     const ofSettlement = ENTRY_WORK + workOfTransaction("SessionSettle");
     await expectCharge(layer2, await forceSettlement(layer2), RESULT.RulesRejected, ofSettlement + CALL_GAS);
@@ -328,7 +328,7 @@ describe("The work in a state", () => {
     await expectCharge(layer2, timeout, RESULT.Applied, workOfTransaction("SessionTimeout") + 2 * CALL_GAS);
   });
 
-  it("is proven false by the segment that claims one less", async () => {
+  it("lets a fraud proof roll back a batch whose segment understates the work by one", async () => {
     const layer2 = await running();
     const before = layer2.ledger.work;
     const draft = await layer2.draft(moving(layer2, 2, 1), { callRules });

@@ -34,8 +34,8 @@ const AT = 64;
 const random = new Random(7);
 const segment = (length: number) => ({ body: random.bytes(length), claimed: random.bytes(32) });
 
-describe("the segments of blobs", () => {
-  it("come back as they were, 64 to a blob", () => {
+describe("encodeBlobs and decodeBlobs", () => {
+  it("round-trip batch segments, with 64 segments per blob", () => {
     const segments = [0, 1, 28, 29, 30, MAX_BLOB_BODY, ...Array.from({ length: 59 }, (_, i) => 31 * i)].map(segment);
     const blobs = encodeBlobs(segments);
     expect(blobs.map(({ length }) => length)).to.deep.equal([BLOB_BYTES, BLOB_BYTES]);
@@ -44,7 +44,7 @@ describe("the segments of blobs", () => {
     expect(decodeBlobs(blobs, 65, last)).to.deep.equal(expected);
   });
 
-  it("have one reading, whatever the bytes: neither a highest byte nor what is behind a body counts", () => {
+  it("ignore the top byte of each field element and the padding after a segment's body when decoding", () => {
     const segments = [segment(40), segment(50)];
     const [blob] = encodeBlobs(segments);
     const noisy = blob!.slice();
@@ -53,7 +53,7 @@ describe("the segments of blobs", () => {
     expect(decodeBlobs([noisy], 2, segments[1]!.claimed)).to.deep.equal(segments);
   });
 
-  it("have no body where its length is beyond the slot", () => {
+  it("decode a segment as empty if its declared length exceeds its slot in the blob", () => {
     const [blob] = encodeBlobs([segment(40)]);
     const length = MAX_BLOB_BODY + 1;
     blob!.set([length >> 8, length & 255], 1);
@@ -61,13 +61,13 @@ describe("the segments of blobs", () => {
     expect(decodeBlobs([blob!], 1, last)).to.deep.equal([{ body: new Uint8Array(), claimed: last }]);
   });
 
-  it("are refused where there is none, or one too long", () => {
+  it("throw RangeError when encoding no segments or a segment that is too long", () => {
     expect(() => encodeBlobs([])).to.throw(RangeError);
     expect(() => encodeBlobs([segment(MAX_BLOB_BODY + 1)])).to.throw(RangeError);
   });
 });
 
-describe("Rollup by blobs", () => {
+describe("Rollup: batches posted in blobs", () => {
   let kzg: BlobKzg;
   let fixture: RollupFixture;
   let layer2: Layer2;
@@ -112,7 +112,7 @@ describe("Rollup by blobs", () => {
       encoded(of),
     );
 
-  it("refuses no blob, no segment, and more than 64 to a blob", async () => {
+  it("reverts with SegmentsOutOfRange for no blobs, no segments or more than 64 segments per blob", async () => {
     const { rollup, sequencer } = fixture;
     const draft = await layer2.draft([Uint8Array.of(0)]);
     const claim = layer2.claimOf(draft);
@@ -158,13 +158,13 @@ describe("Rollup by blobs", () => {
     }
   });
 
-  it("finds a batch as the blobs say it", () => {
+  it("posts blobs from which decodeBlobs recovers every segment of the batch", () => {
     const last = getBytes(posted.segments.at(-1)!.claimed);
     const read = decodeBlobs(posted.blobs, posted.segments.length, last);
     expect(read).to.deep.equal(posted.segments.map(({ body, claimed }) => ({ body, claimed })));
   });
 
-  it("opens a segment of its blobs, and nothing that is not there", async () => {
+  it("returns a segment given valid KZG proofs, and reverts if the blob hashes, previous state or field elements are wrong", async () => {
     const [body, claimed] = await open(opening);
     expect([body, claimed]).to.deep.equal([hexlify(posted.segments[AT]!.body), hexlify(posted.segments[AT]!.claimed)]);
 
@@ -193,7 +193,7 @@ describe("Rollup by blobs", () => {
       .withArgs(AT - 2, 0);
   });
 
-  it("opens the only segment of a blob without one before it, and no body where its length is beyond the slot", async () => {
+  it("reads a batch's only segment without a preceding one, and returns an empty body if its length exceeds the slot", async () => {
     const [blob] = encodeBlobs([segment(40)]);
     const length = MAX_BLOB_BODY + 1;
     blob!.set([length >> 8, length & 255], 1);
@@ -204,7 +204,7 @@ describe("Rollup by blobs", () => {
     expect([...found]).to.deep.equal(["0x", last]);
   });
 
-  it("requires exactly the elements that a body reaches into, up to a whole slot", async () => {
+  it("reverts with WrongElementCount unless a segment's proof covers every field element that its body occupies", async () => {
     const { blobSegments } = fixture;
     // Two elements hold the head and 28 bytes of the body.
     const openWithTwo = (shown: ReturnType<typeof segment>) => {
@@ -229,7 +229,7 @@ describe("Rollup by blobs", () => {
     }
   });
 
-  it("opens neither too few elements nor more than a slot has", async () => {
+  it("reverts with WrongElementCount if a segment's proof has too few or too many field elements, or truncated KZG data", async () => {
     const { blobSegments } = fixture;
     const { shown } = opening;
     const part = (count: number) => ({
@@ -252,7 +252,7 @@ describe("Rollup by blobs", () => {
     await rejected({ ...shown, commitment: shown.commitment.slice(1) }, 0, 1);
   });
 
-  it("rolls back a false batch, shown from its blobs", async () => {
+  it("rolls back an invalid batch on a fraud proof that reads the segment from the blobs", async () => {
     const { rollup, sequencer, prover } = fixture;
     const proof = { ...layer2.proofOf(posted, AT, await prover.getAddress()), opening: encoded(opening) };
     await commit(fixture, posted, AT);

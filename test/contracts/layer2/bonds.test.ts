@@ -6,8 +6,8 @@ import { deploy } from "../../support/contracts/crosschain";
 import { DAY, IDLE, Layer2, PARAMS, claimOn, commit, loadPlayed } from "../../support/layer2/rollup";
 import { createOtherChain } from "../../support/contracts/otherChain";
 
-describe("bonds of posters", () => {
-  it("are exactly the bond, and paid once", async () => {
+describe("Rollup: sequencer bonds", () => {
+  it("reverts payBond with WrongBond unless the exact bond is sent by an account that has not paid yet", async () => {
     const { rollup, stranger, sequencer } = await loadPlayed();
     for (const value of [0n, PARAMS.bond - 1n, PARAMS.bond + 1n]) {
       await expect(rollup.connect(stranger).payBond({ value }))
@@ -26,7 +26,7 @@ describe("bonds of posters", () => {
     expect([...(await rollup.posterOf(stranger))]).to.deep.equal([PARAMS.bond, 0n, false]);
   });
 
-  it("are free a challenge window after their poster has stopped, not before [ROLLUP-6]", async () => {
+  it("allows withdrawBond only one challenge period after the poster calls announceLeaving [ROLLUP-6]", async () => {
     const { rollup, sequencer, stranger, layer2 } = await loadPlayed();
     const account = await sequencer.getAddress();
     await expect(rollup.connect(stranger).withdrawBond(stranger))
@@ -64,7 +64,7 @@ describe("bonds of posters", () => {
     await layer2.run([Uint8Array.of(0)]);
   });
 
-  it("are gone where they were slashed while leaving, and a new one has to be announced anew", async () => {
+  it("lets a poster slashed while leaving withdraw nothing, and requires announceLeaving again for a new bond", async () => {
     const played = await loadPlayed();
     const { rollup, sequencer, prover, layer2 } = played;
     const account = await sequencer.getAddress();
@@ -85,7 +85,7 @@ describe("bonds of posters", () => {
     await expect(rollup.connect(sequencer).postBatch(await claimOn(layer2), IDLE)).to.emit(rollup, "BatchPosted");
   });
 
-  it("are paid out once, though their receiver calls again, and stay where it refuses", async () => {
+  it("pays a bond only once if the receiver reenters withdrawBond, and reverts if the receiver rejects the payment", async () => {
     const { rollup } = await loadPlayed();
     const poster = await deploy<OperatorMock>("OperatorMock");
     const account = await poster.getAddress();
@@ -106,14 +106,14 @@ describe("bonds of posters", () => {
     expect(await poster.reacted()).to.equal(false);
   });
 
-  it("are admitted by the administration alone, as sequencers", async () => {
+  it("reverts setSequencer with AccessManagedUnauthorized for an account without the role", async () => {
     const { rollup, stranger } = await loadPlayed();
     await expect(rollup.connect(stranger).setSequencer(stranger, true))
       .to.be.revertedWithCustomError(rollup, "AccessManagedUnauthorized")
       .withArgs(await stranger.getAddress());
   });
 
-  it("are above zero, with windows in which a proof can be included: a day where money is real", async () => {
+  it("reverts deployment with a zero bond or period, or with a challenge period under a day on a public chain", async () => {
     const { rollup, manager, gateway, verifier, calldataSegments, blobSegments } = await loadPlayed();
     const parts = await Promise.all(
       [manager, gateway, verifier, calldataSegments, blobSegments].map((each) => each.getAddress()),

@@ -39,10 +39,10 @@ const TYPES = {
 const digestOf = ({ domain }: Pick<Played, "domain">, batchHash: string, number: bigint, epoch = 1n): string =>
   TypedDataEncoder.hash(domain, TYPES, { batchHash, number, epoch });
 
-describe("certificates", () => {
+describe("Rollup: batch certificates", () => {
   const digest = (played: Played, posted: PostedBatch) => digestOf(played, posted.hash, posted.batch.number);
 
-  it("are EIP-712 over the rollup's domain", async () => {
+  it("computes the certificate digest as EIP-712 typed data in the rollup's domain", async () => {
     const played = await loadPlayed();
     const { rollup, layer2, domain } = played;
     const posted = layer2.batches[0]!;
@@ -50,7 +50,7 @@ describe("certificates", () => {
     expect(await rollup.certificateDigest(posted.hash, 1, 1)).to.equal(digest(played, posted));
   });
 
-  it("confirm a batch by a quorum of the gateway's epoch, and shorten no window", async () => {
+  it("marks a batch as certified when a validator quorum signs it, without making the batch final", async () => {
     const played = await loadPlayed();
     const { rollup, layer2, wallets, stranger } = played;
     const posted = layer2.batches[0]!;
@@ -62,7 +62,7 @@ describe("certificates", () => {
     await expect(rollup.finalState(posted.batch)).to.be.revertedWithCustomError(rollup, "BatchNotFinal");
   });
 
-  it("need exactly two thirds, of members who signed, in order", async () => {
+  it("requires exactly a quorum of signatures that match the signer bitmap, without duplicates", async () => {
     const played = await loadPlayed();
     const { rollup, layer2, wallets, gateway } = played;
     const posted = layer2.batches[0]!;
@@ -91,13 +91,13 @@ describe("certificates", () => {
     await expect(certify(of(0b1011n))).to.emit(rollup, "BatchCertified");
   });
 
-  it("need four of five members: two thirds are rounded up", async () => {
+  it("accepts a certificate signed by four of five validators (two thirds, rounded up)", async () => {
     const { rollup, wallets, domain, posted, epoch } = await loadFixture(deployCertified);
     const { signers, signatures } = signBits(wallets, 0b11110n, digestOf({ domain }, posted.hash, 1n, epoch));
     await expect(rollup.certify(posted.batch, epoch, signers, signatures)).to.emit(rollup, "BatchCertified");
   });
 
-  it("revert with EpochNotAccountable if the signer set has a slashed key, even one that did not sign [VAL-16]", async () => {
+  it("reverts with EpochNotAccountable if the signer set has a slashed key, even one that did not sign [VAL-16]", async () => {
     const { rollup, registry, statementSlashing, wallets, domain, posted } = await loadFixture(deployCertified);
     const remaining = wallets.slice(0, 4);
     const certify = (epoch: bigint, set: readonly Wallet[]) => {
@@ -111,7 +111,7 @@ describe("certificates", () => {
     await expect(certify(2n, remaining)).to.emit(rollup, "BatchCertified");
   });
 
-  it("revert with EpochNotAccountable if the gateway has no registry [VAL-16]", async () => {
+  it("reverts with EpochNotAccountable if the gateway has no validator registry [VAL-16]", async () => {
     const fixture = await deployRollupFrom(await ethers.getSigners(), PARAMS, undefined, await deployGateway());
     const { rollup, wallets } = fixture;
     const posted = await new Layer2(fixture).run(EMPTY);
@@ -121,7 +121,7 @@ describe("certificates", () => {
       .withArgs(1);
   });
 
-  it("are for one batch, one number, one epoch", async () => {
+  it("reverts with InvalidSignature if the signatures are for another batch hash, batch number or epoch", async () => {
     const played = await loadPlayed();
     const { rollup, layer2, wallets, gateway } = played;
     const posted = layer2.batches[0]!;
@@ -139,7 +139,7 @@ describe("certificates", () => {
     }
   });
 
-  it("are of an epoch that is valid, and of a batch that is there", async () => {
+  it("reverts with CertificateFromOldEpoch for an unknown or expired epoch, and with NotCanonical for an unposted batch", async () => {
     const played = await loadPlayed();
     const { rollup, layer2, wallets, gateway } = played;
     const posted = layer2.batches[0]!;
@@ -192,7 +192,7 @@ async function loadCertified(): Promise<Certified> {
   return { ...fixture, layer2: await fixture.layer2.copy() };
 }
 
-describe("slashing of certifiers", () => {
+describe("CertificateSlashing", () => {
   async function prove(fixture: Certified, posted = fixture.posted) {
     const { rollup, layer2, prover } = fixture;
     await commit(fixture, posted, 0);
@@ -205,7 +205,7 @@ describe("slashing of certifiers", () => {
     await rollup.connect(sequencer).payBond({ value: PARAMS.bond });
   }
 
-  it("takes the deposit behind each key that certified what is proven false, once", async () => {
+  it("slashes each validator that certified an invalid batch exactly once, and only after the fraud proof", async () => {
     const fixture = await loadFixture(deployCertified);
     const { registry, slashing, posted, members, epoch, stranger } = fixture;
     const signed = members.map(({ key, address }) => {
@@ -240,7 +240,7 @@ describe("slashing of certifiers", () => {
       .to.be.revertedWithCustomError(fixture.slashing, "BatchNotProvenInvalid")
       .withArgs(posted.hash);
 
-  it("slashes the signer of any descendant of an invalid batch, once that is proven [ROLLUP-13]", async () => {
+  it("slashes a validator that certified any descendant of an invalid batch, after the fraud proof [ROLLUP-13]", async () => {
     const fixture = await loadCertified();
     const { layer2, above } = fixture;
     const descendants = [above, await layer2.run(EMPTY), await layer2.run(EMPTY)];
@@ -249,7 +249,7 @@ describe("slashing of certifiers", () => {
     for (const [member, posted] of descendants.entries()) await expectSlashed(fixture, posted, member);
   });
 
-  it("tells a rolled-back batch from the valid one that reuses its number [ROLLUP-13]", async () => {
+  it("slashes the signers of rolled-back batches, but not of valid batches that reuse their numbers [ROLLUP-13]", async () => {
     const fixture = await loadCertified();
     const { layer2, posted, above } = fixture;
     await prove(fixture);
@@ -259,7 +259,7 @@ describe("slashing of certifiers", () => {
     await expectSlashed(fixture, above, 1);
   });
 
-  it("slashes for each of several invalid batches only what its proof rolled back [ROLLUP-13]", async () => {
+  it("slashes only for the batches rolled back so far when several invalid batches are proven one at a time [ROLLUP-13]", async () => {
     const fixture = await loadCertified();
     const { layer2, above } = fixture;
     const second = await layer2.post(Layer2.lie(await layer2.draft(EMPTY), 0));
@@ -272,7 +272,7 @@ describe("slashing of certifiers", () => {
     await expectSlashed(fixture, last, 2);
   });
 
-  it("slashes the signer of a batch that was never posted, whatever its parent [ROLLUP-13]", async () => {
+  it("slashes a validator that certified a batch that was never posted, whatever its parent [ROLLUP-13]", async () => {
     const fixture = await loadCertified();
     const { beginning, posted, above } = fixture;
     const invent = (change: Partial<BatchStruct>) => {
@@ -285,7 +285,7 @@ describe("slashing of certifiers", () => {
     await expectSlashed(fixture, invent({ parent: posted.hash, time: 1n }), 2);
   });
 
-  it("spares the signers of batches that a freeze discarded, but not of those rolled back before [ROLLUP-13]", async () => {
+  it("does not slash the signers of batches that a freeze discarded, but slashes those of batches rolled back earlier [ROLLUP-13]", async () => {
     const fixture = await loadCertified();
     const { rollup, layer2, posted, above } = fixture;
     const third = await layer2.run(EMPTY);
@@ -303,7 +303,7 @@ describe("slashing of certifiers", () => {
     for (const [member, stale] of [posted, above, third, fourth].entries()) await expectSlashed(fixture, stale, member);
   });
 
-  it("slashes the signers of descendants when the fraud proof itself freezes the rollup [ROLLUP-13]", async () => {
+  it("slashes the signers of an invalid batch's descendants when the fraud proof also freezes the rollup [ROLLUP-13]", async () => {
     const fixture = await loadCertified();
     const { rollup, layer2, posted } = fixture;
     await prove(fixture);
@@ -318,7 +318,7 @@ describe("slashing of certifiers", () => {
     await expectSlashed(fixture, descendant, 0);
   });
 
-  it("refuses a signature that is none, of nobody, or of an epoch that the signer was not in", async () => {
+  it("reverts if the signature is malformed, or its signer is unregistered or not in the epoch's signer set", async () => {
     const fixture = await loadFixture(deployCertified);
     const { slashing, posted, members, others, epoch, registry } = fixture;
     await prove(fixture);

@@ -67,8 +67,8 @@ async function expectCovered(layer2: Layer2, transaction: Uint8Array, rules: typ
   expect(booked).to.be.at.least(2n * (work / gasPerMicro + segmentMicros + partOfBatch));
 }
 
-describe("The time that the L1 queue books at the rates of a deployment", () => {
-  it("is at least 42,518 microseconds for an entry that calls no rules", async () => {
+describe("L1Queue: processing time reserved per entry at the default rates", () => {
+  it("reserves at least 42,518 microseconds for a deposit, which does not call game rules", async () => {
     const layer2 = new Layer2(await loadFixture(deployRollup));
     const { rollup } = layer2.fixture;
     expect(await rollup.workRates()).to.deep.equal(Object.values(WORK_RATES));
@@ -77,13 +77,13 @@ describe("The time that the L1 queue books at the rates of a deployment", () => 
   });
 
   for (const kind of ["SessionSettle", "SessionTimeout"] as const) {
-    it(`covers twice the charge of a forced ${kind} that pays eight seats`, async () => {
+    it(`reserves at least twice the rate limit's charge for a forced ${kind} that pays eight players`, async () => {
       const layer2 = await openTable(MAX_PLAYERS);
       await expectCovered(layer2, encodeTransaction({ kind, session: SESSION }), callRules);
     });
   }
 
-  it("covers twice the charge of a forced SessionJoin that refunds eight seats because the game does not start", async () => {
+  it("reserves at least twice the rate limit's charge for a forced SessionJoin that fails to start the game and refunds eight players", async () => {
     const layer2 = await openTable(LAST);
     await expectCovered(layer2, joining(layer2, LAST), () => undefined);
   });

@@ -15,8 +15,8 @@ import { NO_HALT } from "../../../protocol/layer2/transition/gameClock";
 const SEEDS = [7, 11, 13];
 const SEGMENTS = 40;
 
-describe("the ledger in Solidity and in TypeScript", () => {
-  it("executes what is generated to the same state, with the same results [ROLLUP-2] [WORK-1]", async () => {
+describe("L2 ledger: equivalence of the Solidity and TypeScript implementations", () => {
+  it("produces the same state and result codes in both for randomly generated segments [ROLLUP-2] [WORK-1]", async () => {
     const twins = await loadFixture(Twins.deploy);
     const seen = new Map<number, number>();
     const reachedVariants = new Set<string>();
@@ -48,7 +48,7 @@ describe("the ledger in Solidity and in TypeScript", () => {
   });
 
   // Found by `npm run fuzz -- ledger`: TypeScript accepted the zero address as the owner.
-  it("lets nobody act for an account of the zero address, not even a forced transaction in its name", async () => {
+  it("returns NotAuthorized in both for a forced withdrawal from an account that the zero address owns", async () => {
     const twins = await loadFixture(Twins.deploy);
     const ledger = new Ledger(crypto);
     const nobody = new Uint8Array(20);

@@ -73,8 +73,8 @@ async function flood(layer2: Layer2, sender: Signer, count: number, body = TIMEO
   return layer2.now();
 }
 
-describe("a flood of the queue", () => {
-  it("moves the queue's clock by twice the work that each entry may cause", async () => {
+describe("Rollup: flooding of the L1 queue", () => {
+  it("extends the queue's backlog by twice the worst-case execution time of each entry", async () => {
     const layer2 = await deployed();
     const { rollup, stranger } = layer2.fixture;
     await layer2.deposit(0, 1n);
@@ -88,7 +88,7 @@ describe("a flood of the queue", () => {
     }
   });
 
-  it("prices a forced entry by the meter of its type, and one of an unknown type as malformed", async () => {
+  it("prices a forced transaction by the metered gas of its type, and an unknown type like a malformed transaction", async () => {
     const { rollup } = (await deployed()).fixture;
     const malformed = meterOfPart("Malformed");
     for (let type = 0; type < 32; type++) {
@@ -98,7 +98,7 @@ describe("a flood of the queue", () => {
     }
   });
 
-  it("raises the price from a minute of backlog to the peak at eleven, and burns what exceeds the floor", async () => {
+  it("raises the entry price linearly between 1 and 11 minutes of backlog, and burns the part above the base price", async () => {
     const layer2 = await deployed();
     const { rollup, stranger } = layer2.fixture;
     const deposit = (await rollup.depositPrice()) / L1_QUEUE_GAS_PRICE;
@@ -131,7 +131,7 @@ describe("a flood of the queue", () => {
     ["stranger", L1_QUEUE_GAS_PRICE],
     ["admin", 0n],
   ] as const) {
-    it(`buys the ${who} neither the opening nor the freeze at a floor of ${price}, while the sequencer keeps up`, async () => {
+    it(`does not let a flood from the ${who} account at base price ${price} open posting to anyone or freeze the rollup if the sequencer keeps up`, async () => {
       const layer2 = await deployed();
       const { rollup, other } = layer2.fixture;
       await rollup.setL1QueueGasPrice(price);
@@ -160,7 +160,7 @@ describe("a flood of the queue", () => {
     ["timeouts", TIMEOUT, 2, 600n],
     ["settlements", SETTLEMENT, 1, 1_000n],
   ] as const) {
-    it(`does not open posting at the supplied rates if the sequencer keeps up with the heaviest ${name}`, async () => {
+    it(`keeps posting restricted at the default rates while the sequencer keeps up with a flood of worst-case forced ${name}`, async () => {
       const terms = { ...PARAMS, rates: WORK_RATES, openSeconds: 60n, challengeSeconds: 60n };
       const layer2 = await deployed(terms);
       const { rollup, stranger, other } = layer2.fixture;
@@ -184,7 +184,7 @@ describe("a flood of the queue", () => {
     });
   }
 
-  it("does not excuse a sequencer that skips an entry which the queue's clock has reached", async () => {
+  it("counts the freeze delay from a skipped entry's scheduled processing time in the backlog", async () => {
     const layer2 = await deployed();
     const { rollup, stranger } = layer2.fixture;
     const queuedAt = await flood(layer2, stranger, 31);

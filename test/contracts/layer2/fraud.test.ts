@@ -41,9 +41,9 @@ async function postInvalid(played: Played, at = 1, poster = played.sequencer) {
   return played.layer2.post(Layer2.lie(await draftThree(played.layer2), at), poster);
 }
 
-describe("proving fraud", () => {
+describe("Rollup: proveFraud", () => {
   for (const at of [0, 1, 2]) {
-    it(`rolls back a batch that lies about the state after segment ${at} of three`, async () => {
+    it(`rolls back a three-segment batch that claims a wrong state after segment ${at}, and slashes the poster's bond`, async () => {
       const played = await loadPlayed();
       const { rollup, layer2, prover, stranger, sequencer } = played;
       const posted = await postInvalid(played, at);
@@ -62,7 +62,7 @@ describe("proving fraud", () => {
     });
   }
 
-  it("proves that a batch takes entries which its segments do not consume", async () => {
+  it("accepts a proof against a batch that claims L1 queue entries that its segments do not consume", async () => {
     const played = await loadPlayed();
     const { rollup, layer2, prover } = played;
     await layer2.deposit(0, 5n);
@@ -75,7 +75,7 @@ describe("proving fraud", () => {
     );
   });
 
-  it("refuses every proof against a true batch [ROLLUP-3]", async () => {
+  it("reverts with BatchIsValid for every segment of a valid batch [ROLLUP-3]", async () => {
     const played = await loadPlayed();
     const { rollup, layer2, prover } = played;
     await layer2.deposit(2, 9n);
@@ -89,7 +89,7 @@ describe("proving fraud", () => {
     }
   });
 
-  it("never lets a changed witness win against a true batch", async () => {
+  it("reverts for any tampered witness or proof field against a valid batch", async () => {
     const played = await loadPlayed();
     const { rollup, layer2, prover } = played;
     await layer2.deposit(2, 9n);
@@ -144,7 +144,7 @@ describe("proving fraud", () => {
     expect((await rollup.head()).number).to.equal(3);
   });
 
-  it("names what does not fit: the state before, the parent, the segment, its bytes, the entries", async () => {
+  it("reverts with a specific error for a wrong previous state, parent, segment index, segment data or L1 queue entry", async () => {
     const played = await loadPlayed();
     const { rollup, layer2, prover, calldataSegments, beginning } = played;
     await layer2.deposit(2, 9n);
@@ -179,7 +179,7 @@ describe("proving fraud", () => {
     await rejected({ ...proof, witness }, "L1QueueEntryMismatch").withArgs(3, anyValue, anyValue);
   });
 
-  it("reverts with WrongSegment if the opening has another body or claim than the segment that was posted", async () => {
+  it("reverts with WrongSegment if the proof's segment body or claimed state differs from the posted one", async () => {
     const played = await loadPlayed();
     const { rollup, layer2, prover, calldataSegments } = played;
     const posted = await layer2.post(await draftThree(layer2));
@@ -199,7 +199,7 @@ describe("proving fraud", () => {
     }
   });
 
-  it("takes the claim of the last segment from the batch's state, and not from the opening", async () => {
+  it("reads the last segment's claimed state from the batch, not from the data that the prover supplies", async () => {
     const { layer2, calldataSegments } = await loadPlayed();
     const posted = await layer2.run([bodyOf(layer2, 0)]);
     const [segment] = posted.segments;
@@ -209,7 +209,7 @@ describe("proving fraud", () => {
     expect(claimed).to.equal(ethers.hexlify(segment!.claimed));
   });
 
-  it("refuses the beginning, and a batch of another rollup", async () => {
+  it("reverts with WrongParent for the genesis batch, and with NotCanonical for a batch of another rollup", async () => {
     const played = await loadPlayed();
     const { rollup, beginning, layer2, prover, manager, gateway, wallets } = played;
     const posted = layer2.batches[1]!;
@@ -240,7 +240,7 @@ describe("proving fraud", () => {
     expect(segments[1]!.after.root).to.deep.equal(segments[1]!.before.root);
   });
 
-  it("pays the one who committed, though another copies the proof from the mempool", async () => {
+  it("rewards the prover who committed to the proof, even if an attacker copies it from the mempool", async () => {
     const played = await loadPlayed();
     const { rollup, layer2, prover, stranger } = played;
     const posted = await postInvalid(played);
@@ -262,7 +262,7 @@ describe("proving fraud", () => {
     expect(await rollup.owed(thief, ZeroAddress)).to.equal(0);
   });
 
-  it("does not accept a commitment that was made with another witness", async () => {
+  it("reverts with NoCommitment if the prover committed to a different witness", async () => {
     const played = await loadPlayed();
     const { rollup, layer2, prover } = played;
     const draft = await layer2.draft([bodyOf(layer2, 0, [ALICE.key, TRANSFER, 0n])]);
@@ -277,7 +277,7 @@ describe("proving fraud", () => {
       .withArgs(commitmentOf(posted, 0, proof.prover));
   });
 
-  it("counts a commitment from when it was made first", async () => {
+  it("keeps the block number of the first commitProof call if the same commitment is submitted again", async () => {
     const played = await loadPlayed();
     const { rollup, layer2, prover, stranger } = played;
     const posted = await postInvalid(played);
@@ -294,7 +294,7 @@ describe("proving fraud", () => {
     );
   });
 
-  it("rolls back what was built on a false batch, and leaves their posters' bonds alone", async () => {
+  it("also rolls back the descendants of an invalid batch, without slashing their posters' bonds", async () => {
     const played = await loadPlayed();
     const { rollup, layer2, prover, other, admin } = played;
     const posted = await postInvalid(played, 2);
@@ -326,7 +326,7 @@ describe("proving fraud", () => {
       .withArgs(3, 2);
   });
 
-  it("takes a bond once, and rolls back also where nothing of it is left", async () => {
+  it("slashes a bond only once, and still rolls back a second invalid batch of the same poster", async () => {
     const played = await loadPlayed();
     const { rollup, layer2, prover, sequencer } = played;
     const proverAddress = await prover.getAddress();
@@ -352,7 +352,7 @@ describe("proving fraud", () => {
     expect((await rollup.head()).number).to.equal(2);
   });
 
-  it("is possible until the last second of the window, and no more from then on [ROLLUP-3]", async () => {
+  it("accepts a proof until the last second of the challenge period, then reverts with BatchIsFinal [ROLLUP-3]", async () => {
     const played = await loadPlayed();
     const { rollup, layer2, prover } = played;
     const posted = await postInvalid(played);
@@ -367,7 +367,7 @@ describe("proving fraud", () => {
     await expect(rollup.proveFraud(proof)).to.emit(rollup, "FraudProven");
   });
 
-  it("pays a reward once, though its receiver calls again", async () => {
+  it("pays the prover's reward only once if the receiver reenters withdraw", async () => {
     const played = await loadPlayed();
     const { rollup, layer2 } = played;
     const receiver = await deploy<OperatorMock>("OperatorMock");
@@ -392,7 +392,7 @@ describe("proving fraud", () => {
     await receiver.setRejects(true);
   });
 
-  it("does not let who is rolled back every day delay what is final, nor keep the rollup from its end", async () => {
+  it("does not let a poster of daily invalid batches delay the finality of earlier batches or prevent the freeze", async () => {
     const played = await loadPlayed();
     const { rollup, layer2, prover, sequencer } = played;
     const honest = layer2.batches[1]!;

@@ -2,8 +2,8 @@ import { time } from "@nomicfoundation/hardhat-network-helpers";
 import { expect } from "chai";
 import { DAY, HOUR, IDLE, PARAMS, claimOn, loadPlayed, postIdle } from "../../support/layer2/rollup";
 
-describe("the end of a rollup", () => {
-  it("comes a window after posting has opened, where nobody posted: at the latest batch [ROLLUP-7]", async () => {
+describe("Rollup: freeze", () => {
+  it("freezes at the latest batch after no batch for a day plus a challenge period, then reverts batches and deposits [ROLLUP-7]", async () => {
     const { rollup, layer2, stranger, sequencer, beginning } = await loadPlayed();
     const { batch, hash } = layer2.latest;
     const at = batch.postedAt + PARAMS.openSeconds + PARAMS.challengeSeconds;
@@ -37,7 +37,7 @@ describe("the end of a rollup", () => {
     await expect(rollup.connect(sequencer).withdrawBond(sequencer)).to.changeEtherBalance(sequencer, PARAMS.bond);
   });
 
-  it("does not come while batches do", async () => {
+  it("reverts with FreezeTooEarly while batches are still being posted", async () => {
     const { rollup, layer2 } = await loadPlayed();
     await time.increase(6n * DAY);
     const second = await layer2.run([Uint8Array.of(0)]);
@@ -47,7 +47,7 @@ describe("the end of a rollup", () => {
       .withArgs(second.batch.postedAt + 8n * DAY);
   });
 
-  it("comes a window after an entry has waited for a day, though batches come", async () => {
+  it("freezes once an L1 queue entry has waited a day plus a challenge period, even if batches are still posted", async () => {
     const played = await loadPlayed();
     const { rollup, layer2 } = played;
     // More entries than a batch must consume: the last one is not served.
@@ -64,7 +64,7 @@ describe("the end of a rollup", () => {
     expect((await rollup.head()).queue).to.equal(130);
   });
 
-  it("goes back to the last final batch, where later ones are still open to challenge", async () => {
+  it("rolls back to the last final batch if later batches are still in their challenge period", async () => {
     const played = await loadPlayed();
     const { rollup, layer2 } = played;
     for (let i = 0; i <= 256; i++) await layer2.deposit(0, 1n);

@@ -127,11 +127,11 @@ function transferOfTen(amount: bigint, free = 0) {
   );
 }
 
-describe("a tree that is full", () => {
+describe("L2 ledger: when the state tree has no free leaves", () => {
   for (const part of PARTS) {
     const takes = TAKES[part] ?? 0;
     const title = takes === 0 ? "takes no room for" : `has no room for ${takes === 1 ? "the leaf" : "both leaves"} of`;
-    it(`${title} ${part}, in Solidity and in TypeScript`, async () => {
+    it(`${title} an operation of type ${part}, in Solidity and in TypeScript`, async () => {
       const { resultsOf } = await loadFixture(deployHeavyRules);
       if (takes > 0) {
         const rejected = heavySegment([part], 1, undefined, takes - 1);
@@ -147,7 +147,7 @@ describe("a tree that is full", () => {
     });
   }
 
-  it("consumes a deposit for whom it has no room, and does nothing: what that brought stays in the vault", async () => {
+  it("consumes a deposit that needs a new account with result TreeFull, and credits nobody", async () => {
     const { resultsOf } = await loadFixture(deployHeavyRules);
     const lost = deposit({ to: BOB.address, balance: 0, asset: 0, amount: 5n }, 0);
     expect(lost.results).to.deep.equal([RESULT.TreeFull]);
@@ -156,7 +156,7 @@ describe("a tree that is full", () => {
     expect(await resultsOf(lost)).to.deep.equal([RESULT.TreeFull]);
   });
 
-  it("still takes a deposit to a balance that its receiver has", async () => {
+  it("still credits a deposit to the receiver's existing balance", async () => {
     const { resultsOf } = await loadFixture(deployHeavyRules);
     const kept = deposit({ to: ALICE.address, balance: 0, asset: 0, amount: 5n }, 1);
     expect(kept.results).to.deep.equal([RESULT.Applied]);
@@ -164,7 +164,7 @@ describe("a tree that is full", () => {
     expect(await resultsOf(kept)).to.deep.equal([RESULT.Applied]);
   });
 
-  it("has no room for a part of an item, which needs a leaf, and takes none for the whole of it", async () => {
+  it("rejects a partial item transfer with TreeFull because it needs a new leaf, but transfers the full quantity", async () => {
     const { resultsOf } = await loadFixture(deployHeavyRules);
     const part = transferOfTen(9n);
     expect(part.results).to.deep.equal([RESULT.TreeFull]);
@@ -175,7 +175,7 @@ describe("a tree that is full", () => {
     expect(await resultsOf(whole)).to.deep.equal([RESULT.Applied]);
   });
 
-  it("puts a part of an item into the last unused leaf", async () => {
+  it("applies a partial item transfer if exactly one free leaf is left", async () => {
     const { resultsOf } = await loadFixture(deployHeavyRules);
     const part = transferOfTen(9n, 1);
     expect(part.after.nextLeaf).to.equal(TREE_CAPACITY);
@@ -183,11 +183,11 @@ describe("a tree that is full", () => {
   });
 });
 
-describe("the bounds on work, in a tree that is full", () => {
+describe("L2 ledger: upper bounds on execution work in a full state tree", () => {
   /** The work of a segment without its calls to rules. */
   const workOf = ({ after, granted }: HeavySegment): number => Number(after.work & ~FORBIDDEN) - granted;
 
-  it("counts at most HEAVIEST_ENTRY_WORK for the heaviest entry of each kind [WORK-1]", async () => {
+  it("counts at most HEAVIEST_ENTRY_WORK for the worst-case L1 queue entry of each type [WORK-1]", async () => {
     const { resultsOf } = await loadFixture(deployHeavyRules);
     const forced = TRANSACTION_KINDS.map((kind): Part => `Forced${kind}`);
     for (const part of [...PLAIN_ENTRIES, ...forced, "Malformed" as const]) {
@@ -197,7 +197,7 @@ describe("the bounds on work, in a tree that is full", () => {
     }
   });
 
-  it("counts at most HEAVIEST_ENTRY_WORK if a failed start, a timeout or a settlement pays eight seats", () => {
+  it("counts at most HEAVIEST_ENTRY_WORK if a failed game start, a timeout or a settlement pays eight players", () => {
     // Each changes the session and pays eight balances. A settlement also changes the game. A join also changes its
     // account, but its own balance only gets back what it has just paid.
     const cases = [

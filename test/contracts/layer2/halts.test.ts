@@ -6,8 +6,8 @@ const NONE = [0n, 0n, 0n];
 /** A batch may consume entries that were queued so long after its clock. */
 const LAG = 900n;
 
-describe("halts of moves", () => {
-  it("are announced a window and a day ahead, one after the other, for at most 30 days, by the timelock alone", async () => {
+describe("Rollup: scheduled halts of game moves", () => {
+  it("requires an admin to schedule a halt a challenge period plus a day ahead, for at most 30 days, a day after the previous halt", async () => {
     const { rollup, stranger, layer2 } = await loadPlayed();
     await expect(rollup.connect(stranger).setMovesHalt(0, 1)).to.be.revertedWithCustomError(
       rollup,
@@ -38,7 +38,7 @@ describe("halts of moves", () => {
       .withArgs(next, next + DAY);
   });
 
-  it("are for batches from their beginning until the next one, with the time of all earlier ones, for ever", async () => {
+  it("returns the applicable halt and the total duration of earlier halts from movesHaltAt, unaffected by later halts", async () => {
     const { rollup, layer2 } = await loadPlayed();
     expect(await rollup.movesHaltAt(await layer2.now())).to.deep.equal(NONE);
     const from = (await layer2.now()) + PARAMS.challengeSeconds + 2n * DAY;
@@ -63,8 +63,8 @@ describe("halts of moves", () => {
     expect(await at(next)).to.deep.equal([next, next + DAY, 2n * DAY]);
   });
 
-  describe("[gas]", () => {
-    it("are found among many at a cost that does not grow with their number [ROLLUP-3]", async () => {
+  describe("movesHaltAt [gas]", () => {
+    it("finds a halt among 70 within the gas cost of a binary search [ROLLUP-3]", async () => {
       const { rollup, layer2 } = await loadPlayed();
       const from = (await layer2.now()) + PARAMS.challengeSeconds + 2n * DAY;
       const COUNT = 70n;

@@ -37,8 +37,8 @@ async function expectWaiting(fixture: RollupFixture): Promise<void> {
   }
 }
 
-describe("a rollup before its first batch", () => {
-  it("takes no entry and cannot be frozen, however late its sequencer starts", async () => {
+describe("Rollup: before the first batch", () => {
+  it("reverts L1 queue entries, freeze and non-sequencer batches with RollupNotLaunched, even 30 days after deployment", async () => {
     const fixture = await loadFixture(deployRollup);
     const { rollup, sequencer, stranger } = fixture;
     await time.increase(30n * DAY);
@@ -48,7 +48,7 @@ describe("a rollup before its first batch", () => {
     await expect(rollup.connect(stranger).force("0x01", { value })).to.emit(rollup, "L1QueueEntryAdded");
   });
 
-  it("waits again if that batch is rolled back before anything was queued", async () => {
+  it("returns to the unlaunched state if the first batch is rolled back while the L1 queue is empty", async () => {
     const fixture = await loadFixture(deployRollup);
     await rollBackFirst(fixture);
     await expectWaiting(fixture);
@@ -56,7 +56,7 @@ describe("a rollup before its first batch", () => {
     expect((await fixture.rollup.head()).number).to.equal(1);
   });
 
-  it("counts from the first entry, not from the deployment, if that batch is rolled back after one", async () => {
+  it("counts the freeze delay from the first L1 queue entry, not from deployment, if the first batch is rolled back", async () => {
     const fixture = await loadFixture(deployRollup);
     const { rollup, beginning } = fixture;
     await rollBackFirst(fixture, (layer2) => layer2.deposit(0, 5n));

@@ -62,8 +62,8 @@ async function deployHeavyRules() {
   return { verify, costOf, nothing: await costOf(heavySegment([])) };
 }
 
-describe("the meter of the ledger [gas]", () => {
-  it("charges each kind at least its gas and its bytes, where every leaf has its own path in a full tree", async () => {
+describe("L2 ledger: the gas meter that bounds a segment's fraud proof [gas]", () => {
+  it("charges each operation type at least the gas and calldata of its worst-case proof in a full state tree", async () => {
     const { costOf, nothing } = await loadFixture(deployHeavyRules);
     for (const part of PARTS) {
       const segment = heavySegment([part]);
@@ -75,7 +75,7 @@ describe("the meter of the ledger [gas]", () => {
     }
   });
 
-  it("charges each kind at least its bytes where it is refused for naming the longest leaves", async () => {
+  it("charges each operation type at least its proof's calldata if it is rejected for referring to the largest leaves", async () => {
     const { verify, nothing } = await loadFixture(deployHeavyRules);
     const cases: (readonly [Part, readonly string[]])[] = [["SessionOpen", ["at"]]];
     for (const part of PLAIN_ENTRIES) cases.push([part, ["leaf"]]);
@@ -93,18 +93,18 @@ describe("the meter of the ledger [gas]", () => {
     }
   });
 
-  it("admits no segment with more than sixteen signatures, in any mix of kinds", () => {
+  it("allows at most 16 signed transactions in a segment, in any mix of types", () => {
     for (const kind of TRANSACTION_KINDS.filter((some) => TRANSACTIONS[some].signed)) {
       expect((MAX_IN_SEGMENT + 1) * meterOfPart(kind), kind).to.be.above(SEGMENT_METER);
     }
   });
 
-  it("admits sixteen transfers, seven moves, and three of any kind", () => {
+  it("fits 16 transfers, 7 moves, or at least 3 operations of any type in one segment", () => {
     expect([fill("Transfer").length, fill("SessionMove").length]).to.deep.equal([16, 7]);
     for (const part of PARTS) expect(fill(part).length, part).to.be.at.least(3);
   });
 
-  it("admits no segment whose proof does not fit in one transaction", async () => {
+  it("keeps the proof of a worst-case full segment within the gas and size limits of one transaction", async () => {
     const { costOf } = await loadFixture(deployHeavyRules);
     const segments: readonly (readonly Part[])[] = [
       fill("SessionMove", "GrantKey"),

@@ -25,8 +25,8 @@ async function post(played: Played, change: Partial<ClaimStruct> = {}, poster: S
 /** A state that consumes the queue up to this position. */
 const consuming = ({ layer2 }: Played, queue: bigint) => ({ state: { ...layer2.latest.batch.state, queue } });
 
-describe("posting", () => {
-  it("takes the batch that follows the latest, and keeps its hash and the head", async () => {
+describe("Rollup: postBatch", () => {
+  it("accepts a batch that builds on the latest one, stores its hash and updates the head", async () => {
     const played = await loadPlayed();
     const { rollup, sequencer, layer2 } = played;
     const { batch, hash } = layer2.latest;
@@ -50,7 +50,7 @@ describe("posting", () => {
     expect([...(await rollup.head())]).to.deep.equal([3n, at - 5n, 2n, at, BigInt(posting.blockNumber!), 2n, false]);
   });
 
-  it("refuses a contract, and an account that acts by code", async () => {
+  it("reverts with NotPostedDirectly if the poster is a contract or an EIP-7702 delegated account", async () => {
     const played = await loadPlayed();
     const { rollup, layer2, sequencer, verifier } = played;
     const contract = await deploy<OperatorMock>("OperatorMock");
@@ -67,7 +67,7 @@ describe("posting", () => {
     await expect(post(played)).to.emit(rollup, "BatchPosted");
   });
 
-  it("refuses a sequencer without its bond, or one that leaves", async () => {
+  it("reverts with BondMissing or PosterIsLeaving if the sequencer has no bond or has announced that it is leaving", async () => {
     const played = await loadPlayed();
     const { rollup, stranger, sequencer } = played;
     await rollup.setSequencer(stranger, true);
@@ -80,7 +80,7 @@ describe("posting", () => {
       .withArgs(await sequencer.getAddress());
   });
 
-  it("refuses a sequencer that is no more one", async () => {
+  it("reverts with PostingNotOpen for a sequencer that the admin has removed", async () => {
     const played = await loadPlayed();
     const { rollup, sequencer, layer2 } = played;
     const account = await sequencer.getAddress();
@@ -91,7 +91,7 @@ describe("posting", () => {
     expect((await rollup.posterOf(account)).bond).to.equal(PARAMS.bond);
   });
 
-  it("opens to every bonded account a day after the latest batch", async () => {
+  it("lets any bonded account post once a day has passed since the latest batch", async () => {
     const played = await loadPlayed();
     const { rollup, other, stranger, layer2 } = played;
     const openAt = layer2.latest.batch.postedAt + PARAMS.openSeconds;
@@ -107,7 +107,7 @@ describe("posting", () => {
     await expect(post(played, { ...consuming(played, 3n), time: openAt }, other)).to.emit(rollup, "BatchPosted");
   });
 
-  it("opens where the first entry that waits is a day old, though batches come", async () => {
+  it("lets any bonded account post once an L1 queue entry has waited for a day, even if batches are still posted", async () => {
     const played = await loadPlayed();
     const { rollup, other, layer2, sequencer } = played;
     // More entries are due than a batch must consume.
@@ -138,7 +138,7 @@ describe("posting", () => {
     await expect(tryAt(openAt)).to.emit(rollup, "BatchPosted");
   });
 
-  it("refuses what is not built on the latest batch, or hides where that one is", async () => {
+  it("reverts with NotOnTheLatest or WrongParentBlock if the parent's hash or block number is wrong", async () => {
     const played = await loadPlayed();
     const { rollup, beginning, layer2 } = played;
     const { batch, hash } = layer2.latest;
@@ -150,7 +150,7 @@ describe("posting", () => {
       .withArgs(batch.blockNumber - 1n, batch.blockNumber);
   });
 
-  it("refuses a clock that lies: behind the parent's, too far behind the block, or ahead of it", async () => {
+  it("reverts with BatchTimeOutOfRange if the timestamp is before the parent's, over 15 minutes old or in the future", async () => {
     const played = await loadPlayed();
     const { rollup, layer2 } = played;
     const { batch } = layer2.latest;
@@ -169,7 +169,7 @@ describe("posting", () => {
     await expect(post(played, { time: late + 1n - 15n * MINUTE })).to.emit(rollup, "BatchPosted");
   });
 
-  it("refuses a queue's time that lies", async () => {
+  it("reverts if queueTime is later than the batch's timestamp, or covers an L1 queue entry that the batch skips", async () => {
     const played = await loadPlayed();
     const { rollup, layer2 } = played;
     const clock = await layer2.now();
@@ -184,7 +184,7 @@ describe("posting", () => {
     await expect(post(played, { time: queuedAt, queueTime: queuedAt - HOUR })).to.emit(rollup, "BatchPosted");
   });
 
-  it("refuses a queue's time of more than an hour before the batch: no time-out would ever apply", async () => {
+  it("reverts with QueueTimeTooEarly if queueTime is more than an hour before the batch's timestamp", async () => {
     const played = await loadPlayed();
     const { rollup, layer2 } = played;
     const clock = (await layer2.now()) + 2n * HOUR;
@@ -197,7 +197,7 @@ describe("posting", () => {
     await expect(post(played, { time: clock, queueTime: clock - HOUR })).to.emit(rollup, "BatchPosted");
   });
 
-  it("takes an earlier one where a starved queue admits no other, and not one earlier still", async () => {
+  it("accepts a queueTime over an hour old during an L1 queue backlog only if it is just before the oldest waiting entry", async () => {
     const played = await loadPlayed();
     const { rollup, layer2 } = played;
     for (let i = 0; i <= MAX_FORCED; i++) await layer2.deposit(0, 1n);
@@ -212,7 +212,7 @@ describe("posting", () => {
     await expect(post(played, { ...state, queueTime: queuedAt - 1n })).to.emit(rollup, "BatchPosted");
   });
 
-  it("refuses a batch that gives back entries, or takes some that are not there", async () => {
+  it("reverts with QueueOutOfRange if the batch's L1 queue position moves backward or past the end of the queue", async () => {
     const played = await loadPlayed();
     const { rollup } = played;
     for (const queue of [1n, 3n]) {
@@ -222,7 +222,7 @@ describe("posting", () => {
     }
   });
 
-  it("refuses to skip an entry that is an hour old [ROLLUP-5]", async () => {
+  it("reverts with QueueSkipped if the batch skips an L1 queue entry that is an hour old [ROLLUP-5]", async () => {
     const played = await loadPlayed();
     const { rollup, layer2 } = played;
     await layer2.deposit(0, 1n);
@@ -235,7 +235,7 @@ describe("posting", () => {
     await expect(post(played, { ...consuming(played, 3n), time: queuedAt + HOUR })).to.emit(rollup, "BatchPosted");
   });
 
-  it("lets an entry wait that is younger than an hour", async () => {
+  it("accepts a batch that skips an L1 queue entry that is less than an hour old", async () => {
     const played = await loadPlayed();
     const { rollup, layer2 } = played;
     await layer2.deposit(0, 1n);
@@ -244,7 +244,7 @@ describe("posting", () => {
     await expect(post(played, { time: queuedAt + HOUR - 1n })).to.emit(rollup, "BatchPosted");
   });
 
-  it("asks no more of a starved queue than the greatest part that a batch must take", async () => {
+  it("requires a batch to consume 128 overdue L1 queue entries, but no more, if the backlog is larger", async () => {
     const played = await loadPlayed();
     const { rollup, layer2 } = played;
     expect(await rollup.MAX_FORCED()).to.equal(MAX_FORCED);
@@ -257,7 +257,7 @@ describe("posting", () => {
     await expect(post(played, consuming(played, 130n))).to.emit(rollup, "BatchPosted");
   });
 
-  it("refuses segments that are malformed, too long or too many", async () => {
+  it("reverts if the batch's segments are malformed, longer than 6,000 bytes or more than 256", async () => {
     const played = await loadPlayed();
     const { rollup, calldataSegments, sequencer, layer2 } = played;
     const posting = async (segments: string) => rollup.connect(sequencer).postBatch(await claimOn(layer2), segments);

@@ -21,8 +21,8 @@ const WITHDRAW = {
   fillDeadline: 0n,
 } as const;
 
-describe("the forced queue", () => {
-  it("takes any transaction of its sender, for its price, and numbers it", async () => {
+describe("Rollup: L1 queue", () => {
+  it("queues a forced transaction with its sender and a sequence number, and reverts if the fee is too low", async () => {
     const played = await loadPlayed();
     const { rollup, stranger, layer2 } = played;
     const bytes = encodeTransaction(WITHDRAW);
@@ -44,7 +44,7 @@ describe("the forced queue", () => {
     expect((await rollup.head()).queueLength).to.equal(3);
   });
 
-  it("prices a transaction by its type, and what is none as malformed", async () => {
+  it("prices a forced transaction by its type, and empty data or an unknown type at the price of a malformed one", async () => {
     const { rollup } = await loadPlayed();
     const malformed = await rollup.forcePrice("0x");
     expect(malformed).to.be.greaterThan(0);
@@ -54,7 +54,7 @@ describe("the forced queue", () => {
     expect(await rollup.forcePrice("0x12")).to.equal(BigInt(METER.CollectFees) * L1_QUEUE_GAS_PRICE);
   });
 
-  it("prices a transaction of a session key like its owner's", async () => {
+  it("charges the same price for a forced transaction of a session key as for one of the account's owner", async () => {
     const { rollup } = await loadPlayed();
     const price = BigInt(METER.SessionMove) * L1_QUEUE_GAS_PRICE;
     for (const signerSlot of [0, 1, 2, 3, 4]) {
@@ -72,7 +72,7 @@ describe("the forced queue", () => {
     }
   });
 
-  it("returns what is paid beyond the price, and takes nothing from a sender that refuses it", async () => {
+  it("refunds any overpayment of the fee, and reverts if the sender rejects the refund", async () => {
     const { rollup, stranger, vault } = await loadPlayed();
     const price = await rollup.forcePrice("0x01");
     const forcing = rollup.connect(stranger).force("0x01", { value: price + 7n });
@@ -86,7 +86,7 @@ describe("the forced queue", () => {
     await expect(vault.execute(rollup, call, { value: price })).to.emit(rollup, "L1QueueEntryAdded");
   });
 
-  it("takes 512 bytes and no more", async () => {
+  it("reverts with ForcedTransactionTooLong for a forced transaction of more than 512 bytes", async () => {
     const { rollup } = await loadPlayed();
     const bytes = `0x${"00".repeat(513)}`;
     const value = await rollup.forcePrice(bytes);
@@ -96,7 +96,7 @@ describe("the forced queue", () => {
     await expect(rollup.force(`0x${"00".repeat(512)}`, { value })).to.emit(rollup, "L1QueueEntryAdded");
   });
 
-  it("takes a contract's transaction, which layer 2 executes as its", async () => {
+  it("lets a contract force a withdrawal from its own L2 account", async () => {
     const played = await loadPlayed();
     const { rollup, layer2 } = played;
     const owner = await deploy<OperatorMock>("OperatorMock");
@@ -112,7 +112,7 @@ describe("the forced queue", () => {
     expect(layer2.ledger.leaf(7)).to.deep.include({ kind: "Exit", owner: to, asset: 0, amount: 20n, account: 5 });
   });
 
-  it("takes deposits from the vault alone, for their price", async () => {
+  it("reverts enqueue with NotTheVault for any caller but the vault, and with InsufficientL1QueueFee if underpaid", async () => {
     const played = await loadPlayed();
     const { rollup, vault, admin, layer2 } = played;
     const { address: to } = player(3);
@@ -134,7 +134,7 @@ describe("the forced queue", () => {
     await expect(queuing).to.emit(rollup, "L1QueueEntryAdded").withArgs(2, bytes);
   });
 
-  it("has one vault, for good: whoever could be put in its place could mint", async () => {
+  it("lets only the admin call setVault, only once, and only with a contract's address", async () => {
     const played = await loadPlayed();
     const { rollup, vault, stranger, manager, gateway, verifier, calldataSegments, blobSegments, admin } = played;
     await expect(rollup.connect(admin).setVault(verifier))
@@ -157,7 +157,7 @@ describe("the forced queue", () => {
       .withArgs(await vault.getAddress());
   });
 
-  it("has a price that cannot keep anybody out", async () => {
+  it("lets only the admin set the queue's gas price, capped at 1 gwei so that forcing stays affordable", async () => {
     const { rollup, stranger } = await loadPlayed();
     await expect(rollup.connect(stranger).setL1QueueGasPrice(0)).to.be.revertedWithCustomError(
       rollup,
@@ -171,7 +171,7 @@ describe("the forced queue", () => {
     for (const price of prices) expect(price).to.be.lessThan(3n * 10n ** 15n);
   });
 
-  it("gives what entries paid to whom the administration names, and never a bond or a reward", async () => {
+  it("lets only the admin withdraw the collected queue fees, and pays out nothing beyond those fees", async () => {
     const played = await loadPlayed();
     const { rollup, stranger } = played;
     // Two deposits have paid.

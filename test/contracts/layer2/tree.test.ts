@@ -29,8 +29,8 @@ function sample(random: Random) {
 }
 
 describe("LedgerTree in Solidity", () => {
-  describe("[gas]", () => {
-    it("finds the roots that its plain twin and TypeScript find, for less than half of the plain one's gas", async () => {
+  describe("multiproofRoot [gas]", () => {
+    it("computes the same roots as the naive Solidity version and TypeScript, with less than half of the naive version's gas", async () => {
       const mock = await loadFixture(deployTree);
       const random = new Random(7);
       for (let round = 0; round < scaled(15, 60); round++) {
@@ -71,7 +71,7 @@ describe("LedgerTree in Solidity", () => {
     }
   });
 
-  it("reverts for a sibling too few or too many", async () => {
+  it("reverts with SiblingsMissing or SiblingsLeft if a multiproof has too few or too many siblings", async () => {
     const mock = await loadFixture(deployTree);
     const leaf = id("leaf");
     const siblings = Array<string>(33).fill(ZeroHash);

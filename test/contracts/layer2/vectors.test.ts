@@ -45,8 +45,8 @@ async function deployFormats() {
   };
 }
 
-describe("the ledger's vectors in Solidity", () => {
-  it("reads each transaction to its fields, and to the digest that ethers has", async () => {
+describe("L2 ledger in Solidity: shared test vectors", () => {
+  it("decodes each transaction to the expected fields, and to the same EIP-712 digest as ethers", async () => {
     const { formats } = await loadFixture(deployFormats);
     const { domain, transactions } = transactionVectors();
     expect(transactions).to.have.lengthOf(Object.keys(TRANSACTIONS).length);
@@ -76,7 +76,7 @@ describe("the ledger's vectors in Solidity", () => {
     }
   });
 
-  it("finds each leaf's fields where they are", async () => {
+  it("reads each state tree leaf's fields at the expected byte offsets", async () => {
     const { formats } = await loadFixture(deployFormats);
     for (const { leaf, bytes, hash } of leafVectors()) {
       const { kind, keys = [], offer = {}, seats = [], state, ...own } = leaf;
@@ -97,7 +97,7 @@ describe("the ledger's vectors in Solidity", () => {
     }
   });
 
-  it("climbs from leaves to each tree's root", async () => {
+  it("computes the expected Merkle root from each multiproof", async () => {
     const { tree } = await loadFixture(deployFormats);
     for (const { root, proofs } of treeVectors()) {
       for (const { indices, leaves, siblings } of proofs) {
@@ -107,7 +107,7 @@ describe("the ledger's vectors in Solidity", () => {
     }
   });
 
-  it("reads each entry of the queue", async () => {
+  it("decodes each type of L1 queue entry to the expected fields", async () => {
     const { formats } = await loadFixture(deployFormats);
     const kinds = {
       Deposit: 1,
@@ -134,7 +134,7 @@ describe("the ledger's vectors in Solidity", () => {
     }
   });
 
-  it("executes each segment to its state and results [ROLLUP-2] [WORK-1]", async () => {
+  it("executes each segment to the expected state and result codes [ROLLUP-2] [WORK-1]", async () => {
     const { verifier } = await loadFixture(deployFormats);
     const separator = TypedDataEncoder.hashDomain(transactionVectors().domain);
     const segments = [...segmentVectors().segments, ...workVectors()];

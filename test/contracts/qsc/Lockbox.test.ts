@@ -35,14 +35,14 @@ async function bridged(): Promise<Bridge<COSToken>> {
 
 describe("Lockbox", function () {
   describe("constructor", function () {
-    it("reverts for an account without code, as no token", async function () {
+    it("reverts with InvalidToken if the token address has no code", async function () {
       const { lockbox, homeGateway, ...of } = await loadFixture(deployCOSBridge);
       await expect(ethers.deployContract("Lockbox", [of.bob, homeGateway, lockboxRolesOf(of), []]))
         .to.be.revertedWithCustomError(lockbox, "InvalidToken")
         .withArgs(of.bob);
     });
 
-    it("reverts for a counterpart on its own chain, for none, and for two on one chain", async function () {
+    it("reverts if a counterpart is on the local chain, is the zero address, or is the second one for its chain", async function () {
       const { token, lockbox, remote, homeGateway, ...of } = await loadFixture(deployCOSBridge);
       const deploy = (...links: readonly (readonly [bigint, string])[]) =>
         ethers.deployContract("Lockbox", [
@@ -64,7 +64,7 @@ describe("Lockbox", function () {
       );
     });
 
-    it("sets links and limits that apply at once", async function () {
+    it("registers counterparts with inbound rate limits that apply immediately", async function () {
       const { token, homeGateway, remote, ...of } = await loadFixture(deployCOSBridge);
       const inbound = { capacity: 500n, window: 1_000n };
       const links = [{ chainId: REMOTE, counterpart: remote, inbound }];
@@ -76,7 +76,7 @@ describe("Lockbox", function () {
   });
 
   describe("qcpExchange", function () {
-    it("locks, and sends what a QSC sends", async function () {
+    it("locks the tokens and sends the counterpart the same reclaimable message as a bridgeable token (QSC) would", async function () {
       const { token, lockbox, remote, homeGateway, alice, bob } = await loadFixture(deployCOSBridge);
       const exchange = lockbox.connect(alice).qcpExchange(at(REMOTE, bob), 30n, { value: 5n });
       await expect(exchange).to.changeTokenBalances(token, [alice, lockbox], [-30n, 30n]);
@@ -92,13 +92,13 @@ describe("Lockbox", function () {
       expect([sent.reclaimable, sent.deadline, sent.gasLimit]).to.deep.equal([true, 0n, 250_000n]);
     });
 
-    it("mints at the counterpart", async function () {
+    it("mints the locked amount on the remote chain's counterpart token when the message is delivered", async function () {
       const { remote, bob } = await loadFixture(bridged);
       expect(await remote.balanceOf(bob)).to.equal(400n);
       expect(await remote.totalSupply()).to.equal(400n);
     });
 
-    it("reverts without approval, above the balance, and with nothing or more than 96 bits", async function () {
+    it("reverts without an approval, above the sender's balance, and for an amount of zero or over 96 bits", async function () {
       const { token, lockbox, alice, carol } = await loadFixture(deployCOSBridge);
       await expect(lockbox.connect(carol).qcpExchange(at(REMOTE, alice), 1n))
         .to.be.revertedWithCustomError(token, "ERC20InsufficientAllowance")
@@ -113,7 +113,7 @@ describe("Lockbox", function () {
       }
     });
 
-    it("returns what a counterpart refused that has not linked the lockbox", async function () {
+    it("lets the sender reclaim a transfer that failed because the counterpart has not linked the lockbox", async function () {
       const { token, homeGateway, remoteGateway, ...of } = await loadFixture(deployCOSBridge);
       const unlinked = await ethers.deployContract("QSC", [remoteParamsOf(of), remoteGateway], of.admin);
       const links = [{ chainId: REMOTE, counterpart: unlinked, inbound: UNLIMITED }];
@@ -133,7 +133,7 @@ describe("Lockbox", function () {
       return { ...bridge, permit: await signPermit(token, alice, lockbox, 30n) };
     }
 
-    it("locks with a permit in the same call", async function () {
+    it("locks tokens with an ERC-2612 permit, without a separate approval", async function () {
       const { token, lockbox, alice, bob, permit } = await loadFixture(permitted);
       await expect(
         lockbox.connect(alice).qcpExchangeWithPermit(at(REMOTE, bob), 30n, 0n, 0n, permit),
@@ -141,7 +141,7 @@ describe("Lockbox", function () {
       expect(await token.allowance(alice, lockbox)).to.equal(0n);
     });
 
-    it("locks also if somebody used the permit before", async function () {
+    it("still locks the tokens if another account has front-run the permit", async function () {
       const { token, lockbox, alice, bob, carol, permit } = await loadFixture(permitted);
       const { deadline, v, r, s } = permit;
       await token.connect(carol).permit(alice, lockbox, 30n, deadline, v, r, s);
@@ -150,7 +150,7 @@ describe("Lockbox", function () {
       ).to.changeTokenBalance(token, lockbox, 30n);
     });
 
-    it("reverts for anybody but the signer, and for another amount", async function () {
+    it("reverts with ERC20InsufficientAllowance if the caller is not the permit's signer or the amount differs", async function () {
       const { token, lockbox, alice, bob, carol, permit } = await loadFixture(permitted);
       for (const [caller, amount] of [
         [carol, 30n],
@@ -162,7 +162,7 @@ describe("Lockbox", function () {
       }
     });
 
-    it("sends the deadline and the gas along", async function () {
+    it("passes the deadline and the gas limit on to the cross-chain message", async function () {
       const { lockbox, homeGateway, alice, bob, permit } = await loadFixture(permitted);
       const deadline = BigInt(await time.latest()) + 86_400n;
       const exchange = lockbox.connect(alice).qcpExchangeWithPermit(at(REMOTE, bob), 30n, deadline, 250_001n, permit);
@@ -172,7 +172,7 @@ describe("Lockbox", function () {
   });
 
   describe("receiveMessage", function () {
-    it("unlocks what the counterpart burned", async function () {
+    it("releases to the recipient the amount that was burned on the remote chain", async function () {
       const { token, lockbox, remote, homeGateway, remoteGateway, bob, carol } = await loadFixture(bridged);
       const back = await sendIdOf(remote, remote.connect(bob).qcpExchange(at(HOME, carol), 150n));
       const delivery = remoteGateway.deliver(back, homeGateway);
@@ -182,7 +182,7 @@ describe("Lockbox", function () {
       expect(await remote.totalSupply()).to.equal(250n);
     });
 
-    it("reverts for any other caller or sender", async function () {
+    it("reverts unless the caller is the gateway and the message's sender is the counterpart", async function () {
       const { lockbox, remote, homeGateway, remoteGateway, admin, alice } = await loadFixture(bridged);
       const payload = payloadOf(alice.address, alice.address, 1n);
       await expect(lockbox.connect(admin).receiveMessage(RECEIVE_ID, at(REMOTE, alice), payload))
@@ -196,7 +196,7 @@ describe("Lockbox", function () {
         .withArgs(homeGateway, at(REMOTE, alice));
     });
 
-    it("never unlocks more than was locked, whatever else was sent to it [QSC-10]", async function () {
+    it("reverts with UnlockExceedsLocked above the locked total, even if extra tokens were sent to the lockbox directly [QSC-10]", async function () {
       const { token, lockbox, remote, homeGateway, alice } = await loadFixture(bridged);
       await token.connect(alice).transfer(lockbox, 1_000n);
       const payload = payloadOf(alice.address, alice.address, 401n);
@@ -205,7 +205,7 @@ describe("Lockbox", function () {
         .withArgs(401n, 400n);
     });
 
-    it("fails to the lockbox itself, so that the sender gets the tokens back", async function () {
+    it("fails a transfer addressed to the lockbox itself, so that the sender can reclaim the tokens", async function () {
       const { lockbox, remote, homeGateway, remoteGateway, bob } = await loadFixture(bridged);
       const to = at(HOME, { address: await lockbox.getAddress() });
       const back = await sendIdOf(remote, remote.connect(bob).qcpExchange(to, 150n));
@@ -215,7 +215,7 @@ describe("Lockbox", function () {
       expect(await lockbox.locked()).to.equal(400n);
     });
 
-    it("fails above the limit of the chain, and the holder reclaims on that chain", async function () {
+    it("fails a transfer above the source chain's inbound rate limit, so that the sender can reclaim it there", async function () {
       const { lockbox, remote, homeGateway, remoteGateway, pauser, bob } = await loadFixture(bridged);
       await lockbox.connect(pauser).setInboundLimit(REMOTE, { capacity: 100n, window: 1_000n });
       const send = (amount: bigint) => sendIdOf(remote, remote.connect(bob).qcpExchange(at(HOME, bob), amount));
@@ -230,7 +230,7 @@ describe("Lockbox", function () {
   });
 
   describe("qcpReclaim", function () {
-    it("returns an expired exchange to its holder, once, whoever calls, also during a pause", async function () {
+    it("refunds an expired bridge transfer to its sender once, for any caller, even while paused", async function () {
       const { token, lockbox, homeGateway, remoteGateway, pauser, alice, bob, carol } = await loadFixture(bridged);
       const deadline = BigInt(await time.latest()) + 100n;
       const exchange = lockbox.connect(alice).qcpExchangeWith(at(REMOTE, bob), 30n, deadline, 0n);
@@ -252,7 +252,7 @@ describe("Lockbox", function () {
   });
 
   describe("pause", function () {
-    it("stops exchanges in both directions until it ends", async function () {
+    it("blocks outgoing and incoming bridge transfers until unpause is called", async function () {
       const { token, lockbox, remote, homeGateway, pauser, alice } = await loadFixture(bridged);
       const payload = payloadOf(alice.address, alice.address, 1n);
       const receive = () => homeGateway.executeOrRevert(RECEIVE_ID, REMOTE, remote, lockbox, payload);
@@ -277,8 +277,8 @@ describe("Lockbox", function () {
     });
   });
 
-  describe("locked tokens", function () {
-    it("are out of reach of every role: a holder of all has only limits, pauses and roles [QSC-10]", async function () {
+  describe("admin powers over locked tokens", function () {
+    it("exposes no admin functions other than those for rate limits, pausing and roles [QSC-10]", async function () {
       const { lockbox } = await loadFixture(deployCOSBridge);
       const mutators: string[] = [];
       lockbox.interface.forEachFunction(({ name, constant }) => {
@@ -307,7 +307,7 @@ describe("Lockbox", function () {
       );
     });
 
-    it("cannot be linked to another chain by a linker that outlives the admin [QSC-12]", async function () {
+    it("reverts the counterpart's link with AdminRenounced once its admin has begun to renounce the role [QSC-12]", async function () {
       const { admin, linker, bob, remote } = await loadFixture(bridged);
       await remote.connect(admin).beginDefaultAdminTransfer(ZeroAddress);
       await expect(remote.connect(linker).link(999, bob, UNLIMITED)).to.be.revertedWithCustomError(
@@ -317,7 +317,7 @@ describe("Lockbox", function () {
     });
 
     for (const name of ["lockbox", "remote"] as const) {
-      it(`cannot be stopped at the ${name} end once nobody could reverse it [QSC-12]`, async function () {
+      it(`prevents lowering the rate limit or pausing permanently on the ${name} side once the admin renounces the role [QSC-12]`, async function () {
         const { admin, pauser, linker, bob, [name]: end } = await loadFixture(bridged);
         const chain = name === "remote" ? HOME : REMOTE;
         await end.connect(pauser).setInboundLimit(chain, { ...UNLIMITED, window: 2n });
@@ -343,7 +343,7 @@ describe("Lockbox", function () {
       });
     }
 
-    it("keep their admin until every scheduled limit is in effect, even if the delay falls [QSC-12]", async function () {
+    it("reverts renouncing the admin role with InboundLimitPending until every scheduled rate limit is in effect [QSC-12]", async function () {
       const { admin, linker, bob, remote } = await loadFixture(bridged);
       await remote.connect(admin).changeDefaultAdminDelay(0);
       await time.increase(ADMIN_DELAY / 2n);
@@ -358,7 +358,7 @@ describe("Lockbox", function () {
       await expect(begin()).to.emit(remote, "DefaultAdminTransferScheduled");
     });
 
-    it("are not released early by a delay that exceeds 40 bits, and can still be managed [QSC-12]", async function () {
+    it("does not activate a new rate limit early if the admin delay exceeds 40 bits, and still allows admin calls [QSC-12]", async function () {
       const { admin, linker, pauser, bob, remote } = await loadFixture(bridged);
       await remote.connect(admin).changeDefaultAdminDelay(2n ** 40n);
       await time.increase(await remote.defaultAdminDelayIncreaseWait());
@@ -373,7 +373,7 @@ describe("Lockbox", function () {
       );
     });
 
-    it("are released faster only after the admin's delay", async function () {
+    it("applies a higher inbound rate limit only after the admin delay", async function () {
       const { lockbox, linker, pauser } = await loadFixture(bridged);
       await lockbox.connect(pauser).setInboundLimit(REMOTE, { capacity: 10n, window: 1_000n });
       await lockbox.connect(linker).setInboundLimit(REMOTE, { capacity: 20n, window: 1_000n });

@@ -21,7 +21,7 @@ async function hooked(): Promise<Bridge<HookedERC20Mock>> {
 }
 
 describe("Lockbox with hostile tokens", function () {
-  it("refuses a fee on the transfer [QSC-11]", async function () {
+  it("reverts with InexactTransfer for a fee-on-transfer token [QSC-11]", async function () {
     const { token, lockbox, alice } = await loadFixture(deployHostileBridge);
     await token.setFee(100n);
     await expect(lockbox.connect(alice).qcpExchange(at(REMOTE, alice), 1_000n))
@@ -29,7 +29,7 @@ describe("Lockbox with hostile tokens", function () {
       .withArgs(990n, 1_000n);
   });
 
-  it("refuses new tokens while a rebase leaves the locked ones uncovered, and still unlocks", async function () {
+  it("reverts new locks with LockedNotCovered after a negative rebase, but still releases tokens", async function () {
     const { token, lockbox, remote, homeGateway, remoteGateway, alice, bob } = await loadFixture(deployHostileBridge);
     const there = await sendIdOf(lockbox, lockbox.connect(alice).qcpExchange(at(REMOTE, bob), 1_000n));
     await homeGateway.deliver(there, remoteGateway);
@@ -41,7 +41,7 @@ describe("Lockbox with hostile tokens", function () {
     await expect(remoteGateway.deliver(back, homeGateway)).to.changeTokenBalance(token, bob, 999n);
   });
 
-  it("refuses a token that returns false, when it locks, unlocks and returns", async function () {
+  it("fails to lock, release or refund while the token's transfer returns false, and refunds once it works again", async function () {
     const { token, lockbox, remote, homeGateway, remoteGateway, alice, bob } = await loadFixture(deployHostileBridge);
     const failed = await sendIdOf(lockbox, lockbox.connect(alice).qcpExchange(at(REMOTE, bob), 10n));
     await homeGateway.fail(failed);
@@ -63,7 +63,7 @@ describe("Lockbox with hostile tokens", function () {
     expect(await lockbox.locked()).to.equal(10n);
   });
 
-  it("locks and unlocks a token that returns nothing", async function () {
+  it("locks and releases a token whose transfer has no return value", async function () {
     const { token, lockbox, remote, homeGateway, remoteGateway, alice, bob } = await loadFixture(hooked);
     await token.setReturnsNothing(true);
     await expect(lockbox.connect(alice).qcpExchange(at(REMOTE, bob), 5n)).to.changeTokenBalance(token, lockbox, 5n);
@@ -71,7 +71,7 @@ describe("Lockbox with hostile tokens", function () {
     await expect(remoteGateway.deliver(back, homeGateway)).to.changeTokenBalance(token, bob, 400n);
   });
 
-  it("accepts a permit of a token that has none as no permit", async function () {
+  it("ignores the permit and uses the existing allowance if the token does not support ERC-2612", async function () {
     const { token, lockbox, alice, bob } = await loadFixture(hooked);
     const permit = { deadline: 0n, v: 27n, r: id("r"), s: id("s") };
     await expect(
@@ -79,7 +79,7 @@ describe("Lockbox with hostile tokens", function () {
     ).to.changeTokenBalance(token, lockbox, 5n);
   });
 
-  describe("that become costly after they were locked", function () {
+  describe("when a token's transfers become costly after it was locked", function () {
     async function taxing() {
       const bridge = await deployTaxingBridge();
       const { lockbox, remote, homeGateway, remoteGateway, alice, bob } = bridge;
@@ -92,7 +92,7 @@ describe("Lockbox with hostile tokens", function () {
       return { ...bridge, unlock };
     }
 
-    it("unlocks a transfer of 300,000 gas if the sender names more gas", async function () {
+    it("releases a token whose transfer costs 300,000 gas only if the sender sets a higher message gas limit", async function () {
       const { token, remote, homeGateway, remoteGateway, bob } = await loadFixture(taxing);
       await token.setTransferGas(300_000n);
       for (const [gasLimit, arrives] of [
@@ -104,7 +104,7 @@ describe("Lockbox with hostile tokens", function () {
       }
     });
 
-    it("unlocks and returns if it loses less than the amount, or even gains", async function () {
+    it("releases and refunds tokens even if the lockbox's balance falls by less than the amount, or rises", async function () {
       const { token, lockbox, homeGateway, alice, bob, unlock } = await loadFixture(taxing);
       const failed = await sendIdOf(lockbox, lockbox.connect(alice).qcpExchange(at(REMOTE, bob), 30n));
       await homeGateway.fail(failed);
@@ -115,7 +115,7 @@ describe("Lockbox with hostile tokens", function () {
       expect(await lockbox.locked()).to.equal(499n);
     });
 
-    it("loses more than the amount only out of tokens that are locked for nobody [QSC-11]", async function () {
+    it("reverts with InexactTransfer if a release costs more than its amount, unless surplus tokens cover the difference [QSC-11]", async function () {
       const { token, lockbox, alice, bob, unlock } = await loadFixture(taxing);
       await token.setSurcharge(lockbox, 2n);
       await token.connect(alice).transfer(lockbox, 1n);
@@ -126,11 +126,11 @@ describe("Lockbox with hostile tokens", function () {
     });
   });
 
-  describe("that call out during a transfer", function () {
+  describe("when a token makes external calls during a transfer", function () {
     for (const hook of ["setBefore", "setAfter"] as const) {
       const when = hook === "setBefore" ? "before" : "after";
 
-      it(`records both of two nested exchanges exactly, the inner one ${when} the tokens move`, async function () {
+      it(`records both amounts exactly if a nested bridge transfer is made ${when} the outer transfer's tokens move`, async function () {
         const { token, lockbox, alice, bob } = await loadFixture(hooked);
         const inner = lockbox.interface.encodeFunctionData("qcpExchange", [at(REMOTE, bob), 7n]);
         await token[hook](lockbox, inner);
@@ -142,7 +142,7 @@ describe("Lockbox with hostile tokens", function () {
         expect(await lockbox.locked()).to.equal(412n);
       });
 
-      it(`counts no inner exchange for the outer one, ${when} which nothing moves [QSC-11]`, async function () {
+      it(`reverts with InexactTransfer if the outer transfer moves no tokens, despite a nested bridge transfer ${when} it [QSC-11]`, async function () {
         const { token, lockbox, alice, bob } = await loadFixture(hooked);
         const inner = lockbox.interface.encodeFunctionData("qcpExchange", [at(REMOTE, bob), 5n]);
         await token[hook](lockbox, inner);
@@ -152,7 +152,7 @@ describe("Lockbox with hostile tokens", function () {
           .withArgs(0n, 5n);
       });
 
-      it(`cannot make the exchanges of others fail by a delivery ${when} the tokens move`, async function () {
+      it(`completes another user's incoming transfer that the token's hook delivers ${when} the tokens move`, async function () {
         const { token, lockbox, remote, homeGateway, remoteGateway, alice, bob } = await loadFixture(hooked);
         const victim = await sendIdOf(remote, remote.connect(bob).qcpExchange(at(HOME, bob), 400n));
         const delivery = remoteGateway.interface.encodeFunctionData("deliver", [
@@ -169,7 +169,7 @@ describe("Lockbox with hostile tokens", function () {
         expect(await lockbox.locked()).to.equal(5n);
       });
 
-      it(`cannot reclaim one exchange twice, ${when} the tokens move`, async function () {
+      it(`reverts with NothingToReclaim if the token reenters qcpReclaim for the same transfer ${when} the tokens move`, async function () {
         const { token, lockbox, homeGateway, alice, bob } = await loadFixture(hooked);
         const sendId = await sendIdOf(lockbox, lockbox.connect(alice).qcpExchange(at(REMOTE, bob), 30n));
         await homeGateway.fail(sendId);
@@ -180,7 +180,7 @@ describe("Lockbox with hostile tokens", function () {
         expect(await lockbox.exchangeOf(sendId)).to.deep.equal([alice.address, 30n]);
       });
 
-      it(`locks what a recipient sends on ${when} its tokens arrive`, async function () {
+      it(`keeps the locked total correct if a new bridge transfer is nested in a release, ${when} the tokens arrive`, async function () {
         const { token, lockbox, remote, homeGateway, alice, bob } = await loadFixture(hooked);
         const inner = lockbox.interface.encodeFunctionData("qcpExchange", [at(REMOTE, bob), 50n]);
         await token[hook](lockbox, inner);
@@ -191,7 +191,7 @@ describe("Lockbox with hostile tokens", function () {
       });
     }
 
-    it("keeps the tokens of others when an unlocked amount does not leave", async function () {
+    it("reverts with InexactTransfer and keeps the locked total if the token skips the transfer of a release", async function () {
       const { token, lockbox, remote, homeGateway, alice, bob } = await loadFixture(hooked);
       await token.skipNext();
       const payload = concat([alice.address, bob.address, toBeHex(9n, 12)]);

@@ -29,15 +29,15 @@ async function planned() {
   return { token, lockbox, attempt };
 }
 
-describe("LockboxTrial", function () {
-  it("returns the gas of one direction", async function () {
+describe("LockboxTrial: simulated lock and release of a token", function () {
+  it("returns the gas cost of a single token transfer, not of the round trip", async function () {
     const { token, attempt } = await loadFixture(planned);
     const plain = await attempt();
     await token.setTransferGas(1_000_000n);
     expect((await attempt()) - plain).to.be.closeTo(1_000_000n, 50_000n);
   });
 
-  it("passes on the error of a token that enters and does not come out", async function () {
+  it("reverts with the token's own error if the token can be locked but not released", async function () {
     const { token, lockbox, attempt } = await loadFixture(planned);
     await token.setSurcharge(lockbox, 1n);
     await expect(attempt()).to.be.revertedWithCustomError(token, "ERC20InsufficientBalance").withArgs(lockbox, 0n, 1n);

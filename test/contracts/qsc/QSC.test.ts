@@ -38,13 +38,13 @@ async function subject(): Promise<ERC20Subject> {
   };
 }
 
-describe("QSC", function () {
+describe("QSC (bridgeable token)", function () {
   shouldBehaveLikeERC20(subject);
   shouldBehaveLikeERC2612(subject);
   shouldBehaveLikeERC5805(subject);
 
   describe("constructor", function () {
-    it("reverts with a name that EIP-712 cannot carry", async function () {
+    it("reverts with StringTooLong if the name exceeds the 31 bytes that the EIP-712 domain can store", async function () {
       const { homeGateway, ...of } = await loadFixture(deployEnds);
       const name = "a name of more than 31 bytes, so: no";
       const factory = await ethers.getContractFactory("QSC");
@@ -53,7 +53,7 @@ describe("QSC", function () {
         .withArgs(name);
     });
 
-    it("reverts without an admin", async function () {
+    it("reverts with AccessControlInvalidDefaultAdmin if the admin is the zero address", async function () {
       const { homeGateway, ...of } = await loadFixture(deployEnds);
       const factory = await ethers.getContractFactory("QSC");
       const roles = { ...rolesOf(of), admin: ZeroAddress };
@@ -62,7 +62,7 @@ describe("QSC", function () {
         .withArgs(ZeroAddress);
     });
 
-    it("reverts with a cap that votes cannot count", async function () {
+    it("reverts with CapOutOfRange if the cap exceeds the 208 bits that vote checkpoints can store", async function () {
       const { homeGateway, ...of } = await loadFixture(deployEnds);
       const factory = await ethers.getContractFactory("QSC");
       await expect(factory.deploy(paramsOf(of, { cap: MAX_SUPPLY + 1n }), homeGateway))
@@ -71,7 +71,7 @@ describe("QSC", function () {
       await factory.deploy(paramsOf(of, { cap: MAX_SUPPLY }), homeGateway);
     });
 
-    it("reverts with holdings above the cap", async function () {
+    it("reverts with CapExceeded if the initial balances exceed the cap", async function () {
       const { homeGateway, ...of } = await loadFixture(deployEnds);
       const factory = await ethers.getContractFactory("QSC");
       const holdings = [
@@ -83,7 +83,7 @@ describe("QSC", function () {
         .withArgs(2n, 1n);
     });
 
-    it("reverts with a cap or with holdings away from home", async function () {
+    it("reverts with HomeChainOnly if a cap or initial balances are given on a chain other than the origin chain", async function () {
       const { homeGateway, ...of } = await loadFixture(deployEnds);
       const factory = await ethers.getContractFactory("QSC");
       for (const changes of [{ holdings: [] }, { cap: 0n }]) {
@@ -93,7 +93,7 @@ describe("QSC", function () {
       }
     });
 
-    it("counts the holdings as issuance", async function () {
+    it("counts the initial balances as issued supply and emits Issued for each", async function () {
       const { homeGateway, ...of } = await loadFixture(deployEnds);
       const holdings = [
         { account: of.alice.address, amount: 10n },
@@ -110,7 +110,7 @@ describe("QSC", function () {
       expect(await token.balanceOf(of.bob)).to.equal(CAP - 10n);
     });
 
-    it("takes no cap as all that votes can count", async function () {
+    it("treats a cap of zero as the maximum supply of 2^208 - 1", async function () {
       const { homeGateway, ...of } = await loadFixture(deployEnds);
       const token = await ethers.deployContract(
         "QSC",
@@ -124,7 +124,7 @@ describe("QSC", function () {
         .withArgs(1n, 0n);
     });
 
-    it("says where it is at home, through which gateway, and who has which role", async function () {
+    it("stores the origin chain ID, the gateway, the cap and the role members", async function () {
       const { home, remote, homeGateway, ...of } = await loadFixture(deployEnds);
       expect(await home.HOME_CHAIN_ID()).to.equal(LOCAL);
       expect(await home.GATEWAY()).to.equal(homeGateway);
@@ -139,7 +139,7 @@ describe("QSC", function () {
       expect(await home.hasRole(await home.LINKER_ROLE(), of.linker)).to.equal(true);
     });
 
-    it("leaves a role of the zero address to nobody", async function () {
+    it("does not grant a role whose member is given as the zero address", async function () {
       const { homeGateway, ...of } = await loadFixture(deployEnds);
       const roles = { ...rolesOf(of), freezer: ZeroAddress };
       const token = await ethers.deployContract("QSC", [paramsOf(of, { roles }), homeGateway], of.admin);
@@ -148,7 +148,7 @@ describe("QSC", function () {
   });
 
   describe("roles", function () {
-    it("are each needed for their own functions, and suffice for no other", async function () {
+    it("restrict freezing, pausing, issuing and linking each to the member of the matching role", async function () {
       const { home, ...of } = await loadFixture(deployEnds);
       const calls = [
         { role: await home.FREEZER_ROLE(), holder: of.freezer, data: home.interface.encodeFunctionData("frozen", [of.bob.address, 1n]) },
@@ -174,7 +174,7 @@ describe("QSC", function () {
       }
     });
 
-    it("are granted by the admin, who changes with a delay", async function () {
+    it("can be granted and revoked only by the admin, whose own role transfers only after a delay", async function () {
       const { home, admin, alice, banker, carol } = await loadFixture(deployEnds);
       const role = await home.BANKER_ROLE();
       await expect(home.connect(banker).grantRole(role, carol)).to.be.revertedWithCustomError(
@@ -201,8 +201,8 @@ describe("QSC", function () {
     });
   });
 
-  describe("frozen", function () {
-    it("reverts where the sum overflows", async function () {
+  describe("frozen (freezes an additional amount)", function () {
+    it("reverts with FreezeOverflow if the account's total frozen amount overflows", async function () {
       const { home, freezer, bob } = await loadFixture(deployEnds);
       await home.connect(freezer).frozen(bob, MaxUint256);
       await expect(home.connect(freezer).frozen(bob, 1n))
@@ -210,7 +210,7 @@ describe("QSC", function () {
         .withArgs(1n, 0n);
     });
 
-    it("adds to what is frozen, also beyond the balance", async function () {
+    it("increases the account's frozen amount, even beyond its balance", async function () {
       const { home, freezer, alice } = await loadFixture(deployEnds);
       const asFreezer = home.connect(freezer);
       const first = asFreezer.frozen(alice, SUPPLY - 5n);
@@ -229,8 +229,8 @@ describe("QSC", function () {
     });
   });
 
-  describe("unfrozen", function () {
-    it("reverts above what is frozen", async function () {
+  describe("unfrozen (unfreezes an amount)", function () {
+    it("reverts with UnfreezeExceedsFrozen for more than the frozen amount", async function () {
       const { home, freezer, alice } = await loadFixture(deployEnds);
       await home.connect(freezer).frozen(alice, 3n);
       await expect(home.connect(freezer).unfrozen(alice, 4n))
@@ -239,7 +239,7 @@ describe("QSC", function () {
       await expect(home.connect(freezer).unfrozen(alice, 3n)).to.emit(home, "Frozen").withArgs(alice, 0n);
     });
 
-    it("releases a part", async function () {
+    it("unfreezes part of the frozen amount and emits Frozen and Unfrozen", async function () {
       const { home, freezer, alice } = await loadFixture(deployEnds);
       await home.connect(freezer).frozen(alice, 30n);
       const release = home.connect(freezer).unfrozen(alice, 10n);
@@ -250,7 +250,7 @@ describe("QSC", function () {
   });
 
   describe("setFrozenTokens", function () {
-    it("returns true and sets what is frozen, up and down", async function () {
+    it("raises or lowers the frozen amount to the given value, and returns true", async function () {
       const { home, freezer, alice } = await loadFixture(deployEnds);
       const asFreezer = home.connect(freezer);
       expect(await asFreezer.setFrozenTokens.staticCall(alice, MaxUint256)).to.equal(true);
@@ -266,7 +266,7 @@ describe("QSC", function () {
   });
 
   describe("a frozen account", function () {
-    it("reverts on every way out above what it may spend [QSC-3]", async function () {
+    it("cannot transfer, bridge or let a spender transfer more than its unfrozen balance [QSC-3]", async function () {
       const { home, freezer, alice, bob, carol } = await loadFixture(deployEnds);
       await home.connect(freezer).frozen(alice, SUPPLY - 10n);
       await home.connect(alice).approve(carol, MaxUint256);
@@ -284,7 +284,7 @@ describe("QSC", function () {
       }
     });
 
-    it("reverts with ERC-20's own error above the balance", async function () {
+    it("gets ERC20InsufficientBalance, not the freeze error, if it transfers more than its whole balance", async function () {
       const { home, freezer, alice, bob } = await loadFixture(deployEnds);
       await home.connect(freezer).frozen(alice, MaxUint256);
       await expect(home.connect(alice).transfer(bob, SUPPLY + 1n))
@@ -292,7 +292,7 @@ describe("QSC", function () {
         .withArgs(alice, SUPPLY, SUPPLY + 1n);
     });
 
-    it("keeps a single unit until it is released, as its history shows, also at the lowest address", async function () {
+    it("cannot transfer even one frozen unit until it is unfrozen, including at address 0x1", async function () {
       const { home, freezer, alice } = await loadFixture(deployEnds);
       const lowest = await ethers.getImpersonatedSigner(ethers.toBeHex(1, 20));
       await setBalance(lowest.address, ethers.WeiPerEther);
@@ -308,7 +308,7 @@ describe("QSC", function () {
       expect([await home.balanceOfAt(lowest, sent - 1n), await home.balanceOfAt(lowest, sent)]).to.deep.equal([1n, 0n]);
     });
 
-    it("spends what is not frozen, and receives", async function () {
+    it("can spend its unfrozen tokens and can still receive tokens", async function () {
       const { home, banker, freezer, alice, bob } = await loadFixture(deployEnds);
       await home.connect(freezer).frozen(alice, SUPPLY - 10n);
       await home.connect(alice).transfer(bob, 10n);
@@ -322,7 +322,7 @@ describe("QSC", function () {
   });
 
   describe("pause", function () {
-    it("reverts when paused, and unpause when not", async function () {
+    it("reverts with EnforcedPause if already paused, and unpause reverts with ExpectedPause if not paused", async function () {
       const { home, pauser } = await loadFixture(deployEnds);
       await expect(home.connect(pauser).unpause()).to.be.revertedWithCustomError(home, "ExpectedPause");
       await expect(home.connect(pauser).pause()).to.emit(home, "Paused").withArgs(pauser);
@@ -330,7 +330,7 @@ describe("QSC", function () {
       await expect(home.connect(pauser).unpause()).to.emit(home, "Unpaused").withArgs(pauser);
     });
 
-    it("stops transfers, issue and exchange until it ends [QSC-5]", async function () {
+    it("blocks transfers, issuance and bridge transfers until unpause is called [QSC-5]", async function () {
       const { home, banker, pauser, alice, bob, carol } = await loadFixture(deployEnds);
       await home.connect(alice).approve(carol, 10n);
       await home.connect(pauser).pause();
@@ -346,7 +346,7 @@ describe("QSC", function () {
       for (const way of ways) await way();
     });
 
-    it("leaves approvals, delegation and freezing alone", async function () {
+    it("still allows approvals, vote delegation and freezing", async function () {
       const { home, freezer, pauser, alice, bob } = await loadFixture(deployEnds);
       await home.connect(pauser).pause();
       await home.connect(alice).approve(bob, 3n);
@@ -357,21 +357,21 @@ describe("QSC", function () {
   });
 
   describe("issue", function () {
-    it("reverts away from home", async function () {
+    it("reverts with HomeChainOnly on a chain other than the token's origin chain", async function () {
       const { remote, banker, bob } = await loadFixture(deployEnds);
       await expect(remote.connect(banker).issue(bob, 1n))
         .to.be.revertedWithCustomError(remote, "HomeChainOnly")
         .withArgs(LOCAL, HOME);
     });
 
-    it("reverts above what the cap leaves", async function () {
+    it("reverts with CapExceeded for more than the remaining cap", async function () {
       const { home, banker, bob } = await loadFixture(deployEnds);
       await expect(home.connect(banker).issue(bob, CAP - SUPPLY + 1n))
         .to.be.revertedWithCustomError(home, "CapExceeded")
         .withArgs(CAP - SUPPLY + 1n, CAP - SUPPLY);
     });
 
-    it("reverts to the zero address", async function () {
+    it("reverts with ERC20InvalidReceiver for the zero address", async function () {
       const { home, banker } = await loadFixture(deployEnds);
       await expect(home.connect(banker).issue(ZeroAddress, 1n))
         .to.be.revertedWithCustomError(home, "ERC20InvalidReceiver")
@@ -393,7 +393,7 @@ describe("QSC", function () {
   });
 
   describe("balanceOfAt", function () {
-    it("reverts for the present", async function () {
+    it("reverts with ERC5805FutureLookup for the current timestamp", async function () {
       const { home, alice } = await loadFixture(deployEnds);
       const now = await home.clock();
       await expect(home.balanceOfAt(alice, now))
@@ -401,7 +401,7 @@ describe("QSC", function () {
         .withArgs(now, now);
     });
 
-    it("remembers every second, whoever has the votes", async function () {
+    it("returns an account's balance at any past timestamp, regardless of vote delegation", async function () {
       const { home, alice, bob, carol } = await loadFixture(deployEnds);
       const start = await home.clock();
       await time.increase(10);
@@ -425,7 +425,7 @@ describe("QSC", function () {
   });
 
   describe("supportsInterface", function () {
-    it("claims access control and not ERC-7943, of which it has only the freezing", async function () {
+    it("reports ERC-165 and IAccessControl, but not ERC-7943, of which only freezing is implemented", async function () {
       const { home } = await loadFixture(deployEnds);
       expect(await home.supportsInterface("0x01ffc9a7")).to.equal(true);
       expect(await home.supportsInterface("0x7965db0b")).to.equal(true);
@@ -441,8 +441,8 @@ describe("QSC", function () {
     });
   });
 
-  describe("the code", function () {
-    it("fits into a contract, and its constructor into a transaction", async function () {
+  describe("bytecode size", function () {
+    it("stays within the EIP-170 limit for deployed code and the EIP-3860 limit for init code", async function () {
       // The typed factory's code is the build's, also where coverage instruments the artifacts.
       const { remoteGateway, ...of } = await loadFixture(deployEnds);
       const token = await new QSC__factory(of.admin).deploy(remoteParamsOf(of), remoteGateway);

@@ -27,9 +27,9 @@ function payloadOf(from: string, to: string, amount: bigint): string {
   return concat([from, to, toBeHex(amount, 12)]);
 }
 
-describe("QSC exchange", function () {
+describe("QSC (bridgeable token): bridge transfers", function () {
   describe("link", function () {
-    it("reverts for the zero address and for its own chain", async function () {
+    it("reverts with InvalidLink if the counterpart is the zero address or on the local chain", async function () {
       const { home, linker, bob } = await loadFixture(deployEnds);
       await expect(home.connect(linker).link(7n, ZeroAddress, UNLIMITED))
         .to.be.revertedWithCustomError(home, "InvalidLink")
@@ -39,7 +39,7 @@ describe("QSC exchange", function () {
         .withArgs(LOCAL, bob);
     });
 
-    it("reverts where there is a counterpart already [QSC-6]", async function () {
+    it("reverts with LinkAlreadyRegistered if the chain already has a counterpart [QSC-6]", async function () {
       const { home, linker, bob } = await loadFixture(deployEnds);
       await expect(home.connect(linker).link(REMOTE, bob, UNLIMITED)).to.be.revertedWithCustomError(
         home,
@@ -47,7 +47,7 @@ describe("QSC exchange", function () {
       );
     });
 
-    it("names a counterpart through the one gateway", async function () {
+    it("registers a remote chain's counterpart with the token's gateway, and emits LinkRegistered", async function () {
       const { home, homeGateway, linker, bob } = await loadFixture(deployEnds);
       await expect(home.connect(linker).link(7n, bob, UNLIMITED))
         .to.emit(home, "LinkRegistered")
@@ -57,7 +57,7 @@ describe("QSC exchange", function () {
   });
 
   describe("qcpExchange", function () {
-    it("reverts on what is no ERC-7930 address of an EVM chain", async function () {
+    it("reverts with InvalidExchangeRecipient if the recipient is not an ERC-7930 address on an EVM chain", async function () {
       const { home, alice } = await loadFixture(deployEnds);
       const there = at(REMOTE, alice);
       for (const to of ["0x", "0x1234", there.replace("0x00010000", "0x00010002"), `${there}00`]) {
@@ -67,7 +67,7 @@ describe("QSC exchange", function () {
       }
     });
 
-    it("reverts to nobody", async function () {
+    it("reverts with InvalidExchangeRecipient if the recipient's address is zero or empty", async function () {
       const { home, alice } = await loadFixture(deployEnds);
       for (const to of [interoperableAddress(REMOTE, ZeroAddress), "0x0001000002109200"]) {
         await expect(home.connect(alice).qcpExchange(to, 1n))
@@ -76,7 +76,7 @@ describe("QSC exchange", function () {
       }
     });
 
-    it("reverts to a chain without a counterpart, its own included", async function () {
+    it("reverts with ChainNotLinked if the target chain has no counterpart or is the local chain", async function () {
       const { home, alice } = await loadFixture(deployEnds);
       for (const chainId of [REMOTE + 1n, LOCAL, 0n, 2n ** 255n]) {
         await expect(home.connect(alice).qcpExchange(at(chainId, alice), 1n))
@@ -85,7 +85,7 @@ describe("QSC exchange", function () {
       }
     });
 
-    it("reverts with nothing and with more than a record holds", async function () {
+    it("reverts with ExchangeAmountOutOfRange for an amount of zero or over 96 bits", async function () {
       const { home, alice } = await loadFixture(deployEnds);
       for (const amount of [0n, MAX_AMOUNT + 1n, MaxUint256]) {
         await expect(home.connect(alice).qcpExchange(at(REMOTE, alice), amount))
@@ -94,14 +94,14 @@ describe("QSC exchange", function () {
       }
     });
 
-    it("reverts above the balance", async function () {
+    it("reverts with ERC20InsufficientBalance for more than the sender's balance", async function () {
       const { home, alice, bob } = await loadFixture(deployEnds);
       await expect(home.connect(bob).qcpExchange(at(REMOTE, alice), 1n))
         .to.be.revertedWithCustomError(home, "ERC20InsufficientBalance")
         .withArgs(bob, 0n, 1n);
     });
 
-    it("burns, sends a reclaimable message to the counterpart and records it", async function () {
+    it("burns the tokens, sends a reclaimable message to the counterpart, and stores the sender and amount", async function () {
       const { home, remote, homeGateway, alice, bob } = await loadFixture(deployEnds);
       const exchange = home.connect(alice).qcpExchange(at(REMOTE, bob), 30n);
       await expect(exchange).to.changeTokenBalance(home, alice, -30n);
@@ -120,21 +120,21 @@ describe("QSC exchange", function () {
       expect(sent.value).to.equal(0n);
     });
 
-    it("hands value on to the gateway", async function () {
+    it("forwards msg.value to the gateway", async function () {
       const { home, homeGateway, alice, bob } = await loadFixture(deployEnds);
       const exchange = home.connect(alice).qcpExchange(at(REMOTE, bob), 30n, { value: 5n });
       await expect(exchange).to.changeEtherBalances([home, homeGateway], [0n, 5n]);
       expect((await homeGateway.messageOf(await sendIdOf(home, exchange))).value).to.equal(5n);
     });
 
-    it("takes a chain reference with leading zeros as the same chain", async function () {
+    it("accepts a target chain ID that is encoded with leading zeros", async function () {
       const { home, remote, homeGateway, alice, bob } = await loadFixture(deployEnds);
       const to = concat(["0x0001000004", toBeHex(REMOTE, 4), "0x14", bob.address]);
       const sendId = await sendIdOf(home, home.connect(alice).qcpExchange(to, 2n));
       expect((await homeGateway.messageOf(sendId)).recipient).to.equal(remote);
     });
 
-    it("carries the largest amount there and back", async function () {
+    it("bridges the maximum amount of 2^96 - 1 to a remote chain and back", async function () {
       const { homeGateway, remoteGateway, remote, ...of } = await loadFixture(deployEnds);
       const holdings = [{ account: of.alice.address, amount: MAX_AMOUNT + 1n }];
       const token = await ethers.deployContract("QSC", [paramsOf(of, { cap: 0n, holdings }), homeGateway], of.admin);
@@ -157,7 +157,7 @@ describe("QSC exchange", function () {
   });
 
   describe("qcpExchangeWith", function () {
-    it("sends the deadline along, after which the exchange fails and is reclaimed", async function () {
+    it("sets the message's deadline, after which the transfer fails and the sender can reclaim the tokens", async function () {
       const { home, remote, homeGateway, remoteGateway, alice, bob } = await loadFixture(deployEnds);
       const deadline = BigInt(await time.latest()) + 86_400n;
       const exchange = home.connect(alice).qcpExchangeWith(at(REMOTE, bob), 30n, deadline, 0n);
@@ -174,7 +174,7 @@ describe("QSC exchange", function () {
   });
 
   describe("qcpFeeWith", function () {
-    it("quotes for linked chains only, and for at least 250,000 gas", async function () {
+    it("quotes the fee for at least 250,000 gas, and reverts with ChainNotLinked for an unlinked chain", async function () {
       const of = await loadFixture(deployEnds);
       const { gateway } = await deployGateway();
       await gateway.setFees(REMOTE_CHAIN, { base: 0n, perGas: 1n, perByte: 0n });
@@ -196,7 +196,7 @@ describe("QSC exchange", function () {
       return { ...ends, payload, source, target };
     }
 
-    it("reverts for anybody but the gateway", async function () {
+    it("reverts with ERC7786RecipientUnauthorizedGateway for any caller but the token's gateway", async function () {
       const { remote, homeGateway, alice, payload, source, target } = await loadFixture(asGateway);
       const sender = interoperableAddress(HOME, source);
       await expect(remote.connect(alice).receiveMessage(RECEIVE_ID, sender, payload))
@@ -207,7 +207,7 @@ describe("QSC exchange", function () {
         .withArgs(homeGateway, sender);
     });
 
-    it("reverts for any sender but the counterpart on its chain", async function () {
+    it("reverts if the message's sender is not the counterpart that is linked for the source chain", async function () {
       const { remote, remoteGateway, alice, payload, source, target } = await loadFixture(asGateway);
       for (const [chainId, sender] of [
         [HOME, alice.address],
@@ -222,7 +222,7 @@ describe("QSC exchange", function () {
       }
     });
 
-    it("reverts on a payload of another length", async function () {
+    it("reverts with ExchangePayloadMalformed if the payload has the wrong length", async function () {
       const { remote, remoteGateway, payload, source, target } = await loadFixture(asGateway);
       for (const malformed of ["0x", payload.slice(0, -2), `${payload}00`]) {
         await expect(remoteGateway.executeOrRevert(RECEIVE_ID, HOME, source, target, malformed))
@@ -231,7 +231,7 @@ describe("QSC exchange", function () {
       }
     });
 
-    it("reverts to the zero address", async function () {
+    it("reverts with ERC20InvalidReceiver if the recipient is the zero address", async function () {
       const { remote, remoteGateway, alice, source, target } = await loadFixture(asGateway);
       const payload = payloadOf(alice.address, ZeroAddress, 9n);
       await expect(remoteGateway.executeOrRevert(RECEIVE_ID, HOME, source, target, payload))
@@ -239,7 +239,7 @@ describe("QSC exchange", function () {
         .withArgs(ZeroAddress);
     });
 
-    it("reverts while paused", async function () {
+    it("reverts with EnforcedPause while the token is paused", async function () {
       const { remote, remoteGateway, pauser, payload, source, target } = await loadFixture(asGateway);
       await remote.connect(pauser).pause();
       await expect(
@@ -247,7 +247,7 @@ describe("QSC exchange", function () {
       ).to.be.revertedWithCustomError(remote, "EnforcedPause");
     });
 
-    it("reverts where votes could not count the supply", async function () {
+    it("reverts with ERC20ExceededSafeSupply if minting would push the supply beyond 208 bits", async function () {
       const { homeGateway, source: _source, target: _target, ...of } = await loadFixture(asGateway);
       const supply = 2n ** 208n - 1n;
       const holdings = [{ account: of.alice.address, amount: supply }];
@@ -261,7 +261,7 @@ describe("QSC exchange", function () {
         .withArgs(supply + 9n, supply);
     });
 
-    it("mints, and says where it came from", async function () {
+    it("mints to the recipient and emits ExchangeReceived with the source chain and sender", async function () {
       const { remote, remoteGateway, alice, bob, payload, source, target } = await loadFixture(asGateway);
       const mint = remoteGateway.executeOrRevert(RECEIVE_ID, HOME, source, target, payload);
       await expect(mint).to.changeTokenBalance(remote, bob, 9n);
@@ -277,7 +277,7 @@ describe("QSC exchange", function () {
       expect(await remote.spendable(bob)).to.equal(0n);
     });
 
-    it("fits into its message's gas with every slot fresh", async function () {
+    it("succeeds within the default message gas limit even if every storage slot is written for the first time", async function () {
       const { home, remote, homeGateway, remoteGateway, alice, bob, carol } = await loadFixture(deployEnds);
       await remote.connect(bob).delegate(carol);
       const sendId = await sendIdOf(home, home.connect(alice).qcpExchange(at(REMOTE, bob), 1n));
@@ -294,7 +294,7 @@ describe("QSC exchange", function () {
       return { ...ends, sendId: await sendIdOf(ends.home, exchange) };
     }
 
-    it("reverts for what was never exchanged", async function () {
+    it("reverts with NothingToReclaim for a message ID that the token never sent", async function () {
       const { home, homeGateway } = await loadFixture(exchanged);
       await homeGateway.setStatus(NEVER_SENT, STATUS.failedFinal);
       await expect(home.qcpReclaim(NEVER_SENT))
@@ -303,7 +303,7 @@ describe("QSC exchange", function () {
     });
 
     for (const status of ["unknown", "pending", "succeeded", "failed"] as const) {
-      it(`reverts while the message is ${status}`, async function () {
+      it(`reverts with NotReclaimable if the message's status is ${status} rather than FailedFinal`, async function () {
         const { home, homeGateway, sendId } = await loadFixture(exchanged);
         await homeGateway.setStatus(sendId, STATUS[status]);
         await expect(home.qcpReclaim(sendId))
@@ -312,7 +312,7 @@ describe("QSC exchange", function () {
       });
     }
 
-    it("reverts after the exchange succeeded", async function () {
+    it("reverts with NotReclaimable after the transfer was delivered successfully", async function () {
       const { home, remote, homeGateway, remoteGateway, bob, sendId } = await loadFixture(exchanged);
       await homeGateway.deliver(sendId, remoteGateway);
       expect(await remote.balanceOf(bob)).to.equal(30n);
@@ -321,7 +321,7 @@ describe("QSC exchange", function () {
         .withArgs(sendId, STATUS.succeeded);
     });
 
-    it("leaves what comes back unfrozen beyond the frozen amount, and frozen where everything is", async function () {
+    it("makes refunded tokens spendable only as far as the balance then exceeds the frozen amount", async function () {
       const { home, homeGateway, freezer, alice, bob, sendId } = await loadFixture(exchanged);
       const balance = await home.balanceOf(alice);
       await homeGateway.fail(sendId);
@@ -334,7 +334,7 @@ describe("QSC exchange", function () {
         .withArgs(alice, 1n, 0n);
     });
 
-    it("gives the tokens back to their holder, once, whoever calls [QSC-4]", async function () {
+    it("refunds a failed transfer to its sender only once, regardless of the caller [QSC-4]", async function () {
       const { home, homeGateway, alice, carol, sendId } = await loadFixture(exchanged);
       await homeGateway.fail(sendId);
       const reclaim = home.connect(carol).qcpReclaim(sendId);
@@ -346,7 +346,7 @@ describe("QSC exchange", function () {
       expect(await home.totalSupply()).to.equal(SUPPLY);
     });
 
-    it("goes on while paused and for a frozen holder, and keeps votes and history [QSC-5]", async function () {
+    it("refunds even while paused and to a frozen holder, and restores the holder's votes and balance history [QSC-5]", async function () {
       const { home, homeGateway, freezer, pauser, alice, sendId } = await loadFixture(exchanged);
       await home.connect(alice).delegate(alice);
       await home.connect(freezer).frozen(alice, MaxUint256);
@@ -359,7 +359,7 @@ describe("QSC exchange", function () {
       expect(await home.balanceOfAt(alice, then)).to.equal(SUPPLY);
     });
 
-    it("follows an inbound exchange that a pause refused", async function () {
+    it("refunds a transfer that failed because the token on the target chain was paused", async function () {
       const { home, remote, homeGateway, remoteGateway, pauser, alice, sendId } = await loadFixture(exchanged);
       await remote.connect(pauser).pause();
       await homeGateway.deliver(sendId, remoteGateway);
@@ -369,8 +369,8 @@ describe("QSC exchange", function () {
     });
   });
 
-  describe("the cap", function () {
-    it("counts issuance only: neither exchange, return nor reclaim makes room or takes it [QSC-2]", async function () {
+  describe("supply cap", function () {
+    it("counts only issuance, and is unaffected by outgoing, incoming or reclaimed bridge transfers [QSC-2]", async function () {
       const { home, remote, homeGateway, remoteGateway, banker, alice, bob } = await loadFixture(deployEnds);
       const there = await sendIdOf(home, home.connect(alice).qcpExchange(at(REMOTE, bob), SUPPLY));
       await home.connect(banker).issue(alice, CAP - SUPPLY);
@@ -390,8 +390,8 @@ describe("QSC exchange", function () {
     });
   });
 
-  describe("a lying gateway", function () {
-    it("is the only one that a token listens to, so another one's status does not count", async function () {
+  describe("with a second, untrusted gateway", function () {
+    it("reverts qcpReclaim with NotReclaimable if only the other gateway reports the message as failed", async function () {
       const { home, remoteGateway, alice, bob } = await loadFixture(deployEnds);
       const sendId = await sendIdOf(home, home.connect(alice).qcpExchange(at(REMOTE, bob), 30n));
       await remoteGateway.setStatus(sendId, STATUS.failedFinal);

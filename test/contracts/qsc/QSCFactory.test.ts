@@ -43,14 +43,14 @@ describe("QSCFactory", function () {
       }
     });
 
-    it("reverts for the zero address", async function () {
+    it("reverts with InvalidIssuer for the zero address", async function () {
       const { factory, certifier, validUntil } = await loadFixture(deployFactory);
       await expect(factory.connect(certifier).certify(ZeroAddress, validUntil, SUBJECT))
         .to.be.revertedWithCustomError(factory, "InvalidIssuer")
         .withArgs(ZeroAddress);
     });
 
-    it("reverts with an end that has come", async function () {
+    it("reverts with CertificateEnded if the expiry is not in the future", async function () {
       const { factory, certifier, alice } = await loadFixture(deployFactory);
       const now = BigInt(await time.latest()) + 10n;
       await time.setNextBlockTimestamp(now);
@@ -59,7 +59,7 @@ describe("QSCFactory", function () {
         .withArgs(now, now);
     });
 
-    it("grants a certificate, and renews it", async function () {
+    it("stores an issuer's certificate, and extends its expiry when called again", async function () {
       const { factory, certifier, alice, validUntil } = await loadFixture(deployFactory);
       expect(await factory.certificateOf(alice)).to.deep.equal([0n, ZeroHash]);
       await expect(factory.connect(certifier).certify(alice, validUntil, SUBJECT))
@@ -80,14 +80,14 @@ describe("QSCFactory", function () {
       }
     });
 
-    it("reverts where there is no certificate", async function () {
+    it("reverts with NotCertified if the account has no issuer certificate", async function () {
       const { factory, certifier, bob } = await loadFixture(deployCertified);
       await expect(factory.connect(certifier).revoke(bob))
         .to.be.revertedWithCustomError(factory, "NotCertified")
         .withArgs(bob, 0n);
     });
 
-    it("withdraws the certificate and leaves the issuer's tokens their roles", async function () {
+    it("deletes the issuer's certificate, without affecting the roles on tokens that it already created", async function () {
       const { code, factory, asIssuer, certifier, issuer, banker, bob, ...of } = await loadFixture(deployCertified);
       await asIssuer.createQSC(paramsOf({ ...of, banker, bob, alice: issuer }), code);
       const token = QSC__factory.connect(await factory.tokenOf("CHAOS"), banker);
@@ -99,7 +99,7 @@ describe("QSCFactory", function () {
   });
 
   describe("createQSC", function () {
-    it("reverts for anybody without a certificate, whatever role it has", async function () {
+    it("reverts with NotCertified for a caller without an issuer certificate, even the admin or the certifier", async function () {
       const { code, factory, certifier, admin, bob, ...of } = await loadFixture(deployCertified);
       for (const caller of [bob, certifier, admin]) {
         await expect(factory.connect(caller).createQSC(paramsOf({ ...of, admin, bob }), code))
@@ -108,7 +108,7 @@ describe("QSCFactory", function () {
       }
     });
 
-    it("reverts from the certificate's end on, and not a second before", async function () {
+    it("succeeds until the last second of the issuer's certificate, then reverts with NotCertified", async function () {
       const { code, factory, asIssuer, issuer, validUntil, ...of } = await loadFixture(deployCertified);
       await time.setNextBlockTimestamp(validUntil - 1n);
       await asIssuer.createQSC(paramsOf(of, { symbol: "A" }), code);
@@ -118,7 +118,7 @@ describe("QSCFactory", function () {
         .withArgs(issuer, validUntil);
     });
 
-    it("reverts after a revocation", async function () {
+    it("reverts with NotCertified after the issuer's certificate is revoked", async function () {
       const { code, factory, asIssuer, certifier, issuer, ...of } = await loadFixture(deployCertified);
       await factory.connect(certifier).revoke(issuer);
       await expect(asIssuer.createQSC(paramsOf(of), code))
@@ -127,7 +127,7 @@ describe("QSCFactory", function () {
     });
 
     for (const symbol of ["", "ABCDEFGHIJKL", "chaos", "CHAoS", "CHA OS", "CH@", "A/", "A:", "A[", "ÄB", "CHАOS"]) {
-      it(`reverts with the symbol "${symbol}"`, async function () {
+      it(`reverts with InvalidSymbol for the symbol "${symbol}"`, async function () {
         const { code, factory, asIssuer, ...of } = await loadFixture(deployCertified);
         await expect(asIssuer.createQSC(paramsOf(of, { symbol }), code))
           .to.be.revertedWithCustomError(factory, "InvalidSymbol")
@@ -135,7 +135,7 @@ describe("QSCFactory", function () {
       });
     }
 
-    it("reverts with a symbol that is taken, also by another issuer or for another home [QSC-7]", async function () {
+    it("reverts with SymbolTaken if the symbol is in use, even for a different issuer or origin chain [QSC-7]", async function () {
       const { code, factory, asIssuer, certifier, bob, validUntil, ...of } = await loadFixture(deployCertified);
       await asIssuer.createQSC(paramsOf({ ...of, bob }), code);
       const taken = await factory.tokenOf("CHAOS");
@@ -152,7 +152,7 @@ describe("QSCFactory", function () {
       }
     });
 
-    it("reverts with any other code than the QSC's [QSC-7]", async function () {
+    it("reverts with CreationCodeMismatch if the supplied bytecode is not the QSC creation code [QSC-7]", async function () {
       const { code, factory, asIssuer, ...of } = await loadFixture(deployCertified);
       const other = `${code}00`;
       await expect(asIssuer.createQSC(paramsOf(of), other))
@@ -160,7 +160,7 @@ describe("QSCFactory", function () {
         .withArgs(keccak256(other), keccak256(code));
     });
 
-    it("reverts with the token's own errors", async function () {
+    it("bubbles up errors of the token's constructor, such as CapExceeded and HomeChainOnly", async function () {
       const { code, asIssuer, ...of } = await loadFixture(deployCertified);
       const token = await ethers.getContractFactory("QSC");
       const holdings = [{ account: of.alice.address, amount: CAP + 1n }];
@@ -172,7 +172,7 @@ describe("QSCFactory", function () {
         .withArgs(LOCAL, HOME);
     });
 
-    it("creates a token at home, with its holders, in the registry", async function () {
+    it("deploys a token on its origin chain at the predicted address, with its initial balances, and registers it", async function () {
       const { code, factory, gateway, asIssuer, issuer, ...of } = await loadFixture(deployCertified);
       const expected = await factory.addressOf(issuer, "CHAOS", LOCAL);
       expect(await factory.tokenOf("CHAOS")).to.equal(ZeroAddress);
@@ -192,7 +192,7 @@ describe("QSCFactory", function () {
       expect(receipt?.gasUsed).to.be.below(16_777_216n);
     });
 
-    it("keeps no role of the token", async function () {
+    it("leaves the factory without any role on the new token", async function () {
       const { code, factory, asIssuer, issuer, ...of } = await loadFixture(deployCertified);
       await asIssuer.createQSC(paramsOf(of), code);
       const token = QSC__factory.connect(await factory.addressOf(issuer, "CHAOS", LOCAL), of.admin);
@@ -206,7 +206,7 @@ describe("QSCFactory", function () {
       for (const role of roles) expect(await token.hasRole(role, factory)).to.equal(false);
     });
 
-    it("creates a counterpart away from home", async function () {
+    it("deploys a counterpart with zero supply on a chain other than the token's origin chain", async function () {
       const { code, factory, asIssuer, issuer, ...of } = await loadFixture(deployCertified);
       await asIssuer.createQSC(remoteParamsOf(of), code);
       const token = QSC__factory.connect(await factory.addressOf(issuer, "CHAOS", HOME), of.admin);
@@ -217,7 +217,7 @@ describe("QSCFactory", function () {
   });
 
   describe("addressOf", function () {
-    it("depends on the factory, issuer, symbol and home, and on nothing else", async function () {
+    it("derives a token's address from the issuer, symbol and origin chain, and not from its name, cap or balances", async function () {
       const { code, factory, asIssuer, issuer, bob, ...of } = await loadFixture(deployCertified);
       const address = await factory.addressOf(issuer, "CHAOS", LOCAL);
       expect(await factory.addressOf(bob, "CHAOS", LOCAL)).not.to.equal(address);
@@ -228,8 +228,8 @@ describe("QSCFactory", function () {
     });
   });
 
-  describe("the code", function () {
-    it("fits into a contract", async function () {
+  describe("bytecode size", function () {
+    it("stays within the EIP-170 limit of 24,576 bytes", async function () {
       const { admin, manager, gateway, code, factory } = await loadFixture(deployFactory);
       expect(await factory.CREATION_CODE_HASH()).to.equal(keccak256(code));
       // The typed factory's code is the build's, also where coverage instruments the artifacts.

@@ -47,9 +47,9 @@ async function now(): Promise<bigint> {
   return BigInt(await time.latest());
 }
 
-describe("QSC inbound limit", function () {
+describe("QSC (bridgeable token): inbound rate limit", function () {
   describe("link", function () {
-    it("reverts with a capacity beyond 96 bits, no window, or one beyond 24 bits", async function () {
+    it("reverts with InboundOutOfRange for a capacity over 96 bits, or a time window of zero or over 24 bits", async function () {
       const { home, linker, bob } = await loadFixture(deployEnds);
       for (const [capacity, window] of [
         [MAX_CAPACITY + 1n, 1n],
@@ -66,7 +66,7 @@ describe("QSC inbound limit", function () {
       await home.connect(linker).link(7n, bob, { capacity: MAX_CAPACITY, window: MAX_WINDOW });
     });
 
-    it("releases nothing before the admin's delay has passed: a stolen linker can be stopped [QSC-8]", async function () {
+    it("accepts no transfers from a new counterpart until the admin delay has passed, in case the linker's key is stolen [QSC-8]", async function () {
       const { home, homeGateway, linker, alice, bob } = await loadFixture(deployEnds);
       const inbound = { capacity: CAPACITY, window: WINDOW };
       const linked = await home.connect(linker).link(7n, bob, inbound);
@@ -85,7 +85,7 @@ describe("QSC inbound limit", function () {
   });
 
   describe("setInboundLimit", function () {
-    it("reverts for a chain that is not linked", async function () {
+    it("reverts with ChainNotLinked for a chain without a counterpart", async function () {
       const { home, linker } = await loadFixture(deployEnds);
       await expect(home.connect(linker).setInboundLimit(7n, { capacity: 1n, window: 1n }))
         .to.be.revertedWithCustomError(home, "ChainNotLinked")
@@ -103,7 +103,7 @@ describe("QSC inbound limit", function () {
       "a higher capacity in a longer window": [{ capacity: CAPACITY + 1n, window: MAX_WINDOW }, false],
     };
     for (const [name, [inbound, lower]] of Object.entries(changes)) {
-      it(`takes ${name} ${lower ? "at once, also from the pauser" : "after the admin's delay, from the linker alone"}`, async function () {
+      it(`applies a change of the limit to ${name} ${lower ? "at once, also from the pauser" : "after the admin's delay, from the linker alone"}`, async function () {
         const { remote, linker, pauser, banker } = await loadFixture(limited);
         await expect(remote.connect(banker).setInboundLimit(HOME, inbound))
           .to.be.revertedWithCustomError(remote, "AccessControlUnauthorizedAccount")
@@ -133,7 +133,7 @@ describe("QSC inbound limit", function () {
       });
     }
 
-    it("replaces a higher limit that waits, and with a lower one drops it", async function () {
+    it("replaces a pending increase with a newer one, and cancels it when the limit is lowered", async function () {
       const { remote, linker, pauser } = await loadFixture(limited);
       const as = remote.connect(linker);
       await as.setInboundLimit(HOME, { capacity: 2n * CAPACITY, window: WINDOW });
@@ -147,7 +147,7 @@ describe("QSC inbound limit", function () {
       expect(await remote.inboundLimit(HOME)).to.deep.equal([[0n, WINDOW], 0n, NONE, 0n]);
     });
 
-    it("empties the bucket at the old rate until the second that the higher limit takes over", async function () {
+    it("restores used capacity at the old rate until the second at which a higher limit takes effect", async function () {
       const ends = await loadFixture(limited);
       const { remote, linker } = ends;
       const slow = 1_000_000n;
@@ -162,7 +162,7 @@ describe("QSC inbound limit", function () {
       expect((await remote.inboundLimit(HOME)).available).to.equal(2n * CAPACITY - level);
     });
 
-    it("keeps what was released when it is lowered and raised: no change empties the bucket", async function () {
+    it("does not reset the used capacity when the limit is changed", async function () {
       const ends = await loadFixture(limited);
       const { remote, linker } = ends;
       await release(ends, CAPACITY);
@@ -176,7 +176,7 @@ describe("QSC inbound limit", function () {
   });
 
   describe("receiveMessage", function () {
-    it("reverts one above what is left, and releases that", async function () {
+    it("reverts with InboundLimitExceeded above the available capacity, which refills linearly over the time window", async function () {
       const ends = await loadFixture(limited);
       const { remote, bob } = ends;
       await expect(release(ends, CAPACITY + 1n))
@@ -196,7 +196,7 @@ describe("QSC inbound limit", function () {
       await release(ends, CAPACITY);
     });
 
-    it("never releases for a link that the pauser closed in time", async function () {
+    it("reverts with InboundLimitExceeded for a new link whose capacity the pauser set to zero during the admin delay", async function () {
       const { home, homeGateway, linker, pauser, alice, bob } = await loadFixture(deployEnds);
       await home.connect(linker).link(7n, bob, { capacity: CAPACITY, window: WINDOW });
       await time.increase(ADMIN_DELAY - 10n);
@@ -208,7 +208,7 @@ describe("QSC inbound limit", function () {
         .withArgs(7n, 1n, 0n);
     });
 
-    it("is limited for each chain apart", async function () {
+    it("applies a separate limit to each source chain", async function () {
       const { home, homeGateway, linker, pauser, alice, bob } = await loadFixture(deployEnds);
       await home.connect(linker).link(7n, bob, { capacity: CAPACITY, window: WINDOW });
       await time.increase(ADMIN_DELAY);
@@ -219,7 +219,7 @@ describe("QSC inbound limit", function () {
     });
   });
 
-  it("fails what is above it, for the holder to reclaim, which no limit hinders; what follows goes on", async function () {
+  it("fails a transfer above the limit, lets the sender reclaim it regardless of limits, and delivers later transfers", async function () {
     const { home, remote, homeGateway, remoteGateway, pauser, alice, bob } = await loadFixture(limited);
     await home.connect(pauser).setInboundLimit(REMOTE, { capacity: 0n, window: 1n });
     const send = (amount: bigint) => sendIdOf(home, home.connect(alice).qcpExchange(at(REMOTE, bob), amount));
@@ -342,11 +342,11 @@ class Model {
   }
 }
 
-describe("QSC inbound limit against a model", function () {
+describe("QSC (bridgeable token): inbound rate limit against a reference model", function () {
   const OPERATIONS = scaled(150, 2_000);
   const SEED = 9_652;
 
-  it(`agrees after each of ${OPERATIONS} operations of seed ${SEED} [QSC-8]`, async function () {
+  it(`matches the model after each of ${OPERATIONS} random operations with seed ${SEED} [QSC-8]`, async function () {
     const ends = await loadFixture(limited);
     const { remote, linker, pauser, bob } = ends;
     const limit = { capacity: CAPACITY, window: WINDOW };

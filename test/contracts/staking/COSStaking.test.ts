@@ -79,35 +79,35 @@ describe("COSStaking", () => {
         .withArgs(...args);
     }
 
-    it("reverts for a minimum that the accumulators cannot take", () =>
+    it("reverts with MinimumTooLow if the minimum stake is below 1 COS", () =>
       rejected({ minimum: parseEther("1") - 1n }, "MinimumTooLow", [parseEther("1") - 1n, parseEther("1")]));
 
-    it("takes a minimum of one COS", async () => {
+    it("accepts a minimum stake of exactly 1 COS", async () => {
       const { cos, vault } = await loadFixture(deployCOSPool);
       await ethers.deployContract("COSStaking", [cos, vault, { ...USUAL, minimum: parseEther("1") }]);
     });
 
-    it("reverts without terms, and for more than eight", async () => {
+    it("reverts with TermCountOutOfRange for no lock periods or more than eight", async () => {
       await rejected({ termSeconds: [] }, "TermCountOutOfRange", [0, 1, 8]);
       const nine = Array.from({ length: 9 }, (_, index) => BigInt(index) * DAY);
       await rejected({ termSeconds: nine }, "TermCountOutOfRange", [9, 1, 8]);
       expect(await (await deployCOSPool(nine.slice(0, 8))).pool.termCount()).to.equal(8);
     });
 
-    it("reverts for terms that do not ascend", async () => {
+    it("reverts with TermsNotAscending if the lock periods are not strictly ascending", async () => {
       await rejected({ termSeconds: [DAY, DAY] }, "TermsNotAscending", [1, DAY]);
       await rejected({ termSeconds: [0n, 0n] }, "TermsNotAscending", [1, 0]);
     });
 
-    it("reverts for a term of more than six years", () =>
+    it("reverts with TermTooLong for a lock period of more than six years", () =>
       rejected({ termSeconds: [2_190n * DAY + 1n] }, "TermTooLong", [2_190n * DAY + 1n, 2_190n * DAY]));
 
-    it("gives the longest possible term a multiplier of ten", async () => {
+    it("gives a six-year lock period a reward multiplier of ten", async () => {
       const { pool } = await deployCOSPool([2_190n * DAY]);
       expect(await pool.termOf(0)).to.deep.equal([2_190n * DAY, 100_000n]);
     });
 
-    it("has the multipliers of the formula", async () => {
+    it("sets reward multipliers that rise linearly from 1x for no lock period to 4x for two years", async () => {
       const { pool } = await loadFixture(deployCOSPool);
       expect(await pool.termCount()).to.equal(5);
       for (const [term, multiplier] of [10_000n, 13_698n, 17_397n, 25_000n, 40_000n].entries()) {
@@ -119,15 +119,15 @@ describe("COSStaking", () => {
     });
   });
 
-  describe("pledge", () => {
-    it("reverts for an unknown term", async () => {
+  describe("pledge (stake COS)", () => {
+    it("reverts with UnknownTerm for an unknown lock period index", async () => {
       const { pool, alice } = await loadFixture(funded);
       await expect(pool.connect(alice).pledge(5, AMOUNT, 0))
         .to.be.revertedWithCustomError(pool, "UnknownTerm")
         .withArgs(5, 5);
     });
 
-    it("reverts below the minimum, and not at it", async () => {
+    it("reverts with PledgeBelowMinimum below the minimum stake, and accepts exactly the minimum", async () => {
       const { pool, alice } = await loadFixture(funded);
       await expect(pool.connect(alice).pledge(QUARTER, MINIMUM - 1n, 0))
         .to.be.revertedWithCustomError(pool, "PledgeBelowMinimum")
@@ -135,7 +135,7 @@ describe("COSStaking", () => {
       await pool.connect(alice).pledge(QUARTER, MINIMUM, 0);
     });
 
-    it("reverts for more than there can be", async () => {
+    it("reverts with PledgeAboveLimit for an amount over 96 bits", async () => {
       const { pool, cos, alice } = await loadFixture(funded);
       const max = (1n << 96n) - 1n;
       await expect(pool.connect(alice).pledge(QUARTER, max + 1n, 0))
@@ -147,7 +147,7 @@ describe("COSStaking", () => {
       );
     });
 
-    it("reverts where rewards end before the pledger's time, and not at it", async () => {
+    it("reverts with EmissionEndsTooEarly if rewards end before the time that the staker requires", async () => {
       const { pool, alice } = await loadFixture(funded);
       const end = await pool.emissionEnd();
       await expect(pool.connect(alice).pledge(QUARTER, AMOUNT, end + 1n))
@@ -156,7 +156,7 @@ describe("COSStaking", () => {
       await pool.connect(alice).pledge(QUARTER, AMOUNT, end);
     });
 
-    it("opens a position, takes the COS and says so", async () => {
+    it("opens a staking position, transfers the COS to the pool and emits Pledged", async () => {
       const { pool, cos, alice, start } = await loadFixture(funded);
       await at(start + 50n);
       const sent = pool.connect(alice).pledge(HALF, AMOUNT, 0);
@@ -176,7 +176,7 @@ describe("COSStaking", () => {
       expect(await pool.totalWeight()).to.equal(weight);
     });
 
-    it("is refused to a token that re-enters while it is taken", async () => {
+    it("blocks the token from reentering pledge, withdraw or claim during the transfer", async () => {
       const { vault, alice } = await loadFixture(deployCOSPool);
       const hostile = await deploy<HostileERC20Mock>("HostileERC20Mock");
       const factory = await ethers.getContractFactory("COSStaking");
@@ -207,7 +207,7 @@ describe("COSStaking", () => {
       return { ...fixture, permit: await signPermit(cos, alice, pool, AMOUNT) };
     }
 
-    it("opens the caller's position with a permit in the same call", async () => {
+    it("opens a staking position for the caller with an ERC-2612 permit, without a separate approval", async () => {
       const { pool, cos, alice, permit } = await loadFixture(permitted);
       const sent = pool.connect(alice).pledgeWithPermit(HALF, AMOUNT, 0, permit);
       await expect(sent).to.changeTokenBalances(cos, [alice, pool], [-AMOUNT, AMOUNT]);
@@ -216,7 +216,7 @@ describe("COSStaking", () => {
       expect(await cos.allowance(alice, pool)).to.equal(0n);
     });
 
-    it("does so also if somebody used the permit before", async () => {
+    it("still opens the position if another account has front-run the permit", async () => {
       const { pool, cos, alice, carol, permit } = await loadFixture(permitted);
       const { deadline, v, r, s } = permit;
       await cos.connect(carol).permit(alice, pool, AMOUNT, deadline, v, r, s);
@@ -227,7 +227,7 @@ describe("COSStaking", () => {
       );
     });
 
-    it("reverts for anybody but the signer, for another amount, and where rewards end too early", async () => {
+    it("reverts if the caller is not the permit's signer, the amount differs, or rewards end too early", async () => {
       const { pool, cos, alice, carol, permit } = await loadFixture(permitted);
       await cos.connect(carol).approve(pool, 0n);
       await expect(pool.connect(carol).pledgeWithPermit(HALF, AMOUNT, 0, permit))
@@ -243,8 +243,8 @@ describe("COSStaking", () => {
     });
   });
 
-  describe("the stream", () => {
-    it("is shared by amount and multiplier", async () => {
+  describe("reward distribution", () => {
+    it("splits rewards in proportion to each position's amount times its lock period multiplier", async () => {
       const { pool, alice, bob, start } = await loadFixture(funded);
       await at(start + 100n);
       await pledgeCOS(pool, alice, OPEN, AMOUNT);
@@ -258,7 +258,7 @@ describe("COSStaking", () => {
       expect(await pool.undistributed()).to.equal(RATE * 100n);
     });
 
-    it("gives one who splits a pledge over addresses at most a wei each [STAKE-3]", async () => {
+    it("pays at most one extra wei per position if a stake is split into several positions [STAKE-3]", async () => {
       const { pool, alice, bob, carol } = await loadFixture(funded);
       const odd = parseEther("100") + 7n;
       await network.provider.send("evm_setAutomine", [false]);
@@ -283,7 +283,7 @@ describe("COSStaking", () => {
       expect(split).to.be.at.least((whole * 999_999n) / 1_000_000n);
     });
 
-    it("keeps staked COS and rewards apart, to the wei [STAKE-2]", async () => {
+    it("keeps the pool's balance exactly equal to the staked COS plus the unpaid rewards [STAKE-2]", async () => {
       const { pool, cos, alice, bob, position, end } = await loadFixture(pledged);
       await pledgeCOS(pool, bob, TWO_YEARS, AMOUNT);
       await time.increaseTo(end);
@@ -297,7 +297,7 @@ describe("COSStaking", () => {
     });
   });
 
-  describe("the yearly rate", () => {
+  describe("cap on the yearly reward rate", () => {
     const YEAR = 365n * DAY;
     /** Wei of COS a second that half of `amount` a year is. */
     const half = (amount: bigint): bigint => amount / 2n / YEAR;
@@ -307,7 +307,7 @@ describe("COSStaking", () => {
       return { ...fixture, start: await stream(fixture, fixture.pool) };
     }
 
-    it("gives a first comer half of its COS a year, whatever its weight, and the vault the rest [STAKE-11]", async () => {
+    it("pays a sole staker at most 50% a year regardless of the multiplier, and leaves the rest undistributed [STAKE-11]", async () => {
       const { pool, cos, alice, start } = await loadFixture(capped);
       await pledgeCOS(pool, alice, TWO_YEARS, parseEther("500"));
       await at(await pool.endOf(1));
@@ -317,7 +317,7 @@ describe("COSStaking", () => {
       expect(await pool.undistributed()).to.equal(RATE * ((await now()) - start) - reward);
     });
 
-    it("is shared by weight, and counts COS exactly while it earns, withdrawn or not", async () => {
+    it("splits the capped rewards by weight, and bases the cap only on COS in positions that are still earning", async () => {
       const { pool, alice, bob, carol, start } = await loadFixture(capped);
       for (const [second, owner, term] of [
         [1n, alice, QUARTER],
@@ -341,7 +341,7 @@ describe("COSStaking", () => {
       expect(await pool.rewardOf(2)).to.be.closeTo(shared + half(AMOUNT) * none, 5n);
     });
 
-    it("leaves a stream that is below it as it is", async () => {
+    it("pays the full emission rate if it is below the cap", async () => {
       const { pool, cos, vault, alice } = await loadFixture(capped);
       await vault.transfer(cos, alice, 3n * RATE * YEAR);
       await pledgeCOS(pool, alice, OPEN, 3n * RATE * YEAR);
@@ -349,8 +349,8 @@ describe("COSStaking", () => {
     });
   });
 
-  describe("the queues", () => {
-    it("end the earliest head first, whichever term it is of, each at its second [STAKE-5]", async () => {
+  describe("expiry of positions", () => {
+    it("settles expired positions in order of expiry across all lock periods, each at its exact end time [STAKE-5]", async () => {
       const { pool, alice, start } = await loadFixture(funded);
       const pledges: [term: number, from: bigint, end: bigint][] = [];
       const add = async (term: number, from: bigint): Promise<void> => {
@@ -375,7 +375,7 @@ describe("COSStaking", () => {
       expect(await pool.totalWeight()).to.equal(0);
     });
 
-    it("end the pledges of the first term where none is open-ended", async () => {
+    it("expires positions of the first lock period if the pool offers no flexible staking", async () => {
       const { pool, alice } = await deployCOSPool([90n * DAY, 180n * DAY]);
       for (const term of [0, 1]) await pledgeCOS(pool, alice, term, AMOUNT);
       await time.increaseTo(await pool.endOf(1));
@@ -384,7 +384,7 @@ describe("COSStaking", () => {
       expect(await pool.totalWeight()).to.equal((await pool.earningPeriodOf(2)).weight);
     });
 
-    it("take the shorter term first where two end in one second", async () => {
+    it("settles the position with the shorter lock period first if two expire in the same second", async () => {
       const { pool, alice, start } = await loadFixture(funded);
       await at(start + 100n);
       await pledgeCOS(pool, alice, HALF, AMOUNT);
@@ -398,7 +398,7 @@ describe("COSStaking", () => {
       expect((await pool.earningPeriodOf(1)).to).to.equal(start + 100n + 180n * DAY);
     });
 
-    it("end a hundred in one call, and refuse the hundred and first until somebody pokes", async () => {
+    it("settles up to 100 expired positions in one sync, and reverts with PokeFirst if there are more", async () => {
       const { pool, alice, bob } = await loadFixture(funded);
       for (let index = 0; index < 101; index++) {
         await pledgeCOS(pool, alice, 1 + (index % 2), MINIMUM);
@@ -414,7 +414,7 @@ describe("COSStaking", () => {
   });
 
   describe("claim", () => {
-    it("reverts for an open-ended pledge until it is left, and pays from then on", async () => {
+    it("reverts with NotEnded for a flexible position until its owner calls leave, and then pays the reward", async () => {
       const { pool, cos, alice, position, from } = await loadFixture(openEnded);
       await at(from + 999n * DAY);
       await expect(pool.connect(alice).claim(position, NOBODY))
@@ -429,7 +429,7 @@ describe("COSStaking", () => {
   });
 
   describe("leave", () => {
-    it("reverts for an unknown position, and for anybody but the owner", async () => {
+    it("reverts with UnknownPosition for an unknown position, and with NotPositionOwner for any caller but the owner", async () => {
       const { pool, alice, bob, position } = await loadFixture(openEnded);
       await expect(pool.leave(9)).to.be.revertedWithCustomError(pool, "UnknownPosition").withArgs(9);
       await expect(pool.connect(bob).leave(position))
@@ -437,14 +437,14 @@ describe("COSStaking", () => {
         .withArgs(await bob.getAddress(), await alice.getAddress());
     });
 
-    it("reverts for a pledge with a term: it has no early exit", async () => {
+    it("reverts with NoEarlyExit for a position with a lock period", async () => {
       const { pool, alice, position, end } = await loadFixture(pledged);
       await expect(pool.connect(alice).leave(position))
         .to.be.revertedWithCustomError(pool, "NoEarlyExit")
         .withArgs(position, end);
     });
 
-    it("ends the weight at once, and starts the cooldown, once", async () => {
+    it("stops a flexible position's rewards immediately, starts the cooldown, and reverts with AlreadyLeft on a second call", async () => {
       const { pool, alice, bob, position, from } = await loadFixture(openEnded);
       await pledgeCOS(pool, bob, OPEN, AMOUNT);
       await at(from + DAY);
@@ -466,7 +466,7 @@ describe("COSStaking", () => {
   });
 
   describe("withdraw", () => {
-    it("reverts for an unknown position, anybody but the owner, and without a receiver", async () => {
+    it("reverts for an unknown position, a caller other than the owner, or a zero receiver address", async () => {
       const { pool, alice, bob, position, end } = await loadFixture(pledged);
       await expect(pool.withdraw(9, NOBODY)).to.be.revertedWithCustomError(pool, "UnknownPosition").withArgs(9);
       await expect(pool.principalOf(9)).to.be.revertedWithCustomError(pool, "UnknownPosition").withArgs(9);
@@ -480,7 +480,7 @@ describe("COSStaking", () => {
       );
     });
 
-    it("reverts at end − 1 and pays at end, once, whether the reward was claimed or not", async () => {
+    it("reverts with PledgeLocked until the lock period ends, then returns the stake once, even with the reward unclaimed", async () => {
       const { pool, cos, alice, bob, position, from, end } = await loadFixture(pledged);
       await pledgeCOS(pool, bob, TWO_YEARS, AMOUNT);
       await at(end - 1n);
@@ -502,7 +502,7 @@ describe("COSStaking", () => {
       expect((await pool.earningPeriodOf(position)).from).to.equal(from);
     });
 
-    it("reverts a second before the cooldown is over, and pays then", async () => {
+    it("reverts with PledgeLocked until a flexible position's cooldown ends, then returns the stake", async () => {
       const { pool, cos, alice, position } = await loadFixture(openEnded);
       const before = await now();
       await at(before + 10n);
@@ -520,7 +520,7 @@ describe("COSStaking", () => {
       await expect(pool.connect(alice).withdraw(position, NOBODY)).to.changeTokenBalance(cos, NOBODY, AMOUNT);
     });
 
-    it("is not held by rewards that have run out [STAKE-7]", async () => {
+    it("returns the stake even if the pool has no rewards left [STAKE-7]", async () => {
       const fixture = await loadFixture(deployCOSPool);
       const { pool, cos, alice } = fixture;
       const position = await pledgeCOS(pool, alice, QUARTER, AMOUNT);
@@ -530,8 +530,8 @@ describe("COSStaking", () => {
     });
   });
 
-  describe("votes", () => {
-    it("go to a delegate that was chosen before staking", async () => {
+  describe("voting power", () => {
+    it("goes to a delegate that the staker chose before staking", async () => {
       const { pool, alice, carol } = await loadFixture(funded);
       await pool.connect(alice).delegate(carol);
       await pledgeCOS(pool, alice, QUARTER, AMOUNT);
@@ -539,7 +539,7 @@ describe("COSStaking", () => {
       expect(await pool.getVotes(alice)).to.equal(0);
     });
 
-    it("are the pledger's own while it has chosen nobody, or the zero address", async () => {
+    it("defaults to the staker if no delegate is set or the delegate is the zero address", async () => {
       const { pool, alice, bob } = await loadFixture(funded);
       await expect(pool.connect(alice).pledge(QUARTER, AMOUNT, 0))
         .to.emit(pool, "DelegateChanged")
@@ -551,7 +551,7 @@ describe("COSStaking", () => {
       expect([await pool.getVotes(alice), await pool.getVotes(bob)]).to.deep.equal([AMOUNT, 0n]);
     });
 
-    it("end in the second of leaving, once, and do not return with another delegate [STAKE-10]", async () => {
+    it("is removed once, at the moment of leave, and is not restored by changing the delegate [STAKE-10]", async () => {
       const { pool, alice, bob, position } = await loadFixture(openEnded);
       await pledgeCOS(pool, alice, TWO_YEARS, MINIMUM);
       await pool.connect(alice).leave(position);
@@ -567,7 +567,7 @@ describe("COSStaking", () => {
     });
 
     for (const first of ["sync", "withdraw"] as const) {
-      it(`end after a term, once, if ${first} comes first`, async () => {
+      it(`is removed exactly once after the lock period ends, if ${first} is called first`, async () => {
         const { pool, alice, bob, position, end } = await loadFixture(pledged);
         await pledgeCOS(pool, alice, TWO_YEARS, MINIMUM);
         const calls = [() => pool.connect(bob).sync(), () => pool.connect(alice).withdraw(position, alice)];
@@ -581,14 +581,14 @@ describe("COSStaking", () => {
       });
     }
 
-    it("are checkpointed by timestamp", async () => {
+    it("is checkpointed by timestamp", async () => {
       const { pool } = await loadFixture(funded);
       expect(await pool.CLOCK_MODE()).to.equal("mode=timestamp");
       expect(await pool.clock()).to.equal(await now());
     });
   });
 
-  it("keeps the integral in the weight's own unit", async () => {
+  it("accumulates the reward integral as elapsed seconds divided by the total stake weight, up to rounding", async () => {
     const { pool, position, from } = await loadFixture(pledged);
     await at(from + LOCK / 100n);
     await pool.sync();

@@ -61,7 +61,7 @@ describe("NodeStaking", () => {
         .withArgs(...args);
     }
 
-    it("reverts for an authority that is not a contract", async () => {
+    it("reverts with NotAContract if the AccessManager address has no code", async () => {
       const { alice, cos, vault, pool } = await loadFixture(deployNodes);
       const factory = await ethers.getContractFactory("NodeStaking");
       await expect(factory.deploy(alice, cos, vault, USUAL))
@@ -69,26 +69,29 @@ describe("NodeStaking", () => {
         .withArgs(alice);
     });
 
-    it("reverts without a cellular place", () => rejected({ cellularCap: 0, coreOpensAt: 0 }, "CapOutOfRange", [0, 1]));
+    it("reverts with CapOutOfRange if the cap on cellular nodes (1 BNB stakes) is zero", () =>
+      rejected({ cellularCap: 0, coreOpensAt: 0 }, "CapOutOfRange", [0, 1]));
 
-    it("reverts with fewer cellular places than open the core nodes", () =>
+    it("reverts with CapOutOfRange if the cellular node cap is below the count needed to enable core nodes", () =>
       rejected({ coreOpensAt: 4 }, "CapOutOfRange", [3, 4]));
 
-    it("reverts with fewer core places than genesis operators", () =>
+    it("reverts with CapOutOfRange if the core node cap is below the number of genesis operators", () =>
       rejected({ coreCap: 0 }, "CapOutOfRange", [0, 1]));
 
-    it("takes as many core places as genesis operators", () => deployNodes({ coreCap: 4 }));
+    it("accepts a core node cap equal to the number of genesis operators", () => deployNodes({ coreCap: 4 }));
 
-    it("reverts for a genesis operator that is zero or named twice", async () => {
+    it("reverts with InvalidGenesisOperator if a genesis operator is the zero address or is listed twice", async () => {
       await rejected({ genesisOperators: [ZeroAddress] }, "InvalidGenesisOperator", [0, ZeroAddress]);
       await rejected({ genesisOperators: [NOBODY, NOBODY] }, "InvalidGenesisOperator", [1, NOBODY]);
     });
 
-    it("reverts without a treasury", () => rejected({ treasury: ZeroAddress }, "ZeroTreasury", []));
+    it("reverts with ZeroTreasury if the treasury is the zero address", () =>
+      rejected({ treasury: ZeroAddress }, "ZeroTreasury", []));
 
-    it("reverts for nodes without a price", () => rejected({ cellularPrice: 0n }, "InvalidPrice", [0]));
+    it("reverts with InvalidPrice if the node price is zero", () =>
+      rejected({ cellularPrice: 0n }, "InvalidPrice", [0]));
 
-    it("takes only 1 and 100 BNB on chain 56", async () => {
+    it("reverts with InvalidPrice on BSC mainnet unless a cellular node costs exactly 1 BNB", async () => {
       const provider = await createOtherChain(56);
       await provider.send("hardhat_setCode", [NOBODY, "0x00"]);
       const factory = await ethers.getContractFactory("NodeStaking");
@@ -100,7 +103,7 @@ describe("NodeStaking", () => {
       expect(await create(PRICE[0])).to.not.equal("0x");
     });
 
-    it("takes other prices elsewhere, with the same weights and rewards", async () => {
+    it("accepts other node prices on other chains, without changing the reward weights", async () => {
       const fixture = await deployNodes({ cellularPrice: 7n });
       const { pool, alice, operators } = fixture;
       await fund(fixture, pool, RATE * LOCK, (await now()) + 2n * LOCK);
@@ -116,7 +119,7 @@ describe("NodeStaking", () => {
       expect(await pool.rewardOf(2)).to.be.closeTo((RATE * LOCK * 50n) / 101n, RATE);
     });
 
-    it("starts empty, with a place kept for each genesis operator", async () => {
+    it("stores its parameters and reserves one core node (100 BNB stake) for each genesis operator", async () => {
       const { pool, operators, alice, cos, vault, treasury } = await loadFixture(deployNodes);
       expect(await pool.COS()).to.equal(await cos.getAddress());
       expect(await pool.ECOSYSTEM()).to.equal(await vault.getAddress());
@@ -134,8 +137,8 @@ describe("NodeStaking", () => {
     });
   });
 
-  describe("the stream", () => {
-    it("is shared by principal, from the second of the pledge on", async () => {
+  describe("reward distribution", () => {
+    it("splits rewards in proportion to the staked BNB, starting at the second of each stake", async () => {
       const { pool, alice, operators, start } = await loadFixture(funded);
       await at(start + 100n);
       const cellular = await pledgeNode(pool, alice, KIND.cellular);
@@ -149,7 +152,7 @@ describe("NodeStaking", () => {
       expect(await pool.totalWeight()).to.equal(parseEther("101"));
     });
 
-    it("pays as if a tenth of the places were taken, and all of it from then on [STAKE-11]", async () => {
+    it("scales rewards down while less than a tenth of the capacity is staked, and pays the full rate above that [STAKE-11]", async () => {
       // A tenth of 100 + 9 · 100 BNB.
       const fixture = await deployNodes({ cellularCap: 100, coreCap: 9, minTakenBps: 1_000 });
       const { pool, alice, operators } = fixture;
@@ -168,7 +171,7 @@ describe("NodeStaking", () => {
       expect(await pool.undistributed()).to.equal((100n + 990n) * RATE);
     });
 
-    it("gives one who splits a pledge over addresses at most a wei each [STAKE-3]", async () => {
+    it("pays no more, up to rounding, for many 1 BNB stakes than for the same share of one 100 BNB stake [STAKE-3]", async () => {
       const fixture = await deployNodes({ cellularCap: 100 });
       const { pool, bob, operators } = fixture;
       const start = (await now()) + 10n;
@@ -196,8 +199,8 @@ describe("NodeStaking", () => {
     });
   });
 
-  describe("pledge", () => {
-    it("reverts for any other value", async () => {
+  describe("pledge (stake BNB)", () => {
+    it("reverts with WrongPledge unless msg.value is exactly the node's price", async () => {
       const { pool, alice } = await loadFixture(funded);
       for (const value of [0n, PRICE[0] - 1n, PRICE[0] + 1n, PRICE[1]]) {
         await expect(pool.connect(alice).pledge(KIND.cellular, 0, { value }))
@@ -209,7 +212,7 @@ describe("NodeStaking", () => {
         .withArgs(PRICE[0], PRICE[1]);
     });
 
-    it("reverts where rewards end before the pledger's time, and not at it", async () => {
+    it("reverts with EmissionEndsTooEarly if rewards end before the time that the staker requires", async () => {
       const { pool, alice } = await loadFixture(funded);
       const end = await pool.emissionEnd();
       await expect(pool.connect(alice).pledge(KIND.cellular, end + 1n, { value: PRICE[0] }))
@@ -218,7 +221,7 @@ describe("NodeStaking", () => {
       await pool.connect(alice).pledge(KIND.cellular, end, { value: PRICE[0] });
     });
 
-    it("reverts for a core node before enough cellular ones were pledged", async () => {
+    it("reverts with CoreNotOpen for a core node (100 BNB) until enough cellular nodes (1 BNB) are staked", async () => {
       const { pool, alice } = await loadFixture(funded);
       await pledgeNode(pool, alice, KIND.cellular);
       await expect(pool.connect(alice).pledge(KIND.core, 0, { value: PRICE[1] }))
@@ -226,7 +229,7 @@ describe("NodeStaking", () => {
         .withArgs(1, 3);
     });
 
-    it("opens core nodes with the last cellular place, for good [STAKE-8]", async () => {
+    it("enables core nodes (100 BNB) permanently once the required number of cellular nodes (1 BNB) is reached [STAKE-8]", async () => {
       const fixture = await loadFixture(funded);
       const { pool, alice, bob } = fixture;
       await pledgeNode(pool, alice, KIND.cellular);
@@ -240,7 +243,7 @@ describe("NodeStaking", () => {
       await expect(pool.connect(bob).pledge(KIND.cellular, 0, { value: PRICE[0] })).to.not.emit(pool, "CoreOpened");
     });
 
-    it("opens core nodes after pledges in all: a withdrawn one counts, a renewal does not, and the places stay", async () => {
+    it("counts withdrawn cellular nodes, but not renewals, toward the threshold that enables core nodes", async () => {
       const { pool, alice, bob, carol } = await deployNodes({ cellularCap: 4, coreOpensAt: 3 });
       for (const owner of [alice, bob]) await pledgeNode(pool, owner, KIND.cellular);
       await time.increase(LOCK);
@@ -255,7 +258,7 @@ describe("NodeStaking", () => {
       expect([await pool.nodeCount(KIND.cellular), await pool.nodeCount(KIND.core)]).to.deep.equal([4n, 1n]);
     });
 
-    it("reverts whole for two that race for the last place, and the later one keeps its coin", async () => {
+    it("reverts the second of two stakes in one block that compete for the last node under the cap, and takes no BNB from it", async () => {
       const { pool, alice, bob } = await loadFixture(funded);
       await pledgeNode(pool, alice, KIND.cellular);
       await pledgeNode(pool, alice, KIND.cellular);
@@ -277,7 +280,7 @@ describe("NodeStaking", () => {
         .withArgs(KIND.cellular, 3);
     });
 
-    it("keeps a core place for each genesis operator, from the start and against all others [STAKE-8]", async () => {
+    it("reserves one core node for each genesis operator, who can stake it before core nodes are enabled for others [STAKE-8]", async () => {
       const fixture = await loadFixture(funded);
       const { pool, alice, bob, operators } = fixture;
       await pledgeNode(pool, operators[0]!, KIND.core);
@@ -298,7 +301,7 @@ describe("NodeStaking", () => {
       expect(await pool.reservedCoreNodes()).to.equal(0);
     });
 
-    it("opens a position and says so", async () => {
+    it("opens a staking position that is locked for two years, and emits NodePledged", async () => {
       const { pool, alice, start } = await loadFixture(funded);
       await at(start + 50n);
       await expect(pool.connect(alice).pledge(KIND.cellular, 0, { value: PRICE[0] }))
@@ -321,7 +324,7 @@ describe("NodeStaking", () => {
       await expect(pool.withdraw(9, NOBODY)).to.be.revertedWithCustomError(pool, "UnknownPosition").withArgs(9);
     });
 
-    it("reverts for anybody but the owner, and without a receiver", async () => {
+    it("reverts with NotPositionOwner for any caller but the owner, and with ZeroReceiver for the zero address", async () => {
       const { pool, alice, bob, position, end } = await loadFixture(pledged);
       await at(end);
       await expect(pool.connect(bob).withdraw(position, NOBODY))
@@ -333,7 +336,7 @@ describe("NodeStaking", () => {
       );
     });
 
-    it("reverts at end − 1 and pays at end", async () => {
+    it("reverts with NodeLocked one second before the lock period ends, and returns the BNB when it ends", async () => {
       const { pool, alice, position, end } = await loadFixture(pledged);
       await at(end - 1n);
       await expect(pool.connect(alice).withdraw(position, NOBODY))
@@ -349,7 +352,7 @@ describe("NodeStaking", () => {
       expect(await pool.nodeCount(KIND.cellular)).to.equal(0);
     });
 
-    it("reverts the second time", async () => {
+    it("reverts with PrincipalGone if the same position is withdrawn twice", async () => {
       const { pool, alice, bob, position, end } = await loadFixture(pledged);
       await pledgeNode(pool, bob, KIND.cellular);
       await at(end);
@@ -359,7 +362,7 @@ describe("NodeStaking", () => {
         .withArgs(position, STATE.withdrawn);
     });
 
-    it("pays while COS cannot be transferred, and leaves the reward for better times [STAKE-7]", async () => {
+    it("returns the BNB even while COS transfers fail, and leaves the reward claimable later [STAKE-7]", async () => {
       const hostile = await deploy<HostileERC20Mock>("HostileERC20Mock");
       const fixture = await deployNodes({ cos: await hostile.getAddress() });
       const { pool, alice } = fixture;
@@ -380,7 +383,7 @@ describe("NodeStaking", () => {
       await expect(pool.connect(alice).claim(1, NOBODY)).to.changeTokenBalance(hostile, NOBODY, RATE * DAY);
     });
 
-    it("leaves everything as it was for a receiver that refuses BNB, and another one is paid", async () => {
+    it("reverts if the receiver rejects BNB, and lets the owner withdraw to another address", async () => {
       const { pool, alice, position, end } = await loadFixture(pledged);
       const receiver = await deploy<OperatorMock>("OperatorMock");
       await receiver.setRejects(true);
@@ -393,7 +396,7 @@ describe("NodeStaking", () => {
       await expect(pool.connect(alice).withdraw(position, NOBODY)).to.changeEtherBalance(NOBODY, PRICE[0]);
     });
 
-    it("pays a receiver that re-enters once", async () => {
+    it("pays only once if the receiver tries to reenter withdraw or claim", async () => {
       const fixture = await loadFixture(funded);
       const { pool, bob } = fixture;
       const receiver = await deploy<OperatorMock>("OperatorMock");
@@ -414,7 +417,7 @@ describe("NodeStaking", () => {
       }
     });
 
-    it("is paid out of principals alone where BNB was forced in, and takes no BNB sent plainly [STAKE-1]", async () => {
+    it("pays only the staked amount even if extra BNB was forced into the pool, which rejects plain transfers [STAKE-1]", async () => {
       const { pool, alice, position, end } = await loadFixture(pledged);
       await setBalance(await pool.getAddress(), PRICE[0] + 12_345n);
       expect(await pool.totalPrincipal()).to.equal(PRICE[0]);
@@ -426,8 +429,8 @@ describe("NodeStaking", () => {
     });
   });
 
-  describe("repledge", () => {
-    it("reverts for an unknown position, and for anybody but the owner", async () => {
+  describe("repledge (renew a stake)", () => {
+    it("reverts with UnknownPosition for an unknown position, and with NotPositionOwner for any caller but the owner", async () => {
       const { pool, bob, alice, position, end } = await loadFixture(pledged);
       await expect(pool.repledge(9, 0)).to.be.revertedWithCustomError(pool, "UnknownPosition").withArgs(9);
       await at(end);
@@ -436,7 +439,7 @@ describe("NodeStaking", () => {
         .withArgs(await bob.getAddress(), await alice.getAddress());
     });
 
-    it("reverts at end − 1 and renews at end", async () => {
+    it("reverts with NotEnded one second before the lock period ends, and renews the stake when it ends", async () => {
       const { pool, alice, position, end } = await loadFixture(pledged);
       await at(end - 1n);
       await expect(pool.connect(alice).repledge(position, 0))
@@ -448,7 +451,7 @@ describe("NodeStaking", () => {
         .withArgs(position, position + 1n);
     });
 
-    it("reverts for a node that is renewed, withdrawn or released", async () => {
+    it("reverts with WrongNodeState for a position that was already renewed, withdrawn or released", async () => {
       const { pool, alice, position } = await loadFixture(pledged);
       const renewed = await pledgeNode(pool, alice, KIND.cellular);
       const released = await pledgeNode(pool, alice, KIND.cellular);
@@ -470,7 +473,7 @@ describe("NodeStaking", () => {
         .withArgs(renewed, STATE.renewed);
     });
 
-    it("reverts where rewards end before the pledger's time", async () => {
+    it("reverts with EmissionEndsTooEarly if rewards end before the time that the staker requires", async () => {
       const { pool, alice, position, end } = await loadFixture(pledged);
       const last = await pool.emissionEnd();
       await at(end);
@@ -479,7 +482,7 @@ describe("NodeStaking", () => {
         .withArgs(last, last + 1n);
     });
 
-    it("keeps the place where all are taken, and both rewards are claimable, each at its end", async () => {
+    it("renews a stake even when the node cap is reached, and makes each lock period's reward claimable at its own end", async () => {
       const fixture = await loadFixture(pledged);
       const { pool, cos, alice, bob, position, from, end } = fixture;
       await fillCellular(fixture);
@@ -508,13 +511,13 @@ describe("NodeStaking", () => {
     });
   });
 
-  describe("release", () => {
+  describe("release (free an expired stake's place under the node cap)", () => {
     it("reverts for an unknown position", async () => {
       const { pool } = await loadFixture(pledged);
       await expect(pool.release(9)).to.be.revertedWithCustomError(pool, "UnknownPosition").withArgs(9);
     });
 
-    it("reverts for a node whose place is gone already", async () => {
+    it("reverts with WrongNodeState for a position that was already withdrawn", async () => {
       const { pool, alice, position, end } = await loadFixture(pledged);
       await at(end);
       await pool.connect(alice).withdraw(position, NOBODY);
@@ -524,7 +527,7 @@ describe("NodeStaking", () => {
         .withArgs(position, STATE.withdrawn, STATE.held);
     });
 
-    it("reverts a second before 30 days after the end, and gives the place to others then", async () => {
+    it("reverts with NotIdle until 30 days after expiry, then lets another account stake while the owner can still withdraw", async () => {
       const fixture = await loadFixture(pledged);
       const { pool, alice, bob, position, end } = fixture;
       await fillCellular(fixture);
@@ -541,7 +544,7 @@ describe("NodeStaking", () => {
       expect(await pool.nodeCount(KIND.cellular)).to.equal(3);
     });
 
-    it("reverts while the node is bound, and until 30 days after it is free", async () => {
+    it("reverts with NotIdle while the node is a validator's collateral, and until 30 days after its unbonding ends", async () => {
       const { pool, byRegistry, operator, position, end } = await loadFixture(bound);
       await at(end + 2n * IDLE);
       await expect(pool.release(position))

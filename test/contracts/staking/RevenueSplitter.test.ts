@@ -75,7 +75,7 @@ describe("RevenueSplitter", () => {
     };
 
     for (const part of ["authority", "nodes", "pledges"] as const) {
-      it(`reverts when the ${part} have no code`, async () => {
+      it(`reverts with NotAContract if the address given for the ${part} has no code`, async () => {
         const { splitter } = await loadFixture(deploySplitter);
         await expect(make({ [part]: NOBODY }))
           .to.be.revertedWithCustomError(splitter, "NotAContract")
@@ -83,12 +83,12 @@ describe("RevenueSplitter", () => {
       });
     }
 
-    it("reverts when the treasury is zero", async () => {
+    it("reverts with ZeroTreasury if the treasury is the zero address", async () => {
       const { splitter } = await loadFixture(deploySplitter);
       await expect(make({ treasury: ZeroAddress })).to.be.revertedWithCustomError(splitter, "ZeroTreasury");
     });
 
-    it("reverts when the nodes' share is more than all", async () => {
+    it("reverts with NodeShareOutOfRange if the BNB node stakers' share is above 100%", async () => {
       const { splitter } = await loadFixture(deploySplitter);
       await expect(make({ nodeShareBps: 10_001n }))
         .to.be.revertedWithCustomError(splitter, "NodeShareOutOfRange")
@@ -96,14 +96,14 @@ describe("RevenueSplitter", () => {
       expect(await (await make({ nodeShareBps: 10_000n })).nodeShareBps(1n << 40n)).to.equal(10_000n);
     });
 
-    it("reverts when a token has no code", async () => {
+    it("reverts with NotAContract if an allowed token has no code", async () => {
       const { splitter } = await loadFixture(deploySplitter);
       await expect(make({ tokens: [BNB, NOBODY] }))
         .to.be.revertedWithCustomError(splitter, "NotAContract")
         .withArgs(NOBODY);
     });
 
-    it("keeps its parameters", async () => {
+    it("stores its staking pools, treasury, node share and allowed tokens", async () => {
       const { splitter, manager, nodes, pledges, gold, treasury, first } = await loadFixture(deploySplitter);
       expect(await splitter.authority()).to.equal(await manager.getAddress());
       expect(await splitter.NODE_POOL()).to.equal(await nodes.getAddress());
@@ -121,7 +121,7 @@ describe("RevenueSplitter", () => {
   });
 
   describe("credit", () => {
-    it("reverts when the caller is no creditor", async () => {
+    it("reverts with AccessManagedUnauthorized if the caller lacks the role to credit revenue", async () => {
       const { splitter, admin } = await loadFixture(deploySplitter);
       await expect(splitter.connect(admin).credit(SOURCE, BNB, 1n, STAKERS_ONLY, { value: 1n }))
         .to.be.revertedWithCustomError(splitter, "AccessManagedUnauthorized")
@@ -136,7 +136,7 @@ describe("RevenueSplitter", () => {
     });
 
     for (const treasuryBps of [999n, 1_001n]) {
-      it(`reverts when the shares sum to ${9_000n + treasuryBps}`, async () => {
+      it(`reverts with SharesNotWhole if the shares sum to ${9_000n + treasuryBps} basis points`, async () => {
         const fixture = await loadFixture(deploySplitter);
         await expect(credit(fixture, BNB, 1n, { ...(await usual(fixture)), treasuryBps }))
           .to.be.revertedWithCustomError(fixture.splitter, "SharesNotWhole")
@@ -144,7 +144,7 @@ describe("RevenueSplitter", () => {
       });
     }
 
-    it("reverts when a part is for no developer", async () => {
+    it("reverts with DeveloperMissing if the developer has a share but is the zero address", async () => {
       const fixture = await loadFixture(deploySplitter);
       await expect(credit(fixture, BNB, 1n, { ...(await usual(fixture)), developer: ZeroAddress }))
         .to.be.revertedWithCustomError(fixture.splitter, "DeveloperMissing")
@@ -152,7 +152,7 @@ describe("RevenueSplitter", () => {
     });
 
     for (const value of [99n, 101n]) {
-      it(`reverts when ${value} come for an amount of 100 in BNB`, async () => {
+      it(`reverts with WrongValue if msg.value is ${value} for a BNB amount of 100`, async () => {
         const { splitter, creditor } = await loadFixture(deploySplitter);
         await expect(splitter.connect(creditor).credit(SOURCE, BNB, 100n, STAKERS_ONLY, { value }))
           .to.be.revertedWithCustomError(splitter, "WrongValue")
@@ -160,14 +160,14 @@ describe("RevenueSplitter", () => {
       });
     }
 
-    it("reverts when BNB comes with another token", async () => {
+    it("reverts with WrongValue if BNB is sent along with an ERC-20 credit", async () => {
       const { splitter, creditor, gold } = await loadFixture(deploySplitter);
       await expect(splitter.connect(creditor).credit(SOURCE, gold, 100n, STAKERS_ONLY, { value: 100n }))
         .to.be.revertedWithCustomError(splitter, "WrongValue")
         .withArgs(100n, 0n);
     });
 
-    it("reverts when the token answers false", async () => {
+    it("reverts with SafeERC20FailedOperation if the token's transfer returns false", async () => {
       const fixture = await loadFixture(deploySplitter);
       await fixture.gold.setReturnsFalse(true);
       await expect(credit(fixture, fixture.gold, 100n))
@@ -175,7 +175,7 @@ describe("RevenueSplitter", () => {
         .withArgs(await fixture.gold.getAddress());
     });
 
-    it("reverts when nothing arrives", async () => {
+    it("reverts with NothingReceived for a zero amount or a token that takes a 100% transfer fee", async () => {
       const fixture = await loadFixture(deploySplitter);
       const { splitter, gold } = fixture;
       await expect(credit(fixture, BNB, 0n))
@@ -187,7 +187,7 @@ describe("RevenueSplitter", () => {
         .withArgs(await gold.getAddress());
     });
 
-    it("reverts when more of a token would be outstanding than a stream can count", async () => {
+    it("reverts with OutstandingTooLarge if a token's total unpaid revenue would exceed the maximum", async () => {
       const fixture = await loadFixture(deploySplitter);
       const { splitter, gold } = fixture;
       await credit(fixture, gold, MAX_OUTSTANDING);
@@ -197,7 +197,7 @@ describe("RevenueSplitter", () => {
         .withArgs(MAX_OUTSTANDING + 1n, MAX_OUTSTANDING);
     });
 
-    it("divides, and gives the stakers the rounding", async () => {
+    it("splits revenue among the developer, the treasury and both staking pools, with the rounding remainder to stakers", async () => {
       const fixture = await loadFixture(deploySplitter);
       const { splitter, creditor, developer, gold, address, first } = fixture;
       const sent = splitter.connect(creditor).credit(SOURCE, gold, 10_008n, await usual(fixture));
@@ -214,7 +214,7 @@ describe("RevenueSplitter", () => {
       expect(await splitter.streamOf(POOL.node, gold, first)).to.equal(0n);
     });
 
-    it("takes BNB as it takes a token", async () => {
+    it("splits BNB revenue in the same way as ERC-20 revenue", async () => {
       const fixture = await loadFixture(deploySplitter);
       const { splitter, developer, address, first } = fixture;
       await expect(credit(fixture, BNB, 10_000n, await usual(fixture))).to.changeEtherBalance(address, 10_000n);
@@ -224,7 +224,7 @@ describe("RevenueSplitter", () => {
       expect(await splitter.outstanding(BNB)).to.equal(10_000n);
     });
 
-    it("counts what arrived of a token that takes a fee", async () => {
+    it("credits only the amount received from a fee-on-transfer token", async () => {
       const fixture = await loadFixture(deploySplitter);
       const { splitter, developer, gold, address } = fixture;
       await gold.setFee(1_000n);
@@ -234,7 +234,7 @@ describe("RevenueSplitter", () => {
       expect(await splitter.owed(developer, gold)).to.equal(6_300n);
     });
 
-    it("adds up, by developer, token and epoch", async () => {
+    it("accumulates credits separately for each developer, token and revenue period", async () => {
       const fixture = await loadFixture(deploySplitter);
       const { splitter, developer, bob, gold, silver, first } = fixture;
       const shares = await usual(fixture);
@@ -255,7 +255,7 @@ describe("RevenueSplitter", () => {
       expect(await splitter.outstanding(gold)).to.equal(150_000n);
     });
 
-    it("keeps a token that calls back out", async () => {
+    it("blocks a token from reentering credit, claim, withdraw or payTreasury", async () => {
       const fixture = await loadFixture(deploySplitter);
       const { splitter, manager, gold, address } = fixture;
       await manager.grantRole(1n, await gold.getAddress(), 0);
@@ -277,15 +277,15 @@ describe("RevenueSplitter", () => {
     });
   });
 
-  describe("closeEpoch", () => {
-    it("reverts when the token never was allowed", async () => {
+  describe("closeEpoch (close a revenue period)", () => {
+    it("reverts with TokenNeverAllowed for a token that was never allowed", async () => {
       const { splitter } = await loadFixture(deploySplitter);
       await expect(splitter.closeEpoch(POOL.node, NOBODY, 1n))
         .to.be.revertedWithCustomError(splitter, "TokenNeverAllowed")
         .withArgs(NOBODY);
     });
 
-    it("reverts when the pool does, and leaves the other pool alone", async () => {
+    it("reverts if the staking pool's sync reverts, but still closes periods for the other pool", async () => {
       const { splitter, nodes, gold, first } = await loadFixture(deploySplitter);
       await nodes.setRejects(true);
       await time.increase(EPOCH);
@@ -294,7 +294,7 @@ describe("RevenueSplitter", () => {
       expect(await splitter.openEpoch(POOL.cos, gold)).to.equal(first + 1n);
     });
 
-    it("closes an epoch from the second on in which the next begins", async () => {
+    it("closes a period no earlier than the first second of the next period", async () => {
       const { splitter, gold, first } = await loadFixture(deploySplitter);
       await at(startOf(first + 1n) - 1n);
       await splitter.closeEpoch(POOL.node, gold, 5n);
@@ -306,7 +306,7 @@ describe("RevenueSplitter", () => {
       expect(await splitter.openEpoch(POOL.node, gold)).to.equal(first + 1n);
     });
 
-    it("closes no more than it is told to", async () => {
+    it("closes at most the requested number of periods, separately for each pool and token", async () => {
       const { splitter, gold, silver, first } = await loadFixture(deploySplitter);
       await time.increase(10n * EPOCH);
       expect(await splitter.closeEpoch.staticCall(POOL.node, gold, 3n)).to.equal(first + 3n);
@@ -318,7 +318,7 @@ describe("RevenueSplitter", () => {
       expect(await splitter.openEpoch(POOL.cos, gold)).to.equal(first);
     });
 
-    it("keeps what an epoch paid per weight", async () => {
+    it("records the cumulative revenue per unit of stake weight for each closed period", async () => {
       const { splitter, gold, first } = await loadFixture(withStream);
       await time.increaseTo(startOf(first + 3n));
       await splitter.closeEpoch(POOL.node, gold, 3n);
@@ -330,7 +330,7 @@ describe("RevenueSplitter", () => {
       expect(await splitter.prefixOf(POOL.node, gold, first + 4n)).to.equal(0n);
     });
 
-    it("rolls forward what found nobody staked [REVENUE-4]", async () => {
+    it("carries the revenue for time without any stakers over to the next period [REVENUE-4]", async () => {
       const { splitter, nodes, alice, gold, first, position } = await loadFixture(withStream);
       // A quarter of the second epoch has no weight, and neither has the whole third.
       await at(startOf(first + 1n) + (EPOCH / 4n) * 3n);
@@ -357,7 +357,7 @@ describe("RevenueSplitter", () => {
       expect(await splitter.outstanding(gold)).to.equal(PLEDGES_PER_SECOND * EPOCH);
     });
 
-    it("adds what rolls forward, rounded down, to what streams already", async () => {
+    it("adds carried-over revenue, rounded down, to the revenue already scheduled for the next period", async () => {
       const fixture = await loadFixture(deploySplitter);
       const { splitter, nodes, alice, gold, first } = fixture;
       await splitter.setNodeShare(10_000n);
@@ -379,7 +379,7 @@ describe("RevenueSplitter", () => {
       expect(await splitter.streamOf(POOL.node, gold, first + 4n)).to.equal(7n + 24n);
     });
 
-    it("gives one result, whenever and however often it is called [REVENUE-5]", async () => {
+    it("produces the same result regardless of when and how often it is called [REVENUE-5]", async () => {
       const run = async (calls: readonly (readonly [epochs: bigint, max: bigint])[]): Promise<readonly bigint[]> => {
         const fixture = await loadFixture(deploySplitter);
         const { splitter, nodes, alice, gold, silver, first } = fixture;
@@ -410,7 +410,7 @@ describe("RevenueSplitter", () => {
   });
 
   describe("claim", () => {
-    it("reverts when the pool does", async () => {
+    it("reverts if the staking pool's sync reverts", async () => {
       const { splitter, nodes, alice, gold, position } = await loadFixture(withStream);
       await nodes.setRejects(true);
       await expect(splitter.connect(alice).claim(POOL.node, position, gold, RECEIVER)).to.be.revertedWithCustomError(
@@ -426,14 +426,14 @@ describe("RevenueSplitter", () => {
         .withArgs(await bob.getAddress(), await alice.getAddress());
     });
 
-    it("reverts when the pool has no such position, though the other pool has", async () => {
+    it("reverts with UnknownPosition if the position exists only in the other staking pool", async () => {
       const { splitter, pledges, alice, gold, position } = await loadFixture(withStream);
       await expect(splitter.connect(alice).claim(POOL.cos, position, gold, RECEIVER))
         .to.be.revertedWithCustomError(pledges, "UnknownPosition")
         .withArgs(position);
     });
 
-    it("reverts when the receiver is zero", async () => {
+    it("reverts with ZeroReceiver if the receiver is the zero address", async () => {
       const { splitter, alice, gold, position } = await loadFixture(withStream);
       await expect(splitter.connect(alice).claim(POOL.node, position, gold, ZeroAddress)).to.be.revertedWithCustomError(
         splitter,
@@ -441,14 +441,14 @@ describe("RevenueSplitter", () => {
       );
     });
 
-    it("reverts when the token never was allowed", async () => {
+    it("reverts with TokenNeverAllowed for a token that was never allowed", async () => {
       const { splitter, alice, position } = await loadFixture(withStream);
       await expect(splitter.connect(alice).claim(POOL.node, position, NOBODY, RECEIVER))
         .to.be.revertedWithCustomError(splitter, "TokenNeverAllowed")
         .withArgs(NOBODY);
     });
 
-    it("reverts when more epochs are open than it closes", async () => {
+    it("reverts with EpochsOpen if more than 100 revenue periods must be closed first", async () => {
       const { splitter, alice, gold, first, position } = await loadFixture(withStream);
       await time.increaseTo(startOf(first + 101n));
       const claim = (): Promise<ContractTransactionResponse> =>
@@ -461,7 +461,7 @@ describe("RevenueSplitter", () => {
       expect(await splitter.openEpoch(POOL.node, gold)).to.equal(first + 101n);
     });
 
-    it("closes only where it has to: an ended position needs nothing after its end", async () => {
+    it("does not close revenue periods after the position's end", async () => {
       const { splitter, nodes, alice, gold, first, position } = await loadFixture(withStream);
       await at(startOf(first + 2n) + 1n);
       await nodes.end(position);
@@ -471,7 +471,7 @@ describe("RevenueSplitter", () => {
       expect(await gold.balanceOf(RECEIVER)).to.equal(NODES_PER_SECOND * EPOCH);
     });
 
-    it("reverts when nothing is due: in the epoch of the credit, and a second time", async () => {
+    it("reverts with NothingOwed before credited revenue starts to be paid out, and on a repeated claim", async () => {
       const { splitter, alice, gold, first, position } = await loadFixture(withStream);
       const claim = (): Promise<ContractTransactionResponse> =>
         splitter.connect(alice).claim(POOL.node, position, gold, RECEIVER);
@@ -484,7 +484,7 @@ describe("RevenueSplitter", () => {
       await expect(claim()).to.be.revertedWithCustomError(splitter, "NothingOwed");
     });
 
-    it("pays evenly over the next epoch, to whom the owner says", async () => {
+    it("pays credited revenue linearly over the following revenue period, to the receiver that the owner chooses", async () => {
       const { splitter, alice, gold, address, first, position } = await loadFixture(withStream);
       const as = splitter.connect(alice);
       const begins = startOf(first + 1n);
@@ -507,7 +507,7 @@ describe("RevenueSplitter", () => {
       expect(await splitter.claimed(POOL.node, position, gold)).to.equal(NODES_PER_SECOND * EPOCH);
     });
 
-    it("counts a single wei: the treasury's, one that rolls forward, and one that streams", async () => {
+    it("does not lose one-wei amounts in the treasury's share, in carried-over revenue or in a staker's payout", async () => {
       const fixture = await loadFixture(deploySplitter);
       const { splitter, pledges, alice, gold, first } = fixture;
       await credit(fixture, gold, 10n, await usual(fixture));
@@ -522,7 +522,7 @@ describe("RevenueSplitter", () => {
       expect(await splitter.streamOf(POOL.cos, gold, first + 2n)).to.equal(1n);
     });
 
-    it("says what it would pay", async () => {
+    it("returns the amount that it pays", async () => {
       const { splitter, alice, gold, first, position } = await loadFixture(withStream);
       await time.increaseTo(startOf(first + 2n));
       expect(await splitter.connect(alice).claim.staticCall(POOL.node, position, gold, RECEIVER)).to.equal(
@@ -530,7 +530,7 @@ describe("RevenueSplitter", () => {
       );
     });
 
-    it("pays nothing of a credit for a pledge that came just before it and left with its epoch [REVENUE-4]", async () => {
+    it("pays nothing to a position that was opened just before a credit and closed at the end of that revenue period [REVENUE-4]", async () => {
       const fixture = await loadFixture(deploySplitter);
       const { splitter, nodes, alice, bob, gold, first } = fixture;
       await at(startOf(first + 1n) - 10n);
@@ -550,7 +550,7 @@ describe("RevenueSplitter", () => {
       expect(await gold.balanceOf(RECEIVER)).to.equal(NODES_PER_SECOND * (EPOCH - 1n));
     });
 
-    it("pays a span that begins and ends within one epoch for its seconds", async () => {
+    it("pays a position that starts and ends within one revenue period for exactly the seconds it was staked", async () => {
       const { splitter, nodes, alice, bob, gold, first, position } = await loadFixture(withStream);
       await at(startOf(first + 1n) + 1_000n);
       const short = await begin(nodes, bob, WEIGHT);
@@ -564,7 +564,7 @@ describe("RevenueSplitter", () => {
       expect(await splitter.outstanding(gold)).to.equal(PLEDGES_PER_SECOND * EPOCH);
     });
 
-    it("pays nothing for a span of no seconds", async () => {
+    it("reverts with NothingOwed for a position that starts and ends in the same second", async () => {
       const { splitter, nodes, bob, gold, first } = await loadFixture(withStream);
       await time.increaseTo(startOf(first + 1n) + 100n);
       await ethers.provider.send("evm_setAutomine", [false]);
@@ -581,7 +581,7 @@ describe("RevenueSplitter", () => {
       );
     });
 
-    it("pays a span over many epochs, each by its own stream and weights", async () => {
+    it("pays a position across several revenue periods according to each period's revenue and stake weights", async () => {
       const fixture = await loadFixture(withStream);
       const { splitter, nodes, alice, bob, gold, first, position } = fixture;
       await at(startOf(first + 1n) + 300_000n);
@@ -608,7 +608,7 @@ describe("RevenueSplitter", () => {
       expect(await splitter.streamOf(POOL.node, gold, first + 30n)).to.equal((4n * whole) / 3n);
     });
 
-    it("pays a position that began before the token was allowed from the token's first stream on", async () => {
+    it("pays revenue in a newly allowed token to a position that was opened before the token was allowed", async () => {
       const fixture = await loadFixture(deploySplitter);
       const { splitter, nodes, alice, creditor, address, first } = fixture;
       const position = await begin(nodes, alice);
@@ -623,7 +623,7 @@ describe("RevenueSplitter", () => {
       expect(await late.balanceOf(RECEIVER)).to.equal(NODES_PER_SECOND * EPOCH);
     });
 
-    it("counts tokens and pools apart, BNB among them", async () => {
+    it("accounts separately for each token, including BNB, and for each staking pool", async () => {
       const fixture = await loadFixture(withStream);
       const { splitter, pledges, alice, gold, silver, first, position } = fixture;
       const pledge = await begin(pledges, alice, 2n * WEIGHT);
@@ -646,7 +646,7 @@ describe("RevenueSplitter", () => {
       expect(await splitter.outstanding(silver)).to.equal(2n * whole[1]);
     });
 
-    it("never pays two positions more than was credited, however the weight divides [REVENUE-3]", async () => {
+    it("never pays all positions together more than was credited, even if their weights do not divide it evenly [REVENUE-3]", async () => {
       const fixture = await loadFixture(deploySplitter);
       const { splitter, nodes, alice, gold, first } = fixture;
       const weights = [10n ** 18n, 3n * 10n ** 18n + 1n, 7n * 10n ** 18n + 13n];
@@ -662,7 +662,7 @@ describe("RevenueSplitter", () => {
       expect(paid).to.be.greaterThan(stream - 4n);
     });
 
-    it("goes on for a token that is allowed no longer [REVENUE-7]", async () => {
+    it("still pays out revenue in a token that is no longer allowed [REVENUE-7]", async () => {
       const fixture = await loadFixture(withStream);
       const { splitter, alice, gold, first, position } = fixture;
       await splitter.setTokenAllowed(gold, false);
@@ -675,7 +675,7 @@ describe("RevenueSplitter", () => {
       );
     });
 
-    it("suffers from a broken token in that token alone [REVENUE-8]", async () => {
+    it("reverts for a token whose transfers fail, without affecting claims in other tokens [REVENUE-8]", async () => {
       const fixture = await loadFixture(withStream);
       const { splitter, alice, gold, silver, address, first, position } = fixture;
       await credit(fixture, silver, STREAM);
@@ -700,7 +700,7 @@ describe("RevenueSplitter", () => {
       );
     });
 
-    it("keeps a token that calls back out", async () => {
+    it("blocks a token from reentering claim, and pays only once", async () => {
       const { splitter, alice, gold, address, first, position } = await loadFixture(withStream);
       await time.increaseTo(startOf(first + 2n));
       await gold.setReaction(
@@ -716,7 +716,7 @@ describe("RevenueSplitter", () => {
   });
 
   describe("withdraw", () => {
-    it("reverts when the receiver is zero", async () => {
+    it("reverts with ZeroReceiver if the receiver is the zero address", async () => {
       const { splitter, developer } = await loadFixture(deploySplitter);
       await expect(splitter.connect(developer).withdraw(BNB, ZeroAddress)).to.be.revertedWithCustomError(
         splitter,
@@ -724,7 +724,7 @@ describe("RevenueSplitter", () => {
       );
     });
 
-    it("reverts when nothing is due", async () => {
+    it("reverts with NothingOwed if the caller has no developer revenue", async () => {
       const fixture = await loadFixture(deploySplitter);
       const { splitter, alice, gold } = fixture;
       await credit(fixture, gold, 10_000n, await usual(fixture));
@@ -733,7 +733,7 @@ describe("RevenueSplitter", () => {
         .withArgs(await gold.getAddress());
     });
 
-    it("reverts when the receiver refuses BNB, and pays another", async () => {
+    it("reverts if the receiver rejects BNB, and lets the developer withdraw to another address", async () => {
       const { splitter, account, address } = await loadFixture(withContractDeveloper);
       await account.setRejects(true);
       const call = (to: string): string => splitter.interface.encodeFunctionData("withdraw", [BNB, to]);
@@ -745,7 +745,7 @@ describe("RevenueSplitter", () => {
       await expect(account.execute(address, call(RECEIVER))).to.changeEtherBalance(RECEIVER, 7_000n);
     });
 
-    it("keeps a receiver that calls back out", async () => {
+    it("blocks the receiver from reentering withdraw, and pays only once", async () => {
       const { splitter, account, address } = await loadFixture(withContractDeveloper);
       const call = splitter.interface.encodeFunctionData("withdraw", [BNB, await account.getAddress()]);
       await account.setReaction(address, call);
@@ -756,7 +756,7 @@ describe("RevenueSplitter", () => {
       );
     });
 
-    it("pays the caller's parts, once", async () => {
+    it("pays a developer's accumulated revenue share only once", async () => {
       const fixture = await loadFixture(deploySplitter);
       const { splitter, developer, gold, address } = fixture;
       await credit(fixture, gold, 10_000n, await usual(fixture));
@@ -775,12 +775,12 @@ describe("RevenueSplitter", () => {
   });
 
   describe("payTreasury", () => {
-    it("reverts when nothing is due", async () => {
+    it("reverts with NothingOwed if the treasury has no unpaid revenue", async () => {
       const { splitter } = await loadFixture(deploySplitter);
       await expect(splitter.payTreasury(BNB)).to.be.revertedWithCustomError(splitter, "NothingOwed").withArgs(BNB);
     });
 
-    it("pays the treasury for anyone, once", async () => {
+    it("lets anyone send the treasury its accumulated share, only once", async () => {
       const fixture = await loadFixture(deploySplitter);
       const { splitter, bob, treasury } = fixture;
       await credit(fixture, BNB, 10_000n, await usual(fixture));
@@ -792,8 +792,8 @@ describe("RevenueSplitter", () => {
     });
   });
 
-  describe("governance", () => {
-    it("reverts when the caller has no role", async () => {
+  describe("admin setters", () => {
+    it("revert with AccessManagedUnauthorized for a caller without the role", async () => {
       const { splitter, alice, gold } = await loadFixture(deploySplitter);
       const as = splitter.connect(alice);
       for (const attempt of [
@@ -807,7 +807,7 @@ describe("RevenueSplitter", () => {
       }
     });
 
-    it("refuses a share above all, a treasury of nobody and a token without code", async () => {
+    it("revert for a node share above 100%, a zero treasury address or a token without code", async () => {
       const { splitter } = await loadFixture(deploySplitter);
       await expect(splitter.setNodeShare(10_001n))
         .to.be.revertedWithCustomError(splitter, "NodeShareOutOfRange")
@@ -818,7 +818,7 @@ describe("RevenueSplitter", () => {
         .withArgs(NOBODY);
     });
 
-    it("changes the nodes' share from the next epoch on, whatever was asked last [REVENUE-6]", async () => {
+    it("apply the most recent setNodeShare value starting with the next revenue period [REVENUE-6]", async () => {
       const fixture = await loadFixture(deploySplitter);
       const { splitter, gold, first } = fixture;
       await splitter.setNodeShare(9_999n);
@@ -842,7 +842,7 @@ describe("RevenueSplitter", () => {
       expect(await splitter.nodeShareBps(first + 8n)).to.equal(5_000n);
     });
 
-    it("pays what waits for the treasury to the new one", async () => {
+    it("redirect the treasury's unpaid revenue to the new address after setTreasury", async () => {
       const fixture = await loadFixture(deploySplitter);
       const { splitter, gold } = fixture;
       await credit(fixture, gold, 10_000n, await usual(fixture));
@@ -850,7 +850,7 @@ describe("RevenueSplitter", () => {
       await expect(splitter.payTreasury(gold)).to.changeTokenBalance(gold, RECEIVER, 1_000n);
     });
 
-    it("admits a token again without forgetting what it closed", async () => {
+    it("preserve a token's unclaimed revenue when it is disallowed and later allowed again", async () => {
       const fixture = await loadFixture(withStream);
       const { splitter, alice, gold, first, position } = fixture;
       const token = await gold.getAddress();
@@ -865,7 +865,7 @@ describe("RevenueSplitter", () => {
     });
   });
 
-  it("takes no BNB but by a credit, and counts none that is forced in", async () => {
+  it("reverts plain BNB transfers, and does not count BNB that is forced into the contract as revenue", async () => {
     const fixture = await loadFixture(deploySplitter);
     const { splitter, creditor, address } = fixture;
     await expect(creditor.sendTransaction({ to: address, value: 1n })).to.be.revertedWithoutReason();

@@ -6,8 +6,8 @@ import { DAY, KIND, LOCK, PRICE, STATE, at, deployNodes, fund, now } from "../..
 
 const COS_PER_SECOND = parseEther("2");
 
-describe("A node's life", () => {
-  it("runs from the pledge over two years of rewards to the renewal of one node and the end of another", async () => {
+describe("NodeStaking: full lifecycle", () => {
+  it("accounts for all BNB and COS through staking, two years of rewards, one renewal and final withdrawals", async () => {
     const nodes = await deployNodes({ cellularCap: 2 });
     const { pool, cos, alice, bob, carol, operators } = nodes;
     const purse = new Wallet(id("a purse that holds nothing yet")).address;

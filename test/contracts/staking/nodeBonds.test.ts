@@ -23,9 +23,9 @@ import {
 
 const NOBODY = "0x000000000000000000000000000000000000dEaD";
 
-describe("NodeStaking, deposits of operators", () => {
-  describe("bind, unbind", () => {
-    it("reverts for anybody but the registry", async () => {
+describe("NodeStaking: validator collateral", () => {
+  describe("bind and unbind", () => {
+    it("revert with WrongCaller, as does slash, for any caller but the validator registry", async () => {
       const { pool, operator, admin, position } = await loadFixture(bound);
       for (const call of [
         () => pool.connect(admin).bind(operator, position),
@@ -36,7 +36,7 @@ describe("NodeStaking, deposits of operators", () => {
       }
     });
 
-    it("reverts for a node that is unknown, another's, cellular or not held", async () => {
+    it("revert binding a position that is unknown, owned by another account, not a core node or already withdrawn", async () => {
       const { byRegistry, pool, alice, operators, position } = await loadFixture(bound);
       const cellular = await pledgeNode(pool, alice, KIND.cellular);
       await expect(byRegistry.bind(alice, 9)).to.be.revertedWithCustomError(pool, "UnknownPosition").withArgs(9);
@@ -52,7 +52,7 @@ describe("NodeStaking, deposits of operators", () => {
         .withArgs(core, STATE.withdrawn, STATE.held);
     });
 
-    it("reverts while the operator's node is bound, or another one is not yet free", async () => {
+    it("revert with NodeStillBound if the operator already has collateral that is bound or still unbonding", async () => {
       const fixture = await loadFixture(bound);
       const { byRegistry, pool, operator, position } = fixture;
       await fillCellular(fixture);
@@ -73,7 +73,7 @@ describe("NodeStaking, deposits of operators", () => {
       expect(await pool.boundPosition(operator)).to.equal(other);
     });
 
-    it("binds the same node again at once", async () => {
+    it("allow the same node to be bound again immediately after it was unbound", async () => {
       const { byRegistry, pool, operator, position } = await loadFixture(bound);
       await byRegistry.unbind(operator);
       expect(await pool.boundPosition(operator)).to.equal(0);
@@ -83,7 +83,7 @@ describe("NodeStaking, deposits of operators", () => {
       expect(await pool.depositOf(operator)).to.deep.equal([position, FOREVER]);
     });
 
-    it("reverts unbinding where nothing is bound", async () => {
+    it("revert unbinding with NotBound if the operator has no bound node", async () => {
       const { byRegistry, pool, operator, alice } = await loadFixture(bound);
       await expect(byRegistry.unbind(alice))
         .to.be.revertedWithCustomError(pool, "NotBound")
@@ -92,7 +92,7 @@ describe("NodeStaking, deposits of operators", () => {
       await expect(byRegistry.unbind(operator)).to.be.revertedWithCustomError(pool, "NotBound");
     });
 
-    it("holds the principal past the end until 15 days after it was unbound, to the second [STAKE-9]", async () => {
+    it("keep the collateral locked beyond its lock period until exactly 15 days after it is unbound [STAKE-9]", async () => {
       const { byRegistry, pool, operator, position, end } = await loadFixture(bound);
       expect(await pool.withdrawableAt(position)).to.equal(FOREVER);
       await at(end + DAY);
@@ -112,7 +112,7 @@ describe("NodeStaking, deposits of operators", () => {
       await expect(pool.connect(operator).withdraw(position, NOBODY)).to.changeEtherBalance(NOBODY, PRICE[1]);
     });
 
-    it("does not free a node before its end that was unbound long before", async () => {
+    it("do not unlock a node before its lock period ends, even if it was unbound long before", async () => {
       const { byRegistry, pool, operator, position, end } = await loadFixture(bound);
       await byRegistry.unbind(operator);
       await at(end - 1n);
@@ -122,7 +122,7 @@ describe("NodeStaking, deposits of operators", () => {
       await pool.connect(operator).withdraw(position, NOBODY);
     });
 
-    it("holds no other node of the operator", async () => {
+    it("do not lock the operator's other staking positions", async () => {
       const fixture = await loadFixture(bound);
       const { pool, operator } = fixture;
       const cellular = await pledgeNode(pool, operator, KIND.cellular);
@@ -130,7 +130,7 @@ describe("NodeStaking, deposits of operators", () => {
       await expect(pool.connect(operator).withdraw(cellular, NOBODY)).to.changeEtherBalance(NOBODY, PRICE[0]);
     });
 
-    it("goes over to the renewal, which a slash then takes", async () => {
+    it("carry the binding over to the renewed position, which can then be slashed", async () => {
       const { byRegistry, pool, operator, position, end } = await loadFixture(bound);
       await at(end);
       await pool.connect(operator).repledge(position, 0);
@@ -143,7 +143,7 @@ describe("NodeStaking, deposits of operators", () => {
       await pool.connect(operator).claim(position, NOBODY);
     });
 
-    it("leaves the bond where it is when another node is renewed", async () => {
+    it("keep the binding unchanged when the operator renews a different node", async () => {
       const { pool, operator, position, end } = await loadFixture(bound);
       const cellular = await pledgeNode(pool, operator, KIND.cellular);
       await time.increaseTo(end + DAY);
@@ -153,7 +153,7 @@ describe("NodeStaking, deposits of operators", () => {
   });
 
   describe("slash", () => {
-    it("reverts where nothing stands behind the operator", async () => {
+    it("reverts with NothingToSlash if the operator has no collateral or was already slashed", async () => {
       const { byRegistry, pool, alice, operator } = await loadFixture(bound);
       await expect(byRegistry.slash(alice))
         .to.be.revertedWithCustomError(pool, "NothingToSlash")
@@ -164,7 +164,7 @@ describe("NodeStaking, deposits of operators", () => {
         .withArgs(await operator.getAddress());
     });
 
-    it("settles the reward, then takes principal, weight and place together [STAKE-9]", async () => {
+    it("takes the stake, its reward weight and its place under the node cap, but leaves the reward earned so far claimable [STAKE-9]", async () => {
       const { byRegistry, pool, cos, alice, operator, position, from, end } = await loadFixture(bound);
       const since = from + 1_000n;
       await at(since);
@@ -209,7 +209,7 @@ describe("NodeStaking, deposits of operators", () => {
       expect(await pool.totalWeight()).to.equal(0);
     });
 
-    it("reaches a node that is unbound, over, and released, as long as its principal is here", async () => {
+    it("still takes a node that is unbound, expired and released, as long as its BNB has not been withdrawn", async () => {
       const { byRegistry, pool, operator, position, end } = await loadFixture(bound);
       await byRegistry.unbind(operator);
       await time.increaseTo(end + IDLE);
@@ -224,13 +224,13 @@ describe("NodeStaking, deposits of operators", () => {
       expect((await pool.earningPeriodOf(position)).to).to.equal(end);
     });
 
-    it("leaves the span to the queue from the second of its end on", async () => {
+    it("does not emit EarningPeriodEnded for a node whose lock period has already ended", async () => {
       const { byRegistry, pool, operator, end } = await loadFixture(bound);
       await at(end);
       await expect(byRegistry.slash(operator)).to.not.emit(pool, "EarningPeriodEnded");
     });
 
-    it("does not reach a principal that was paid out", async () => {
+    it("reverts with NothingToSlash after the collateral was withdrawn", async () => {
       const { byRegistry, pool, operator, position, end } = await loadFixture(bound);
       await byRegistry.unbind(operator);
       await time.increaseTo(end);
@@ -238,7 +238,7 @@ describe("NodeStaking, deposits of operators", () => {
       await expect(byRegistry.slash(operator)).to.be.revertedWithCustomError(pool, "NothingToSlash");
     });
 
-    it("sweeps to the treasury, once", async () => {
+    it("lets anyone send the slashed BNB to the treasury with sweepSlashed, only once", async () => {
       const { byRegistry, pool, bob, operator, treasury } = await loadFixture(bound);
       await byRegistry.slash(operator);
       const sweep = await pool.connect(bob).sweepSlashed();
@@ -247,7 +247,7 @@ describe("NodeStaking, deposits of operators", () => {
       await expect(pool.sweepSlashed()).to.be.revertedWithCustomError(pool, "NothingToSweep");
     });
 
-    it("adds up what several slashes took until it is swept", async () => {
+    it("accumulates the BNB from several slashes until sweepSlashed is called", async () => {
       const { byRegistry, pool, operator, operators, treasury } = await loadFixture(bound);
       const other = operators[1]!;
       await byRegistry.bind(other, await pledgeNode(pool, other, KIND.core));
@@ -257,7 +257,7 @@ describe("NodeStaking, deposits of operators", () => {
       await expect(pool.sweepSlashed()).to.changeEtherBalances([pool, treasury], [-2n * PRICE[1], 2n * PRICE[1]]);
     });
 
-    it("sweeps once to a treasury that re-enters", async () => {
+    it("pays the slashed BNB only once if the treasury reenters sweepSlashed", async () => {
       const { byRegistry, pool, timelock, operator } = await loadFixture(bound);
       const treasury = await deploy<OperatorMock>("OperatorMock");
       await treasury.setReaction(pool, pool.interface.encodeFunctionData("sweepSlashed"));
@@ -270,7 +270,7 @@ describe("NodeStaking, deposits of operators", () => {
   });
 
   describe("setTreasury", () => {
-    it("reverts for anybody but the timelock, and for nobody as the treasury", async () => {
+    it("reverts for any caller but the timelock, and with ZeroTreasury for the zero address", async () => {
       const { pool, alice, timelock } = await loadFixture(deployNodes);
       await expect(pool.connect(alice).setTreasury(NOBODY)).to.be.revertedWithCustomError(
         pool,
@@ -279,7 +279,7 @@ describe("NodeStaking, deposits of operators", () => {
       await expect(pool.connect(timelock).setTreasury(ZeroAddress)).to.be.revertedWithCustomError(pool, "ZeroTreasury");
     });
 
-    it("names the receiver of later sweeps", async () => {
+    it("sets the address that receives slashed BNB, and emits NodeTreasurySet", async () => {
       const { pool, timelock } = await loadFixture(deployNodes);
       await expect(pool.connect(timelock).setTreasury(NOBODY)).to.emit(pool, "NodeTreasurySet").withArgs(NOBODY);
       expect(await pool.treasury()).to.equal(NOBODY);

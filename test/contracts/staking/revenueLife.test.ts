@@ -14,8 +14,8 @@ const RECEIVER = "0x2000000000000000000000000000000000000002";
 /** Maximum rounding loss of one claim in smallest units: weights and streams here are small. */
 const DUST = 2n;
 
-describe("the life of a game's revenue", () => {
-  it("goes from two weeks of sales to the developer, the treasury, nodes and pledges, to the last unit but dust", async () => {
+describe("RevenueSplitter: end to end with the real staking pools", () => {
+  it("distributes two weeks of a game's sales to the developer, the treasury and BNB and COS stakers, leaving only dust", async () => {
     const fixture = await loadFixture(deploySplitterOverPools);
     const { splitter, address, nodes, pledges, gold, creditor, developer, treasury, first } = fixture;
     const [alice, bob, carol, dave] = fixture.owners;

@@ -73,7 +73,7 @@ export function shouldBehaveLikeStakePool<Kind extends Pool>(subject: PoolSubjec
         .withArgs(await admin.getAddress(), await vault.getAddress());
     });
 
-    it("reverts for an end before the present one", async () => {
+    it("reverts with EmissionEndFalls if the new end of rewards is earlier than the current one", async () => {
       const fixture = await loadFixture(funded);
       const end = await fixture.pool.emissionEnd();
       await expect(fund(fixture, fixture.pool, RATE, end - 1n))
@@ -81,7 +81,7 @@ export function shouldBehaveLikeStakePool<Kind extends Pool>(subject: PoolSubjec
         .withArgs(end - 1n, end);
     });
 
-    it("reverts for an end that has passed", async () => {
+    it("reverts with EmissionEndPassed if the end of rewards is not in the future", async () => {
       const fixture = await loadFixture(deploy);
       const next = (await now()) + 100n;
       await at(next);
@@ -90,7 +90,7 @@ export function shouldBehaveLikeStakePool<Kind extends Pool>(subject: PoolSubjec
         .withArgs(next, next);
     });
 
-    it("reverts above what the accumulators can hold", async () => {
+    it("reverts with FundingAboveLimit for an amount that would overflow the reward accumulators", async () => {
       const hostile = await ethers.deployContract("HostileERC20Mock");
       const fixture = await deploy(await hostile.getAddress());
       const max = ((1n << 128n) - 1n) / 10n ** 9n;
@@ -107,7 +107,7 @@ export function shouldBehaveLikeStakePool<Kind extends Pool>(subject: PoolSubjec
       });
     });
 
-    it("reverts for a funding that would lower the rate, and takes one that keeps it", async () => {
+    it("reverts with RateTooLow if the funding would lower the reward rate, and accepts one that keeps it", async () => {
       const fixture = await loadFixture(funded);
       const { pool, start } = fixture;
       const end = await pool.emissionEnd();
@@ -128,7 +128,7 @@ export function shouldBehaveLikeStakePool<Kind extends Pool>(subject: PoolSubjec
       expect(await pool.emissionEnd()).to.equal(end + DAY);
     });
 
-    it("reverts for a stream of less than a wei a second", async () => {
+    it("reverts with RateTooLow for a reward rate below one wei per second", async () => {
       const fixture = await loadFixture(deploy);
       const next = (await now()) + 100n;
       await at(next);
@@ -137,14 +137,14 @@ export function shouldBehaveLikeStakePool<Kind extends Pool>(subject: PoolSubjec
         .withArgs(0, 1);
     });
 
-    it("pays a stream of a wei a second", async () => {
+    it("accepts and pays a reward rate of exactly one wei per second", async () => {
       const fixture = await loadFixture(deploy);
       await pledge(fixture.pool, fixture.alice);
       await fund(fixture, fixture.pool, DAY, (await now()) + DAY);
       expect(await fixture.pool.paidRate()).to.equal(1);
     });
 
-    it("may fall below an earlier rate once the stream has ended", async () => {
+    it("accepts a lower reward rate once the previous funding has run out", async () => {
       const fixture = await loadFixture(deploy);
       const { pool } = fixture;
       await pledge(pool, fixture.alice);
@@ -155,7 +155,7 @@ export function shouldBehaveLikeStakePool<Kind extends Pool>(subject: PoolSubjec
       expect(await pool.emitted()).to.equal(DAY * RATE);
     });
 
-    it("leaves the division's remainder undistributed", async () => {
+    it("counts the remainder of dividing the amount by the duration as undistributed", async () => {
       const fixture = await loadFixture(deploy);
       const { pool } = fixture;
       const next = (await now()) + 100n;
@@ -170,7 +170,7 @@ export function shouldBehaveLikeStakePool<Kind extends Pool>(subject: PoolSubjec
       expect(await pool.undistributed()).to.equal(5 + 3 + 7);
     });
 
-    it("counts what arrives, not what was said", async () => {
+    it("counts only the amount received from a fee-on-transfer token", async () => {
       const hostile = await ethers.deployContract("HostileERC20Mock");
       const fixture = await deploy(await hostile.getAddress());
       await hostile.mint(fixture.vault, parseEther("1000"));
@@ -183,7 +183,7 @@ export function shouldBehaveLikeStakePool<Kind extends Pool>(subject: PoolSubjec
       expect(await hostile.balanceOf(fixture.pool)).to.equal(parseEther("900"));
     });
 
-    it("lets nobody in while the token moves", async () => {
+    it("blocks the token from reentering claim, fund or sweepUndistributed", async () => {
       const hostile = await ethers.deployContract("HostileERC20Mock");
       const fixture = await deploy(await hostile.getAddress());
       const { pool } = fixture;
@@ -204,8 +204,8 @@ export function shouldBehaveLikeStakePool<Kind extends Pool>(subject: PoolSubjec
     });
   });
 
-  describe("the stream", () => {
-    it("is undistributed while nobody is staked", async () => {
+  describe("reward emission", () => {
+    it("counts rewards as undistributed while nobody is staked", async () => {
       const { pool, alice, start } = await loadFixture(funded);
       await at(start + 500n);
       const position = await pledge(pool, alice);
@@ -218,7 +218,7 @@ export function shouldBehaveLikeStakePool<Kind extends Pool>(subject: PoolSubjec
       expect(await pool.undistributed()).to.equal(500n * RATE);
     });
 
-    it("ends at its end, and nothing is withheld from anybody", async () => {
+    it("stops at emissionEnd, and leaves everything earned until then claimable", async () => {
       const fixture = await loadFixture(deploy);
       const { pool, alice } = fixture;
       const start = await stream(fixture, pool, 100n * DAY);
@@ -237,7 +237,7 @@ export function shouldBehaveLikeStakePool<Kind extends Pool>(subject: PoolSubjec
       );
     });
 
-    it("earns what a share of the integral says", async () => {
+    it("pays a position the rate times its weight times the growth of the reward integral, up to rounding", async () => {
       const { pool, alice, bob, position, from } = await loadFixture(pledged);
       await at(from + 1_000n);
       await pledge(pool, bob);
@@ -253,12 +253,12 @@ export function shouldBehaveLikeStakePool<Kind extends Pool>(subject: PoolSubjec
   });
 
   describe("sweepUndistributed", () => {
-    it("reverts for nothing", async () => {
+    it("reverts with NothingToSweep if no rewards are undistributed", async () => {
       const { pool } = await loadFixture(deploy);
       await expect(pool.sweepUndistributed()).to.be.revertedWithCustomError(pool, "NothingToSweep");
     });
 
-    it("pays the vault what nobody earned until now, whoever calls, and leaves the stream as it is", async () => {
+    it("lets anyone return unearned rewards to the ecosystem vault, without changing the reward rate", async () => {
       const { pool, cos, vault, bob, start } = await loadFixture(funded);
       await at(start + 500n);
       const sent = await pool.connect(bob).sweepUndistributed();
@@ -271,7 +271,7 @@ export function shouldBehaveLikeStakePool<Kind extends Pool>(subject: PoolSubjec
     });
   });
 
-  describe("sync, poke", () => {
+  describe("sync and poke", () => {
     async function hundred() {
       const fixture = await loadFixture(deploy);
       await stream(fixture, fixture.pool);
@@ -283,7 +283,7 @@ export function shouldBehaveLikeStakePool<Kind extends Pool>(subject: PoolSubjec
       return { ...fixture, from };
     }
 
-    it("ends a hundred spans in one call, each at its own second, within a transaction of BSC", async () => {
+    it("settle 100 expired positions in one call, each at its own end time, within BSC's transaction gas limit", async () => {
       const { pool, from } = await loadFixture(hundred);
       await at(from + LOCK + 99n + 1_000_000n);
       await expect(pool.sync()).to.be.revertedWithCustomError(pool, "PokeFirst").withArgs(101, 100);
@@ -304,7 +304,7 @@ export function shouldBehaveLikeStakePool<Kind extends Pool>(subject: PoolSubjec
       expect(sum).to.be.at.least(emitted - 202n);
     });
 
-    it("reverts funding with PokeFirst if more than a hundred endings wait", async () => {
+    it("must run first if over 100 expired positions are unsettled, or fund reverts with PokeFirst", async () => {
       const fixture = await loadFixture(hundred);
       await time.increase(LOCK);
       await expect(fund(fixture, fixture.pool, RATE * DAY, FOREVER))
@@ -312,7 +312,7 @@ export function shouldBehaveLikeStakePool<Kind extends Pool>(subject: PoolSubjec
         .withArgs(101, 100);
     });
 
-    it("holds no withdrawal while more than a hundred wait", async () => {
+    it("are not needed to withdraw a stake, even if over 100 expired positions are unsettled", async () => {
       const { pool, alice, from } = await loadFixture(hundred);
       await time.increaseTo(from + LOCK + 200n);
       await expect(pool.connect(alice).claim(1, NOBODY)).to.be.revertedWithCustomError(pool, "PokeFirst");
@@ -325,7 +325,7 @@ export function shouldBehaveLikeStakePool<Kind extends Pool>(subject: PoolSubjec
       await pool.connect(alice).claim(1, NOBODY);
     });
 
-    it("comes to the last span that it ended, and to the present once none is left", async () => {
+    it("advance syncedAt to the last settled position's end, or to the current time once none remain", async () => {
       const { pool, from } = await loadFixture(hundred);
       await time.increaseTo(from + LOCK + 1_000n);
       expect(await pool.poke.staticCall(2)).to.equal(false);
@@ -338,7 +338,7 @@ export function shouldBehaveLikeStakePool<Kind extends Pool>(subject: PoolSubjec
       expect(await pool.syncedAt()).to.equal(await now());
     });
 
-    it("changes nothing the second time in a block", async () => {
+    it("do not count rewards twice if sync is called twice in one block", async () => {
       const { pool } = await loadFixture(pledged);
       await pool.sync();
       const before = [await pool.integral(), await pool.emitted(), await pool.syncedAt()];
@@ -365,7 +365,7 @@ export function shouldBehaveLikeStakePool<Kind extends Pool>(subject: PoolSubjec
       }
     });
 
-    it("reverts for anybody but the owner", async () => {
+    it("reverts with NotPositionOwner for any caller but the position's owner", async () => {
       const { pool, alice, bob, position, end } = await loadFixture(pledged);
       await at(end);
       await expect(pool.connect(bob).claim(position, NOBODY))
@@ -373,7 +373,7 @@ export function shouldBehaveLikeStakePool<Kind extends Pool>(subject: PoolSubjec
         .withArgs(await bob.getAddress(), await alice.getAddress());
     });
 
-    it("reverts without a receiver", async () => {
+    it("reverts with ZeroReceiver if the receiver is the zero address", async () => {
       const { pool, alice, position, end } = await loadFixture(pledged);
       await at(end);
       await expect(pool.connect(alice).claim(position, ZeroAddress)).to.be.revertedWithCustomError(
@@ -382,7 +382,7 @@ export function shouldBehaveLikeStakePool<Kind extends Pool>(subject: PoolSubjec
       );
     });
 
-    it("reverts at end − 1 and pays at end", async () => {
+    it("reverts with NotEnded one second before the lock period ends, and pays the reward when it ends", async () => {
       const { pool, cos, alice, position, from, end } = await loadFixture(pledged);
       await at(end - 1n);
       await expect(pool.connect(alice).claim(position, NOBODY))
@@ -398,14 +398,14 @@ export function shouldBehaveLikeStakePool<Kind extends Pool>(subject: PoolSubjec
       expect(await pool.rewardOf(position)).to.equal(0);
     });
 
-    it("pays nothing for the time after the end, however late it comes", async () => {
+    it("pays no reward for the time after the lock period, however late the claim is", async () => {
       const { pool, cos, alice, position, from, end } = await loadFixture(pledged);
       await at(end + 100n * DAY);
       await pool.connect(alice).claim(position, NOBODY);
       expect(await cos.balanceOf(NOBODY)).to.equal(RATE * (end - from));
     });
 
-    it("reverts the second time, and where nothing was earned", async () => {
+    it("reverts with NothingToClaim on a second claim, or if the position earned nothing", async () => {
       const { pool, alice, position, end } = await loadFixture(pledged);
       await at(end);
       await pool.connect(alice).claim(position, NOBODY);
@@ -420,7 +420,7 @@ export function shouldBehaveLikeStakePool<Kind extends Pool>(subject: PoolSubjec
         .withArgs(1);
     });
 
-    it("does not walk once the position's turn has been", async () => {
+    it("does not settle other expired positions if the claimed position is already settled", async () => {
       const fixture = await loadFixture(deploy);
       const { pool, alice, bob } = fixture;
       await stream(fixture, fixture.pool);
@@ -435,7 +435,7 @@ export function shouldBehaveLikeStakePool<Kind extends Pool>(subject: PoolSubjec
     });
   });
 
-  describe("weeks", () => {
+  describe("weekly reward checkpoints (integralAt and idleAt)", () => {
     /** Bounds the search for a week: Hardhat runs out of memory if it traces an endless loop with a block's gas. */
     const CHEAP = { gasLimit: 100_000 };
 
@@ -447,7 +447,7 @@ export function shouldBehaveLikeStakePool<Kind extends Pool>(subject: PoolSubjec
 
     const integralOver = (seconds: bigint, pledges: bigint): bigint => (SCALE * seconds) / (pledges * weight);
 
-    it("reverts for a week that began after the last sync", async () => {
+    it("revert with WeekNotReached for a week that began after the last sync", async () => {
       const { pool, week, start } = await loadFixture(atWeek);
       await at(start + WEEK - 1n);
       await pool.sync();
@@ -461,7 +461,7 @@ export function shouldBehaveLikeStakePool<Kind extends Pool>(subject: PoolSubjec
       expect((await pool.idleAt(week + 1n, CHEAP)) - (await pool.idleAt(week, CHEAP))).to.equal(WEEK);
     });
 
-    it("knows nothing of the weeks before it was made", async () => {
+    it("return zero for weeks before the pool was deployed", async () => {
       const { pool, week } = await loadFixture(atWeek);
       expect(await pool.integralAt(week - 1n, CHEAP)).to.equal(0);
       expect(await pool.idleAt(week - 1n, CHEAP)).to.equal(0);
@@ -472,7 +472,7 @@ export function shouldBehaveLikeStakePool<Kind extends Pool>(subject: PoolSubjec
       expect(await pool.idleAt(0, CHEAP)).to.equal(0);
     });
 
-    it("counts idle seconds and the integral apart", async () => {
+    it("count seconds without stakers in idleAt, and seconds per unit of stake weight in integralAt", async () => {
       const { pool, alice, week, start } = await loadFixture(atWeek);
       const created = (await ethers.provider.getBlock((await pool.deploymentTransaction()!.wait())!.blockNumber))!;
       await at(start + 1_000n);
@@ -486,7 +486,7 @@ export function shouldBehaveLikeStakePool<Kind extends Pool>(subject: PoolSubjec
       expect(await pool.integral()).to.be.closeTo(integralOver(WEEK - 995n, 1n), 1n);
     });
 
-    it("reads any week as if it had been synced when the week began, after years without a call", async () => {
+    it("return the correct value for the start of every week, even after years without a sync", async () => {
       const { pool, alice, bob, week, start } = await loadFixture(atWeek);
       await at(start + 1_000n);
       await pledge(pool, alice);
@@ -524,7 +524,7 @@ export function shouldBehaveLikeStakePool<Kind extends Pool>(subject: PoolSubjec
       expect(await pool.integralAt(week + 300n, CHEAP)).to.equal(await pool.integral());
     });
 
-    it("shares no more over a week than the week has seconds, however the syncs lie", async () => {
+    it("never attribute more than one week of seconds to a week, regardless of when sync is called", async () => {
       const { pool, alice, week, start } = await loadFixture(atWeek);
       await at(start - 1n);
       for (let count = 0n; count < 7n; count++) await pledge(pool, alice);
@@ -541,7 +541,7 @@ export function shouldBehaveLikeStakePool<Kind extends Pool>(subject: PoolSubjec
       }
     });
 
-    it("finds a week between knots whatever lies before and after", async () => {
+    it("interpolate the correct value for weeks between irregularly spaced syncs", async () => {
       const { pool, alice, week, start } = await loadFixture(atWeek);
       await at(start - 100n);
       await pledge(pool, alice);

@@ -51,7 +51,7 @@ describe("COSToken", function () {
       ["one wei less", -1n],
     ] as const) {
       for (const index of [0, 1, 2, 3, 4]) {
-        it(`reverts with ${what} than the supply in row ${index + 1} of the table`, async function () {
+        it(`reverts with AllocationSumMismatch if allocation ${index + 1} makes the total ${what} than the supply`, async function () {
           const factory = await ethers.getContractFactory("COSToken");
           const amount = BigInt((await table())[index]!.amount) + wei;
           await expect(factory.deploy(await table({ [index]: { amount } })))
@@ -61,7 +61,7 @@ describe("COSToken", function () {
       }
     }
 
-    it("reverts where the sum overflows to the supply", async function () {
+    it("reverts with an overflow panic if the allocations' sum would wrap around to the supply", async function () {
       const factory = await ethers.getContractFactory("COSToken");
       const first = { amount: MaxUint256 };
       const second = { amount: SUPPLY - parseEther("350000000") + 1n };
@@ -75,7 +75,7 @@ describe("COSToken", function () {
         .withArgs(ZeroAddress);
     });
 
-    it("mints a billion to the five vaults, once [TOKEN-1]", async function () {
+    it("mints exactly one billion COS to the five allocation vaults [TOKEN-1]", async function () {
       const rows = await table();
       const token: COSToken = await ethers.deployContract("COSToken", [rows]);
       const minted = await token.queryFilter(token.filters.Transfer(), "latest");
@@ -88,7 +88,7 @@ describe("COSToken", function () {
     });
   });
 
-  it("has no way to change but transfer, approval and permit [TOKEN-1]", async function () {
+  it("has no state-changing functions other than transfer, transferFrom, approve and permit [TOKEN-1]", async function () {
     const { abi } = await artifacts.readArtifact("COSToken");
     const mutators = new Interface(abi).fragments.filter(
       (fragment): fragment is FunctionFragment =>

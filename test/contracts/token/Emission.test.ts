@@ -65,7 +65,7 @@ async function releaseAt(schedule: Schedule, timestamp: bigint): Promise<bigint>
 
 describe("ReleaseSchedule", function () {
   describe("constructor", function () {
-    it("reverts without a recipient", async function () {
+    it("reverts with ZeroRecipient if the recipient is the zero address", async function () {
       const { manager, cos } = await loadFixture(deployRelease);
       const factory = await ethers.getContractFactory("ReleaseSchedule");
       await expect(factory.deploy(manager, cos, BUDGET, 1n, ZeroAddress)).to.be.revertedWithCustomError(
@@ -74,7 +74,7 @@ describe("ReleaseSchedule", function () {
       );
     });
 
-    it("splits the budget by the paper's shares and puts what rounding leaves into the last phase", async function () {
+    it("splits the budget into seven four-year phases that halve in size, with the rounding remainder in the last", async function () {
       const { schedule, start, cos, rewards } = await loadFixture(deployRelease);
       for (const [phase, total] of TOTALS.entries()) {
         const begins = start + BigInt(phase) * PHASE;
@@ -86,7 +86,7 @@ describe("ReleaseSchedule", function () {
       expect(await schedule.recipient()).to.equal(rewards);
     });
 
-    it("loses no wei of a budget that seven phases cannot divide", async function () {
+    it("makes the seven phases sum exactly to the budget, even if it does not divide evenly", async function () {
       const { manager, cos, rewards } = await loadFixture(deployRelease);
       for (const budget of [0n, 1n, 63n, 127n, 2n ** 128n - 1n]) {
         const odd = await ethers.deployContract("ReleaseSchedule", [manager, cos, budget, 1n, rewards]);
@@ -98,7 +98,7 @@ describe("ReleaseSchedule", function () {
   });
 
   describe("release", function () {
-    it("pays nothing up to the start, and a second's share in the next second", async function () {
+    it("pays nothing until the start time, and one second's share one second later", async function () {
       const { schedule, cos, rewards, start } = await loadFixture(deployRelease);
       expect(await releaseAt(schedule, start - 1n)).to.equal(0n);
       expect(await releaseAt(schedule, start)).to.equal(0n);
@@ -106,14 +106,14 @@ describe("ReleaseSchedule", function () {
       expect(await cos.balanceOf(rewards)).to.equal(TOTALS[0]! / PHASE);
     });
 
-    it("returns 0 and says nothing where nothing is due", async function () {
+    it("returns 0 and emits no event if nothing is due", async function () {
       const { schedule, start } = await loadFixture(deployRelease);
       expect(await schedule.release.staticCall()).to.equal(0n);
       await time.setNextBlockTimestamp(start);
       await expect(schedule.release()).not.to.emit(schedule, "Emitted");
     });
 
-    it("pays from its own balance and credits the recipient, whoever calls", async function () {
+    it("pays the due amount from its own balance to the recipient, regardless of the caller", async function () {
       const { schedule, cos, vault, rewards, bob, start } = await loadFixture(deployRelease);
       await time.increaseTo(start + PHASE / 2n - 1n);
       const due = TOTALS[0]! / 2n;
@@ -124,7 +124,7 @@ describe("ReleaseSchedule", function () {
       expect(await schedule.released()).to.equal(due);
     });
 
-    it("finishes a phase to the wei, at its last second and not before", async function () {
+    it("has paid a phase's exact total at the phase's end, and not one second earlier", async function () {
       const { schedule, start } = await loadFixture(deployRelease);
       await releaseAt(schedule, start + 12_345_677n);
       await releaseAt(schedule, start + PHASE - 1n);
@@ -134,7 +134,7 @@ describe("ReleaseSchedule", function () {
       expect(await releaseAt(schedule, start + PHASE + 1n)).to.equal(TOTALS[1]! / PHASE);
     });
 
-    it("crosses a phase boundary long after exactly as at the boundary [TOKEN-6]", async function () {
+    it("pays the correct total if one call spans several phase boundaries [TOKEN-6]", async function () {
       const { schedule, start } = await loadFixture(deployRelease);
       await releaseAt(schedule, start + 1_000n);
       const late = start + 2n * PHASE + PHASE / 3n;
@@ -142,7 +142,7 @@ describe("ReleaseSchedule", function () {
       expect(await schedule.released()).to.equal(TOTALS[0]! + TOTALS[1]! + (TOTALS[2]! * (PHASE / 3n)) / PHASE);
     });
 
-    it("pays the whole budget where nobody called before the end, and nothing after", async function () {
+    it("pays the whole budget if it is first called after the last phase, and nothing afterwards", async function () {
       const { schedule, cos, rewards, start } = await loadFixture(deployRelease);
       expect(await releaseAt(schedule, start + 7n * PHASE + 100n * 365n * DAY)).to.equal(BUDGET);
       expect(await cos.balanceOf(rewards)).to.equal(BUDGET);
@@ -150,7 +150,7 @@ describe("ReleaseSchedule", function () {
       expect(await schedule.releasable()).to.equal(0n);
     });
 
-    it("holds back the last phase's rest to its last second", async function () {
+    it("does not pay the last of the budget until the final second of the last phase", async function () {
       const { schedule, start } = await loadFixture(deployRelease);
       await releaseAt(schedule, start + 7n * PHASE - 1n);
       expect(await schedule.released()).to.be.below(BUDGET);
@@ -158,7 +158,7 @@ describe("ReleaseSchedule", function () {
       expect(await schedule.released()).to.equal(BUDGET);
     });
 
-    it("reverts where it holds too little, and pays it later", async function () {
+    it("reverts if the schedule's token balance is too low, and pays the full amount once it is funded", async function () {
       const { schedule, cos, vault, start } = await loadFixture(deployUnfunded);
       await vault.transfer(cos, schedule, TOTALS[0]! - 1n);
       await time.setNextBlockTimestamp(start + PHASE);
@@ -170,7 +170,7 @@ describe("ReleaseSchedule", function () {
       expect(await releaseAt(schedule, start + PHASE + 100n)).to.equal(TOTALS[0]! + (TOTALS[1]! * 100n) / PHASE);
     });
 
-    it("reverts where the token calls back", async function () {
+    it("blocks the token from reentering release", async function () {
       const { manager, start } = await loadFixture(deployRelease);
       const token = await ethers.deployContract("HostileERC20Mock");
       const rewards = await ethers.deployContract("CreditableMock", [token]);
@@ -184,8 +184,8 @@ describe("ReleaseSchedule", function () {
     });
   });
 
-  describe("release", function () {
-    it("reverts where the recipient takes less, by a wei", async function () {
+  describe("release to a faulty recipient", function () {
+    it("reverts with CreditMismatch if the recipient pulls even one wei less than is due", async function () {
       const { schedule, cos, vault, rewards, start } = await loadFixture(deployRelease);
       await rewards.setShortfall(1n);
       await time.setNextBlockTimestamp(start + PHASE);
@@ -200,7 +200,7 @@ describe("ReleaseSchedule", function () {
       expect(await cos.allowance(schedule, rewards)).to.equal(0n);
     });
 
-    it("reverts where the recipient is no contract that takes a credit, and pays the next one all", async function () {
+    it("reverts if the recipient is an EOA, and pays everything due once a valid recipient is set", async function () {
       const { schedule, cos, rewards, alice, start } = await loadFixture(deployRelease);
       await schedule.setRecipient(alice);
       await time.setNextBlockTimestamp(start + 10n);
@@ -212,7 +212,7 @@ describe("ReleaseSchedule", function () {
   });
 
   describe("releasable", function () {
-    it("is what a release in the same second pays", async function () {
+    it("returns the amount that release would pay in the same second", async function () {
       const { schedule, start } = await loadFixture(deployRelease);
       for (const after of [1n, 1_000n, PHASE - 1n, PHASE, 3n * PHASE + 7n, 7n * PHASE, 9n * PHASE]) {
         await time.increaseTo(start + after);
@@ -231,12 +231,12 @@ describe("ReleaseSchedule", function () {
         .withArgs(alice);
     });
 
-    it("reverts without a recipient", async function () {
+    it("reverts with ZeroRecipient for the zero address", async function () {
       const { schedule } = await loadFixture(deployRelease);
       await expect(schedule.setRecipient(ZeroAddress)).to.be.revertedWithCustomError(schedule, "ZeroRecipient");
     });
 
-    it("pays the new recipient from then on", async function () {
+    it("directs later releases to the new recipient", async function () {
       const { schedule, cos, rewards, start } = await loadFixture(deployRelease);
       const first = await releaseAt(schedule, start + 100n);
       const others = await ethers.deployContract("CreditableMock", [cos]);
@@ -261,7 +261,7 @@ describe("ReleaseSchedule", function () {
       await expect(schedule.phaseOf(7n)).to.be.revertedWithCustomError(schedule, "UnknownPhase").withArgs(7n, 7n);
     });
 
-    it("reverts from a phase's first second on, also where nobody released [TOKEN-7]", async function () {
+    it("reverts with PhaseBegun once the phase has started, even if release was never called [TOKEN-7]", async function () {
       const { schedule, start } = await loadFixture(deployRelease);
       for (const [phase, after] of [
         [0n, 0n],
@@ -275,7 +275,7 @@ describe("ReleaseSchedule", function () {
       }
     });
 
-    it("reverts above the budget", async function () {
+    it("reverts with BudgetExceeded if the phases would sum to more than the budget", async function () {
       const { schedule } = await loadFixture(deployRelease);
       await expect(schedule.setPhase(6n, TOTALS[6]! + 1n))
         .to.be.revertedWithCustomError(schedule, "BudgetExceeded")
@@ -283,7 +283,7 @@ describe("ReleaseSchedule", function () {
       await expect(schedule.setPhase(1n, 2n ** 128n - 1n)).to.be.revertedWithCustomError(schedule, "BudgetExceeded");
     });
 
-    it("only restores the default in the last 180 days before a phase [TOKEN-7]", async function () {
+    it("reverts with NoticeTooShort in the last 180 days before a phase, unless it restores the default amount [TOKEN-7]", async function () {
       for (const deploy of [deployRelease, deployIssuance] as (() => Promise<{ schedule: Schedule }>)[]) {
         const { schedule } = await loadFixture(deploy);
         const { total, start } = await schedule.phaseOf(1n);
@@ -298,7 +298,7 @@ describe("ReleaseSchedule", function () {
       }
     });
 
-    it("changes a phase until 180 days before it begins, and no other", async function () {
+    it("changes a phase's amount up to 180 days before it starts, without affecting the other phases", async function () {
       const { schedule, start } = await loadFixture(deployRelease);
       await releaseAt(schedule, start + 5n);
       await time.setNextBlockTimestamp(start + PHASE - NOTICE);
@@ -314,7 +314,7 @@ describe("ReleaseSchedule", function () {
 });
 
 describe("IssuanceSchedule", function () {
-  it("is not made with a budget that the cap leaves no room for", async function () {
+  it("reverts deployment with BudgetBeyondCap if the budget exceeds the token's remaining cap", async function () {
     const { manager, qsc, alice, budget } = await loadFixture(deployIssuance);
     const factory = await ethers.getContractFactory("IssuanceSchedule");
     await expect(factory.deploy(manager, qsc, budget + 1n, 1n, alice))
@@ -322,7 +322,7 @@ describe("IssuanceSchedule", function () {
       .withArgs(budget + 1n, budget);
   });
 
-  it("issues the QOS paper's amounts, phase by phase, up to the cap", async function () {
+  it("mints the amounts that the white paper specifies for each of the seven phases, ending exactly at the token's cap", async function () {
     const { schedule, qsc, alice, start } = await loadFixture(deployIssuance);
     const paper = ["2550", "1275", "637.5", "318.75", "159.375", "79.6875", "79.6875"];
     let sum = 0n;
@@ -336,7 +336,7 @@ describe("IssuanceSchedule", function () {
     expect(await schedule.TOKEN()).to.equal(qsc);
   });
 
-  it("reverts without the token's banker role, and issues later what was due", async function () {
+  it("reverts release without the token's BANKER_ROLE, and mints the missed amount once the role is restored", async function () {
     const { schedule, qsc, start } = await loadFixture(deployIssuance);
     const role = await qsc.BANKER_ROLE();
     await qsc.revokeRole(role, schedule);
@@ -348,7 +348,7 @@ describe("IssuanceSchedule", function () {
     expect(await releaseAt(schedule, start + 20n)).to.equal((parseEther("2550000000") * 20n) / PHASE);
   });
 
-  it("stays within the cap where another banker issues, too", async function () {
+  it("reverts release with CapExceeded if another minter has used part of the cap", async function () {
     const { schedule, qsc, admin, start, budget } = await loadFixture(deployIssuance);
     await qsc.grantRole(await qsc.BANKER_ROLE(), admin);
     await qsc.connect(admin).issue(admin, 1n);

@@ -90,12 +90,12 @@ describe("MerkleAirdrop", function () {
         .withArgs(alice);
     });
 
-    it("reverts without a root", async function () {
+    it("reverts with EmptyRoot for a zero Merkle root", async function () {
       const { airdrop, start, end } = await loadFixture(deploy);
       await expect(airdrop.openRound(ZeroHash, 1n, start, end)).to.be.revertedWithCustomError(airdrop, "EmptyRoot");
     });
 
-    it("reverts with a window that is empty, reversed or over", async function () {
+    it("reverts with InvalidWindow if the claim period is empty, ends before it starts or has already ended", async function () {
       const { airdrop, tree, start } = await loadFixture(deploy);
       const now = start + 10n;
       for (const [from, to] of [
@@ -110,14 +110,14 @@ describe("MerkleAirdrop", function () {
       }
     });
 
-    it("reverts above what the vault approved", async function () {
+    it("reverts with ERC20InsufficientAllowance for more than the vault has approved", async function () {
       const { airdrop, cos, tree, start, end } = await loadFixture(deploy);
       await expect(airdrop.openRound(tree.root, 1_000_001n, start, end))
         .to.be.revertedWithCustomError(cos, "ERC20InsufficientAllowance")
         .withArgs(airdrop, 1_000_000n, 1_000_001n);
     });
 
-    it("reverts without funds", async function () {
+    it("reverts with EmptyRound for an amount of zero", async function () {
       const { airdrop, tree, start, end } = await loadFixture(deploy);
       await expect(airdrop.openRound(tree.root, 0n, start, end)).to.be.revertedWithCustomError(airdrop, "EmptyRound");
     });
@@ -134,14 +134,14 @@ describe("MerkleAirdrop", function () {
       expect(await airdrop.roundCount()).to.equal(2n);
     });
 
-    it("opens for the one second before its end", async function () {
+    it("accepts a round that ends one second from now", async function () {
       const { airdrop, tree, start } = await loadFixture(deploy);
       await time.setNextBlockTimestamp(start);
       await airdrop.openRound(tree.root, 1n, start, start + 1n);
       expect(await airdrop.roundCount()).to.equal(1n);
     });
 
-    it("counts what arrives where the token takes a fee", async function () {
+    it("counts only the amount received from a fee-on-transfer token", async function () {
       const { manager, treasurer, tree, start, end } = await loadFixture(deploy);
       const token = await ethers.deployContract("HostileERC20Mock");
       const airdrop = await ethers.deployContract("MerkleAirdrop", [manager, token, treasurer]);
@@ -154,7 +154,7 @@ describe("MerkleAirdrop", function () {
       expect((await airdrop.roundOf(0n)).remaining).to.equal(900n);
     });
 
-    it("reverts with more than a round can count", async function () {
+    it("reverts if the round's amount does not fit in 128 bits", async function () {
       const { manager, treasurer, tree, start, end } = await loadFixture(deploy);
       const token = await ethers.deployContract("HostileERC20Mock");
       const airdrop = await ethers.deployContract("MerkleAirdrop", [manager, token, treasurer]);
@@ -204,7 +204,7 @@ describe("MerkleAirdrop", function () {
         .withArgs(end, end);
     });
 
-    it("reverts a second time in one round, and pays in the next", async function () {
+    it("reverts with AlreadyClaimed on a second claim in the same round, but pays the same entry in another round", async function () {
       const fixture = await loadFixture(opened);
       const { airdrop, cos, alice } = fixture;
       const { amount, proof } = entry(fixture, ALICE);
@@ -216,7 +216,7 @@ describe("MerkleAirdrop", function () {
       expect(await cos.balanceOf(alice)).to.equal(2n * amount);
     });
 
-    it("reverts for another account, amount, index or proof", async function () {
+    it("reverts with ProofMismatch for a wrong account, amount, index or Merkle proof", async function () {
       const fixture = await loadFixture(opened);
       const { airdrop, alice, bob, tree } = fixture;
       const { amount, proof } = entry(fixture, ALICE);
@@ -235,7 +235,7 @@ describe("MerkleAirdrop", function () {
       }
     });
 
-    it("takes no leaf that was hashed once", async function () {
+    it("reverts with ProofMismatch for a Merkle leaf that is hashed once instead of twice", async function () {
       const { airdrop, alice, bob, start, end } = await loadFixture(deploy);
       const once = keccak256(
         AbiCoder.defaultAbiCoder().encode(["uint256", "address", "uint256"], [0n, alice.address, 500n]),
@@ -256,7 +256,7 @@ describe("MerkleAirdrop", function () {
       }
     });
 
-    it("takes no inner node of the tree for a leaf", async function () {
+    it("reverts with ProofMismatch if an inner node of the Merkle tree is presented as a leaf", async function () {
       const fixture = await loadFixture(opened);
       const { airdrop, alice, tree } = fixture;
       const { amount, proof } = entry(fixture, ALICE);
@@ -276,7 +276,7 @@ describe("MerkleAirdrop", function () {
         .withArgs((root: string) => root !== tree.root, tree.root);
     });
 
-    it("reverts where the list sums to more than was funded, and pays the last wei", async function () {
+    it("reverts with RoundExhausted if the claim exceeds the round's remaining funds, and pays one that empties it exactly", async function () {
       const fixture = await loadFixture(deploy);
       const { airdrop, cos, alice, bob, tree, start, end } = fixture;
       const first = entry(fixture, ALICE);
@@ -297,7 +297,7 @@ describe("MerkleAirdrop", function () {
       expect(await cos.balanceOf(bob)).to.equal(second.amount);
     });
 
-    it("pays the caller, once for each index", async function () {
+    it("pays the caller and marks the index as claimed in that round only", async function () {
       const fixture = await loadFixture(opened);
       const { airdrop, cos, tree } = fixture;
       for (const [signer, index] of [
@@ -318,7 +318,7 @@ describe("MerkleAirdrop", function () {
       expect((await airdrop.roundOf(1n)).remaining).to.equal(tree.total);
     });
 
-    it("reverts where the token calls back for a second claim", async function () {
+    it("blocks the token from reentering with a second claim", async function () {
       const { manager, treasurer, start, end } = await loadFixture(deploy);
       const token = await ethers.deployContract("HostileERC20Mock");
       const airdrop = await ethers.deployContract("MerkleAirdrop", [manager, token, treasurer]);
@@ -349,7 +349,7 @@ describe("MerkleAirdrop", function () {
       return { ...fixture, amount, proof, value, signature: await sign(fixture.airdrop, fixture.alice, value) };
     }
 
-    it("reverts with a signature of another account, and for an account that did not sign", async function () {
+    it("reverts with ClaimNotSigned if the signature is not from the claiming account", async function () {
       const { airdrop, alice, bob, amount, proof, value, signature, ...fixture } = await loadFixture(signed);
       const forged = await sign(airdrop, bob, value);
       await expect(airdrop.claimFor(0n, ALICE, alice, amount, proof, forged))
@@ -387,7 +387,7 @@ describe("MerkleAirdrop", function () {
       }
     });
 
-    it("reverts with a true signature and a wrong proof", async function () {
+    it("reverts with ProofMismatch for a valid signature with a wrong Merkle proof", async function () {
       const { airdrop, alice, amount, proof, signature } = await loadFixture(signed);
       await expect(airdrop.claimFor(0n, ALICE, alice, amount, proof.slice(1), signature)).to.be.revertedWithCustomError(
         airdrop,
@@ -395,7 +395,7 @@ describe("MerkleAirdrop", function () {
       );
     });
 
-    it("reverts a second time, also after the account claimed itself", async function () {
+    it("reverts with AlreadyClaimed if the account has already claimed directly", async function () {
       const { airdrop, alice, bob, amount, proof, signature } = await loadFixture(signed);
       await airdrop.connect(alice).claim(0n, ALICE, amount, proof);
       await expect(airdrop.connect(bob).claimFor(0n, ALICE, alice, amount, proof, signature))
@@ -403,7 +403,7 @@ describe("MerkleAirdrop", function () {
         .withArgs(0n, ALICE);
     });
 
-    it("pays the account that signed, whoever sends", async function () {
+    it("pays the account that signed the claim, regardless of who sends the transaction", async function () {
       const { airdrop, cos, alice, bob, amount, proof, value, signature } = await loadFixture(signed);
       expect(await airdrop.claimDigest(0n, ALICE, alice, amount)).to.equal(
         ethers.TypedDataEncoder.hash(
@@ -417,7 +417,7 @@ describe("MerkleAirdrop", function () {
       await expect(claim).to.changeTokenBalances(cos, [airdrop, alice, bob], [-amount, amount, 0n]);
     });
 
-    it("takes the word of a contract account (ERC-1271)", async function () {
+    it("accepts an ERC-1271 signature from a contract account", async function () {
       const { airdrop, cos, alice, bob, start, end } = await loadFixture(signed);
       const wallet = await ethers.deployContract("SignatureWalletMock", [alice]);
       const account = await wallet.getAddress();
@@ -435,7 +435,7 @@ describe("MerkleAirdrop", function () {
       expect(await cos.balanceOf(wallet)).to.equal(50n);
     });
 
-    it("reverts where the token calls back", async function () {
+    it("blocks the token from reentering claimFor, sweep or openRound", async function () {
       const { manager, treasurer, alice, start, end } = await loadFixture(deploy);
       const token = await ethers.deployContract("HostileERC20Mock");
       const airdrop = await ethers.deployContract("MerkleAirdrop", [manager, token, treasurer]);
@@ -463,7 +463,7 @@ describe("MerkleAirdrop", function () {
   });
 
   describe("topUp", function () {
-    it("lets a round that lacked one wei pay its entry", async function () {
+    it("adds funds from the vault, so that an underfunded round can pay a claim", async function () {
       const fixture = await loadFixture(opened);
       const { airdrop, tree, start, end, alice, cos, vault } = fixture;
       const { amount, proof } = entry(fixture, ALICE);
@@ -478,7 +478,7 @@ describe("MerkleAirdrop", function () {
       expect((await airdrop.roundOf(0)).remaining).to.equal(tree.total);
     });
 
-    it("reverts for a stranger, an unknown round and no amount", async function () {
+    it("reverts for an unauthorized caller, an unknown round or a zero amount", async function () {
       const { airdrop, alice } = await loadFixture(opened);
       await expect(airdrop.connect(alice).topUp(0, 1)).to.be.revertedWithCustomError(
         airdrop,
@@ -488,7 +488,7 @@ describe("MerkleAirdrop", function () {
       await expect(airdrop.topUp(0, 0)).to.be.revertedWithCustomError(airdrop, "EmptyRound");
     });
 
-    it("adds until the last second, and the sweep returns it", async function () {
+    it("adds funds until the round's last second, and sweep later returns them to the vault", async function () {
       const { airdrop, tree, end, cos, vault } = await loadFixture(opened);
       await time.setNextBlockTimestamp(end - 1n);
       await airdrop.topUp(0, 5);
@@ -497,7 +497,7 @@ describe("MerkleAirdrop", function () {
       await expect(airdrop.sweep(0)).to.changeTokenBalance(cos, vault, tree.total + 5n);
     });
 
-    it("counts what arrives, and lets no token re-enter", async function () {
+    it("counts only the amount received from a fee-on-transfer token, and blocks reentrancy", async function () {
       const { manager, vault, tree, start, end, admin } = await loadFixture(deploy);
       const token = await ethers.deployContract("HostileERC20Mock");
       const airdrop = await ethers.deployContract("MerkleAirdrop", [manager, token, vault], admin);
@@ -519,7 +519,7 @@ describe("MerkleAirdrop", function () {
       await expect(airdrop.sweep(2n)).to.be.revertedWithCustomError(airdrop, "UnknownRound").withArgs(2n, 2n);
     });
 
-    it("reverts in the round's last second", async function () {
+    it("reverts with RoundNotEnded in the round's last second", async function () {
       const { airdrop, end } = await loadFixture(opened);
       await time.setNextBlockTimestamp(end - 1n);
       await expect(airdrop.sweep(0n))
@@ -527,7 +527,7 @@ describe("MerkleAirdrop", function () {
         .withArgs(end - 1n, end);
     });
 
-    it("returns to the vault at the end what nobody claimed, whoever calls, once", async function () {
+    it("lets anyone return the unclaimed tokens to the vault after the round ends, only once", async function () {
       const fixture = await loadFixture(opened);
       const { airdrop, cos, vault, alice, bob, tree, end } = fixture;
       const { amount, proof } = entry(fixture, ALICE);
@@ -542,7 +542,7 @@ describe("MerkleAirdrop", function () {
     });
 
     for (const first of ["claim", "sweep"] as const) {
-      it(`shares a block with a claim, ${first} first: before the end the claim is done, at the end the sweep`, async function () {
+      it(`fails before the round's end and succeeds at it, opposite to a claim in the same block, with the ${first} ordered first`, async function () {
         for (const before of [1n, 0n]) {
           const fixture = await loadFixture(opened);
           const { airdrop, alice, bob, tree, end } = fixture;
@@ -581,7 +581,7 @@ describe("MerkleAirdrop", function () {
     });
   });
 
-  it("knows its token and its vault", async function () {
+  it("returns its token and vault addresses", async function () {
     const { airdrop, cos, vault } = await loadFixture(deploy);
     expect(await airdrop.TOKEN()).to.equal(cos);
     expect(await airdrop.VAULT()).to.equal(vault);

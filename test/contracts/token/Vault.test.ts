@@ -10,7 +10,7 @@ async function deploy() {
 }
 
 describe("Vault", function () {
-  it("reverts for everyone but the treasurer [TOKEN-2]", async function () {
+  it("reverts approve, fund and transfer for every caller but the treasurer [TOKEN-2]", async function () {
     const { vault, cos, target, admin, alice } = await loadFixture(deploy);
     for (const stranger of [admin, alice]) {
       const as = vault.connect(stranger);
@@ -26,7 +26,7 @@ describe("Vault", function () {
   });
 
   describe("approve", function () {
-    it("lets the spender take so much and no more", async function () {
+    it("lets the spender transfer up to the approved amount and no more", async function () {
       const { vault, cos, bob } = await loadFixture(deploy);
       await expect(vault.approve(cos, bob, 5n))
         .to.emit(vault, "VaultApproved")
@@ -39,7 +39,7 @@ describe("Vault", function () {
       expect(await cos.balanceOf(bob)).to.equal(5n);
     });
 
-    it("replaces what was approved before", async function () {
+    it("replaces the spender's previous allowance", async function () {
       const { vault, cos, bob } = await loadFixture(deploy);
       await vault.approve(cos, bob, 5n);
       await vault.approve(cos, bob, 0n);
@@ -61,7 +61,7 @@ describe("Vault", function () {
   });
 
   describe("fund", function () {
-    it("leaves no unlisted allowance where another spender takes the amount [TOKEN-10]", async function () {
+    it("leaves the target no allowance even if another approved spender pulls the amount instead [TOKEN-10]", async function () {
       const { vault, cos, target, bob } = await loadFixture(deploy);
       const accomplice = await ethers.deployContract("FundableMock", [cos]);
       await vault.approve(cos, accomplice, 100n);
@@ -75,7 +75,7 @@ describe("Vault", function () {
       expect(await cos.allowance(vault, target)).to.equal(0n);
     });
 
-    it("reverts where the target takes less", async function () {
+    it("reverts with FundingMismatch if the target contract pulls less than the amount", async function () {
       const { vault, cos, target } = await loadFixture(deploy);
       await target.setShortfall(1n);
       await expect(vault.fund(cos, target, 100n, 9n))
@@ -83,7 +83,7 @@ describe("Vault", function () {
         .withArgs(99n, 100n);
     });
 
-    it("reverts where the target calls back", async function () {
+    it("reverts if the target contract reenters fund or transfer", async function () {
       const { vault, cos, target, manager, treasurer } = await loadFixture(deploy);
       await manager.grantRole(8n, target, 0);
       for (const reaction of [
@@ -98,7 +98,7 @@ describe("Vault", function () {
       }
     });
 
-    it("brings the amount and its end to the target and leaves it no allowance", async function () {
+    it("passes the amount and the end time to the target contract, and leaves it no allowance", async function () {
       const { vault, cos, target } = await loadFixture(deploy);
       await vault.approve(cos, target, 7n);
       const funding = vault.fund(cos, target, 100n, 9n);
@@ -111,7 +111,7 @@ describe("Vault", function () {
   });
 
   describe("transfer", function () {
-    it("reverts above the balance", async function () {
+    it("reverts with ERC20InsufficientBalance for more than the vault's balance", async function () {
       const { vault, cos, bob } = await loadFixture(deploy);
       const all = await cos.balanceOf(vault);
       await expect(vault.transfer(cos, bob, all + 1n))
@@ -119,7 +119,7 @@ describe("Vault", function () {
         .withArgs(vault, all, all + 1n);
     });
 
-    it("pays the receiver", async function () {
+    it("sends the tokens to the receiver and emits VaultTransferred", async function () {
       const { vault, cos, bob } = await loadFixture(deploy);
       const transfer = vault.transfer(cos, bob, 3n);
       await expect(transfer).to.emit(vault, "VaultTransferred").withArgs(cos, bob, 3n);

@@ -27,7 +27,7 @@ describe("Vesting", function () {
         .withArgs(ZeroAddress);
     });
 
-    it("reverts with a cliff behind the end", async function () {
+    it("reverts with InvalidCliffDuration if the cliff is longer than the vesting duration", async function () {
       const { alice } = await actors();
       const factory = await ethers.getContractFactory("Vesting");
       await expect(factory.deploy(alice, 1n, DURATION, DURATION + 1n))
@@ -35,7 +35,7 @@ describe("Vesting", function () {
         .withArgs(DURATION + 1n, DURATION);
     });
 
-    it("keeps beneficiary and schedule", async function () {
+    it("stores the beneficiary, start, cliff and end", async function () {
       const { wallet, alice, start } = await loadFixture(deploy);
       expect(await wallet.owner()).to.equal(alice);
       expect(await wallet.start()).to.equal(start);
@@ -44,7 +44,7 @@ describe("Vesting", function () {
     });
   });
 
-  it("is created by the factory with the same arguments", async function () {
+  it("is deployed by VestingFactory with the given beneficiary and schedule", async function () {
     const { alice } = await actors();
     const factory = await ethers.deployContract("VestingFactory");
     const wallet = await ethers.getContractAt("Vesting", await factory.create.staticCall(alice, 1_000, 300, 20));
@@ -54,7 +54,7 @@ describe("Vesting", function () {
   });
 
   describe("transferOwnership and renounceOwnership", function () {
-    it("revert for the beneficiary [TOKEN-3]", async function () {
+    it("revert with BeneficiaryFixed, even when the beneficiary calls them [TOKEN-3]", async function () {
       const { wallet, alice, bob } = await loadFixture(deploy);
       const as = wallet.connect(alice);
       for (const call of [() => as.transferOwnership(bob), () => as.renounceOwnership()]) {
@@ -71,14 +71,14 @@ describe("Vesting", function () {
       await expect(wallet["release(address)"](cos)).to.changeTokenBalance(cos, alice, 0n);
     });
 
-    it("pays the share since the start at the cliff, whoever calls", async function () {
+    it("pays the beneficiary everything vested since the start once the cliff is reached, regardless of the caller", async function () {
       const { wallet, cos, alice, bob, start } = await loadFixture(deploy);
       await time.setNextBlockTimestamp(start + CLIFF);
       const release = wallet.connect(bob)["release(address)"](cos);
       await expect(release).to.changeTokenBalance(cos, alice, (AMOUNT * CLIFF) / DURATION);
     });
 
-    it("pays the rest at the end, and no wei before", async function () {
+    it("pays the full remainder at the end of the schedule, and only the vested part one second earlier", async function () {
       const { wallet, cos, alice, start } = await loadFixture(deploy);
       const before = (AMOUNT * (DURATION - 1n)) / DURATION;
       await time.setNextBlockTimestamp(start + DURATION - 1n);
@@ -87,7 +87,7 @@ describe("Vesting", function () {
       await expect(wallet["release(address)"](cos)).to.changeTokenBalance(cos, alice, AMOUNT - before);
     });
 
-    it("treats what arrives later as if it had been there from the start", async function () {
+    it("vests tokens that are deposited later as if they had been there from the start", async function () {
       const { wallet, cos, alice, start } = await loadFixture(deploy);
       await time.setNextBlockTimestamp(start + DURATION / 2n);
       await wallet["release(address)"](cos);

@@ -147,10 +147,10 @@ async function creditedBy(
 
 const operatorsOf = (members: readonly Member[]): string[] => members.map(({ address }) => address);
 
-describe("Liveness", () => {
+describe("Liveness (validator uptime checks)", () => {
   describe("constructor", () => {
     for (const slots of [0n, 7n]) {
-      it(`reverts when there are ${slots} slots, which do not divide the period`, async () => {
+      it(`reverts with InvalidSlots for ${slots} checks per period, which does not divide the period evenly`, async () => {
         const fixture = await loadFixture(deployPublished);
         const none = await ethers.getContractAt("Liveness", ZeroAddress);
         const schedule = await deploy<ReleaseMock>("ReleaseMock", []);
@@ -160,7 +160,7 @@ describe("Liveness", () => {
       });
     }
 
-    it("reverts when the grace is longer than a period", async () => {
+    it("reverts with GraceTooLong if the grace time for late signatures is longer than a period", async () => {
       const fixture = await loadFixture(deployPublished);
       const none = await ethers.getContractAt("Liveness", ZeroAddress);
       const schedule = await deploy<ReleaseMock>("ReleaseMock", []);
@@ -170,7 +170,7 @@ describe("Liveness", () => {
       await makeLiveness(fixture, schedule, SLOTS, DAY);
     });
 
-    it("reverts when the schedule is no contract", async () => {
+    it("reverts with NotAContract if the reward release schedule has no code", async () => {
       const { registry, stranger } = await loadFixture(deployPublished);
       const factory = await ethers.getContractFactory("Liveness");
       await expect(factory.deploy(registry, stranger, SLOTS, GRACE))
@@ -178,7 +178,7 @@ describe("Liveness", () => {
         .withArgs(await stranger.getAddress());
     });
 
-    it("takes period and gateway from the registry", async () => {
+    it("reads the period length, the gateway and the delegation contract from the registry", async () => {
       const fixture = await loadFixture(deployPublished);
       const schedule = await deploy<ReleaseMock>("ReleaseMock", []);
       const liveness = await makeLiveness(fixture, schedule);
@@ -215,7 +215,7 @@ describe("Liveness", () => {
       return { ...fixture, set, call };
     };
 
-    it("reverts when the slot has a sample", async () => {
+    it("reverts with CheckExists if the current time slot already has a liveness check", async () => {
       const { liveness, call } = await setup();
       await call(await fresh(), [0, 1, 2, 3]);
       await expect(call(await fresh(), [0, 1, 2, 3]))
@@ -223,14 +223,14 @@ describe("Liveness", () => {
         .withArgs(await liveness.currentSlot());
     });
 
-    it("reverts when the header is of another chain", async () => {
+    it("reverts with WrongSource if the signed lane header is from another chain", async () => {
       const { liveness, call } = await setup();
       await expect(call(await fresh({ source: 97n }), [0, 1, 2, 3]))
         .to.be.revertedWithCustomError(liveness, "WrongSource")
         .withArgs(97, 31_337);
     });
 
-    it("reverts when the header's block is 257 blocks back, and takes one that is 256 back", async () => {
+    it("accepts a lane header whose block is 256 blocks old, and reverts with SourceBlockOutOfRange at 257", async () => {
       const { liveness, call } = await setup();
       await mine(300);
       const next = BigInt(await ethers.provider.getBlockNumber()) + 1n;
@@ -240,7 +240,7 @@ describe("Liveness", () => {
       await call(await fresh({ sourceBlock: next + 1n - 256n }), [0, 1, 2, 3]);
     });
 
-    it("reverts when the header's block is not yet", async () => {
+    it("reverts with SourceBlockOutOfRange if the lane header's block has not been mined yet", async () => {
       const { liveness, call } = await setup();
       const next = BigInt(await ethers.provider.getBlockNumber()) + 1n;
       await expect(call(await fresh({ sourceBlock: next }), [0, 1, 2, 3])).to.be.revertedWithCustomError(
@@ -249,7 +249,7 @@ describe("Liveness", () => {
       );
     });
 
-    it("reverts when the header's block was sampled, or one after it [VAL-9]", async () => {
+    it("reverts with SourceBlockOutOfRange unless the lane header's block is newer than that of the previous check [VAL-9]", async () => {
       const { liveness, call } = await setup();
       await mine(300);
       const first = await fresh();
@@ -262,7 +262,7 @@ describe("Liveness", () => {
       await call({ ...first, sourceBlock: first.sourceBlock + 1n }, [0, 1, 2, 3]);
     });
 
-    it("reverts when the registry did not publish the epoch", async () => {
+    it("reverts with CheckEpochExpired for an epoch that the registry never published", async () => {
       const { liveness, call } = await setup();
       for (const epoch of [0n, 2n]) {
         await expect(call(await fresh({ epoch }), [0, 1, 2, 3]))
@@ -271,7 +271,7 @@ describe("Liveness", () => {
       }
     });
 
-    it("reverts with EpochNotAccountable after a slash, until a new set is published [VAL-16]", async () => {
+    it("reverts with EpochNotAccountable after a validator is slashed, until a new signer set is published [VAL-16]", async () => {
       const { registry, slashing, liveness, members, call } = await setup();
       await slashing.proveMessages(...messagesEvidence(members[4]!.key));
       await expect(call(await fresh(), [0, 1, 2, 3]))
@@ -285,7 +285,7 @@ describe("Liveness", () => {
       await expect(liveness.openCheck(REMOTE_CHAIN, signed, 0b1111n, signatures)).to.not.be.reverted;
     });
 
-    it("reverts when the gateway does not accept the epoch any more", async () => {
+    it("reverts with CheckEpochExpired if the lane header's epoch has expired at the gateway", async () => {
       const { registry, liveness, gateway, call } = await setup();
       await time.increase(RENEW_AFTER);
       await registry.publishEpoch();
@@ -296,7 +296,7 @@ describe("Liveness", () => {
         .withArgs(1, validUntil + 1n, validUntil);
     });
 
-    it("takes a header of the epoch before, as long as the gateway does", async () => {
+    it("accepts a lane header from the previous epoch while the gateway still accepts that epoch", async () => {
       const { registry, liveness, gateway, call } = await setup();
       await time.increase(RENEW_AFTER);
       await registry.publishEpoch();
@@ -312,7 +312,7 @@ describe("Liveness", () => {
         .withArgs(1);
     });
 
-    it("reverts when a signature is none, or one too few, or a signer outside the set", async () => {
+    it("reverts if the signer bitmap is empty, has a bit outside the signer set, or does not match the signature count", async () => {
       const { liveness, call } = await setup();
       await expect(call(await fresh(), [0, 1, 2, 3], { bits: 0n }))
         .to.be.revertedWithCustomError(liveness, "SignersOutsideSet")
@@ -325,7 +325,7 @@ describe("Liveness", () => {
         .withArgs(256, 320);
     });
 
-    it("reverts when one signature is another's, or has a high s [VAL-9]", async () => {
+    it("reverts with NotSignedByMember if a signature is from the wrong validator or has a high s value [VAL-9]", async () => {
       const { liveness, set, call } = await setup();
       const shown = await fresh();
       const digest = headerDigest(shown, LANE);
@@ -339,20 +339,20 @@ describe("Liveness", () => {
         .withArgs(0, ZeroAddress, set[0]!.key.address);
     });
 
-    it("reverts below a quorum: three of five", async () => {
+    it("reverts with NoQuorum if only three of five validators signed", async () => {
       const { liveness, call } = await setup();
       await expect(call(await fresh(), [0, 2, 4]))
         .to.be.revertedWithCustomError(liveness, "NoQuorum")
         .withArgs(3, 5);
     });
 
-    it("takes exactly two thirds: 14 of 21", async () => {
+    it("accepts signatures from exactly two thirds of the validators (14 of 21)", async () => {
       const fixture = await loadFixture(deployContested);
       const slot = await open(fixture, [...Array(14).keys()]);
       expect((await fixture.liveness.checkOf(slot)).signed).to.equal(2 ** 14 - 1);
     });
 
-    it("keeps the sample with who signed, whoever calls", async () => {
+    it("stores the liveness check with its signer bitmap and emits CheckOpened, for any caller", async () => {
       const { liveness, set, stranger } = await setup();
       const shown = await fresh();
       const digest = headerDigest(shown, LANE);
@@ -367,7 +367,7 @@ describe("Liveness", () => {
   });
 
   describe("addSignatures", () => {
-    it("reverts when there is no sample", async () => {
+    it("reverts with CheckNotFound if the time slot has no liveness check", async () => {
       const { liveness } = await loadFixture(deployLive);
       const slot = await liveness.currentSlot();
       await expect(liveness.addSignatures(slot, 1, "0x"))
@@ -375,7 +375,7 @@ describe("Liveness", () => {
         .withArgs(slot);
     });
 
-    it("reverts when the signature is not the member's", async () => {
+    it("reverts with NotSignedByMember if the signature is over a different lane header", async () => {
       const fixture = await loadFixture(deployLive);
       const { liveness } = fixture;
       const set = inOrder(fixture.members);
@@ -388,7 +388,7 @@ describe("Liveness", () => {
       );
     });
 
-    it("reverts when the period is closed, and takes one in the last second before", async () => {
+    it("accepts late signatures until the period is closed, then reverts with PeriodAlreadyClosed", async () => {
       const fixture = await loadFixture(deployLive);
       const { liveness, stranger } = fixture;
       const set = inOrder(fixture.members);
@@ -409,7 +409,7 @@ describe("Liveness", () => {
   });
 
   describe("closePeriod", () => {
-    it("reverts before the grace after the period's end is over", async () => {
+    it("reverts with PeriodStillOpen until the grace time after the period's end has passed", async () => {
       const { liveness } = await loadFixture(deployLive);
       const period = await liveness.openPeriod();
       const from = (period + 1n) * DAY + GRACE;
@@ -423,7 +423,7 @@ describe("Liveness", () => {
       expect(await liveness.openPeriod()).to.equal(period + 1n);
     });
 
-    it("closes one period after the other, however late, and pays those together that wait [VAL-10]", async () => {
+    it("closes overdue periods one at a time, and settles their rewards together when the last one is closed [VAL-10]", async () => {
       const fixture = await loadFixture(deployLive);
       const { liveness, delegation, schedule } = fixture;
       const period = await liveness.openPeriod();
@@ -449,7 +449,7 @@ describe("Liveness", () => {
       await expect(liveness.closePeriod()).to.be.revertedWithCustomError(liveness, "PeriodStillOpen");
     });
 
-    it("pays late periods by the attendance in all of them, not by that of the last one", async () => {
+    it("pays overdue periods based on uptime across all of them, not only the last one", async () => {
       const fixture = await loadFixture(deployLive);
       const { liveness, members } = fixture;
       const set = inOrder(members);
@@ -466,7 +466,7 @@ describe("Liveness", () => {
       expect([...(await close(fixture)).keys()]).to.have.members(operatorsOf(set));
     });
 
-    it("has the schedule release what is due, and closes as well where that fails", async () => {
+    it("calls release on the reward schedule, and still closes the period if that call reverts", async () => {
       const fixture = await loadFixture(deployLive);
       const { delegation, schedule } = fixture;
       const releases = await schedule.releases();
@@ -484,7 +484,7 @@ describe("Liveness", () => {
       ]);
     });
 
-    it("punishes nobody and pays all that had a seat where there was nothing to sample", async () => {
+    it("pays every validator that was active and records no misses if the period had no liveness checks", async () => {
       const fixture = await loadFixture(deployLive);
       const { liveness, registry, delegation, members } = fixture;
       const left = members[3]!;
@@ -497,7 +497,7 @@ describe("Liveness", () => {
       for (const member of members) expect(await liveness.missedOf(member.address)).to.equal(0);
     });
 
-    it("pays who signed seven tenths of the samples, late signatures included, and nobody else [VAL-10]", async () => {
+    it("pays only validators that signed at least 70% of the period's liveness checks [VAL-10]", async () => {
       const fixture = await loadFixture(deployLive);
       const { liveness, members } = fixture;
       const set = inOrder(members);
@@ -517,7 +517,7 @@ describe("Liveness", () => {
       expect(uptime.window).to.equal(0b1111000000n);
     });
 
-    it("pays an evicted validator and its delegators for the day that it stood, and its successor for seconds [VAL-13]", async () => {
+    it("pays a validator displaced just before the close for nearly the whole day, and its successor for only seconds [VAL-13]", async () => {
       const fixture = await loadFixture(deployContested);
       const { liveness, registry, delegation, members, others } = fixture;
       // Among equals the one with the highest key has the weakest seat.
@@ -555,7 +555,7 @@ describe("Liveness", () => {
       }
     });
 
-    it("counts a missing signature that was added in time as signed", async () => {
+    it("counts a late signature as signed if it was added before the period closed", async () => {
       const fixture = await loadFixture(deployLive);
       const { liveness, members } = fixture;
       const set = inOrder(members);
@@ -568,7 +568,7 @@ describe("Liveness", () => {
       expect(await liveness.missedOf(set[4]!.address)).to.equal(0);
     });
 
-    it("pays nobody who was in no sampled set", async () => {
+    it("does not pay a new validator that was not in the signer set of any of the period's liveness checks", async () => {
       const fixture = await loadFixture(deployLive);
       const { liveness, registry, members, others } = fixture;
       await open(fixture, [0, 1, 2, 3, 4]);
@@ -583,7 +583,7 @@ describe("Liveness", () => {
       expect([...(await close(fixture)).keys()]).to.have.members(operatorsOf([...members, newcomer]));
     });
 
-    it("measures each sample by the set of its own epoch", async () => {
+    it("evaluates each liveness check against the signer set of its own epoch", async () => {
       const fixture = await loadFixture(deployLive);
       const { liveness, registry, members } = fixture;
       const set = inOrder(members);
@@ -600,7 +600,7 @@ describe("Liveness", () => {
       expect([...credited.keys()]).to.have.members(operatorsOf(set.slice(0, 3)));
     });
 
-    it("jails who missed more than 3,000 of the last 10,000 attestations, for 0.01 % of its bond [VAL-11]", async () => {
+    it("jails a validator that missed more than 30 of the last 100 liveness checks, and slashes 0.01% of its bond [VAL-11]", async () => {
       const fixture = await loadFixture(deployLive);
       const { liveness, registry, delegation, members } = fixture;
       const set = inOrder(members);
@@ -634,7 +634,7 @@ describe("Liveness", () => {
       expect((await registry.operatorOf(absent.address)).status).to.equal(STATUS.active);
     });
 
-    it("forgets a sample after 100 later ones", async () => {
+    it("stops counting a missed liveness check after 100 later checks", async () => {
       const fixture = await loadFixture(deployLive);
       const { liveness, registry, members } = fixture;
       const set = inOrder(members);
@@ -653,7 +653,7 @@ describe("Liveness", () => {
       expect((await registry.operatorOf(set[0]!.address)).status).to.equal(STATUS.active);
     });
 
-    it("takes 0.01 % from who left before it was counted, and leaves it as it is", async () => {
+    it("slashes 0.01% from an offline validator that left before the period closed, without changing its status", async () => {
       const fixture = await loadFixture(deployLive);
       const { liveness, registry, delegation } = fixture;
       const absent = await missMany(fixture);
@@ -669,7 +669,7 @@ describe("Liveness", () => {
       expect(await liveness.missedOf(absent.address)).to.equal(0);
     });
 
-    it("takes nothing from who is closed", async () => {
+    it("does not slash an offline validator whose registration was already closed", async () => {
       const fixture = await loadFixture(deployLive);
       const { registry, delegation } = fixture;
       const absent = await missMany(fixture);
@@ -684,8 +684,8 @@ describe("Liveness", () => {
     });
   });
 
-  describe("proposer", () => {
-    it("is elected by turns in proportion to the bonds, a wei for who has none", async () => {
+  describe("election of the proposer, who earns a reward bonus", () => {
+    it("rotates among validators in proportion to their bonds plus one wei, so that a zero bond also gets a turn", async () => {
       const published = await loadFixture(deployPublished);
       const members = inOrder(published.members);
       const weights = [3n, 1n, 0n, 4n, 1n];
@@ -708,7 +708,7 @@ describe("Liveness", () => {
       }
     });
 
-    it("owes a bond that was there for a moment one turn, not a hundred", async () => {
+    it("gives a validator at most one extra turn for a very large bond that it held only briefly", async () => {
       const fixture = await loadFixture(deployLive);
       const { liveness, members } = fixture;
       const passing = [members[0]!, members[1]!];
@@ -725,7 +725,7 @@ describe("Liveness", () => {
       for (const { address } of members) expect(turns.get(address) ?? 0, address).to.be.within(3, 5);
     });
 
-    it("is not whose bond came for the election", async () => {
+    it("does not elect a validator because of a bond that was added just before the election", async () => {
       const fixture = await loadFixture(deployLive);
       const { liveness, members } = fixture;
       // It was just elected.
@@ -739,7 +739,7 @@ describe("Liveness", () => {
       expect(await liveness.proposer()).to.not.equal(passing.address);
     });
 
-    it("is paid its part beside its share if it signed the period that it was elected for", async () => {
+    it("pays the proposer its 4% bonus on top of its regular share for the period that it was elected for", async () => {
       const fixture = await loadFixture(deployLive);
       const { liveness, members } = fixture;
       const elected = await liveness.proposer();
@@ -752,7 +752,7 @@ describe("Liveness", () => {
       expect(await liveness.proposer()).to.not.equal(elected);
     });
 
-    it("leaves its part to the community if it did not sign, or left", async () => {
+    it("sends the bonus to the community pool if the proposer did not sign, and pro rata if it left the active set", async () => {
       const fixture = await loadFixture(deployLive);
       const { liveness, registry, delegation, members } = fixture;
       const set = inOrder(members);
@@ -781,7 +781,7 @@ describe("Liveness", () => {
       expect((await delegation.unsweptCommunity()) - community).to.be.closeTo((PROPOSER * 3n) / 4n, 100n);
     });
 
-    it("is nobody where nobody has a seat: what comes then is the vault's", async () => {
+    it("elects nobody if the active set is empty, and leaves the period's reward undistributed", async () => {
       const fixture = await loadFixture(deployLive);
       const { liveness, registry, delegation, members } = fixture;
       for (const member of members) await registry.connect(member.account).revoke();

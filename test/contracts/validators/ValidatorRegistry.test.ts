@@ -56,7 +56,7 @@ describe("ValidatorRegistry", () => {
     const nowhere = async () => ethers.getContractAt("ValidatorRegistry", ZeroAddress);
 
     for (const key of ["authority", "gateway", "nodes", "delegation"] as const) {
-      it(`reverts when the ${key} has no code`, async () => {
+      it(`reverts with NotAContract if the ${key} address has no code`, async () => {
         const account = fresh("nobody").address;
         const none = await nowhere();
         await expect(make({ [key]: account }))
@@ -69,7 +69,7 @@ describe("ValidatorRegistry", () => {
       ["sooner than a changed one", INTERVAL - 1n],
       ["only after it ended", VALIDITY],
     ] as const) {
-      it(`reverts when an unchanged set could be renewed ${name}`, async () => {
+      it(`reverts with RenewalOutOfRange if an unchanged signer set could be republished ${name}`, async () => {
         const none = await nowhere();
         await expect(make({ renewAfter }))
           .to.be.revertedWithCustomError(none, "RenewalOutOfRange")
@@ -78,7 +78,7 @@ describe("ValidatorRegistry", () => {
     }
 
     for (const admissionBps of [4_999n, 10_000n]) {
-      it(`reverts when an admission needs ${admissionBps} parts of 10,000`, async () => {
+      it(`reverts with AdmissionShareOutOfRange for an admission threshold of ${admissionBps} basis points`, async () => {
         const none = await nowhere();
         await expect(make({ admissionBps }))
           .to.be.revertedWithCustomError(none, "AdmissionShareOutOfRange")
@@ -87,7 +87,7 @@ describe("ValidatorRegistry", () => {
     }
 
     for (const votingSeconds of [0n, 90n * DAY + 1n]) {
-      it(`reverts when a proposal is open for ${votingSeconds} seconds`, async () => {
+      it(`reverts with VotingPeriodOutOfRange for an admission voting period of ${votingSeconds} seconds`, async () => {
         const none = await nowhere();
         await expect(make({ votingSeconds }))
           .to.be.revertedWithCustomError(none, "VotingPeriodOutOfRange")
@@ -95,7 +95,7 @@ describe("ValidatorRegistry", () => {
       });
     }
 
-    it("takes the limits of its parameters", async () => {
+    it("accepts the minimum and maximum values of the renewal time, admission threshold and voting period", async () => {
       for (const change of [
         { renewAfter: INTERVAL, admissionBps: 9_999n, votingSeconds: 1n },
         { renewAfter: VALIDITY - 1n, admissionBps: 5_000n, votingSeconds: 90n * DAY },
@@ -107,7 +107,7 @@ describe("ValidatorRegistry", () => {
       }
     });
 
-    it("keeps what it was made with", async () => {
+    it("stores its contract addresses and parameters", async () => {
       const { registry, gateway, manager, nodes, delegation } = await loadFixture(deployRegistry);
       expect(await registry.authority()).to.equal(await manager.getAddress());
       expect(await registry.GATEWAY()).to.equal(await gateway.getAddress());
@@ -131,7 +131,7 @@ describe("ValidatorRegistry", () => {
       return { ...fixture, member, call };
     };
 
-    it("reverts when the caller is registered", async () => {
+    it("reverts with WrongOperatorStatus if the caller is already registered", async () => {
       const { registry, member, call } = await setup();
       await call();
       await expect(call())
@@ -139,12 +139,12 @@ describe("ValidatorRegistry", () => {
         .withArgs(member.address, STATUS.active, STATUS.none);
     });
 
-    it("reverts when the signer is zero", async () => {
+    it("reverts with ZeroSigner if the signing key is the zero address", async () => {
       const { registry, call } = await setup();
       await expect(call({ signer: ZeroAddress })).to.be.revertedWithCustomError(registry, "ZeroSigner");
     });
 
-    it("reverts when the signer belongs to another operator", async () => {
+    it("reverts with SignerTaken if the signing key belongs to another operator", async () => {
       const { registry, members, call } = await setup();
       const other = members[1]!;
       await register(registry, other);
@@ -153,13 +153,13 @@ describe("ValidatorRegistry", () => {
         .withArgs(other.key.address, other.address);
     });
 
-    it("reverts when the key's consent was given to another operator", async () => {
+    it("reverts with NotSignedBySigner if the signing key's consent signature is for another operator", async () => {
       const { registry, members, member, call } = await setup();
       const consent = await claim(registry, members[1]!.address, member.key);
       await expect(call({ consent })).to.be.revertedWithCustomError(registry, "NotSignedBySigner");
     });
 
-    it("reverts when another key consented", async () => {
+    it("reverts with NotSignedBySigner if the consent signature is from a different key than the signing key", async () => {
       const { registry, member, call } = await setup();
       const other = fresh("other");
       const consent = signDigest(other, await claimDigest(registry, member.address, member.key.address));
@@ -168,7 +168,7 @@ describe("ValidatorRegistry", () => {
         .withArgs(other.address, member.key.address);
     });
 
-    it("reverts when the consent was given to another registry", async () => {
+    it("reverts with NotSignedBySigner if the signing key's consent signature is for another registry", async () => {
       const { registry, manager, gateway, nodes, delegation, member, call } = await setup();
       const other = await deploy<ValidatorRegistry>("ValidatorRegistry", [
         await manager.getAddress(),
@@ -179,7 +179,7 @@ describe("ValidatorRegistry", () => {
       await expect(call({ consent })).to.be.revertedWithCustomError(registry, "NotSignedBySigner");
     });
 
-    it("reverts when the consent has a high s or another length", async () => {
+    it("reverts with NotSignedBySigner if the consent signature has a high s value or a wrong length", async () => {
       const { registry, member, call } = await setup();
       const consent = await claim(registry, member.address, member.key);
       for (const bad of [highS(consent), `${consent}00`, consent.slice(0, -2), "0x"]) {
@@ -190,7 +190,7 @@ describe("ValidatorRegistry", () => {
     });
 
     for (const length of [0, 257]) {
-      it(`reverts when the endpoint has ${length} bytes`, async () => {
+      it(`reverts with PublicUrlLengthOutOfRange if the public URL is ${length} bytes long`, async () => {
         const { registry, call } = await setup();
         await expect(call({ publicUrl: "a".repeat(length) }))
           .to.be.revertedWithCustomError(registry, "PublicUrlLengthOutOfRange")
@@ -198,7 +198,7 @@ describe("ValidatorRegistry", () => {
       });
     }
 
-    it("reverts when the node is another owner's", async () => {
+    it("reverts with NotPositionOwner if the collateral position belongs to another account", async () => {
       const { nodes, members, member, call } = await setup();
       const { position } = members[1]!;
       await expect(call({ position }))
@@ -206,7 +206,7 @@ describe("ValidatorRegistry", () => {
         .withArgs(member.address, members[1]!.address);
     });
 
-    it("reverts when the node is cellular", async () => {
+    it("reverts with NotCore if the collateral is a cellular node (1 BNB) instead of a core node (100 BNB)", async () => {
       const { nodes, admin, member, members, call } = await setup();
       // The cellular node that opened core nodes to everyone.
       const position = BigInt(members.length) + 1n;
@@ -214,7 +214,7 @@ describe("ValidatorRegistry", () => {
       await expect(call({}, owner)).to.be.revertedWithCustomError(nodes, "NotCore").withArgs(position);
     });
 
-    it("reverts when the node was paid out", async () => {
+    it("reverts with WrongNodeState if the collateral was already withdrawn", async () => {
       const { nodes, member, call } = await setup();
       const { position } = member;
       await time.increaseTo(await nodes.withdrawableAt(position));
@@ -224,14 +224,14 @@ describe("ValidatorRegistry", () => {
         .withArgs(position, STATE.withdrawn, STATE.held);
     });
 
-    it("reverts when its commission exceeds the most that it may ever be", async () => {
+    it("reverts with CommissionOutOfRange if the commission exceeds the operator's declared maximum", async () => {
       const { delegation, call } = await setup();
       await expect(call({ commissionBps: TERMS.maxCommissionBps + 1n }))
         .to.be.revertedWithCustomError(delegation, "CommissionOutOfRange")
         .withArgs(TERMS.maxCommissionBps + 1n, TERMS.maxCommissionBps);
     });
 
-    it("makes a genesis operator a member, with its key, its node and its bond", async () => {
+    it("activates a genesis operator without a vote, binds its collateral and opens its delegation pool", async () => {
       const { registry, nodes, delegation, member, call } = await setup();
       const publicUrl = "a".repeat(256);
       const sent = call({ publicUrl });
@@ -265,7 +265,7 @@ describe("ValidatorRegistry", () => {
       );
     });
 
-    it("makes anyone else a candidate with an open proposal", async () => {
+    it("registers a non-genesis operator as a candidate with an open admission proposal", async () => {
       const { registry, nodes, others, call } = await setup();
       const other = others[0]!;
       const timestamp = (await now()) + 5n;
@@ -282,8 +282,8 @@ describe("ValidatorRegistry", () => {
     });
   });
 
-  describe("setSigner, setPublicUrl", () => {
-    it("reverts when the caller is not registered, closed or slashed", async () => {
+  describe("setSigner and setPublicUrl", () => {
+    it("revert with NotRegistered if the caller never registered, has exited permanently or was slashed", async () => {
       const { registry, slashing, members, others } = await loadFixture(deployPublished);
       const never = others[0]!;
       const closed = members[0]!;
@@ -306,7 +306,7 @@ describe("ValidatorRegistry", () => {
       }
     });
 
-    it("refuses the zero key, a key in use, a retired key and one without consent", async () => {
+    it("revert for a signing key that is zero, in use, previously used or lacks a consent signature", async () => {
       const { registry, members } = await loadFixture(deployPublished);
       const [member, other] = members;
       const as = registry.connect(member!.account);
@@ -325,7 +325,7 @@ describe("ValidatorRegistry", () => {
         .withArgs(member!.key.address, member!.address);
     });
 
-    it("keeps a key with its operator after the operator left [VAL-6]", async () => {
+    it("revert with SignerTaken for the signing key of another operator that has left [VAL-6]", async () => {
       const { registry, members } = await loadFixture(deployPublished);
       const [member, other] = members;
       await registry.connect(member!.account).revoke();
@@ -335,7 +335,7 @@ describe("ValidatorRegistry", () => {
         .withArgs(member!.key.address, member!.address);
     });
 
-    it("replaces a key from the next epoch on", async () => {
+    it("replace a validator's signing key starting with the next epoch", async () => {
       const { registry, gateway, members } = await loadFixture(deployPublished);
       const member = members[2]!;
       const key = fresh("second");
@@ -354,7 +354,7 @@ describe("ValidatorRegistry", () => {
       expect(await registry.keyOf(key.address)).to.deep.equal([member.address, 2n]);
     });
 
-    it("takes no place in the list of departed validators for a new key", async () => {
+    it("do not add an entry to the list of departed validators when a key is changed", async () => {
       const fixture = await loadFixture(deployPublished);
       const { registry, delegation, members } = fixture;
       const first = members[0]!;
@@ -366,7 +366,7 @@ describe("ValidatorRegistry", () => {
       expect(await delegation.departed()).to.deep.equal([first.address, second.address]);
     });
 
-    it("never seats a key that was replaced before an epoch", async () => {
+    it("never publish a signing key that was replaced again before the next epoch", async () => {
       const { registry, gateway, members } = await loadFixture(deployPublished);
       const member = members[0]!;
       const second = fresh("second");
@@ -382,7 +382,7 @@ describe("ValidatorRegistry", () => {
       expect((await registry.epochRecord(2)).signers).to.not.include(second.address);
     });
 
-    it("replaces the key of an operator without a seat, for when it has one", async () => {
+    it("let an inactive operator change its signing key, which is used once the operator returns", async () => {
       const { registry, members } = await loadFixture(deployPublished);
       const member = members[4]!;
       const as = registry.connect(member.account);
@@ -397,7 +397,7 @@ describe("ValidatorRegistry", () => {
         .and.not.include(member.key.address);
     });
 
-    it("changes the public URL", async () => {
+    it("update the public URL and emit PublicUrlSet, and revert for an empty URL", async () => {
       const { registry, members } = await loadFixture(deployRegistered);
       const member = members[0]!;
       const as = registry.connect(member.account);
@@ -409,19 +409,19 @@ describe("ValidatorRegistry", () => {
   });
 
   describe("publishEpoch", () => {
-    it("reverts below the gateway's smallest set", async () => {
+    it("reverts with TooFewOperators if there are fewer than four active validators", async () => {
       const { registry, members } = await loadFixture(deployRegistry);
       for (const member of members.slice(0, 3)) await register(registry, member);
       await expect(registry.publishEpoch()).to.be.revertedWithCustomError(registry, "TooFewOperators").withArgs(3, 4);
     });
 
-    it("needs no role at the gateway", async () => {
+    it("succeeds even if the AccessManager has closed the gateway to restricted calls", async () => {
       const { registry, gateway, manager } = await loadFixture(deployRegistered);
       await manager.setTargetClosed(gateway, true);
       await expect(registry.publishEpoch()).to.emit(gateway, "EpochRotated");
     });
 
-    it("installs the first set at once, ascending and valid for 7 days", async () => {
+    it("installs the first signer set immediately, sorted by address and valid for 7 days", async () => {
       const { registry, gateway, members, stranger } = await loadFixture(deployRegistered);
       const signers = addresses(members.map((member) => member.key));
       expect(await registry.publishableFrom()).to.equal(0);
@@ -444,7 +444,7 @@ describe("ValidatorRegistry", () => {
       expect(await registry.publishableFrom()).to.equal(timestamp + RENEW_AFTER);
     });
 
-    it("renews an unchanged set at RENEW_AFTER and not a second before", async () => {
+    it("reverts with PublishedTooEarly for an unchanged signer set until RENEW_AFTER has passed", async () => {
       const { registry, gateway, members } = await loadFixture(deployPublished);
       const earliest = (await now()) + RENEW_AFTER;
       await at(earliest - 1n);
@@ -457,7 +457,7 @@ describe("ValidatorRegistry", () => {
       expect(await registry.keyOf(members[0]!.key.address)).to.deep.equal([members[0]!.address, 1n]);
     });
 
-    it("publishes a changed set after two rotation delays of the gateway and not a second before", async () => {
+    it("reverts with PublishedTooEarly for a changed signer set until twice the gateway's rotation delay has passed", async () => {
       const { registry, gateway, members } = await loadFixture(deployPublished);
       const earliest = (await now()) + 2n * (await gateway.ROTATION_DELAY());
       await registry.connect(members[0]!.account).revoke();
@@ -471,7 +471,7 @@ describe("ValidatorRegistry", () => {
       expect(await gateway.signersOf(2)).to.deep.equal(addresses(members.slice(1).map((member) => member.key)));
     });
 
-    it("keeps the validity of a replaced epoch, which the gateway shortens [VAL-2]", async () => {
+    it("keeps a replaced epoch's original expiry in the registry, although the gateway shortens it [VAL-2]", async () => {
       const { registry, gateway, members } = await loadFixture(deployPublished);
       const before = await registry.epochRecord(1);
       await registry.connect(members[0]!.account).revoke();
@@ -481,7 +481,7 @@ describe("ValidatorRegistry", () => {
       expect(await registry.epochRecord(1)).to.deep.equal(before);
     });
 
-    it("publishes at once where the latest set holds a slashed key", async () => {
+    it("allows publishing immediately if the latest signer set contains a slashed key", async () => {
       const { registry, slashing, gateway, members } = await loadFixture(deployPublished);
       await slashing.proveMessages(...messagesEvidence(members[1]!.key));
       expect(await registry.publishableFrom()).to.equal(0);
@@ -493,7 +493,7 @@ describe("ValidatorRegistry", () => {
   });
 
   describe("enterActiveSet", () => {
-    it("reverts when the operator is not on standby", async () => {
+    it("reverts with WrongOperatorStatus if the operator is not on standby", async () => {
       const { registry, members, others } = await loadFixture(deployFull);
       for (const [operator, status] of [
         [members[0]!, STATUS.active],
@@ -505,7 +505,7 @@ describe("ValidatorRegistry", () => {
       }
     });
 
-    it("admits to standby where all 21 seats are taken", async () => {
+    it("leaves a newly admitted validator on standby if the active set already has 21 validators", async () => {
       const fixture = await loadFixture(deployFull);
       const { registry, others } = fixture;
       await admit(fixture, others[0]!);
@@ -514,7 +514,7 @@ describe("ValidatorRegistry", () => {
       expect(await registry.nextActiveSetCandidate()).to.equal(ZeroAddress);
     });
 
-    it("leaves a member on standby its vote, and its leaving changes no set", async () => {
+    it("lets a standby validator vote on admissions and leave without changing the active set", async () => {
       const fixture = await loadFixture(deployFull);
       const { registry, others } = fixture;
       const standby = others[0]!;
@@ -538,7 +538,7 @@ describe("ValidatorRegistry", () => {
       expect(await registry.publishableFrom()).to.equal(publishableFrom);
     });
 
-    it("keeps the incumbent at a tie for seat 21 [VAL-4]", async () => {
+    it("reverts with NotOutranking if the standby validator's bond only equals the lowest active bond [VAL-4]", async () => {
       const fixture = await loadFixture(deployFull);
       const { registry, others } = fixture;
       await admit(fixture, others[0]!);
@@ -549,7 +549,7 @@ describe("ValidatorRegistry", () => {
         .withArgs(others[0]!.address, 80, 80);
     });
 
-    it("gives the weakest incumbent's seat to a greater bond, and standby to the incumbent, which may come back [VAL-4]", async () => {
+    it("swaps the active validator with the lowest bond for a standby validator with a higher one, and allows the reverse later [VAL-4]", async () => {
       const fixture = await loadFixture(deployFull);
       const { registry, gateway, members, others, stranger } = fixture;
       const weakest = members[20]!;
@@ -575,7 +575,7 @@ describe("ValidatorRegistry", () => {
       expect(await gateway.signersOf(2)).to.deep.equal(addresses(members.map(({ key }) => key)));
     });
 
-    it("takes among equally weak incumbents the one with the highest key", async () => {
+    it("moves the validator with the highest signing key address to standby if several tie for the lowest bond", async () => {
       const fixture = await loadFixture(deployFull);
       const { registry, members, others } = fixture;
       await admit(fixture, others[0]!);
@@ -587,7 +587,7 @@ describe("ValidatorRegistry", () => {
       expect((await registry.operatorOf(last!.address)).status).to.equal(STATUS.standby);
     });
 
-    it("finds the weakest incumbent also where it has the lowest or the highest key", async () => {
+    it("finds the validator with the lowest bond even if its signing key is first or last in the sorted set", async () => {
       const fixture = await loadFixture(deployFull);
       const { registry, members, others } = fixture;
       await admit(fixture, others[0]!);
@@ -606,7 +606,7 @@ describe("ValidatorRegistry", () => {
       }
     });
 
-    it("gives a free seat to anyone on standby, and names the greatest bond first", async () => {
+    it("lets any standby validator fill a vacancy, while nextActiveSetCandidate returns the one with the highest bond", async () => {
       const fixture = await loadFixture(deployFull);
       const { registry, members, others } = fixture;
       await admit(fixture, others[0]!);
@@ -641,7 +641,7 @@ describe("ValidatorRegistry", () => {
       expect(await registry.nextActiveSetCandidate()).to.equal(ZeroAddress);
     });
 
-    it("keeps the seats ascending by key, whoever comes and goes [VAL-1]", async () => {
+    it("keeps the active set sorted by signing key as validators leave and return [VAL-1]", async () => {
       const { registry, members } = await loadFixture(deployPublished);
       const active = new Set(members);
       for (const index of [1, 4, 1, 0, 3, 2, 0, 4]) {
@@ -657,7 +657,7 @@ describe("ValidatorRegistry", () => {
       }
     });
 
-    it("is open after two rotation delays where a seat changed, back and forth as well", async () => {
+    it("treats the signer set as changed, and so publishable early, even if a validator only left and returned", async () => {
       const { registry, members } = await loadFixture(deployPublished);
       const published = await now();
       const as = registry.connect(members[0]!.account);

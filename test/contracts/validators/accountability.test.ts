@@ -26,7 +26,7 @@ async function publishNext({ registry }: RegistryFixture): Promise<void> {
 }
 
 describe("ValidatorRegistry.isAccountable", () => {
-  it("is true only for the last two published epochs [VAL-16]", async () => {
+  it("returns true only for the last two published epochs [VAL-16]", async () => {
     const fixture = await loadFixture(deployRegistered);
     expect(await accountableEpochs(fixture)).to.deep.equal([]);
     for (const expected of [[1], [1, 2], [2, 3]]) {
@@ -35,7 +35,7 @@ describe("ValidatorRegistry.isAccountable", () => {
     }
   });
 
-  it("stays false for an epoch with a slashed key after the next one is published [VAL-16]", async () => {
+  it("still returns false for an epoch with a slashed key after the next epoch is published [VAL-16]", async () => {
     const fixture = await loadFixture(deployPublished);
     await fixture.slashing.proveMessages(...messagesEvidence(fixture.members[0]!.key));
     expect(await accountableEpochs(fixture)).to.deep.equal([]);
@@ -45,7 +45,7 @@ describe("ValidatorRegistry.isAccountable", () => {
     expect(await accountableEpochs(fixture)).to.deep.equal([2, 3]);
   });
 
-  it("is false only for the previous epoch if the slashed operator has left since [VAL-16]", async () => {
+  it("returns false only for the previous epoch if the slashed operator is not in the latest signer set [VAL-16]", async () => {
     const fixture = await loadFixture(deployPublished);
     const { account, key } = fixture.members[0]!;
     await fixture.registry.connect(account).revoke();
@@ -54,7 +54,7 @@ describe("ValidatorRegistry.isAccountable", () => {
     expect(await accountableEpochs(fixture)).to.deep.equal([2]);
   });
 
-  it("is false only for the latest epoch if the slashed operator has just joined [VAL-16]", async () => {
+  it("returns false only for the latest epoch if the slashed operator joined in that epoch [VAL-16]", async () => {
     const fixture = await loadFixture(deployPublished);
     const newcomer = fixture.others[0]!;
     await admit(fixture, newcomer);
@@ -64,7 +64,7 @@ describe("ValidatorRegistry.isAccountable", () => {
   });
 
   for (const epoch of [1n, 2n]) {
-    it(`is false for the epochs of both of an operator's keys if its key of epoch ${epoch} is slashed [VAL-16]`, async () => {
+    it(`returns false for both epochs of an operator that changed keys, if its key from epoch ${epoch} is slashed [VAL-16]`, async () => {
       const fixture = await loadFixture(deployPublished);
       const { registry, slashing, members } = fixture;
       const { account, address, key } = members[0]!;
@@ -76,7 +76,7 @@ describe("ValidatorRegistry.isAccountable", () => {
     });
   }
 
-  it("is unaffected by the slash of an operator that is in neither set", async () => {
+  it("is unaffected by slashing an operator that is in neither of the last two signer sets", async () => {
     const fixture = await loadFixture(deployPublished);
     const { account, key } = fixture.members[0]!;
     await fixture.registry.connect(account).revoke();

@@ -29,9 +29,9 @@ async function voteBy({ registry }: RegistryFixture, voters: readonly Member[], 
   for (const voter of voters) await registry.connect(voter.account).vote(candidate.address);
 }
 
-describe("Admission", () => {
+describe("ValidatorRegistry: admission of new validators", () => {
   describe("vote", () => {
-    it("reverts when the caller is no member", async () => {
+    it("reverts with NotAMember if the caller is not an active or standby validator", async () => {
       const { registry, members, others, candidate, stranger } = await loadFixture(deployCandidate);
       await register(registry, others[1]!);
       await registry.connect(members[0]!.account).revoke();
@@ -42,7 +42,7 @@ describe("Admission", () => {
       }
     });
 
-    it("reverts when nobody asks for it", async () => {
+    it("reverts with NotACandidate if the account voted for is not a candidate", async () => {
       const { registry, members, others } = await loadFixture(deployCandidate);
       for (const account of [members[1]!, others[2]!]) {
         await expect(registry.connect(members[0]!.account).vote(account.address))
@@ -51,7 +51,7 @@ describe("Admission", () => {
       }
     });
 
-    it("reverts when the proposal expires, and not a second before", async () => {
+    it("accepts votes until the proposal's last second, then reverts with ProposalExpired", async () => {
       const { registry, members, candidate, expiresAt } = await loadFixture(deployCandidate);
       await at(expiresAt - 1n);
       await registry.connect(members[0]!.account).vote(candidate.address);
@@ -61,7 +61,7 @@ describe("Admission", () => {
         .withArgs(candidate.address, expiresAt, expiresAt);
     });
 
-    it("reverts a second vote", async () => {
+    it("reverts with VotedAlready on a second vote, even if the voter left and returned", async () => {
       const fixture = await loadFixture(deployCandidate);
       const { registry, members, candidate } = fixture;
       await voteBy(fixture, [members[0]!], candidate);
@@ -77,7 +77,7 @@ describe("Admission", () => {
       );
     });
 
-    it("counts for one candidate", async () => {
+    it("counts a vote only for the candidate that it was cast for", async () => {
       const fixture = await loadFixture(deployCandidate);
       const { registry, members, others, candidate } = fixture;
       await register(registry, others[1]!);
@@ -91,14 +91,14 @@ describe("Admission", () => {
   });
 
   describe("admit", () => {
-    it("reverts when nobody asks for it", async () => {
+    it("reverts with NotACandidate for an account that is not a candidate", async () => {
       const { registry, members } = await loadFixture(deployCandidate);
       await expect(registry.admit(members[0]!.address))
         .to.be.revertedWithCustomError(registry, "NotACandidate")
         .withArgs(members[0]!.address);
     });
 
-    it("reverts when the proposal expires, and not a second before", async () => {
+    it("succeeds until the proposal's last second, then reverts with ProposalExpired", async () => {
       const fixture = await loadFixture(deployCandidate);
       const { registry, members, candidate, expiresAt } = fixture;
       await voteBy(fixture, members, candidate);
@@ -110,7 +110,7 @@ describe("Admission", () => {
         .withArgs(candidate.address, expiresAt, expiresAt);
     });
 
-    it("needs more than half of five members: three", async () => {
+    it("admits a candidate with three votes of five validators, and reverts with TooFewVotes for two", async () => {
       const fixture = await loadFixture(deployCandidate);
       const { registry, members, candidate, stranger } = fixture;
       await voteBy(fixture, members.slice(0, 2), candidate);
@@ -125,7 +125,7 @@ describe("Admission", () => {
       expect(await registry.activeSigners()).to.include(candidate.key.address);
     });
 
-    it("needs more than half of six members: three are not enough [VAL-3]", async () => {
+    it("reverts with TooFewVotes if exactly half of six validators voted [VAL-3]", async () => {
       const fixture = await loadFixture(deployCandidate);
       const { registry, members, others, candidate } = fixture;
       await voteBy(fixture, members.slice(0, 3), candidate);
@@ -137,7 +137,7 @@ describe("Admission", () => {
         .withArgs(others[1]!.address, 3, 4);
     });
 
-    it("counts at least four members: a single one admits nobody, nor do two", async () => {
+    it("requires at least three votes even if there are fewer than four validators", async () => {
       const fixture = await loadFixture(deployRegistry);
       const { registry, members, others } = fixture;
       const candidate = others[0]!;
@@ -152,7 +152,7 @@ describe("Admission", () => {
       await registry.admit(candidate.address);
     });
 
-    it("does not count a yes-voter that was removed before the execution [VAL-3]", async () => {
+    it("does not count the vote of a validator that was slashed after voting [VAL-3]", async () => {
       const fixture = await loadFixture(deployCandidate);
       const { registry, slashing, members, candidate } = fixture;
       await voteBy(fixture, members.slice(0, 3), candidate);
@@ -163,7 +163,7 @@ describe("Admission", () => {
         .withArgs(candidate.address, 2, 3);
     });
 
-    it("counts a yes-voter that left and returned", async () => {
+    it("counts a vote again once the validator that cast it has left and returned", async () => {
       const fixture = await loadFixture(deployCandidate);
       const { registry, members, candidate } = fixture;
       await voteBy(fixture, members.slice(0, 3), candidate);
@@ -200,7 +200,7 @@ describe("Admission", () => {
       );
     });
 
-    it("admits with two votes of five, but not with exactly a third of six [VAL-14]", async () => {
+    it("admits a candidate with votes from two of five validators, but not from exactly a third of six [VAL-14]", async () => {
       const fixture = await loadFixture(deployCandidate);
       const { registry, members, others, candidate } = fixture;
       await voteBy(fixture, members.slice(0, 2), candidate);
@@ -216,7 +216,7 @@ describe("Admission", () => {
         .withArgs(next.address, 2, 3);
     });
 
-    it("counts jailed operators until they are closed, and then needs the last member's vote only [VAL-14]", async () => {
+    it("counts jailed operators toward the vote threshold until their registrations are closed [VAL-14]", async () => {
       const fixture = await loadFixture(deployPublished);
       const { registry, members, others, admin } = fixture;
       const candidate = others[0]!;
@@ -234,7 +234,7 @@ describe("Admission", () => {
       await expect(registry.admitByRecovery(candidate.address)).to.emit(registry, "AdmissionExecuted");
     });
 
-    it("needs no vote only if no member and no jailed operator is left [VAL-14]", async () => {
+    it("admits a candidate without any vote only if no validator and no jailed operator is left [VAL-14]", async () => {
       const { registry, slashing, members, candidate, admin } = await loadFixture(deployCandidate);
       await registry.setLiveness(admin);
       for (const { account } of members.slice(1)) await registry.connect(account).revoke();
@@ -250,8 +250,8 @@ describe("Admission", () => {
     });
   });
 
-  describe("electorate", () => {
-    it("keeps a jailed operator until it returns, is closed or is slashed [VAL-3]", async () => {
+  describe("electorate (the number of operators that admission thresholds are based on)", () => {
+    it("includes a jailed operator until it is slashed, and counts it only once after it returns [VAL-3]", async () => {
       const { registry, slashing, members, admin } = await loadFixture(deployCandidate);
       const first = members[0]!;
       const second = members[1]!;
@@ -279,7 +279,7 @@ describe("Admission", () => {
       return { ...fixture, candidate };
     }
 
-    it("keeps jailed operators when members step aside until three remain [VAL-3]", async () => {
+    it("still includes jailed operators when only three validators remain, so that three votes are too few [VAL-3]", async () => {
       const { registry, candidate } = await loadFixture(deployShortage);
       await expect(registry.admit(candidate.address))
         .to.be.revertedWithCustomError(registry, "TooFewVotes")
@@ -287,7 +287,7 @@ describe("Admission", () => {
       expect(await registry.electorate()).to.equal(7);
     });
 
-    it("lets three members admit a fourth only once the jailed operators are closed [VAL-3]", async () => {
+    it("lets three remaining validators admit a fourth only after the jailed operators' registrations are closed [VAL-3]", async () => {
       const fixture = await loadFixture(deployShortage);
       const { registry, members, candidate } = fixture;
       await time.increase(RETURN + VOTING);
@@ -302,7 +302,7 @@ describe("Admission", () => {
       await expect(registry.publishEpoch()).to.emit(registry, "EpochPublished");
     });
 
-    it("counts an inactive operator by the reason for its latest absence", async () => {
+    it("counts an inactive operator as jailed only if jailing was the reason for its latest absence", async () => {
       const { registry, members, admin } = await loadFixture(deployCandidate);
       const { account, address } = members[0]!;
       await registry.setLiveness(admin);
@@ -316,7 +316,7 @@ describe("Admission", () => {
       expect(await registry.jailed()).to.equal(1);
     });
 
-    it("loses a jailed operator when it is closed, and no earlier", async () => {
+    it("drops a jailed operator only when its registration is closed", async () => {
       const { registry, members, admin } = await loadFixture(deployCandidate);
       await registry.setLiveness(admin);
       await registry.jailMissing(members[0]!.address);
@@ -326,7 +326,7 @@ describe("Admission", () => {
       expect(await registry.electorate()).to.equal(4);
     });
 
-    it("loses an operator that leaves at once, so that it cannot block its replacement", async () => {
+    it("drops an operator that leaves voluntarily right away, but never falls below four", async () => {
       const { registry, members } = await loadFixture(deployCandidate);
       for (const { account } of members.slice(0, 2)) {
         await registry.connect(account).revoke();
@@ -335,7 +335,7 @@ describe("Admission", () => {
     });
   });
 
-  describe("a spare genesis operator", () => {
+  describe("a genesis operator that registers late", () => {
     /** Four of five genesis operators are members, and epoch 1 is published. */
     async function deploySpare(): Promise<RegistryFixture & { spare: Member; endsAt: bigint }> {
       const fixture = await loadFixture(deployRegistry);
@@ -345,7 +345,7 @@ describe("Admission", () => {
       return { ...fixture, spare: fixture.members[4]!, endsAt: (await now()) + GENESIS };
     }
 
-    it("joins without a vote until seven days after the first epoch", async () => {
+    it("becomes active without a vote until seven days after the first epoch", async () => {
       const { registry, spare, endsAt } = await loadFixture(deploySpare);
       await at(endsAt - 2n);
       await registry.publishEpoch();
@@ -355,7 +355,7 @@ describe("Admission", () => {
       expect((await registry.operatorOf(spare.address)).status).to.equal(STATUS.active);
     });
 
-    it("needs a vote from then on [VAL-3]", async () => {
+    it("needs an admission vote from seven days after the first epoch onward [VAL-3]", async () => {
       const fixture = await loadFixture(deploySpare);
       const { registry, members, spare, endsAt } = fixture;
       await at(endsAt);
@@ -367,7 +367,7 @@ describe("Admission", () => {
       await expect(registry.admit(spare.address)).to.emit(registry, "AdmissionExecuted");
     });
 
-    it("still needs a vote if fewer than four operators are left [VAL-3]", async () => {
+    it("needs an admission vote after the seven days even if fewer than four validators are left [VAL-3]", async () => {
       const { registry, members, spare, endsAt } = await loadFixture(deploySpare);
       await time.increaseTo(endsAt);
       await registry.connect(members[0]!.account).revoke();
@@ -381,14 +381,14 @@ describe("Admission", () => {
   });
 
   describe("propose", () => {
-    it("reverts when the caller is no candidate", async () => {
+    it("reverts with NotACandidate if the caller is not a candidate", async () => {
       const { registry, members } = await loadFixture(deployCandidate);
       await expect(registry.connect(members[0]!.account).propose())
         .to.be.revertedWithCustomError(registry, "NotACandidate")
         .withArgs(members[0]!.address);
     });
 
-    it("reverts while the proposal is open", async () => {
+    it("reverts with ProposalOpen while the caller's previous proposal is still open", async () => {
       const { registry, candidate, expiresAt } = await loadFixture(deployCandidate);
       await at(expiresAt - 1n);
       await expect(registry.connect(candidate.account).propose())
@@ -396,7 +396,7 @@ describe("Admission", () => {
         .withArgs(candidate.address, expiresAt - 1n, expiresAt);
     });
 
-    it("asks anew, without the old votes", async () => {
+    it("opens a new admission proposal after the previous one expired, without the earlier votes", async () => {
       const fixture = await loadFixture(deployCandidate);
       const { registry, members, candidate, expiresAt } = fixture;
       await voteBy(fixture, members.slice(0, 3), candidate);
@@ -412,7 +412,7 @@ describe("Admission", () => {
     });
   });
 
-  it("closes a candidate that gives up, and frees its node 15 days later", async () => {
+  it("permanently closes a candidate's registration on revoke, and unbinds its collateral after 15 days", async () => {
     const { registry, nodes, delegation, members, candidate } = await loadFixture(deployCandidate);
     await expect(registry.connect(candidate.account).revoke())
       .to.emit(registry, "StatusSet")

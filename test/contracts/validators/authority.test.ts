@@ -36,8 +36,8 @@ async function ownSet() {
   return { epoch: 1n, validUntil: (await now()) + DAY, signers: signerWallets(4, "own").map(({ address }) => address) };
 }
 
-describe("An account with every role", () => {
-  it("replaces neither the registry nor the contracts that judge", async () => {
+describe("Validator contracts: limits of an admin that has every role", () => {
+  it("reverts with AlreadySet if the admin replaces the registry, the liveness contract or the slashing contracts", async () => {
     const { gateway, nodes, delegation, registry, slashing, liveness, manager, admin, stranger } =
       await loadFixture(wired);
     const [named] = await nodes.queryFilter(nodes.filters.RegistrySet());
@@ -55,7 +55,7 @@ describe("An account with every role", () => {
     }
   });
 
-  it("binds, slashes, rewards and installs nothing, by itself or through the manager", async () => {
+  it("reverts with WrongCaller if the admin binds collateral, slashes, settles rewards or sets signers, even via the AccessManager", async () => {
     const { gateway, nodes, delegation, registry, slashing, liveness, manager, admin, members, others } =
       await loadFixture(wired);
     const { address, key } = members[0]!;
@@ -82,7 +82,7 @@ describe("An account with every role", () => {
     }
   });
 
-  it("reverts with WrongCaller if it restores a set, before the first epoch or after an expiry [VAL-15]", async () => {
+  it("reverts with WrongCaller if the admin calls restoreEpoch, before the first epoch or after one has expired [VAL-15]", async () => {
     const { gateway, registry, admin } = await loadFixture(wired);
     await expect(gateway.restoreEpoch(await ownSet()))
       .to.be.revertedWithCustomError(gateway, "WrongCaller")
@@ -97,7 +97,7 @@ describe("An account with every role", () => {
     await expect(registry.publishEpoch()).to.emit(gateway, "EpochRotated");
   });
 
-  it("stops no publication, no proof and no exit by closing the contracts [VAL-8]", async () => {
+  it("still allows publishing epochs, slashing proofs and withdrawals after the admin closes the contracts in the AccessManager [VAL-8]", async () => {
     const { gateway, nodes, delegation, registry, slashing, manager, members, backer, cos } = await loadFixture(wired);
     for (const target of [gateway, nodes, delegation, registry]) await manager.setTargetClosed(target, true);
     await registry.publishEpoch();

@@ -87,21 +87,21 @@ for (const kind of KINDS) {
     const prove = (slashing: Slashing, key: Wallet, second: Header, first = header(), target: Target = LANE) =>
       slashing[kind.name](target, signedHeader(key, first, target), signedHeader(key, second, target));
 
-    it("reverts when the headers have different sources", async () => {
+    it("reverts with DifferentSources if the two lane headers have different source chains", async () => {
       const { slashing, members } = await loadFixture(deployPublished);
       await expect(prove(slashing, members[0]!.key, header({ ...kind.second, source: 98n })))
         .to.be.revertedWithCustomError(slashing, "DifferentSources")
         .withArgs(97, 98);
     });
 
-    it("reverts when the headers have different positions", async () => {
+    it("reverts with DifferentPositions if the two lane headers are for different sequence or block numbers", async () => {
       const { slashing, members } = await loadFixture(deployPublished);
       await expect(prove(slashing, members[0]!.key, header(kind.otherPosition)))
         .to.be.revertedWithCustomError(slashing, "DifferentPositions")
         .withArgs(...kind.positions);
     });
 
-    it("reverts when the headers agree", async () => {
+    it("reverts with NoConflict if the two lane headers do not contradict each other", async () => {
       const { slashing, members } = await loadFixture(deployPublished);
       const attempt = expect(prove(slashing, members[0]!.key, header(kind.sameContent))).to.be.revertedWithCustomError(
         slashing,
@@ -110,7 +110,7 @@ for (const kind of KINDS) {
       await (kind.content === undefined ? attempt : attempt.withArgs(kind.content));
     });
 
-    it("reverts when either signature has a high s or another length", async () => {
+    it("reverts with MalformedSignature if either signature has a high s value or the wrong length", async () => {
       const { slashing, members } = await loadFixture(deployPublished);
       const good = signedHeader(members[0]!.key, header());
       const other = signedHeader(members[0]!.key, header(kind.second));
@@ -124,7 +124,7 @@ for (const kind of KINDS) {
       }
     });
 
-    it("reverts when two members signed one each", async () => {
+    it("reverts with DifferentSigners if the two lane headers were signed by different validators", async () => {
       const { slashing, members } = await loadFixture(deployPublished);
       const [one, two] = members;
       const attempt = slashing[kind.name](
@@ -137,7 +137,7 @@ for (const kind of KINDS) {
         .withArgs(one!.key.address, two!.key.address);
     });
 
-    it("reverts when one was signed for another lane's chain or gateway", async () => {
+    it("reverts with DifferentSigners if one lane header was signed for another target chain or gateway", async () => {
       const { slashing, members } = await loadFixture(deployPublished);
       const key = members[0]!.key;
       for (const other of [
@@ -153,7 +153,7 @@ for (const kind of KINDS) {
       }
     });
 
-    it("reverts when both were signed for another target than the evidence names", async () => {
+    it("reverts with DifferentSigners if both lane headers were signed for a gateway other than the one in the evidence", async () => {
       const { slashing, members } = await loadFixture(deployPublished);
       const key = members[0]!.key;
       const other = { ...LANE, gateway: stranger.address };
@@ -165,7 +165,7 @@ for (const kind of KINDS) {
       await expect(attempt).to.be.revertedWithCustomError(slashing, "DifferentSigners");
     });
 
-    it("reverts when the signer is nobody's", async () => {
+    it("reverts with UnknownSigner if no validator registered the signing key", async () => {
       const { slashing } = await loadFixture(deployPublished);
       await expect(prove(slashing, stranger, header(kind.second)))
         .to.be.revertedWithCustomError(slashing, "UnknownSigner")
@@ -173,7 +173,7 @@ for (const kind of KINDS) {
     });
 
     for (const epoch of [0n, 2n]) {
-      it(`reverts when either header is of epoch ${epoch}, which the key is not in`, async () => {
+      it(`reverts with NotInEpoch if either lane header is from epoch ${epoch}, whose signer set does not include the key`, async () => {
         const { slashing, members } = await loadFixture(deployPublished);
         const key = members[0]!.key;
         for (const [first, second] of [
@@ -187,7 +187,7 @@ for (const kind of KINDS) {
       });
     }
 
-    it("takes the whole deposit, whatever the target", async () => {
+    it("slashes the validator's whole collateral for conflicting lane headers, even if they target the home gateway", async () => {
       const fixture = await loadFixture(deployPublished);
       const { registry, slashing, nodes, delegation, members, home } = fixture;
       const member = members[3]!;
@@ -225,19 +225,19 @@ describe("Slashing.proveRotations", () => {
   const prove = (slashing: Slashing, key: Wallet, second: Rotation, first = ROTATION, target: Target = LANE) =>
     slashing.proveRotations(target, signedRotation(key, first, target), signedRotation(key, second, target));
 
-  it("reverts when the rotations are to different epochs", async () => {
+  it("reverts with DifferentPositions if the two rotations install different epochs", async () => {
     const { slashing, members } = await loadFixture(deployPublished);
     await expect(prove(slashing, members[0]!.key, { ...ROTATION, epoch: 3n }))
       .to.be.revertedWithCustomError(slashing, "DifferentPositions")
       .withArgs(2, 3);
   });
 
-  it("reverts when the rotations agree", async () => {
+  it("reverts with NoConflict if the two rotations are identical", async () => {
     const { slashing, members } = await loadFixture(deployPublished);
     await expect(prove(slashing, members[0]!.key, ROTATION)).to.be.revertedWithCustomError(slashing, "NoConflict");
   });
 
-  it("reverts when they were signed for different targets, by different keys or in another form", async () => {
+  it("reverts if the two rotations have different signers or target chains, or if a signature is malformed", async () => {
     const { slashing, members } = await loadFixture(deployPublished);
     const [one, two] = members;
     const first = signedRotation(one!.key, ROTATION);
@@ -256,14 +256,14 @@ describe("Slashing.proveRotations", () => {
       .withArgs(1);
   });
 
-  it("reverts when the signer is nobody's", async () => {
+  it("reverts with UnknownSigner if no validator registered the signing key", async () => {
     const { slashing } = await loadFixture(deployPublished);
     await expect(prove(slashing, stranger, { ...ROTATION, validUntil: 1n }))
       .to.be.revertedWithCustomError(slashing, "UnknownSigner")
       .withArgs(stranger.address);
   });
 
-  it("reverts when the key never had a seat", async () => {
+  it("reverts with NotInEpochBefore if the signing key was never in the active set", async () => {
     const { registry, slashing, others } = await loadFixture(deployRegistered);
     await register(registry, others[0]!);
     await expect(prove(slashing, others[0]!.key, { ...ROTATION, validUntil: 1n }))
@@ -271,7 +271,7 @@ describe("Slashing.proveRotations", () => {
       .withArgs(others[0]!.key.address, 2);
   });
 
-  it("reverts when the key joined with the epoch that the rotations are to", async () => {
+  it("reverts with NotInEpochBefore if the signing key first joined in the epoch that the rotations install", async () => {
     const { slashing, members } = await loadFixture(deployPublished);
     const first = { ...ROTATION, epoch: 1n };
     await expect(prove(slashing, members[0]!.key, { ...first, validUntil: 1n }, first))
@@ -279,7 +279,7 @@ describe("Slashing.proveRotations", () => {
       .withArgs(members[0]!.key.address, 1);
   });
 
-  it("counts the epochs from before the operator left its seat and took one again", async () => {
+  it("slashes a validator for rotations signed before it left and rejoined the active set", async () => {
     const { registry, slashing, members } = await loadFixture(deployPublished);
     const member = members[1]!;
     await registry.connect(member.account).revoke();
@@ -292,7 +292,7 @@ describe("Slashing.proveRotations", () => {
     ["validities", { validUntil: ROTATION.validUntil + 1n }],
     ["sets", { signers: ROTATION.signers.slice(1) }],
   ] as const) {
-    it(`takes the whole deposit for two ${name} of one epoch`, async () => {
+    it(`slashes the whole collateral for signing two rotations to the same epoch with different ${name}`, async () => {
       const { registry, slashing, members } = await loadFixture(deployPublished);
       const member = members[1]!;
       const second = { ...ROTATION, ...change };
@@ -310,14 +310,14 @@ describe("Slashing.proveRotations", () => {
 });
 
 describe("ValidatorRegistry.slash", () => {
-  it("reverts when anybody but the proofs calls it", async () => {
+  it("reverts with WrongCaller unless the Slashing contract calls it", async () => {
     const { registry, members, stranger: caller } = await loadFixture(deployPublished);
     await expect(registry.connect(caller).slash(members[0]!.key.address, OFFENCE.messages, ZeroHash))
       .to.be.revertedWithCustomError(registry, "WrongCaller")
       .withArgs(caller, await registry.slashing());
   });
 
-  it("reverts when nobody registered the key", async () => {
+  it("reverts with NotSlashable if no validator registered the key", async () => {
     const { registry, admin: caller } = await loadFixture(deployPublished);
     await expect(registry.connect(caller).slash(stranger.address, OFFENCE.messages, ZeroHash))
       .to.be.revertedWithCustomError(registry, "NotSlashable")
@@ -325,8 +325,8 @@ describe("ValidatorRegistry.slash", () => {
   });
 });
 
-describe("ValidatorRegistry, slashing in time", () => {
-  it("slashes once [VAL-7]", async () => {
+describe("ValidatorRegistry: when a validator can be slashed", () => {
+  it("slashes a validator only once, and then blocks revoke, unjail and close for it [VAL-7]", async () => {
     const { registry, slashing, members } = await loadFixture(deployPublished);
     const member = members[0]!;
     await slashing.proveMessages(...messagesEvidence(member.key));
@@ -344,7 +344,7 @@ describe("ValidatorRegistry, slashing in time", () => {
       .withArgs(member.address, STATUS.slashed, STATUS.inactive);
   });
 
-  it("slashes an inactive operator", async () => {
+  it("slashes a validator that has already left the active set", async () => {
     const fixture = await loadFixture(deployPublished);
     const { registry, slashing, delegation, members } = fixture;
     const member = members[0]!;
@@ -361,7 +361,7 @@ describe("ValidatorRegistry, slashing in time", () => {
     );
   });
 
-  it("slashes a closed operator, until its deposit is paid out [VAL-7]", async () => {
+  it("slashes a validator whose registration is closed, but only until its collateral is withdrawn [VAL-7]", async () => {
     const { registry, slashing, nodes, members } = await loadFixture(deployPublished);
     const [late, gone] = members;
     for (const member of [late!, gone!]) await registry.connect(member.account).revoke();
@@ -376,7 +376,7 @@ describe("ValidatorRegistry, slashing in time", () => {
     expect(await nodes.principalOf(late!.position)).to.equal(0);
   });
 
-  it("counts a retired key in its own epochs and in no later one", async () => {
+  it("slashes for a replaced signing key only if the evidence is from an epoch that included the key", async () => {
     const { registry, slashing, members } = await loadFixture(deployPublished);
     const member = members[0]!;
     const key = signerWallets(1, "second")[0]!;
@@ -395,7 +395,7 @@ describe("ValidatorRegistry, slashing in time", () => {
     expect((await registry.operatorOf(member.address)).status).to.equal(STATUS.slashed);
   });
 
-  it("counts headers of two epochs that the key was in", async () => {
+  it("slashes for conflicting lane headers from two different epochs if the key was in both", async () => {
     const { registry, slashing, members } = await loadFixture(deployPublished);
     await time.increase(RENEW_AFTER);
     await registry.publishEpoch();
@@ -417,7 +417,7 @@ describe("ValidatorRegistry, slashing in time", () => {
   });
 });
 
-describe("ValidatorRegistry, pausing when a third is slashed", () => {
+describe("ValidatorRegistry: automatic lane pause when a third of the validators are slashed", () => {
   const paused = async (gateway: { laneState: (id: bigint) => Promise<{ paused: boolean }> }): Promise<boolean> =>
     (await gateway.laneState(REMOTE_CHAIN)).paused;
 
@@ -428,7 +428,7 @@ describe("ValidatorRegistry, pausing when a third is slashed", () => {
     return fixture;
   };
 
-  it("pauses all lanes with the second of five, and not with the first", async () => {
+  it("pauses all lanes when the second of five validators is slashed, but not the first", async () => {
     const { registry, slashing, gateway, members } = await loadFixture(deployPublished);
     await slashing.proveMessages(...messagesEvidence(members[0]!.key));
     expect(await paused(gateway)).to.equal(false);
@@ -440,7 +440,7 @@ describe("ValidatorRegistry, pausing when a third is slashed", () => {
     await expect(registry.pauseLanes()).to.be.revertedWithCustomError(registry, "NoPauseDue");
   });
 
-  it("pauses at exactly a third: the second of six [VAL-12]", async () => {
+  it("pauses the lanes when exactly a third, two of six validators, are slashed [VAL-12]", async () => {
     const { registry, slashing, gateway, members } = await loadFixture(deploySix);
     await slashing.proveMessages(...messagesEvidence(members[0]!.key));
     expect(await paused(gateway)).to.equal(false);
@@ -450,7 +450,7 @@ describe("ValidatorRegistry, pausing when a third is slashed", () => {
     expect(await paused(gateway)).to.equal(true);
   });
 
-  it("slashes though the pause fails, and lets anyone do it once", async () => {
+  it("still slashes if pausing the gateway fails, and lets anyone complete the pause once with pauseLanes", async () => {
     const { registry, slashing, gateway, manager, members, stranger: caller } = await loadFixture(deployPublished);
     await manager.revokeRole(PAUSER_ROLE, await registry.getAddress());
     await slashing.proveMessages(...messagesEvidence(members[0]!.key));
@@ -468,7 +468,7 @@ describe("ValidatorRegistry, pausing when a third is slashed", () => {
     await expect(registry.pauseLanes()).to.be.revertedWithCustomError(registry, "NoPauseDue");
   });
 
-  it("stays due when a new set is published first", async () => {
+  it("keeps a failed pause pending even if a new signer set is published before the retry", async () => {
     const { registry, slashing, gateway, manager, members } = await loadFixture(deploySix);
     await manager.revokeRole(PAUSER_ROLE, await registry.getAddress());
     for (const member of members.slice(0, 2)) await slashing.proveMessages(...messagesEvidence(member.key));
@@ -483,7 +483,7 @@ describe("ValidatorRegistry, pausing when a third is slashed", () => {
     ["at once", 1n],
     ["days", DAY],
   ] as const) {
-    it(`pauses at a third though a set is published after each slash, the first of them ${when} after a set`, async () => {
+    it(`counts slashes toward the pause across a new signer set, if the first slash comes ${when} after a set is published`, async () => {
       const { registry, slashing, gateway, members, stranger: caller } = await loadFixture(deploySix);
       await time.increase(wait);
       await slashing.proveMessages(...messagesEvidence(members[0]!.key));
@@ -496,7 +496,7 @@ describe("ValidatorRegistry, pausing when a third is slashed", () => {
     });
   }
 
-  it("pauses with the sixth of 21 where a set is published after each: 6 of the 16 that are left [VAL-12]", async () => {
+  it("pauses the lanes at the sixth slash among 21 validators if a new signer set is published after each slash [VAL-12]", async () => {
     const { registry, slashing, gateway, members } = await loadFixture(deployFull);
     for (const [index, member] of members.slice(0, 6).entries()) {
       expect(await paused(gateway), `after ${index}`).to.equal(false);
@@ -506,7 +506,7 @@ describe("ValidatorRegistry, pausing when a third is slashed", () => {
     expect(await paused(gateway)).to.equal(true);
   });
 
-  it("counts anew after a set without a slash", async () => {
+  it("resets the slash count after an epoch in which no validator was slashed", async () => {
     const { registry, slashing, gateway, members } = await loadFixture(deploySix);
     await slashing.proveMessages(...messagesEvidence(members[0]!.key));
     await registry.publishEpoch();
@@ -516,7 +516,7 @@ describe("ValidatorRegistry, pausing when a third is slashed", () => {
     expect(await paused(gateway)).to.equal(false);
   });
 
-  it("counts anew after a pause, whether it was done with the slash or later", async () => {
+  it("resets the slash count after a pause, whether the pause was immediate or retried later", async () => {
     for (const late of [false, true]) {
       const { registry, slashing, gateway, manager, members } = await loadFixture(deployFull);
       if (late) await manager.revokeRole(PAUSER_ROLE, await registry.getAddress());
@@ -534,7 +534,7 @@ describe("ValidatorRegistry, pausing when a third is slashed", () => {
     }
   });
 
-  it("does not pause again for a slash outside the latest set", async () => {
+  it("does not pause the lanes again if the slashed validator is not in the latest signer set", async () => {
     const { registry, slashing, gateway, members } = await loadFixture(deployPublished);
     const [left, ...rest] = members;
     await registry.connect(left!.account).revoke();

@@ -148,7 +148,7 @@ async function withHistory(): Promise<RegistryFixture & { readonly history: Hist
 }
 
 describe("Slashing.proveInvalidHead", () => {
-  it("reverts when the header is of another chain", async () => {
+  it("reverts with NotOfThisChain if the lane header has another source chain", async () => {
     const { slashing, members, history, home } = await loadFixture(withHistory);
     const statement = signedHeader(members[0]!.key, history.header({ source: 97n, acc: FALSE }));
     await expect(slashing.proveInvalidHead(LANE, statement, history.head(300n)))
@@ -156,7 +156,7 @@ describe("Slashing.proveInvalidHead", () => {
       .withArgs(97, home.chainId);
   });
 
-  it("reverts when no lane leads to the target: a test deployment's signatures prove nothing", async () => {
+  it("reverts with UnknownTarget or UnknownLane if the header was signed for a gateway that has no lane from this chain", async () => {
     const { slashing, gateway, members, history } = await loadFixture(withHistory);
     const key = members[0]!.key;
     const header = history.header({ acc: FALSE, toSeq: 1_000n });
@@ -174,7 +174,7 @@ describe("Slashing.proveInvalidHead", () => {
     ).to.be.revertedWithCustomError(gateway, "UnknownLane");
   });
 
-  it("reverts when the leaves are too few or too many, or lead elsewhere", async () => {
+  it("reverts with LeavesLength or NotTheChain if the supplied message hashes do not reproduce the lane's hash chain", async () => {
     const { slashing, members, history } = await loadFixture(withHistory);
     const statement = signedHeader(members[0]!.key, history.header({ toSeq: 200n, acc: FALSE }));
     const evidence = history.head(200n);
@@ -196,7 +196,7 @@ describe("Slashing.proveInvalidHead", () => {
     }
   });
 
-  it("reverts when nobody registered the key, it was not in the epoch, or the signature is malformed", async () => {
+  it("reverts if the signing key is unregistered or not in the header's epoch, or if the signature is malformed", async () => {
     const { slashing, members, history } = await loadFixture(withHistory);
     const prove = (key: Wallet, header: Header, change = (signature: string): string => signature) => {
       const statement = signedHeader(key, header);
@@ -221,7 +221,7 @@ describe("Slashing.proveInvalidHead", () => {
   });
 
   for (const toSeq of [0n, 1n, 255n, 256n, 257n, 299n, 300n]) {
-    it(`tells the true head at ${toSeq} of 300 from a false one, also after 300 more`, async () => {
+    it(`slashes for a wrong hash chain head at message ${toSeq} of 300 but not for the correct one, even after 300 more messages`, async () => {
       const { slashing, members, history } = await loadFixture(withHistory);
       const own = historyOf(history.fixture);
       own.leaves.push(...history.leaves);
@@ -248,7 +248,7 @@ describe("Slashing.proveInvalidHead", () => {
     });
   }
 
-  it("takes the deposit for a head beyond the end", async () => {
+  it("slashes the signer of a lane header that claims more messages than were sent", async () => {
     const { slashing, registry, members, history } = await loadFixture(withHistory);
     const header = history.header({ toSeq: 301n });
     const ahead = signedHeader(members[0]!.key, header);
@@ -260,7 +260,7 @@ describe("Slashing.proveInvalidHead", () => {
     expect((await registry.operatorOf(members[0]!.address)).status).to.equal(STATUS.slashed);
   });
 
-  it("spares a head that has become true, and one whose block, header interval or order say nothing", async () => {
+  it("reverts with StatementIsValid if the hash chain head is correct by now, whatever source block the header states", async () => {
     const { slashing, gateway, members, history } = await loadFixture(withHistory);
     const own = historyOf(history.fixture);
     own.leaves.push(...history.leaves);
@@ -275,7 +275,7 @@ describe("Slashing.proveInvalidHead", () => {
     }
   });
 
-  it("counts on a fresh lane the seed alone", async () => {
+  it("treats only the initial seed as a valid hash chain head on a lane without messages", async () => {
     const fixture = await loadFixture(deployPublished);
     const { slashing, members } = fixture;
     const history = historyOf(fixture);
@@ -294,7 +294,7 @@ describe("Slashing.proveInvalidResult", () => {
   const BOUNDARIES = [0n, 3n, 4n, 254n, 264n, 266n, 522n, 523n];
   const END = 528n;
 
-  it("reverts when the header is of another chain, or no lane leads to the target", async () => {
+  it("reverts with NotOfThisChain for a header from another chain, and with UnknownTarget for an unconnected gateway", async () => {
     const { slashing, members, history } = await loadFixture(withHistory);
     const key = members[0]!.key;
     const other = signedHeader(key, history.header({ source: 97n, resAcc: FALSE }));
@@ -310,7 +310,7 @@ describe("Slashing.proveInvalidResult", () => {
     );
   });
 
-  it("reverts when the record is not the one that follows, or does not lead to the chain", async () => {
+  it("reverts with WrongRecord or NotTheChain if the supplied acknowledgments do not match the lane's history", async () => {
     const { slashing, members, history } = await loadFixture(withHistory);
     const statement = signedHeader(members[0]!.key, history.header({ ackSeq: 4n, resAcc: FALSE }));
     for (const ackSeq of [0n, 3n]) {
@@ -338,7 +338,7 @@ describe("Slashing.proveInvalidResult", () => {
     }
   });
 
-  it("reverts when nobody registered the key or it was not in the epoch", async () => {
+  it("reverts with UnknownSigner for an unregistered key, and with NotInEpoch for a key outside the header's epoch", async () => {
     const { slashing, members, history } = await loadFixture(withHistory);
     const header = history.header({ resAcc: FALSE });
     await expect(
@@ -350,7 +350,7 @@ describe("Slashing.proveInvalidResult", () => {
   });
 
   for (const [index, ackSeq] of [...BOUNDARIES, END].entries()) {
-    it(`tells the true results at ${ackSeq} from false ones, by the end and by a checkpoint`, async () => {
+    it(`slashes for a wrong acknowledgment hash at message ${ackSeq} but not the correct one, proven against the latest hash or a checkpoint`, async () => {
       const { slashing, registry, members, history } = await loadFixture(withHistory);
       const key = members[0]!.key;
       const honest = signedHeader(key, history.header({ ackSeq, resAcc: history.resAccs[index]! }));
@@ -375,7 +375,7 @@ describe("Slashing.proveInvalidResult", () => {
     });
   }
 
-  it("spares the results of the end once more have followed", async () => {
+  it("reverts with StatementIsValid for a correct acknowledgment hash after more messages have been delivered", async () => {
     const { slashing, members, history } = await loadFixture(withHistory);
     const own = historyOf(history.fixture);
     own.records.push(...history.records);
@@ -395,7 +395,7 @@ describe("Slashing.proveInvalidResult", () => {
     );
   });
 
-  it("takes the deposit for a sequence within a batch, whatever it says there", async () => {
+  it("slashes for a header whose acknowledged sequence number falls inside a delivered batch, whatever hash it states", async () => {
     const { slashing, members, history } = await loadFixture(withHistory);
     const key = members[0]!.key;
     for (const ackSeq of [1n, 2n, 5n, 253n, 255n, 263n, 300n, 527n]) {
@@ -407,7 +407,7 @@ describe("Slashing.proveInvalidResult", () => {
     }
   });
 
-  it("takes the deposit for results beyond the end", async () => {
+  it("slashes the signer of a lane header that acknowledges more messages than were delivered", async () => {
     const { slashing, registry, members, history } = await loadFixture(withHistory);
     const statement = signedHeader(members[0]!.key, history.header({ ackSeq: END + 1n }));
     await expect(slashing.proveInvalidResult(LANE, statement, history.result(END))).to.emit(
@@ -441,7 +441,7 @@ describe("Slashing.proveInvalidRotation", () => {
     { ...record, signers: [] },
   ];
 
-  it("reverts when no lane leads to the target", async () => {
+  it("reverts with UnknownTarget if the rotation was signed for a gateway that has no lane from this chain", async () => {
     const fixture = await loadFixture(twoEpochs);
     const { slashing, members, home } = fixture;
     const target = { ...LANE, gateway: home.gateway };
@@ -451,7 +451,7 @@ describe("Slashing.proveInvalidRotation", () => {
       .withArgs(target.chainId, target.gateway);
   });
 
-  it("reverts when the rotation is the published one, also once the gateway has shortened it", async () => {
+  it("reverts with StatementIsValid for a published rotation, even after the gateway has shortened that epoch", async () => {
     const fixture = await loadFixture(twoEpochs);
     const { slashing, gateway, members, home } = fixture;
     const record = await recordOf(fixture, 2n);
@@ -465,7 +465,7 @@ describe("Slashing.proveInvalidRotation", () => {
     }
   });
 
-  it("takes the deposit for another validity or set of a published epoch, for a lane's gateway or its own", async () => {
+  it("slashes for a rotation whose expiry or signers differ from the published epoch, for the home gateway or a remote one", async () => {
     const fixture = await loadFixture(twoEpochs);
     const { slashing, registry, members, home } = fixture;
     const record = await recordOf(fixture, 2n);
@@ -487,7 +487,7 @@ describe("Slashing.proveInvalidRotation", () => {
       );
   });
 
-  it("takes the deposit for an epoch that was never published", async () => {
+  it("slashes the signer of a rotation to an epoch that was never published", async () => {
     const fixture = await loadFixture(twoEpochs);
     const record = await recordOf(fixture, 2n);
     await expect(
@@ -495,7 +495,7 @@ describe("Slashing.proveInvalidRotation", () => {
     ).to.emit(fixture.registry, "OperatorSlashed");
   });
 
-  it("slashes the signer of an unpublished epoch with the current keys, for the home gateway or a remote one", async () => {
+  it("slashes for a rotation to an unpublished epoch even if it keeps the current signers, for the home gateway or a remote one", async () => {
     const fixture = await loadFixture(deployPublished);
     const { slashing, members, home } = fixture;
     const rotation = { ...(await recordOf(fixture, 1n)), epoch: 2n };
@@ -505,7 +505,7 @@ describe("Slashing.proveInvalidRotation", () => {
     }
   });
 
-  it("reverts when the signer is nobody's, joined later, never had a seat, or signed in another form", async () => {
+  it("reverts if the signing key is unregistered or was in no earlier epoch, or if the signature is malformed", async () => {
     const fixture = await loadFixture(twoEpochs);
     const { slashing, members } = fixture;
     const rotation = invalidOnes(await recordOf(fixture, 2n))[0]!;

@@ -28,8 +28,8 @@ async function running() {
   return { delegation, liveness, token, operators, user, close };
 }
 
-describe("The release schedule", () => {
-  it("pays validators and delegators, period by period, by nobody's leave", async () => {
+describe("ReleaseSchedule: validator rewards in a full deployment", () => {
+  it("pays validators and delegators whenever any account closes a period, without an admin call", async () => {
     const { delegation, token, operators, user, close } = await loadFixture(running);
     const { cos, releaseSchedule: schedule } = token;
     // Amounts that were due before the first bond belong to the vault.
@@ -60,7 +60,7 @@ describe("The release schedule", () => {
     expect(await delegation.unsettled()).to.equal(0);
   });
 
-  it("holds no period up where a release fails, and pays what is due with a later one", async () => {
+  it("lets a period close even if the COS release fails, and pays the missed rewards in the next period", async () => {
     const { delegation, liveness, token, user, close } = await loadFixture(running);
     const { cos, releaseSchedule: schedule } = token;
     await close();

@@ -21,8 +21,8 @@ const STEP = OVERLAP / 2n;
 /** The duration of the test, in rotation delays. */
 const ROTATIONS = scaled(6n, 12n);
 
-describe("A gateway elsewhere that is two epochs behind", () => {
-  it("catches up, and home takes what it sends, though a member changes its key for every set", async () => {
+describe("Gateway: a remote gateway that is two epochs behind", () => {
+  it("catches up within three rotations so that its messages are accepted, even if a validator changes its key every epoch", async () => {
     const fixture = await deployRegistry({ genesis: 6 });
     const { registry, slashing, gateway, members, manager, home } = fixture;
     for (const member of members) await register(registry, member);

@@ -26,9 +26,9 @@ async function deployRevoked(): Promise<RegistryFixture & { since: bigint }> {
   return { ...fixture, since: await now() };
 }
 
-describe("ValidatorRegistry, status", () => {
+describe("ValidatorRegistry: validator status", () => {
   describe("revoke, jailMissing", () => {
-    it("reverts when the operator is no member", async () => {
+    it("reverts with NotAMember if the validator has already left or never registered", async () => {
       const fixture = await loadFixture(deployPublished);
       const { registry, members, others, stranger, admin } = fixture;
       await admit(fixture, others[0]!);
@@ -45,7 +45,7 @@ describe("ValidatorRegistry, status", () => {
       await expect(registry.jailMissing(never)).to.be.revertedWithCustomError(registry, "NotAMember").withArgs(never);
     });
 
-    it("reverts when the caller may not jail", async () => {
+    it("reverts with WrongCaller if jailMissing is not called by the liveness contract", async () => {
       const { registry, members, stranger } = await loadFixture(deployPublished);
       const as = registry.connect(stranger);
       await expect(as.jailMissing(members[0]!.address))
@@ -53,7 +53,7 @@ describe("ValidatorRegistry, status", () => {
         .withArgs(stranger, await registry.liveness());
     });
 
-    it("takes a seat, a vote and nothing else", async () => {
+    it("removes the validator from the active set and leaves its collateral untouched", async () => {
       const fixture = await loadFixture(deployPublished);
       const { registry, nodes, delegation, members } = fixture;
       await registry.setLiveness(fixture.admin);
@@ -80,7 +80,7 @@ describe("ValidatorRegistry, status", () => {
   });
 
   describe("unjail", () => {
-    it("reverts when the caller is not inactive", async () => {
+    it("reverts with WrongOperatorStatus if the caller is not an inactive validator", async () => {
       const { registry, members, stranger } = await loadFixture(deployRevoked);
       await expect(registry.connect(members[1]!.account).unjail())
         .to.be.revertedWithCustomError(registry, "WrongOperatorStatus")
@@ -88,7 +88,7 @@ describe("ValidatorRegistry, status", () => {
       await expect(registry.connect(stranger).unjail()).to.be.revertedWithCustomError(registry, "WrongOperatorStatus");
     });
 
-    it("reverts seven days after", async () => {
+    it("reverts with ReturnTooLate seven days after the validator left", async () => {
       const { registry, members, since } = await loadFixture(deployRevoked);
       await at(since + RETURN);
       await expect(registry.connect(members[0]!.account).unjail())
@@ -96,7 +96,7 @@ describe("ValidatorRegistry, status", () => {
         .withArgs(since + RETURN, since + RETURN);
     });
 
-    it("returns to a seat in the last second", async () => {
+    it("returns the validator to the active set in the last second of the seven-day window", async () => {
       const { registry, members, since } = await loadFixture(deployRevoked);
       await at(since + RETURN - 1n);
       await expect(registry.connect(members[0]!.account).unjail())
@@ -110,14 +110,14 @@ describe("ValidatorRegistry, status", () => {
   });
 
   describe("close", () => {
-    it("reverts when the operator is not inactive", async () => {
+    it("reverts with WrongOperatorStatus if the validator is still active", async () => {
       const { registry, members } = await loadFixture(deployPublished);
       await expect(registry.close(members[0]!.address))
         .to.be.revertedWithCustomError(registry, "WrongOperatorStatus")
         .withArgs(members[0]!.address, STATUS.active, STATUS.inactive);
     });
 
-    it("closes after exactly seven days, whoever calls, and not a second before [VAL-5]", async () => {
+    it("lets anyone close a validator's registration exactly seven days after it left, and not a second earlier [VAL-5]", async () => {
       const { registry, nodes, delegation, members, stranger, since } = await loadFixture(deployRevoked);
       const { address } = members[0]!;
       await time.increase(INTERVAL);
@@ -138,7 +138,7 @@ describe("ValidatorRegistry, status", () => {
         .withArgs(address, STATUS.closed, STATUS.inactive);
     });
 
-    it("waits for the end of the latest set while it holds the operator's key [VAL-5]", async () => {
+    it("reverts with CloseTooEarly while the latest signer set is valid and contains the validator's key [VAL-5]", async () => {
       const { registry, members, since } = await loadFixture(deployRevoked);
       const { address } = members[0]!;
       const { validUntil } = await registry.epochRecord(1);
@@ -148,7 +148,7 @@ describe("ValidatorRegistry, status", () => {
         .withArgs(validUntil, since + RETURN);
     });
 
-    it("waits for a replaced key as well", async () => {
+    it("delays closing until the signer set that contains the validator's previous key has expired", async () => {
       const { registry, members } = await loadFixture(deployPublished);
       const member = members[0]!;
       const as = registry.connect(member.account);
@@ -159,14 +159,14 @@ describe("ValidatorRegistry, status", () => {
       expect(await registry.closableAt(member.address)).to.be.above(validUntil);
     });
 
-    it("waits for no set where the operator was in none", async () => {
+    it("allows closing after just seven days if the validator was never in a signer set", async () => {
       const { registry, members } = await loadFixture(deployRegistered);
       const { address, account } = members[0]!;
       await registry.connect(account).revoke();
       expect(await registry.closableAt(address)).to.equal((await now()) + RETURN);
     });
 
-    it("needs no role, no publication and no lane [VAL-8]", async () => {
+    it("works without a role or a new signer set, even while all lanes are paused [VAL-8]", async () => {
       const { registry, gateway, manager, admin, members } = await loadFixture(deployRevoked);
       await manager.grantRole(PAUSER_ROLE, await admin.getAddress(), 0);
       await gateway.pauseAll();

@@ -64,14 +64,14 @@ const reasonOf = async (root: string, settings = settingsOf): Promise<string | u
   return packed.kind === "stale" ? packed.reason : undefined;
 };
 
-describe("packed build", () => {
+describe("packedArtifacts: prebuilt contract artifacts", () => {
   let root: string;
 
   beforeEach(async () => {
     root = await repository();
   });
 
-  it("has every contract as it was compiled, while nothing has changed", async () => {
+  it("returns every contract as compiled if no source has changed", async () => {
     const packed = await packedArtifacts(root);
     if (packed.kind === "stale") throw new Error(packed.reason);
     for (const name of CONTRACT_NAMES) {
@@ -79,7 +79,7 @@ describe("packed build", () => {
     }
   });
 
-  it("is stale once a source has changed by a byte, one of a library too, or is gone", async () => {
+  it("reports a stale build if a contract or library source has changed or been emptied", async () => {
     appendFileSync(join(root, OWN), " ");
     expect(await reasonOf(root)).to.contain(OWN);
     writeFileSync(join(root, OWN), SOURCES[OWN] as string);
@@ -88,12 +88,12 @@ describe("packed build", () => {
     expect(await reasonOf(root)).to.contain(LIBRARY);
   });
 
-  it("is stale once the settings of one of its contracts have changed", async () => {
+  it("reports a stale build if the compiler settings of a packed contract have changed", async () => {
     const changed: typeof settingsOf = (source) => ({ ...settingsOf(source), viaIR: source === OWN });
     expect(await reasonOf(root, changed)).to.contain(OWN);
   });
 
-  it("stays current whatever happens to other sources and their settings", async () => {
+  it("stays current if only sources outside the packed build, or their compiler settings, change", async () => {
     appendFileSync(join(root, "contracts/mocks/Mock.sol"), " ");
     mkdirSync(join(root, "contracts/games"));
     writeFileSync(join(root, "contracts/games/Duel.sol"), "contract Duel {}");
@@ -101,7 +101,7 @@ describe("packed build", () => {
     expect(await reasonOf(root, changed)).to.equal(undefined);
   });
 
-  it("is stale where its file is damaged or missing", async () => {
+  it("reports a stale build if the packed file is damaged or missing", async () => {
     const file = join(root, PACKED_BUILD);
     truncateSync(file, 100);
     expect(await reasonOf(root)).to.contain(PACKED_BUILD);
@@ -110,7 +110,7 @@ describe("packed build", () => {
     expect(await reasonOf(temporaryFolder("packed-"))).to.contain(PACKED_BUILD);
   });
 
-  it("is compiled anew only where it is stale", async () => {
+  it("recompiles the contracts only if the packed build is stale", async () => {
     const build: ArtifactSource = () => Promise.resolve({ abi: [], bytecode: "0x01" });
     const reasons: string[] = [];
     const compile = (reason: string): Promise<void> => Promise.resolve(void reasons.push(reason));
@@ -121,7 +121,7 @@ describe("packed build", () => {
     expect(reasons).to.have.length(1);
   });
 
-  it("has the contents of the build, the same text each time", async () => {
+  it("packs the compiled ABIs and bytecode deterministically, and reads them back unchanged", async () => {
     const text = await packBuild();
     expect(await packBuild()).to.equal(text);
     // Compressing the whole build takes several seconds.

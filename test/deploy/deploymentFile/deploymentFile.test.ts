@@ -5,8 +5,8 @@ import { expectToSurvivePowerLoss } from "../../support/powerLoss";
 
 const FILE = "deployments/test.json";
 
-describe("a deployment file", () => {
-  it("has the last saved content after a power loss at any point", () =>
+describe("fileDeploymentStore", () => {
+  it("keeps the last saved deployment file after a power loss at any point", () =>
     expectToSurvivePowerLoss<DeploymentFile | undefined>({
       initial: undefined,
       async run(disk) {

@@ -8,8 +8,8 @@ import { temporaryFolder } from "../../support/temporaryFolder";
 
 const errorMessageOf = async (promise: Promise<unknown>): Promise<string> => (await rejection(promise)).message;
 
-describe("the lock of a deployment's record", () => {
-  it("lets one run at a time, and is gone after it, also where that failed", async () => {
+describe("withDeploymentLock", () => {
+  it("rejects a concurrent run, and releases the lock after a run succeeds or fails", async () => {
     const deploymentFile = join(temporaryFolder("lock-"), "deployments", "record.json");
     const inner = await withDeploymentLock(deploymentFile, () =>
       errorMessageOf(withDeploymentLock(deploymentFile, () => Promise.resolve())),
@@ -21,7 +21,7 @@ describe("the lock of a deployment's record", () => {
     expect(await access(`${deploymentFile}.lock`).catch(() => "gone")).to.equal("gone");
   });
 
-  it("is taken over by one alone where several find what a killed process has left", async () => {
+  it("lets only one run at a time take over a stale lock file if several runs compete for it", async () => {
     for (let round = 0; round < 20; round++) {
       const deploymentFile = join(temporaryFolder("lock-"), "record.json");
       await writeFile(`${deploymentFile}.lock`, "4194999\n");
@@ -43,7 +43,7 @@ describe("the lock of a deployment's record", () => {
     }
   });
 
-  it("is taken over from a process that was killed, also if a running one has its number, as in a container", async () => {
+  it("takes over a stale lock file, even if it contains the current process ID, as happens in a container", async () => {
     const deploymentFile = join(temporaryFolder("lock-"), "record.json");
     for (const left of [`${process.pid}\n`, "4194999\n", ""]) {
       await writeFile(`${deploymentFile}.lock`, left);

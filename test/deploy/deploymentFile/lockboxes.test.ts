@@ -70,15 +70,15 @@ async function differences(
     .map(({ subject, found }) => [subject.replace(name, ""), found] as const);
 }
 
-describe("lockboxes of a deployment", () => {
-  it("are found as they were recorded, whatever their limits are since", async () => {
+describe("Deployment verification: lockboxes", () => {
+  it("reports no difference for a recorded lockbox, even after its inbound limit changes", async () => {
     const { deployment, lockbox, recorded } = await loadFixture(locking);
     expect(await differences(deployment, recorded)).to.deep.equal([]);
     await lockbox.setInboundLimit(REMOTE_CHAIN, { capacity: 1n, window: 60n });
     expect(await differences(deployment, recorded)).to.deep.equal([]);
   });
 
-  it("are found with less than they have locked, and paused", async () => {
+  it("reports a lockbox that is paused or holds fewer tokens than it has locked", async () => {
     const { deployment, token, lockbox, recorded } = await loadFixture(locking);
     await token.burn(lockbox, 1n);
     await lockbox.pause();
@@ -88,7 +88,7 @@ describe("lockboxes of a deployment", () => {
     ]);
   });
 
-  it("are found with another token or counterpart than recorded, and missing", async () => {
+  it("reports a lockbox whose token or counterpart differs from the deployment file, or that has no code", async () => {
     const { deployment, lockbox, recorded } = await loadFixture(locking);
     const [token, gateway, roles, [link]] = recorded.args;
     if (link === undefined) throw new Error("no link");
@@ -105,7 +105,7 @@ describe("lockboxes of a deployment", () => {
     expect(gone.map(([subject]) => subject)).to.deep.equal(["code", "address", "code as recorded"]);
   });
 
-  it("are published with the deployment's contracts", async () => {
+  it("includes lockboxes among the contracts whose sources are published to the block explorer", async () => {
     const { deployment, recorded } = await loadFixture(locking);
     const deploymentFile: DeploymentFile = { ...deployment.deploymentFile, lockboxes: [recorded] };
     const { address, args } = recorded;

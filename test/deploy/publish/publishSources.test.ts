@@ -37,7 +37,7 @@ interface SolcOutput {
   readonly contracts: Record<string, Record<string, { evm: { deployedBytecode: { object: string } } }>>;
 }
 
-describe("sources for an explorer", () => {
+describe("publishSources: source verification on a block explorer", () => {
   let stub: ExplorerStub;
   afterEach(() => stub.stop());
 
@@ -73,7 +73,7 @@ describe("sources for an explorer", () => {
     });
   }
 
-  it("hands in every contract once: name, exact compiler, settings, sources, constructor arguments, chain", async () => {
+  it("submits each contract once with its name, compiler version, compiler input, constructor arguments and chain ID", async () => {
     const deployment = await loadFixture(deployHome);
     await start();
     const all = Object.entries(deployment.deploymentFile.contracts) as [ContractName, ContractDeployment][];
@@ -100,7 +100,7 @@ describe("sources for an explorer", () => {
     expect(handedIn).to.have.lengthOf(contracts.length);
   });
 
-  it("hands in what compiles to the code of the chain, with metadata and without", async () => {
+  it("submits sources that compile to the deployed bytecode, for contracts with and without a metadata hash", async () => {
     const deployment = await loadFixture(deployHome);
     await start();
     const names: readonly ContractName[] = ["ContributorsVesting", "TicTacToe"];
@@ -116,7 +116,7 @@ describe("sources for an explorer", () => {
     }
   });
 
-  it("hands in nothing twice", async () => {
+  it("does not resubmit contracts that are already verified", async () => {
     const deployment = await loadFixture(deployBusiness);
     await start();
     await publish(deployment);
@@ -126,7 +126,7 @@ describe("sources for an explorer", () => {
     expect(stub.calls.slice(before).map(({ action }) => action)).to.deep.equal(again.map(() => "getsourcecode"));
   });
 
-  it("takes for fine what somebody else has handed in meanwhile", async () => {
+  it("reports a contract as already verified if someone else verifies it during the run", async () => {
     const deployment = await loadFixture(deployBusiness);
     const { address } = deployment.deploymentFile.contracts.Gateway as ContractDeployment;
     await start((call) => {
@@ -137,7 +137,7 @@ describe("sources for an explorer", () => {
     expect(published.map(({ outcome }) => outcome)).to.deep.equal(published.map(() => "already verified"));
   });
 
-  it("calls again where it was too fast, or the explorer does not see the contract yet", async () => {
+  it("retries if the explorer rate-limits the request or has not indexed the contract yet", async () => {
     const deployment = await loadFixture(deployBusiness);
     await start((call, count) => {
       if (call.action === "getsourcecode" && count < 3) {
@@ -150,7 +150,7 @@ describe("sources for an explorer", () => {
     expect(published.map(({ outcome }) => outcome)).to.deep.equal(published.map(() => "verified"));
   });
 
-  it("tells which contract failed and why, and that one is pending still, beside those that are verified", async () => {
+  it("reports failed and still pending contracts with their reasons, and verifies the others", async () => {
     const deployment = await loadFixture(deployBusiness);
     const { AccessManager, Gateway } = deployment.deploymentFile.contracts;
     await start(({ guid }) => {
@@ -168,7 +168,7 @@ describe("sources for an explorer", () => {
     expect(stub.calls.filter(({ guid }) => guid === `receipt-${AccessManager?.address}`)).to.have.lengthOf(3);
   });
 
-  it("does not hand in a build that is not the one of the chain", async () => {
+  it("does not submit a contract whose deployed bytecode differs from the local build", async () => {
     const deployment = await loadFixture(deployBusiness);
     const { contracts } = deployment.deploymentFile;
     const gateway = contracts.Gateway;
@@ -185,7 +185,7 @@ describe("sources for an explorer", () => {
     expect(stub.calls.filter(({ contractname }) => contractname?.endsWith(":Gateway"))).to.deep.equal([]);
   });
 
-  it("hands in the factory's tokens with the arguments of their creation, also where a contract made the call", async () => {
+  it("submits tokens created by QSCFactory with their constructor arguments, even if a contract called the factory", async () => {
     const { qscFactory, deploymentFile, gateway } = await loadFixture(withTokens);
     await start();
     const { created, missing } = await tokenCreations(qscFactory, deploymentFile, ethers.provider);
@@ -210,7 +210,7 @@ describe("sources for an explorer", () => {
     }
   });
 
-  it("does not hand in a token whose arguments are not in its transaction, and names that", async () => {
+  it("fails a token whose constructor arguments are not in its creation transaction, and reports the transaction hash", async () => {
     const { qscFactory, deploymentFile } = await loadFixture(withTokens);
     await start();
     const [first] = (await tokenCreations(qscFactory, deploymentFile, ethers.provider)).created;
@@ -221,7 +221,7 @@ describe("sources for an explorer", () => {
     expect(stub.sources.size).to.equal(0);
   });
 
-  it("stops at the first contract where no explorer answers", async () => {
+  it("throws an error that names ETHERSCAN_API_URL if the explorer is unreachable", async () => {
     const deployment = await loadFixture(deployBusiness);
     await start();
     await stub.stop();
@@ -229,7 +229,7 @@ describe("sources for an explorer", () => {
     expect(error).to.be.instanceOf(DeploymentError).and.have.property("key", "ETHERSCAN_API_URL");
   });
 
-  it("stops at a key that the explorer refuses, and at another chain than the key's owner meant", async () => {
+  it("stops at once if the explorer rejects the API key, and fails every contract if the chain ID is wrong", async () => {
     const deployment = await loadFixture(deployBusiness);
     await start();
     const error = await rejection(publish(deployment, { apiKey: "another" }));

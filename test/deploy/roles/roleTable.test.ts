@@ -41,8 +41,8 @@ async function administer({ accessManager }: Deployment, data: string): Promise<
   await manager.execute(target, data);
 }
 
-describe("role table", () => {
-  it("names each function of roles.ts once for each holder, with its delay, and nobody else after a deployment", async () => {
+describe("readRoleTable", () => {
+  it("lists each restricted function once per role member with its delay, and finds no differences after a deployment", async () => {
     const deployment = await loadFixture(deployHome);
     const rows = await rowsOf(deployment);
     expect(rows.filter(({ verdict }) => verdict !== "same")).to.deep.equal([]);
@@ -65,7 +65,7 @@ describe("role table", () => {
     }
   });
 
-  it("shows only the functions that a business chain has", async () => {
+  it("lists only the functions that exist on a remote chain", async () => {
     const rows = await rowsOf(await loadFixture(deployBusiness));
     expect(rows.filter(({ verdict }) => verdict !== "same")).to.deep.equal([]);
     expect(rows.map(({ ability }) => ability))
@@ -73,14 +73,14 @@ describe("role table", () => {
       .and.not.include("Marketplace.setFee");
   });
 
-  it("shows that the deployer is still the admin before its hand-over", async () => {
+  it("flags the deployer as an extra admin before the handover", async () => {
     const deployment = await loadFixture(deployUnfinishedHome);
     const { deployer } = deployment.deploymentFile;
     const found = await differences(deployment);
     expect(found).to.include(`extra | ADMIN | AccessManager: roles, delays, members | ${deployer} deployer | at once`);
   });
 
-  it("marks a holder that nobody expects, for each function that it may call", async () => {
+  it("flags an unexpected role member once for each function that it can call", async () => {
     const deployment = await loadFixture(deployHome);
     const { user } = await parts();
     const account = await user.getAddress();
@@ -99,7 +99,7 @@ describe("role table", () => {
     );
   });
 
-  it("marks a role that the table does not have, once somebody holds it and it may call something", async () => {
+  it("flags an unknown role that has a member and is assigned to a function", async () => {
     const deployment = await loadFixture(deployHome);
     const { user } = await parts();
     const account = await user.getAddress();
@@ -116,7 +116,7 @@ describe("role table", () => {
     ]);
   });
 
-  it("marks a function that was opened to anyone", async () => {
+  it("flags a restricted function that was opened to anyone", async () => {
     const deployment = await loadFixture(deployHome);
     const { accessManager, gateway } = deployment;
     const selectors = [gateway.interface.getFunction("setFees").selector];
@@ -125,7 +125,7 @@ describe("role table", () => {
     expect(await differences(deployment)).to.include("extra | PUBLIC | Gateway.setFees | anyone | at once");
   });
 
-  it("marks another delay, and one that is to come", async () => {
+  it("flags a changed execution delay, both while the change is pending and after it takes effect", async () => {
     const deployment = await loadFixture(deployHome);
     const { accessManager } = deployment;
     const { multisig } = deployment.parameters;
@@ -144,7 +144,7 @@ describe("role table", () => {
     );
   });
 
-  it("marks a holder that is gone, also from what it may cancel", async () => {
+  it("flags a role member that renounced its role, including its right to cancel scheduled calls", async () => {
     const deployment = await loadFixture(deployHome);
     const { guardian } = await parts();
     const account = await guardian.getAddress();
@@ -156,7 +156,7 @@ describe("role table", () => {
     );
   });
 
-  it("sees a holder that nobody expects a million blocks later, whatever the endpoint answers for at once", async () => {
+  it("finds an unexpected role member a million blocks later, even if the RPC node limits the block range of log queries", async () => {
     const deployment = await loadFixture(deployHome);
     const { user } = await parts();
     const { accessManager, parameters, deploymentFile } = deployment;
@@ -174,7 +174,7 @@ describe("role table", () => {
     expect(table.rows.some((row) => row.account === account && row.verdict === "extra")).to.equal(true);
   });
 
-  it("says where the manager's logs are not served", async () => {
+  it("marks the table as incomplete if the RPC node does not serve the AccessManager's logs", async () => {
     const { parameters, deploymentFile } = await loadFixture(deployHome);
     const pruned = intercepting(ethers.provider, (method) => {
       if (method === "eth_getLogs") throw new Error("pruned");

@@ -3,8 +3,8 @@ import { interfaceOf, type ContractName } from "../../../deploy/contracts";
 import { ROLES } from "../../../deploy/roles/roles";
 import { testArtifacts } from "../../support/scenes/deployment";
 
-describe("PARAMETERS", () => {
-  it("names no receiver of money: the only address in its calls is a token's", async () => {
+describe("PARAMETERS role", () => {
+  it("cannot redirect funds, because setTokenAllowed is its only function that takes an address", async () => {
     const naming: string[] = [];
     const functions = ROLES.find(({ name }) => name === "PARAMETERS")?.functions ?? {};
     for (const [contract, names] of Object.entries(functions)) {

@@ -11,15 +11,15 @@ function suggesting(gasPrice: string, max?: string, tip?: string): Provider {
   return { getFeeData: () => Promise.resolve(data) } as unknown as Provider;
 }
 
-describe("what a transaction offers per gas", () => {
-  it("is what the endpoint suggests", async () => {
+describe("feesOf and noMoreThan: gas price of deployment transactions", () => {
+  it("uses the legacy or EIP-1559 fees that the RPC node suggests", async () => {
     expect(await feesOf(suggesting("3"), 97n)).to.deep.equal({ gasPrice: gwei("3") });
     const fees = await feesOf(suggesting("3", "9", "2"), 5_611n);
     expect(fees).to.deep.equal({ maxFeePerGas: gwei("9"), maxPriorityFeePerGas: gwei("2") });
     expect(priceOf(fees)).to.equal(gwei("9"));
   });
 
-  it("is the least that the chain takes where the endpoint suggests less", async () => {
+  it("raises the fees to the chain's minimum if the RPC node suggests less", async () => {
     expect(await feesOf(suggesting("0"), 56n)).to.deep.equal({ gasPrice: gwei("0.05") });
     expect(await feesOf(suggesting("0", "0.03", "0.01"), 97n)).to.deep.equal({
       maxFeePerGas: gwei("0.12"),
@@ -28,7 +28,7 @@ describe("what a transaction offers per gas", () => {
     expect(await feesOf(suggesting("0"), 5_611n)).to.deep.equal({ gasPrice: 0n });
   });
 
-  it("is no more than what was agreed to, and is refused where the chain asks for more", async () => {
+  it("caps the fees at the confirmed gas price, and throws if the chain requires more", async () => {
     const offer = (fees: Fees): Promise<Fees> => noMoreThan(gwei("5"), () => Promise.resolve(fees))();
     const one = { gasPrice: gwei("5") };
     const two = { maxFeePerGas: gwei("5"), maxPriorityFeePerGas: gwei("1") };
@@ -45,7 +45,7 @@ describe("what a transaction offers per gas", () => {
     }
   });
 
-  it("is what was chosen, and that is refused below what the chain takes", async () => {
+  it("uses an explicit GAS_PRICE, and rejects one below the chain's minimum", async () => {
     expect(await feesOf(suggesting("3"), 97n, gwei("0.1"))).to.deep.equal({ gasPrice: gwei("0.1") });
     const both = { maxFeePerGas: gwei("0.1"), maxPriorityFeePerGas: gwei("0.1") };
     expect(await feesOf(suggesting("3", "9", "2"), 97n, gwei("0.1"))).to.deep.equal(both);

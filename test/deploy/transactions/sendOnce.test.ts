@@ -13,7 +13,7 @@ import { errorOf } from "../../support/expectError";
 
 const call = { to: new Wallet(id("a payee of a repeated transaction")).address, data: "0x12" };
 
-describe("Sending a transaction from a task or a deployment", () => {
+describe("sendOnce: transaction retries in tasks and deployments", () => {
   let endpoint: Listening;
   let provider: JsonRpcProvider;
   let wallet: Wallet;
@@ -59,20 +59,20 @@ describe("Sending a transaction from a task or a deployment", () => {
     "txpool is full",
     "transaction underpriced",
   ]) {
-    it(`is repeated after "${message}"`, async () => {
+    it(`retries the broadcast after the node error "${message}"`, async () => {
       faults = [{ message }, { message }];
       expect(await counts(deploying(wallet))).to.deep.equal([3, 1]);
     });
   }
 
   for (const message of ["already known", "nonce too low", "request timed out"]) {
-    it(`happens once if it reached the pool, but the response was "${message}"`, async () => {
+    it(`does not resend a transaction that reached the pool even though the node responded with "${message}"`, async () => {
       faults = [{ message, isTaken: true }];
       expect(await counts(deploying(BalancedSigner.over(wallet, { pollMs: 0 })))).to.deep.equal([1, 1]);
     });
   }
 
-  it("happens once if the connection breaks before or after the node has received it", async () => {
+  it("sends the transaction exactly once if the connection breaks before or after the node receives it", async () => {
     let attempts = 0;
     const signer = Object.assign(wallet.connect(provider), {
       async sendTransaction(request: Parameters<Signer["sendTransaction"]>[0]): Promise<never> {
@@ -83,13 +83,13 @@ describe("Sending a transaction from a task or a deployment", () => {
     expect(await counts(deploying(signer))).to.deep.equal([1, 1]);
   });
 
-  it("does not mistake an earlier, identical transaction for its own", async () => {
+  it("throws nonceUsed if an identical transaction already used the nonce before the call", async () => {
     const { nonce } = await wallet.sendTransaction(call);
     const sending = sendOnce({ signer: wallet, provider, pollMs: 0 }, { ...call, nonce, gasLimit: 30_000 });
     expect((await errorOf(sending, TransactionRejected)).kind).to.equal("nonceUsed");
   });
 
-  it("ends at once if the price is below the node's minimum, and after a while if the pool stays full", async () => {
+  it("gives up at once if the gas price is below the node's minimum, and after 12 attempts if the pool stays full", async () => {
     for (const [message, attempts] of [
       ["transaction gas price below minimum: gas tip cap 1, minimum needed 2", 1],
       ["txpool is full", 12],
@@ -102,7 +102,7 @@ describe("Sending a transaction from a task or a deployment", () => {
     }
   });
 
-  it("ends the search for a known transaction if requests fail and new blocks never run out", async () => {
+  it('stops searching blocks for an "already known" transaction even if the node keeps returning new blocks', async () => {
     let requests = 0;
     const endless = intercepting(ethers.provider, (method) => {
       if (method !== "eth_getBlockByNumber") return undefined;
@@ -115,7 +115,7 @@ describe("Sending a transaction from a task or a deployment", () => {
     expect(requests).to.be.lessThan(10_000);
   });
 
-  it("tells the user of a task to pass --nonce, whatever error follows an attempt with an unknown outcome", async () => {
+  it("advises a task's user to pass --nonce if any error follows a broadcast that timed out", async () => {
     const session = { ...(await openSession(hre, { quiet: true })), signer: () => Promise.resolve(wallet) };
     for (const message of ["nein", "insufficient funds for gas * price + value"]) {
       faults = [{ message: "request timed out" }, { message }];
@@ -123,7 +123,7 @@ describe("Sending a transaction from a task or a deployment", () => {
     }
   });
 
-  it("is repeated by a task too, which then pays once", async () => {
+  it("retries a task's transaction too, and transfers its value only once", async () => {
     const session = { ...(await openSession(hre, { quiet: true })), signer: () => Promise.resolve(wallet) };
     faults = [{ message: "txpool is full" }, { message: "already known", isTaken: true }];
     expect(await counts(() => submit(session, "Pay", { ...call, value: 5n }))).to.deep.equal([2, 1]);

@@ -19,8 +19,8 @@ function rejecting(error: unknown): Signer {
 
 const poolError = (message: string): Error => Object.assign(new Error(message), { code: -32_000 });
 
-describe("a transaction of a deployment", () => {
-  it("offers what was decided, and is mined when it returns", async () => {
+describe("sendAndWait: deployment transactions", () => {
+  it("uses the configured gas price and returns the receipt once the transaction is mined", async () => {
     const [signer] = await ethers.getSigners();
     const gasPrice = 5_000_000_000n;
     const sending = { ...(await sendingAs(signer as Signer)), fees: () => Promise.resolve({ gasPrice }) };
@@ -29,7 +29,7 @@ describe("a transaction of a deployment", () => {
     expect(receipt.gasPrice).to.equal(gasPrice);
   });
 
-  it("is refused with what to do where the node refuses it", async () => {
+  it("suggests a fix if the node rejects the transaction for a low gas price, a nonce conflict or insufficient funds", async () => {
     const underpriced = {
       code: -32_000,
       message: "transaction gas price below minimum: gas tip cap 1, minimum needed 2",
@@ -54,13 +54,13 @@ describe("a transaction of a deployment", () => {
     );
   });
 
-  it("leaves any other error as it is", async () => {
+  it("rethrows an unrecognized error unchanged", async () => {
     const error = new Error("the line is dead");
     const caught = await sendAndWait(await sendingAs(rejecting(error)), "a step", call).catch((e: unknown) => e);
     expect(caught).to.equal(error);
   });
 
-  it("waits for what is sent already and not mined", async () => {
+  it("waits in awaitPending until the deployer's pending transactions are mined", async () => {
     const [funder] = await ethers.getSigners();
     const wallet = new Wallet(id("an interrupted deployer"), ethers.provider);
     await funder?.sendTransaction({ to: wallet.address, value: parseEther("1") });

@@ -81,8 +81,8 @@ async function asMultisig(deployment: Deployment, target: string, data: string):
   return (await manager.execute(target, data)).wait();
 }
 
-describe("verifyState", () => {
-  it("passes on a deployment without optional applications, and reports one that the parameters add", async () => {
+describe("verifyState: comparing deployed contracts with the deployment parameters", () => {
+  it("passes without optional applications, and reports an application that is configured but not deployed", async () => {
     const { bare: deployment } = await loadFixture(deployChains);
     expect(Object.keys(CORE_CONTRACTS)).to.include.members(Object.keys(deployment.deploymentFile.contracts));
     expect(await differences(deployment)).to.deep.equal([]);
@@ -96,7 +96,7 @@ describe("verifyState", () => {
     expect(await differences(home)).to.deep.equal([]);
   });
 
-  it("finds a member that nobody expects", async () => {
+  it("reports an unexpected role member", async () => {
     const { anyChain: deployment } = await loadFixture(deployChains);
     const { user } = await parts();
     const account = await user.getAddress();
@@ -109,7 +109,7 @@ describe("verifyState", () => {
     ]);
   });
 
-  it("finds a sequencer that nobody expects", async () => {
+  it("reports a sequencer that is not in the parameters", async () => {
     const { core: deployment } = await loadFixture(deployChains);
     const { rollup } = deployment.parameters;
     if (rollup === undefined) throw new Error("no rollup");
@@ -119,7 +119,7 @@ describe("verifyState", () => {
     ]);
   });
 
-  it("finds a lost member", async () => {
+  it("reports a guardian that has renounced its role", async () => {
     const { anyChain: deployment } = await loadFixture(deployChains);
     const { guardian } = await parts();
     const account = await guardian.getAddress();
@@ -130,7 +130,7 @@ describe("verifyState", () => {
     ]);
   });
 
-  it("finds a function that was given to another role", async () => {
+  it("reports a restricted function that was assigned to another role", async () => {
     const { anyChain: deployment } = await loadFixture(deployChains);
     const { accessManager, gateway } = deployment;
     const selectors = [gateway.interface.getFunction("addLane").selector];
@@ -143,7 +143,7 @@ describe("verifyState", () => {
     ]);
   });
 
-  it("finds changed limits and a pause of a lane", async () => {
+  it("reports a lane that is paused or whose limits were changed", async () => {
     const { anyChain: deployment } = await loadFixture(deployChains);
     const { gateway } = deployment;
     const limits = { headerInterval: 2, maxGas: 5_000_000, maxBytes: 48_000 };
@@ -155,7 +155,7 @@ describe("verifyState", () => {
     expect(found.map(({ subject }) => subject)).to.have.members(["lane 56 limits", "lane 56 paused"]);
   });
 
-  it("finds a changed minimum gas of a lane", async () => {
+  it("reports a lane whose minimum gas was changed", async () => {
     const { anyChain: deployment } = await loadFixture(deployChains);
     const { gateway } = deployment;
     const data = gateway.interface.encodeFunctionData("setMinGas", [REMOTE_CHAIN, 1_000_000]);
@@ -165,7 +165,7 @@ describe("verifyState", () => {
     ]);
   });
 
-  it("finds changed fees of a lane", async () => {
+  it("reports a lane whose fees were changed", async () => {
     const { anyChain: deployment } = await loadFixture(deployChains);
     const { gateway } = deployment;
     const data = gateway.interface.encodeFunctionData("setFees", [REMOTE_CHAIN, { base: 1, perGas: 2, perByte: 3 }]);
@@ -181,7 +181,7 @@ describe("verifyState", () => {
     ]);
   });
 
-  it("takes a decision for the present value, and the file with the value before it or after it", async () => {
+  it("accepts a fee changed by an imported admin transaction if the parameters have either the old or the new value", async () => {
     const { core: deployment } = await loadFixture(deployChains);
     const { games, parameters, deploymentFile } = deployment;
     if (games === undefined || parameters.games === undefined) throw new Error("no games");
@@ -200,7 +200,7 @@ describe("verifyState", () => {
     expect(await differing(301n)).to.deep.equal(["Marketplace arguments"]);
   });
 
-  it("finds a lane that nobody expects, and one that is missing", async () => {
+  it("reports an unexpected lane and a missing lane", async () => {
     const { anyChain: deployment } = await loadFixture(deployChains);
     const unexpected = await differences(deployment, { parameters: { lanes: [] }, deploymentFile: { lanes: [] } });
     expect(unexpected).to.deep.equal([
@@ -213,7 +213,7 @@ describe("verifyState", () => {
     ]);
   });
 
-  it("finds other values than those of the parameters", async () => {
+  it("reports a minimum signer count and timelock delays that differ from the parameters", async () => {
     const { core: deployment } = await loadFixture(deployChains);
     const found = await differences(deployment, {
       parameters: { minSigners: 5n, delays: { ...deployment.parameters.delays, timelock: 30n } },
@@ -228,7 +228,7 @@ describe("verifyState", () => {
     ]);
   });
 
-  it("finds another vesting and another start than those of the parameters", async () => {
+  it("reports a vesting beneficiary and cliff that differ from the parameters", async () => {
     const { core: deployment } = await loadFixture(deployChains);
     const { token } = deployment.parameters;
     if (token === undefined) throw new Error("no COS");
@@ -242,7 +242,7 @@ describe("verifyState", () => {
     ]);
   });
 
-  it("finds a phase that was changed, and other terms of the release", async () => {
+  it("reports a changed issuance phase and a release start time that differs from the parameters", async () => {
     const { core: deployment } = await loadFixture(deployChains);
     const { token } = deployment;
     if (token === undefined || deployment.parameters.token === undefined) throw new Error("no COS");
@@ -260,7 +260,7 @@ describe("verifyState", () => {
     ]);
   });
 
-  it("finds the allowances of both vaults without logs, and accepts one up to its imported amount", async () => {
+  it("reports COS allowances of the ecosystem and airdrop vaults, unless an imported admin transaction covers the amount", async () => {
     const { core: deployment } = await loadFixture(deployChains);
     const { cos, airdrop, ecosystemVault, airdropVault } = deployment.token!;
     const { user } = await parts();
@@ -294,7 +294,7 @@ describe("verifyState", () => {
     expect(await amounts()).to.deep.equal(["70"]);
   });
 
-  it("finds another treasury, community and reward epoch of the bonds than those of the parameters", async () => {
+  it("reports Delegation treasury, community and reward settings that differ from the parameters", async () => {
     const { core: deployment } = await loadFixture(deployChains);
     const { delegation, guardian } = deployment.parameters;
     if (delegation === undefined) throw new Error("no bonds");
@@ -309,7 +309,7 @@ describe("verifyState", () => {
     ]);
   });
 
-  it("finds other prices and another floor of the nodes than those of the parameters", async () => {
+  it("reports NodeStaking prices and floor weight that differ from the parameters", async () => {
     const { core: deployment } = await loadFixture(deployChains);
     const { registry } = deployment.parameters;
     if (registry === undefined) throw new Error("no nodes");
@@ -323,7 +323,7 @@ describe("verifyState", () => {
     ]);
   });
 
-  it("finds another minimum, cooldown and other terms of the pledges than those of the parameters", async () => {
+  it("reports a COSStaking minimum, cooldown, reward cap and lock periods that differ from the parameters", async () => {
     const { core: deployment } = await loadFixture(deployChains);
     const changed = { pledges: { minimum: 1n, cooldownSeconds: 2n, termSeconds: [0n, 3n], maxYearlyBps: 4n } };
     const found = await differences(deployment, { parameters: changed });
@@ -336,7 +336,7 @@ describe("verifyState", () => {
     ]);
   });
 
-  it("finds another treasury, share and other tokens of the revenue than those of the parameters", async () => {
+  it("reports a RevenueSplitter treasury, node share and token list that differ from the parameters", async () => {
     const { core: deployment } = await loadFixture(deployChains);
     const changed = {
       revenue: { treasury: deployment.parameters.guardian, nodeShareBps: 1n, tokens: [deployment.parameters.guardian] },
@@ -350,7 +350,7 @@ describe("verifyState", () => {
     ]);
   });
 
-  it("finds another division of what games earn than that of the parameters", async () => {
+  it("reports a game revenue split and marketplace fee that differ from the parameters", async () => {
     const { core: deployment } = await loadFixture(deployChains);
     const { games } = deployment.parameters;
     if (games === undefined) throw new Error("no games");
@@ -364,7 +364,7 @@ describe("verifyState", () => {
     ]);
   });
 
-  it("finds another bond, other windows, prices and receivers of layer 2 than those of the parameters", async () => {
+  it("reports rollup settings, such as the bond, challenge period and deposit caps, that differ from the parameters", async () => {
     const { core: deployment } = await loadFixture(deployChains);
     const { rollup, guardian } = deployment.parameters;
     if (rollup === undefined) throw new Error("no rollup");
@@ -408,7 +408,7 @@ describe("verifyState", () => {
     expect(found.map(({ subject }) => subject)).to.deep.equal(["RollupVault deposits stopped"]);
   });
 
-  it("finds another first signer set than that of the parameters", async () => {
+  it("reports a genesis epoch that differs from the parameters", async () => {
     const { business: deployment } = await loadFixture(deployChains);
     const { genesis } = deployment.parameters;
     const found = await differences(deployment, { parameters: { genesis: { ...genesis, epoch: genesis.epoch + 1n } } });
@@ -417,7 +417,7 @@ describe("verifyState", () => {
     expect(found[0]?.found).to.contain(`"epoch":"${genesis.epoch}"`);
   });
 
-  it("finds an operator and a token of the revenue that the contracts know and the parameters do not", async () => {
+  it("reports a genesis operator or revenue token that was deployed but is not in the parameters", async () => {
     const { core: deployment } = await loadFixture(deployChains);
     const { registry, revenue } = deployment.parameters;
     if (registry === undefined || revenue === undefined) throw new Error("not the home chain");
@@ -431,7 +431,7 @@ describe("verifyState", () => {
     expect(found.map(({ subject }) => subject)).to.deep.equal(["RevenueSplitter arguments"]);
   });
 
-  it("finds contracts that the parameters do not lead to, and the other way round", async () => {
+  it("reports a deployed contract that the parameters do not call for, and a required contract that is missing", async () => {
     const { home, business } = await loadFixture(deployChains);
     const more = await codeOf(home, { parameters: business.parameters });
     expect(more.filter(({ subject }) => subject === "COSToken")).to.have.lengthOf(1);
@@ -439,7 +439,7 @@ describe("verifyState", () => {
     expect(fewer.find(({ subject }) => subject === "COSToken arguments")?.found).to.equal("no such contract");
   });
 
-  it("finds COS that was minted to somebody else", async () => {
+  it("reports that COS was minted to vaults other than those in the deployment file", async () => {
     const { core: deployment } = await loadFixture(deployChains);
     const { contracts } = deployment.deploymentFile;
     const { EcosystemVault, AirdropVault } = contracts;
@@ -454,7 +454,7 @@ describe("verifyState", () => {
     ]);
   });
 
-  it("finds code that changed since it was recorded", async () => {
+  it("reports a contract whose code hash differs from the deployment file", async () => {
     const { anyChain: deployment } = await loadFixture(deployChains);
     const { contracts } = deployment.deploymentFile;
     const { Gateway } = contracts;
@@ -464,7 +464,7 @@ describe("verifyState", () => {
     expect(found.map(({ subject }) => subject)).to.deep.equal(["Gateway code as recorded"]);
   });
 
-  it("compares every contract's code with that of this build", async () => {
+  it("reports any contract whose deployed bytecode differs from the local build by even one bit", async () => {
     const { home: deployment } = await loadFixture(deployChains);
     const names = Object.keys(deployment.deploymentFile.contracts) as ContractName[];
     const halves = [0, 1].map((half) => names.filter((_, index) => index % 2 === half));
@@ -494,7 +494,7 @@ describe("verifyState", () => {
     }
   });
 
-  it("says which contract was built from another commit, whether its code differs or not", async () => {
+  it("notes that a contract was built from another commit, whether or not its bytecode differs", async () => {
     const { core: deployment } = await loadFixture(deployChains);
     const { contracts } = deployment.deploymentFile;
     const { Gateway, QSCFactory } = contracts;
@@ -514,7 +514,7 @@ describe("verifyState", () => {
     expect(code?.found).to.match(/^other code .*abc; this is def/);
   });
 
-  it("finds an argument other than the one that the contract was created with", async () => {
+  it("reports a constructor argument in the deployment file that differs from the one used on chain", async () => {
     const { anyChain: deployment } = await loadFixture(deployChains);
     const { contracts } = deployment.deploymentFile;
     const { Gateway } = contracts;

@@ -15,7 +15,7 @@ interface RpcResponse {
 }
 
 /** Expected answers were recorded from a BSC node; only addresses, amounts and nonces are replaced. */
-describe("the local BSC endpoint", () => {
+describe("BscEndpoint: local RPC server that emulates BSC", () => {
   let node: InProcessNode;
   let endpoint: BscEndpoint;
   before(async () => {
@@ -46,7 +46,7 @@ describe("the local BSC endpoint", () => {
     ask("eth_sendRawTransaction", await sign(change));
   const balance = (): Promise<string> => node.rpc<string>("eth_getBalance", [payee, "latest"]);
 
-  it("takes what offers the least price, as one price or as a tip, and what comes too early", async () => {
+  it("accepts the minimum gas price as a legacy price or a tip, and queues a transaction with a future nonce", async () => {
     expect(await send()).to.have.property("result");
     const tip = { gasPrice: null, type: 2, maxFeePerGas: fee, maxPriorityFeePerGas: minPrice };
     expect(await send({ nonce: 2, ...tip })).to.have.property("result");
@@ -57,7 +57,7 @@ describe("the local BSC endpoint", () => {
     expect(await balance()).to.equal("0x3");
   });
 
-  it("refuses a price and a tip below the least", async () => {
+  it("rejects a gas price or tip below the minimum", async () => {
     const low = rejection("transaction gas price below minimum: gas tip cap 50000000, minimum needed 100000000");
     expect(await send({ gasPrice: 50_000_000n })).to.deep.equal(low);
     const tip = { gasPrice: null, type: 2, maxFeePerGas: fee, maxPriorityFeePerGas: 50_000_000n };
@@ -65,7 +65,7 @@ describe("the local BSC endpoint", () => {
     expect(endpoint.rejected).to.have.lengthOf(2);
   });
 
-  it("replaces a transaction by one that offers a tenth more, and by no other", async () => {
+  it("replaces a pending transaction only if the new one pays at least 10% more", async () => {
     await send();
     expect(await send()).to.deep.equal(rejection("already known"));
     const underpriced = rejection("replacement transaction underpriced");
@@ -75,7 +75,7 @@ describe("the local BSC endpoint", () => {
     expect(await balance()).to.equal("0x2");
   });
 
-  it("refuses a used nonce, too much gas, too many bytes, too little money and other chains", async () => {
+  it("rejects a used nonce, an excessive gas limit, oversized data, insufficient funds and a wrong chain ID", async () => {
     await send();
     await mine();
     const costly = { nonce: 1, value: parseEther("2") };
@@ -102,14 +102,14 @@ describe("the local BSC endpoint", () => {
     ]);
   });
 
-  it("asks for the least price, and has no base fee", async () => {
+  it("suggests the minimum gas price and reports a base fee of zero", async () => {
     const price = toQuantity(minPrice);
     expect(await ask("eth_gasPrice")).to.have.property("result", price);
     expect(await ask("eth_maxPriorityFeePerGas")).to.have.property("result", price);
     expect((await ask("eth_getBlockByNumber", "latest", false)).result).to.have.property("baseFeePerGas", "0x0");
   });
 
-  it("forgets states after 128 blocks, and has no logs of blocks to come", async () => {
+  it("rejects state queries older than 128 blocks, and log queries with a future or reversed block range", async () => {
     await mine(130);
     expect(await ask("parlia_getFinalizedNumber")).to.have.property("result", 128);
     const { result } = await ask("eth_getBlockByNumber", "0x1", false);
@@ -128,7 +128,7 @@ describe("the local BSC endpoint", () => {
     expect(await logs(2, 1)).to.deep.equal(rejection("invalid block range params"));
   });
 
-  it("knows no methods of development nodes, and signs for nobody", async () => {
+  it("rejects development methods such as evm_mine, and eth_sendTransaction", async () => {
     const unknown = (method: string): object =>
       rejection(`the method ${method} does not exist/is not available`, -32_601);
     expect(await ask("eth_unknown")).to.deep.equal(unknown("eth_unknown"));
@@ -139,7 +139,7 @@ describe("the local BSC endpoint", () => {
     expect(await ask("eth_sendTransaction", { from, to: payee })).to.deep.equal(rejection("unknown account"));
   });
 
-  it("obeys, signs and serves no logs where it is told to", async () => {
+  it("can be configured to allow development methods and eth_sendTransaction, and to reject eth_getLogs", async () => {
     const other = await BscEndpoint.before(node.client, { ...BSC_TESTNET_RULES, obeys: true, servesLogs: false });
     try {
       const asked = async (method: string, params: readonly unknown[]): Promise<RpcResponse> => {
@@ -156,7 +156,7 @@ describe("the local BSC endpoint", () => {
     }
   });
 
-  it("answers several calls in one request", async () => {
+  it("responds to each call in a JSON-RPC batch request", async () => {
     await mine(3);
     const calls = ["eth_chainId", "eth_unknown", "eth_blockNumber"];
     const responses = await post<readonly RpcResponse[]>(

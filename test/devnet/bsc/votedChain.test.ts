@@ -18,7 +18,7 @@ import { scaled } from "../../support/operationCount";
 const LOGS = "0x600a600c600039600a6000f34360005560006000a000";
 const KEY = "0xac0974bec39a17e36ba4a6b4d238ff944bacb478cbed5efcae784d7bf4f2ff80";
 
-describe("headers of the local BSC endpoint", () => {
+describe("BscEndpoint: emulated block headers and finality votes", () => {
   let node: InProcessNode;
   let endpoint: BscEndpoint;
   let client: NodeClient;
@@ -62,7 +62,7 @@ describe("headers of the local BSC endpoint", () => {
     }
   }
 
-  it("carry votes that make each block final two blocks later, over many epochs mined at once", async () => {
+  it("adds votes that finalize each block two blocks later, even if many epochs are mined at once", async () => {
     const latest = scaled(143, 1_003);
     await mine(latest);
     await expectProven(0, 70);
@@ -75,7 +75,7 @@ describe("headers of the local BSC endpoint", () => {
     expect(await ask("parlia_getFinalizedNumber")).to.equal(latest - 2);
   });
 
-  it("carry the votes for some blocks up to three headers late, with the source that BSC demands", async () => {
+  it("includes some blocks' votes up to three headers late, with the source block that BSC requires", async () => {
     await stop();
     await start(BSC_TESTNET_RULES);
     const after = async (blocks: number): Promise<string> => {
@@ -96,7 +96,7 @@ describe("headers of the local BSC endpoint", () => {
     expect(seen.slice(6)).to.deep.equal(["none, 38", "39→40, 39", "40→42, 42", "42→43, 43", "59→60, 60"]);
   });
 
-  it("announce another set in the next epoch's header, which votes as late as on BSC", async () => {
+  it("announces a new validator set in the next epoch header, and lets it vote after the same delay as on BSC", async () => {
     await mine(25);
     await commandValidators(node, { first: 1, count: 3 });
     await mine(45);
@@ -108,7 +108,7 @@ describe("headers of the local BSC endpoint", () => {
     expect(codeOf(() => old.finalBy(first))).to.equal("SET_UNKNOWN");
   });
 
-  it("carry fewer votes while one validator is silent, and none while two of four are", async () => {
+  it("keeps finalizing blocks with one of four validators offline, and stops while two are offline", async () => {
     await mine(5);
     await commandValidators(node, { offline: 1 });
     await mine(5);
@@ -128,7 +128,7 @@ describe("headers of the local BSC endpoint", () => {
     expect(finality.finalBy(await header(18)).number).to.equal(16);
   });
 
-  it("stay consistent when the node undoes blocks, and are the same at a second endpoint", async () => {
+  it("keeps headers consistent after evm_revert, and serves the same headers from a second instance", async () => {
     await mine(25);
     await commandValidators(node, { first: 2, count: 5, offline: 1 });
     await mine(2);
@@ -151,7 +151,7 @@ describe("headers of the local BSC endpoint", () => {
     }
   });
 
-  it("have milliseconds, which grow within a second", async () => {
+  it("gives blocks within the same second increasing millisecond timestamps", async () => {
     await mine(1);
     await node.rpc("evm_setNextBlockTimestamp", [Number((await header("latest")).timestamp) + 5]);
     await mine(1);
@@ -164,7 +164,7 @@ describe("headers of the local BSC endpoint", () => {
     expect(Number(second.milliTimestamp)).to.equal(1_000 * Number(second.timestamp) + 450);
   });
 
-  it("are named by their hashes in every parameter and answer", async () => {
+  it("uses the emulated block hashes in RPC parameters, receipts, logs and filters", async () => {
     const provider = new JsonRpcProvider(endpoint.url, 97, { staticNetwork: true, batchMaxCount: 1, cacheTimeout: -1 });
     try {
       const wallet = new Wallet(KEY, provider);

@@ -7,7 +7,7 @@ import { temporaryFolder } from "../../support/temporaryFolder";
 describe("findAnvil", () => {
   const name = anvilPackage(process.platform, process.arch);
 
-  it("returns the program in this platform's package, unless FORBID_ANVIL is set", () => {
+  it("returns the anvil binary from this platform's package, and throws if FORBID_ANVIL is set", () => {
     const packages = temporaryFolder("packages-");
     const program = join(packages, name, "bin", process.platform === "win32" ? "anvil.exe" : "anvil");
     mkdirSync(dirname(program), { recursive: true });

@@ -23,7 +23,7 @@ class InterruptedProvider extends LocalProvider {
   }
 }
 
-describe("provider of the local network", () => {
+describe("LocalProvider", () => {
   let node: LocalNode;
   let provider: LocalProvider;
 
@@ -37,7 +37,7 @@ describe("provider of the local network", () => {
     await node?.stop();
   });
 
-  it("makes a block for each transaction, until it is told to leave that to the clock", async () => {
+  it("mines a block for each transaction until minesAtOnce is turned off", async () => {
     const wallet = new Wallet(KEY, provider);
     const receiptOfNext = async (): Promise<TransactionReceipt | null> => {
       const { hash } = await wallet.sendTransaction({ to: wallet.address });
@@ -81,7 +81,7 @@ describe("provider of the local network", () => {
     });
   }
 
-  it("repeats a read whose connection was closed, and no transaction that the node signs", async () => {
+  it("retries a read after its connection closes, but does not retry eth_sendTransaction", async () => {
     const asked: string[] = [];
     const server = createServer(async (request, reply) => {
       const { id, method } = (await json(request)) as { readonly id: number; readonly method: string };
@@ -104,7 +104,7 @@ describe("provider of the local network", () => {
     }
   });
 
-  it("has a node that survives empty blocks on request, before and after a timed one with a transaction", async () => {
+  it("keeps the Hardhat node working if evm_mine calls alternate with interval-mined blocks that have transactions", async () => {
     const timed = await startHardhatNode({ chainId: 31_337, blockTime: 0.5 });
     try {
       const [from] = await timed.rpc<string[]>("eth_accounts");
@@ -122,7 +122,7 @@ describe("provider of the local network", () => {
     }
   });
 
-  it("goes on waiting for a transaction after the node has not answered", async () => {
+  it("keeps waiting for a transaction receipt after a request to the node fails", async () => {
     const interrupted = new InterruptedProvider(node);
     const wallet = new Wallet(KEY, interrupted);
     const { hash } = await wallet.sendTransaction({ to: wallet.address });

@@ -5,14 +5,14 @@ import { expect } from "chai";
 import { freePort, startHardhatNode } from "../../../devnet/nodes/nodes";
 import { accountOf } from "../../support/localAccounts";
 
-describe("A free port", () => {
-  it("is never given twice, although nothing listens on it yet", async () => {
+describe("freePort", () => {
+  it("never returns the same port twice, even if nothing listens on it yet", async () => {
     const ports = new Set<number>();
     for (let count = 0; count < 500; count++) ports.add(await freePort());
     expect(ports.size).to.equal(500);
   });
 
-  it("is not one that another program has at any address of localhost", async () => {
+  it("skips a port that another program uses on the IPv4 or IPv6 loopback address", async () => {
     const own = Object.values(networkInterfaces()).flatMap((addresses) => addresses ?? []);
     for (const host of ["127.0.0.1", "::1"].filter((each) => own.some(({ address }) => address === each))) {
       const other = createServer().listen(0, host);
@@ -25,8 +25,8 @@ describe("A free port", () => {
   });
 });
 
-describe("Hardhat's node", () => {
-  it("has the accounts of the test mnemonic, and takes additional network settings", async () => {
+describe("startHardhatNode", () => {
+  it("starts a node with the test mnemonic's accounts and the given network settings", async () => {
     const node = await startHardhatNode({ chainId: 97, baseFee: 7, network: { blockGasLimit: 0x1000000 } });
     try {
       const expected = Array.from({ length: 20 }, (_, index) => accountOf(index).address.toLowerCase());

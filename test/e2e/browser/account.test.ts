@@ -14,7 +14,7 @@ const prfAt = (moment: "Attestation" | "Assertion", prf: object): string => `{
   };
 }`;
 
-describe("An account", () => {
+describe("Web app: account creation and sign-in", () => {
   let browser: Browser;
   let origin: string;
   const people: Person[] = [];
@@ -37,7 +37,7 @@ describe("An account", () => {
     return person;
   }
 
-  it("is found by its passkey after the browser has forgotten everything, and no second one is made", async () => {
+  it("restores the account from its passkey after browser storage is cleared, without creating a second passkey", async () => {
     const { page, passkeys } = await someone("prf");
     await button(page, "Create account").waitFor();
     await audit(page, "sign-in-phone");
@@ -60,7 +60,7 @@ describe("An account", () => {
     expect([only?.slice(0, 13), others]).to.deep.equal([`Player ${account.slice(0, 6)}`, []]);
   });
 
-  it("is not created in a browser that blocks site data, where the pages still load", async () => {
+  it("does not create an account if the browser blocks site data, but still loads other pages", async () => {
     const deny = `for (const name of ["localStorage", "sessionStorage", "indexedDB"])
       Object.defineProperty(window, name, { get() { throw new DOMException("denied", "SecurityError"); } })`;
     const { page, passkeys } = await someone("prf", deny);
@@ -71,7 +71,7 @@ describe("An account", () => {
     await page.getByLabel("COS to stake").waitFor();
   });
 
-  it("has a passkey that shows its PRF only when it is used", async () => {
+  it("creates a passkey account even if the passkey reports its PRF extension only on use, not on creation", async () => {
     const { page } = await someone("prf", prfAt("Attestation", {}));
     await button(page, "Create account").click();
     await page.getByRole("link", { name: /^Your account/ }).click();
@@ -83,7 +83,7 @@ describe("An account", () => {
     ["whose passkeys give no key", "plain", ""],
     ["whose passkeys give a key only when they are made", "prf", prfAt("Assertion", {})],
   ] as const) {
-    it(`is twelve words on paper on a device ${device} [WEBAPP-2]`, async () => {
+    it(`falls back to a recovery phrase on a device ${device} [WEBAPP-2]`, async () => {
       const { page } = await someone(passkeys, script);
       await button(page, "Create account").click();
       const words = await writeWordsDown(page);
@@ -91,7 +91,7 @@ describe("An account", () => {
     });
   }
 
-  it("keeps its words until the visitor says that they are on paper", async () => {
+  it("signs out of a recovery phrase account only after the user confirms having a backup", async () => {
     const { page } = await someone("none");
     await button(page, "Create account").click();
     await writeWordsDown(page);
@@ -106,7 +106,7 @@ describe("An account", () => {
     }
   });
 
-  it("is offered another way if the page's policy blocks a wallet's inline script", async () => {
+  it("explains an alternative if the content security policy blocks a wallet's injected script", async () => {
     const inject = `addEventListener("DOMContentLoaded", () =>
       document.head.append(Object.assign(document.createElement("script"), { text: "window.ethereum = {}" })))`;
     const { page, context } = await someone("prf", inject);
@@ -117,7 +117,7 @@ describe("An account", () => {
     await context.close();
   });
 
-  it("does not exist until two of its words were typed back, which are never translated [WEBAPP-2]", async () => {
+  it("creates no account until the user retypes two words of the recovery phrase, which is excluded from browser translation [WEBAPP-2]", async () => {
     const { page, decline } = await someone("prf");
     await decline(true);
     await button(page, "Create account").click();
@@ -134,7 +134,7 @@ describe("An account", () => {
     expect(await page.evaluate("localStorage.length")).to.equal(0);
   });
 
-  it("is the first tab's if two tabs begin, and its words open it in another browser [WEBAPP-2]", async () => {
+  it("creates one account if two tabs start signing up, and restores it from its recovery phrase in another browser [WEBAPP-2]", async () => {
     const { page, context } = await someone("none");
     await button(page, "Create account").click();
     const tab = await context.newPage();
@@ -157,7 +157,7 @@ describe("An account", () => {
     expect(await accountOf(other.page)).to.equal(await accountOf(page));
   });
 
-  it("gets no passkey for a domain that the page is not under, and says why", async () => {
+  it("shows an error instead of creating a passkey if passkeys are configured for a different domain", async () => {
     const person = await newPerson(browser, origin);
     people.push(person);
     const { page } = person;

@@ -23,7 +23,7 @@ const WATCH_BID_BUTTON = `{
 const OVERFLOW =
   "[document.documentElement.scrollWidth - innerWidth, document.documentElement.scrollHeight - innerHeight]";
 
-describe("The sample boards on a small phone", () => {
+describe("Web app: sample game boards on a small phone", () => {
   let browser: Browser;
   let person: Person;
   let page: Page;
@@ -46,7 +46,7 @@ describe("The sample boards on a small phone", () => {
     await audit(page, name);
   }
 
-  it("teach Heist by keyboard, obey the mute switch, and end in a card with a replay", async () => {
+  it("plays Heist by keyboard with a first-game hint, honors the mute button, and shows the result with a replay", async () => {
     await page.goto("/play/heist?bot");
     await boardOf(page).locator(".hint").waitFor();
     await expectUsable("heist-phone");
@@ -86,7 +86,7 @@ describe("The sample boards on a small phone", () => {
     expect(await boardOf(page).locator(".hint").count()).to.equal(0);
   });
 
-  it("fit Liar's Dice with its controls, in the theme that the player chose", async () => {
+  it("fits Liar's Dice and its controls on the screen, and applies the player's dark theme", async () => {
     await page.emulateMedia({ colorScheme: null });
     await page.evaluate('localStorage.theme = "dark"');
     await page.addInitScript(WATCH_BID_BUTTON);
@@ -99,7 +99,7 @@ describe("The sample boards on a small phone", () => {
     expect(await inBoard("matchMedia('(prefers-color-scheme: dark)').matches")).to.equal(true);
   });
 
-  it("draw no marks on an empty tic-tac-toe board", async () => {
+  it("draws no marks on an empty tic-tac-toe board", async () => {
     await page.goto("/play/tic-tac-toe?bot");
     await boardOf(page)
       .getByRole("button", { name: /empty$/, disabled: false })

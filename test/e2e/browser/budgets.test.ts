@@ -27,7 +27,7 @@ const PAGES = [
   ["/wallet/cash-out", "form .primary", 140],
 ] as const;
 
-describe("The budgets of a phone that is signed in", () => {
+describe("Web app: performance budgets on a signed-in phone", () => {
   let browser: Browser;
   let person: Person;
 
@@ -42,7 +42,7 @@ describe("The budgets of a phone that is signed in", () => {
   after(() => person.leave().finally(() => browser.close()));
 
   for (const language of ["en", "zh-Hans"]) {
-    it(`hold for script, layout and the main action, in the language ${language}`, async () => {
+    it(`keeps script size and layout shift within limits, and each page's main button on screen, in the language ${language}`, async () => {
       const { page } = person;
       await page.evaluate(`localStorage.language = "${language}"`);
       await page.goto("/", { waitUntil: "networkidle" });
@@ -74,7 +74,7 @@ describe("The budgets of a phone that is signed in", () => {
     });
   }
 
-  it("hold for an idle minute: 10 requests and 20 kB on each page, with a waiting player among them", async () => {
+  it("makes at most 10 requests and transfers at most 20 kB per page during an idle minute", async () => {
     const { page: table, context } = person;
     const address = await accountOf(table);
     await invite(table, "tic-tac-toe");

@@ -28,7 +28,7 @@ const WITH_ITEMS = `
 const ITEM = { number: 1, name: "Shovel", line: "Five stones.", picture: "picture.png", price: "0.05", stock: 3 };
 const TREASURY = Wallet.createRandom().address;
 
-describe("A game that is made with the packed SDK", () => {
+describe("SDK package: a new game from creation to payout", () => {
   let browser: Browser;
   let folder = "";
   let site = "";
@@ -57,7 +57,7 @@ describe("A game that is made with the packed SDK", () => {
     await browser.close();
   });
 
-  it("is shown with all seats side by side, which reload when its rules or its board change", async () => {
+  it("previews all seats side by side with the dev command, and reloads them when the rules or manifest change", async () => {
     const page = await browser.newPage();
     // Each edit waits for the compiler.
     page.setDefaultTimeout(SLOW.timeout);
@@ -82,7 +82,7 @@ describe("A game that is made with the packed SDK", () => {
     await page.close();
   });
 
-  it("is published with its shop, and once only if that is repeated", async () => {
+  it("publishes the game and its shop items, and creates no duplicates if the commands are repeated", async () => {
     for (let count = 0; count < 2; count++) {
       const published = await start("publish", "--site", site).said(/\/play\/(\d+)$/);
       id ||= published;
@@ -91,7 +91,7 @@ describe("A game that is made with the packed SDK", () => {
     }
   });
 
-  it("is played on the site by two browsers, with a bought item, while a second version is published", async () => {
+  it("lets two browsers finish a game with a purchased item while a second version of the game is published", async () => {
     const [{ page: ada }, { page: bob }] = people;
     await ada.goto(`/market/${id}`);
     await button(ada, "Sign in").click();
@@ -114,7 +114,7 @@ describe("A game that is made with the packed SDK", () => {
     await see(second, "You wagered 0.1 BNB and received 0.2 BNB.");
   });
 
-  it("keeps its link, items, shop and ratings in the second version", async () => {
+  it("keeps the game's link, items, shop and ratings after a second version is published", async () => {
     const [{ page: ada }, { page: bob }] = people;
     expect(await start("items", "--site", site).said(/^item 1: (\d+) offered/)).to.equal("2");
     await bob.goto(`/market/${secondId}`);
@@ -138,7 +138,7 @@ describe("A game that is made with the packed SDK", () => {
     expect(ratings.map(({ gameId, games }) => [gameId, games])).to.deep.equal([[Number(id), 2]]);
   });
 
-  it("shows its players, tables, sales and income, and starts to withdraw the income", async () => {
+  it("reports players, tables, sales and income with the earnings command, and starts a withdrawal of the income", async () => {
     const report = start("earnings", "--site", site);
     const figures: string[] = [];
     for (const label of [
@@ -156,7 +156,7 @@ describe("A game that is made with the packed SDK", () => {
     expect(await finish("earnings", "--to", TREASURY)).to.equal(0);
   });
 
-  it("is played by an engine at the bridge, which refuses pages, and gives a restarted engine its note", async () => {
+  it("lets a game engine play through the bridge command, rejects browser connections, and resumes after a reconnect", async () => {
     const [{ page: ada }, { page: bob }] = people;
     const bridge = start("bridge", secondId, "--site", site);
     await ada.goto(await bridge.said(/(http\S+grant\S+)/));
@@ -201,7 +201,7 @@ describe("A game that is made with the packed SDK", () => {
     again.socket.close();
   });
 
-  it("pays out all three kinds of income after the challenge period, and only once", async () => {
+  it("pays out shop sales, rake and royalties after the challenge period, and only once", async () => {
     const { provider } = (await playground()).network.home;
     const earned = parseEther("0.046250001") + parseEther("0.00748125") + parseEther("0.0025");
     const withdraw = async (): Promise<bigint> => {

@@ -10,7 +10,7 @@ import { SLOW, fillBridge, see, useWallet } from "./holder";
 import { newPerson, startBrowser, type Person } from "./person";
 import { playground } from "./playground";
 
-describe("The deposit form", () => {
+describe("Web app: deposit form", () => {
   let browser: Browser;
   let local: Playground;
   let person: Person;

@@ -36,7 +36,7 @@ async function write(page: Page, label: string, warning?: string): Promise<strin
   return page.url();
 }
 
-describe("Three firms", () => {
+describe("Web app: EAS attestations", () => {
   let browser: Browser, people: Person[];
   let farm: Page, mill: Page, shop: Page, buyer: Page;
   let millAddress = "";
@@ -53,7 +53,7 @@ describe("Three firms", () => {
     await Promise.all(people.map((person) => person.leave())).finally(() => browser.close());
   });
 
-  it("trace a lot, and a buyer checks a file and sees a fork", async () => {
+  it("traces a product lot across three firms, checks a document against its attestation, and shows a forked trace", async () => {
     const step = async (page: Page, text: string, next: string, warning?: string): Promise<string> => {
       await page.getByLabel("Step description").fill(text);
       await page.getByLabel("Next attester (name").fill(next);
@@ -89,7 +89,7 @@ describe("Three firms", () => {
     await audit(buyer, "fork-zh");
   });
 
-  it("share a credit record while its subject consents", async () => {
+  it("shows the subject's consent to share a credit attestation, and reports no consent after it is revoked", async () => {
     await farm.goto("/attestations/new");
     await farm.getByLabel("Attestation type").selectOption("credit");
     await farm.getByLabel("Subject (name").fill(shopAddress);
@@ -110,7 +110,7 @@ describe("Three firms", () => {
     await shows(mill, "found no consent");
   });
 
-  it("publish a notice, and find a certified writer's lot by its name", async () => {
+  it("publishes a notice, and finds a certified attester's product lot by its name", async () => {
     await farm.goto("/attestations/new");
     await farm.getByLabel("Attestation type").selectOption("notice");
     await farm.getByLabel("Notice title").fill("New prices");

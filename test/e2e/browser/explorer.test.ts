@@ -34,7 +34,7 @@ const SLOW_NETWORK = { offline: false, latency: 150, downloadThroughput: 200_000
 
 const mined = async <Receipt>(sent: Promise<{ wait(): Promise<Receipt> }>) => (await (await sent).wait())!;
 
-describe("The explorer", () => {
+describe("Web app: explorer", () => {
   let browser: Browser;
   let site: Playground;
   let home: LocalChain;
@@ -135,7 +135,7 @@ describe("The explorer", () => {
   afterEach(() => person.leave());
   after(() => browser.close());
 
-  it("opens on a slow phone with 42 kB of script, 170 kB in all, and 32 requests", async () => {
+  it("loads on a slow phone with at most 42 kB of script, 170 kB in total and 32 requests", async () => {
     const phone = await newPerson(browser, site.webApp.url, "phone");
     const session = await phone.context.newCDPSession(phone.page);
     await session.send("Emulation.setCPUThrottlingRate", { rate: 4 });
@@ -167,7 +167,7 @@ describe("The explorer", () => {
     await phone.leave();
   });
 
-  it("proves a message within its weight, remembers the validators, and finds a lie", async () => {
+  it("verifies a cross-chain message in the browser with at most 80 kB of script, and detects tampered indexer data", async () => {
     await page.goto(`/explorer/messages/${arrived}`);
     await see(page, "the deliverer earned");
     const { text, kB } = await prove("Verify");
@@ -185,7 +185,7 @@ describe("The explorer", () => {
     expect(kB).to.be.at.most(80);
   });
 
-  it("shows no other message or batch than its link names", async () => {
+  it('shows "not found" if the indexer returns a different message or batch than the URL specifies', async () => {
     for (const [kind, other] of [
       ["messages", arrived],
       ["batches", settled.block],
@@ -197,7 +197,7 @@ describe("The explorer", () => {
     }
   });
 
-  it("replays games of both layers on a board, and executes a batch again", async () => {
+  it("replays L1 and L2 games move by move, re-executes a batch in the browser, and detects tampered batch data", async () => {
     for (const id of [session, settled.args.sessionId]) {
       await page.goto(`/explorer/sessions/${id}`);
       const moves = Number(await page.getByRole("slider").inputValue());
@@ -226,7 +226,7 @@ describe("The explorer", () => {
   });
 
   for (const device of ["desktop", "phone"] as const) {
-    it(`shows each page to everybody on a ${device}, without jumps, and markup as text`, async () => {
+    it(`renders every page on a ${device} accessibly, without layout shifts or overflow, and with HTML in names escaped`, async () => {
       const visitor = await newPerson(browser, site.webApp.url, device);
       const webApp = {
         "": arrivedTitle(),
@@ -266,7 +266,7 @@ describe("The explorer", () => {
     });
   }
 
-  it("starts a proof by keyboard, at 200 % zoom with reduced motion", async () => {
+  it("starts a message verification by keyboard at 200% zoom with reduced motion", async () => {
     await page.emulateMedia({ reducedMotion: "reduce" });
     await page.setViewportSize({ width: 640, height: 450 });
     await page.goto(`/explorer/messages/${arrived}`);
@@ -278,7 +278,7 @@ describe("The explorer", () => {
     expect(await page.evaluate(() => document.documentElement.scrollWidth)).to.be.at.most(640);
   });
 
-  it("finds each kind of thing by keyboard, and says if it knows none", async () => {
+  it("searches by keyboard for messages, transactions, games, items and addresses, and reports if nothing is found", async () => {
     const [player] = settled.args.seats as [string];
     await page.goto("/explorer");
     await see(page, "Cross-chain messages");
@@ -309,7 +309,7 @@ describe("The explorer", () => {
     expect(await (await page.request.get("/openapi.json")).json()).to.have.property("openapi");
   });
 
-  it("suggests while one types, shows what is not posted yet as such, and lets one try the API", async () => {
+  it("suggests search results while typing, marks unposted rollup data, and runs requests from the API page", async () => {
     const [player] = settled.args.seats as [string];
     await page.goto("/explorer/api");
     await page.getByText("/api/chains", { exact: true }).click();
@@ -329,7 +329,7 @@ describe("The explorer", () => {
     await page.getByRole("heading", { name: "Not posted yet" }).waitFor();
   });
 
-  it("keeps the position for Back", async () => {
+  it("restores the scroll position when the user navigates back", async () => {
     await page.setViewportSize({ width: 1_280, height: 300 });
     await page.goto("/explorer");
     const last = page.locator("tbody tr:last-child a").first();
@@ -341,7 +341,7 @@ describe("The explorer", () => {
     await page.waitForFunction((wanted) => wanted > 300 && Math.abs(scrollY - wanted) < 50, position);
   });
 
-  it("keeps a filter in the URL, holds rows that are being read, and streams and exports them", async () => {
+  it('keeps a lane filter in the URL, adds new messages only after "Show newer" while scrolled down, and exports them as CSV', async () => {
     await page.goto("/explorer");
     await page.getByRole("link", { name: "Home → Remote", exact: true }).click();
     await page.reload();
@@ -366,7 +366,7 @@ describe("The explorer", () => {
     expect(readFileSync(await download.path(), "utf8")).to.contain(id);
   });
 
-  it("shows what it knew and how old that is while the index is overrun or gone, and goes on", async () => {
+  it("shows cached data with its age while the indexer is rate-limited or down, and recovers afterward", async () => {
     await page.goto("/explorer/tokens");
     await see(page, "locked on Home");
     await page.waitForTimeout(600);
@@ -381,7 +381,7 @@ describe("The explorer", () => {
     await page.getByText("The indexer is unavailable. Last updated").waitFor({ state: "hidden" });
   });
 
-  it("lets a person retry a message that failed", async () => {
+  it("lets a user retry a failed cross-chain message", async () => {
     const recipient = interoperableAddress(BigInt(remote.node.chainId), RECIPIENT);
     const { logs } = await mined(
       home.deployment.gateway.connect(home.account(ACCOUNTS.alice)).sendMessage(recipient, "0x", []),
@@ -399,7 +399,7 @@ describe("The explorer", () => {
     await status("retried");
   });
 
-  it("tells a person why a paused message waits, who tops it up, delivers it, earns its fee and reclaims it", async () => {
+  it("explains that a message waits on a paused lane, and lets a user top up its fee, deliver it and reclaim the tokens", async () => {
     const { gateway } = remote.deployment;
     const senders = await Promise.all(
       site.network.relayers.map(({ directory }) => keystoreAddress(join(directory, "sender.json"))),

@@ -6,8 +6,8 @@ import { act, button, link, see, useWallet } from "./holder";
 import { newPerson, startBrowser } from "./person";
 import { playground } from "./playground";
 
-describe("The page Files", () => {
-  it("leads to a pledge, then uploads, serves and drops a file", async () => {
+describe("Web app: file storage page", () => {
+  it("prompts the user to stake COS for storage, then uploads, downloads and removes a file", async () => {
     const browser = await startBrowser();
     const { webApp } = await playground();
     const { page, leave } = await newPerson(browser, webApp.url, "phone");

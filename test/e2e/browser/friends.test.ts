@@ -54,14 +54,14 @@ async function askTeam(creator: Page, friend: Page): Promise<void> {
   await button(friend, "Join poll").waitFor();
 }
 
-describe("A guest and the owner of a wallet", () => {
+describe("Web app: friends and chat", () => {
   let browser: Browser;
   before(async () => {
     [browser] = await Promise.all([startBrowser(), playground()]);
   });
   after(() => browser.close());
 
-  it("befriend each other by name, chat, play, share a private file, and ask their team", async () => {
+  it("lets two players become friends by name, chat, play a game, share a private file and poll their team", async () => {
     const {
       webApp: { url },
       seed,
@@ -118,7 +118,7 @@ describe("A guest and the owner of a wallet", () => {
     for (const person of people) await person.leave();
   });
 
-  it("load at most 40 kB more for a conversation than for a game", async () => {
+  it("loads at most 40 kB of extra script for a conversation compared with a game page", async () => {
     const { page, leave } = await newPerson(browser, (await playground()).webApp.url);
     await page.goto("/play/tic-tac-toe");
     // A game loads the code for accounts only when it is needed.

@@ -25,7 +25,7 @@ const NETWORK: ReadyNetwork = {
   exitFee: "0",
 };
 
-describe("A hostile sequencer, index or sponsor", () => {
+describe("Web app: a malicious sequencer, indexer or sponsor", () => {
   let browser: Browser;
   let page: Page;
   let upstream: FastifyInstance;
@@ -69,7 +69,7 @@ describe("A hostile sequencer, index or sponsor", () => {
   const served = (prefix: string, type: string, body: string): string =>
     `${prefix}/x?${new URLSearchParams({ type, body })}`;
 
-  it("cannot clear the storage or break the site by answering its polls, and is named", async () => {
+  it("cannot clear browser storage or break navigation with its responses, and causes an indexer warning", async () => {
     await page.goto("/");
     await page.getByRole("complementary", { name: "Indexer" }).waitFor();
     await page.getByRole("link", { name: "Wallet" }).click();
@@ -80,7 +80,7 @@ describe("A hostile sequencer, index or sponsor", () => {
     await page.getByRole("heading", { name: "Quick duels" }).waitFor();
   });
 
-  it("cannot run a page, a script or a service worker", async () => {
+  it("cannot run an HTML page, a script or a service worker on the site's origin", async () => {
     for (const prefix of ["/rollup", "/api", "/sponsor"]) {
       const script = served(prefix, "text/javascript", THEFT);
       for (const type of ["text/html", "application/json"]) {
@@ -96,7 +96,7 @@ describe("A hostile sequencer, index or sponsor", () => {
     }
   });
 
-  it("cannot choose the extension of a file that is saved", async () => {
+  it("cannot choose the file extension of a download", async () => {
     const link = JSON.stringify("/api/wallet.exe?type=text/csv&body=a");
     const [download] = await Promise.all([
       page.waitForEvent("download"),

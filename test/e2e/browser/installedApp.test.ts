@@ -73,7 +73,7 @@ async function deliver(page: Page, data: string): Promise<unknown> {
   })`);
 }
 
-describe("The installed app", () => {
+describe("Web app: installation and push notifications", () => {
   let browser: Browser;
   let local: Playground;
 
@@ -82,7 +82,7 @@ describe("The installed app", () => {
   });
   after(() => browser.close());
 
-  it("has its icons, shows a page when offline, and never serves a stored copy of the app", async () => {
+  it("serves icons of the declared sizes, shows an offline page, and never caches the app in the service worker", async () => {
     const person = await newPerson(browser, local.webApp.url, "phone");
     const { page, context } = person;
     await page.goto("/");
@@ -105,7 +105,7 @@ describe("The installed app", () => {
     await person.leave();
   });
 
-  it("replaces its service worker only after its pages are closed", async () => {
+  it("activates a new service worker only after all open pages are closed", async () => {
     const person = await newPerson(browser, local.webApp.url);
     const { page, context } = person;
     await page.goto("/help");
@@ -121,7 +121,7 @@ describe("The installed app", () => {
     await person.leave();
   });
 
-  it("calls a player back to an accepted invitation, and to their turn", async () => {
+  it("sends a push notification when a player's invitation is accepted and when it is the player's turn", async () => {
     const device = new PushDevice();
     const host = await newPerson(browser, local.webApp.url, "phone");
     const guest = await newPerson(browser, local.webApp.url);

@@ -10,7 +10,7 @@ import { SLOW, accountOf, button, confirm, link, region, see, useWallet } from "
 import { newPerson, startBrowser, type Person } from "./person";
 import { playground } from "./playground";
 
-describe("One login", () => {
+describe("Web app: single sign-on for third-party games", () => {
   let browser: Browser;
   let example: Awaited<ReturnType<typeof serveExample>>;
   let site: string | undefined;
@@ -32,7 +32,7 @@ describe("One login", () => {
     await page.getByRole("dialog").waitFor({ state: "hidden" });
   }
 
-  it("lets the same passkey play a game at a second origin, within a budget", async () => {
+  it("lets a player use the same passkey account in a game on another origin, with a limited wager budget", async () => {
     ada = await newPerson(browser, `${site}`, "phone");
     const { page } = ada;
     const other = await newPerson(browser, `${site}`);
@@ -75,7 +75,7 @@ describe("One login", () => {
     expect(await ada.passkeys()).to.have.length(1);
   });
 
-  it("binds Apple, logs in by it, and ends a login, the binding and the key", async () => {
+  it("links an Apple account and logs in with it, then logs out of the game, unlinks Apple and revokes the session key", async () => {
     const { page } = ada as Person;
     const atApple = async (): Promise<void> => {
       await page.getByLabel("Any name").fill("ada");
@@ -123,7 +123,7 @@ describe("One login", () => {
     }
   });
 
-  it("returns to a desktop game on any loopback port, but grants no key there", async () => {
+  it("redirects a desktop game's login to any loopback port, but refuses to authorize a session key there", async () => {
     const { page } = ada as Person;
     const client = await import("openid-client");
     const game = createServer((_request, response) => response.end("You can return to the game."));

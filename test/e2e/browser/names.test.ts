@@ -9,7 +9,7 @@ import { playground } from "./playground";
 
 const typeName = (page: Page, name: string): Promise<void> => page.getByLabel("Search for a name").fill(name);
 
-describe("Names", () => {
+describe("Web app: player names", () => {
   let browser: Browser;
   let guest: Person;
   let holder: Person;
@@ -23,7 +23,7 @@ describe("Names", () => {
   });
   after(() => Promise.all([guest.leave(), holder.leave()]).finally(() => browser.close()));
 
-  it("are free for a guest without coins", async () => {
+  it("lets a player without funds claim a free guest name", async () => {
     const { page } = guest;
     await page.goto("/market/names");
     await typeName(page, "\u0430da");
@@ -46,7 +46,7 @@ describe("Names", () => {
     expect(new URL(page.url()).pathname).to.equal("/@ada@guest");
   });
 
-  it("are bought across a reload", async () => {
+  it("completes a name purchase after the page is reloaded between its two steps", async () => {
     const { page } = holder;
     await page.goto("/market/names");
     await typeName(page, "grace");
@@ -63,7 +63,7 @@ describe("Names", () => {
     await audit(page, "names-own");
   });
 
-  it("are paid to, after a review of name and address", async () => {
+  it("sends BNB to a name after showing both the name and its address for review", async () => {
     const { page } = holder;
     const address = await accountOf(guest.page);
     await page.goto("/wallet/send");

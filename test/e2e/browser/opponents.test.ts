@@ -12,7 +12,7 @@ import { newPerson, pressAsPlayer, startBrowser, type Person } from "./person";
 import { playground } from "./playground";
 import { boardOf, bySeats, chooseTable, follow, invite, mark, playOut, turn } from "./table";
 
-describe("A player whose opponent is not there", () => {
+describe("Web app: invitations and bot opponents", () => {
   let browser: Browser;
   let local: Playground;
   let ada: Person;
@@ -26,7 +26,7 @@ describe("A player whose opponent is not there", () => {
 
   after(() => Promise.all([ada.leave(), bob.leave()]).finally(() => browser.close()));
 
-  it("accepts an invitation whose sender has left, risks nothing, and plays when the sender is called back [INVITE-2]", async () => {
+  it("lets a player accept an invitation while its sender is away, and takes no wager until the sender returns to start the game [INVITE-2]", async () => {
     const url = await invite(ada.page, "tic-tac-toe");
     const name = (await accountOf(ada.page)).toLowerCase().slice(0, 6);
     await audit(ada.page, "invitation-sent");
@@ -63,7 +63,7 @@ describe("A player whose opponent is not there", () => {
     await see(second, "This game has started.");
   });
 
-  it("sees at once that an invitation was cancelled", async () => {
+  it("shows the invited player at once that the invitation was canceled", async () => {
     await chooseTable(ada.page, "heist", true);
     await pressAsPlayer(ada.page, "Invite a friend", false);
     await bob.page.goto(await ada.page.locator("[data-invitation]").innerText());
@@ -74,7 +74,7 @@ describe("A player whose opponent is not there", () => {
     await see(bob.page, "This invitation has expired");
   });
 
-  it("plays a labeled bot that reveals its choice after a crash, and earns no rating [BOTS-5, BOTS-6]", async () => {
+  it("labels a bot opponent, finishes the game after the bot service restarts, and awards no rating for it [BOTS-5, BOTS-6]", async () => {
     const { page } = ada;
     const owner = (await accountOf(page)).toLowerCase();
     await chooseTable(page, "heist", true);

@@ -7,7 +7,7 @@ import { boardOf, turn } from "./table";
 
 const KB = 1_024;
 
-describe("The pages", () => {
+describe("Web app: accessibility and page loading", () => {
   let browser: Browser;
   let origin: string;
 
@@ -19,7 +19,7 @@ describe("The pages", () => {
   after(() => browser.close());
 
   for (const device of Object.keys(DEVICES) as (keyof typeof DEVICES)[]) {
-    it(`can be used by everybody on a ${device}, each of them [WEBAPP-7]`, async () => {
+    it(`passes the accessibility audit on every main page on a ${device} [WEBAPP-7]`, async () => {
       const person = await newPerson(browser, origin, device);
       for (const path of [
         "/",
@@ -43,7 +43,7 @@ describe("The pages", () => {
     });
   }
 
-  it("are within their weight: 40 kB of script first, 170 kB in all, and 270 kB for a board", async () => {
+  it("loads at most 40 kB of script and 170 kB in total for the home page, and 270 kB including a game board", async () => {
     const person = await newPerson(browser, origin);
     const loaded: { readonly url: string; readonly bytes: number }[] = [];
     person.page.on("requestfinished", async (request) => {
@@ -69,7 +69,7 @@ describe("The pages", () => {
     await person.leave();
   });
 
-  it("answer an address that is none with 404, and a way on", async () => {
+  it("responds to an unknown URL with 404 and a link to the games", async () => {
     const person = await newPerson(browser, origin);
     const response = await person.page.goto("/nowhere");
     expect(response?.status()).to.equal(404);
@@ -78,7 +78,7 @@ describe("The pages", () => {
     await person.leave();
   });
 
-  it("name a browser that is too old, and do not blame the server", async () => {
+  it('shows "This browser is too old" if the browser lacks a required API', async () => {
     const person = await newPerson(browser, origin);
     await person.context.addInitScript("delete AbortSignal.timeout");
     await person.page.goto("/");
@@ -86,7 +86,7 @@ describe("The pages", () => {
     await person.leave();
   });
 
-  it("are played by keyboard alone [WEBAPP-7]", async () => {
+  it("lets a player make a tic-tac-toe move with the keyboard alone [WEBAPP-7]", async () => {
     const person = await newPerson(browser, origin);
     const { page } = person;
     await page.goto("/play/tic-tac-toe?bot");

@@ -13,7 +13,7 @@ const SLOW_GAME = `<p class="ending" id="result" hidden>You won</p>
 </script>`;
 
 describe("The test helper playOut", () => {
-  it("finishes a game in which every click takes longer than the first attempt allows", async () => {
+  it("finishes a game on a page so slow that every click exceeds the helper's first timeout", async () => {
     const browser = await startBrowser();
     try {
       const page = await browser.newPage();

@@ -30,8 +30,8 @@ function voterOn(site: Site): Voter {
   return { user, secret: keySecret(user, unlock), work: RING_WORK };
 }
 
-describe("Five people", () => {
-  it("vote in secret, and no member but the creator needs coins", async () => {
+describe("Web app: anonymous polls", () => {
+  it("lets five members vote anonymously, with only the poll's creator paying gas", async () => {
     const browser = await startBrowser();
     const { webApp } = await playground();
     try {

@@ -8,8 +8,8 @@ import { playground } from "./playground";
 
 const unfold = (page: Page, title: string): Promise<void> => page.locator("summary", { hasText: title }).click();
 
-describe("Savings", () => {
-  it("warn the partner of a thief's payment, and get a new key from holder and partner", async () => {
+describe("Web app: savings accounts", () => {
+  it("warns the recovery partner of a thief's pending payment, and cancels it when owner and partner replace the key", async () => {
     const browser = await startBrowser();
     const { webApp } = await playground();
     try {

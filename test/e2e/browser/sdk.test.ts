@@ -8,7 +8,7 @@ import { startBrowser } from "./person";
 import { playground } from "./playground";
 import type { StudioOptions } from "./studioPage";
 
-describe("The SDK in a page of a studio's own", () => {
+describe("SDK in a third-party web page", () => {
   let browser: Browser;
 
   before(async () => {
@@ -17,7 +17,7 @@ describe("The SDK in a page of a studio's own", () => {
 
   after(() => browser.close());
 
-  it("plays on layer 2, keeps records and asks a watchtower, in the browser itself", async () => {
+  it("opens a rollup table, opens its IndexedDB store and sends a watchtower request, all from the browser", async () => {
     const { network, webApp } = await playground();
     const { home, relayers } = network;
     const secrets = [Wallet.createRandom(), Wallet.createRandom()] as const;

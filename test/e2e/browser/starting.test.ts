@@ -4,7 +4,7 @@ import { newPerson, startBrowser } from "./person";
 import { playground } from "./playground";
 import { boardOf } from "./table";
 
-describe("A network that is starting", () => {
+describe("Web app: while the local network is starting", () => {
   let browser: Browser;
   let front: Front;
 
@@ -17,7 +17,7 @@ describe("A network that is starting", () => {
     await front.stop();
   });
 
-  it("shows how far it is, and lets one practise meanwhile", async () => {
+  it("shows the startup progress, and lets a player practice against a bot until online play is available", async () => {
     const person = await newPerson(browser, front.url, "phone");
     const { page } = person;
     await page.goto("/play/tic-tac-toe");

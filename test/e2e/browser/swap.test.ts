@@ -6,8 +6,8 @@ import { SLOW, button, link, open, pay, position, region, see, sendAcross, useWa
 import { newPerson, startBrowser } from "./person";
 import { playground } from "./playground";
 
-describe("A holder of BNB", () => {
-  it("swaps it for GOLD and bridges that; a site without a router says that it has no swaps", async () => {
+describe("Web app: swap", () => {
+  it("swaps BNB for a token and bridges that token, and hides the swap if the network has no router", async () => {
     const browser = await startBrowser();
     const { webApp, tokens, seed } = await playground();
     try {

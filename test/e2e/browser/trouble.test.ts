@@ -13,7 +13,7 @@ import { newPerson, pressAsPlayer, startBrowser, type Passkeys, type Person } fr
 import { playground } from "./playground";
 import { boardOf, bySeats, chooseTable, mark, meet, showHand, turn } from "./table";
 
-describe("A player in trouble", () => {
+describe("Web app: interruptions during a game", () => {
   let browser: Browser;
   let local: Playground;
   const people: Person[] = [];
@@ -41,7 +41,7 @@ describe("A player in trouble", () => {
       .getByRole("button", { name: `${name}: theirs` })
       .waitFor();
 
-  it("loads the page again between a commitment and its opening", async () => {
+  it("reveals a player's committed move even if the page was reloaded after the commitment", async () => {
     const [ada, bob] = await seated("rock-paper-scissors");
     await showHand(ada, "Rock");
     await see(ada, "Waiting for opponent");
@@ -50,7 +50,7 @@ describe("A player in trouble", () => {
     await boardOf(bob).getByText("Scissors vs. rock: point to opponent").waitFor();
   });
 
-  it("closes the lid during the other's move, and is told of its turn on any page", async () => {
+  it("reconnects after going offline during the opponent's move, and announces the player's turn on other pages", async () => {
     const [ada, bob] = await seated();
     await mark(ada, 4);
     await see(ada, "Waiting for opponent");
@@ -67,7 +67,7 @@ describe("A player in trouble", () => {
     await bob.waitForFunction(() => document.title.startsWith("● Your move · Earn"));
   });
 
-  it("moves while the game server is gone, and has moved once when it is back", async () => {
+  it("submits a move made while the sequencer was down exactly once after it returns", async () => {
     const [ada, bob] = await seated();
     await turn(ada);
     await local.site.without("sequencer", async () => {
@@ -79,7 +79,7 @@ describe("A player in trouble", () => {
     await turn(ada);
   });
 
-  it("finishes a game while the web server is gone [SEAT-2]", async () => {
+  it("lets seated players finish and settle a game while the web server is down [SEAT-2]", async () => {
     const site = serverAt(local.webApp.url);
     const [free] = tablesOffered(await ask(site, "/games/tic-tac-toe"), 2, { max: 0n, fast: 0n });
     const bots = [] as ScriptedPlayer[];
@@ -105,7 +105,7 @@ describe("A player in trouble", () => {
     });
   });
 
-  it("plays in one tab, goes on at a second device, and takes the seat back", async () => {
+  it("lets a player move a running game to another tab, to a second device, and back", async () => {
     const [first, bob] = await seated("tic-tac-toe", "none");
     const { page: device } = await someone("none");
     const ada = await first.context().newPage();
@@ -136,13 +136,13 @@ describe("A player in trouble", () => {
     await theirs(bob, "Row 1, column 3");
   });
 
-  it("follows a link to no table", async () => {
+  it('shows "This game has ended" for a link to a table that does not exist', async () => {
     const bob = await someone();
     await bob.page.goto("/table/4000000000");
     await see(bob.page, "This game has ended.");
   });
 
-  it("practises until somebody comes, and no tap of that practice becomes a move", async () => {
+  it("lets a player practice during matchmaking, and keeps a practice tap from becoming a move in the real game", async () => {
     const ada = await someone();
     const bob = await someone();
     for (const { page } of [ada, bob]) await chooseTable(page, "tic-tac-toe", true);

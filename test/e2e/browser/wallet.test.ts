@@ -44,7 +44,7 @@ const TRANSLATE = `for (const parent of document.querySelectorAll("body :not(opt
 const mined = async (sent: Promise<ContractTransactionResponse>): Promise<unknown> => (await sent).wait();
 
 /** Its tests pledge three of the four cellular nodes that open the core nodes. */
-describe("A holder with an installed wallet", () => {
+describe("Web app: with a browser extension wallet", () => {
   let browser: Browser;
   let local: Playground;
   let person: Person;
@@ -134,7 +134,7 @@ describe("A holder with an installed wallet", () => {
     );
   };
 
-  it("chooses among two wallets, declines, connects, and is back after a reload without a prompt", async () => {
+  it("lists two wallets, handles a rejected connection request, connects, and reconnects after a reload without a prompt", async () => {
     await page.goto("/account");
     await button(page, "Sign out").click();
     await button(page, "Sign in").click();
@@ -150,7 +150,7 @@ describe("A holder with an installed wallet", () => {
     expect(wallet.prompts).to.deep.equal(["eth_requestAccounts", "eth_requestAccounts"]);
   });
 
-  it("is told why core nodes are closed, has the chain added, and pledges once by a double click", async () => {
+  it("explains why core nodes are closed, adds the chain to the wallet, and stakes only once on a double click", async () => {
     await open(page, "Earn", "Nodes");
     await see(page, "Core nodes open once 4 cellular nodes have been staked.");
     await button(page, LOCK).dblclick();
@@ -162,7 +162,7 @@ describe("A holder with an installed wallet", () => {
     expect(readFileSync(await file.path(), "utf8")).to.match(/^SUMMARY:Cellular node \d+: 1 BNB is unlocked/m);
   });
 
-  it("locks the wallet, and changes to an account with too little BNB and none of the positions", async () => {
+  it("keeps the account when the wallet locks, and shows the new account's positions and balance after an account switch", async () => {
     const { key } = wallet;
     wallet.isLocked = true;
     await wallet.emit("accountsChanged");
@@ -179,7 +179,7 @@ describe("A holder with an installed wallet", () => {
     expect(wallet.prompts).to.deep.equal([]);
   });
 
-  it("declines a transaction, and loses the wallet in the midst of the next", async () => {
+  it("reports a rejected transaction, and blocks a resend if the wallet disconnects before responding", async () => {
     during(SEND, () => Promise.reject({ code: 4001 }));
     await pay(button(page, LOCK));
     await see(page, "You rejected the request in your wallet. Nothing was sent.");
@@ -192,7 +192,7 @@ describe("A holder with an installed wallet", () => {
     await button(page, "Stop waiting").click();
   });
 
-  it("closes the tab, and finds the transaction again", async () => {
+  it("keeps tracking a pending transaction after the tab that sent it is closed", async () => {
     const signed = new Promise<() => Promise<unknown>>((resolve) => {
       wallet.onSigned = resolve;
     });
@@ -210,7 +210,7 @@ describe("A holder with an installed wallet", () => {
     await position(page, "Cellular node").nth(1).waitFor();
   });
 
-  it("pledges a node and COS by keyboard alone, COS with one signature and one transaction", async () => {
+  it("stakes BNB and COS by keyboard alone, and needs only one signature and one transaction for COS", async () => {
     const tabTo = async (target: Locator): Promise<void> => {
       for (let presses = 0; !(await target.evaluate((node) => node === document.activeElement)); presses++) {
         expect(presses).to.be.below(80);
@@ -236,7 +236,7 @@ describe("A holder with an installed wallet", () => {
     expect(signings()).to.deep.equal([SEND, SIGN, SEND]);
   });
 
-  it("reads on button and review what it has typed last, also on a page that the browser has translated", async () => {
+  it("shows the most recently typed amount on the button and in the review dialog, even if the browser translates the page", async () => {
     await page.getByLabel("COS to stake").fill("100");
     await button(page, /^Stake 100 COS/).waitFor();
     await page.evaluate(TRANSLATE);
@@ -252,7 +252,7 @@ describe("A holder with an installed wallet", () => {
     await page.reload();
   });
 
-  it("leaves a pledge for its cooldown; delegates, and undelegates", async () => {
+  it("unstakes COS with a cooldown, then delegates and undelegates COS", async () => {
     await act(button(page, "Unstake (wait 10 minutes)"));
     await see(position(page, /Stake \d+: 250 COS/), "Locked until");
     await delegate(page, "300");
@@ -261,7 +261,7 @@ describe("A holder with an installed wallet", () => {
     expect(signings()).to.deep.equal([SEND, SIGN, SEND, SEND]);
   });
 
-  it("deposits to layer 2 and starts the way out, which has a date", async () => {
+  it("deposits COS to L2, and starts a withdrawal that shows its expected date", async () => {
     await act(await fillBridge(page, "COS: Home → Layer 2", "20"));
     await balance(page, "Game balance").getByText("20 COS").waitFor(SLOW);
     const exit = await fillBridge(page, "COS: Layer 2 → Home", "5");
@@ -270,7 +270,7 @@ describe("A holder with an installed wallet", () => {
     await position(page, "Withdrawal of 5 COS").waitFor();
   });
 
-  it("is not asked to sign for a paused counterpart, above the limit, or with a frozen account", async () => {
+  it("rejects a bridge transfer before any wallet prompt if the token is paused, over its rate limit or frozen", async () => {
     const { gold } = local.tokens;
     const limit = (capacity: string) =>
       mined(gold.remote.setInboundLimit(31_337, { capacity: parseEther(capacity), window: 86_400 }));
@@ -297,7 +297,7 @@ describe("A holder with an installed wallet", () => {
     expect(wallet.prompts).to.deep.equal([]);
   });
 
-  it("reclaims tokens whose counterpart was paused while the wallet's window was open", async () => {
+  it("reclaims bridged tokens if the remote token was paused while the wallet prompt was open", async () => {
     const { gold } = local.tokens;
     during(SEND, () => mined(gold.remote.pause()));
     await sendAcross(await fillBridge(page, "GOLD: Home → Remote", "7"));
@@ -307,7 +307,7 @@ describe("A holder with an installed wallet", () => {
     expect(await gold.home.balanceOf(wallet.key.address)).to.equal(parseEther("100"));
   });
 
-  it("sends a token whose delivery is costly with the gas that it needs", async () => {
+  it("raises the message gas limit of a bridge transfer if the simulation shows that the token needs more gas", async () => {
     await page.route("**/rpc/31338", async (route) => {
       const calls = route.request().postDataJSON() as { id: number; params: [{ gas?: string }?] }[];
       const isShort = (id: number) => calls.some((call) => call.id === id && Number(call.params[0]?.gas) < 600_000);
@@ -326,7 +326,7 @@ describe("A holder with an installed wallet", () => {
     expect(BigInt(dataSlice(sent?.args.attributes[1] ?? "", 4))).to.equal(1_000_000n);
   });
 
-  it("sends a token from the wallet's page, and keeps the last figures while a chain is silent", async () => {
+  it("sends a token from the wallet page, and keeps showing the last known balances while a chain is unavailable", async () => {
     const friend = Wallet.createRandom().address;
     await open(page, "Wallet");
     await see(balance(page, "On Remote"), "10 ETH");
@@ -342,14 +342,14 @@ describe("A holder with an installed wallet", () => {
     await page.unrouteAll();
   });
 
-  it("keeps the next amount, typed while a payment was on its way", async () => {
+  it("keeps an amount that the user typed while the previous payment was being sent", async () => {
     await fillSend("BNB on Home", Wallet.createRandom().address, "0.001");
     during(SEND, () => page.getByLabel("Amount").fill("0.002"));
     await act(button(page, "Send 0.001 BNB"));
     expect(await page.getByLabel("Amount").inputValue()).to.equal("0.002");
   });
 
-  it("plays by the same account after one signature, and revokes the key of this browser", async () => {
+  it("authorizes a session key for play with one signature, and revokes it from the account page", async () => {
     await invite(page, "tic-tac-toe");
     expect([signings(), await accountOf(page)]).to.deep.equal([[SIGN], wallet.key.address]);
     await page.goto("/account");
@@ -359,7 +359,7 @@ describe("A holder with an installed wallet", () => {
     await see(page, "No devices are authorized to play for you.");
   });
 
-  it("pays for a passkey's account on a site without a faucet, and gets its coins and items at last", async () => {
+  it("funds a passkey account from the wallet if there is no faucet, and later moves that account's funds and items to the wallet", async () => {
     const guest = await newPerson(browser, local.webApp.url, "phone");
     const { page: own, context } = guest;
     Object.assign(await new InstalledWallet(context, local.network).install("Second"), { key: wallet.key });
@@ -413,7 +413,7 @@ describe("A holder with an installed wallet", () => {
     }
   });
 
-  it("can use each page at 200 % zoom with reduced motion, and a token's name with markup stays text", async () => {
+  it("keeps the earn, bridge and wallet pages accessible at 200% zoom, and renders HTML in a token name as text", async () => {
     await page.route("**/network", async (route) =>
       route.fulfill({ body: (await (await route.fetch()).text()).replace("FROST", MARKUP) }),
     );
@@ -437,7 +437,7 @@ describe("A holder with an installed wallet", () => {
     await page.setViewportSize({ width: 1280, height: 900 });
   });
 
-  it("pays no fee that was raised between quote and signature, and sends at the new one", async () => {
+  it("fails a bridge transfer if the fee rises between quote and signature, and then sends it at the new fee", async () => {
     const send = await fillBridge(page, "COS: Home → Remote", "30");
     await see(page, "Simulation passed on both chains.");
     await see(page, /^about \d+ (second|minute)s?$/);
@@ -453,7 +453,7 @@ describe("A holder with an installed wallet", () => {
     expect(signings()).to.deep.equal([SIGN, SEND, SIGN, SEND]);
   });
 
-  it("claims the exit from layer 2 once it is final", async () => {
+  it("claims a withdrawal from L2 once it is final", async () => {
     const held = () => local.tokens.cos.home.balanceOf(wallet.key.address);
     const before = await held();
     await button(page, "Claim 5 COS").waitFor(SLOW);

@@ -27,7 +27,7 @@ async function say(page: Page, words: string): Promise<void> {
   await page.keyboard.press("Enter");
 }
 
-describe("The world", () => {
+describe("Web app: 3D world", () => {
   let browser: Browser;
   let local: Playground;
   let people: readonly [Person, Person];
@@ -47,7 +47,7 @@ describe("The world", () => {
   });
   after(() => Promise.all(people.map((each) => each.leave())).finally(() => browser.close()));
 
-  it("opens without an account, with at most 200 kB of code before its first parcel", async () => {
+  it("opens without an account, and loads at most 200 kB of code before the first parcel", async () => {
     let release = (): void => undefined;
     const held = new Promise<void>((resolve) => {
       release = resolve;
@@ -71,7 +71,7 @@ describe("The world", () => {
     await audit(bob, "world-plaza");
   });
 
-  it("lets a maker publish a ticket, and a locked model that only its buyer can build with", async () => {
+  it("lets a creator publish a ticket and a paid model whose file is not public, and lets another user buy the model", async () => {
     for (const page of [ada, bob]) await useWallet(page);
     for (const [kind, name] of [
       ["ticket", "Ada’s ticket"],
@@ -96,7 +96,7 @@ describe("The world", () => {
     await audit(bob, "world-creations");
   });
 
-  it("lets two visitors meet, show what they wear, talk, and mute", async () => {
+  it("lets two visitors meet, see each other's wearables, chat and mute each other", async () => {
     for (const page of [ada, bob]) await page.goto("/world?at=0,1");
     await Promise.all([ada, bob].map(hearsOne));
     await say(ada, "<b>Hello</b>");
@@ -120,7 +120,7 @@ describe("The world", () => {
     await ada.getByText("Good evening").waitFor({ state: "detached" });
   });
 
-  it("shows one visitor's new building to the other, who buys its ticket and enters [WORLD-9]", async () => {
+  it("shows one visitor's new building to another visitor, who buys its ticket and enters [WORLD-9]", async () => {
     await act(button(ada, "Claim this parcel"));
     await button(ada, "Build").click();
     await ada.getByLabel("Import model").setInputFiles(glb(stack({ count: 10_000, size: 4 })));
@@ -152,7 +152,7 @@ describe("The world", () => {
     await picture(bob, "world-entered");
   });
 
-  it("seats both at its table, over the world", async () => {
+  it("lets two visitors play at a table in the world and then return to the same parcel", async () => {
     for (const page of [ada, bob]) await button(page, "Sit down: Tic-tac-toe").click();
     const [first, second] = await bySeats(ada, bob);
     for (const [at, cell] of [0, 3, 1, 4, 2].entries()) await mark(at % 2 === 0 ? first : second, cell);
@@ -163,7 +163,7 @@ describe("The world", () => {
     expect(await button(bob, "Enter with a ticket").count(), "the visit has gone on").to.equal(0);
   });
 
-  it("sells the parcel, and then only its buyer builds", async () => {
+  it("lets the owner sell a parcel, after which only the buyer can build on it", async () => {
     await button(ada, "More").click();
     await button(ada, "Sell").click();
     await ada.getByLabel("Price").fill("0.5");
@@ -188,7 +188,7 @@ describe("The world", () => {
     await ada.goto("/");
   });
 
-  it("still stands on a second host when the first is killed, seen from a folder past a lying host", async () => {
+  it("loads the world from a mirror when the file server is down, ignoring a server that returns forged files", async () => {
     const folder = temporaryFolder("second-");
     const [second, liar] = await Promise.all([startPrivateServer(local.webApp.url, folder), StaticFileServer.start()]);
     const page = await (await browser.newContext(DEVICES.phone)).newPage();

@@ -20,7 +20,7 @@ const HEADSET = `${readFileSync(join(__dirname, "../../../node_modules/iwer/buil
   headset.installRuntime({ forceInstall: true });`;
 const TRIANGLES = 1_000;
 
-describe("world.html in a folder, on a stranger's host", () => {
+describe("world.html: standalone viewer with a third-party file server", () => {
   const file = join(temporaryFolder("world-"), "world.html");
   let browser: Browser;
   let host: StaticFileServer;
@@ -51,7 +51,7 @@ describe("world.html in a folder, on a stranger's host", () => {
     await page.goto(`${pathToFileURL(file)}#servers=${host.origin}&at=${at}`);
   }
 
-  it("has as much memory after 100 parcels as after 25, and draws nothing at rest [WORLD-8]", async () => {
+  it("uses about as much memory after 100 parcels as after 25, and stops drawing when idle [WORLD-8]", async () => {
     host.asked.length = 0;
     await visit("45,45");
     const session = await page.context().newCDPSession(page);
@@ -88,7 +88,7 @@ describe("world.html in a folder, on a stranger's host", () => {
     expect(last.kB - first.kB).to.be.below(3_000);
   });
 
-  it("walks by keys and by a tap, hides the nearest parcel after a lost context, and shows it when asked", async () => {
+  it("moves by keyboard and by tap, and hides the nearest parcel after a WebGL context loss until the user shows it again", async () => {
     await visit("50,50");
     await see(page, "Place 50 50");
     await page.keyboard.down("d");
@@ -127,7 +127,7 @@ describe("world.html in a folder, on a stranger's host", () => {
     expect(await page.getByText("could not draw it").count()).to.equal(0);
   });
 
-  it("draws two eyes in WebXR, and walks by the thumbstick", async () => {
+  it("renders in stereo in WebXR, and moves the visitor with the thumbstick", async () => {
     await visit("50,50", HEADSET);
     await button(page, "Enter VR").click();
     await until("the world is drawn for two eyes", async () => (await drawingOf(page)).eyes === 2, SLOW);
@@ -135,7 +135,7 @@ describe("world.html in a folder, on a stranger's host", () => {
     await page.locator('.world:not([data-at="50,50"])').waitFor({ state: "attached" });
   });
 
-  it("shows the map without WebGL, and says why a parcel is empty", async () => {
+  it("shows a map if WebGL is unavailable, and explains that a parcel is empty because its models are too large", async () => {
     host.build(51, 50, [host.pin(stack({ count: 10_000, size: 16 }))], { isForSale: true });
     await visit("50,50", "HTMLCanvasElement.prototype.getContext = () => null;");
     await button(page, "Place 51 50 For sale · 51, 50").click();

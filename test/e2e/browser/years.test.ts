@@ -36,7 +36,7 @@ import { mark, meet, turn } from "./table";
 
 const A_DAY_OF_PERIODS = 1_440n;
 
-describe("A newcomer with nothing but a phone's browser", () => {
+describe("Web app: a new user on a phone over four years", () => {
   let browser: Browser;
   let local: Playground;
   let person: Person;
@@ -51,7 +51,7 @@ describe("A newcomer with nothing but a phone's browser", () => {
 
   after(() => person.leave().finally(() => browser.close()));
 
-  it("gets links to wallets, and no test wallet where a chain is public", async () => {
+  it("links to wallet apps and hides the test wallet if the network includes a public chain", async () => {
     await page.route("**/network", async (route) =>
       route.fulfill({ body: (await (await route.fetch()).text()).replaceAll(":31338", ":56") }),
     );
@@ -65,7 +65,7 @@ describe("A newcomer with nothing but a phone's browser", () => {
     await page.unrouteAll({ behavior: "wait" });
   });
 
-  it("pledges a node, delegates COS, and sends a token to the other chain", async () => {
+  it("stakes a cellular node, delegates COS and bridges a token to the remote chain", async () => {
     address = await useWallet(page);
     await open(page, "Wallet");
     await see(balance(page, "On Home"), "110 BNB");
@@ -82,7 +82,7 @@ describe("A newcomer with nothing but a phone's browser", () => {
     await expectAccessible(page);
   });
 
-  it("lets two years pass, claims both rewards and its revenue, and locks the node again", async () => {
+  it("claims staking rewards, delegation rewards and revenue after two years, and restakes the cellular node", async () => {
     // A validator misses the last sample, and has no time to add its signature. Moving the clock restarts its relayer.
     const { home, remote, relayers } = local.network;
     const liveness = home.deployment.liveness!;
@@ -142,7 +142,7 @@ describe("A newcomer with nothing but a phone's browser", () => {
     await see(region(page, "Activity"), "+1 BNB");
   });
 
-  it("lets two more years pass, withdraws the node, and still brings the token back and plays on layer 2", async () => {
+  it("withdraws the cellular node after two more years, and can still bridge the token back and play on L2", async () => {
     await page.goto("/account");
     await act(button(page, "Skip 2 years"));
     await open(page, "Earn");
@@ -161,7 +161,7 @@ describe("A newcomer with nothing but a phone's browser", () => {
     expect(await local.tokens.gold.home.balanceOf(address)).to.equal(parseEther("100"));
   });
 
-  it("sees others claim an airdrop and release what has vested", async () => {
+  it("lets other accounts claim an airdrop and release vested COS", async () => {
     const { home } = local.network;
     for (const [index, label] of [
       [9, "Claim 500 COS"],
@@ -183,7 +183,7 @@ describe("A newcomer with nothing but a phone's browser", () => {
     }
   });
 
-  it("is told of a slash, and withdraws what is left", async () => {
+  it("shows that the user's validator was slashed, and withdraws the remaining delegation", async () => {
     const { home, remote, relayers } = local.network;
     const registry = home.deployment.validatorRegistry!;
     const { signer } = await registry.operatorOf((await registry.operators())[0]!);
@@ -205,7 +205,7 @@ describe("A newcomer with nothing but a phone's browser", () => {
     await position(page, "unbonding").waitFor({ state: "detached" });
   });
 
-  it("finds the slash in the explorer, with both headers that the validator signed", async () => {
+  it("shows the slashing in the explorer with both conflicting lane headers", async () => {
     await page.goto("/explorer/validators");
     await whileWatching(
       page,
@@ -228,8 +228,8 @@ describe("A newcomer with nothing but a phone's browser", () => {
 });
 
 /** It moves the home chain's clock by a week, which layer 2 does not survive. */
-describe("A complaint", () => {
-  it("is filed, answered, and upheld by the arbiter a week later; the host then refuses the file", async () => {
+describe("Web app: complaints about files", () => {
+  it("lets a user file a complaint and the arbiter uphold it a week later, after which the file server responds with 410", async () => {
     const [browser, local] = await Promise.all([startBrowser(), playgroundForTimeTravel()]);
     try {
       const { home } = local.network;

@@ -7,7 +7,7 @@ import { commandsUnder } from "../../docs/markdown";
 
 const DOCUMENT = "docs/guides/deploy/bridge-token.md";
 
-describe("the commands of docs/guides/deploy/bridge-token.md for one's own machine", () => {
+describe("The local commands in docs/guides/deploy/bridge-token.md", () => {
   let network: LocalNetwork;
   before(async () => {
     network = await startLocalNetwork({
@@ -20,7 +20,7 @@ describe("the commands of docs/guides/deploy/bridge-token.md for one's own machi
   });
   after(() => network?.stop());
 
-  it("bring COS to the other chain, and a part of it back", async () => {
+  it("bridge 100 COS to the remote chain and 40 COS back", async () => {
     const [environment, ...others] = await commandsUnder(DOCUMENT, "Try it locally");
     expect(environment).to.match(/^\. \.data\/local\/environment\.sh( |$)/);
     const user = new Terminal(resolve(), [`. ${network.environment}`, ...others].join("\n"));

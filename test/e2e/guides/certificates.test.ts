@@ -61,7 +61,7 @@ describe("The reverse proxy's certificate, from the Pebble test authority", () =
     for (const cleanup of cleanups.reverse()) await cleanup();
   });
 
-  it("is obtained after a failed first attempt, and renewed without closing a seat's socket", async () => {
+  it("is obtained after a failed first attempt, and renewed without closing a player's WebSocket", async () => {
     const ports = [];
     for (let count = 0; count < 6; count++) ports.push(await freePort());
     const [port = 0, httpPort = 0, monitorPort, acmePort, authority = 0, sequencerPort] = ports;

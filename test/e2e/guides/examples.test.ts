@@ -26,7 +26,7 @@ async function run(program: string): Promise<{ readonly code: number | null; rea
   return { code, said };
 }
 
-describe("the examples", () => {
+describe("Example programs", () => {
   // Without layer2.ts, which waits for a challenge window of a minute.
   for (const [program, title] of [
     ["onchain.ts", "plays on a local chain, and is paid as it was played"],

@@ -46,7 +46,7 @@ function withEasyChallenges(siteFile: string): string {
   return stringify({ ...file, web: { ...file.web, tokenDifficulty: 100 } });
 }
 
-describe("The commands of docs/guides/deploy/launch-testnet.md, on the rehearsal's chain", function () {
+describe("The commands in docs/guides/deploy/launch-testnet.md, on a local BSC-like chain", function () {
   this.timeout(900_000);
   const folder = temporaryFolder("launch-");
   const wallet = new Wallet(id("launch"));
@@ -147,7 +147,7 @@ describe("The commands of docs/guides/deploy/launch-testnet.md, on the rehearsal
     for (const each of [...terminals.values()].reverse()) await each.interrupt();
   });
 
-  it("lead from a clone and 2 tBNB to a site with four operators, without a copied address", async () => {
+  it("launch a site with four validators from a fresh clone and 2 tBNB, without copying any address by hand", async () => {
     const [page = ""] = readFileSync(join(REPOSITORY, "docs/guides/deploy/launch-testnet.md"), "utf8").split(
       "\n## Result",
     );
@@ -186,7 +186,7 @@ describe("The commands of docs/guides/deploy/launch-testnet.md, on the rehearsal
     expect(await (await fetch(`http://127.0.0.1:${first + 9}/metrics`)).text()).to.contain("haproxy_frontend_status");
   });
 
-  it("let two strangers get an account over TLS, play liar's dice to its end, and cash out", async () => {
+  it("produce a site where two new players sign up over TLS, finish a game of Liar's Dice and withdraw", async () => {
     const origin = `https://${variables.DOMAIN}`;
     people = [await newPerson(browser, origin, "phone"), await newPerson(browser, origin)];
     const ada = people[0].page;
@@ -213,7 +213,7 @@ describe("The commands of docs/guides/deploy/launch-testnet.md, on the rehearsal
     for (const person of people) await person.leave();
   });
 
-  it("let thirty players at one IP address sign up, chat and play with the default limits [WEB-6]", async () => {
+  it("produce a site where thirty players at one IP address can sign up, chat and play under the default rate limits [WEB-6]", async () => {
     const ca = readFileSync(`${variables.NODE_EXTRA_CA_CERTS}`, "utf8");
     const school = { origin: `https://${variables.DOMAIN}`, ca, address: "127.0.0.1" };
     const lesson = await holdLesson(school, 30, AbortSignal.timeout(START_MS));

@@ -22,8 +22,8 @@ async function smallRepository(): Promise<string> {
   return folder;
 }
 
-describe("game:new", () => {
-  it("writes a game that compiles, passes its test and is admitted as it is, and never writes over one", async () => {
+describe("game:new task", () => {
+  it("generates a game that compiles and passes its tests and game:check, and never overwrites an existing game", async () => {
     const folder = await smallRepository();
     const inFolder = (args: readonly string[]) => hardhat(args, {}, undefined, folder);
     try {

@@ -19,7 +19,7 @@ const REPOSITORY = resolve(__dirname, "../../..");
 const OWN = /^(\.data|data|keys|relayer\.yaml)$/;
 const RENEW_AFTER_SECONDS = 3 * 86_400;
 
-describe("The commands of docs/guides/operate/run-validator.md, on the rehearsal's chain alone", () => {
+describe("The commands in docs/guides/operate/run-validator.md, on a local BSC-like chain", () => {
   const folder = temporaryFolder("operator-");
   const deploymentPath = join(folder, "bscTestnet.json");
   const wallet = (name: string): Wallet => new Wallet(id(`operator's guide ${name}`), provider);
@@ -97,7 +97,7 @@ describe("The commands of docs/guides/operate/run-validator.md, on the rehearsal
     );
   }
 
-  it("lead to a node that publishes epochs, closes periods, watches layer 2, and misses the others", async () => {
+  it("start a relayer that publishes epochs, closes reward periods, checks the rollup and reports offline peers", async () => {
     const registry = contracts.validatorRegistry!.connect(wallet("deployer"));
     const liveness = contracts.liveness!;
     const [, command, register, start, doctor, status] = await commandsUnder(

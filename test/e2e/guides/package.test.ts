@@ -55,7 +55,7 @@ function gzippedCodeBytes(files: readonly string[]): number {
   return gzipSync(Buffer.concat(contents)).length;
 }
 
-describe("The SDK's package", () => {
+describe("SDK npm package", () => {
   let studio: Studio;
   let folder: string;
 
@@ -64,7 +64,7 @@ describe("The SDK's package", () => {
     ({ folder } = studio);
   });
 
-  it("is small, not counting its documentation", () => {
+  it("stays within its gzipped size limits, not counting documentation", () => {
     const installed = join(folder, "node_modules/cos-gamenet");
     const files = readdirSync(installed, { recursive: true, encoding: "utf8" })
       .filter((file) => !/^node_modules|\.md$/.test(file) && statSync(join(installed, file)).isFile())
@@ -80,7 +80,7 @@ describe("The SDK's package", () => {
     expect(gzippedCodeBytes(files.filter(isOnlyForClients))).to.be.below(MAX_CLIENT_BYTES);
   });
 
-  it("needs no other packages than those that its design gives a reason for", () => {
+  it("has exactly the dependencies that docs/specification/sdk.md lists", () => {
     const manifest = JSON.parse(readFileSync(join(folder, "node_modules/cos-gamenet/package.json"), "utf8")) as {
       readonly dependencies: object;
     };
@@ -91,7 +91,7 @@ describe("The SDK's package", () => {
     expect(Object.keys(manifest.dependencies)).to.have.members(named);
   });
 
-  it("plays a game by its bytecode in plain Node", async () => {
+  it("runs a game from its rules bytecode in plain Node.js", async () => {
     const { deployedBytecode = "" } = await (await lastPacked())("TicTacToe");
     writeFileSync(join(folder, "rules.txt"), deployedBytecode);
     copyFileSync(join(__dirname, "package/game.mjs"), join(folder, "game.mjs"));
@@ -102,7 +102,7 @@ describe("The SDK's package", () => {
     });
   });
 
-  it("has types for a page in the settings of Vite's template, and bundles", async () => {
+  it("type-checks and bundles in a project with the settings of Vite's TypeScript template", async () => {
     copyFileSync(join(__dirname, "package/page.ts"), join(folder, "page.ts"));
     writeFileSync(join(folder, "tsconfig.json"), JSON.stringify(TEMPLATE));
     writeFileSync(join(folder, "index.html"), '<!doctype html><body><script type="module" src="/page.ts"></script>');
@@ -112,7 +112,7 @@ describe("The SDK's package", () => {
     expect(readFileSync(join(folder, "dist/index.html"), "utf8")).to.include("/assets/");
   });
 
-  it("brings the interface that rules implement", () => {
+  it("includes the current IGame.sol and GameErrors.sol", () => {
     const contracts = join(folder, "node_modules/cos-gamenet/contracts");
     for (const file of ["game/IGame.sol", "game/libraries/GameErrors.sol"]) {
       expect(readFileSync(join(contracts, file), "utf8")).to.equal(readFileSync(join(ROOT, "contracts", file), "utf8"));
@@ -131,7 +131,7 @@ describe("The SDK's package", () => {
     expect(linked.filter((path) => !existsSync(path))).to.deep.equal([]);
   });
 
-  it("creates a game whose rules are tested and admitted, and whose board has no error of types, as it is", async () => {
+  it("creates a game from the template that passes its tests, type check and rules check without edits", async () => {
     const game = await createGame(studio, "connect-four");
     expect(await run(game, "npm", "test"))
       .to.contain("fail 0")
@@ -139,7 +139,7 @@ describe("The SDK's package", () => {
     expect(await run(game, "npm", "run", "check")).to.contain("build/ConnectFour.json passed the rules check");
   });
 
-  it("writes no game over another, and none with a name that npm refuses", async () => {
+  it("refuses to create a game in an existing folder or with an invalid npm package name", async () => {
     const command = join(folder, "node_modules/.bin/cos-gamenet");
     mkdirSync(join(folder, "taken"));
     for (const name of ["taken", "My Game"]) await rejects(run(folder, command, "create", name), name);

@@ -146,7 +146,7 @@ async function startUpstream(name: string) {
 }
 
 // With two sites, the response to an honest request shows whether the proxy considers this address's site down.
-describe("Two sites behind ops/haproxy.cfg", () => {
+describe("ops/haproxy.cfg: two web servers", () => {
   let sites: Awaited<ReturnType<typeof startSite>>[];
   let proxy: LocalProxy;
   let usual: unknown;
@@ -168,19 +168,19 @@ describe("Two sites behind ops/haproxy.cfg", () => {
   });
 
   for (const [title, { path, status, ...options }] of Object.entries(HOSTILE_REQUESTS)) {
-    it(`keeps serving from the same site after ${title}`, async () => {
+    it(`keeps routing a visitor to the same web server after ${title}`, async () => {
       const answers = await Promise.all(times(5, () => send(proxy.origin, path, options)));
       expect(await servingSite()).to.equal(usual);
       if (status !== undefined) expect(answers[0]?.status).to.equal(status);
     });
   }
 
-  it("sends /rollup to the web server if the sequencer is another operator's, even with a seat token", async () => {
+  it("routes /rollup to the web server if the site has no sequencer of its own, even for a seated player", async () => {
     const { text } = await send(proxy.origin, "/rollup", { headers: bearer("seat:1/0") });
     expect(text).to.contain("UPSTREAM_UNAVAILABLE");
   });
 
-  it("moves visitors to the other site when theirs stops, and explains an outage of both", async () => {
+  it("fails over to the other web server if one stops, and responds with an explanatory 503 if both are down", async () => {
     const [own, other] = usual === "first" ? sites : sites.toReversed();
     await own?.app.close();
     expect(await servingSite()).to.equal(usual === "first" ? "second" : "first");
@@ -190,7 +190,7 @@ describe("Two sites behind ops/haproxy.cfg", () => {
   });
 });
 
-describe("Several machines behind ops/haproxy.cfg", () => {
+describe("ops/haproxy.cfg: several web servers and sequencers", () => {
   type Upstream = Awaited<ReturnType<typeof startUpstream>>;
   const ADDRESSES = times(24, (at) => `127.0.2.${at + 1}`);
   let upstreams: Record<string, Upstream>;
@@ -234,7 +234,7 @@ describe("Several machines behind ops/haproxy.cfg", () => {
     for (const { server } of Object.values(upstreams)) server.close().closeAllConnections();
   });
 
-  it("spreads addresses over the web servers, and moves only those whose server is down", async () => {
+  it("spreads IP addresses over the web servers, and moves only those whose server is down", async () => {
     const names = await namesFor("/network");
     expect([...new Set(names)]).to.have.members(["web1", "web2", "web3"]);
     const sockets = await Promise.all(ADDRESSES.map((address) => socketAt(`${proxy.origin}/changes`, address)));
@@ -246,7 +246,7 @@ describe("Several machines behind ops/haproxy.cfg", () => {
     }
   });
 
-  it("shows doctor how many of its WebSockets have been in use", async () => {
+  it("exposes its peak WebSocket count in metrics that the doctor command reads", async () => {
     await Promise.all(ADDRESSES.map((address) => socketAt(`${proxy.origin}/lobby`, address)));
     const [finding] = findingsOfLimits(await proxy.metrics());
     expect(finding?.detail).to.match(
@@ -254,7 +254,7 @@ describe("Several machines behind ops/haproxy.cfg", () => {
     );
   });
 
-  it("keeps everybody in one lobby and one relay, also when the first machine returns", async () => {
+  it("routes all lobby and Nostr clients to a single server, during a failover and after the first server returns", async () => {
     const expectAllAt = async (name: string) => {
       for (const path of ["/lobby?game=1", "/%6cobby", "/nostr", "/keeper/polls", "/sponsor/fund", "/api/messages/1"]) {
         expect([...new Set(await namesFor(path))], path).to.deep.equal([name]);
@@ -271,7 +271,7 @@ describe("Several machines behind ops/haproxy.cfg", () => {
     await expectAllAt("web1");
   });
 
-  it("sends seats, visitors and services to the leader, and closes the connections of a deposed one", async () => {
+  it("routes /rollup to the leading sequencer, and closes connections to a sequencer that is no longer the leader", async () => {
     const expectAllAt = async (name: string) => {
       const asked = times(4, () => [
         nameAt(proxy.origin, "/rollup/games"),
@@ -294,7 +294,7 @@ describe("Several machines behind ops/haproxy.cfg", () => {
   });
 });
 
-describe("A site with its own sequencer behind ops/haproxy.cfg", () => {
+describe("ops/haproxy.cfg: a site with its own sequencer", () => {
   type Upstream = Awaited<ReturnType<typeof startUpstream>>;
   let web: Upstream;
   let sequencer: Upstream;
@@ -347,7 +347,7 @@ describe("A site with its own sequencer behind ops/haproxy.cfg", () => {
     for (const { server } of [web, sequencer]) server.close().closeAllConnections();
   });
 
-  it("counts expired, forged, unsigned and wrong-algorithm tokens as anonymous", async () => {
+  it("rate-limits requests with expired, forged, unsigned or wrong-algorithm tokens by IP address", async () => {
     await start();
     for (const sub of ["client:a", "seat:1/0"]) {
       const claims = { sub, exp: Math.floor(Date.now() / 1_000) + 600 };
@@ -367,7 +367,7 @@ describe("A site with its own sequencer behind ops/haproxy.cfg", () => {
     expect(await keysOf("requests_by_client")).to.deep.equal(["127.0.0.1"]);
   });
 
-  it("counts a request by the first of its bearer token, query parameter and cookie", async () => {
+  it("identifies a client for rate limits by bearer token first, then by query parameter, then by cookie", async () => {
     await start();
     const cookie = (subject: string) => ({ cookie: `a=b; ${TOKEN_COOKIE}=${tokens.issue(subject, 600)}` });
     const query = (subject: string) => `/?${TOKEN_PARAMETER}=${tokens.issue(subject, 600)}`;
@@ -378,13 +378,13 @@ describe("A site with its own sequencer behind ops/haproxy.cfg", () => {
     expect(await keysOf("requests_by_client")).to.have.members(["client:bearer", "client:query", "client:cookie"]);
   });
 
-  it("counts a seat token as anonymous outside /rollup", async () => {
+  it("rate-limits a seated player's token by IP address outside /rollup", async () => {
     await start();
     await get("/network", { headers: bearer("seat:1/0") });
     expect(await keysOf("requests_by_client")).to.deep.equal(["127.0.0.1"]);
   });
 
-  it("replaces forged forwarding headers", async () => {
+  it("replaces forged X-Forwarded headers", async () => {
     await start();
     const forged = { "x-forwarded-for": ["1.2.3.4", "5.6.7.8"], "x-forwarded-host": "a", "x-forwarded-proto": "https" };
     for (const path of ["/network", "/rollup"]) {
@@ -394,7 +394,7 @@ describe("A site with its own sequencer behind ops/haproxy.cfg", () => {
     }
   });
 
-  it("serves only its two hosts, and the sequencer only at the first", async () => {
+  it("responds with 421 to unknown hosts, and does not serve /rollup on the files domain", async () => {
     const port = await freePort();
     await start({ port, origin: "https://play.example", filesOrigin: "https://files.example:8443" });
     const at = (host: string, path = "/") => send(`http://127.0.0.1:${port}`, path, { headers: { host } });
@@ -404,7 +404,7 @@ describe("A site with its own sequencer behind ops/haproxy.cfg", () => {
     expect(await statusesOf(refused)).to.deep.equal([421, 421, 421, 404]);
   });
 
-  it("lets no spelling of a path reach metrics, readiness or the routes for peers", async () => {
+  it("responds with 404 for metrics and internal routes, however the path is encoded", async () => {
     await start();
     const paths = [
       "/metrics",
@@ -432,7 +432,7 @@ describe("A site with its own sequencer behind ops/haproxy.cfg", () => {
     expect(received(await get("/ready")).name).to.equal("web");
   });
 
-  it("keeps the sequencer's responses from acting as a page or setting cookies", async () => {
+  it("adds a sandbox content security policy to the sequencer's responses and strips their cookies", async () => {
     await start();
     for (const headers of [{}, bearer("seat:1/0")]) {
       const answer = await get("/rollup/games", { headers });
@@ -442,7 +442,7 @@ describe("A site with its own sequencer behind ops/haproxy.cfg", () => {
     }
   });
 
-  it("opens the sequencer's WebSocket only for a seat token", async () => {
+  it("responds with 403 to a WebSocket request for the sequencer unless it has a seated player's token", async () => {
     await start();
     const path = (subject: string) => `/rollup/ws?${TOKEN_PARAMETER}=${tokens.issue(subject, 600)}`;
     const refused = ["/rollup/ws", path("client:a")].map((each) => get(each, { headers: WEBSOCKET }));
@@ -454,7 +454,7 @@ describe("A site with its own sequencer behind ops/haproxy.cfg", () => {
     socket.terminate();
   });
 
-  it("refuses large bodies for the sequencer, and HTTP/2 bodies without a length", async () => {
+  it("responds with 413 to oversized bodies for the sequencer, and to HTTP/2 bodies without a Content-Length", async () => {
     const session = (await startWithTls())();
     const post = { ":method": "POST", ":path": "/rollup/transactions" };
     const sized = (length: number, more = {}) =>
@@ -472,7 +472,7 @@ describe("A site with its own sequencer behind ops/haproxy.cfg", () => {
     expect((await sendHttp2(session, { ":path": "/" })).headers).to.have.property("strict-transport-security");
   });
 
-  it("gives a body that arrives slowly none of the sequencer's slots", async () => {
+  it("does not let slowly arriving request bodies occupy connections to the sequencer", async () => {
     await start();
     const head = `POST /rollup/hold HTTP/1.1\r\nhost: ${new URL(proxy.origin).host}\r\ncontent-length: 12000\r\n`;
     // Large headers leave too little of the proxy's buffer for the whole body.
@@ -490,7 +490,7 @@ describe("A site with its own sequencer behind ops/haproxy.cfg", () => {
     expect(sequencer.held).to.have.length(0);
   });
 
-  it("leaves slots for others while one address stalls, and serves seats while all slots are taken", async () => {
+  it("limits one IP address to half of the sequencer's public connections, and serves seated players when all are in use", async () => {
     await start();
     // The first four go ahead, because another thread of the proxy could count the fifth before the fourth is routed.
     void times(4, () => get("/rollup/hold"));
@@ -506,7 +506,7 @@ describe("A site with its own sequencer behind ops/haproxy.cfg", () => {
     expect(sequencer.held).to.have.length(16);
   });
 
-  it("limits a flooding client, seat or address, but not the others at that address", async () => {
+  it("responds with 429 to a flooding client, player or IP address, but still serves other token holders at that address", async () => {
     await start();
     const exceed = (table: string, key: string, rate: string) =>
       proxy.command(`set table ${table} key ${key} data.${rate} 100000`);
@@ -522,7 +522,7 @@ describe("A site with its own sequencer behind ops/haproxy.cfg", () => {
     expect(await seatFlood).to.contain(429);
   });
 
-  it("keeps room for seated addresses and for light users when connections are scarce", async () => {
+  it("drops an IP address's excess connections under load, but still serves seated players and light users", async () => {
     // The threshold is lowered, so that the test needs few sockets.
     await startEdited('"$CROWDED_CONNECTIONS"', "10");
     await get("/rollup", { headers: bearer("seat:1/0"), localAddress: "127.0.0.2" });
@@ -536,7 +536,7 @@ describe("A site with its own sequencer behind ops/haproxy.cfg", () => {
     expect(await statusesOf(asked)).to.deep.equal([200, undefined, 200]);
   });
 
-  it("lets thirty anonymous visitors at one address load the web app at once and hold their WebSockets", async () => {
+  it("lets thirty anonymous visitors at one IP address load the web app at once and keep their WebSockets open", async () => {
     const connectVisitor = await startWithTls();
     const sockets = times(4 * 30, () => new WebSocket(`${proxy.origin}/lobby`, { rejectUnauthorized: false }));
     cleanups.unshift(() => sockets.forEach((socket) => socket.terminate()));

@@ -26,7 +26,7 @@ const isUp = (url: string): Promise<boolean> =>
     () => false,
   );
 
-describe("A release, beside the network of `npm start`", () => {
+describe("Release archives", () => {
   const release = temporaryFolder("release-");
   const terminals: Terminal[] = [];
   let network: NpmStart;
@@ -73,19 +73,19 @@ describe("A release, beside the network of `npm start`", () => {
     rmSync(NETWORK_FOLDER, { recursive: true, force: true });
   });
 
-  it("lists each archive with a checksum that another program confirms", async () => {
+  it("lists each archive in SHA256SUMS with a checksum that shasum confirms", async () => {
     const { stdout } = await run(release, "shasum", "--algorithm", "256", "--check", "SHA256SUMS");
     expect(stdout.match(/\.tar\.gz: OK$/gm)).to.have.lengthOf(2);
   });
 
-  it("has programs that report the version and the commit that they were built from", async () => {
+  it("contains relayer and site programs that print the version and commit they were built from", async () => {
     for (const program of ["relayer", "site"]) {
       const { stdout } = await run(programs, "node", `dist/bin/${program}.js`, "--version");
       expect(stdout).to.equal(`${BUILD.version} (commit ${sourceCommit(REPOSITORY) ?? "unknown"})\n`);
     }
   });
 
-  it("has a relayer that follows both chains and layer 2, without any compiler", async () => {
+  it("contains a relayer that becomes ready on the local network without a TypeScript compiler", async () => {
     const port = await freePort();
     const config = readYaml("operator-1/relayer.yaml");
     const own = { ...config, api: { ...config.api, port }, send: false, roles: { attestor: true, certifier: true } };
@@ -95,7 +95,7 @@ describe("A release, beside the network of `npm start`", () => {
     expect(readdirSync(join(programs, "dist"), { recursive: true }).join("\n")).to.not.match(/\.tsx?$/m);
   });
 
-  it("has a web server that serves the same web app as the checkout", async () => {
+  it("contains a web server that serves the same web app as the repository's build", async () => {
     const port = await freePort();
     const config = readYaml("site/site.yaml");
     const web = { ...config.web, port, airdrops: join(NETWORK_FOLDER, "site/airdrops") };
@@ -107,12 +107,12 @@ describe("A release, beside the network of `npm start`", () => {
     expect(await response.text()).to.equal(readFileSync(join(REPOSITORY, "dist/web/index.html"), "utf8"));
   });
 
-  it("runs both chains of `npm start` on Hardhat's node, and stops cleanly", async () => {
+  it("is tested against an npm start network that runs two Hardhat nodes and stops with exit code 0", async () => {
     expect((await network.waitForLine(/chains:/)).match(/hardhat node/g)).to.have.lengthOf(2);
     expect(await network.stop()).to.equal(0);
   });
 
-  it("has an artifact for each contract, and compiler inputs that reproduce the bytecode", async () => {
+  it("contains an artifact for each contract, and compiler input that reproduces a contract's bytecode", async () => {
     const contracts = await unpack("contracts");
     expect(readdirSync(join(contracts, "artifacts"))).to.have.members(CONTRACT_NAMES.map((name) => `${name}.json`));
     const read = (folder: string): string => readFileSync(join(contracts, folder, "Distributions.json"), "utf8");

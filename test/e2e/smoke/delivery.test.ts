@@ -27,7 +27,7 @@ function seeded(seed: number): () => number {
   };
 }
 
-describe("runCassini over anvil and hardhat node", function () {
+describe("Relayer messaging (runCassini): end to end between an Anvil and a Hardhat chain", function () {
   this.timeout(4 * TIMEOUT_MS);
   let home: RealChain;
   let remote: RealChain;
@@ -154,7 +154,7 @@ describe("runCassini over anvil and hardhat node", function () {
     }
   }
 
-  it("executes messages of both directions once and acknowledges them", async () => {
+  it("delivers messages in both directions exactly once and acknowledges them", async () => {
     await Promise.all([home.send(remote, 5), remote.send(home, 3)]);
     await untilRelayed();
     await expectEachOnce();
@@ -162,7 +162,7 @@ describe("runCassini over anvil and hardhat node", function () {
     expect(await remote.statusOf(home, 3n)).to.equal(SUCCEEDED);
   });
 
-  it("acknowledges a reclaimable message that failed as final", async () => {
+  it("sets the status of a failed reclaimable message to FailedFinal on the source chain", async () => {
     await home.send(remote, 1, { behaviour: REVERT, reclaimable: true });
     await untilRelayed();
     expect(await home.statusOf(remote, 6n)).to.equal(FAILED_FINAL);
@@ -178,7 +178,7 @@ describe("runCassini over anvil and hardhat node", function () {
     ["lags", { kind: "lag", blocks: 50 }],
   ];
   for (const [title, fault] of faults) {
-    it(`signs nothing while every endpoint ${title}, and recovers`, async () => {
+    it(`signs no lane header while every RPC endpoint ${title}, and resumes signing afterward`, async () => {
       const [alice] = operators as [Operator];
       await untilSigned(alice);
       for (const endpoint of endpoints) endpoint.set(fault);
@@ -211,7 +211,7 @@ describe("runCassini over anvil and hardhat node", function () {
     });
   }
 
-  it("loses and doubles nothing when all four are stopped and started in any order [CASSINI-5]", async () => {
+  it("delivers every message exactly once when all four relayers are restarted in random order [CASSINI-5]", async () => {
     const random = seeded(7);
     for (let round = 0; round < 3; round++) {
       const order = [...operators].sort(() => random() - 0.5);
@@ -223,7 +223,7 @@ describe("runCassini over anvil and hardhat node", function () {
     await expectEachOnce({ remote: [6n] });
   });
 
-  it("replaces a lost signing key by rotation while the lane goes on", async () => {
+  it("keeps delivering messages while a lost signing key is replaced by a signer set rotation", async () => {
     await operators[3]?.close();
     const successor = new Operator("dave", "dave's new key");
     operators[3] = successor;

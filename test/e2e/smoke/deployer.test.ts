@@ -8,7 +8,7 @@ import { commandsUnder } from "../../docs/markdown";
 const REPOSITORY = resolve(__dirname, "../../..");
 const MAX_COMMANDS = 10;
 
-describe("The commands of docs/tutorials/rehearse-deployment.md", () => {
+describe("Deployment rehearsal tutorial (docs/tutorials/rehearse-deployment.md)", () => {
   /** Has everything of this checkout but what was made in it. */
   let folder: string;
   beforeEach(async () => {
@@ -19,7 +19,7 @@ describe("The commands of docs/tutorials/rehearse-deployment.md", () => {
   });
   afterEach(() => rm(folder, { recursive: true }));
 
-  it("lead from a clone to a deployment that is verified and under a Safe, which has decided something", async () => {
+  it("has commands that take a fresh clone to a verified deployment, whose Safe schedules and executes an admin call", async () => {
     const commands = await commandsUnder("docs/tutorials/rehearse-deployment.md", "Rehearse the deployment");
     expect(commands).to.have.length.at.most(MAX_COMMANDS);
     // By the first one this test has its modules.

@@ -46,7 +46,7 @@ interface Chain {
   readonly gateway: string;
 }
 
-describe("epochs that nobody carries by hand", () => {
+describe("Relayer: automatic signer set rotation across two chains", () => {
   const stops: (() => Promise<void>)[] = [];
   const operators = new Map<string, Operator>();
   let home: Chain;
@@ -234,7 +234,7 @@ describe("epochs that nobody carries by hand", () => {
     return count;
   }
 
-  it("publishes a set that changed, once, and brings it to the other chain, once", async () => {
+  it("publishes a changed signer set in one transaction and installs it on the remote chain in one transaction", async () => {
     // Only the first in line has its turn in time.
     const signer = await startRemoteSigner(walletOf("dave2"));
     stops.push(signer.stop);
@@ -253,19 +253,19 @@ describe("epochs that nobody carries by hand", () => {
     expect(await callsOf(remote, remote.gateway, GATEWAY.getFunction("rotate").selector)).to.equal(1);
   });
 
-  it("switches to a remote key by itself, so that the lanes work without one of the others", async () => {
+  it("switches to its new key in a remote signer without a restart, so messages are delivered with another validator offline", async () => {
     await lose("alice");
     await expectLanesWork();
   });
 
-  it("goes on under the new key, without one of the others", async () => {
+  it("delivers messages after a restart with the new signing key, while one other validator is offline", async () => {
     for (const name of NAMES) await lose(name);
     for (const name of ["bob", "carol", "dave"]) await start(name, name === "dave" ? "dave2" : name, 200);
     await expectLanesWork();
     await start("alice", "alice", 200);
   });
 
-  it("renews a set that did not change before it ends", async () => {
+  it("renews an unchanged signer set on both chains before it expires", async () => {
     const [validUntil] = await registryOf().epochRecord(2n);
     await Promise.all([pass(home, 301), pass(remote, 301)]);
     await untilEpoch(home, 3n);
@@ -277,7 +277,7 @@ describe("epochs that nobody carries by hand", () => {
     await expectLanesWork();
   });
 
-  it("brings a gateway that nobody could reach over two epochs whose members are gone in part", async () => {
+  it("catches up a gateway that was unreachable for two epochs, using stored signatures of keys that have since been lost", async () => {
     remote.endpoint.set({ kind: "status", status: 503 });
     await lose("carol");
     await setSigner("carol", "carol2");
@@ -316,7 +316,7 @@ describe("epochs that nobody carries by hand", () => {
     await expectLanesWork();
   });
 
-  it("says so where a gateway's set has ended, which only its timelock can restore", async () => {
+  it("reports SET_EXPIRED if the remote gateway's signer set expired before it could be rotated", async () => {
     const ended = () =>
       [...operators.values()].flatMap(({ events }) =>
         events.filter((event) => event.kind === "rotation_stuck" && event.reason === "SET_EXPIRED"),

@@ -65,7 +65,7 @@ const noTrust = (): Trust => ({ validators: {}, signers: {} });
 const CONSISTENT = { kind: "consistent" };
 const PHRASE = "test test test test test test test test test test test junk";
 
-describe("Proofs in the browser", () => {
+describe("Explorer: in-browser verification of indexer data", () => {
   let scene: IndexerScene;
   let first: string;
   let findings: Finding[];
@@ -108,7 +108,7 @@ describe("Proofs in the browser", () => {
   });
   after(() => scene.stop());
 
-  it("prove an executed, a failed and a waiting message, in both directions, and say what stays trusted", async () => {
+  it("verifies executed, failed and pending messages in both directions, and lists the remaining trust assumptions", async () => {
     expect(await prove(first)).to.deep.equal(CONSISTENT);
     expect(checked()).to.deep.equal(["Votes", "Hash chain", "Signer set", "Signatures", "Storage"]);
     expect(start()).to.include({ chainId: 31_337, isRemembered: false });
@@ -129,7 +129,7 @@ describe("Proofs in the browser", () => {
     expect(await prove(back)).to.deep.equal(CONSISTENT);
   });
 
-  it("find a failed message that is shown as reclaimed, although it can only be retried", async () => {
+  it("detects a server that reports a failed message as reclaimed although it is not reclaimable", async () => {
     const failed = await scene.lastId(scene.home);
     expect(
       await prove(failed, {
@@ -142,12 +142,12 @@ describe("Proofs in the browser", () => {
     });
   });
 
-  it("find a gas limit whose hex digits are shown as decimal ones", async () => {
+  it("detects a server that reports a gas limit of 0x20000 as decimal 20000", async () => {
     const lies: Lies = { message: (message) => Object.assign(message, { gasLimit: "20000" }) };
     expect(await prove(await scene.lastId(scene.home), lies)).to.include({ part: "format" });
   });
 
-  it("refuse a block from before a delivery once it is old: after ten minutes with votes, an hour without", async () => {
+  it("rejects a block as stale evidence after ten minutes on a chain with finality votes, and after an hour on other chains", async () => {
     const id = await scene.send(scene.remote);
     await scene.settle();
     const waiting = await scene.message(id);
@@ -164,7 +164,7 @@ describe("Proofs in the browser", () => {
     expect(await withoutVotes(3_601)).to.be.instanceOf(Unavailable);
   });
 
-  it("find votes that are invented for a public chain that has none", async () => {
+  it("detects forged finality votes for a known public chain that has no such votes", async () => {
     const { source } = await scene.indexer.get<Evidence>(`/messages/${first}/evidence`);
     const honest = proverOf();
     const ask: Prover["ask"] = (path, body) => honest.ask(path.replace("/204/", "/31337/"), body);
@@ -174,7 +174,7 @@ describe("Proofs in the browser", () => {
       .and.include({ part: "votes" });
   });
 
-  it("trust validators from the first proof on, however late the time in their header is", async () => {
+  it("dates its trust in a BSC validator set from the first verification, even if the block header has a later timestamp", async () => {
     const { source } = await scene.indexer.get<Evidence>(`/messages/${first}/evidence`);
     const trust = noTrust();
     const early = Math.floor(Date.now() / 1_000) - 86_400;
@@ -334,10 +334,11 @@ describe("Proofs in the browser", () => {
     ],
   ];
   for (const [lie, part, lies] of LIES) {
-    it(`find ${lie}`, async () => expect(await prove(first, lies)).to.include({ kind: "lie", part }));
+    it(`detects a tampered server response for a message: ${lie}`, async () =>
+      expect(await prove(first, lies)).to.include({ kind: "lie", part }));
   }
 
-  it("prove nothing by an endpoint without eth_getProof", async () => {
+  it('returns the verdict "unavailable" if the RPC endpoint does not support eth_getProof', async () => {
     const endpoint = await FaultyEndpoint.before(scene.remote.node.url);
     endpoint.set({ kind: "noProofs" });
     const indexer = await runIndexer([scene.chains[0], { ...scene.chains[1], rpcUrls: [endpoint.url] }]);
@@ -348,7 +349,7 @@ describe("Proofs in the browser", () => {
     expect(verdict).to.include({ kind: "unavailable" }).and.property("text").to.contain("eth_getProof");
   });
 
-  it("follow validators from a set that was trusted within five days, and no older one", async () => {
+  it("follows BSC validator set changes from a stored set only if that set was trusted within the last five days", async () => {
     const trust = noTrust();
     await prove(first, {}, trust);
     const before = structuredClone(trust);
@@ -382,7 +383,7 @@ describe("Proofs in the browser", () => {
     });
   });
 
-  it("link a new epoch of a chain without votes to the trusted one", async () => {
+  it("verifies a remote chain's new signer set through rotation signatures from the previously trusted set", async () => {
     const { home, remote } = scene;
     const trust = noTrust();
     await prove(first, {}, trust);
@@ -432,7 +433,7 @@ describe("Proofs in the browser", () => {
     });
   });
 
-  it("prove an old message by the checkpoints after it", async () => {
+  it("verifies an old message against the hash chain checkpoint that follows it", async () => {
     const { home } = scene;
     const burst = await deploy<BurstSenderMock>("BurstSenderMock", [], home.admin);
     await mined(
@@ -449,7 +450,7 @@ describe("Proofs in the browser", () => {
     }
   });
 
-  describe("of a batch", () => {
+  describe("rollup batches", () => {
     let hashes: string[];
     async function replay(hash: string, lies: Lies = {}, trust = noTrust()): Promise<Verdict> {
       await scene.settle();
@@ -465,7 +466,7 @@ describe("Proofs in the browser", () => {
       hashes = (await postPlayedBatches(scene.layer2)).map(({ hash }) => hash);
     });
 
-    it("know the rollup's storage", async () => {
+    it("uses storage slots and a max clock lag that match the Rollup contract", async () => {
       const { Rollup } = JSON.parse(readFileSync("tools/snapshots/layout.json", "utf8")) as Record<string, string[]>;
       for (const [name, slot] of Object.entries(ROLLUP_SLOT)) {
         expect(Rollup?.join("|")).to.contain(`|${slot}:0 ${name}:`);
@@ -473,12 +474,12 @@ describe("Proofs in the browser", () => {
       expect(await scene.layer2.fixture.rollup.MAX_CLOCK_LAG()).to.equal(HALT_LOOKAHEAD_SECONDS);
     });
 
-    it("execute deposits, games and exits again", async () => {
+    it("re-executes batches with deposits, games and withdrawals, and finds them consistent", async () => {
       for (const hash of hashes) expect(await replay(hash)).to.deep.equal(CONSISTENT);
       expect(checked()).to.deep.equal(["Votes", "Batch", "Inputs", "Execution"]);
     });
 
-    it("are proven only from validators that a person has compared, however often the server has named them", async () => {
+    it("reports a batch as proven only if the user has manually confirmed the BSC validator set, and as consistent otherwise", async () => {
       const trust = noTrust();
       for (const hash of hashes) expect(await replay(hash, {}, trust)).to.deep.equal(CONSISTENT);
       trust.validators[31_337] = { ...trust.validators[31_337]!, isCompared: true };
@@ -634,14 +635,14 @@ describe("Proofs in the browser", () => {
       ],
     ];
     for (const [lie, batch, part, lies] of BATCH_LIES) {
-      it(`blame the server for ${lie}`, async () =>
+      it(`detects a tampered server response for a batch: ${lie}`, async () =>
         expect(await replay(hashes[batch]!, lies)).to.include({ kind: "lie", part }));
     }
 
     const pay = (amount: bigint, nonce: bigint) =>
       bodyOf(scene.layer2, 0, [player(1).key, { kind: "Transfer", from: 2, to: 4, amount }, nonce]);
 
-    it("find the segment with a false state, and refuse the batch once layer 1 has dropped it", async () => {
+    it("finds the invalid segment of a batch, and rejects the batch's data once a fraud proof has removed it from L1", async () => {
       const { layer2 } = scene;
       const { rollup, prover, other } = layer2.fixture;
       const lie = await layer2.post(Layer2.lie(await layer2.draft([pay(1n, 1n), pay(1n, 2n)]), 1));
@@ -653,7 +654,7 @@ describe("Proofs in the browser", () => {
       expect(await replay(lie.hash)).to.include({ kind: "lie", part: "batch" });
     });
 
-    describe("in blobs", () => {
+    describe("posted in blobs", () => {
       let kzg: BlobKzg;
       let poster: HDNodeWallet;
       let hash: string;
@@ -670,7 +671,7 @@ describe("Proofs in the browser", () => {
         ({ hash } = await layer2.postBlobs(draft, poster, kzg, blobs));
       });
 
-      it("execute what the index lists, from two blobs with bytes that belong to no segment", async () => {
+      it("re-executes the same transactions as the indexer from two blobs whose unused bytes are not zero", async () => {
         expect(await replay(hash)).to.deep.equal(CONSISTENT);
         expect(checked()).to.deep.equal(["Votes", "Batch", "Inputs", "Blobs", "Execution"]);
         const { indexer } = scene;
@@ -707,11 +708,11 @@ describe("Proofs in the browser", () => {
         ["a blob left out", "batch", ({ blobs }) => blobs.pop()],
       ];
       for (const [lie, part, change] of BLOB_LIES) {
-        it(`blame the server for ${lie}`, async () =>
+        it(`detects tampered blob data from the server: ${lie}`, async () =>
           expect(await replay(hash, { replay: change })).to.include({ kind: "lie", part }));
       }
 
-      it("refuse a time-out during a halt, and find the segment with a false state", async () => {
+      it("finds the invalid segment of a batch that includes a forced game timeout while moves are halted", async () => {
         const { layer2, home } = scene;
         const { rollup } = layer2.fixture;
         const from = (await layer2.now()) + (await rollup.CHALLENGE_SECONDS()) + (await rollup.HALT_NOTICE()) + 600n;

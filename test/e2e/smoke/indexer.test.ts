@@ -28,7 +28,7 @@ import { until } from "../../support/until";
 const BOB = `0x${"b0".repeat(20)}`;
 type Events = api.Page<api.IndexedEvent>;
 
-describe("The index", () => {
+describe("Indexer: end to end", () => {
   let scene: IndexerScene;
   let indexer: RunningIndexer;
   let home: SceneChain;
@@ -61,7 +61,7 @@ describe("The index", () => {
   });
   after(() => scene.stop());
 
-  it("follows a message through all its states, names what it waits for, and builds its deliveries", async () => {
+  it("tracks a bridge transfer from sent to acknowledged, reports why it is waiting, and builds its delivery transactions", async () => {
     const id = await scene.exchange(BOB, 70n);
     await indexer.until<api.WholeMessage>("the message is seen", `/messages/${id}`, ({ status }) => status === "seen");
     expect(await reason(id)).to.equal("NOT_FINAL");
@@ -113,7 +113,7 @@ describe("The index", () => {
     expect(lane?.hours.reduce((sum, count) => sum + count)).to.equal(1);
   });
 
-  it("names a paused lane and a recipient's refusal, and shows the reclaim", async () => {
+  it("reports a paused lane, then shows a bridge transfer as failed when its recipient reverts and as reclaimed after the refund", async () => {
     await mined(remote.token.pause());
     const { blockNumber } = await mined(remote.gateway.pauseLane(home.chainId));
     const id = await scene.exchange(BOB, 5n);
@@ -137,7 +137,7 @@ describe("The index", () => {
     await supply({ onTheWay: "0", verdict: "balanced" });
   });
 
-  it("tells the messages of one delivery apart, and shows a header that is not due, a deadline and a retry", async () => {
+  it("reports HEADER_NOT_DUE, an expired deadline, a retry, and a separate status for each message of one delivery", async () => {
     await mined(home.gateway.setLimits(remote.chainId, { ...LIMITS, headerInterval: 60_000 }));
     const deadline = BigInt((await home.provider.getBlock("latest"))!.timestamp + 100);
     const ids = [
@@ -159,7 +159,7 @@ describe("The index", () => {
     expect(await statuses()).to.deep.equal(["failed", "executed", "retried"]);
   });
 
-  it("forgets a message that a reorg removes before it is final [INDEXER-1]", async () => {
+  it("drops a message that a reorg removes before it is final [INDEXER-1]", async () => {
     const snapshot = await remote.node.rpc("evm_snapshot");
     const id = await scene.send(remote, "0x00aa");
     await indexer.until<unknown[]>("one unfinalized message is listed", "/seen", ({ length }) => length === 1);
@@ -171,7 +171,7 @@ describe("The index", () => {
     expect(await scene.message(id)).to.include({ status: "sent", payload: "0x00bb" });
   });
 
-  it("lists layer 2's transactions by batch, owner and session, and its leaves and certifiers", async () => {
+  it("lists L2 transactions by batch, owner and game session, as well as an owner's state leaves and a batch's certifiers", async () => {
     const { rollup } = scene.layer2.fixture;
     const [, { hash, batch }] = await postPlayedBatches(scene.layer2);
     const digest = certificateDigest(
@@ -222,7 +222,7 @@ describe("The index", () => {
     ]);
   });
 
-  it("shows a false batch as false, keeps none of its transactions, and goes on after the proof [INDEXER-4]", async () => {
+  it("reports BATCH_INVALID, does not apply the invalid batch's transactions, and resumes indexing after the fraud proof [INDEXER-4]", async () => {
     const { layer2 } = scene;
     const pay = (amount: bigint) =>
       bodyOf(layer2, 0, [player(1).key, { kind: "Transfer", from: 2, to: 4, amount }, 1n]);
@@ -250,7 +250,7 @@ describe("The index", () => {
     ]);
   });
 
-  it("shows keys and their transactions by slot, markets, closed games, and exits by their hash", async () => {
+  it("indexes session keys and their transactions, item markets, closed games, and withdrawals by hash", async () => {
     const { layer2 } = scene;
     // The first sequencer has lost its bond.
     const post = async (body: Uint8Array) => layer2.post(await layer2.draft([body]), layer2.fixture.other);
@@ -287,7 +287,7 @@ describe("The index", () => {
     }
   });
 
-  it("finds each kind of thing by one search", async () => {
+  it("finds messages, transactions, sessions, batches, addresses and tables through one search route", async () => {
     const [move] = (await indexer.get<Events>("/events?name=SessionMove")).rows;
     const cases = [
       [await scene.lastId(home), "messages"],
@@ -310,7 +310,7 @@ describe("The index", () => {
     }
   });
 
-  it("pages by key while messages arrive, answers 304 until a block does, and exports CSV", async () => {
+  it("keeps cursor pagination stable while messages arrive, responds with 304 until the data changes, and exports CSV", async () => {
     const path = "/messages?lane=31337-31338&limit=3";
     const first = await indexer.get<api.Page<api.IndexedMessage>>(path);
     const headers = { "if-none-match": (await indexer.request(path)).headers.get("etag") ?? "" };
@@ -326,7 +326,7 @@ describe("The index", () => {
     expect(lines[0]?.split(",")).to.include.members(["id", "status", "sent.time", "transfer.amount"]);
   });
 
-  it("streams each event once, also across a lost connection", async () => {
+  it("streams new events, and resumes from Last-Event-ID after a reconnect", async () => {
     async function listen(headers: Record<string, string>, meanwhile: () => Promise<unknown>) {
       const response = await indexer.request("/stream", { headers });
       await meanwhile();
@@ -346,7 +346,7 @@ describe("The index", () => {
     expect((await indexer.request("/stream", { headers: { "last-event-id": "x" } })).status).to.equal(400);
   });
 
-  it("refuses wrong parameters, unknown ids and other methods of a chain, and describes each route", async () => {
+  it("responds with 400 to bad parameters and disallowed RPC calls and 404 to unknown IDs, and lists every route in OpenAPI", async () => {
     const statuses = {
       400: [
         "/messages/7",
@@ -385,7 +385,7 @@ describe("The index", () => {
     });
   });
 
-  it("limits a client that overruns it, and serves the others [INDEXER-6]", async () => {
+  it("responds with 429 to a client that exceeds its request or stream limit, and still serves other clients [INDEXER-6]", async () => {
     const small = await kept(runIndexer(scene.chains, { follow: false, requestsPerSecond: 1, proxies: ["127.0.0.1"] }));
     const from = async (address: string, path: string) =>
       small.request(path, { headers: { "x-forwarded-for": address } });
@@ -432,7 +432,7 @@ describe("The index", () => {
     }
   }
 
-  it("is rebuilt from the chains when its store is lost, and refuses a store of other chains [INDEXER-3]", async () => {
+  it("rebuilds an empty database from the chains, and rejects a database of other chains with STORE_INCOMPATIBLE [INDEXER-3]", async () => {
     const directory = temporaryFolder("index-");
     for (const name of ["first", "second"]) {
       const rebuilt = await kept(runIndexer(scene.chains, { directory, store: { sqlite: join(directory, name) } }));
@@ -445,7 +445,7 @@ describe("The index", () => {
     expect(rejected).to.have.property("code", "STORE_INCOMPATIBLE");
   });
 
-  it("stores each event once with several processes on PostgreSQL [INDEXER-2]", async () => {
+  it("stores each event once when several processes share a PostgreSQL database [INDEXER-2]", async () => {
     const store = { postgres: await (await kept(startPostgres())).createDatabase("shared") };
     const all = await Promise.all(
       [7, 11, 0].map((logRange) =>
@@ -463,7 +463,7 @@ describe("The index", () => {
     );
   });
 
-  it("stores no logs that a quorum does not confirm, and balances while one chain is read ahead [INDEXER-1]", async () => {
+  it("stores no logs that a quorum of RPC endpoints does not confirm, and reports no excess token supply while one chain lags [INDEXER-1]", async () => {
     const liar = await kept(FaultyEndpoint.before(scene.voted.url));
     const dead = await kept(FaultyEndpoint.before(scene.voted.url));
     liar.set({ kind: "partialLogs" });
@@ -481,7 +481,7 @@ describe("The index", () => {
     await expectSame(careful);
   });
 
-  it("finds tokens that signers minted without a departure [INDEXER-5]", async () => {
+  it("reports SUPPLY_UNBALANCED if validators sign a forged message that mints tokens never sent from the source chain [INDEXER-5]", async () => {
     const forger = new RemoteChain(remote.target, 31_337n, addressOf(home.gateway));
     const { inSeq } = await remote.gateway.laneState(home.chainId);
     const message = {
@@ -501,7 +501,7 @@ describe("The index", () => {
     });
   });
 
-  it("names a target whose signer set is behind, or over", async () => {
+  it("reports EPOCH_BEHIND if the target chain's signer set is outdated, and EPOCH_OVER once it has expired", async () => {
     const validUntil = (await home.provider.getBlock("latest"))!.timestamp + 86_400;
     const rotation = { epoch: 2n, validUntil: BigInt(validUntil), signers: home.wallets.map(({ address }) => address) };
     const { signers, signatures } = signRotation(home.wallets, rotation, home.target);
@@ -517,7 +517,7 @@ describe("The index", () => {
     await condition("EPOCH_OVER");
   });
 
-  it("forgets layer 2's transactions after their days, and keeps leaves and the chains' events [INDEXER-8]", async () => {
+  it("prunes L2 transactions after the retention period, and keeps state leaves and L1 events [INDEXER-8]", async () => {
     const { layer2 } = scene;
     await home.node.rpc("evm_increaseTime", [2 * 86_400]);
     await home.mine(1);

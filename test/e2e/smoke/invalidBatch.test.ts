@@ -24,7 +24,7 @@ const TIMEOUT_MS = 240_000;
 const CHALLENGER_ACCOUNT = 7;
 const PAYOUT = "0x00000000000000000000000000000000000ca5e6";
 
-describe("a challenger process over anvil", function () {
+describe("Relayer challenger role: end to end on Anvil", function () {
   this.timeout(3 * TIMEOUT_MS);
   let directory: string;
   let node: LocalNode;
@@ -96,7 +96,7 @@ describe("a challenger process over anvil", function () {
     layer2.forgetFrom(posted);
   }
 
-  it("proves a false batch in calldata, and one in blobs after it", async () => {
+  it("submits fraud proofs for an invalid calldata batch and an invalid blob batch, and collects both rewards", async () => {
     const { rollup, sequencer } = fixture;
     const lie = Layer2.lie(await layer2.draft([bodyOf(layer2, 0), bodyOf(layer2, 0)]), 1);
     await caught(await layer2.post(lie), 1n);

@@ -44,8 +44,8 @@ async function runVictim(directory: string, milliseconds: number): Promise<Victi
   return { found, taken };
 }
 
-describe("a sequencer that is killed", () => {
-  it("has lost nothing that it acknowledged, and comes to the state that follows from it [SEQ-1]", async () => {
+describe("Sequencer: crash recovery", () => {
+  it("keeps every acknowledged transaction and restores the matching balances after each SIGKILL [SEQ-1]", async () => {
     const directory = newDirectory();
     const random = generator(5);
     let taken: ReadonlyMap<number, bigint> = new Map();

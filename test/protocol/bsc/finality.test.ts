@@ -17,7 +17,7 @@ const libraries = [
 ];
 
 for (const [library, parseKeys] of libraries) {
-  describe(`Finality of BSC by its validators' votes, with ${library}`, () => {
+  describe(`BscFinality: verifying BSC finality votes with ${library}`, () => {
     const trusting = (header: RpcHeader): BscFinality => new BscFinality(header, headerHash(header), parseKeys);
 
     /** A verifier that knows the validator sets of 3000 and 4000. */
@@ -27,7 +27,7 @@ for (const [library, parseKeys] of libraries) {
       return finality;
     }
 
-    it("proves the block two before each recorded header, over a change from four validators to three", () => {
+    it("proves the block two before each recorded header final, across a change from four validators to three", () => {
       const finality = followed();
       expect(parseExtraData(at(3000)).announcement?.validators).to.have.length(4);
       expect(parseExtraData(at(4000)).announcement?.validators).to.have.length(3);
@@ -39,7 +39,7 @@ for (const [library, parseKeys] of libraries) {
       }
     });
 
-    it("counts the votes of the new set from the block on that BSC itself does", () => {
+    it("switches to a new validator set at the same block as a real BSC node", () => {
       const first = recorded.firstHeaderWithVotesOfNewSet;
       expect([BigInt(votesOf(at(first - 1)).bits), BigInt(votesOf(at(first)).bits)]).to.deep.equal([0b1111n, 0b111n]);
       const fourVotes = tampered(at(first), (votes) => {
@@ -52,7 +52,7 @@ for (const [library, parseKeys] of libraries) {
       expect(outcome(() => followed().finalBy(oldSignature))).to.equal("SIGNATURE_INVALID");
     });
 
-    it("refuses true votes of the old set for a block of the new one", () => {
+    it("throws SIGNATURE_INVALID if the old validator set votes after a set change, or the new set votes before it", () => {
       const old = testValidators(0, 4);
       const next = testValidators(1, 4);
       const first = epochHeader(3000, old, 4);
@@ -66,7 +66,7 @@ for (const [library, parseKeys] of libraries) {
       expect([by(4011, old), by(4011, next)]).to.deep.equal(["SIGNATURE_INVALID", "accepted"]);
     });
 
-    it("refuses votes beyond the sets that it has followed", () => {
+    it("throws SET_UNKNOWN for votes from an epoch that it has not verified, and advances only to a finalized epoch header", () => {
       const finality = trusting(at(3000));
       expect(finality.finalBy(at(4048)).number).to.equal(4046);
       expect(outcome(() => finality.finalBy(at(4049)))).to.equal("SET_UNKNOWN");
@@ -74,14 +74,14 @@ for (const [library, parseKeys] of libraries) {
       expect(outcome(() => finality.follow(at(3999), at(4001)))).to.equal("NOT_AN_EPOCH");
     });
 
-    it("begins with an epoch header of the trusted hash, and with no other", () => {
+    it("throws on construction unless the starting header is an epoch header with the trusted hash", () => {
       expect(outcome(() => new BscFinality(at(4000), String(at(3000).hash), parseKeys))).to.equal(
         "BLOCK_HASH_MISMATCH",
       );
       expect(outcome(() => trusting(at(4045)))).to.equal("NOT_AN_EPOCH");
     });
 
-    it("takes no keys from whoever shows a header: 13 keys that signed nothing and a rogue one prove nothing", () => {
+    it("rejects a rogue-key attack, because it reads BLS keys only from verified epoch headers", () => {
       const validators = testValidators(0, 21);
       const [prover] = testValidators(100, 1) as [TestValidator];
       // A rogue key: it cancels the others' keys in the sum, so the prover's signature alone passes as all 14.
@@ -100,7 +100,7 @@ for (const [library, parseKeys] of libraries) {
       );
     });
 
-    it("never counts a validator without a BLS key", () => {
+    it("does not count the vote of a validator without a BLS key", () => {
       const validators = testValidators(0, 4);
       const infinity = Uint8Array.from({ length: 48 }, (_, index) => (index === 0 ? 0xc0 : 0));
       const signedByTwo = (missing: Uint8Array | undefined): string => {
@@ -114,7 +114,7 @@ for (const [library, parseKeys] of libraries) {
       expect(signedByTwo(undefined)).to.equal("accepted");
     });
 
-    it("proves the ancestors of a final block by the headers between", () => {
+    it("proves an ancestor of a final block only through an unbroken chain of headers", () => {
       const finality = followed();
       const proven = (header: RpcHeader, ...descendants: RpcHeader[]): string =>
         outcome(() => finality.prove(header, at(4049), descendants));
@@ -126,7 +126,7 @@ for (const [library, parseKeys] of libraries) {
       expect(proven({ ...at(4046), stateRoot: at(4045).stateRoot }, at(4047))).to.equal("BLOCK_HASH_MISMATCH");
     });
 
-    it("needs 14 of 21 votes", () => {
+    it("requires the votes of 14 of 21 validators", () => {
       const validators = testValidators(0, 21);
       const finality = trusting(epochHeader(3000, validators));
       const by = (count: number): string =>
@@ -134,7 +134,7 @@ for (const [library, parseKeys] of libraries) {
       expect([by(13), by(14)]).to.deep.equal(["TOO_FEW_VOTES", "accepted"]);
     });
 
-    it("refuses a header or votes that were tampered with", () => {
+    it("rejects a tampered header, signature, voter bitmap or vote data", () => {
       const finality = followed();
       const invented = { ...at(4045), stateRoot: at(4046).stateRoot };
       expect(outcome(() => finality.prove(at(4045), at(4047)))).to.equal("accepted");
@@ -179,7 +179,7 @@ for (const [library, parseKeys] of libraries) {
       expect(by((votes) => votes.data.splice(0, 4))).to.equal("NOT_ADJACENT");
     });
 
-    it("names extra data that is not BSC's", () => {
+    it("throws NO_VOTES if a header's extraData has no votes, and MALFORMED if it cannot be parsed", () => {
       const by = (extraData: string): string => outcome(() => followed().finalBy({ ...at(4047), extraData }));
       expect(by(hexlify(new Uint8Array(97)))).to.equal("NO_VOTES");
       expect(by("0x")).to.equal("MALFORMED");

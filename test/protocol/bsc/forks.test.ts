@@ -16,9 +16,9 @@ const blockAt = (number: number, time: number): RpcHeader => timed({ ...at(4045)
 const trusting = (header: RpcHeader, ...forks: Omit<Fork, "name">[]): BscFinality =>
   new BscFinality(header, headerHash(header), parseBlsKeys, scheduleOf(forks.map((fork) => ({ name: "", ...fork }))));
 
-describe("BSC's consensus parameters by activation time", () => {
+describe("BscFinality: hard fork schedule", () => {
   // The headers are from BSC's node, whose validator voted on every second block from block 3,063 on.
-  it("reads a real node's votes on both sides of a change of the vote interval [CHAIN-12]", () => {
+  it("verifies votes recorded from a real BSC node before and after a fork that changes the vote interval [CHAIN-12]", () => {
     const { epoch, before, after } = recorded;
     const finality = trusting(epoch, { time: Number(before.timestamp) + 10, voteInterval: 2 });
     expect(finality.finalBy(before).number).to.equal(3_039);
@@ -36,7 +36,7 @@ describe("BSC's consensus parameters by activation time", () => {
     return [outcome(() => finality.finalBy(carrier, source)), outcome(() => finality.prove(source, carrier))];
   }
 
-  it("takes the vote interval from the final block's timestamp, which an endpoint cannot forge [CHAIN-12]", () => {
+  it("selects the vote interval by the final block's timestamp, which an RPC endpoint cannot forge [CHAIN-12]", () => {
     const finality = trusting(epochHeader(3_000, validators), { time: FORK_TIME, voteInterval: 2 });
     expect(skipping(finality, FORK_TIME, FORK_TIME)).to.deep.equal(["accepted", "accepted"]);
     expect(skipping(finality, FORK_TIME - 1, FORK_TIME)).to.deep.equal(["NOT_ADJACENT", "NOT_ADJACENT"]);
@@ -55,7 +55,7 @@ describe("BSC's consensus parameters by activation time", () => {
     expect(skipping(finality, FORK_TIME - 1, 1)).to.deep.equal(["NOT_ADJACENT", "NOT_ADJACENT"]);
   });
 
-  it("checks the epoch headers of both lengths around a fork, and only those of the new length afterwards", () => {
+  it("expects epoch headers at both epoch lengths around a fork, and only at the new length afterward", () => {
     const ahead = (time: number): readonly number[] =>
       trusting(timed(epochHeader(3_000, validators), time), { time: FORK_TIME, epochLength: 2_500 }).epochsAhead(5);
     expect(ahead(FORK_TIME)).to.deep.equal([4_000, 5_000, 6_000, 7_000, 7_500]);
@@ -63,7 +63,7 @@ describe("BSC's consensus parameters by activation time", () => {
     expect(commonEpochLength(scheduleOf([{ name: "", time: FORK_TIME, epochLength: 2_500 }]))).to.equal(5_000);
   });
 
-  it("keeps the parameters that a fork does not list", () => {
+  it("carries over the consensus parameters that a fork does not override", () => {
     const forks = [
       { name: "First", time: 1, voteInterval: 2 },
       { name: "Second", time: 2, epochLength: 2_000 },

@@ -31,35 +31,35 @@ function later(set: readonly TestValidator[], { signers = set, voters = set.leng
 /** A set of 21 that starts with this many trusted validators. */
 const keeping = (count: number): readonly TestValidator[] => [...trusted.slice(0, count), ...others].slice(0, 21);
 
-describe("A later validator set after a pause in voting", () => {
-  it("is accepted with 15 of 21 trusted keys, and not with exactly two thirds [CHAIN-11]", () => {
+describe("verifyLaterSet: trusting a newer BSC validator set after a gap in finality votes", () => {
+  it("accepts the set if 15 of the 21 trusted keys voted, and rejects it with exactly two thirds [CHAIN-11]", () => {
     expect([21, 15, 14].map((count) => later(keeping(count)))).to.deep.equal(["accepted", "accepted", "UNTRUSTED_SET"]);
   });
 
-  it("is rejected if just over a third of the trusted keys forged it [CHAIN-11]", () => {
+  it("rejects a set that just over a third of the trusted keys forged [CHAIN-11]", () => {
     const attackers = trusted.slice(0, 8);
     expect(later(attackers)).to.equal("UNTRUSTED_SET");
     expect(later(keeping(8))).to.equal("UNTRUSTED_SET");
     expect(later(trusted, { signers: attackers })).to.equal("SIGNATURE_INVALID");
   });
 
-  it("counts the trusted keys that voted, and not those that are only listed", () => {
+  it("counts only the trusted keys that voted, not those that are merely members of the set", () => {
     const set = [...others.slice(0, 6), ...trusted.slice(0, 15)];
     expect(later(set, { signers: set.slice(0, 14), voters: 14 })).to.equal("UNTRUSTED_SET");
   });
 
-  it("counts a key once, however often it is listed", () => {
+  it("counts a key once even if the set lists it twice", () => {
     expect(later([...trusted.slice(0, 8), ...trusted.slice(0, 8)])).to.equal("UNTRUSTED_SET");
   });
 
-  it("does not count a trusted validator that has no usable key", () => {
+  it("does not count a trusted validator that has no usable BLS key", () => {
     const keyless = { ...(trusted[20] as TestValidator), blsKey: new Uint8Array(48) };
     const signers = trusted.slice(0, 14);
     const before = [...trusted.slice(0, 20), keyless];
     expect(later([...signers, keyless], { signers, before })).to.equal("UNTRUSTED_SET");
   });
 
-  it("is rejected if a rogue key cancels the trusted keys, although its aggregate signature is valid [CHAIN-11]", () => {
+  it("rejects a set in which a rogue key cancels out the trusted keys, although the aggregate signature is valid [CHAIN-11]", () => {
     const [attacker] = testValidators(100, 1) as [TestValidator];
     const { Point } = bls12_381.G1;
     const victims = trusted.slice(0, 15);
@@ -71,7 +71,7 @@ describe("A later validator set after a pause in voting", () => {
     expect(later(set, { signers: [attacker] })).to.equal("UNTRUSTED_SET");
   });
 
-  it("may have a new member, as long as the votes that are checked do not include it", () => {
+  it("accepts a set with a previously unknown key if that key is not among the voters", () => {
     const signers = trusted.slice(0, 20);
     expect(later([...signers, ...testValidators(100, 1)], { signers, voters: 20 })).to.equal("accepted");
   });

@@ -13,15 +13,15 @@ const KUBO = {
 
 const fileOf = (size: number): Uint8Array => new Uint8Array(size).map((_, at) => at % 251);
 
-describe("A file's CID", () => {
-  it("is the one that Kubo gives", () => {
+describe("IPFS CID computation", () => {
+  it("computes the same CID as Kubo for files from 1 byte to 8 MB", () => {
     for (const [size, cid] of Object.entries(KUBO)) {
       expect(fileIdOf(fileOf(Number(size)))).to.deep.equal({ cid, size: Number(size) });
       expect(cid).to.match(CID);
     }
   });
 
-  it("names a root that leads to the leaves", () => {
+  it("builds a root block that links to the leaf blocks of a file larger than 1 MiB", () => {
     const [first, second, root] = blocksOf(fileOf(1_048_577));
     expect(leavesOf(root!.bytes)).to.deep.equal([first?.cid, second?.cid]);
   });

@@ -13,27 +13,27 @@ import {
 } from "../../../protocol/game/gameCall";
 import { OUTCOMES, STATES, TURNS } from "../../support/games/returnDataCases";
 
-describe("gameAnswer", () => {
+describe("Decoding the return data of a game's rules contract", () => {
   for (const { title, returnData, state } of STATES) {
-    it(`${state === undefined ? "refuses" : "takes"} ${title}`, () => {
+    it(`${state === undefined ? "refuses" : "takes"} ${title} as a game state`, () => {
       const read = readState(getBytes(returnData));
       expect(read && hexlify(read)).to.equal(state);
     });
   }
 
   for (const { title, returnData, player } of TURNS) {
-    it(`${player === undefined ? "refuses" : "takes"} ${title} as the turn`, () => {
+    it(`${player === undefined ? "refuses" : "takes"} ${title} as the index of the player to move`, () => {
       expect(readTurn(getBytes(returnData))).to.equal(player);
     });
   }
 
   for (const { title, returnData, players, outcome } of OUTCOMES) {
-    it(`${outcome === undefined ? "refuses" : "takes"} ${title} as the outcome`, () => {
+    it(`${outcome === undefined ? "refuses" : "takes"} ${title} as a game outcome`, () => {
       expect(readOutcome(getBytes(returnData), BigInt(players))).to.deep.equal(outcome);
     });
   }
 
-  it("asks about what is within the limits only", () => {
+  it("accepts states, inputs and player counts only within their size limits", () => {
     expect([0, 1, MAX_STATE_BYTES, MAX_STATE_BYTES + 1].map((size) => isState(new Uint8Array(size)))).to.deep.equal([
       false,
       true,

@@ -32,9 +32,9 @@ async function signed(side: number): Promise<SignedOrder> {
   return { venue, order, signature: await wallet.signTypedData(marketDomain(venue), ORDER_TYPES, order) };
 }
 
-describe("order files", () => {
+describe("Marketplace order files", () => {
   for (const side of Object.values(SIDE)) {
-    it(`are read as they were written, side ${side}`, async () => {
+    it(`round-trips a signed order through its file format (side ${side})`, async () => {
       const order = await signed(side);
       const text = writeOrderFile(order);
       expect(readOrderFile(text)).to.deep.equal(order);
@@ -42,7 +42,7 @@ describe("order files", () => {
     });
   }
 
-  it("are refused where they are none", async () => {
+  it("returns undefined for a malformed order file", async () => {
     const text = writeOrderFile(await signed(SIDE.ask));
     const spoiled = [
       "",
@@ -63,7 +63,7 @@ describe("order files", () => {
     for (const each of spoiled) expect(readOrderFile(each), each).to.equal(undefined);
   });
 
-  it("name an order by all of its parts and its market", async () => {
+  it("changes the order hash if any order field or the chain ID changes", async () => {
     const { order, venue } = await signed(SIDE.ask);
     const hashes = new Set([orderHash(order, venue), orderHash(order, { ...venue, chainId: 97n })]);
     for (const key of Object.keys(order) as (keyof typeof order)[]) {
@@ -75,8 +75,8 @@ describe("order files", () => {
   });
 });
 
-describe("asset ids", () => {
-  it("are taken apart as they were put together", () => {
+describe("Game asset IDs", () => {
+  it("round-trips every combination of kind and flags through assetId and readAssetId", () => {
     for (const kind of ["character", "item", "equipment"] as const) {
       for (const unique of [false, true]) {
         for (const bound of [false, true]) {
@@ -88,7 +88,7 @@ describe("asset ids", () => {
     }
   });
 
-  it("are none without a game or an item, and with an unknown kind or trait", () => {
+  it("returns undefined for an ID with a zero game ID, a zero item number, or an unknown kind or flag", () => {
     const parts: AssetId = { gameId: 1n, kind: "item", unique: false, bound: false, number: 1n, serial: 0n };
     for (const bad of [
       assetId({ ...parts, gameId: 0n }),

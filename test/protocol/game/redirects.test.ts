@@ -9,8 +9,8 @@ const REGISTERED = [
   "com.example.game:/back",
 ];
 
-describe("A game's redirect URIs [IDENTITY-3]", () => {
-  it("can be HTTPS, loopback or a reversed domain name, but nothing that runs code or travels unencrypted", () => {
+describe("Sign-in redirect URIs of a game [IDENTITY-3]", () => {
+  it("allows HTTPS, loopback and reverse-domain schemes, and rejects script, file and non-loopback HTTP URIs", () => {
     expect(REGISTERED.filter(isRedirectUri)).to.deep.equal(REGISTERED);
     const others = [
       "javascript:/a/",
@@ -28,7 +28,7 @@ describe("A game's redirect URIs [IDENTITY-3]", () => {
     expect(others.filter(isRedirectUri)).to.deep.equal([]);
   });
 
-  it("match exactly, except for the port of a loopback IP address", () => {
+  it("requires an exact match with a registered URI, except for the port of a loopback IP address", () => {
     const accepted = [...REGISTERED, "http://127.0.0.1:50123/back", "http://[::1]:50123/back"];
     const rejected = [
       "https://game.example:8443/back",
@@ -44,12 +44,12 @@ describe("A game's redirect URIs [IDENTITY-3]", () => {
     expect([...accepted, ...rejected].filter((uri) => isRegisteredRedirect(REGISTERED, uri))).to.deep.equal(accepted);
   });
 
-  it("cannot mix a private-use scheme with HTTPS on a loopback host", () => {
+  it("rejects a list that mixes a private-use scheme with HTTPS on a loopback host", () => {
     const lists = [REGISTERED, ["https://localhost:5173/"], [...REGISTERED, "https://localhost:5173/"]];
     expect(lists.map(canCombine)).to.deep.equal([true, true, false]);
   });
 
-  it("are shown as their origin or their scheme", () => {
+  it("displays a URI as its origin, or as its scheme if that is a private-use scheme", () => {
     expect(recipientOf("http://127.0.0.1:50123/back")).to.equal("http://127.0.0.1:50123");
     expect(recipientOf("com.example.game:/back")).to.equal("com.example.game");
   });

@@ -80,8 +80,8 @@ function expectSegments(segments: readonly SegmentVector[]): void {
   }
 }
 
-describe("the ledger's vectors in TypeScript", () => {
-  it("reads and writes each transaction, and digests it", () => {
+describe("L2 state transition: TypeScript implementation against the test vectors", () => {
+  it("decodes, encodes and computes the signing digest of each transaction", () => {
     for (const { transaction, bytes, leafContext = {}, signerAccount, digest } of transactionVectors().transactions) {
       const read = readTransaction(new WireReader(getBytes(bytes)));
       expect(readable(read)).to.deep.equal(transaction);
@@ -95,7 +95,7 @@ describe("the ledger's vectors in TypeScript", () => {
     }
   });
 
-  it("reads and writes each leaf", () => {
+  it("decodes, encodes and hashes each state leaf", () => {
     for (const { leaf, bytes, hash } of leafVectors()) {
       const read = decodeLeaf(getBytes(bytes));
       expect(readable(read)).to.deep.equal(leaf);
@@ -104,14 +104,14 @@ describe("the ledger's vectors in TypeScript", () => {
     }
   });
 
-  it("reads each entry of the queue", () => {
+  it("decodes and hashes each L1 queue entry", () => {
     for (const { bytes, entry, entryHash } of entryVectors()) {
       expect(readable(decodeL1QueueEntry(getBytes(bytes)))).to.deep.equal(entry);
       expect(hexlify(crypto.keccak256(getBytes(bytes)))).to.equal(entryHash);
     }
   });
 
-  it("finds each tree's root and proofs", () => {
+  it("computes each Merkle tree's root and proofs", () => {
     for (const { leaves, root, proofs } of treeVectors()) {
       const tree = new LedgerTree(crypto.keccak256);
       for (const { index, hash } of leaves) tree.set(index, getBytes(hash));
@@ -124,11 +124,11 @@ describe("the ledger's vectors in TypeScript", () => {
     }
   });
 
-  it("executes each segment to its state, results and witness", () => {
+  it("executes each segment and produces the expected state, results and witness", () => {
     expectSegments(segmentVectors().segments);
   });
 
-  it("reaches the work counter of each segment with gas limits or rejected transactions [WORK-1]", () => {
+  it("computes the expected work counter (execution cost) for segments with gas limits or rejected transactions [WORK-1]", () => {
     expectSegments(workVectors());
   });
 });

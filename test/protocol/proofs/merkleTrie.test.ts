@@ -65,7 +65,7 @@ function rejected(action: () => unknown): boolean {
 describe("proveTrieValue", () => {
   const long = (index: number): string => keccak256(toBeHex(index, 32));
 
-  it("finds each of many values, and proves absence of what is not there", () => {
+  it("returns the value of every key in the trie, and undefined for absent keys", () => {
     for (const size of [1, 2, 3, 17, scaled(60, 200)]) {
       const entries = new Map(Array.from({ length: size }, (_, index) => [long(index), long(index + 1_000)]));
       const trie = new ModelTrie(entries);
@@ -94,7 +94,7 @@ describe("proveTrieValue", () => {
     expect(proveTrieValue(EMPTY_TRIE_ROOT, long(1), [])).to.equal(undefined);
   });
 
-  it("refuses a proof without one of the nodes on the way, or with one changed [CHAIN-3]", () => {
+  it("throws InvalidProof if a node on the key's path is missing or modified [CHAIN-3]", () => {
     const entries = new Map(Array.from({ length: 40 }, (_, index) => [long(index), long(index + 1_000)]));
     const trie = new ModelTrie(entries);
     const key = long(7);
@@ -109,7 +109,7 @@ describe("proveTrieValue", () => {
     expect(needed).to.be.greaterThan(1);
   });
 
-  it("refuses nodes that are none", () => {
+  it("throws InvalidProof for malformed trie nodes", () => {
     const nodes = [
       encodeRlp(["0x20", "0x01", "0x02"]),
       encodeRlp("0x1234"),

@@ -16,13 +16,13 @@ function rootOf(leaf: string, proof: readonly string[]): string {
 }
 
 describe("airdropTree", () => {
-  it("hashes an entry twice", () => {
+  it("computes a leaf as the double keccak256 hash of the index, account and amount", () => {
     const [entry] = entries(1) as [AirdropEntry];
     // keccak256 of keccak256 of index 0, account 1 and 10^18, 32 bytes each.
     expect(airdropLeaf(0n, entry)).to.equal("0xa07c47999914533524b061ea33d8d650b5c240ce14f38b2868b31bc63fb252ee");
   });
 
-  it("proves every entry of lists of every shape", () => {
+  it("builds a valid Merkle proof for every entry, for lists of 1 to 100 entries", () => {
     for (const count of [1, 2, 3, 4, 5, 7, 8, 9, 31, 33, 100]) {
       const list = entries(count);
       const { root, proofs, total } = airdropTree(list);
@@ -35,7 +35,7 @@ describe("airdropTree", () => {
     }
   });
 
-  it("refuses an empty list", () => {
+  it("throws RangeError for an empty list", () => {
     expect(() => airdropTree([])).to.throw(RangeError);
   });
 });

@@ -10,8 +10,8 @@ const parse = (entry: object, file: object = {}) =>
     NOW,
   );
 
-describe("A file of allocations", () => {
-  it("counts days from its start or from now, and locks nothing without days", () => {
+describe("parseDistribution: token allocation files", () => {
+  it("counts lock and vesting days from the file's start date or from now, and applies no lock if no days are given", () => {
     const start = "1970-01-02T08:00:00+08:00";
     expect(parse({ share: undefined, amount: "10.1" }, { start })).to.deep.equal({
       supply: 101n,
@@ -21,7 +21,7 @@ describe("A file of allocations", () => {
     expect(parse({ vestDays: "2" }).allocations[0]).to.include({ start: NOW, duration: 2 * DAY });
   });
 
-  it("halves each phase, gives the rest to the last one and the cliff to the first", () => {
+  it("halves the amount in each vesting phase, gives the remainder to the last phase, and applies the cliff to the first", () => {
     expect(parse({ vestDays: "2", cliffDays: "1", phases: "3" }).allocations.map(Object.values)).to.deep.equal([
       ["Team 1/3", "ada", 50n, NOW, 2 * DAY, DAY],
       ["Team 2/3", "ada", 25n, NOW + 2 * DAY, 2 * DAY, 0],
@@ -47,6 +47,6 @@ describe("A file of allocations", () => {
     ["a start without its zone", "start", {}, { start: "2030-01-01T00:00:00" }],
     ["a start before 1970", "start", {}, { start: "1030-01-01T00:00:00Z" }],
   ] as const) {
-    it(`refuses ${fault}`, () => void expect(() => parse(entry, file)).to.throw(RangeError, named));
+    it(`rejects a file with ${fault}`, () => void expect(() => parse(entry, file)).to.throw(RangeError, named));
   }
 });

@@ -18,7 +18,7 @@ import { pruneAfterWindow } from "../../support/store/pruning";
 
 const QUERY = "source=31337&target=31338";
 
-describe("relayer API", () => {
+describe("Relayer HTTP API", () => {
   let directory: string;
   let store: Store;
   let api: FastifyInstance;
@@ -54,7 +54,7 @@ describe("relayer API", () => {
     await store.close();
   });
 
-  it("reports what has been pruned, to a peer and in `inspect`", async () => {
+  it("reports pruned messages and attestations in its responses and in the inspect command", async () => {
     for (const seq of [1n, 2n, 3n]) {
       const header = headerAt(seq, seq, id(`acc ${seq}`));
       await store.blocks.record(LANE, { cursor: seq, messages: messagesUpTo(seq, seq), results: [], header });
@@ -86,7 +86,7 @@ describe("relayer API", () => {
     [`/messages?${QUERY}&limit=257`, "limit"],
   ];
   for (const [url, parameter] of wrong) {
-    it(`answers 400 and names ${parameter} for ${url}`, async () => {
+    it(`responds with 400 and identifies the invalid parameter ${parameter} for ${url}`, async () => {
       const { status, body } = await get(url);
       expect(status).to.equal(400);
       expect(body.error).to.equal("BAD_REQUEST");
@@ -94,12 +94,12 @@ describe("relayer API", () => {
     });
   }
 
-  it("answers 404 for a lane that is not served, and for any other path", async () => {
+  it("responds with UNKNOWN_LANE for a lane that it does not serve, and with 404 for an unknown path", async () => {
     expect((await get("/attestations?source=1&target=31338")).body.error).to.equal("UNKNOWN_LANE");
     expect((await get("/nothing")).status).to.equal(404);
   });
 
-  it("serves own attestations by block, as the other side parses them", async () => {
+  it("serves the relayer's attestations after a given block, filtered by signer, in the format that peers parse", async () => {
     const signed = [];
     for (const block of [10n, 20n, 30n]) {
       signed.push(await store.attestations.sign(LANE, headerAt(block, block, id(`acc ${block}`)), signer));
@@ -112,18 +112,18 @@ describe("relayer API", () => {
     expect(parseAttestations((await get(`/attestations?${QUERY}&signer=${signer.address}`)).body)).to.have.length(3);
   });
 
-  it("answers a waiting request with nothing when its time is over", async () => {
+  it("returns an empty list when a long-poll request times out", async () => {
     expect((await get(`/attestations?${QUERY}&waitMs=30`)).body).to.deep.equal({ attestations: [] });
   });
 
-  it("ends waiting requests when it closes", async () => {
+  it("completes pending long-poll requests when the server closes", async () => {
     const waiting = get(`/attestations?${QUERY}&waitMs=${WAIT_LIMIT_MS}`);
     await api.ready();
     await api.close();
     expect((await waiting).body).to.deep.equal({ attestations: [] });
   });
 
-  it("serves rotations after an epoch", async () => {
+  it("serves the signed signer set rotations after a given epoch", async () => {
     const target = { chainId: LANE.targetChainId, gateway: LANE.targetGateway.toLowerCase() };
     const rotation = { epoch: 2n, validUntil: 99n, signers: [signer.address] };
     const signed = await store.attestations.signRotation(target, rotation, signer);
@@ -131,7 +131,7 @@ describe("relayer API", () => {
     expect((await get("/rotations?target=31338&afterEpoch=2")).body).to.deep.equal({ rotations: [] });
   });
 
-  it("serves a bounded page of messages", async () => {
+  it("serves messages in pages of at most 256", async () => {
     await store.blocks.record(LANE, { cursor: 9n, messages: messagesUpTo(300n), results: [], header: undefined });
     const page = async (query: string): Promise<readonly { readonly seq: string }[]> =>
       (await get(`/messages?${QUERY}${query}`)).body.messages as { readonly seq: string }[];
@@ -141,7 +141,7 @@ describe("relayer API", () => {
     expect(await page(`&from=${2n ** 63n - 1n}`)).to.deep.equal([]);
   });
 
-  it("is healthy while the process lives, and ready only with reasons to be", async () => {
+  it("always responds with 200 on /health, and on /ready only if the chain was read successfully a short time ago", async () => {
     expect((await get("/health")).status).to.equal(200);
     const early = await get("/ready");
     expect(early.status).to.equal(503);
@@ -155,7 +155,7 @@ describe("relayer API", () => {
     ]);
   });
 
-  it("is not ready while any condition does not hold", async () => {
+  it("responds with 503 and the reason on /ready while a readiness condition fails", async () => {
     const conditions = { store: () => store.check(), sequencer: () => Promise.reject(new Error("being recovered")) };
     readiness = new Readiness([], systemClock, conditions);
     expect(await get("/ready")).to.deep.equal({
@@ -164,13 +164,13 @@ describe("relayer API", () => {
     });
   });
 
-  it("serves metrics in the text format", async () => {
+  it("serves metrics in the Prometheus text format", async () => {
     const response = await api.inject({ method: "GET", url: "/metrics" });
     expect(response.headers["content-type"]).to.match(/^text\/plain/);
     expect(response.body).to.include("relayer_headers_signed_total");
   });
 
-  it("keeps the reason of an unexpected failure to its log", async () => {
+  it("responds with 500 INTERNAL to an unexpected error, without revealing its details", async () => {
     await store.close();
     const { status, body } = await get(`/messages?${QUERY}`);
     expect(status).to.equal(500);

@@ -75,7 +75,7 @@ describe("relayer/config.example.yaml", () => {
   const schema = z.toJSONSchema(documentSchema, { io: "input", unrepresentable: "any" }) as JsonSchema;
   const keys = keysOf(schema);
 
-  it("has every key of the schema, in force or commented out", () => {
+  it("contains every key of the configuration schema, either set or commented out", () => {
     expect(keys.length).to.be.greaterThan(60);
     const missing = keys
       .filter((key) => {
@@ -92,7 +92,7 @@ describe("relayer/config.example.yaml", () => {
     expect(repeated.map(({ path }) => path.join("."))).to.deep.equal([]);
   });
 
-  it("explains every key by a comment above it, or above the block or line that it stands in", () => {
+  it("has an explanatory comment above every key or its enclosing block", () => {
     const isComment = (line: string): boolean => line.trim().startsWith("#") && !COMMENTED_KEY.test(line);
     const unexplained = keys.filter(({ path }) => {
       const lines = placeOf(path).source.split("\n");
@@ -105,7 +105,7 @@ describe("relayer/config.example.yaml", () => {
     expect(unexplained.map(({ path }) => path.join("."))).to.deep.equal([]);
   });
 
-  it("shows defaults where it shows what is commented out at the top and in a chain", () => {
+  it("shows the schema's default value for each commented-out key outside the rollup section", () => {
     const example = uncommented(text);
     const commented = new Set(
       text.split("\n").flatMap((line) => {

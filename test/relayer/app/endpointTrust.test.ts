@@ -15,14 +15,14 @@ function trustOf({ chainId = 9_700, ...chain }: Readonly<Record<string, unknown>
   return endpointTrust(config.chains[0]!);
 }
 
-describe("whom a relayer believes about a chain", () => {
-  it("are the operators of its endpoints, or their number that must agree", () => {
+describe("endpointTrust", () => {
+  it("describes the trusted RPC providers and how many must agree, or the operator's own nodes", () => {
     expect(trustOf({})).to.equal("RPC providers, of which 2 must agree (one, two)");
     const own = [{ ...ENDPOINTS[0], own: true }];
     expect(trustOf({ rpcUrls: own })).to.equal("only your own nodes (one)");
   });
 
-  it("is nobody where that is proven, and on a local chain", () => {
+  it("returns undefined for a chain whose finality votes are verified, and for a local chain", () => {
     const votes = { trustedBlock: `0x${"cc".repeat(32)}` };
     for (const chain of [{ votes }, { chainId: 56 }, { chainId: 97, votes }, { chainId: 31_338 }]) {
       expect(trustOf(chain), JSON.stringify(chain)).to.equal(undefined);

@@ -26,7 +26,7 @@ const FORK_TIME = geth.config.next.activationTime;
 const votes = { trustedBlock: id("block") };
 const key = { keystore: "key.json" };
 
-describe("Hard forks and the fallback to an RPC quorum", () => {
+describe("Relayer: hard fork settings and quorumFallback (trusting an RPC quorum instead of BSC votes)", () => {
   /** The `eth_config` result of each endpoint. An endpoint without one rejects the call, as it does all others. */
   let results: unknown[];
   let endpoints: Listening[];
@@ -98,7 +98,7 @@ describe("Hard forks and the fallback to an RPC quorum", () => {
     for (const config of [site.sequencer, site.sponsor.relayer]) expect(config?.chains[0]?.forks).to.deep.equal(merged);
   });
 
-  it("rejects a time in milliseconds, a repeated name, and vote settings for a chain without votes", () => {
+  it("rejects a fork time in milliseconds, a duplicate fork name, and vote settings for a chain without finality votes", () => {
     const fork = { name: "Next", time: 1_900_000_000 };
     expect(rejected({ forks: [{ ...fork, time: 1_000 * fork.time }] })).to.deep.equal(["chains.0.forks.0.time"]);
     expect(rejected({ forks: [fork, fork] })).to.deep.equal(["chains.0.forks.1.name"]);
@@ -108,7 +108,7 @@ describe("Hard forks and the fallback to an RPC quorum", () => {
     expect(rejected({ ...other, quorumFallback: true })).to.deep.equal(["chains.0.quorumFallback"]);
   });
 
-  it("stores the known BLS keys with the followed epoch, for a recovery after a restart", async () => {
+  it("stores the known BLS keys with the last verified BSC epoch, so that they survive a restart", async () => {
     const store = await Store.open({ sqlite: ":memory:" });
     const memory = store.followedEpochs.memoryOf(56n);
     const epoch = { ...votes, number: 2_000n, hash: id("epoch"), keys: ["0x01", "0x02"] };
@@ -118,20 +118,20 @@ describe("Hard forks and the fallback to an RPC quorum", () => {
     await store.close();
   });
 
-  it("warns of a fork that one real node reports, until the configuration lists it", async () => {
+  it("warns about an upcoming fork in one node's eth_config response until the configuration lists that fork", async () => {
     results = [{ ...geth.config, next: null, last: null }, geth.config];
     expect(await upcomingForks(chainOf(), signal)).to.deep.equal({ responses: 2, unknownAt: FORK_TIME });
     expect((await forkWarnings([chainOf()], signal)).join()).to.include(`${FORK_TIME}`);
     expect(await forkWarnings([chainOf({ forks: [{ name: "Amsterdam", time: FORK_TIME }] })], signal)).to.be.empty;
   });
 
-  it("looks past a known next fork, and ignores a malformed response", async () => {
+  it("finds an unknown fork that follows a known one, and ignores a malformed eth_config response", async () => {
     const pasteur = { activationTime: chainOf().forks.at(-1)?.time };
     results = [{ next: pasteur, last: geth.config.last }, { next: { activationTime: 1e15 } }];
     expect(await upcomingForks(chainOf(), signal)).to.deep.equal({ responses: 1, unknownAt: FORK_TIME });
   });
 
-  it("says so if no endpoint supports eth_config", async () => {
+  it("warns if no RPC endpoint supports eth_config", async () => {
     expect((await forkWarnings([chainOf()], signal)).join()).to.include("eth_config");
   });
 
@@ -141,7 +141,7 @@ describe("Hard forks and the fallback to an RPC quorum", () => {
     expect((await watch(chainOf(), [[geth.config], [{ next: null }]])).metrics).to.include(`${series} 0\n`);
   });
 
-  it("requires two providers or the operator's own node for the fallback, also on a site", async () => {
+  it("requires two RPC providers or the operator's own node for quorumFallback, also in a site's configuration", async () => {
     const [first] = providers();
     expect(rejected({ rpcUrls: [first] })).to.deep.equal([]);
     expect(rejected({ quorumFallback: true, rpcUrls: [first] })).to.deep.equal(["chains.0.rpcUrls"]);
@@ -152,7 +152,7 @@ describe("Hard forks and the fallback to an RPC quorum", () => {
     expect(chainOf({ quorumFallback: true }).votes).to.equal(undefined);
   });
 
-  it("rejects the safe tag wherever a reorg could get the validator slashed", () => {
+  it('rejects the finality setting "safe" wherever a reorg could get the validator slashed', () => {
     const certifier = { roles: { certifier: true }, signer: key };
     const safe = { chainId: 9_700, votes: undefined, finality: "safe" };
     expect(rejected(safe, certifier)).to.deep.equal(["chains.0.finality"]);
@@ -164,14 +164,14 @@ describe("Hard forks and the fallback to an RPC quorum", () => {
     expect(rejected({ finality: "safe" }, certifier)).to.deep.equal([]);
   });
 
-  it("shows the fallback in the metrics, and logs it in every round", async () => {
+  it("exposes quorumFallback in the metrics, and logs a warning on every fork check", async () => {
     const { metrics, lines } = await watch(chainOf({ quorumFallback: true }), [[], []]);
     expect(lines).to.have.length(2);
     expect(fallbackWarnings([chainOf()], metrics)).to.have.length(1);
     expect(fallbackWarnings([chainOf()], (await watch(chainOf(), [[]])).metrics)).to.deep.equal([]);
   });
 
-  it("starts a relayer on BSC with the fallback, which status shows until the process is restarted", async () => {
+  it("starts on BSC with quorumFallback, and warns in status until the process stops, even after the setting is removed", async () => {
     const settings = { roles: { watchtower: true }, api: { port: await freePort() } };
     const fallback = configOf({ quorumFallback: true, votes: undefined, contracts: { StateChannels: CONTRACT } });
     const config = { ...fallback, roles: { ...fallback.roles, ...settings.roles } };
@@ -197,7 +197,7 @@ describe("Hard forks and the fallback to an RPC quorum", () => {
     await store.close();
   });
 
-  it("fails a site's status for as long as the fallback is configured", async () => {
+  it("fails a site's status check for as long as quorumFallback is configured", async () => {
     const failed = async (quorumFallback: boolean): Promise<boolean> =>
       (await statusFindings(await siteWith({ quorumFallback }), signal)).some(
         ({ ok, detail }) => !ok && detail.includes("quorumFallback"),

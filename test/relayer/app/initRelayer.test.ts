@@ -27,7 +27,7 @@ const TESTNET = {
 
 type InitOptions = Parameters<typeof initRelayer>[0];
 
-describe("relayer init", () => {
+describe("relayer init command", () => {
   const endpoints: { stop(): Promise<void> }[] = [];
   let folder: string;
   let config: string;
@@ -60,7 +60,7 @@ describe("relayer init", () => {
     return ((error as RelayerError).context.problems as readonly string[])[0]?.split(":")[0];
   }
 
-  it("writes an operator's keys and file, keeps an existing key, and names what to fund and to compare", async () => {
+  it("writes the keys and the configuration file, keeps an existing key, and prints the accounts to fund and a block hash to verify", async () => {
     mkdirSync(join(folder, "keys"));
     const owner = await writeKeystore(join(folder, "keys/owner.json"), id("owner"), "by heart", { light: true });
     const said = await init();
@@ -80,7 +80,7 @@ describe("relayer init", () => {
     expect(await rejected({})).to.equal("--config");
   });
 
-  it("enters each key once into a network's values, keeps their comments, and replaces no other key", async () => {
+  it("adds each address once to the network's settings file, preserves its comments, and throws instead of replacing the sequencer", async () => {
     const one = computeAddress(id("one"));
     const two = computeAddress(id("two"));
     const values = join(folder, "bscTestnet.yaml");
@@ -94,7 +94,7 @@ describe("relayer init", () => {
     expect(readFileSync(values, "utf8").match(/^#.*/gm)).to.deep.equal(before.text.match(/^#.*/gm));
   });
 
-  it("names a wrong record or endpoint, and writes nothing", async () => {
+  it("rejects an invalid --deployment, --rpc or --public-url option, and writes no files", async () => {
     expect(await rejected({ deployment: join(folder, "missing.json") })).to.equal("--deployment");
     expect(await rejected({ deployment: writeDeploymentFile(97) })).to.equal("--deployment");
     expect(await rejected({ deployment: writeDeploymentFile(5_611, HOME) })).to.equal("--deployment");

@@ -25,7 +25,7 @@ import { temporaryFolder } from "../../support/temporaryFolder";
 const { signal } = new AbortController();
 const OPTIONS = { prompt: undefined, warn: () => undefined };
 
-describe("A rotation to a remote signing key", () => {
+describe("Relayer: rotating the signing key to a remote signer", () => {
   const old = attesters()[0]!;
   const next = namedWallet("the next signing key");
   const keys = { signer: old.address, nextSigner: next.address };
@@ -60,7 +60,7 @@ describe("A rotation to a remote signing key", () => {
   const failedChecks = async () =>
     (await keyFindings(config, OPTIONS, signal)).filter(({ ok }) => !ok).map(({ subject }) => subject);
 
-  it("keeps the old key until no gateway accepts an epoch that contains it", async () => {
+  it("reports the old key as removable only after every signer set that contains it has expired", async () => {
     const owner = (await parts()).operators[0]!;
     const registry = deployment.validatorRegistry!.connect(owner);
     expect([await stageWith(), await stageWith({ signer: old.address })]).to.deep.equal(["unregistered", undefined]);
@@ -117,7 +117,7 @@ describe("A rotation to a remote signing key", () => {
     expect((await readKeyRotation([home, behind], keys, signal))?.summary).to.contain("is still at epoch 1");
   });
 
-  it("does not consent with a signer that cannot sign rotations, and doctor reports that signer", async () => {
+  it("throws SIGNER_UNAVAILABLE when registering a signer that cannot sign rotations, and reports that signer in doctor", async () => {
     const clef = await startSignerStub(next, "clef");
     config = { ...config, nextSigner: { ...signer.source, rpc: clef.url } };
     const outcomes = [await codeOf(signConsent(config, old.address, OPTIONS)), await failedChecks()];
@@ -125,7 +125,7 @@ describe("A rotation to a remote signing key", () => {
     expect(outcomes).to.deep.equal(["SIGNER_UNAVAILABLE", ["nextSigner"]]);
   });
 
-  it("shows an unavailable signer in status and doctor, and starts without it", async () => {
+  it("reports an unavailable nextSigner in status and doctor, and still starts", async () => {
     signer.isDown = true;
     expect((await status()).filter((line) => line.startsWith("! nextSigner:"))).to.have.length(1);
     expect(await failedChecks()).to.deep.equal(["nextSigner"]);

@@ -385,7 +385,7 @@ describe("relayer configuration", () => {
     ],
   ];
   for (const [key, spoil] of rejected) {
-    it(`refuses a wrong ${key} and names it (${spoil.toString().replace(/\s+/g, " ").slice(14, 70)}…)`, () => {
+    it(`reports one error for the key ${key} after this change: ${spoil.toString().replace(/\s+/g, " ").slice(14, 70)}…`, () => {
       const document = minimal();
       spoil(document);
       const problems = rejection(() => parsed(document));
@@ -395,14 +395,14 @@ describe("relayer configuration", () => {
     });
   }
 
-  it("names every wrong key at once", () => {
+  it("reports all invalid keys at once", () => {
     const document = { ...minimal(), logLevel: "loud", operator: "", color: "blue" };
     const keys = rejection(() => parsed(document)).map((problem) => problem.split(": ")[0]);
     expect(keys).to.have.members(["logLevel", "operator", "color"]);
   });
 
   for (const chainId of [56, 97, 1, 31336, 31400]) {
-    it(`refuses a raw key where a chain has id ${chainId}`, () => {
+    it(`rejects a plaintext private key if a configured chain has the non-local ID ${chainId}`, () => {
       const document: Document = { ...minimal(), signer: { privateKey: KEY }, sender: { privateKey: KEY } };
       Object.assign(document.chains[1]!, { deployment: writeDeploymentFile(chainId), rpcUrls: NAMED });
       const keys = rejection(() => parsed(document)).map((problem) => problem.split(": ")[0]);
@@ -410,7 +410,7 @@ describe("relayer configuration", () => {
     });
   }
 
-  it("refuses the latest block as final on a public chain", () => {
+  it('rejects the finality setting "latest" on a public chain', () => {
     const document = minimal();
     document.chains[0]!.finality = "latest";
     expect(parsed(document).chains[0]?.finality).to.equal("latest");
@@ -418,17 +418,17 @@ describe("relayer configuration", () => {
     expect(rejection(() => parsed(document))[0]).to.match(/^chains\.0\.finality: /);
   });
 
-  it("refuses what is not YAML, and a file that is not there", () => {
+  it("rejects invalid YAML, an empty file and a missing file", () => {
     expect(rejection(() => parseConfig("a: [", "/"))[0]).to.match(/^\(file\): not YAML/);
     expect(rejection(() => loadConfig("/nowhere/relayer.yaml", {}))[0]).to.match(/cannot be read/);
     expect(rejection(() => parseConfig("", "/"))).not.to.be.empty;
   });
 
-  it("refuses a DATABASE_URL of another kind", () => {
+  it("rejects a DATABASE_URL that is not a PostgreSQL URL", () => {
     expect(rejection(() => parsed(minimal(), { DATABASE_URL: "mysql://a" }))[0]).to.match(/^DATABASE_URL: /);
   });
 
-  it("takes defaults for what is absent: no role, no sending", () => {
+  it("applies defaults for omitted keys, with all roles and transaction sending disabled", () => {
     const config = parsed(minimal());
     expect(config.roles).to.deep.equal(NO_ROLES);
     expect(config.send).to.equal(false);
@@ -437,7 +437,7 @@ describe("relayer configuration", () => {
     expect(config.api.host).to.equal("127.0.0.1");
   });
 
-  it("takes the chain id, addresses and first blocks from a record beside the file", () => {
+  it("reads the chain ID, contract addresses and start block from a deployment file relative to the configuration file", () => {
     const chains = [{ name: "home", deployment: "record.json", rpcUrls: ["http://127.0.0.1:8545"] }];
     expect(parseConfig(stringify({ operator: "one", chains }), dirname(HOME)).chains[0]).to.deep.include({
       chainId: 31337n,
@@ -449,7 +449,7 @@ describe("relayer configuration", () => {
     });
   });
 
-  it("takes an operator on the home chain alone, which certifies and challenges unless it is told otherwise", () => {
+  it("enables the certifier and challenger roles by default for an attestor, even if only the home chain is configured", () => {
     const rolesOf = (roles: object, send = true): readonly string[] => {
       const document = minimal();
       follow(document, { chains: document.chains.slice(0, 1), lanes: undefined, roles, send });
@@ -466,7 +466,7 @@ describe("relayer configuration", () => {
     expect(rolesOf({ sequencer: true })).to.deep.equal(["sequencer"]);
   });
 
-  it("joins the home chain with each other chain unless lanes are given", () => {
+  it("creates lanes between the home chain and every other chain unless lanes are listed", () => {
     const document = minimal();
     document.chains.unshift({ ...document.chains[0], name: "third", deployment: writeDeploymentFile(31339) });
     document.chains[1]!.deployment = HOME;
@@ -475,7 +475,7 @@ describe("relayer configuration", () => {
     expect(targets([["left", "right"]])).to.deep.equal([31338n, 31337n]);
   });
 
-  it("takes a challenger alone, with one chain and no lanes", () => {
+  it("accepts a challenger-only relayer with one chain and no lanes", () => {
     const document = minimal();
     const roles = { challenger: true };
     follow(document, { chains: document.chains.slice(0, 1), lanes: undefined, signer: undefined, roles });
@@ -496,7 +496,7 @@ describe("relayer configuration", () => {
     });
   });
 
-  it("gives a sequencer default quotas, and takes stakes of fast tables in whole tokens", () => {
+  it("gives a sequencer default quotas, and parses the fast table wagers (fastStakes) as whole-token amounts", () => {
     const sequencerOf = (given: Record<string, unknown>) => {
       const document = minimal();
       sequence(document, given);
@@ -514,7 +514,7 @@ describe("relayer configuration", () => {
     ]);
   });
 
-  it("takes a watchtower that can send", () => {
+  it("accepts the watchtower role if sending is enabled and a sender key is set", () => {
     const document = minimal();
     watch(document, {});
     const { roles, chains } = parsed(document);
@@ -522,7 +522,7 @@ describe("relayer configuration", () => {
     expect(chains.map(({ stateChannels }) => stateChannels)).to.deep.equal([`0x${"cc".repeat(20)}`, undefined]);
   });
 
-  it("takes a process without roles and keys, which may take states for a watchtower elsewhere", () => {
+  it("accepts a process without roles or keys that only receives channel states for a separate watchtower", () => {
     const document = minimal();
     document.chains[0]!.deployment = HOME;
     Object.assign(document, { store: { postgres: "postgres://127.0.0.1/relayer" }, api: { channels: true } });
@@ -532,7 +532,7 @@ describe("relayer configuration", () => {
     expect(parsed(minimal()).api.channels).to.equal(false);
   });
 
-  it("makes both directions of a pair and a majority of the endpoints", () => {
+  it("expands a chain pair into two lanes, and defaults the RPC quorum to a majority of the endpoints", () => {
     const document = minimal();
     document.chains[0]!.rpcUrls = ["http://a.b", "http://c.d", "http://e.f", "http://g.h"];
     const config = parsed(document);
@@ -543,7 +543,7 @@ describe("relayer configuration", () => {
     ]);
   });
 
-  it("offers on BSC at least what its pools take, and elsewhere what is given", () => {
+  it("defaults the min gas price to 0.1 gwei on BSC testnet, and uses minGasPriceGwei if it is set", () => {
     const document = minimal();
     live(document, NAMED, { deployment: writeDeploymentFile(97) });
     document.chains[1]!.minGasPriceGwei = "0.2";
@@ -552,7 +552,7 @@ describe("relayer configuration", () => {
     expect(parsed(document).chains[0]?.minGasPrice).to.equal(300_000_000n);
   });
 
-  it("counts operators of endpoints, not their URLs", () => {
+  it("computes the RPC quorum from the number of providers, not the number of URLs", () => {
     const document = minimal();
     const third = { url: "https://other.two.net", operator: "two" };
     live(document, [...NAMED, third]);
@@ -562,13 +562,13 @@ describe("relayer configuration", () => {
     });
   });
 
-  it("takes a live chain from one node where that is the operator's own", () => {
+  it("accepts a single RPC endpoint for a live chain if it is the operator's own node", () => {
     const document = minimal();
     live(document, [{ url: "http://10.0.0.7:8545", operator: "one", own: true }]);
     expect(parsed(document).chains[0]?.quorum).to.equal(1);
   });
 
-  it("moves the store to the database of a shared log, unless it is named or other roles use it", () => {
+  it("defaults the store to the sequencer's PostgreSQL database, but requires an explicit store if other roles are enabled", () => {
     const log = "postgres://127.0.0.1/log";
     const other = "postgres://127.0.0.1/other";
     const shared = (changes: object = {}, postgres = log): Document => ({
@@ -587,7 +587,7 @@ describe("relayer configuration", () => {
     expect(rejection(() => parsed(shared({}, "mysql://a")))[0]).to.match(/^sequencer.postgres: /);
   });
 
-  it("lets the environment name the store and the password files", () => {
+  it("reads the database URL and the keystore password file from environment variables", () => {
     const document = {
       ...minimal(),
       signer: { keystore: "signer.json" },
@@ -605,13 +605,13 @@ describe("relayer configuration", () => {
     expect(config.sender).to.deep.equal({ keystore: resolve("/a/sender.json"), passwordFile: undefined });
   });
 
-  it("is frozen to its leaves", () => {
+  it("returns a deeply frozen object", () => {
     const config = parsed(minimal());
     expect(Object.isFrozen(config)).to.equal(true);
     expect(Object.isFrozen(config.chains[0]?.endpoints)).to.equal(true);
   });
 
-  it("refuses nothing of its own example but the endpoints that are to be filled in", () => {
+  it("accepts config.example.yaml once its placeholder RPC URLs are filled in", () => {
     const text = readFileSync(join(__dirname, "../../../relayer/config.example.yaml"), "utf8")
       .replace("deploy/deployments/bsc.json", writeDeploymentFile(56, HOME_CONTRACTS))
       .replace("deploy/deployments/custom.json", writeDeploymentFile(9_700));

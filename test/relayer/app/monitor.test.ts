@@ -14,7 +14,7 @@ const START_MS = 1_700_000_000_000;
 /** Both ends of one lane, as a poll shows them. */
 type Poll = { readonly sent: bigint; readonly executed: bigint };
 
-describe("the relayer's monitor", () => {
+describe("Relayer monitor: metrics and readiness", () => {
   let store: Store;
   beforeEach(async () => {
     store = await Store.open({ sqlite: ":memory:" });
@@ -79,7 +79,7 @@ describe("the relayer's monitor", () => {
     };
   }
 
-  it("tells how far both ends of a lane are, and how long messages take", async () => {
+  it("exports a lane's backlog, its sent, executed and acknowledged sequence numbers, and its message latency", async () => {
     const told = await watch([
       { sent: 4n, executed: 4n },
       { sent: 6n, executed: 4n },
@@ -95,7 +95,7 @@ describe("the relayer's monitor", () => {
     expect(told(`relayer_lane_latency_seconds_sum{${lane}}`)).to.equal(4);
   });
 
-  it("tells how many transactions are open, and since when the oldest", async () => {
+  it("exports the number of pending transactions per chain and the timestamp of the oldest", async () => {
     const request = { chainId: 31_338n, sender: SENDER, to: SENDER, data: "0x", gasLimit: 21_000n };
     await store.transactions.reserve({ ...request, key: "later", createdAt: START_MS - 5_000 }, 1n);
     await store.transactions.reserve({ ...request, key: "first", createdAt: START_MS - 90_000 }, 1n);
@@ -111,18 +111,18 @@ describe("the relayer's monitor", () => {
   });
 
   const still = { sent: 0n, executed: 0n };
-  it("is ready, with its store, where all is well", async () => {
+  it("reports ready and the store as up when all checks succeed", async () => {
     const told = await watch([still, still]);
     expect([told("relayer_ready"), told("relayer_store_up")]).to.deep.equal([1, 1]);
     expect(told('relayer_finalized_height{chain="31337"}')).to.equal(99);
   });
 
-  it("is not ready where no block is final, and says that the store is not to blame", async () => {
+  it("reports not ready, with the store still up, if the finalized block cannot be read", async () => {
     const told = await watch([still, still], { finality: true });
     expect([told("relayer_ready"), told("relayer_store_up")]).to.deep.equal([0, 1]);
   });
 
-  it("is not ready where the final block is older than it gets on its chain, and tells both", async () => {
+  it("reports not ready if the finalized block is older than the chain's limit, and exports its timestamp and the limit", async () => {
     const young = await watch([still, still], { finalSecondsAgo: 50 });
     expect(young("relayer_ready")).to.equal(1);
     const old = await watch([still, still], { finalSecondsAgo: 61 });
@@ -131,7 +131,7 @@ describe("the relayer's monitor", () => {
     expect(old('relayer_finalized_age_limit_seconds{chain="31337"}')).to.equal(60);
   });
 
-  it("is not ready where the store cannot be written", async () => {
+  it("reports not ready and the store as down if the store cannot be written", async () => {
     const told = await watch([still, still], { store: true });
     expect([told("relayer_ready"), told("relayer_store_up")]).to.deep.equal([0, 0]);
   });

@@ -13,7 +13,7 @@ import { attesters, deployRunningHome, parts, announceBytes } from "../../suppor
 import { temporaryFolder } from "../../support/temporaryFolder";
 import { listen, type Listening } from "../../support/endpoints/loopback";
 
-describe("the reserve of a quorum, in doctor and status", () => {
+describe("relayer doctor and status commands: spare validators beyond the quorum", () => {
   const { signal } = new AbortController();
   let endpoint: InProcessEndpoint;
   let store: Store;
@@ -54,18 +54,18 @@ describe("the reserve of a quorum, in doctor and status", () => {
     };
   }
 
-  it("is there while all four signers are ready", async () => {
+  it("reports no problem while all four validators are ready", async () => {
     const { finding, needs } = await told(urlOf(0));
     expect([finding?.ok, needs]).to.deep.equal([true, []]);
   });
 
-  it("is counted, and the other peers are found, although one announces bytes that are no UTF-8", async () => {
+  it("still finds the other peers, and reports the validator, if one validator's registered URL is not valid UTF-8", async () => {
     const { finding, peers } = await told("\xff");
     expect(peers).to.deep.equal([urlOf(0), urlOf(0), urlOf(0)]);
     expect(finding?.detail).to.contain(await (await parts()).operators[3]!.getAddress());
   });
 
-  it("is missing if one is not ready or announces no URL, and that operator is named", async () => {
+  it("reports no spare validator, and identifies the cause, if one of four is not ready or has no valid URL", async () => {
     for (const last of [urlOf(1), "nowhere"]) {
       const { finding, needs } = await told(last);
       expect([finding?.ok, needs.length]).to.deep.equal([false, 1]);

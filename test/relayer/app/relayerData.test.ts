@@ -12,7 +12,7 @@ import { temporaryFolder } from "../../support/temporaryFolder";
 const snapshotName = (batch: number): string => `${batch}-0x${"ab".repeat(32)}.snapshot`;
 const foldersOf = (config: string) => loadConfig(config, {}).rollup as RollupConfig & { readonly snapshots: string };
 
-describe("A relayer's backup", () => {
+describe("Relayer backup", () => {
   it("contains the newest layer 2 snapshot, and not the state that can be rebuilt from it", async () => {
     const config = join(temporaryFolder("relayer-data-"), "relayer.yaml");
     const deployment = writeDeploymentFile(31_337, { Rollup: `0x${"dd".repeat(20)}` });

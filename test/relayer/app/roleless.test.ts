@@ -6,13 +6,13 @@ import { temporaryFolder } from "../../support/temporaryFolder";
 import { until } from "../../support/until";
 import { twoChains } from "./twoChains";
 
-describe("a relayer process without roles", () => {
+describe("Relayer process without roles", () => {
   const start = (endpoint: string, folder: string, port = 0): Promise<Relayer> => {
     const config = twoChains(() => ({ rpcUrls: [endpoint] }), { api: { port } }, folder);
     return startRelayer(config, createLog({ operator: "one", level: "silent" }, process.stdout), undefined);
   };
 
-  it("tells that its store is up and that it is ready, and asks no chain", async () => {
+  it("reports ready and its store as up without making any RPC request", async () => {
     const asked: string[] = [];
     const endpoint = await startCannedEndpoint({}, (method) => asked.push(method));
     const relayer = await start(endpoint.url, temporaryFolder("roleless-"));
@@ -33,7 +33,7 @@ describe("a relayer process without roles", () => {
     expect(asked).to.deep.equal([]);
   });
 
-  it("leaves its store to the next one where it cannot start", async () => {
+  it("releases its store if startup fails because the API port is in use, so that another process can start", async () => {
     const folder = temporaryFolder("roleless-");
     const endpoint = await startCannedEndpoint({});
     const error = await start(endpoint.url, folder, Number(new URL(endpoint.url).port)).catch(

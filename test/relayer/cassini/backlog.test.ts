@@ -6,7 +6,7 @@ import { until } from "../../support/until";
 import { walletOf } from "../../support/scenes/operators";
 import { BacklogScene, deliveryIn } from "./support/backlogScene";
 
-describe("a deliverer with a backlog", () => {
+describe("Deliverer: message backlog", () => {
   let scene: BacklogScene;
 
   beforeEach(() => {
@@ -15,7 +15,7 @@ describe("a deliverer with a backlog", () => {
 
   afterEach(() => scene.operator.close());
 
-  it("offers something else after each refusal, says when nothing is taken, and goes on once something is [CASSINI-8]", async () => {
+  it("tries a different batch after each revert, reports delivery_stuck if all of them revert, and resumes once one succeeds [CASSINI-8]", async () => {
     const { here, there, operator, offered } = scene;
     for (let index = 0; index < 17; index++) here.send();
     there.send();
@@ -39,7 +39,7 @@ describe("a deliverer with a backlog", () => {
     expect(there.executed).to.have.length(17);
   });
 
-  it("delivers the rest where a stranger is faster with the first message", async () => {
+  it("delivers the remaining messages if another account front-runs the delivery with only the first message", async () => {
     const { here, there, offered } = scene;
     for (let index = 0; index < 60; index++) here.send({ gasLimit: 20_000n });
     here.settle();

@@ -12,8 +12,8 @@ import {
 } from "../../support/contracts/crosschain";
 import { PAYOUT, deliver } from "./support/plannedDelivery";
 
-describe("Deliveries as the relayer plans them, on the contract [gas]", () => {
-  it("have gas enough for the dearest results: every message failed, and paid a fee to somebody new", async () => {
+describe("Relayer's delivery gas estimates against the Gateway contract [gas]", () => {
+  it("cover the most expensive acknowledgments, in which every message failed and pays its fee to a new account", async () => {
     for (const count of [1n, 256n]) {
       const fixture = await load(deployGateway);
       const { gateway, remote, target } = fixture;
@@ -25,7 +25,7 @@ describe("Deliveries as the relayer plans them, on the contract [gas]", () => {
     }
   });
 
-  it("have gas enough for messages that all fail, and for the longest payload, of which the calldata alone decides", async () => {
+  it("cover 256 messages that all revert, and a message with the max payload size", async () => {
     const fixture = await load(deployGateway);
     const { gateway, remote } = fixture;
     const reverting = (await deploy<ReceiverMock>("ReceiverMock")).target as string;

@@ -16,7 +16,7 @@ import { epochOf } from "../../support/scenes/operators";
 
 const GENESIS = epochOf(1n, ["a", "b", "c", "d"]);
 
-describe("advance", () => {
+describe("advance: deriving lane headers from gateway logs", () => {
   let chain: FakeChain;
 
   beforeEach(() => {
@@ -62,7 +62,7 @@ describe("advance", () => {
     return headers;
   }
 
-  it("derives one header per multiple of the header interval where the lane changed", async () => {
+  it("derives one header for each header interval in which the lane changed", async () => {
     for (const gap of [1, 1, 6, 0, 3, 9, 1]) {
       chain.send();
       if (gap === 0) chain.send();
@@ -78,7 +78,7 @@ describe("advance", () => {
     });
   });
 
-  it("derives the same headers however the blocks are divided into steps [CASSINI-1]", async () => {
+  it("derives the same headers no matter how the block range is split into steps [CASSINI-1]", async () => {
     for (let index = 0; index < 30; index++) {
       if (index % 3 !== 1) chain.send();
       chain.mine((index * 7) % 5);
@@ -109,7 +109,7 @@ describe("advance", () => {
     expect(records.map(({ header }) => header?.acc)).to.deep.equal(records.map(({ messages }) => messages.at(-1)?.acc));
   });
 
-  it("makes a header of a new epoch, so that nothing is stranded by a rotation", async () => {
+  it("derives a new header when the epoch changes, so that undelivered messages can be signed by the new signer set", async () => {
     chain.send();
     chain.settle();
     chain.rotate(epochOf(2n, ["a", "b", "c", "e"]));
@@ -120,7 +120,7 @@ describe("advance", () => {
     ]);
   });
 
-  it("makes no header of a lane in which nothing ever happened", async () => {
+  it("derives no header for a lane that has never had a message or an acknowledgment", async () => {
     chain.rotate(epochOf(2n, ["a", "b", "c", "e"]));
     chain.settle();
     expect(headersOf(await derive())).to.deep.equal([]);
@@ -142,7 +142,7 @@ describe("advance", () => {
     expect(headers.map(({ toSeq }) => toSeq)).to.deep.equal([1n, 2n, 3n]);
   });
 
-  it("stops at the last multiple, so that what is stored is always covered by a header", async () => {
+  it("stops at the last complete header interval, so that every stored message is covered by a header", async () => {
     chain.settle();
     const aligned = chain.head;
     chain.send();
@@ -152,7 +152,7 @@ describe("advance", () => {
     expect(result.records.flatMap(({ messages }) => messages)).to.deep.equal([]);
   });
 
-  describe("refuses", () => {
+  describe("rejects tampered or incomplete input", () => {
     beforeEach(() => {
       for (let index = 0; index < 4; index++) {
         chain.send();
@@ -197,7 +197,7 @@ describe("advance", () => {
 
 describe("laneEvent", () => {
   // One unreadable message would block its lane for good.
-  it("reads every recipient that a gateway takes", async () => {
+  it("decodes the message log for every recipient encoding that the gateway accepts", async () => {
     const { gateway, remote } = await load(deployGateway);
     const recipients = [onRemote(RECIPIENT), `0x0001000002003814${RECIPIENT.slice(2)}`];
     let acc = messageSeed(remote.outbound);

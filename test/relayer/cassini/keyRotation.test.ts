@@ -13,7 +13,7 @@ const OLD_SET = ["alice", "bob", "carol"];
 /** The same signers after Alice has rotated her key. */
 const NEW_SET = ["alice's next key", "bob", "carol"];
 
-describe("A relayer with two signing keys", () => {
+describe("Relayer with two signing keys during a key rotation", () => {
   let here: FakeChain;
   let there: FakeChain;
   let alice: Operator;
@@ -80,7 +80,7 @@ describe("A relayer with two signing keys", () => {
     return [...new Set(signed.map(({ header }) => header.epoch))];
   }
 
-  it("signs for each gateway with the key of its epoch, and brings a lagging gateway up with the old key", async () => {
+  it("signs for each gateway with the key of that gateway's epoch, and uses the old key to catch up a lagging gateway", async () => {
     send(here);
     await until("the first message is acknowledged", () => here.state.knownAck === 1n, { details });
     expect(signer.requests).to.equal(0);

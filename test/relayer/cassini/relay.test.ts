@@ -17,7 +17,7 @@ const BACK = opposite(THERE);
 const LANES = [THERE, BACK];
 const NAMES = ["alice", "bob", "carol", "dave"];
 
-describe("runCassini over two model chains", () => {
+describe("Relayer messaging (runCassini): four relayers and two simulated chains", () => {
   let here: FakeChain;
   let there: FakeChain;
   let operators: Operator[];
@@ -72,7 +72,7 @@ describe("runCassini over two model chains", () => {
 
   const sequence = (count: number): bigint[] => Array.from({ length: count }, (_, index) => BigInt(index) + 1n);
 
-  it("executes messages of both directions once and in order, and acknowledges them", async () => {
+  it("delivers messages in both directions exactly once and in order, and acknowledges them", async () => {
     for (let index = 0; index < 5; index++) here.send();
     for (let index = 0; index < 3; index++) there.send();
     here.settle();
@@ -86,7 +86,7 @@ describe("runCassini over two model chains", () => {
     expect(here.executed).to.deep.equal(sequence(3));
   });
 
-  it("plans no delivery on a cached view of the target", async () => {
+  it("plans deliveries from the target gateway's current state, not from a stale cached one", async () => {
     const first = await there.call(there.gateway, GATEWAY.encodeFunctionData("laneState", [31337n]));
     there.cachedCall = async (to, data) =>
       GATEWAY.parseTransaction({ data })?.name === "laneState" ? first : there.call(to, data);
@@ -99,7 +99,7 @@ describe("runCassini over two model chains", () => {
     expect(there.executed).to.deep.equal(sequence(2));
   });
 
-  it("signs nothing for a gateway whose lane leads to another one, and begins once both ends agree [CASSINI-4]", async () => {
+  it("reports LANE_MISMATCH and signs nothing while the target gateway's lane points to another gateway, then resumes [CASSINI-4]", async () => {
     there.leadsTo = RECIPIENT;
     here.send();
     here.settle();
@@ -144,7 +144,7 @@ describe("runCassini over two model chains", () => {
     expect([there.executed, there.outOfGas]).to.deep.equal([[1n], 0]);
   });
 
-  it("allows for the target's minimum gas in the first attempt", async () => {
+  it("budgets for the target gateway's min gas, so that the first delivery attempt succeeds", async () => {
     there.minGas = 3_000_000n;
     there.requiredGas = 3_000_000n;
     here.send();
@@ -155,7 +155,7 @@ describe("runCassini over two model chains", () => {
     expect(operators.map((operator) => operator.count("delivery_failed"))).to.deep.equal([0, 0, 0, 0]);
   });
 
-  it("relays results of failed messages back", async () => {
+  it("relays the acknowledgment of a failed message back to the source chain", async () => {
     here.send();
     here.send({ payload: FAILING, reclaimable: true });
     here.settle();
@@ -166,7 +166,7 @@ describe("runCassini over two model chains", () => {
     expect(result?.failures).to.equal(1n << (2n - (result?.first ?? 0n)));
   });
 
-  it("does without the fourth operator", async () => {
+  it("delivers messages while one of the four validators is offline", async () => {
     await Promise.all(operators.slice(0, 3).map((operator) => start(operator)));
     (peers[3] as StorePeer).down = true;
     for (let round = 0; round < 4; round++) {
@@ -177,7 +177,7 @@ describe("runCassini over two model chains", () => {
     expect(there.executed).to.deep.equal(sequence(4));
   });
 
-  it("does nothing without a quorum", async () => {
+  it("sends no transaction if only two of the four validators sign", async () => {
     await Promise.all(operators.slice(0, 2).map((operator) => start(operator)));
     here.send();
     here.settle();
@@ -189,7 +189,7 @@ describe("runCassini over two model chains", () => {
     expect(there.transactions).to.equal(0);
   });
 
-  it("keeps away from sending what another operator has sent", async () => {
+  it("does not duplicate a delivery that another relayer has sent", async () => {
     // Long enough that no other turn begins before the first one's transaction.
     await Promise.all(operators.map((operator) => start(operator, { staggerMs: 10_000 })));
     const rounds = scaled(2, 5);
@@ -202,7 +202,7 @@ describe("runCassini over two model chains", () => {
     expect([there.transactions, here.transactions]).to.deep.equal([rounds, rounds]);
   });
 
-  it("delivers 300 messages with one header in batches", async () => {
+  it("splits 300 messages under one lane header into a few delivery transactions", async () => {
     for (let index = 0; index < 300; index++) here.send({ gasLimit: 20_000n });
     here.settle();
     await Promise.all(operators.map((operator) => start(operator, { staggerMs: 10_000 })));
@@ -211,7 +211,7 @@ describe("runCassini over two model chains", () => {
     expect(there.transactions).to.be.lessThan(8);
   });
 
-  it("signs nothing while logs are incomplete, says why, and recovers [CASSINI-1]", async () => {
+  it("reports LOGS_INCOMPLETE and signs nothing while the RPC endpoint omits logs, then recovers [CASSINI-1]", async () => {
     const [alice] = operators as [Operator];
     here.tamper = (logs) => logs.slice(0, -1);
     here.send();
@@ -231,7 +231,7 @@ describe("runCassini over two model chains", () => {
     expect(there.executed).to.deep.equal([1n]);
   });
 
-  it("asks other endpoints where the first one withholds logs", async () => {
+  it("queries other RPC endpoints if the first one withholds logs", async () => {
     here.tamper = (logs, attempt) => (attempt < 2 ? [] : logs);
     here.send();
     here.settle();
@@ -240,7 +240,7 @@ describe("runCassini over two model chains", () => {
     expect(operators[0]?.count("failed")).to.equal(0);
   });
 
-  it("proves once where it is behind, however many headers there are", async () => {
+  it("needs fewer than five storage proofs to catch up on 40 lane headers", async () => {
     for (let index = 0; index < 40; index++) {
       here.send();
       here.settle();
@@ -255,7 +255,7 @@ describe("runCassini over two model chains", () => {
     for (const { header } of headers) expect(header).to.deep.equal(here.headerAt(header.sourceBlock));
   });
 
-  it("signs nothing of blocks that are not final", async () => {
+  it("signs no lane header for a block that is not final", async () => {
     // Otherwise the delivery itself would finalize the chain.
     here.automine = false;
     await startAll();
@@ -268,7 +268,7 @@ describe("runCassini over two model chains", () => {
     expect(signed.every((event) => event.kind === "signed" && event.lane !== THERE)).to.equal(true);
   });
 
-  it("never signs a second content for a sequence after its store is restored from a backup [CASSINI-4]", async () => {
+  it("refuses to sign a conflicting lane header after it loses its database, because peers return its earlier signatures [CASSINI-4]", async () => {
     const [alice, bob, carol] = operators as [Operator, Operator, Operator];
     here.automine = false;
     there.automine = false;
@@ -298,7 +298,7 @@ describe("runCassini over two model chains", () => {
     expect(await restored.store.attestations.bySigner(THERE, undefined, -1n, 10)).to.deep.equal(lost);
   });
 
-  it("signs nothing before enough peers told what it signed earlier [CASSINI-4]", async () => {
+  it("signs nothing at startup until enough peers have returned its earlier signatures [CASSINI-4]", async () => {
     const [alice, bob, carol] = operators as [Operator, Operator, Operator];
     for (const peer of peers) peer.down = true;
     here.send();
@@ -311,7 +311,7 @@ describe("runCassini over two model chains", () => {
     await until("Alice signs", () => alice.count("signed") > 0, { details });
   });
 
-  it("asks as many peers as the proven set needs, whatever an endpoint says of it", async () => {
+  it("derives the number of peers needed for signature recovery from the proven signer set, not from an unverified RPC response", async () => {
     const [alice] = operators as [Operator];
     for (const peer of peers) peer.down = true;
     here.send();
@@ -328,7 +328,7 @@ describe("runCassini over two model chains", () => {
     expect(told()).to.deep.include({ kind: "recovering", responded: 0, needed: 2 });
   });
 
-  it("signs although an endpoint says that it is in no set", async () => {
+  it("signs even if an RPC endpoint falsely reports that its key is not in the signer set", async () => {
     const [alice, bob] = operators as [Operator, Operator];
     const { call } = here;
     here.call = async (to, data) =>
@@ -341,7 +341,7 @@ describe("runCassini over two model chains", () => {
     await until("Alice signs", () => alice.count("signed") > 0, { details });
   });
 
-  it("signs although one peer tells of signatures without end, and another one never answers", async () => {
+  it("recovers its signatures and signs even if one peer returns endless signatures and another never responds", async () => {
     const [alice] = operators as [Operator];
     here.send();
     here.settle();
@@ -362,7 +362,7 @@ describe("runCassini over two model chains", () => {
     expect(alice.events.find(({ kind }) => kind === "recovered")).to.deep.include({ responded: 2 });
   });
 
-  it("keeps a signature of its own key that a peer knows and that conflicts with its database", async () => {
+  it("stores as evidence a peer's copy of a signature by its own key that conflicts with its database", async () => {
     const [alice] = operators as [Operator];
     here.settle();
     const header = here.headerAt(here.head);
@@ -388,7 +388,7 @@ describe("runCassini over two model chains", () => {
     expect(await evidence.candidates(stolen.signer, 0n)).to.deep.equal([stolen]);
   });
 
-  it("keeps the signatures of an equivocation, even if a header conflicts with several earlier ones", async () => {
+  it("stores all signatures of an equivocation, even if a lane header conflicts with several earlier ones", async () => {
     const [alice] = operators as [Operator];
     here.send();
     here.settle();
@@ -414,7 +414,7 @@ describe("runCassini over two model chains", () => {
     );
   });
 
-  it("counts peers that give wrong signatures and keeps nothing of theirs [CASSINI-7]", async () => {
+  it("reports a peer that serves forged signatures or signatures for another lane, and stores none of them [CASSINI-7]", async () => {
     const [alice] = operators as [Operator];
     here.send();
     here.settle();
@@ -438,7 +438,7 @@ describe("runCassini over two model chains", () => {
     }
   });
 
-  it("asks for the sets of few epochs, however many a peer names", async () => {
+  it("looks up only a few signer sets, even if a peer's attestations refer to 64 unknown epochs", async () => {
     const [alice] = operators as [Operator];
     const target = targetOf(THERE);
     const stranger = attestationSigner("stranger");
@@ -462,7 +462,7 @@ describe("runCassini over two model chains", () => {
     expect(asked.size).to.be.lessThan(6);
   });
 
-  it("never delivers a header that it did not reproduce, whoever signed it [CASSINI-3]", async () => {
+  it("never delivers a lane header that it could not derive from the chain itself, even if a quorum signed it [CASSINI-3]", async () => {
     const [alice] = operators as [Operator];
     here.send();
     here.settle();
@@ -484,7 +484,7 @@ describe("runCassini over two model chains", () => {
     expect(there.transactions).to.equal(0);
   });
 
-  it("brings the registry's next epoch to the other chain and goes on under it", async () => {
+  it("installs the next signer set on the remote chain and keeps delivering messages with it", async () => {
     await startAll();
     here.send();
     here.settle();

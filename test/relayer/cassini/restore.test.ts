@@ -41,7 +41,7 @@ async function restoreOperator({ signer, database }: Operator, backup: string): 
   return (config.store as { readonly sqlite: string }).sqlite;
 }
 
-describe("an attestor that is restored from an online backup", () => {
+describe("Attestor: restoring from an online backup", () => {
   let here: FakeChain;
   let there: FakeChain;
   let operators: Operator[];
@@ -118,7 +118,7 @@ describe("an attestor that is restored from an online backup", () => {
     return { restored, all, bob, carol };
   }
 
-  it("takes over what its peers know it to have signed, and signs nothing else", async () => {
+  it("recovers from its peers the signatures that it made after the backup, and signs nothing new for those blocks", async () => {
     const { restored, all, bob, carol } = await lostAfterBackup();
     await start(restored, [bob, carol]);
     await until(
@@ -130,7 +130,7 @@ describe("an attestor that is restored from an online backup", () => {
     expect(adopted).to.deep.include({ adopted: all.length - 1 });
   });
 
-  it("signs the same bytes again where no peer knows them", async () => {
+  it("reproduces identical signatures if no peer has the ones that it made after the backup", async () => {
     const { restored, all } = await lostAfterBackup();
     // Operators of the same names with empty stores.
     await start(restored, [await opened("bob"), await opened("carol")]);

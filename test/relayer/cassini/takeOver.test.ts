@@ -16,7 +16,7 @@ import { temporaryFolder } from "../../support/temporaryFolder";
 const SENDER = walletOf("both send").address;
 const TIMEOUT_MS = 60_000;
 
-describe("a deliverer that takes over from another process of its operator", () => {
+describe("Deliverer: taking over from another process of the same operator", () => {
   const { signal } = new AbortController();
   let store: Store;
   let here: FakeChain;
@@ -75,7 +75,7 @@ describe("a deliverer that takes over from another process of its operator", () 
     });
   }
 
-  it("finishes what that one began, also where it would plan another delivery by now", async () => {
+  it("completes the crashed process's pending delivery first, even if more messages have arrived since", async () => {
     const killed = await process("dies")
       .step(signal)
       .catch((error: Error) => error.message);
@@ -91,7 +91,7 @@ describe("a deliverer that takes over from another process of its operator", () 
     expect((await store.deliveries.ofMessage(THERE, 1n)).map(({ status }) => status)).to.deep.equal(["delivered"]);
   });
 
-  it("waits for the target to show what that one had mined, and only then tries again", async () => {
+  it("waits for the target chain to show the other process's mined delivery, and sends a new one only after a timeout", async () => {
     await process("is not shown").step(signal);
     await watch();
     const timeout = await process("sends").step(signal);

@@ -32,7 +32,7 @@ const FALSE = id("false");
 const ROUND_SECONDS = (9 * TURN_MS) / 1_000;
 const [OFFENDER, SECOND, THIRD] = attesters() as [Wallet, Wallet, Wallet];
 
-describe("A relayer that sees a validator misbehave", () => {
+describe("Relayer: slashing evidence", () => {
   let lane: Awaited<ReturnType<typeof busyLane>>;
   let scene: EvidenceScene;
 
@@ -119,7 +119,7 @@ describe("A relayer that sees a validator misbehave", () => {
     return { lie, descendant, refute };
   }
 
-  describe("in a peer's responses", () => {
+  describe("from signatures that peers serve", () => {
     const offenses: readonly (readonly [string, bigint, () => readonly Content[]])[] = [
       ["conflicting_messages", OFFENCE.messages, () => [inbound({}), inbound({ sourceBlock: 999n, acc: FALSE })]],
       [
@@ -154,7 +154,7 @@ describe("A relayer that sees a validator misbehave", () => {
       });
     }
 
-    it("exports every kind of evidence for validator:slash", async () => {
+    it("exports evidence of conflicting headers, conflicting rotations and invalid certificates in a format that validator:slash accepts", async () => {
       const relayer = await scene.startRelayer();
       serve(OFFENDER, inbound({}), inbound({ toSeq: 999n }));
       serve(SECOND, rotation(UNLINKED), rotation(UNLINKED, 2n, 7n));
@@ -169,7 +169,7 @@ describe("A relayer that sees a validator misbehave", () => {
       expect([lines.length, needs]).to.deep.equal([3, []]);
     });
 
-    it("disproves headers with the lane's history once it has read it, even after pruning and new messages", async () => {
+    it("proves lane headers invalid once it has read the lane's history, even after new messages and pruning", async () => {
       const relayer = await scene.startRelayer({ submitEvidence: true });
       const [first, second, third, fourth] = attesters() as [Wallet, Wallet, Wallet, Wallet];
       serve(first, outbound(lane.early, { acc: FALSE }));
@@ -197,7 +197,7 @@ describe("A relayer that sees a validator misbehave", () => {
       ]);
     });
 
-    it("keeps one proof per offender, and nothing from keys that cannot be slashed [EVIDENCE-3]", async () => {
+    it("keeps one proof per offender, and stores nothing for keys that cannot be slashed [EVIDENCE-3]", async () => {
       const relayer = await scene.startRelayer();
       for (let index = 0; index < 3; index++) {
         serve(namedWallet(`stranger ${index}`), rotation(REMOTE), certificate(FALSE, 9n));
@@ -216,7 +216,7 @@ describe("A relayer that sees a validator misbehave", () => {
       expect([await relayer.detect(), await relayer.detect()]).to.deep.equal([[], ["false_rotation"]]);
     });
 
-    it("ignores a signature whose s is too high for the contracts, which would shield its signer", async () => {
+    it("ignores a signature with a high s value, which the contracts would reject, so that it cannot shield its signer", async () => {
       // With the nonce 1, r is the generator's x coordinate, and the key for any s is (s - digest) / r.
       const content = rotation(REMOTE, 9n);
       const s = N / 2n + 1n;
@@ -246,7 +246,7 @@ describe("A relayer that sees a validator misbehave", () => {
       expect(await report(relayer)).to.deep.equal([OFFENCE.invalidRotation]);
     });
 
-    it("examines and reports the other offenders if one of them cannot be checked", async () => {
+    it("still reports the other offenders if one offender's stored evidence is corrupt", async () => {
       const [broken, other] = sortSigners([OFFENDER.address, SECOND.address]) as [string, string];
       const relayer = await scene.startRelayer({ submitEvidence: true });
       for (const key of [OFFENDER, SECOND]) serve(key, rotation(REMOTE));
@@ -265,7 +265,7 @@ describe("A relayer that sees a validator misbehave", () => {
       expect(await punished()).to.deep.equal([OFFENCE.invalidRotation]);
     });
 
-    it("recognizes an equivocation without the home chain", async () => {
+    it("detects an equivocation even if the home chain is not configured", async () => {
       const relayer = await scene.startRelayer({ hasHome: false });
       serve(OFFENDER, outbound(lane.late, {}), outbound(lane.early, {}));
       serve(SECOND, outbound(lane.late, {}));
@@ -275,7 +275,7 @@ describe("A relayer that sees a validator misbehave", () => {
     });
   });
 
-  describe("in calldata", () => {
+  describe("from signatures in transaction calldata", () => {
     /** Makes the remote chain accept a message that was never sent, under a header with the largest block number. */
     function forgeOnRemoteChain(): void {
       const header = { ...lane.late, sourceBlock: 2n ** 64n - 1n, toSeq: 999n };
@@ -283,7 +283,7 @@ describe("A relayer that sees a validator misbehave", () => {
       scene.remote.calls.push(GATEWAY.encodeFunctionData("deliver", [delivery]));
     }
 
-    it("slashes the signers of a delivery that was forged while it was stopped, which pauses the lanes", async () => {
+    it("slashes the signers of a delivery that was forged while the relayer was stopped, which pauses the lanes", async () => {
       const relayer = await scene.startRelayer();
       forgeOnRemoteChain();
       await relayer.start({ submitEvidence: true });
@@ -305,7 +305,7 @@ describe("A relayer that sees a validator misbehave", () => {
       expect(await candidates.execute()).to.deep.equal([{ kind: "rotation" }]);
     });
 
-    it("pauses the lanes later if the slashes could not", async () => {
+    it("pauses the lanes in a later transaction if the slashing transactions failed to pause them", async () => {
       const relayer = await scene.startRelayer({ submitEvidence: true });
       forgeOnRemoteChain();
       await relayer.detect();
@@ -320,7 +320,7 @@ describe("A relayer that sees a validator misbehave", () => {
       expect((await lane.gateway.laneState(REMOTE.chainId)).paused).to.equal(true);
     });
 
-    it("proves a forged delivery on the home chain when a signer later signs the real header", async () => {
+    it("slashes the signers of a forged delivery to the home chain once they also sign the real lane header", async () => {
       const relayer = await scene.startRelayer({ submitEvidence: true });
       const forged = lane.remote.copy();
       const real = lane.remote.copy();
@@ -346,7 +346,7 @@ describe("A relayer that sees a validator misbehave", () => {
       expect(await report(relayer)).to.deep.equal(Array(3).fill(OFFENCE.invalidRotation));
     });
 
-    it("keeps each signer's newest certificate until a fraud proof makes it an offense", async () => {
+    it("keeps each signer's newest batch certificate, and slashes the signers once a fraud proof shows the batch to be invalid", async () => {
       const relayer = await scene.startRelayer();
       const { lie, descendant, refute } = await invalidBatches();
       for (const { hash, batch } of [lie, descendant]) {
@@ -367,8 +367,8 @@ describe("A relayer that sees a validator misbehave", () => {
     });
   });
 
-  describe("does not accuse an honest validator [EVIDENCE-2]", () => {
-    it("whose signatures are ahead of its own view of the chain", async () => {
+  describe("false positives [EVIDENCE-2]", () => {
+    it("does not accuse a validator whose signatures are ahead of the relayer's own view of the chain", async () => {
       const lagging = await laggingEndpoint();
       const number = await lagging.stall();
       const relayer = await scene.startRelayer({ submitEvidence: true, rpcUrls: [lagging.url] });
@@ -392,7 +392,7 @@ describe("A relayer that sees a validator misbehave", () => {
       expect(await statuses(relayer)).to.deep.equal([]);
     });
 
-    it("because one of its RPC endpoints lies", async () => {
+    it("does not accuse a validator if one of three RPC endpoints returns false data", async () => {
       const { selector } = ROLLUP.getFunction("isCanonicalOrDiscarded");
       const liar = await scene.startEndpoint((method, result, [call]) =>
         method === "eth_call" && (call as { data: string }).data.startsWith(selector) ? toBeHex(0, 32) : result,
@@ -403,7 +403,7 @@ describe("A relayer that sees a validator misbehave", () => {
       expect(await relayer.detect()).to.deep.equal([]);
     });
 
-    it("because its store holds history that a reorg has replaced", async () => {
+    it("does not accuse a validator based on stored history that a reorg has replaced", async () => {
       const relayer = await scene.startRelayer();
       const { evidence, engine } = relayer.store;
       await relayer.watch();
@@ -414,7 +414,7 @@ describe("A relayer that sees a validator misbehave", () => {
       expect(await evidence.candidates(OFFENDER.address, 2n ** 62n)).to.have.length(1);
     });
 
-    it("that certified a batch which this relayer found valid too", async () => {
+    it("does not accuse a validator for certifying a batch that this relayer also found valid", async () => {
       const relayer = await scene.startRelayer();
       const { lie, refute } = await invalidBatches();
       const { certificate: content, target } = certificate(lie.hash, 3n);
@@ -426,10 +426,10 @@ describe("A relayer that sees a validator misbehave", () => {
     });
   });
 
-  describe("with open evidence", () => {
+  describe("when evidence awaits submission", () => {
     beforeEach(() => serve(OFFENDER, rotation(REMOTE)));
 
-    it("never reports its own validator, even for a key that it has replaced [EVIDENCE-4]", async () => {
+    it("never submits evidence against its own validator, even for a key that it has replaced [EVIDENCE-4]", async () => {
       const key = namedWallet("replacement");
       const operator = (await parts()).operators[0]!;
       const registry = lane.deployment.validatorRegistry!.connect(operator);
@@ -443,7 +443,7 @@ describe("A relayer that sees a validator misbehave", () => {
       expect([exportEvidence(all, false).length, exportEvidence(all, true).length]).to.deep.equal([0, 1]);
     });
 
-    it("does not report its own validator if a process without the key stored the evidence [EVIDENCE-4]", async () => {
+    it("does not submit evidence against its own validator that a process without the signing key stored [EVIDENCE-4]", async () => {
       const relayer = await scene.startRelayer();
       await relayer.detect();
       await relayer.start({ submitEvidence: true, key: OFFENDER });
@@ -451,7 +451,7 @@ describe("A relayer that sees a validator misbehave", () => {
       expect((await relayer.store.evidence.all())[0]).to.include({ isOwn: true });
     });
 
-    it("does not close it because of a state that is older than the evidence", async () => {
+    it("does not expire the evidence based on chain state that is older than the evidence", async () => {
       scene.served.length = 0;
       const relayer = await scene.startRelayer();
       const statements = [signed(OFFENDER, certificate(lane.layer2.latest.hash, 2n))];
@@ -463,7 +463,7 @@ describe("A relayer that sees a validator misbehave", () => {
       expect(await statuses(relayer)).to.deep.equal(["expired"]);
     });
 
-    it("sends a proof that reverted on chain again, but only in the next round", async () => {
+    it("resends a slashing transaction that reverted on chain, but only in the next round of turns", async () => {
       let isTooLow = true;
       const { url } = await scene.startEndpoint((method, result) =>
         method === "eth_estimateGas" && isTooLow ? "0xc350" : result,
@@ -513,7 +513,7 @@ describe("A relayer that sees a validator misbehave", () => {
       expect([await sentBy(9), await statuses(relayer)]).to.deep.equal([sent, ["open"]]);
     });
 
-    it("deletes it some time after the slash", async () => {
+    it("deletes the evidence when the retention period after the slash has passed", async () => {
       const relayer = await scene.startRelayer({ submitEvidence: true });
       await relayer.detect();
       await report(relayer);
@@ -524,7 +524,7 @@ describe("A relayer that sees a validator misbehave", () => {
     });
   });
 
-  it("closes evidence whose statement comes true, and then uses the offender's next offense", async () => {
+  it("expires evidence if the signed lane header later becomes correct, and still detects the offender's next offense", async () => {
     const relayer = await scene.startRelayer();
     const header = { ...lane.late, toSeq: 260n, acc: "" };
     const snapshot = await network.provider.send("evm_snapshot", []);
@@ -541,7 +541,7 @@ describe("A relayer that sees a validator misbehave", () => {
     expect(await relayer.detect()).to.deep.equal(["false_rotation"]);
   });
 
-  it("closes evidence when the offender has withdrawn its collateral", async () => {
+  it("expires evidence once the offender has withdrawn its collateral", async () => {
     const relayer = await scene.startRelayer();
     serve(OFFENDER, rotation(REMOTE));
     await relayer.detect();

@@ -13,21 +13,21 @@ const clock = { now: () => 7_000 };
 const valuesOf = async (gauge: Gauge<string>, label: string): Promise<object> =>
   Object.fromEntries((await gauge.get()).values.map(({ labels, value }) => [labels[label], value]));
 
-describe("the metrics that layer 2's alerts read", () => {
-  it("count from the start for a follower that never makes progress", async () => {
+describe("Relayer: metrics for the rollup alerts", () => {
+  it("sets the last-progress time at startup, so that a follower that never progresses still triggers the alert", async () => {
     const metrics = new Metrics();
     rollupObserver({ log, metrics, clock, chainId: 1n });
     expect(await valuesOf(metrics.lastProgress, "part")).to.deep.equal({ rollup: 7 });
   });
 
-  it("have a certificate that this operator sent itself", async () => {
+  it("updates the certified batch number when this relayer submits the certificate itself", async () => {
     const metrics = new Metrics();
     const emit = rollupObserver({ log, metrics, clock, chainId: 1n });
     emit({ kind: "certified", number: 3n, batchHash: "0x", transactionHash: "0x" });
     expect(await valuesOf(metrics.rollupBatch, "state")).to.deep.equal({ certified: 3 });
   });
 
-  it("show a sequencer's unposted batches after a restart", async () => {
+  it("reports a sequencer's sealed but unposted batches after a restart", async () => {
     const chain = new MemoryChain();
     const directory = newDirectory();
     const metrics = new Metrics();

@@ -5,7 +5,7 @@ describe("PeerList", () => {
   const api = { host: "127.0.0.1", port: 0, publicUrl: "https://own", channels: false, proxies: [] };
   const peers = { static: ["https://one"], fromRegistry: true };
 
-  it("makes one peer for each endpoint but its own, and keeps it while the endpoint is listed", () => {
+  it("creates one peer for each URL except its own, and reuses it while the URL stays listed", () => {
     const list = new PeerList({ api, peers, chains: [] });
     let made = 0;
     const present = list.madeBy((publicUrl) => ({ publicUrl, number: ++made }), ["https://more"]);

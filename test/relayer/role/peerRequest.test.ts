@@ -9,7 +9,7 @@ import { peerRequest, type PeerSettings } from "../../../relayer/role/peerReques
 import { readResponseText } from "../../../runtime/http/httpRequest";
 import { isPublicIp, publicLookup } from "../../../runtime/http/publicIp";
 
-describe("A request to a URL that a validator has registered", () => {
+describe("peerRequest: SSRF protection for URLs that validators register", () => {
   const { signal } = new AbortController();
   const NONE = { peers: { static: [], fromRegistry: true }, api: { publicUrl: undefined }, chains: [] };
   let requests = 0;
@@ -26,14 +26,14 @@ describe("A request to a URL that a validator has registered", () => {
         ({ name }: Error) => name,
       );
 
-  it("reaches this machine in no spelling, nor by a name whose connection is open", async () => {
+  it("throws PrivateIpError for every spelling of a loopback address, even if a connection to that host is already open", async () => {
     expect(await outcome("localhost", { api: { publicUrl: "http://localhost:1" } })).to.equal("reached");
     for (const host of ["localhost", "127.0.0.1", "2130706433", "0x7f.1", "0.0.0.0", "[::1]", "[::ffff:127.0.0.1]"]) {
       expect(await outcome(host), host).to.equal("PrivateIpError");
     }
   });
 
-  it("reaches the host of a listed peer, and that of a node only on a test network", async () => {
+  it("allows the private host of a configured peer, and the private host of an RPC node only on a testnet", async () => {
     const url = "http://127.0.0.1:1";
     const nodeOf = (chainId: bigint) => ({ chains: [{ chainId, endpoints: [{ url, operator: "one", own: true }] }] });
     const settings = [{ peers: { static: [url], fromRegistry: true } }, nodeOf(97n), nodeOf(56n)];
@@ -44,7 +44,7 @@ describe("A request to a URL that a validator has registered", () => {
     ]);
   });
 
-  it("is checked for both kinds of peer", async () => {
+  it("blocks private addresses for both HttpPeer and NodePeer", async () => {
     const list = new PeerList(NONE);
     list.announce([urlOf("127.0.0.1")]);
     const [attestor] = list.madeBy((...made) => new HttpPeer(...made))();
@@ -54,7 +54,7 @@ describe("A request to a URL that a validator has registered", () => {
     expect(requests).to.equal(0);
   });
 
-  it("may go to public addresses only", async () => {
+  it("classifies public and private IPv4, IPv6 and NAT64 addresses correctly", async () => {
     const open = ["1.2.3.4", "2a00::1", "64:ff9b::102:304"];
     const closed = ["10.0.0.1", "172.16.0.1", "192.168.0.1", "169.254.0.1", "100.64.0.1", "fd00::1", "64:ff9b::a00:1"];
     expect([...open, ...closed].filter(isPublicIp)).to.deep.equal(open);

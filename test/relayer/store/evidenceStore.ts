@@ -19,7 +19,7 @@ const statementAt = (block: bigint, signer = SIGNER): Attestation => ({
 
 /** @param another Opens the same database as a second process would. */
 export function shouldKeepEvidence(store: () => Store, another: () => Promise<Store>): void {
-  describe("evidence", () => {
+  describe("slashing evidence", () => {
     const { first, last, failures, payout } = resultAt(1n, 1n, 2n, 2n ** 255n);
     const evidence = {
       validator: testSigner("validator").address,
@@ -30,7 +30,7 @@ export function shouldKeepEvidence(store: () => Store, another: () => Promise<St
       excerpt: { resAcc: id("head"), records: [{ first, last, failures, payout }] },
     };
 
-    it("keeps one entry per validator, which only replaces an expired one", async () => {
+    it("keeps one entry per validator, and replaces it only after it has expired", async () => {
       const one = store().evidence;
       const two = (await another()).evidence;
       const newer = { ...evidence, offense: "false_messages", excerpt: undefined };
@@ -46,7 +46,7 @@ export function shouldKeepEvidence(store: () => Store, another: () => Promise<St
       expect(await one.all()).to.deep.equal([{ ...newer, status: "slashed" }]);
     });
 
-    it("deletes old candidates and closed evidence, but never open evidence", async () => {
+    it("deletes old suspect signatures and closed evidence, but never open evidence", async () => {
       const repository = store().evidence;
       await repository.add(evidence);
       await repository.addCandidate(statementAt(1n), "peer");
@@ -60,7 +60,7 @@ export function shouldKeepEvidence(store: () => Store, another: () => Promise<St
       expect(await repository.all()).to.deep.equal([]);
     });
 
-    it("limits the candidates per key and origin, and replaces only those that were checked", async () => {
+    it("limits the suspect signatures stored per key and source, and evicts only those that were already checked", async () => {
       const repository = store().evidence;
       for (let block = 1n; block <= MAX_CANDIDATES; block++) {
         await repository.addCandidate(statementAt(block), "peer");
@@ -82,12 +82,12 @@ export function shouldKeepEvidence(store: () => Store, another: () => Promise<St
         .and.not.include(digestOf(statementAt(1n)));
     });
 
-    it("never moves a chain's cursor back", async () => {
+    it("never moves a chain's scan cursor backward", async () => {
       for (const block of [5n, 9n, 7n]) await store().evidence.advance(1n, block);
       expect([await store().evidence.cursor(1n), await store().evidence.cursor(2n)]).to.deep.equal([9n, undefined]);
     });
 
-    it("lists a signature as unverified until its header has been reproduced", async () => {
+    it("lists a signature as unverified until the relayer has derived the same lane header itself", async () => {
       const { attestations, blocks, unverifiedHeaders } = store();
       const statement = { ...statementAt(8n), target: targetOf(LANE) };
       await attestations.collect(LANE, [statement], 1);

@@ -29,8 +29,8 @@ const certificate = (number: bigint, batch = `batch ${number}`, epoch = 1n): Cer
 export function shouldKeepARollup(store: () => Store, another: () => Promise<Store>): void {
   const signer = new KeySigner(new Wallet(id("certifier")).privateKey);
 
-  describe("entries of a rollup's queue", () => {
-    it("are kept by number, whatever the case of the rollup's address", async () => {
+  describe("L1 queue entries", () => {
+    it("stores entries by number and rollup, ignoring the letter case of the rollup's address", async () => {
       const { rollup } = store();
       await rollup.keepEntries(ROLLUP, entries(3n, MANY), undefined);
       const found = await rollup.entries({ ...ROLLUP, rollup: ROLLUP.rollup.toLowerCase() }, 5n, 8n);
@@ -41,7 +41,7 @@ export function shouldKeepARollup(store: () => Store, another: () => Promise<Sto
       expect((await rollup.entries(OTHER, 0n, 10_000n)).size).to.equal(0);
     });
 
-    it("are not overwritten by another reading, and may be dropped", async () => {
+    it("does not overwrite a stored entry, but can delete it", async () => {
       const { rollup } = store();
       await rollup.keepEntries(ROLLUP, new Map([[4n, Uint8Array.of(1)]]), undefined);
       await rollup.keepEntries(ROLLUP, entries(3n, 3), undefined);
@@ -51,7 +51,7 @@ export function shouldKeepARollup(store: () => Store, another: () => Promise<Sto
       expect([...(await rollup.entries(ROLLUP, 3n, 6n)).keys()]).to.deep.equal([3n, 5n]);
     });
 
-    it("are kept together with the block up to which they are known", async () => {
+    it("stores the last scanned block together with the entries", async () => {
       const { rollup } = store();
       expect(await rollup.queueBlock(ROLLUP)).to.equal(undefined);
       await rollup.keepEntries(ROLLUP, entries(0n, 2), 90n);
@@ -62,8 +62,8 @@ export function shouldKeepARollup(store: () => Store, another: () => Promise<Sto
     });
   });
 
-  describe("certificates of batches", () => {
-    it("are signed once, and are the same whenever asked for", async () => {
+  describe("batch certificates", () => {
+    it("returns the same signature whenever the same certificate is requested, even from another process", async () => {
       const { rollup } = store();
       const signed = await rollup.sign(ROLLUP, certificate(5n), signer);
       expect(signed).to.include({ ...certificate(5n), signer: signer.address });
@@ -72,7 +72,7 @@ export function shouldKeepARollup(store: () => Store, another: () => Promise<Sto
       expect(certificateDigest(certificate(5n), ROLLUP)).not.to.equal(certificateDigest(certificate(5n), OTHER));
     });
 
-    it("stand for one batch of a number, whatever the epoch, the key's other rollups and numbers apart", async () => {
+    it("throws SIGNING_CONFLICT for a different batch with the same number and rollup, in any epoch", async () => {
       const { rollup } = store();
       await rollup.sign(ROLLUP, certificate(5n), signer);
       await rollup.sign(ROLLUP, certificate(5n, "batch 5", 2n), signer);
@@ -89,7 +89,7 @@ export function shouldKeepARollup(store: () => Store, another: () => Promise<Sto
       ]);
     });
 
-    it("are never of two batches of a number, even of two processes at once", async () => {
+    it("signs only one of two conflicting batches that two processes submit concurrently", async () => {
       const other = await another();
       for (let number = 1n; number <= 10n; number++) {
         const outcomes = await Promise.allSettled([
@@ -103,7 +103,7 @@ export function shouldKeepARollup(store: () => Store, another: () => Promise<Sto
       expect(await other.rollup.certificates(ROLLUP, 0n, ALL)).to.have.length(10);
     });
 
-    it("of others are collected, and told apart from the own ones", async () => {
+    it("stores peers' certificates and distinguishes them from its own", async () => {
       const { rollup } = store();
       const own = await rollup.sign(ROLLUP, certificate(5n), signer);
       const peer = new KeySigner(new Wallet(id("peer")).privateKey);
@@ -130,7 +130,7 @@ export function shouldKeepARollup(store: () => Store, another: () => Promise<Sto
     });
   });
 
-  describe("proofs of fraud", () => {
+  describe("fraud proof commitments", () => {
     const proof = (salt: string, segment = 3) => ({
       batchHash: id("false"),
       number: 7n,
@@ -139,7 +139,7 @@ export function shouldKeepARollup(store: () => Store, another: () => Promise<Sto
       salt: id(salt),
     });
 
-    it("keep their first salt and segment, by batch and prover", async () => {
+    it("keeps the first salt and segment for each batch and prover", async () => {
       const { rollup } = store();
       expect(await rollup.claimProof(ROLLUP, proof("first"))).to.deep.equal(proof("first"));
       expect(await (await another()).rollup.claimProof(ROLLUP, proof("second", 4))).to.deep.equal(proof("first"));
@@ -148,7 +148,7 @@ export function shouldKeepARollup(store: () => Store, another: () => Promise<Sto
       expect(await rollup.claimProof(OTHER, proof("fourth"))).to.deep.equal(proof("fourth"));
     });
 
-    it("have one salt where two processes begin at once", async () => {
+    it("gives two processes the same salt if they start a proof concurrently", async () => {
       const other = await another();
       const [left, right] = await Promise.all([
         store().rollup.claimProof(ROLLUP, proof("left")),

@@ -37,8 +37,8 @@ function taken(response: SenderLease | { readonly heldBy: string }): SenderLease
 
 /** @param open Opens the same store once more, as another process does. */
 export function shouldLeaseAccounts(first: () => Store, open: () => Promise<Store>): void {
-  describe("leases", () => {
-    it("give an account to one process, and say what that one does", async () => {
+  describe("leases on sender accounts", () => {
+    it("grants an account to one process, and returns that process's roles to any other claimant", async () => {
       const other = await open();
       const lease = taken(await first().leases.take(ACCOUNT, claimant("one", "deliverer watchtower"), LONG));
       expect(lease).to.deep.equal({ ...ACCOUNT, holder: "one", term: 1n });
@@ -46,7 +46,7 @@ export function shouldLeaseAccounts(first: () => Store, open: () => Promise<Stor
       taken(await other.leases.take({ ...ACCOUNT, chainId: 1n }, claimant("two"), LONG));
     });
 
-    it("give it to exactly one of many that ask at once", async () => {
+    it("grants an account to exactly one of twelve concurrent claimants", async () => {
       const stores = [first(), await open(), await open()];
       const responses = await Promise.all(
         Array.from({ length: 12 }, (_, index) =>
@@ -56,7 +56,7 @@ export function shouldLeaseAccounts(first: () => Store, open: () => Promise<Stor
       expect(responses.filter((response) => "term" in response)).to.have.length(1);
     });
 
-    it("pass on once they were not renewed for as long as they were given", async () => {
+    it("passes a lease to another process once it expires without renewal", async () => {
       const other = await open();
       const lease = taken(await first().leases.take(ACCOUNT, claimant("one"), { ...LONG, milliseconds: 1 }));
       expect(await first().leases.renew(lease, 60_000)).to.equal(true);
@@ -68,7 +68,7 @@ export function shouldLeaseAccounts(first: () => Store, open: () => Promise<Stor
       expect(await first().leases.renew(lease, 60_000)).to.equal(false);
     });
 
-    it("pass on at once when they are given back, or overruled", async () => {
+    it("passes a lease on immediately when it is released or overruled", async () => {
       const lease = taken(await first().leases.take(ACCOUNT, claimant("one"), LONG));
       await first().leases.release(lease);
       const second = taken(await first().leases.take(ACCOUNT, claimant("two"), LONG));
@@ -79,12 +79,12 @@ export function shouldLeaseAccounts(first: () => Store, open: () => Promise<Stor
       expect([second.term, third.term]).to.deep.equal([2n, 3n]);
     });
 
-    it("pass on where they end later than any that is given: the database's clock was set back", async () => {
+    it("passes a lease on if its expiry is implausibly far ahead, as after the database's clock was set back", async () => {
       taken(await first().leases.take(ACCOUNT, claimant("one"), { ...LONG, milliseconds: 3_600_000 }));
       expect(taken(await first().leases.take(ACCOUNT, claimant("two"), LONG)).term).to.equal(2n);
     });
 
-    it("say whether a role is kept up on a chain", async () => {
+    it("reports whether any process holds a lease for a given role on a chain", async () => {
       const { leases } = first();
       expect(await leases.isHeld(ACCOUNT.chainId, "watchtower", 0)).to.equal(false);
       const roles = "deliverer watchtower";
@@ -98,7 +98,7 @@ export function shouldLeaseAccounts(first: () => Store, open: () => Promise<Stor
       expect(await leases.isHeld(1n, "watchtower", 60_000)).to.equal(false);
     });
 
-    it("let nobody change a transaction but who has one now [CHAIN-6, STORE-4]", async () => {
+    it("throws SENDING_ELSEWHERE if a process without the current lease changes a transaction [CHAIN-6, STORE-4]", async () => {
       const other = await open();
       const outcome = { hash: id("mined"), succeeded: true, blockNumber: 1n, gasUsed: 1n };
       const before = first().leases.transactions(taken(await first().leases.take(ACCOUNT, claimant("one"), LONG)));

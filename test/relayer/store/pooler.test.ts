@@ -7,7 +7,7 @@ import { startPostgres, type LocalPostgres } from "../../support/store/postgres"
 import { LANE } from "../../support/store/storeSamples";
 import { until } from "../../support/until";
 
-describe("a store over PostgreSQL behind a pooler", () => {
+describe("Relayer Store: PostgreSQL behind a connection pooler", () => {
   let server: LocalPostgres;
   let pooler: Pooler;
 
@@ -18,7 +18,7 @@ describe("a store over PostgreSQL behind a pooler", () => {
   afterEach(() => pooler.close());
 
   for (const mode of ["session", "transaction"] as const) {
-    it(`opens and writes where that shares connections by ${mode}`, async () => {
+    it(`opens and writes through a pooler in ${mode} mode`, async () => {
       pooler = await startPooler(await server.createDatabase(`by_${mode}`), mode);
       const store = await Store.open({ postgres: pooler.url });
       await store.blocks.record(LANE, { cursor: 7n, messages: [], results: [], header: undefined });
@@ -27,7 +27,7 @@ describe("a store over PostgreSQL behind a pooler", () => {
     });
   }
 
-  it("ends a forgotten transaction", async () => {
+  it("rolls back a transaction that stays idle beyond the timeout", async () => {
     pooler = await startPooler(await server.createDatabase("forgotten"), "transaction");
     const engine = openPostgres(pooler.url, () => undefined, { idleTransactionMs: 100 });
     const forgotten = engine.db.transaction().execute(async (tx) => {
@@ -44,7 +44,7 @@ describe("a store over PostgreSQL behind a pooler", () => {
     await engine.close();
   });
 
-  it("says that it needs a direct connection where notifications are lost", async () => {
+  it("reports that it needs a direct connection if the pooler drops notifications", async () => {
     pooler = await startPooler(await server.createDatabase("unheard"), "transaction");
     const faults: string[] = [];
     const store = await Store.open({ postgres: pooler.url }, ({ message }) => faults.push(message));

@@ -12,7 +12,7 @@ const WHOLE_HISTORY = /\((lane=\?|chain_id=\? AND sender=\?)( AND \w+<\?)?\)/;
 /** This index is read from its end. */
 const SHORT = /headers_verified/;
 
-describe("the store's frequent queries", () => {
+describe("Relayer Store: query plans", () => {
   let store: Store;
   before(async () => {
     store = await Store.open({ sqlite: ":memory:" });
@@ -37,7 +37,7 @@ describe("the store's frequent queries", () => {
     return (await Promise.all(plans)).flatMap(({ rows }) => rows.map(({ detail }) => detail));
   }
 
-  it("do not read the history of a lane or an account", async () => {
+  it("does not scan the whole history of a lane or an account in its frequent queries", async () => {
     const steps = await plansOf(async ({ attestations, blocks, transactions }) => {
       await attestations.contradicting(LANE, address, headerAt(8n, 2n, id("acc")));
       await blocks.lastPassed(LANE, 1n, 1n);
@@ -50,13 +50,13 @@ describe("the store's frequent queries", () => {
     expect(steps.filter((step) => WHOLE_HISTORY.test(step) && !SHORT.test(step))).to.deep.equal([]);
   });
 
-  it("read only unverified headers when searching for misbehavior", async () => {
+  it("reads only unverified lane headers when searching for misbehavior", async () => {
     const steps = await plansOf(({ unverifiedHeaders }) => unverifiedHeaders.signatures(LANE, 0, 1));
     expect(steps.join()).to.contain("headers_unverified");
     expect(steps.filter((step) => WHOLE_HISTORY.test(step) && !step.includes("headers_unverified"))).to.deep.equal([]);
   });
 
-  it("read only the signatures of the signer that a stranger names", async () => {
+  it("uses an index to read only the signatures of the signer that a client requests", async () => {
     const steps = await plansOf(({ attestations }) => attestations.bySigner(LANE, address, 0n, 1));
     expect(steps.join()).to.contain("(lane=? AND signer=? AND source_block>?)");
   });

@@ -68,7 +68,7 @@ export function shouldPrune(store: () => Store, another: () => Promise<Store>): 
       }),
     );
 
-    it("counts the window from the settlement, however old the rows are", async () => {
+    it("counts the retention period from the time that a message was acknowledged, however old its rows are", async () => {
       const prune = (acknowledged: bigint, time: bigint) =>
         drain(() => store().retention.pruneLane(LANE, { acknowledged, ackSeq: acknowledged, time }));
       const settledAt = START + 10n * EVIDENCE_SECONDS;
@@ -92,7 +92,7 @@ export function shouldPrune(store: () => Store, another: () => Promise<Store>): 
       });
     }
 
-    it("lets an idle lane continue from its last message and acknowledgment [STORE-6]", async () => {
+    it("keeps an idle lane's last message and acknowledgment, so that the lane can continue [STORE-6]", async () => {
       await pruneTo(5n);
       const { blocks, attestations } = store();
       expect([(await blocks.lastMessage(LANE))?.seq, (await blocks.lastResult(LANE))?.index]).to.deep.equal([5n, 5n]);
@@ -101,7 +101,7 @@ export function shouldPrune(store: () => Store, another: () => Promise<Store>): 
       );
     });
 
-    it("signs nothing that could contradict a pruned signature [STORE-2]", async () => {
+    it("throws SIGNING_CONFLICT for a lane header that could contradict a pruned signature [STORE-2]", async () => {
       await pruneTo(4n);
       const { attestations } = await another();
       const conflicts = [3n, 4n].flatMap((n) => [
@@ -115,7 +115,7 @@ export function shouldPrune(store: () => Store, another: () => Promise<Store>): 
       expect(await codeOf(attestations.sign(LANE, headerOf(6n), OWN))).to.equal("signed");
     });
 
-    it("signs no conflict while another process prunes [STORE-2]", async () => {
+    it("signs no conflicting lane header while another process is pruning [STORE-2]", async () => {
       const { attestations } = await another();
       let isDone = false;
       const pruning = pruneTo(4n).finally(() => {
@@ -136,7 +136,7 @@ export function shouldPrune(store: () => Store, another: () => Promise<Store>): 
     });
   });
 
-  describe("pruning rotations", () => {
+  describe("pruning signer set rotations", () => {
     const sign = (epoch: bigint, validUntil = 1n) =>
       codeOf(store().attestations.signRotation(TARGET, { epoch, validUntil, signers: [OWN.address] }, OWN));
     const pruneTo = (position: bigint) =>
@@ -146,20 +146,20 @@ export function shouldPrune(store: () => Store, another: () => Promise<Store>): 
       for (const epoch of range(1n, 5n)) await sign(epoch);
     });
 
-    it("retains those that a lagging gateway needs, and signs no pruned epoch again [STORE-2]", async () => {
+    it("retains the rotations that a lagging gateway needs, and refuses to sign a pruned epoch again [STORE-2]", async () => {
       await pruneTo(3n);
       expect(await counts("rotations", "signed")).to.deep.equal([3, 3]);
       expect([await sign(2n, 9n), await sign(3n, 9n)]).to.deep.equal(["SIGNING_CONFLICT", "SIGNING_CONFLICT"]);
     });
 
-    it("signs the next epoch even if the gateway reports a much later one", async () => {
+    it("still signs the next epoch after pruning against a gateway that reports a much later epoch", async () => {
       await pruneTo(1_000n);
       expect(await sign(6n)).to.equal("signed");
     });
   });
 
-  describe("pruning a rollup", () => {
-    it("deletes the records of final batches, and certifies no pruned number again [STORE-5]", async () => {
+  describe("pruning rollup data", () => {
+    it("deletes the certificates and proofs of final batches, and refuses to certify a pruned batch number again [STORE-5]", async () => {
       const { rollup, retention } = store();
       const sign = (number: bigint, name: string, target = ROLLUP) =>
         codeOf(rollup.sign(target, { batchHash: id(`${name} ${number}`), number, epoch: 1n }, OWN));
@@ -173,7 +173,7 @@ export function shouldPrune(store: () => Store, another: () => Promise<Store>): 
       expect(await sign(2n, "other", { ...ROLLUP, chainId: 1n })).to.equal("signed");
     });
 
-    it("takes small steps, also when two processes prune at once", async () => {
+    it("deletes L1 queue entries in bounded steps, also when two processes prune concurrently", async () => {
       const { rollup, retention } = store();
       const other = await another();
       const last = BigInt(3 * ROWS_PER_STEP);
@@ -186,7 +186,7 @@ export function shouldPrune(store: () => Store, another: () => Promise<Store>): 
       expect([...(await rollup.entries(ROLLUP, 0n, last + 1n)).keys()]).to.deep.equal([last]);
     });
 
-    it("remembers no more settlements than one window has", async () => {
+    it("keeps no more progress markers than one retention period needs", async () => {
       for (const day of range(0n, 40n)) {
         await store().retention.pruneEntries(ROLLUP, { position: day, time: START + day * 86_400n });
       }
@@ -214,20 +214,20 @@ export function shouldPrune(store: () => Store, another: () => Promise<Store>): 
       );
     const find = (nonce: bigint) => store().transactions.find({ ...ACCOUNT, key: `${nonce}` });
 
-    it("deletes the final ones, and retains those that a reorg could drop [STORE-6]", async () => {
+    it("deletes finalized transactions, and retains those that a reorg could drop [STORE-6]", async () => {
       const last = NONCES_PER_STEP + 4n;
       for (const nonce of range(0n, last)) await add(nonce, nonce === 1n ? "abandoned" : "mined");
       await pruneAt(last - 2n);
       expect(await counts("transactions", "transaction_attempts")).to.deep.equal([3, 3]);
     });
 
-    it("retains an open one [STORE-6]", async () => {
+    it("retains a pending transaction [STORE-6]", async () => {
       for (const nonce of range(0n, 3n)) await add(nonce, nonce === 1n ? "pending" : "mined");
       await pruneAt(9n);
       expect([await find(0n), (await find(1n))?.attempts.length]).to.deep.equal([undefined, 1]);
     });
 
-    it("retains the key and outcome of every payment, even one that reverted or was abandoned", async () => {
+    it("retains the idempotency key and outcome of every payment, even one that reverted or was abandoned", async () => {
       for (const nonce of range(0n, 3n)) await add(nonce, nonce === 2n ? "abandoned" : "mined", 5n);
       await pruneAt(9n);
       const rows = await Promise.all(range(0n, 2n).map(find));

@@ -9,8 +9,8 @@ function secondsOf(file: string, name: string): bigint {
   return BigInt(new RegExp(`constant ${name} = (\\d+) days;`).exec(source)?.[1] as string) * 86_400n;
 }
 
-describe("the retention window of signatures", () => {
-  it("covers the time for which a leaving validator can be slashed, and the validity of a signer set", () => {
+describe("Relayer Store: retention period for signatures", () => {
+  it("covers both the period in which a leaving validator can be slashed and the validity of a signer set", () => {
     expect(EVIDENCE_SECONDS).to.be.at.least(secondsOf("staking/NodeStaking.sol", "BOND_SECONDS"));
     expect(EVIDENCE_SECONDS).to.be.at.least(secondsOf("validators/ValidatorRegistry.sol", "VALIDITY_SECONDS"));
   });

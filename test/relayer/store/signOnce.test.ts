@@ -62,7 +62,7 @@ for (const [kind, { sign, served }] of Object.entries(STATEMENTS)) {
       expect([(await served(store)).length, signer.requests]).to.deep.equal([1, requests + 1]);
     }
 
-    it("holds after a timeout whose response comes late", async () => {
+    it("rejects conflicting content after a signing request timed out and its response arrived late", async () => {
       const impatient = new RemoteKey({ ...signer.source, timeoutMs: 100 });
       const release = signer.hold();
       // On a busy machine, a request can time out before it has reached the signer.
@@ -75,7 +75,7 @@ for (const [kind, { sign, served }] of Object.entries(STATEMENTS)) {
       await expectOnlyFirstContent();
     });
 
-    it("holds after a restart between the request and its response", async () => {
+    it("rejects conflicting content after a restart between the signing request and its response", async () => {
       const release = signer.hold();
       const lost = sign(store, signer.key, "first").catch(() => "lost");
       await untilRequests(1);
@@ -86,7 +86,7 @@ for (const [kind, { sign, served }] of Object.entries(STATEMENTS)) {
       await expectOnlyFirstContent();
     });
 
-    it("leaves the database free while the signer works, and stores one of two responses", async () => {
+    it("does not lock the database while the signer works, and stores one signature for two identical requests", async () => {
       const release = signer.hold();
       const both = [sign(store, signer.key, "first"), sign(store, signer.key, "first")];
       await untilRequests(2);

@@ -56,7 +56,7 @@ async function allows<Statement>(
   }
 }
 
-describe("what a store refuses to sign, beside what the contract Slashing punishes", () => {
+describe("Relayer Store: slashing protection compared with the Slashing contract", () => {
   const member = ({ members }: RegistryFixture) => {
     const [first] = members;
     if (first === undefined) throw new Error("there is no member");
@@ -78,7 +78,7 @@ describe("what a store refuses to sign, beside what the contract Slashing punish
     return false;
   }
 
-  it("are the same pairs of headers, whichever gateway of the source chain they come from [STORE-2]", async () => {
+  it("refuses to sign exactly the pairs of lane headers that the contract slashes, for any source gateway [STORE-2]", async () => {
     const fixture = await loadFixture(deployTwoEpochs);
     const { slashing, home } = fixture;
     const { key } = member(fixture);
@@ -130,7 +130,7 @@ describe("what a store refuses to sign, beside what the contract Slashing punish
     expect(Math.min(seen.allowed, seen.rejected)).to.be.greaterThan(PAIRS / 10);
   });
 
-  it("are the same pairs of rotations [STORE-2]", async () => {
+  it("refuses to sign exactly the pairs of signer set rotations that the contract slashes [STORE-2]", async () => {
     const fixture = await loadFixture(deployTwoEpochs);
     const { slashing, home, members } = fixture;
     const { key } = member(fixture);
@@ -164,7 +164,7 @@ describe("what a store refuses to sign, beside what the contract Slashing punish
     expect(Math.min(seen.allowed, seen.rejected)).to.be.greaterThan(PAIRS / 10);
   });
 
-  it("leave an operator his deposit who names a source chain's gateway that was deployed anew", async () => {
+  it("throws SIGNING_CONFLICT instead of signing a slashable lane header after the source gateway is redeployed", async () => {
     const fixture = await loadFixture(deployTwoEpochs);
     const { home } = fixture;
     const signer = signerOf(fixture);

@@ -130,7 +130,7 @@ function shouldBehaveLikeAStore(
       }
     };
 
-    it("refuses a store that a newer program has migrated", async () => {
+    it("throws DATA_TOO_NEW for a database that a newer version has migrated", async () => {
       await withEngine(location, async (engine) => {
         const next = { name: "of a later program", statements: ["create table later (a bigint)"] };
         await migrate(engine, [...MIGRATIONS, next]);
@@ -163,7 +163,7 @@ function shouldBehaveLikeAStore(
       }
     });
 
-    it("leaves nothing of a migration that fails", async () => {
+    it("rolls back a failed migration completely", async () => {
       await withEngine(await freshLocation(), async (engine) => {
         const broken = { name: "broken", statements: ["create table half (a bigint)", "create nonsense"] };
         await migrate(engine, MIGRATIONS);
@@ -178,8 +178,8 @@ function shouldBehaveLikeAStore(
     });
   });
 
-  describe("blocks", () => {
-    it("keeps what was found with the cursor, across a restart", async () => {
+  describe("lane data by block", () => {
+    it("stores messages, acknowledgments and lane headers together with the block cursor, across a restart", async () => {
       const header = headerAt(10n, 3n, id("acc 3"), 5n, id("res 1"));
       const recorded = await store.blocks.record(LANE, {
         cursor: 10n,
@@ -200,7 +200,7 @@ function shouldBehaveLikeAStore(
       });
     });
 
-    it("keeps lanes apart, whatever the case of their addresses", async () => {
+    it("keeps lanes separate, and ignores the letter case of gateway addresses", async () => {
       await store.blocks.record(LANE, { cursor: 10n, messages: messagesUpTo(1n), results: [], header: undefined });
       const lower = { ...LANE, targetGateway: LANE.targetGateway.toLowerCase() };
       expect(laneId(LANE)).to.equal(messageSeed(lower).slice(0, 18));
@@ -209,7 +209,7 @@ function shouldBehaveLikeAStore(
       expect(await store.blocks.messages(REVERSE, 0n, 10n)).to.deep.equal([]);
     });
 
-    it("changes nothing when the block was recorded before", async () => {
+    it("changes nothing if the block was already recorded", async () => {
       await store.blocks.record(LANE, { cursor: 10n, messages: messagesUpTo(1n), results: [], header: undefined });
       const other = { cursor: 10n, messages: messagesUpTo(2n, 2n), results: [], header: undefined };
       expect(await store.blocks.record(LANE, other)).to.equal(false);
@@ -217,7 +217,7 @@ function shouldBehaveLikeAStore(
       expect(await store.blocks.messages(LANE, 1n, 9n)).to.have.length(1);
     });
 
-    it("moves no cursor when one of its rows cannot be stored [STORE-1]", async () => {
+    it("does not advance the block cursor if one of the rows cannot be stored [STORE-1]", async () => {
       await store.blocks.record(LANE, { cursor: 10n, messages: messagesUpTo(1n), results: [], header: undefined });
       const record = { cursor: 20n, messages: messagesUpTo(2n), results: [], header: headerAt(20n, 2n, id("acc 2")) };
       let failed = false;
@@ -230,12 +230,12 @@ function shouldBehaveLikeAStore(
       expect(await store.blocks.lastMessage(LANE)).to.deep.equal(messagesUpTo(1n)[0]);
     });
 
-    it("stores thousands of messages of one step", async () => {
+    it("stores 2,500 messages in one call", async () => {
       await store.blocks.record(LANE, { cursor: 10n, messages: messagesUpTo(2_500n), results: [], header: undefined });
       expect((await store.blocks.lastMessage(LANE))?.seq).to.equal(2_500n);
     });
 
-    it("finds the first header and the record that cover a message", async () => {
+    it("finds the first lane header and the acknowledgment that cover a message", async () => {
       const headers = [
         headerAt(10n, 3n, id("acc 3")),
         headerAt(20n, 3n, id("acc 3"), 1n),
@@ -255,7 +255,7 @@ function shouldBehaveLikeAStore(
       expect(await store.blocks.results(LANE, 4n, 5n)).to.deep.equal([results[1]]);
     });
 
-    it("undoes a whole transaction of several repositories", async () => {
+    it("rolls back a failed database transaction across several repositories", async () => {
       const stop = new Error("stop");
       let caught: unknown;
       await store
@@ -272,7 +272,7 @@ function shouldBehaveLikeAStore(
       expect(await store.attestations.bySigner(LANE, undefined, 0n, 10)).to.deep.equal([]);
     });
 
-    it("keeps nothing of a transaction whose process is killed [STORE-1]", async () => {
+    it("keeps nothing from a database transaction whose process is killed [STORE-1]", async () => {
       const child = spawn(
         process.execPath,
         ["--require", require.resolve("tsx/cjs"), join(__dirname, "storeVictim.ts"), JSON.stringify(location)],
@@ -289,14 +289,14 @@ function shouldBehaveLikeAStore(
     });
   });
 
-  describe("unproven logs", () => {
+  describe("fetched logs that are not yet verified", () => {
     const logAt = (blockNumber: bigint): ChainLog => {
       const hash = id(`${blockNumber}`);
       const place = { blockNumber, blockHash: hash, transactionHash: hash, logIndex: 3 };
       return { address: LANE.sourceGateway, topics: [id("Event()")], data: "0x1234", ...place };
     };
 
-    it("are kept page by page, each right after the one before, and end at the cursor", async () => {
+    it("accepts only contiguous pages of logs, and returns them in order after a restart", async () => {
       const { unprovenLogs } = store;
       expect(await unprovenLogs.keep(LANE, 1n, { logs: [logAt(2n), logAt(7n)], to: 9n })).to.equal(true);
       expect(await unprovenLogs.keep(LANE, 11n, { logs: [], to: 12n })).to.equal(false);
@@ -312,7 +312,7 @@ function shouldBehaveLikeAStore(
       expect(await again.next(REVERSE, 0n)).to.equal(undefined);
     });
 
-    it("are forgotten from the front once they are recorded, and from the end where they are doubted", async () => {
+    it("deletes the oldest pages once they are verified, and the newest pages on request", async () => {
       const { unprovenLogs } = store;
       for (let from = 1n; from <= 41n; from += 10n) {
         await unprovenLogs.keep(LANE, from, { logs: [logAt(from)], to: from + 9n });
@@ -326,7 +326,7 @@ function shouldBehaveLikeAStore(
       expect(await unprovenLogs.next(LANE, 0n)).to.equal(undefined);
     });
 
-    it("follow the cursor where none are kept", async () => {
+    it("requires the first page to start right after the lane's block cursor", async () => {
       await store.blocks.record(LANE, { cursor: 10n, messages: [], results: [], header: undefined });
       expect(await store.unprovenLogs.keep(LANE, 12n, { logs: [], to: 19n })).to.equal(false);
       expect(await store.unprovenLogs.keep(LANE, 11n, { logs: [], to: 19n })).to.equal(true);
@@ -355,7 +355,7 @@ function shouldBehaveLikeAStore(
       ack_seq: headerAt(20n, 4n, id("acc 4"), 0n, id("another res")),
     };
     for (const [kind, conflicting] of Object.entries(conflicts)) {
-      it(`refuses to sign a second content for one ${kind} [STORE-2]`, async () => {
+      it(`throws SIGNING_CONFLICT for a different lane header with the same ${kind} value [STORE-2]`, async () => {
         await store.attestations.sign(LANE, headerAt(10n, 3n, id("acc 3")), signer);
         const error = await failure(store.attestations.sign(LANE, conflicting, signer));
         expect(error.code).to.equal("SIGNING_CONFLICT");
@@ -366,7 +366,7 @@ function shouldBehaveLikeAStore(
       });
     }
 
-    it("gives back what a signer signed for another gateway of the source chain, for who has lost it", async () => {
+    it("returns a signer's attestations for another gateway on the same source chain, so that the signer can recover them", async () => {
       const anew = { ...LANE, sourceGateway: SENDER };
       const lost = await store.attestations.sign(LANE, headerAt(10n, 3n, id("acc 3")), signer);
       const found = await store.attestations.bySigner(anew, signer.address, 0n, 10);
@@ -374,7 +374,7 @@ function shouldBehaveLikeAStore(
       expect(await store.attestations.bySigner(anew, undefined, 0n, 10)).to.deep.equal([]);
     });
 
-    it("signs the same content under another signer, on another lane and in later blocks", async () => {
+    it("allows non-conflicting signatures by another signer, on another lane and for later blocks", async () => {
       const header = headerAt(10n, 3n, id("acc 3"));
       await store.attestations.sign(LANE, header, signer);
       await store.attestations.sign(LANE, { ...header, sourceBlock: 20n, epoch: 2n }, signer);
@@ -383,7 +383,7 @@ function shouldBehaveLikeAStore(
       expect(await store.attestations.bySigner(LANE, signer.address, 0n, 10)).to.have.length(2);
     });
 
-    it("lets exactly one of two contents win that are signed at once [STORE-2]", async () => {
+    it("signs exactly one of two conflicting lane headers that are submitted concurrently [STORE-2]", async () => {
       const other = await open();
       for (let block = 1n; block <= 10n; block++) {
         const outcomes = await Promise.allSettled([
@@ -397,7 +397,7 @@ function shouldBehaveLikeAStore(
       expect(await store.attestations.bySigner(LANE, signer.address, 0n, 100)).to.have.length(10);
     });
 
-    it("gives both of two equal requests at once the same signature", async () => {
+    it("returns the same signature to two identical concurrent requests", async () => {
       const other = await open();
       const header = headerAt(10n, 3n, id("acc 3"));
       const [left, right] = await Promise.all([
@@ -407,7 +407,7 @@ function shouldBehaveLikeAStore(
       expect(left).to.deep.equal(right);
     });
 
-    it("tells listeners of a signature once it is stored", async () => {
+    it("notifies listeners of a signature only after it is committed", async () => {
       // In a shared database, a notification of an earlier test could still arrive.
       location = await freshLocation();
       store = await open();
@@ -433,7 +433,7 @@ function shouldBehaveLikeAStore(
       expect(await store.attestations.lastBlockOf(LANE, SENDER)).to.equal(undefined);
     });
 
-    it("counts collected signatures only for headers that it has verified itself", async () => {
+    it("counts peers' signatures only for lane headers that the relayer has verified itself", async () => {
       const header = headerAt(10n, 3n, id("acc 3"));
       const peer = testSigner("two");
       const attestation = {
@@ -458,7 +458,7 @@ function shouldBehaveLikeAStore(
       ]);
     });
 
-    it("keeps no more headers that a signer invents than there is room for, and all that are true", async () => {
+    it("limits the unverified lane headers stored per signer, but always stores signatures of verified ones", async () => {
       const peer = testSigner("two");
       const attest = (header: Header) => ({
         header,
@@ -477,7 +477,7 @@ function shouldBehaveLikeAStore(
       expect(await kept()).to.equal(4);
     });
 
-    it("signs one rotation per target and epoch", async () => {
+    it("signs only one signer set rotation per target gateway and epoch, and stores peers' rotations separately", async () => {
       const rotation: Rotation = { epoch: 2n, validUntil: 99n, signers: [signer.address, SENDER] };
       const own = await store.attestations.signRotation(TARGET, rotation, signer);
       expect(await store.attestations.signRotation(TARGET, rotation, signer)).to.deep.equal(own);
@@ -497,7 +497,7 @@ function shouldBehaveLikeAStore(
   });
 
   describe("deliveries", () => {
-    it("finds what was planned on one state of the target, whoever planned it", async () => {
+    it("finds all deliveries planned for one state of the target gateway, by any process", async () => {
       const other = await open();
       const at = { ...plan, inSeq: 3n, ackSeq: 1n };
       await store.deliveries.plan(LANE, at);
@@ -519,7 +519,7 @@ function shouldBehaveLikeAStore(
       plannedAt: 5,
     };
 
-    it("plans once per key and settles once", async () => {
+    it("stores only the first plan and the first outcome for each delivery key", async () => {
       const planned = await store.deliveries.plan(LANE, plan);
       expect(planned).to.deep.include({ ...plan, status: "planned", transactionHash: undefined });
       expect(await store.deliveries.plan(LANE, { ...plan, last: 9n })).to.deep.equal(planned);
@@ -534,7 +534,7 @@ function shouldBehaveLikeAStore(
     });
   });
 
-  describe("channels", () => {
+  describe("watched state channels", () => {
     const CONTRACT = { chainId: 31338n, channels: "0x00000000000000000000000000000000000000C5" };
     const state = (name: string, version: bigint) => ({
       channelId: id(name),
@@ -544,7 +544,7 @@ function shouldBehaveLikeAStore(
     });
     const U64_MAX = (1n << 64n) - 1n;
 
-    it("keeps one state of a channel, and only ever a newer one, up to the largest version", async () => {
+    it("keeps only the highest version of a channel's state, up to the max uint64", async () => {
       for (const [version, kept] of [
         [9n, true],
         [9n, false],
@@ -565,7 +565,7 @@ function shouldBehaveLikeAStore(
       expect(await store.channels.count(CONTRACT)).to.equal(1);
     });
 
-    it("counts the answers of a channel through all of its states", async () => {
+    it("keeps a channel's count of dispute responses when a newer state is stored", async () => {
       await store.channels.keep(CONTRACT, state("one", 1n), 1);
       await store.channels.countResponse(CONTRACT, id("one"));
       await store.channels.keep(CONTRACT, state("one", 2n), 1);
@@ -573,7 +573,7 @@ function shouldBehaveLikeAStore(
       expect((await store.channels.find(CONTRACT, id("one")))?.responses).to.equal(2);
     });
 
-    it("keeps the newest when several come at once", async () => {
+    it("keeps the newest state when several are stored concurrently", async () => {
       const another = await open();
       const versions = [3n, 7n, 5n, 1n, 6n, 2n, 4n];
       await Promise.all(
@@ -584,7 +584,7 @@ function shouldBehaveLikeAStore(
       expect((await another.channels.find(CONTRACT, id("one")))?.version).to.equal(7n);
     });
 
-    it("tells channels of other contracts and chains apart", async () => {
+    it("keeps the channels of different contracts and chains separate", async () => {
       await store.channels.keep(CONTRACT, state("one", 1n), 1);
       for (const other of [
         { ...CONTRACT, chainId: 31337n },
@@ -598,7 +598,7 @@ function shouldBehaveLikeAStore(
       expect(await store.channels.count(CONTRACT)).to.equal(1);
     });
 
-    it("has a channel looked at when it is due, was named, or got a newer state", async () => {
+    it("lists a channel for polling when its check time has come, it is marked as due, or a newer state is stored", async () => {
       const due = async (now: number): Promise<string[]> =>
         (await store.channels.due(CONTRACT, now, 10)).map(({ channelId }) => channelId);
       const one = state("one", 1n);
@@ -625,7 +625,7 @@ function shouldBehaveLikeAStore(
   });
 
   describe("transactions", () => {
-    it("assigns nonces from the floor on and once per key", async () => {
+    it("assigns consecutive nonces from a given minimum, and only one per idempotency key", async () => {
       const { transactions } = store;
       const first = await transactions.reserve(request("a"), 7n);
       expect(first).to.deep.equal({
@@ -641,7 +641,7 @@ function shouldBehaveLikeAStore(
       expect((await transactions.reserve({ ...request("a"), chainId: 1n }, 0n)).nonce).to.equal(0n);
     });
 
-    it("takes the lowest nonce that is free, whatever stands far above it", async () => {
+    it("assigns the lowest free nonce, even if a much higher one is reserved", async () => {
       const { transactions } = store;
       for (const [key, floor] of [
         ["far", 5_000n],
@@ -669,7 +669,7 @@ function shouldBehaveLikeAStore(
       expect(nonces).to.deep.equal(keys.map((_, index) => 3n + BigInt(index)));
     });
 
-    it("reserves an exact nonce unless an open row holds it [STORE-3]", async () => {
+    it("reserves a specific nonce unless an unfinished transaction holds it [STORE-3]", async () => {
       const { transactions } = store;
       await transactions.reserve(request("a"), 7n);
       expect(await transactions.reserveAt(request("b"), 7n)).to.equal(undefined);
@@ -679,7 +679,7 @@ function shouldBehaveLikeAStore(
       expect((await transactions.reserveAt(request("b"), 9n))?.nonce).to.equal(7n);
     });
 
-    it("keeps attempts in order and refuses one of another nonce or of a closed row", async () => {
+    it("keeps send attempts in order, and rejects an attempt with another nonce or for a finished transaction", async () => {
       const { transactions } = store;
       const key = { ...ACCOUNT, key: "a" };
       await transactions.reserve(request("a"), 7n);
@@ -694,7 +694,7 @@ function shouldBehaveLikeAStore(
       expect(await transactions.addAttempt({ ...key, key: "b" }, attempt("five", 7n))).to.equal(false);
     });
 
-    it("settles, reopens and reassigns as the interface says", async () => {
+    it("marks a transaction as mined, reopens it, and moves it to another nonce while keeping its attempts", async () => {
       const { transactions } = store;
       const key = { ...ACCOUNT, key: "a" };
       await transactions.reserve(request("a"), 7n);
@@ -723,7 +723,7 @@ function shouldBehaveLikeAStore(
       expect((await transactions.open(ACCOUNT)).map((row) => row.key)).to.deep.equal(["b"]);
     });
 
-    it("keeps what a transaction carries until it is settled, and again where it is opened anew", async () => {
+    it("keeps a transaction's blobs until it is mined or abandoned, and can store them again when it is reopened", async () => {
       const { transactions } = store;
       const bytes = (length: number, value: number): Uint8Array => new Uint8Array(length).fill(value);
       const blobs = [1, 2].map((n) => ({
@@ -751,7 +751,7 @@ function shouldBehaveLikeAStore(
       expect(await transactions.find(key)).not.to.have.property("blobs");
     });
 
-    it("lists open rows by nonce", async () => {
+    it("lists unfinished transactions in nonce order", async () => {
       const { transactions } = store;
       await transactions.reserveAt(request("b"), 9n);
       await transactions.reserveAt(request("a"), 5n);
@@ -766,7 +766,7 @@ function shouldBehaveLikeAStore(
   });
 }
 
-describe("Store", () => {
+describe("Relayer Store", () => {
   describe("over SQLite", () => {
     const directory = temporaryFolder("relayer-store-");
     let count = 0;
@@ -834,7 +834,7 @@ describe("Store", () => {
       }
     });
 
-    it("tells a process of what another one has signed, also after it was cut off", async () => {
+    it("notifies a process of another process's signatures, also after its connection was terminated", async () => {
       const location = await freshLocation();
       const one = await Store.open(location);
       const other = await Store.open(location);
@@ -860,7 +860,7 @@ describe("Store", () => {
       }
     });
 
-    it("outlives connections that break in the midst of a transaction", async () => {
+    it("keeps working after a connection breaks in the middle of a transaction", async () => {
       const broken: string[] = [];
       const engine = openPostgres<Schema>((await freshLocation()).postgres, ({ message }) => broken.push(message));
       const { db } = engine;
@@ -878,7 +878,7 @@ describe("Store", () => {
       }
     });
 
-    it("waits for another process's migration longer than for any answer", async () => {
+    it("waits for another process's migration even if it takes longer than the query timeout", async () => {
       const location = await freshLocation();
       const engine = openPostgres<Schema>(location.postgres, () => undefined);
       try {
@@ -923,7 +923,7 @@ describe("Store", () => {
       }
     });
 
-    it("gives up a server that does not answer, and the connection to it", async () => {
+    it("times out queries that get no response, and frees their connections", async () => {
       const engine = openPostgres<Schema>((await freshLocation()).postgres, () => undefined, {
         queryTimeoutMs: SHORT_MS,
       });

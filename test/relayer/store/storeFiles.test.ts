@@ -16,8 +16,8 @@ import { temporaryFolder } from "../../support/temporaryFolder";
 import { LANE } from "../../support/store/storeSamples";
 import { failure } from "../../support/expectError";
 
-describe("the files of a SQLite store", () => {
-  it("are locked by another process only where another process has the lock", async () => {
+describe("Relayer Store: SQLite files", () => {
+  it("throws STORE_LOCKED if the lock is held, and FILE_UNUSABLE if the lock file is damaged", async () => {
     const sqlite = join(temporaryFolder("store-lock-"), "relayer.sqlite");
     const lock = lockStore({ sqlite });
     expect(() => lockStore({ sqlite }))
@@ -30,7 +30,7 @@ describe("the files of a SQLite store", () => {
       .with.property("code", "FILE_UNUSABLE");
   });
 
-  it("are flushed to disk by every commit [STORE-2] [STORE-5]", async () => {
+  it("uses WAL mode with synchronous=FULL, so that every commit is flushed to disk [STORE-2] [STORE-5]", async () => {
     const store = await Store.open({ sqlite: join(temporaryFolder("store-pragmas-"), "relayer.sqlite") });
     const settings = sql`select * from pragma_journal_mode, pragma_synchronous, pragma_foreign_keys`;
     const { rows } = await settings.execute(store.engine.db);
@@ -39,7 +39,7 @@ describe("the files of a SQLite store", () => {
     expect(rows).to.deep.equal([{ journal_mode: "wal", synchronous: 2n, foreign_keys: 1n }]);
   });
 
-  it("keep their new folder if the power fails after the store is opened [STORE-2] [STORE-5]", () =>
+  it("keeps a newly created folder if the power fails after the store is opened [STORE-2] [STORE-5]", () =>
     expectToSurvivePowerLoss({
       initial: false,
       // SQLite flushes its own files, which the simulation cannot see.
@@ -52,8 +52,8 @@ describe("the files of a SQLite store", () => {
       recover: async (root) => existsSync(join(root, "data/store")),
     }));
 
-  describe("looked at by a command", () => {
-    it("are not made", async () => {
+  describe("read-only access from CLI commands", () => {
+    it("creates no files if the database does not exist yet", async () => {
       const folder = temporaryFolder("store-none-");
       const sqlite = join(folder, "data", "relayer.sqlite");
       expect(await inspectStore({ sqlite })).to.equal("will be created when the relayer starts");
@@ -63,7 +63,7 @@ describe("the files of a SQLite store", () => {
       expect(readdirSync(folder)).to.deep.equal([]);
     });
 
-    it("are refused at another version, and stay unchanged", async () => {
+    it("throws DATA_TOO_NEW for a database from a newer version, and leaves it unchanged", async () => {
       const folder = temporaryFolder("store-old-");
       const sqlite = join(folder, "relayer.sqlite");
       const engine = openSqlite<Schema>(sqlite);
@@ -81,7 +81,7 @@ describe("the files of a SQLite store", () => {
       expect(readdirSync(folder).map((name) => [name, statSync(join(folder, name)).mtimeMs])).to.deep.equal(before);
     });
 
-    it("show what a running relayer has written, and take no write", async () => {
+    it("reads a running relayer's data, and rejects writes", async () => {
       const folder = temporaryFolder("store-running-");
       const sqlite = join(folder, "relayer.sqlite");
       mkdirSync(folder, { recursive: true });

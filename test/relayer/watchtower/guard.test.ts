@@ -11,7 +11,7 @@ import { temporaryFolder } from "../../support/temporaryFolder";
 const { signal } = new AbortController();
 const HOUR_MS = 3_600_000;
 
-describe("watchtower guard", () => {
+describe("Watchtower: responding to state channel challenges", () => {
   let store: Store;
   let chain: FakeChannels;
   let events: WatchtowerEvent[];
@@ -53,7 +53,7 @@ describe("watchtower guard", () => {
 
   afterEach(() => store.close());
 
-  it("does nothing while nobody challenges, and asks seldom", async () => {
+  it("sends nothing and polls rarely while there is no challenge", async () => {
     await keep(channel, 7n);
     await step();
     const { calls } = chain;
@@ -65,7 +65,7 @@ describe("watchtower guard", () => {
     expect(kinds(events)).to.deep.equal([]);
   });
 
-  it("answers where no endpoint serves logs, and says once that they are missing", async () => {
+  it("responds to a challenge even if no RPC endpoint serves logs, and reports the log failure once", async () => {
     await keep(channel, 7n);
     await step();
     chain.rejectsLogs = true;
@@ -78,7 +78,7 @@ describe("watchtower guard", () => {
     expect(kinds(events).filter((kind) => kind === "failed")).to.have.length(1);
   });
 
-  it("polls every channel where it is so far behind that one page of logs does not reach the head", async () => {
+  it("polls every channel directly if it is more than one page of logs behind the latest block", async () => {
     await keep(channel, 7n);
     await step();
     chain.challenge(channel, 3n);
@@ -87,7 +87,7 @@ describe("watchtower guard", () => {
     expect(chain.get(channel)?.version).to.equal(7n);
   });
 
-  it("goes on where its store is away in the midst of an answer, and answers with the next poll", async () => {
+  it("responds at the next poll if its store was unavailable in the middle of a response", async () => {
     await keep(channel, 7n);
     chain.challenge(channel, 3n);
     const { channels, transactions } = store;
@@ -111,7 +111,7 @@ describe("watchtower guard", () => {
     expect(chain.get(channel)?.version).to.equal(7n);
   });
 
-  it("answers a stale challenge that the logs tell of, once", async () => {
+  it("responds once to a challenge with an outdated state that it finds in the logs", async () => {
     await keep(channel, 7n);
     await step();
     chain.challenge(channel, 3n);
@@ -124,7 +124,7 @@ describe("watchtower guard", () => {
     expect(kinds(events)).to.deep.equal(["stale_challenge", "responded"]);
   });
 
-  it("answers one that an endpoint keeps to itself, well within the time", async () => {
+  it("finds and responds to a challenge within 15 minutes even if the RPC endpoint withholds its log", async () => {
     await keep(channel, 7n);
     await step();
     chain.withholdsLogs = true;
@@ -136,7 +136,7 @@ describe("watchtower guard", () => {
     expect(chain.get(channel)?.version).to.equal(7n);
   });
 
-  it("answers one that an endpoint keeps to itself also where the wall clock is set back by hours", async () => {
+  it("responds to a challenge whose log is withheld even if the system clock is set back by hours", async () => {
     await keep(channel, 7n);
     await step();
     chain.withholdsLogs = true;
@@ -146,7 +146,7 @@ describe("watchtower guard", () => {
     expect(chain.get(channel)?.version).to.equal(7n);
   });
 
-  it("believes no single endpoint that shows no challenge, one that there is none of, or the channel's end", async () => {
+  it("does not act on a single RPC endpoint that fakes a challenge, hides one, or reports the channel as closed", async () => {
     await keep(channel, 7n);
     for (const shown of [
       { phase: "disputed", version: 1n, deadline: chain.timestamp + 1_000n },
@@ -163,7 +163,7 @@ describe("watchtower guard", () => {
     expect(chain.get(channel)?.version).to.equal(7n);
   });
 
-  it("answers one that came while it was not running", async () => {
+  it("responds to a challenge that was made while it was not running", async () => {
     await keep(channel, 7n);
     await step();
     chain.challenge(channel, 3n);
@@ -172,7 +172,7 @@ describe("watchtower guard", () => {
     expect(chain.get(channel)?.version).to.equal(7n);
   });
 
-  it("answers one that another process of the operator died over", async () => {
+  it("responds to a pending challenge immediately after it takes over from a crashed process", async () => {
     await keep(channel, 7n);
     await step();
     chain.withholdsLogs = true;
@@ -184,7 +184,7 @@ describe("watchtower guard", () => {
     expect(chain.get(channel)?.version).to.equal(7n);
   });
 
-  it("answers with a state that came after the challenge", async () => {
+  it("responds with a newer state that it received after the challenge was made", async () => {
     await keep(channel, 3n);
     await step();
     chain.challenge(channel, 3n);
@@ -195,7 +195,7 @@ describe("watchtower guard", () => {
     expect(chain.get(channel)?.version).to.equal(7n);
   });
 
-  it("answers again where a newer state came while it answered", async () => {
+  it("responds again if it receives a newer state after its first response", async () => {
     await keep(channel, 7n);
     chain.challenge(channel, 3n);
     await step();
@@ -205,7 +205,7 @@ describe("watchtower guard", () => {
     expect(chain.sent).to.have.length(2);
   });
 
-  it("answers three times for one channel at most: nobody spends its money on states of his own", async () => {
+  it("responds at most three times per channel, so that players cannot drain its gas funds with their own states", async () => {
     await keep(channel, 2n);
     chain.challenge(channel, 1n);
     for (let version = 3n; version < 10n; version++) {
@@ -217,7 +217,7 @@ describe("watchtower guard", () => {
     expect(kinds(events)).to.include("response_rejected");
   });
 
-  it("leaves a challenge with the kept state or a newer one alone", async () => {
+  it("ignores a challenge whose state is at least as new as the stored one", async () => {
     for (const version of [7n, 8n]) {
       await keep(channel, 7n);
       chain.challenge(channel, version);
@@ -227,7 +227,7 @@ describe("watchtower guard", () => {
     expect(kinds(events)).to.deep.equal([]);
   });
 
-  it("tells of an answer that the contract refuses, and tries it again later", async () => {
+  it("reports a response that the contract rejects, and retries it later", async () => {
     const broken = sampleChannel(2n);
     for (const each of [broken, channel]) {
       await keep(each, 7n);
@@ -244,7 +244,7 @@ describe("watchtower guard", () => {
     expect([chain.get(channel)?.version, chain.get(broken)?.version]).to.deep.equal([7n, 7n]);
   });
 
-  it("says when it is too late, once, and sends nothing", async () => {
+  it("reports response_missed once and sends nothing if the challenge period has passed", async () => {
     await keep(channel, 7n);
     chain.challenge(channel, 3n);
     chain.timestamp += channel.challengeSeconds + 1n;
@@ -256,7 +256,7 @@ describe("watchtower guard", () => {
     expect(kinds(events)).to.deep.equal(["response_missed"]);
   });
 
-  it("answers in the last second of the window", async () => {
+  it("responds in the last second of the challenge period", async () => {
     await keep(channel, 7n);
     chain.challenge(channel, 3n);
     chain.timestamp += channel.challengeSeconds;
@@ -264,7 +264,7 @@ describe("watchtower guard", () => {
     expect(chain.get(channel)?.version).to.equal(7n);
   });
 
-  it("forgets what is over, after a while in which it stays so", async () => {
+  it("deletes a closed channel only after it has stayed closed for a while, in case of a reorg", async () => {
     await keep(channel, 7n);
     chain.set(channel, { phase: "closed" });
     await step();
@@ -282,7 +282,7 @@ describe("watchtower guard", () => {
     expect(kinds(events)).to.deep.equal(["forgotten"]);
   });
 
-  it("tells of a failure of one answer and tries it again", async () => {
+  it("reports a failure to send a response, and retries it", async () => {
     await keep(channel, 7n);
     chain.challenge(channel, 3n);
     const failing = { ...chain.txManager(), submit: () => Promise.reject(new Error("no endpoint answers")) };

@@ -16,7 +16,7 @@ import { temporaryFolder } from "../../support/temporaryFolder";
 
 type Body = Record<string, unknown>;
 
-describe("watchtower submissions", () => {
+describe("Watchtower API: submitting channel states", () => {
   let store: Store;
   let chain: FakeChannels;
   let api: FastifyInstance;
@@ -61,7 +61,7 @@ describe("watchtower submissions", () => {
     await store.close();
   });
 
-  it("takes nothing while nobody would answer for it", async () => {
+  it("responds with 503 NO_WATCHTOWER while no watchtower process is running", async () => {
     guarded = false;
     const { status, body } = await post(submission(channel, 1n));
     expect([status, body.error]).to.deep.equal([503, "NO_WATCHTOWER"]);
@@ -156,7 +156,7 @@ describe("watchtower submissions", () => {
     ],
   ];
   for (const [title, change, status, code] of rejected) {
-    it(`refuses ${title} with ${code}, and keeps nothing`, async () => {
+    it(`rejects ${title} with ${code}, and stores nothing`, async () => {
       const body = submission(channel, 7n);
       change(body);
       const reply = await post(body);
@@ -167,7 +167,7 @@ describe("watchtower submissions", () => {
     });
   }
 
-  it("refuses a body that is too long before it reads it", async () => {
+  it("responds with 413 to an oversized body", async () => {
     const body = submission(channel, 7n);
     stateOf(body).gameState = `0x${"00".repeat(10_000)}`;
     expect((await post(body)).status).to.equal(413);
@@ -180,7 +180,7 @@ describe("watchtower submissions", () => {
     ["is played on chain", { phase: "playing" }],
     ["is disputed with a newer state", { phase: "disputed", version: 7n }],
   ] as const) {
-    it(`refuses a state of a channel that ${title}`, async () => {
+    it(`responds with 409 CHANNEL_NOT_OPEN for a channel that ${title}`, async () => {
       chain.set(channel, view);
       const reply = await post(submission(channel, 7n));
       expect([reply.status, reply.body.error]).to.deep.equal([409, "CHANNEL_NOT_OPEN"]);
@@ -188,7 +188,7 @@ describe("watchtower submissions", () => {
     });
   }
 
-  it("keeps a state that all signed, of a funded channel, and says so to who asks", async () => {
+  it("stores a fully signed state of a funded channel, and serves its version on request", async () => {
     const kept = { channelId: channelId(channel, VENUE), version: "7" };
     expect(await post(submission(channel, 7n))).to.deep.equal({ status: 200, body: kept });
     expect(kinds(events)).to.deep.equal(["state_stored"]);
@@ -198,12 +198,12 @@ describe("watchtower submissions", () => {
     expect([unknown.statusCode, unknown.json<Body>().error]).to.deep.equal([404, "STATE_NOT_FOUND"]);
   });
 
-  it("keeps a state of a channel that is disputed with an older one", async () => {
+  it("accepts a state for a channel that is being disputed with an older state", async () => {
     chain.challenge(channel, 6n);
     expect((await post(submission(channel, 7n))).status).to.equal(200);
   });
 
-  it("keeps only newer states, and takes the same again as the same", async () => {
+  it("rejects an older state with STATE_NOT_NEWER, and accepts a repeated or newer one", async () => {
     await post(submission(channel, 7n));
     const older = await post(submission(channel, 6n));
     expect([older.status, older.body.error]).to.deep.equal([409, "STATE_NOT_NEWER"]);
@@ -213,7 +213,7 @@ describe("watchtower submissions", () => {
     expect(kinds(events)).to.deep.equal(["state_stored", "state_rejected", "state_stored"]);
   });
 
-  it("does not take the word of one who knows a kept version for a signature", async () => {
+  it("rejects forged signatures with STATE_REJECTED even if that version is already stored", async () => {
     await post(submission(channel, 7n));
     const forged = submission(channel, 7n);
     const [one] = signaturesOf(sampleState(channel, 9n));
@@ -221,14 +221,14 @@ describe("watchtower submissions", () => {
     expect((await post(forged)).body.error).to.equal("STATE_REJECTED");
   });
 
-  it("refuses a state of a channel that was answered for three times", async () => {
+  it("responds with RESPONSE_LIMIT_REACHED for a channel whose disputes it has already responded to three times", async () => {
     await post(submission(channel, 7n));
     for (let reply = 0; reply < 3; reply++) await store.channels.countResponse(VENUE, channelId(channel, VENUE));
     const reply = await post(submission(channel, 8n));
     expect([reply.status, reply.body.error]).to.deep.equal([409, "RESPONSE_LIMIT_REACHED"]);
   });
 
-  it("asks again about a channel that was seen to be over, and about a window that passed", async () => {
+  it("rechecks on chain a channel that it saw as ended, and accepts a state only while the challenge period is open", async () => {
     await post(submission(channel, 7n));
     const kept = { channelId: channelId(channel, VENUE), version: 7n };
     await store.channels.recordPoll(VENUE, kept, { checkAt: 0, endedAt: now });
@@ -240,7 +240,7 @@ describe("watchtower submissions", () => {
     expect((await post(submission(channel, 8n))).status).to.equal(200);
   });
 
-  it("keeps no more channels than it can watch, and goes on with those it has", async () => {
+  it("rejects new channels with WATCHTOWER_FULL at its capacity, but still accepts updates to stored ones", async () => {
     for (const nonce of [1n, 2n]) {
       chain.set(sampleChannel(nonce), { phase: "open" });
       await post(submission(sampleChannel(nonce), 1n));
@@ -250,7 +250,7 @@ describe("watchtower submissions", () => {
     expect((await post(submission(channel, 2n))).status).to.equal(200);
   });
 
-  it("takes so much a second from one address", async () => {
+  it("responds with 429 after a burst of 40 requests from one IP address, and accepts requests again a second later", async () => {
     const statuses: number[] = [];
     for (let index = 0; index < 45; index++) statuses.push((await post({})).status);
     expect(statuses.filter((status) => status === 400)).to.have.length(40);
@@ -259,14 +259,14 @@ describe("watchtower submissions", () => {
     expect((await post(submission(channel, 7n))).status).to.equal(200);
   });
 
-  it("counts all addresses of an IPv6 /64 as one", async () => {
+  it("applies one rate limit to all addresses of an IPv6 /64", async () => {
     const from = async (remoteAddress: string): Promise<number> =>
       (await api.inject({ method: "POST", url: "/channels", payload: {}, remoteAddress })).statusCode;
     for (let host = 1; host <= 40; host++) expect(await from(`2001:db8:0:1::${host}`)).to.equal(400);
     expect([await from("2001:db8:0:1::41"), await from("2001:db8:0:100::1")]).to.deep.equal([429, 400]);
   });
 
-  it("limits each address apart, and remembers only so many", () => {
+  it("rate-limits each IP address separately, and tracks only a bounded number of addresses", () => {
     const limit = new RateLimit(1, 1, { monotonic: () => 0 });
     expect([limit.allows("a"), limit.allows("a"), limit.allows("b")]).to.deep.equal([true, false, true]);
     for (let index = 0; index < 10_000; index++) limit.allows(`other ${index}`);

@@ -7,7 +7,7 @@ const forever = (signal: AbortSignal): Promise<never> =>
   new Promise((_, reject) => signal.addEventListener("abort", () => reject(new Error("cut off")), { once: true }));
 
 describe("linkAbort", () => {
-  it("follows the caller's signal, also where that was aborted before", () => {
+  it("aborts with the caller's signal and reason, even if that signal was already aborted", () => {
     const caller = new AbortController();
     const { controller } = linkAbort(caller.signal);
     expect(controller.signal.aborted).to.equal(false);
@@ -17,21 +17,21 @@ describe("linkAbort", () => {
   });
 });
 
-describe("within", () => {
-  it("ends what takes too long, and says so", async () => {
+describe("within (timeout helper)", () => {
+  it("rejects with a timeout error if the operation takes too long", async () => {
     const { signal } = new AbortController();
     const failure = await within(20, signal, forever).catch((error: unknown) => error);
     expect(failure).to.have.property("message", "timed out after 20 ms without a response");
   });
 
-  it("ends with the caller's signal, for its reason", async () => {
+  it("rejects with the caller's abort reason if the caller's signal is aborted", async () => {
     const caller = new AbortController();
     const waiting = within(600_000, caller.signal, forever).catch((error: unknown) => error);
     caller.abort(new Error("nobody waits"));
     expect(await waiting).to.have.property("message", "nobody waits");
   });
 
-  it("gives the result, or the failure as it is, and leaves nothing on the caller's signal", async () => {
+  it("passes on the operation's result or error unchanged, and leaves no listener on the caller's signal", async () => {
     const { signal } = new AbortController();
     expect(await within(600_000, signal, async () => 7)).to.equal(7);
     const failure = new Error("refused");
@@ -43,7 +43,7 @@ describe("within", () => {
 });
 
 describe("orAborted", () => {
-  it("leaves no failure unheard that comes after the signal: that would end the process", async () => {
+  it("causes no unhandled rejection if the promise fails after the signal was aborted", async () => {
     const unheard: unknown[] = [];
     const others = process.rawListeners("unhandledRejection") as NodeJS.UnhandledRejectionListener[];
     process.removeAllListeners("unhandledRejection");

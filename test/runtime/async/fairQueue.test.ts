@@ -1,8 +1,8 @@
 import { expect } from "chai";
 import { FairQueue } from "../../../runtime/async/fairQueue";
 
-describe("A fair line", () => {
-  it("runs one job at a time, one of each client in turn, and goes on after a failure [KEEPER-5]", async () => {
+describe("FairQueue", () => {
+  it("runs one job at a time, round-robin by client, and continues after a job fails [KEEPER-5]", async () => {
     const queue = new FairQueue();
     const steps = [] as string[];
     const job = (name: string) => async (): Promise<void> => {

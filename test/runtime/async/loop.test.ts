@@ -3,7 +3,7 @@ import { insist, repeat } from "../../../runtime/async/loop";
 import { RelayerError } from "../../../runtime/errors";
 import { systemClock } from "../../../runtime/systemClock";
 
-describe("insisting on an answer", () => {
+describe("insist (retry helper)", () => {
   const unavailable = new RelayerError("ENDPOINT_UNAVAILABLE", "nobody answers", { retriable: true });
   const wrong = new RelayerError("BLOBS_NOT_TAKEN", "another chain");
 
@@ -25,14 +25,14 @@ describe("insisting on an answer", () => {
     return { result, seen };
   }
 
-  it("outlasts errors that pass by themselves", async () => {
+  it("retries after retriable errors until the call succeeds", async () => {
     expect(await ask([unavailable, unavailable])).to.deep.equal({
       result: "an answer",
       seen: [unavailable, unavailable],
     });
   });
 
-  it("ends by an error that stays, and by its signal", async () => {
+  it("stops retrying on a non-retriable error or when its signal is aborted", async () => {
     expect(await ask([unavailable, wrong])).to.deep.equal({ result: wrong, seen: [unavailable] });
     expect(await ask([unavailable, unavailable, unavailable, unavailable, unavailable])).to.deep.equal({
       result: unavailable,
@@ -41,8 +41,8 @@ describe("insisting on an answer", () => {
   });
 });
 
-describe("repeating a step", () => {
-  it("goes on after an error, with longer pauses each time, and ends by a fatal one", async () => {
+describe("repeat (loop helper)", () => {
+  it("continues after an error with increasing backoff, and stops on a fatal error", async () => {
     const passing = new Error("passing");
     const fatal = new Error("fatal");
     const errors = [passing, passing, passing, fatal, passing];

@@ -13,7 +13,7 @@ describe("Throttle", () => {
     throttle = new Throttle(1, (key, value) => emitted.push(`${key}${value}`));
   });
 
-  it("passes on each key's first value at once, and only the latest of a burst afterwards", async () => {
+  it("emits each key's first value immediately, and only the latest value of a burst afterward", async () => {
     for (let value = 1; value <= 1_000; value++) throttle.pass("a", value);
     throttle.pass("b", 1);
     expect(emitted).to.deep.equal(["a1", "b1"]);
@@ -21,7 +21,7 @@ describe("Throttle", () => {
     expect(emitted).to.deep.equal(["a1", "b1", "a1000"]);
   });
 
-  it("passes on a value at once again after a quiet interval", async () => {
+  it("emits a value immediately again after a quiet interval", async () => {
     throttle.pass("a", 1);
     await interval();
     throttle.pass("a", 2);

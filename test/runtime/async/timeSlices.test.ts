@@ -29,7 +29,7 @@ describe("TimeSlices", () => {
     expect(await slicesBeside(0.25)).to.deep.equal(new Array(STEPS * STEP_MS).fill(1));
   });
 
-  it("runs three times as long as the thread's other work did", async () => {
+  it("runs each slice three times as long as the thread's other work took", async () => {
     const [, ...later] = await slicesBeside(2);
     expect(new Set(later)).to.deep.equal(new Set([6]));
   });

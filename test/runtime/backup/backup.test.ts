@@ -71,8 +71,8 @@ function forged(entries: readonly object[], manifest = {}, end: readonly null[] 
   return encrypted(gzipSync(Buffer.concat([record(head), ...files, ...end.map(record)])));
 }
 
-describe("A backup", () => {
-  it("restores the same files in another folder, for their owner only", async () => {
+describe("createBackup", () => {
+  it("creates a backup that restores the same files in another folder, readable only by their owner", async () => {
     const { folder, plan } = installation();
     const file = await backUp(plan);
     const restored = dirname(await restoreElsewhere(file));
@@ -82,14 +82,14 @@ describe("A backup", () => {
     }
   });
 
-  it("opens only with its password, which must not be short", async () => {
+  it("throws BACKUP_PASSWORD_INVALID for a short password, and for a wrong password on restore", async () => {
     const { plan } = installation();
     const bytes = readFileSync(await backUp(plan));
     expect(await rejectionOf(bytes, { password: "another long password" })).to.equal("BACKUP_PASSWORD_INVALID");
     expect(await codeOf(backUp(plan, { password: "short" }))).to.equal("BACKUP_PASSWORD_INVALID");
   });
 
-  it("is encrypted correctly at every length around the end of a chunk", async () => {
+  it("encrypts and decrypts data of every length around a chunk boundary", async () => {
     for (const length of [0, 1, 65_535, 65_536, 65_537, 131_072]) {
       const plain = randomBytes(length);
       const sealed = await encrypted(plain);
@@ -98,7 +98,7 @@ describe("A backup", () => {
     }
   });
 
-  it("holds the committed state of a database that is being written to", async () => {
+  it("captures only the committed state of a database that is being written to", async () => {
     const { folder, plan } = installation((at) => database({ sqlite: join(at, "data/it's.sqlite") }));
     const running = new LibsqlDatabase(join(folder, "data/it's.sqlite"));
     running.exec("pragma journal_mode = wal; create table t (a text); insert into t values ('committed')");
@@ -112,7 +112,7 @@ describe("A backup", () => {
     expect(readdirSync(join(folder, "data")).filter((name) => name.startsWith("."))).to.deep.equal([]);
   });
 
-  it("moves files from outside the configuration's folder into it, and updates their settings", async () => {
+  it("includes files from outside the configuration's folder, and the restore moves them inside and updates their paths", async () => {
     const outside = write(temporaryFolder("outside-"), { "bsc.json": "deployment", "site/facts": "facts" });
     const { folder, plan } = installation(() => [plainFiles(join(outside, "site/facts"))]);
     const settings = {
@@ -133,7 +133,7 @@ describe("A backup", () => {
     ]);
   });
 
-  it("leaves out rebuildable data, and reports files that nothing declares", async () => {
+  it("leaves out rebuildable data, and warns about files that the backup plan does not list", async () => {
     const { folder, plan } = installation((at) => [rebuildable(join(at, "data/files/cache"))]);
     write(folder, { "data/files/cache/a": "a", "data/new/b": "b" });
     const file = join(temporaryFolder("backups-"), "backup");
@@ -143,7 +143,7 @@ describe("A backup", () => {
     expect(filesIn(dirname(await restoreElsewhere(file)))).not.to.have.any.keys("data/files/cache/a", "data/new/b");
   });
 
-  it("ignores the folder that a file system has at its mount point", async () => {
+  it("ignores lost+found folders", async () => {
     const { folder, plan } = installation();
     write(folder, { "data/lost+found/a": "a", "data/files/lost+found/b": "b" });
     const file = join(temporaryFolder("backups-"), "backup");
@@ -151,7 +151,7 @@ describe("A backup", () => {
     expect(Object.keys(filesIn(dirname(await restoreElsewhere(file)))).join()).not.to.contain("lost+found");
   });
 
-  it("stops before it fills the disk", async () => {
+  it("fails and leaves no file if the backup would fill the disk", async () => {
     const { plan } = installation((at) => [
       { path: "", copy: () => [{ path: join(at, "huge"), size: Number.MAX_SAFE_INTEGER, bytes: [] }] },
     ]);
@@ -160,7 +160,7 @@ describe("A backup", () => {
     expect(filesIn(backups)).to.deep.equal({});
   });
 
-  it("leaves out PostgreSQL only on request, and gives the commands for it without the password", async () => {
+  it("skips a PostgreSQL database only on request, and prints pg_dump and pg_restore commands without the password", async () => {
     const { plan } = installation(() => database({ postgres: "postgres://ada:hunter2@db/games?password=hunter2" }));
     const { code, message } = await failure(backUp(plan));
     expect(code).to.equal("BACKUP_FAILED");
@@ -169,7 +169,7 @@ describe("A backup", () => {
     expect(lines.join()).to.contain("pg_restore").and.not.to.contain("hunter2");
   });
 
-  it("leaves no file if it fails, and replaces none", async () => {
+  it("leaves no partial file if it fails, and never overwrites an existing backup", async () => {
     const shrunk: DataItem = { path: "", copy: () => [{ path: join(folder, "log"), size: 2, bytes: [Buffer.of(1)] }] };
     const { folder, plan } = installation();
     const backups = write(temporaryFolder("backups-"), { old: "old" });
@@ -186,7 +186,7 @@ describe("A backup", () => {
   });
 });
 
-describe("A restore", () => {
+describe("restoreBackup", () => {
   let file = "";
   let bytes = Buffer.alloc(0);
   before(async () => {
@@ -194,7 +194,7 @@ describe("A restore", () => {
     bytes = readFileSync(file);
   });
 
-  it("changes nothing if a different file, or a database's journal, is in the way", async () => {
+  it("throws RESTORE_REFUSED and changes nothing if the target folder has a conflicting file or a database journal", async () => {
     for (const name of ["relayer.yaml", "keys/a.json", "data/files/empty", "data/files/large-wal"]) {
       const folder = write(temporaryFolder("target-"), { [name]: "the KEYSTORE" });
       expect(await codeOf(restoreInto(folder, file)), name).to.equal("RESTORE_REFUSED");
@@ -223,7 +223,7 @@ describe("A restore", () => {
     }
   });
 
-  it("rejects paths that leave the folder, links and malformed contents from someone who has the password", async () => {
+  it("rejects path traversal, links and malformed contents, even in a backup encrypted with the right password", async () => {
     const names = ["../a", "a/../../b", "/tmp/a", "..\\a", "a//b", "./c", "", "a\0b", "c", "c/d"];
     const hostile = [
       ...names.map((name) => forged([{ name }])),
@@ -246,7 +246,7 @@ describe("A restore", () => {
     expect(filesIn(dirname(await restoreElsewhere(harmless)))).to.deep.equal({ "relayer.yaml": "x", "a/b": "x" });
   });
 
-  it("rejects a backup of a newer format or release as such, and one of the other program", async () => {
+  it("throws DATA_TOO_NEW for a newer format or release, and RESTORE_REFUSED for another program's backup", async () => {
     const newer = Buffer.from(bytes);
     newer.writeUInt32BE(2, 8);
     createHash("sha256").update(newer.subarray(0, 48)).digest().copy(newer, 48, 0, 16);
@@ -255,7 +255,7 @@ describe("A restore", () => {
     expect(await rejectionOf(bytes, { program: "site" })).to.equal("RESTORE_REFUSED");
   });
 
-  it("only verifies the backup if it is asked to", async () => {
+  it("verifies a backup without writing any files when checkBackup is used", async () => {
     const config = join(temporaryFolder("target-"), "relayer.yaml");
     expect((await checkBackup(file, { ...BACKUP, program: "relayer", config }))[0]).to.contain("5 files");
     expect(existsSync(config)).to.equal(false);

@@ -26,8 +26,8 @@ function planBackup(): BackupPlan {
 const restoreOptions = (root: string) =>
   ({ ...BACKUP, program: "relayer", config: join(root, "new/relayer.yaml") }) as const;
 
-describe("backups after a power loss", () => {
-  it("has a complete backup once the command has ended, and never an incomplete one", () =>
+describe("Backup and restore: power loss", () => {
+  it("leaves a complete backup once the command has finished, and never an incomplete one", () =>
     expectToSurvivePowerLoss({
       initial: false,
       async run(disk) {
@@ -42,7 +42,7 @@ describe("backups after a power loss", () => {
       },
     }));
 
-  it("has all restored files if it has the configuration, even if the restore was killed and repeated", async () => {
+  it("never leaves the configuration file without all other restored files, even if the restore was killed and repeated", async () => {
     const backup = await backUp(planBackup());
     const scenario: PowerLossScenario<Record<string, string> | undefined> = {
       initial: undefined,
@@ -59,7 +59,7 @@ describe("backups after a power loss", () => {
     await expectToSurvivePowerLossAfterCrash(scenario, scenario.run);
   });
 
-  it("has the restore point that a service was given", () =>
+  it("keeps the restore point that a service recorded after a restore", () =>
     expectToSurvivePowerLoss<bigint | undefined>({
       initial: undefined,
       async run(disk) {

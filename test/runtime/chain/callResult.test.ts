@@ -3,8 +3,8 @@ import { COS_TOKEN } from "../../../protocol/abi/cosToken";
 import { decodeCallResult } from "../../../runtime/chain/callResult";
 import { RelayerError } from "../../../runtime/errors";
 
-describe("contract answer", () => {
-  it("is the function's result", () => {
+describe("decodeCallResult", () => {
+  it("returns the function's decoded result", () => {
     expect(
       decodeCallResult(COS_TOKEN, "totalSupply", COS_TOKEN.dynamic.encodeFunctionResult("totalSupply", [7n])),
     ).to.equal(7n);
@@ -15,7 +15,7 @@ describe("contract answer", () => {
     ["totalSupply", "0x01"],
     ["name", `0x${"ff".repeat(64)}`],
   ] as const) {
-    it(`passes as an endpoint's failure where ${name} is answered with ${returnData.slice(0, 6)}`, () => {
+    it(`throws a retriable ENDPOINT_UNAVAILABLE if ${name} returns the undecodable data ${returnData.slice(0, 6)}`, () => {
       let error: unknown;
       try {
         decodeCallResult(COS_TOKEN, name, returnData);

@@ -114,12 +114,12 @@ describe("EndpointQuorum", () => {
     return logs;
   }
 
-  it("reads the block that the node calls finalized", async () => {
+  it("returns the block that the node reports as finalized", async () => {
     const expected = await node.rpc<{ hash: string }>("eth_getBlockByNumber", ["finalized", false]);
     expect((await reader().finalized(signal)).hash).to.equal(expected.hash);
   });
 
-  it("reads the latest block where the chain has no finality", async () => {
+  it('returns the latest block if the chain\'s finality is configured as "latest"', async () => {
     expect((await reader({ finality: "latest" }).finalized(signal)).number).to.equal(5n);
   });
 
@@ -135,7 +135,7 @@ describe("EndpointQuorum", () => {
     { kind: "wrongChainId", chainId: 1 },
   ];
   for (const fault of outvoted) {
-    it(`is not misled by one endpoint of three: ${JSON.stringify(fault)} [CHAIN-1]`, async () => {
+    it(`returns the correct finalized block if one of three RPC endpoints has the fault ${JSON.stringify(fault)} [CHAIN-1]`, async () => {
       const expected = await reader().finalized(signal);
       proxies[0]?.set(fault);
       const chain = reader();
@@ -158,7 +158,7 @@ describe("EndpointQuorum", () => {
     [{ kind: "wrongChainId", chainId: 1 }, "CHAIN_ID_MISMATCH"],
   ];
   for (const [fault, code] of rejected) {
-    it(`refuses without a quorum, names each endpoint, and recovers: ${JSON.stringify(fault)}`, async () => {
+    it(`throws an error naming the RPC endpoint whose fault ${JSON.stringify(fault)} prevents a quorum, then recovers`, async () => {
       proxies[0]?.set(fault);
       const chain = reader({ quorum: 3, timeoutMs: fault.kind === "hang" ? 1_500 : TIMEOUT_MS });
       const error = await rejection(chain.finalized(signal), code);
@@ -169,10 +169,10 @@ describe("EndpointQuorum", () => {
     });
   }
 
-  describe("where two endpoints have the same operator", () => {
+  describe("when two of three RPC endpoints belong to the same provider", () => {
     const endpoints = () => proxies.map(({ url }, index) => ({ url, operator: index < 2 ? "one" : "other" }));
 
-    it("takes what both say for one statement", async () => {
+    it("counts their responses as one vote, so they cannot form a quorum for a forged header", async () => {
       const expected = await reader().finalized(signal);
       const lying = [proxies[0], proxies[1]] as readonly FaultyEndpoint[];
       for (const proxy of lying) proxy.set({ kind: "forgedHeader" });
@@ -181,7 +181,7 @@ describe("EndpointQuorum", () => {
       expect(await reader({ endpoints: endpoints() }).finalized(signal)).to.deep.equal(expected);
     });
 
-    it("believes no state that they alone tell", async () => {
+    it("throws ENDPOINT_UNAVAILABLE if only that provider returns a contract's code", async () => {
       const chain = reader({ endpoints: endpoints() });
       const block = await chain.finalized(signal);
       proxies[2]?.set({ kind: "status", status: 500 });
@@ -190,27 +190,27 @@ describe("EndpointQuorum", () => {
       expect(await recovers(() => chain.codeAt(EMITTER, block, signal))).to.equal(EMITTER_CODE);
     });
 
-    it("refuses a quorum that their operators cannot reach", () => {
+    it("throws CONFIG_INVALID if the quorum exceeds the number of distinct providers", () => {
       expect(() => reader({ endpoints: endpoints(), quorum: 3 }))
         .to.throw(RelayerError)
         .with.property("code", "CONFIG_INVALID");
     });
   });
 
-  it("takes the highest block that a quorum has reached", async () => {
+  it("returns the highest block that a quorum of RPC endpoints has reached", async () => {
     proxies[0]?.set({ kind: "lag", blocks: 1 });
     const latest = await reader({ quorum: 3, finality: "latest" }).finalized(signal);
     expect(latest.number).to.equal(4n);
   });
 
-  it("never goes back to an older final block [CHAIN-2]", async () => {
+  it("never returns an older finalized block than before, even if all RPC endpoints lag [CHAIN-2]", async () => {
     const chain = reader({ finality: "latest" });
     const before = await chain.finalized(signal);
     setAll({ kind: "lag", blocks: 2 });
     expect(await chain.finalized(signal)).to.deep.equal(before);
   });
 
-  it("raises the alarm when a final block changes [CHAIN-2]", async () => {
+  it("raises an ENDPOINT_DISAGREEMENT alert if a finalized block changes [CHAIN-2]", async () => {
     const chain = reader({ finality: "latest" });
     await chain.finalized(signal);
     setAll({ kind: "forgedHeader" });
@@ -219,7 +219,7 @@ describe("EndpointQuorum", () => {
     expect((await rejection(alarm, "ENDPOINT_DISAGREEMENT")).alert).to.equal(true);
   });
 
-  it("reads the same final blocks before and after a reorganization above them", async () => {
+  it("returns the same finalized block after a reorg of later blocks", async () => {
     await mineBlocks(node, 4);
     const snapshot = await node.rpc("evm_snapshot");
     await node.rpc("eth_sendTransaction", [{ from: account, to: account }]);
@@ -258,18 +258,18 @@ describe("EndpointQuorum", () => {
       remoteTag: "0x00000000000000ab",
     };
 
-    it("is proven against the block's state root [CHAIN-3]", async () => {
+    it("returns the gateway's lane state, proven against the block's state root [CHAIN-3]", async () => {
       const chain = reader();
       expect(await chain.laneState(GATEWAY, REMOTE, await chain.finalized(signal), signal)).to.deep.equal(state);
     });
 
-    it("is all zero where the account is proven absent", async () => {
+    it("returns sequence number 0 if the proof shows that the gateway account does not exist", async () => {
       const chain = reader();
       const absent = await chain.laneState(`0x${"ab".repeat(20)}`, REMOTE, await chain.finalized(signal), signal);
       expect(absent.toSeq).to.equal(0n);
     });
 
-    it("takes another endpoint's proof where one is wrong, missing or late", async () => {
+    it("uses another RPC endpoint if one returns an invalid storage proof, has none or hangs", async () => {
       const faults: readonly Fault[] = [{ kind: "wrongProof" }, { kind: "noProofs" }, { kind: "hang" }];
       for (const fault of faults) {
         const chain = reader();
@@ -280,14 +280,14 @@ describe("EndpointQuorum", () => {
       }
     });
 
-    it("falls back to the tag where endpoints prove nothing by number", async () => {
+    it("requests the storage proof by block tag if RPC endpoints serve no proofs by block number", async () => {
       setAll({ kind: "proofsByTagOnly" });
       const chain = reader();
       expect(await chain.laneState(GATEWAY, REMOTE, await chain.finalized(signal), signal)).to.deep.equal(state);
       await rejection(chain.laneState(GATEWAY, REMOTE, await chain.block(1n, signal), signal), "PROOF_UNAVAILABLE");
     });
 
-    it("is refused where every proof is wrong, or none is served", async () => {
+    it("throws PROOF_INVALID if every storage proof is invalid, and PROOF_UNAVAILABLE if none is served", async () => {
       const chain = reader();
       const block = await chain.finalized(signal);
       setAll({ kind: "wrongProof" });
@@ -299,7 +299,7 @@ describe("EndpointQuorum", () => {
       expect(await chain.laneState(GATEWAY, REMOTE, block, signal)).to.deep.equal(state);
     });
 
-    it("is no missing proof, and alerts nobody, where no endpoint answers at all", async () => {
+    it("throws a retriable ENDPOINT_UNAVAILABLE, without an alert, if no RPC endpoint responds", async () => {
       const chain = reader();
       const block = await chain.finalized(signal);
       setAll({ kind: "reset" });
@@ -316,7 +316,7 @@ describe("EndpointQuorum", () => {
       head = (await reader().finalized(signal)).number;
     });
 
-    it("are complete and in order, whichever endpoint they come from [CHAIN-4]", async () => {
+    it("returns all logs in order, whichever RPC endpoint serves them [CHAIN-4]", async () => {
       for (const attempt of [0, 1, 2, 3]) {
         const logs = await allLogs(reader(), attempt, head);
         expect(logs.map(({ data }) => BigInt(data))).to.deep.equal(
@@ -325,7 +325,7 @@ describe("EndpointQuorum", () => {
       }
     });
 
-    it("are read block by block only where every endpoint refuses a single block", async () => {
+    it("queries logs by block hash only if every RPC endpoint rejects queries by block number", async () => {
       setAll({ kind: "logsByHashOnly" });
       expect(await allLogs(reader(), 0, head)).to.have.length(12);
       expect(await allLogs(reader(), 1, head)).to.have.length(12);
@@ -338,7 +338,7 @@ describe("EndpointQuorum", () => {
       expect(Math.max(...headers)).to.be.lessThan(3);
     });
 
-    it("are asked for in large ranges again after a busy hour, whatever an endpoint said of it", async () => {
+    it("returns to full-size block ranges after an RPC endpoint's temporary limit errors end", async () => {
       await mineBlocks(node, 256);
       const last = (await reader().finalized(signal)).number;
       for (const [message, code] of [
@@ -358,7 +358,7 @@ describe("EndpointQuorum", () => {
     });
 
     for (const fault of [{ kind: "omitLogs" }, { kind: "partialLogs" }] as const) {
-      it(`come from another endpoint on the next attempt: ${fault.kind}`, async () => {
+      it(`uses another RPC endpoint on the next attempt if one leaves out logs (${fault.kind})`, async () => {
         proxies[0]?.set(fault);
         // However long it takes to answer, no other endpoint is asked instead.
         const unhedgedReader = reader({ hedgeMs: TIMEOUT_MS });
@@ -368,7 +368,7 @@ describe("EndpointQuorum", () => {
     }
 
     for (const fault of [{ kind: "foreignLog" }, { kind: "prunedLogs" }] as const) {
-      it(`come from another endpoint at once: ${fault.kind}`, async () => {
+      it(`switches RPC endpoint immediately on the fault ${fault.kind}, and throws LOGS_INCOMPLETE if all have it`, async () => {
         proxies[0]?.set(fault);
         expect(await allLogs(reader(), 0, head)).to.have.length(12);
         setAll(fault);
@@ -376,12 +376,12 @@ describe("EndpointQuorum", () => {
       });
     }
 
-    it("of blocks that are not final are refused", async () => {
+    it("throws ENDPOINT_UNAVAILABLE for a range that extends past the finalized block", async () => {
       await rejection(allLogs(reader(), 0, head + 100n), "ENDPOINT_UNAVAILABLE");
     });
   });
 
-  it("estimates as most endpoints do, whatever the first one says for ever", async () => {
+  it("returns the majority's gas estimate or revert, even if the first RPC endpoint always disagrees", async () => {
     const reverting = "0x000000000000000000000000000000000000bad0";
     await node.rpc("hardhat_setCode", [reverting, "0x60006000fd"]);
     const chain = reader({ hedgeMs: TIMEOUT_MS });
@@ -395,7 +395,7 @@ describe("EndpointQuorum", () => {
     }
   });
 
-  it("calls and estimates on whichever endpoint answers, and passes reverts on", async () => {
+  it("sends calls and gas estimates to a working RPC endpoint, and throws ContractRevert with the revert data", async () => {
     const reverting = "0x000000000000000000000000000000000000bad0";
     // revert(0, 4) with 0xdeadbeef
     await node.rpc("hardhat_setCode", [reverting, "0x63deadbeef60e01b60005260046000fd"]);
@@ -422,7 +422,7 @@ describe("EndpointQuorum", () => {
     }
   });
 
-  describe("transactions found by their logs", () => {
+  describe("fromBody: finding a block's transactions by their logs", () => {
     const emitted = { address: EMITTER, topics: [id("Topic")] };
     const STRANGERS = 20;
     let number: bigint;
@@ -448,7 +448,7 @@ describe("EndpointQuorum", () => {
         emitted,
       );
 
-    it("are read without what strangers put into their block", async () => {
+    it("fetches only the transactions that emitted the logs, not the rest of the block", async () => {
       const calls = await callsIn(() => true);
       expect(calls.map(({ to }) => to)).to.deep.equal([EMITTER, EMITTER]);
       expect(calls.map(({ from }) => from)).to.deep.equal([account, account]);
@@ -462,7 +462,7 @@ describe("EndpointQuorum", () => {
       expect(asked.passed).to.be.below(10_000);
     });
 
-    it("are read from the whole block where no endpoint has these logs, or all omit them", async () => {
+    it("fetches the whole block if all RPC endpoints have pruned or omit the logs", async () => {
       for (const fault of ["prunedLogs", "omitLogs"] as const) {
         setAll({ kind: fault });
         const calls = await callsIn(({ length }) => length > 0);
@@ -470,7 +470,7 @@ describe("EndpointQuorum", () => {
       }
     });
 
-    it("are read from the next endpoint where one omits them", async () => {
+    it("uses the next RPC endpoint if the first omits the logs", async () => {
       proxies[0]?.set({ kind: "omitLogs" });
       expect(await callsIn(({ length }) => length > 0)).to.have.length(2);
     });

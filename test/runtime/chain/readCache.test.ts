@@ -3,7 +3,7 @@ import { ReadCache } from "../../../runtime/chain/readCache";
 import { rateLimited } from "../../../runtime/http/httpError";
 
 describe("ReadCache", () => {
-  it("shares a failure of the chain, but not another client's rate limit", async () => {
+  it("shares an RPC failure among concurrent reads of a key, but not one client's rate limit error", async () => {
     const outcomes = async (error: Error): Promise<string[]> => {
       const cache = new ReadCache<number>(1_000, { monotonic: () => 0 });
       const reads = [cache.get("key", () => Promise.reject(error)), cache.get("key", async () => 1)];

@@ -37,7 +37,7 @@ describe("relayer keystore", () => {
     await writeFile(passwordFile, "correct horse\n", { mode: 0o600 });
   });
 
-  it("writes what the password file opens, readable by its owner only and without the key in it", async () => {
+  it("writes an encrypted keystore that only its owner can read and that the password file decrypts", async () => {
     expect(await writeKeystore(path, KEY, "correct horse", { light: true })).to.equal(ADDRESS);
     expect((await stat(path)).mode).to.equal(privateFileMode());
     expect(await readFile(path, "utf8")).not.to.include(KEY.slice(2));
@@ -46,30 +46,30 @@ describe("relayer keystore", () => {
     expect(warned).to.deep.equal([]);
   });
 
-  it("encrypts with the usual cost unless told that it is for a local chain", async () => {
+  it("uses the standard scrypt cost unless light encryption is requested", async () => {
     await writeKeystore(path, KEY, "correct horse", { light: false });
     const { Crypto } = JSON.parse(await readFile(path, "utf8")) as { Crypto: { kdfparams: { n: number } } };
     expect(Crypto.kdfparams.n).to.equal(131_072);
   });
 
-  it("never writes over another file", async () => {
+  it("never overwrites an existing file", async () => {
     await writeFile(path, "precious");
     await rejected(writeKeystore(path, KEY, "correct horse", { light: true }));
     expect(await readFile(path, "utf8")).to.equal("precious");
   });
 
-  it("refuses an empty password", async () => {
+  it("rejects an empty password", async () => {
     await rejected(writeKeystore(path, KEY, "", { light: true }));
   });
 
-  it("refuses a wrong password, naming the keystore and no secret", async () => {
+  it("rejects a wrong password with an error that includes the keystore's path but not the password", async () => {
     await writeKeystore(path, KEY, "another", { light: true });
     const error = await rejected(loadPrivateKey({ keystore: path, passwordFile }, options));
     expect(error.context.path).to.equal(path);
     expect(error.message).not.to.include("correct horse");
   });
 
-  it("refuses a file that is no keystore, and one that is not there", async () => {
+  it("rejects a missing or malformed keystore file, and a missing password file", async () => {
     await rejected(loadPrivateKey({ keystore: path, passwordFile }, options));
     await writeFile(path, "{}", { mode: 0o600 });
     await rejected(loadPrivateKey({ keystore: path, passwordFile }, options));
@@ -77,14 +77,14 @@ describe("relayer keystore", () => {
     await rejected(loadPrivateKey({ keystore: path, passwordFile: join(directory, "none") }, options));
   });
 
-  it("asks at the terminal where there is no password file, and refuses where there is no terminal", async () => {
+  it("prompts for the password if there is no password file, and throws if there is no terminal either", async () => {
     await writeKeystore(path, KEY, "typed", { light: true });
     const source = { keystore: path, passwordFile: undefined };
     expect(await loadPrivateKey(source, { ...options, prompt: async () => "typed" })).to.equal(KEY);
     await rejected(loadPrivateKey(source, options));
   });
 
-  it("signs headers and rotations in 64 bytes that recover to its address", () => {
+  it("signs lane headers and signer set rotations with 64-byte signatures that recover to the key's address", () => {
     const signer = new KeySigner(KEY);
     const target = { chainId: LANE.targetChainId, gateway: LANE.targetGateway };
     const header = headerAt(10n, 3n, id("acc"));

@@ -34,11 +34,11 @@ describe("clientOf", () => {
     expect(await identify({ cookie: `other=1; ${TOKEN_COOKIE}=${token}` })).to.deep.equal(client);
   });
 
-  it("identifies a request whose connection was reset before it was read", () => {
+  it("returns 0.0.0.0 for a request whose connection was reset before its IP address was read", () => {
     expect(identifyClient(createServer(), { headers: {} }, undefined).id).to.equal("0.0.0.0");
   });
 
-  it("considers only the first of those that is present", async () => {
+  it("ignores a valid token cookie if the request has an invalid bearer token", async () => {
     expect((await identify({ ...bearer("junk"), cookie: `${TOKEN_COOKIE}=${token}` })).id).to.equal(IP);
   });
 
@@ -53,12 +53,12 @@ describe("clientOf", () => {
     "a seat token": tokens.issue("seat:1/0", 600),
   };
   for (const [title, given] of Object.entries(ANONYMOUS)) {
-    it(`counts a request with ${title} by its address`, async () => {
+    it(`identifies a request with ${title} by its IP address`, async () => {
       expect(await identify(bearer(given))).to.deep.equal({ id: IP, address: IP, ip: IP });
     });
   }
 
-  it("accepts a token that is signed as RFC 7515 describes", async () => {
+  it("accepts a standard HS256 JWT (RFC 7515) that is signed with the secret", async () => {
     expect((await identify(bearer(signed("HS256", "sha256", claims)))).id).to.equal("client:a");
   });
 

@@ -14,12 +14,12 @@ describe("clientIp", () => {
     ["::1", "0:0:0::/48 part 0"],
     ["unknown", "unknown"],
   ] as const) {
-    it(`counts ${address} as ${client}`, () => {
+    it(`maps the IP address ${address} to the client key ${client}`, () => {
       expect(clientIp(address)).to.equal(client);
     });
   }
 
-  it("counts a /56 as one address, and a whole /48 as eight", () => {
+  it("counts an IPv6 /56 as one client, and a whole /48 as eight", () => {
     const clients = (count: number, step: number): number =>
       new Set(Array.from({ length: count }, (_, i) => clientIp(`2001:db8:1:${(i * step).toString(16)}::1`))).size;
     expect([clients(256, 1), clients(8, 256), clients(4_096, 15)]).to.deep.equal([1, 8, 8]);

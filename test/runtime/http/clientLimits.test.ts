@@ -11,23 +11,23 @@ describe("ClientRateLimit", () => {
   const allowed = (limit: ClientRateLimit, client: { id: string; address: string }): number =>
     Array.from({ length: 100 }).filter(() => limit.allows(client)).length;
 
-  it("does not let one client use up the limit of its neighbors", () => {
+  it("gives each client behind one IP address its own limit", () => {
     const limit = newLimit();
     expect(["a", "b", "c"].map((id) => allowed(limit, atSchool(id)))).to.deep.equal([2, 2, 2]);
   });
 
-  it("caps an address that has many tokens, and no other address", () => {
+  it("caps the total of many clients behind one IP address, without affecting other IP addresses", () => {
     const limit = newLimit();
     expect(["a", "b", "c", "d"].map((id) => allowed(limit, atSchool(id)))).to.deep.equal([2, 2, 2, 0]);
     expect(allowed(limit, atHome("e"))).to.equal(2);
   });
 
-  it("follows a token from one address to another", () => {
+  it("keeps a client's limit when it moves to another IP address", () => {
     const limit = newLimit();
     expect([allowed(limit, atSchool("a")), allowed(limit, atHome("a"))]).to.deep.equal([2, 0]);
   });
 
-  it("blocks a client until it has paid for expensive work", () => {
+  it("blocks a client that was charged extra for an expensive request until its allowance refills", () => {
     const limit = newLimit();
     limit.allows(atHome("a"));
     limit.charge(atHome("a"), 3);
@@ -39,7 +39,7 @@ describe("ClientRateLimit", () => {
 });
 
 describe("ClientCounter", () => {
-  it("limits each client and each address, and counts a release only once", () => {
+  it("limits the units held per client and per IP address, and ignores a repeated release", () => {
     const counter = new ClientCounter({ perClient: 2, perAddress: 3 });
     const release = counter.acquire(atSchool("a"), 2);
     expect(counter.acquire(atSchool("a"))).to.equal(undefined);

@@ -20,32 +20,32 @@ describe("FairRate", () => {
     return taken;
   }
 
-  it("gives one address at most a quarter of the total", () => {
+  it("gives one IP address at most a quarter of the total request rate", () => {
     expect(flood(1).attackers).to.be.within(0.2 * PER_SECOND * SECONDS, 0.25 * PER_SECOND * (SECONDS + BURST_SECONDS));
   });
 
   for (const addresses of [4, 25]) {
-    it(`keeps the total, and serves another client, while ${addresses} addresses flood it`, () => {
+    it(`stays within the total rate and still serves an honest client while ${addresses} IP addresses flood it`, () => {
       const { attackers, honest } = flood(addresses);
       expect(attackers + honest).to.be.at.most(PER_SECOND * (SECONDS + BURST_SECONDS));
       expect(honest).to.be.at.least(SECONDS - BURST_SECONDS);
     });
   }
 
-  it("serves the neighbor of a client that floods it", () => {
+  it("still serves a client that shares its IP address with a flooding client", () => {
     const rate = new FairRate(PER_SECOND, BURST_SECONDS, { monotonic: () => 0 });
     for (let count = 0; count < 1_000; count++) rate.allows(clientAt(1));
     expect([rate.allows(clientAt(1)), rate.allows(clientAt(1, 1), 50)]).to.deep.equal([false, true]);
   });
 
-  it("limits work without a client only by the total", () => {
+  it("applies only the total limit to work that has no client", () => {
     const rate = new FairRate(PER_SECOND, BURST_SECONDS, { monotonic: () => 0 });
     expect([rate.allows(undefined, 1_000), rate.allows(undefined)]).to.deep.equal([true, false]);
   });
 });
 
 describe("FairCounter", () => {
-  it("makes room for a class of thirty when 32 addresses hold everything, and keeps the total", () => {
+  it("evicts others to admit 30 clients behind one IP address when 32 IP addresses hold all the capacity", () => {
     const counter = new FairCounter({ total: 2_000, perAddress: 256, perClient: 64 });
     const held = new Set<object>();
     const take = (client: ReturnType<typeof clientAt>): object => {
@@ -61,7 +61,7 @@ describe("FairCounter", () => {
     expect([pupils.every((pupil) => held.has(pupil)), held.size]).to.deep.equal([true, 2_000]);
   });
 
-  it("displaces nobody for a newcomer that would hold as much, and releases units only once", () => {
+  it("evicts no client for a newcomer that would hold an equal share, and ignores a repeated release", () => {
     const counter = new FairCounter({ total: 4, perAddress: 4, perClient: 4 });
     const take = (address: number, units: number) => counter.acquire(clientAt(address), () => expect.fail(), units);
     const release = take(1, 2);

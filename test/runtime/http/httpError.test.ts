@@ -6,8 +6,8 @@ import fastify from "fastify";
 import { RelayerError } from "../../../runtime/errors";
 import { registerErrorHandlers } from "../../../runtime/http/httpError";
 
-describe("errors of routes", () => {
-  it("include a JSON body that is nested too deeply, which no handler sees", async () => {
+describe("registerErrorHandlers", () => {
+  it("responds with 400, and logs nothing, if a JSON body is nested too deeply", async () => {
     const app = fastify();
     const entries = [] as unknown[];
     registerErrorHandlers(app, { error: (entry) => entries.push(entry) });
@@ -21,7 +21,7 @@ describe("errors of routes", () => {
     expect([statuses, entries]).to.deep.equal([[200, 400, 400], []]);
   });
 
-  it("report an RPC outage as temporary, and keep its details in the log", async () => {
+  it("responds with 503 RPC_UNAVAILABLE during an RPC outage, and logs the details instead of exposing them", async () => {
     const app = fastify();
     const entries = [] as unknown[];
     registerErrorHandlers(app, { error: (entry) => entries.push(entry) });
@@ -36,7 +36,7 @@ describe("errors of routes", () => {
     ["AbortError", false, 1],
     ["TypeError", true, 1],
   ] as const) {
-    it(`leave ${logged} log entries for ${name} if the caller ${leaves ? "has left" : "waits"}`, async () => {
+    it(`writes ${logged} log entries if a route throws ${name} while the caller ${leaves ? "has left" : "waits"}`, async () => {
       const app = fastify();
       const route = new EventEmitter();
       const entries = [] as unknown[];

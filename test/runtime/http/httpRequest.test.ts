@@ -9,7 +9,7 @@ import { ResponseTooLargeError, readResponseText, httpRequest } from "../../../r
 const MAX_BYTES = 10_000;
 const GZIP = { "content-encoding": "gzip" };
 
-describe("a relayer's HTTP request", () => {
+describe("httpRequest", () => {
   let server: Server;
   let end: AbortController;
   const environment = process.env;
@@ -33,11 +33,11 @@ describe("a relayer's HTTP request", () => {
       .then((response) => readResponseText(response, MAX_BYTES))
       .catch((error: unknown) => error);
 
-  it("reads a compressed answer", async () => {
+  it("decompresses a gzip response", async () => {
     expect(await outcome((_, reply) => reply.writeHead(200, GZIP).end(gzipSync("größer")))).to.equal("größer");
   });
 
-  it("asks for compression, but not a host that is known to be this machine", async () => {
+  it("requests gzip compression, except from a loopback address", async () => {
     const echo: RequestListener = ({ headers }, reply) => reply.end(headers["accept-encoding"]);
     expect(await outcome(echo)).to.equal("");
     server.close().closeAllConnections();
@@ -45,7 +45,7 @@ describe("a relayer's HTTP request", () => {
     expect(await readResponseText(await ask(echo, "0.0.0.0"), MAX_BYTES)).to.equal("gzip");
   });
 
-  it("decompresses six blobs in few steps, however small the chunks in which they are sent", async () => {
+  it("decompresses a large response (six blobs) into at most 12 chunks, even if it arrives in small chunks", async () => {
     const text = randomBytes(6 * 131_072).toString("hex");
     const compressed = gzipSync(text);
     const { body } = await ask((_, reply) => {
@@ -62,7 +62,7 @@ describe("a relayer's HTTP request", () => {
     expect(pieces.length).to.be.at.most(12);
   });
 
-  it("does not pile up an answer that comes byte by byte and never ends", async () => {
+  it("streams a gzip response that arrives byte by byte and never ends, instead of buffering it", async () => {
     const text = randomBytes(2_000);
     // The chunks are framed by hand, because the HTTP server of newer Node.js versions merges consecutive writes.
     const { body } = await ask(({ socket }) => {
@@ -74,17 +74,17 @@ describe("a relayer's HTTP request", () => {
     expect(piece).to.deep.equal(text.subarray(0, piece.length));
   });
 
-  it("limits an answer by its decompressed size", async () => {
+  it("throws ResponseTooLargeError if the decompressed response exceeds the size limit", async () => {
     const bomb = gzipSync(Buffer.alloc(100 * MAX_BYTES));
     expect(await outcome((_, reply) => reply.writeHead(200, GZIP).end(bomb))).to.be.instanceOf(ResponseTooLargeError);
   });
 
-  it("limits a compressed answer without content", async () => {
+  it("throws ResponseTooLargeError for a huge gzip response that decompresses to nothing", async () => {
     const empty = Buffer.concat(Array<Buffer>(300_000).fill(gzipSync("")));
     expect(await outcome((_, reply) => reply.writeHead(200, GZIP).end(empty))).to.be.instanceOf(ResponseTooLargeError);
   });
 
-  it("follows no redirect", async () => {
+  it("does not follow redirects", async () => {
     const { status } = await ask(({ url }, reply) =>
       reply.writeHead(url === "/" ? 302 : 200, { location: "/a" }).end(),
     );
@@ -96,7 +96,7 @@ describe("a relayer's HTTP request", () => {
     ["only claims to be compressed", "200 OK\r\ncontent-encoding: gzip\r\ncontent-length: 5\r\n\r\nplain"],
     ["switches protocols", "101 Switching Protocols\r\nconnection: upgrade\r\nupgrade: other\r\n\r\n"],
   ]) {
-    it(`fails for an answer that ${fault}`, async () => {
+    it(`throws for a response that ${fault}`, async () => {
       expect(await outcome(({ socket }) => socket.end(`HTTP/1.1 ${text}`))).to.be.instanceOf(Error);
     });
   }

@@ -6,8 +6,8 @@ import { expect } from "chai";
 import { readResponseText, httpRequest } from "../../../runtime/http/httpRequest";
 import { proxyFor } from "../../../runtime/http/outboundProxy";
 
-describe("The environment's proxy", () => {
-  it("is chosen by the scheme, unless the host is exempt", () => {
+describe("Outbound HTTP proxy", () => {
+  it("picks HTTPS_PROXY or HTTP_PROXY by the URL's scheme, unless NO_PROXY lists the host", () => {
     const both = { HTTPS_PROXY: "http://secure:1", http_proxy: "plain:2" };
     const plain = { HTTP_PROXY: "http://plain:2" };
     for (const [url, environment, host] of [
@@ -25,7 +25,7 @@ describe("The environment's proxy", () => {
     expect(() => proxyFor(new URL("http://rpc.example"), { http_proxy: "socks5://proxy" })).to.throw(Error);
   });
 
-  describe("of a request", () => {
+  describe("httpRequest with http_proxy set", () => {
     const environment = process.env;
     let server: Server;
     let port: number;
@@ -48,7 +48,7 @@ describe("The environment's proxy", () => {
       server.close().closeAllConnections();
     });
 
-    it("carries it, on one connection for several, unless it is for this machine", async () => {
+    it("tunnels requests through one authenticated proxy connection, and bypasses the proxy for loopback addresses", async () => {
       const response = ask("http://rpc.example/one");
       const [{ url, headers }, socket] = await tunnel();
       expect([url, headers["proxy-authorization"]]).to.deep.equal(["rpc.example:80", `Basic ${btoa("user:p@ss")}`]);
@@ -61,7 +61,7 @@ describe("The environment's proxy", () => {
       ]);
     });
 
-    it("sees only TLS to an HTTPS host", async () => {
+    it("uses TLS inside the tunnel to an HTTPS host, so the proxy cannot see the path", async () => {
       const response = ask("https://rpc.example/key");
       const [, socket] = await tunnel();
       socket.write("HTTP/1.1 200 OK\r\n\r\n");
@@ -71,7 +71,7 @@ describe("The environment's proxy", () => {
       expect(await response).to.be.instanceOf(Error);
     });
 
-    it("fails it by a refusal, and cannot hold it beyond its signal", async () => {
+    it("fails if the proxy responds with 407, or if the signal aborts while the proxy has not responded", async () => {
       for (const act of [(socket: Duplex) => socket.write("HTTP/1.1 407 No\r\n\r\n"), () => end.abort()]) {
         const response = ask("http://other.example");
         const [, socket] = await tunnel();

@@ -5,7 +5,7 @@ import { expect } from "chai";
 import fastify, { type FastifyInstance } from "fastify";
 import { MAX_PIPELINED, serializePipelinedRequests } from "../../../runtime/http/pipelining";
 
-describe("Pipelined requests", () => {
+describe("serializePipelinedRequests", () => {
   let app: FastifyInstance;
   beforeEach(() => {
     app = fastify({ forceCloseConnections: true });
@@ -22,7 +22,7 @@ describe("Pipelined requests", () => {
     return text(socket).catch(() => "");
   }
 
-  it("are all answered, one at a time", async () => {
+  it("handles all pipelined HTTP requests on a connection, one at a time", async () => {
     let running = 0;
     app.post("/", async ({ body }) => {
       running++;
@@ -32,7 +32,7 @@ describe("Pipelined requests", () => {
     expect((await send(MAX_PIPELINED + 1)).match(/body 1;/g)).to.have.lengthOf(MAX_PIPELINED + 1);
   });
 
-  it("close their connection if too many are waiting", async () => {
+  it("closes the connection if too many pipelined requests are waiting", async () => {
     app.post("/", () => undefined);
     expect(await send(MAX_PIPELINED + 2)).to.equal("");
   });

@@ -4,8 +4,8 @@ import { createLog } from "../../../runtime/log/log";
 import { observeFailure } from "../../../runtime/log/observeFailure";
 import { Metrics } from "../../../runtime/metrics/metrics";
 
-describe("a failure that recurs", () => {
-  it("is counted every time, but logged only a few times for each part if it is retriable", async () => {
+describe("observeFailure", () => {
+  it("counts every repeated failure in metrics, but logs a retriable one only five times per component", async () => {
     const metrics = new Metrics();
     const parts = [] as string[];
     const log = createLog({ operator: "test", level: "info" }, { write: (line) => parts.push(JSON.parse(line).part) });

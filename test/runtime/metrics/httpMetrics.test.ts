@@ -17,7 +17,7 @@ describe("serveMetrics", () => {
 
   afterEach(() => app.close());
 
-  it("reports requests, errors and latency by route, without labels that a client chooses", async () => {
+  it("reports requests, errors and latency by route pattern, without putting client-supplied paths in labels", async () => {
     for (const path of ["/items/1", "/items/2?token=secret", "/broken", "/unknown-path"]) await fetch(origin + path);
     const text = await (await fetch(`${origin}/metrics`)).text();
     expect(text.split("\n")).to.include.members([
@@ -30,12 +30,12 @@ describe("serveMetrics", () => {
   });
 
   for (const header of ["x-forwarded-for", "forwarded", "x-real-ip"]) {
-    it(`hides the metrics from a request that a proxy has marked with ${header}`, async () => {
+    it(`responds with 404 to a /metrics request that a proxy has marked with ${header}`, async () => {
       expect((await fetch(`${origin}/metrics`, { headers: { [header]: "127.0.0.1" } })).status).to.equal(404);
     });
   }
 
-  it("hides the metrics from another machine", async () => {
+  it("responds with 404 to a /metrics request from a remote IP address", async () => {
     expect((await app.inject({ url: "/metrics", remoteAddress: "203.0.113.1" })).statusCode).to.equal(404);
   });
 });

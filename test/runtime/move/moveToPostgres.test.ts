@@ -4,7 +4,7 @@ import { moveToPostgres, type Move } from "../../../runtime/move/moveToPostgres"
 import { expectToSurvivePowerLoss } from "../../support/powerLoss";
 
 describe("moveToPostgres", () => {
-  it("leaves a file marked as moved if the power fails after the move [STORE-2]", () =>
+  it("keeps the SQLite file marked as migrated if the power fails after the migration [STORE-2]", () =>
     expectToSurvivePowerLoss({
       initial: false,
       async run(disk) {

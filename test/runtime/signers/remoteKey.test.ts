@@ -17,7 +17,7 @@ const { signal } = new AbortController();
 const NO_METHOD = -32_601;
 const OTHER = new Wallet(id("another key"));
 
-describe("A remote key", () => {
+describe("RemoteKey", () => {
   const servers: Listening[] = [];
   afterEach(() => Promise.all(servers.splice(0).map((server) => server.stop())));
 
@@ -46,13 +46,13 @@ describe("A remote key", () => {
     return keyAt(await urlOf(listenForRpc(replay)));
   }
 
-  it("signs every statement and transaction as a local key does, with the encoders that Web3Signer uses", async () => {
+  it("produces the same signatures as a local key for all message and transaction types with Web3Signer", async () => {
     const key = await replaying("web3jResponses.json");
     expect(await signSamples(key)).to.deep.equal(await signSamples(WALLET));
     await key.requireTypedData("validator", signal);
   });
 
-  it("gets signatures that it accepts for all three statements from Hardhat's EIP-712 implementation", async () => {
+  it("accepts signatures for a lane header, a rotation and a batch certificate from Hardhat's EIP-712 signer", async () => {
     const [address] = (await network.provider.send("eth_accounts")) as [string];
     const node = listenForRpc(({ method, params }) => network.provider.send(`${method}_v4`, [...params]));
     const key = new RemoteKey({ rpc: await urlOf(node), address, timeoutMs: 60_000 });
@@ -66,7 +66,7 @@ describe("A remote key", () => {
     expect(new Set(signatures).size).to.equal(3);
   });
 
-  it("signs everything but rotations as a local key does, with Clef", async () => {
+  it("produces the same signatures as a local key with Clef, for everything except signer set rotations", async () => {
     const key = await replaying("clefResponses.json");
     const options = { hasRotation: false };
     await key.requireListed(signal);
@@ -74,7 +74,7 @@ describe("A remote key", () => {
     await key.requireTypedData("layer2", signal);
   });
 
-  it("explains why Clef rejects a rotation, a validator's test, another chain or what its rules deny", async () => {
+  it("explains the error if Clef rejects a signer set rotation, the validator key check, a wrong chain ID or a denied request", async () => {
     const key = await replaying("clefResponses.json");
     expect(await messageOf(key.signRotation(ROTATION, TARGET))).to.contain("Use Web3Signer");
     expect(await messageOf(key.requireTypedData("validator", signal))).to.contain("Use Web3Signer");
@@ -102,7 +102,7 @@ describe("A remote key", () => {
     [3, "blobVersionedHashes", { blobVersionedHashes: [`0x01${"00".repeat(31)}`] }],
     [3, "type 2", { type: 2, maxFeePerBlobGas: null, blobVersionedHashes: null }],
   ];
-  it("rejects a transaction in which the signer changed any field, and names that field", async () => {
+  it("throws SIGNATURE_INVALID, naming the field, if the remote signer changed any field of a transaction", async () => {
     for (const [type, field, change] of changes) {
       const signing = (await keyWith({ change })).requestTransaction(transactionOf(type), signal);
       expect([await codeOf(signing), await messageOf(signing)].join())
@@ -111,13 +111,13 @@ describe("A remote key", () => {
     }
   });
 
-  it("accepts a blob transaction in its network form, and returns it without the sidecar", async () => {
+  it("accepts a signed blob transaction that includes its sidecar, and returns it without the sidecar", async () => {
     const wrap = (raw: unknown) => concat(["0x03", encodeRlp([decodeRlp(`0x${`${raw}`.slice(4)}`), [], [], []])]);
     const key = await keyWith({ intercept: (_, respond) => respond().then(wrap) });
     expect(await key.requestTransaction(transactionOf(3), signal)).to.equal((await signSamples(WALLET)).blob);
   });
 
-  it("rejects a signer that has another key", async () => {
+  it("rejects a remote signer that holds a different key", async () => {
     const key = await keyWith({}, OTHER);
     const work = [signHeader(key), key.requestTransaction(transactionOf(2), signal), key.requireListed(signal)];
     expect(await Promise.all(work.map(codeOf))).to.deep.equal([
@@ -127,7 +127,7 @@ describe("A remote key", () => {
     ]);
   });
 
-  it("rejects results that are not signatures", async () => {
+  it("throws SIGNATURE_INVALID if the remote signer returns anything other than a valid signature", async () => {
     const nested = encodeRlp([[["0x01"]], [["0x02"]], ["0x03"]]);
     for (const result of [null, 7, "", "0x", "hello", {}, { raw: 7 }, [], "0x02c0", nested, `0x${"00".repeat(65)}`]) {
       const key = await keyWith({ intercept: async () => result });
@@ -148,7 +148,7 @@ describe("A remote key", () => {
     expect(await codeOf(signHeader(high))).to.equal("SIGNATURE_INVALID");
   });
 
-  it("fails with a retriable error if the signer times out, returns no JSON or lacks the methods", async () => {
+  it("throws a retriable SIGNER_UNAVAILABLE if the signer times out, returns no JSON or lacks the signing methods", async () => {
     const silent = keyAt(await urlOf(listen(() => undefined)), 100);
     const page = keyAt(await urlOf(listen((_, response) => response.writeHead(502).end("<html>"))));
     const node = keyAt(await urlOf(listenForRpc(() => Promise.reject({ code: NO_METHOD, message: "no" }))));
@@ -184,7 +184,7 @@ describe("A remote key", () => {
       .and.not.contain("secret");
   });
 
-  it("uses plain HTTP only within a private network", () => {
+  it("allows a plain HTTP signer URL only for a host on a private network", () => {
     const isAllowed = (host: string): boolean => signerUrlProblem(`http://${host}:8550`) === undefined;
     const inside = ["localhost", "clef", "clef.internal", "127.0.0.1", "10.1.2.3", "100.64.0.1", "[::1]", "[fd00::1]"];
     const outside = [

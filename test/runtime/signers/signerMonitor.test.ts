@@ -10,7 +10,7 @@ import { HEADER, TARGET, WALLET } from "./signerSamples";
 
 const { signal } = new AbortController();
 
-describe("The monitor of remote signers", () => {
+describe("SignerMonitor", () => {
   let signer: RemoteSigner;
   let key: RemoteKey;
   let monitor: SignerMonitor;
@@ -42,7 +42,7 @@ describe("The monitor of remote signers", () => {
   }
   const sign = async () => codeOf(Promise.resolve(key.signHeader(HEADER, TARGET)));
 
-  it("reports an outage of an idle signer and its end, and logs each once", async () => {
+  it("detects the start and end of an idle remote signer's outage, and logs each once", async () => {
     for (const isDown of [false, true, true, false]) {
       signer.isDown = isDown;
       await monitor.probe(signal);
@@ -51,7 +51,7 @@ describe("The monitor of remote signers", () => {
     expect(lines.map((line) => (JSON.parse(line) as { level: string }).level)).to.deep.equal(["error", "info"]);
   });
 
-  it("reports a signer that lists its key but does not sign, until it signs or the work is no longer needed", async () => {
+  it("reports a reachable signer as down after a failed signing request, until it signs again or two minutes pass", async () => {
     for (const recover of [
       sign,
       async () => {
@@ -69,7 +69,7 @@ describe("The monitor of remote signers", () => {
     }
   });
 
-  it("measures the time of signatures only", async () => {
+  it("records latency for signing requests but not for health probes", async () => {
     const signing = sign();
     clock.time += 2_000;
     await signing;

@@ -3,8 +3,8 @@ import { createServer, type AddressInfo } from "node:net";
 import { Pool } from "pg";
 import { PostgresNotifier } from "../../../runtime/sql/postgresNotifier";
 
-describe("notifications of PostgreSQL", () => {
-  it("end while the server has not answered yet", async () => {
+describe("PostgresNotifier", () => {
+  it("closes without hanging while the server has not yet responded to the connection", async () => {
     // Reads, so that it notices when a client leaves, and never answers.
     const server = createServer((client) => client.on("error", () => undefined).resume());
     server.listen(0, "127.0.0.1");

@@ -2,8 +2,8 @@ import { expect } from "chai";
 import { sql } from "kysely";
 import { openSqlite } from "../../../runtime/sql/sqlite";
 
-describe("a transaction of SQLite", () => {
-  it("fails with the cause if the disk is full", async () => {
+describe("openSqlite", () => {
+  it("fails a transaction with the original SQLITE_FULL error if the disk is full", async () => {
     const { db, close } = openSqlite(":memory:");
     await sql`create table files (content blob)`.execute(db);
     await sql`pragma max_page_count = 4`.execute(db);

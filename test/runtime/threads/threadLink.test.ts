@@ -10,7 +10,7 @@ const failureOf = (call: Promise<unknown>): Promise<unknown> =>
     (error: unknown) => error,
   );
 
-describe("A link between threads", () => {
+describe("ThreadLink", () => {
   let channel: MessageChannel;
   beforeEach(() => {
     channel = new MessageChannel();
@@ -21,7 +21,7 @@ describe("A link between threads", () => {
     return { near: new ThreadLink<Calls>(channel.port1, {}), far: new ThreadLink(channel.port2, calls) };
   }
 
-  it("gives each call its own answer, in whichever order they come", async () => {
+  it("matches each response to its call, even if responses arrive out of order", async () => {
     let release = (): void => undefined;
     const { near } = linked({
       slow: () =>
@@ -36,7 +36,7 @@ describe("A link between threads", () => {
     expect(await slow).to.equal(1n);
   });
 
-  it("sends the batched calls of one turn in one message, and keeps their order with other calls", async () => {
+  it("sends the batched calls of one event loop tick in one message, and keeps their order with other calls", async () => {
     const calls: string[] = [];
     const note = (text: string): string => {
       calls.push(text);
@@ -56,7 +56,7 @@ describe("A link between threads", () => {
     expect(calls).to.deep.equal(["a", "b", "c", "d"]);
   });
 
-  it("keeps class, code, context and causes of an error", async () => {
+  it("preserves an error's class, code, context and cause across threads", async () => {
     const options = { retriable: true, alert: true, context: { number: 7n } };
     const { near } = linked({
       fail: () =>
@@ -69,7 +69,7 @@ describe("A link between threads", () => {
     expect(error.cause).to.be.instanceOf(ContractRevert).and.include({ data: "0x12" });
   });
 
-  it("rejects a call whose answer or error cannot be copied, and goes on", async () => {
+  it("rejects a call whose result or error cannot be cloned, and keeps serving later calls", async () => {
     const circular = new RelayerError("LOG_FAILED", "a", { context: { retry: () => 1 } });
     circular.cause = circular;
     const { near } = linked({ response: () => () => 1, fail: () => Promise.reject(circular), one: () => 1 });
@@ -78,7 +78,7 @@ describe("A link between threads", () => {
     expect(await near.ask("one")).to.equal(1);
   });
 
-  it("aborts a call at both ends, with the caller's reason", async () => {
+  it("aborts a call in both threads, and rejects it with the caller's abort reason", async () => {
     let aborted: Promise<unknown> | undefined;
     const { near } = linked({
       wait: (signal: AbortSignal) => {
@@ -96,7 +96,7 @@ describe("A link between threads", () => {
     expect(await aborted).to.have.length(1);
   });
 
-  it("rejects open and later calls when the other end is gone, and waits for the calls that it made", async () => {
+  it("waits for running handlers when it ends, and rejects pending and later calls with ThreadEnded", async () => {
     let isOver = false;
     const wait = async (signal: AbortSignal): Promise<void> => {
       await once(signal, "abort");

@@ -17,7 +17,7 @@ const GWEI = 10n ** 9n;
 const GIVE_UP_MS = 60_000;
 
 // Hardhat's node does not accept blob transactions. The tests that send one are in test/e2e/anvil.
-describe("a transaction with blobs", () => {
+describe("SimpleTxManager: blob transactions", () => {
   let node: InProcessNode;
   let endpoint: FaultyEndpoint;
   let written: SidecarBlob;
@@ -68,7 +68,7 @@ describe("a transaction with blobs", () => {
 
   const stored = () => store.find({ chainId: BigInt(CHAIN_ID), sender: wallet.address, key: "a" });
 
-  it("is encoded as ethers reads it, with its blobs, commitments and proofs", async () => {
+  it("encodes a transaction with its blobs, commitments and proofs in a form that ethers parses", async () => {
     const hashes = [written, EMPTY_BLOB].map(({ commitment }) => versionedHash(commitment));
     const prices = { maxFeePerGas: 9n, maxPriorityFeePerGas: 8n, maxFeePerBlobGas: 7n };
     const call = { type: 3, chainId: CHAIN_ID, nonce: 3, to: TARGET, gasLimit: 50_000n, ...prices };
@@ -85,7 +85,7 @@ describe("a transaction with blobs", () => {
     );
   });
 
-  it("is not begun where blob gas costs more than is allowed", async () => {
+  it("throws BLOB_FEE_TOO_HIGH, and stores nothing, if the blob gas price exceeds the cap", async () => {
     const fees = { maxGasPrice: 100n * GWEI, maxBlobGasPrice: 3n };
     const error = await txManager({ fees })
       .submit(request("a"), signal)
@@ -95,7 +95,7 @@ describe("a transaction with blobs", () => {
     expect(await stored()).to.equal(undefined);
   });
 
-  it("is refused on a chain whose blocks have none, before anything is signed", async () => {
+  it("throws BLOBS_NOT_TAKEN, and stores nothing, on a chain that does not support blobs", async () => {
     endpoint.set({ kind: "noBlobs" });
     const one = txManager();
     const error = await one.submit(request("a"), signal).catch((thrown: unknown) => thrown);

@@ -17,9 +17,9 @@ const calls = fc.record({
   data: fc.uint8Array({ maxLength: 300, size: "max" }).map((bytes) => hexlify(bytes)),
 });
 
-describe("a sender's signed transaction", () => {
+describe("signAttempt", () => {
   for (const type of [0, 2, 3]) {
-    it(`of type ${type} has the bytes that ethers gives it`, () =>
+    it(`produces the same bytes as ethers for a signed transaction of type ${type}`, () =>
       fc.assert(
         fc.asyncProperty(calls, upTo(40n), upTo(40n), async (call, tip, base) => {
           const prices = {

@@ -135,7 +135,7 @@ describe("LeasedTxManager", () => {
       (error: unknown) => (error instanceof RelayerError ? error.code : error),
     );
 
-  it("takes the lease only while its condition holds, and releases it afterwards", async () => {
+  it("holds the lease on the sending account only while the holdOnlyWhile condition is true", async () => {
     let leader = "first";
     const first = start("first");
     const second = start("second");
@@ -157,7 +157,7 @@ describe("LeasedTxManager", () => {
     expect([first.txManager.sending, second.txManager.sending]).to.deep.equal([undefined, undefined]);
   });
 
-  it("lets one of two processes send, and the other one when that gives the right back", async () => {
+  it("lets only one of two processes send, and hands its open transactions to the other when it stops", async () => {
     const first = start("first");
     await first.sends();
     const second = start("second");
@@ -173,7 +173,7 @@ describe("LeasedTxManager", () => {
     expect(first.kinds()).to.deep.equal(["sending", "replaced"]);
   });
 
-  it("refuses what a process sends that was replaced without knowing it, and ends its steps once it knows [CHAIN-6]", async () => {
+  it("throws SENDING_ELSEWHERE in a process that lost its lease unnoticed, and aborts its work once it notices [CHAIN-6]", async () => {
     const first = start("first");
     await first.sends();
     const term = (await first.txManager.recover(first.signal)) as AbortSignal;
@@ -209,7 +209,7 @@ describe("LeasedTxManager", () => {
     expect(first.sent).to.deep.equal(["a"]);
   });
 
-  it("ends the steps of another thread with their term, and sends nothing of them in a later one [THREAD-3]", async () => {
+  it("aborts a worker thread's work when the lease is lost, and sends none of it after the lease is regained [THREAD-3]", async () => {
     const first = start("first");
     await first.sends();
     const { port1, port2 } = new MessageChannel();
@@ -242,7 +242,7 @@ describe("LeasedTxManager", () => {
     }
   });
 
-  it("looks for what it left open once its store was away", async () => {
+  it("resumes its unfinished transactions after a database outage interrupts lease renewal", async () => {
     const first = start("first");
     await first.sends();
     first.leases.isLost = true;
@@ -254,7 +254,7 @@ describe("LeasedTxManager", () => {
     expect(first.kinds().filter((kind) => kind === "sending")).to.have.length(2);
   });
 
-  it("alerts where who sends does something else", async () => {
+  it("raises an alert if the process that holds the lease runs different relayer roles", async () => {
     const first = start("first", "deliverer");
     await first.sends();
     const second = start("second", "challenger");

@@ -77,7 +77,7 @@ describe("SimpleTxManager", () => {
 
   const executed = () => executedOn(node, wallet);
 
-  it("sends and reports what was mined", async () => {
+  it("sends a transaction and returns the hash and status with which it was mined", async () => {
     const outcome = await txManager().submit(request("a"), signal);
     expect(outcome.succeeded).to.equal(true);
     const [mined, ...others] = await executed();
@@ -85,7 +85,7 @@ describe("SimpleTxManager", () => {
     expect(others).to.be.empty;
   });
 
-  it("sends once per key, however often it is asked [CHAIN-5]", async () => {
+  it("sends only one transaction per idempotency key, even if it is submitted concurrently or after a restart [CHAIN-5]", async () => {
     const first = txManager();
     const outcomes = await Promise.all([1, 2, 3].map(() => first.submit(request("a"), signal)));
     outcomes.push(await first.submit(request("a"), signal), await txManager().submit(request("a"), signal));
@@ -102,7 +102,7 @@ describe("SimpleTxManager", () => {
 
     const attemptsOf = async (key: string) => (await store.find(idOf(key)))?.attempts ?? [];
 
-    it("keeps the nonce through an outage, and sends once the signer is back [CHAIN-5]", async () => {
+    it("keeps the reserved nonce during a signer outage, and sends once the signer recovers [CHAIN-5]", async () => {
       signer.isDown = true;
       const outcome = txManager({ signer: signer.key }).submit(request("a"), signal);
       // This is longer than it takes to give up a transaction that the pools reject.
@@ -113,7 +113,7 @@ describe("SimpleTxManager", () => {
       expect([await attemptsOf("a"), await executed()].map(({ length }) => length)).to.deep.equal([1, 1]);
     });
 
-    it("discards a response that comes after its timeout, and signs the same call after a restart [CHAIN-5]", async () => {
+    it("discards a signature that arrives after the timeout, and signs the same call again after a restart [CHAIN-5]", async () => {
       const release = signer.hold();
       const stop = new AbortController();
       const impatient = txManager({ signer: new RemoteKey({ ...signer.source, timeoutMs: 100 }) });
@@ -128,7 +128,7 @@ describe("SimpleTxManager", () => {
       expect((await executed()).map(({ input }) => input)).to.deep.equal([id("a"), id("b")]);
     });
 
-    it("settles a mined transaction while a replacement and another call wait for the signer [CHAIN-5]", async () => {
+    it("reports a mined transaction while its fee bump and another call are still waiting for the signer [CHAIN-5]", async () => {
       await node.rpc("evm_setAutomine", [false]);
       // The key answers the first request, and holds all later ones.
       let release = (): void => undefined;
@@ -150,7 +150,7 @@ describe("SimpleTxManager", () => {
       expect((await executed()).map(({ input }) => input)).to.deep.equal([id("a"), id("b")]);
     });
 
-    it("does not give up a call because its replacements could not be signed", async () => {
+    it("does not abandon a call if its fee bumps could not be signed during a signer outage", async () => {
       await node.rpc("evm_setAutomine", [false]);
       const observe = ({ kind }: TxManagerEvent): void => {
         signer.isDown ||= kind === "sent";
@@ -167,7 +167,7 @@ describe("SimpleTxManager", () => {
     });
   });
 
-  it("pays once per key after the payment has been pruned [CHAIN-5]", async () => {
+  it("does not repeat a payment with the same idempotency key after its signed transactions were pruned from the store [CHAIN-5]", async () => {
     const pruned = await Store.open({ sqlite: ":memory:" });
     store = pruned.transactions;
     const pay = (key: string) => txManager().submit({ ...request(key), value: 1n }, signal);
@@ -180,7 +180,7 @@ describe("SimpleTxManager", () => {
     await pruned.close();
   });
 
-  it("reports a transaction that reverted on chain as one that did not succeed", async () => {
+  it("returns succeeded: false for a transaction that reverted on chain", async () => {
     const outcome = await txManager().submit(request("a", REVERTING), signal);
     expect(outcome.succeeded).to.equal(false);
   });
@@ -201,7 +201,7 @@ describe("SimpleTxManager", () => {
     expect(nonces).to.deep.equal(keys.map((_, index) => index));
   });
 
-  it("replaces a stuck transaction by one that pays at least 12.5 % more", async () => {
+  it("replaces a stuck transaction with one that pays at least 12.5% more", async () => {
     await node.rpc("evm_setAutomine", [false]);
     const outcome = txManager({ maxBumps: 100 }).submit(request("a"), signal);
     await until("the fee is bumped", () => events.some(({ kind }) => kind === "bumped"));
@@ -213,7 +213,7 @@ describe("SimpleTxManager", () => {
     expect(await executed()).to.have.length(1);
   });
 
-  it("gives a nonce to a no-op once the allowed prices are used up, and sends anew when asked again", async () => {
+  it("cancels a stuck call with a no-op after the last fee bump, throws TRANSACTION_ABANDONED, and allows a resubmission", async () => {
     await node.rpc("evm_setAutomine", [false]);
     const one = txManager({ maxBumps: 1 });
     const given = one.submit(request("a"), signal).catch((error: unknown) => error);
@@ -245,7 +245,7 @@ describe("SimpleTxManager", () => {
     await result.catch(() => undefined);
   });
 
-  it("broadcasts again what the node forgot", async () => {
+  it("rebroadcasts a transaction that the node dropped", async () => {
     const before = endpoint.count("eth_sendRawTransaction");
     endpoint.set({ kind: "swallowTransactions" });
     const outcome = txManager().submit(request("a"), signal);
@@ -255,7 +255,7 @@ describe("SimpleTxManager", () => {
     expect(await executed()).to.have.length(1);
   });
 
-  it("takes a new nonce, and alerts, where somebody else used the account's", async () => {
+  it("resends with a new nonce and raises an alert if an outside transaction from the same account used its nonce", async () => {
     endpoint.set({ kind: "swallowTransactions" });
     const outcome = txManager().submit(request("a"), signal);
     await until("the transaction is sent", () => events.some(({ kind }) => kind === "sent"));
@@ -273,7 +273,7 @@ describe("SimpleTxManager", () => {
     expect((await executed()).map(({ to }) => to)).to.deep.equal([wallet.address.toLowerCase(), TARGET]);
   });
 
-  it("fills a gap below its first nonce", async () => {
+  it("fills a nonce gap below its first stored transaction with no-op transactions", async () => {
     await store.reserve({ chainId: BigInt(CHAIN_ID), sender: wallet.address, ...request("later"), createdAt: 0 }, 2n);
     await txManager().recover(signal);
     expect((await executed()).map(({ to }) => to)).to.deep.equal([
@@ -283,7 +283,7 @@ describe("SimpleTxManager", () => {
     ]);
   });
 
-  it("is content with whatever closes a gap", async () => {
+  it("abandons a gap-filling no-op without an alert if another transaction uses that nonce", async () => {
     await store.reserve({ chainId: BigInt(CHAIN_ID), sender: wallet.address, ...request("later"), createdAt: 0 }, 1n);
     endpoint.set({ kind: "swallowTransactions" });
     const later = txManager().submit(request("later"), signal);
@@ -301,7 +301,7 @@ describe("SimpleTxManager", () => {
     expect(events.map(({ kind }) => kind)).not.to.include("displaced");
   });
 
-  it("is ready after a crash that left a gap's no-op, though something else closed it", async () => {
+  it("recovers from a crash that left a gap-filling no-op whose nonce another transaction has used", async () => {
     const account = { chainId: BigInt(CHAIN_ID), sender: wallet.address };
     await store.reserveAt({ ...account, ...request("gap:0", wallet.address), createdAt: 0 }, 0n);
     const before = { chainId: CHAIN_ID, nonce: 0, to: TARGET, gasLimit: 21_000, gasPrice: 10n * GWEI };
@@ -312,7 +312,7 @@ describe("SimpleTxManager", () => {
     expect((await executed()).map(({ to }) => to)).to.deep.equal([TARGET, TARGET]);
   });
 
-  it("takes the next nonce without an alert if a no-op of its own used this one", async () => {
+  it("moves a call to the next nonce without an alert if its own no-op transaction used the reserved nonce", async () => {
     const account = { chainId: BigInt(CHAIN_ID), sender: wallet.address };
     const gap = { ...account, ...request("gap:0", wallet.address), createdAt: 0 };
     await store.reserveAt(gap, 0n);
@@ -329,7 +329,7 @@ describe("SimpleTxManager", () => {
     expect(kinds()).not.to.include("displaced");
   });
 
-  it("sends again what a reorg has dropped, though the first endpoint swallows it", async () => {
+  it("rebroadcasts a transaction that a reorg dropped, even if the first RPC endpoint discards it", async () => {
     const snapshot = await node.rpc("evm_snapshot");
     const one = txManager({ endpoints: all() });
     await one.submit(request("a"), signal);
@@ -339,13 +339,13 @@ describe("SimpleTxManager", () => {
     expect((await executed()).map(({ input }) => input)).to.deep.equal([id("a"), id("b")]);
   });
 
-  it("goes on with what holds the missing nonce", async () => {
+  it("first sends a stored, unsent call whose lower nonce blocks a new one", async () => {
     await store.reserve({ chainId: BigInt(CHAIN_ID), sender: wallet.address, ...request("left"), createdAt: 0 }, 0n);
     expect((await txManager().submit(request("later"), signal)).succeeded).to.equal(true);
     expect((await executed()).map(({ input }) => input)).to.deep.equal([id("left"), id("later")]);
   });
 
-  it("uses a nonce that it has once its store is back", async () => {
+  it("sends a call with its reserved nonce once the store recovers from write failures", async () => {
     const away = Object.assign(Object.create(store) as TransactionStore, { addAttempt: store.addAttempt });
     let failures = 3;
     away.addAttempt = async (...given) => {
@@ -356,7 +356,7 @@ describe("SimpleTxManager", () => {
     expect((await executed()).map(({ input }) => input)).to.deep.equal([id("a")]);
   });
 
-  it("says that the balance does not suffice, and sends once it does", async () => {
+  it("throws INSUFFICIENT_BALANCE if the account cannot pay for gas, and sends once it is funded", async () => {
     await node.rpc("hardhat_setBalance", [wallet.address, "0x1"]);
     const one = txManager();
     const error = await one.submit(request("a"), signal).catch((thrown: unknown) => thrown);
@@ -366,7 +366,7 @@ describe("SimpleTxManager", () => {
     expect((await one.submit(request("a"), signal)).succeeded).to.equal(true);
   });
 
-  it("goes on where an endpoint fails and recovers", async () => {
+  it("sends each call once if an RPC endpoint responds with 500 or drops the connection after the broadcast", async () => {
     endpoint.set({ kind: "status", status: 500 });
     const one = txManager({ endpoints: [endpoint.url, node.url] });
     expect((await one.submit(request("a"), signal)).succeeded).to.equal(true);
@@ -375,7 +375,7 @@ describe("SimpleTxManager", () => {
     expect(await executed()).to.have.length(2);
   });
 
-  it("takes no nonce from a single endpoint, whatever that says and for however long [CHAIN-9]", async () => {
+  it("ignores a wrong nonce that one of three RPC endpoints keeps reporting [CHAIN-9]", async () => {
     for (const result of ["0x1388", "0x0"]) {
       endpoint.set({ kind: "says", method: "eth_getTransactionCount", result });
       // A survey waits for both honest endpoints, however slow the node is.
@@ -386,7 +386,7 @@ describe("SimpleTxManager", () => {
     expect(kinds()).not.to.include("displaced");
   });
 
-  it("heals a store in which nonces are far too high, and sends on meanwhile", async () => {
+  it("reassigns stored nonces that are far too high, and keeps sending new calls meanwhile", async () => {
     for (const key of ["a", "b"]) await store.reserve({ ...idOf(key), ...request(key), createdAt: 0 }, 5_000n);
     const restarted = txManager();
     const recovered = restarted.recover(signal);
@@ -397,7 +397,7 @@ describe("SimpleTxManager", () => {
     expect(events.filter(({ kind }) => kind === "moved")).to.have.length(2);
   });
 
-  it("alerts where the store knows a use of the next nonce and the chain does not", async () => {
+  it("raises an alert if the store shows the next nonce as mined but the chain does not", async () => {
     await store.reserve({ ...idOf("mined"), ...request("mined"), createdAt: 0 }, 0n);
     await store.settleMined(idOf("mined"), { hash: id("mined"), succeeded: true, blockNumber: 1n, gasUsed: 1n });
     await store.reserve({ ...idOf("far"), ...request("far"), createdAt: 0 }, 5_000n);
@@ -410,7 +410,7 @@ describe("SimpleTxManager", () => {
     expect(await recovered.catch((error: unknown) => error)).to.equal(stop.signal.reason);
   });
 
-  it("offers at once what pools ask for, and no more", async () => {
+  it("immediately raises the tip to exactly the minimum that the node requires", async () => {
     endpoint.set({ kind: "minTip", tip: 30n * GWEI });
     await txManager({ stuckMs: GIVE_UP_MS }).submit(request("a"), signal);
     const tips = (await store.find(idOf("a")))?.attempts.map(({ maxPriorityFeePerGas }) => maxPriorityFeePerGas);
@@ -419,7 +419,7 @@ describe("SimpleTxManager", () => {
     expect(await executed()).to.have.length(1);
   });
 
-  it("says both prices where pools ask for more than is allowed, and pays for nothing meanwhile", async () => {
+  it("alerts once with the required and offered prices, and keeps waiting, if the node's minimum tip exceeds the cap", async () => {
     endpoint.set({ kind: "minTip", tip: 500n * GWEI });
     const waiting = txManager().submit(request("a"), signal);
     await until("the transaction is reported as underpriced", () => kinds().includes("underpriced"));
@@ -436,7 +436,7 @@ describe("SimpleTxManager", () => {
     expect(events.filter(({ kind }) => kind === "underpriced")).to.have.length(1);
   });
 
-  it("follows no single endpoint's price [CHAIN-9]", async () => {
+  it("ignores an extreme gas price from one of three RPC endpoints, even if it responds first [CHAIN-9]", async () => {
     const fair = await txManager().prices(signal);
     for (const result of ["0x0", "0xde0b6b3a7640000"]) {
       const methods = ["eth_gasPrice", "eth_maxPriorityFeePerGas"];
@@ -454,7 +454,7 @@ describe("SimpleTxManager", () => {
     [-32_603, "Monthly units are used up", 429],
   ];
   for (const [code, message, status] of busy) {
-    it(`keeps a call while nodes answer "${message}"`, async () => {
+    it(`keeps retrying the same transaction while nodes respond with "${message}"`, async () => {
       const rejection = { kind: "error", method: "eth_sendRawTransaction", code, message } as const;
       endpoint.set(status === undefined ? rejection : { ...rejection, status });
       const outcome = txManager().submit(request("a"), signal);
@@ -470,7 +470,7 @@ describe("SimpleTxManager", () => {
     });
   }
 
-  it("gives up what pools put off while they take later transactions, which it would hold up", async () => {
+  it("abandons a transaction that nodes keep deferring if it blocks later transactions that they accept", async () => {
     const to = getAddress(TARGET);
     endpoint.set({ kind: "error", method: "eth_sendRawTransaction", to, code: -32_005, message: "limit exceeded" });
     const one = txManager();
@@ -485,7 +485,7 @@ describe("SimpleTxManager", () => {
     expect((await store.find(idOf("urgent")))?.attempts).to.have.length(1);
   });
 
-  it("gives up what no pool will ever take, and pays no no-op for that", async () => {
+  it("abandons a transaction that nodes reject permanently, and reuses its nonce without paying for a no-op", async () => {
     const message = "transaction gas limit too high (cap: 16777216, tx: 16777217)";
     endpoint.set({ kind: "error", method: "eth_sendRawTransaction", code: -32_000, message });
     const one = txManager();
@@ -497,7 +497,7 @@ describe("SimpleTxManager", () => {
     expect((await executed()).map(({ input }) => input)).to.deep.equal([id("b"), id("a")]);
   });
 
-  it("waits for receipts that come late, and sends nothing twice [CHAIN-9]", async () => {
+  it("waits for delayed receipts without sending a call twice [CHAIN-9]", async () => {
     const late = ["eth_getTransactionReceipt", "eth_getTransactionByHash"];
     for (const missing of [late.slice(0, 1), late]) {
       endpoint.set(...missing.map((method) => ({ kind: "says", method, result: null }) as const));
@@ -514,7 +514,7 @@ describe("SimpleTxManager", () => {
     expect(kinds()).not.to.include("displaced");
   });
 
-  it("does not hold a nonce against a transaction that was counted as used once, long before it was", async () => {
+  it("does not treat a transaction as replaced because an RPC endpoint briefly reported a wrong nonce earlier", async () => {
     await node.rpc("evm_setAutomine", [false]);
     // Only the test moves this clock, so no timeout of the sender expires between the steps.
     let elapsed = 0;
@@ -552,7 +552,7 @@ describe("SimpleTxManager", () => {
     expect(await executed()).to.have.length(1);
   });
 
-  it("is not stopped by a wall clock that is set back", async () => {
+  it("still bumps fees after the system clock is set back", async () => {
     let setBack = 0;
     endpoint.set({ kind: "swallowTransactions" });
     const clock = { ...QUICK.clock, now: () => Date.now() - setBack };
@@ -565,7 +565,7 @@ describe("SimpleTxManager", () => {
     expect((await outcome).succeeded).to.equal(true);
   });
 
-  it("stops waiting when it is told to", async () => {
+  it("rejects a pending submit with the abort reason when its signal aborts", async () => {
     await node.rpc("evm_setAutomine", [false]);
     const controller = new AbortController();
     const waiting = txManager().submit(request("a"), controller.signal);
@@ -573,7 +573,7 @@ describe("SimpleTxManager", () => {
     expect(await waiting.catch((error: unknown) => error)).to.equal(controller.signal.reason);
   });
 
-  it("sends exactly once after a crash at any step of its store [CHAIN-5]", async () => {
+  it("sends a call exactly once after a crash before or after any store operation [CHAIN-5]", async () => {
     for (let step = 0; step < 40; step++) {
       store = await emptyStore();
       wallet = new Wallet(id(`crash ${step}`));
@@ -594,7 +594,7 @@ describe("SimpleTxManager", () => {
     expect.fail("the sender takes more steps than expected");
   });
 
-  it("sends to a node that queues nothing", async () => {
+  it("sends 20 parallel calls to a node that does not queue transactions with future nonces", async () => {
     const hardhat = await startInProcessNode({ chainId: CHAIN_ID });
     try {
       await hardhat.rpc("hardhat_setBalance", [wallet.address, "0x8ac7230489e80000"]);

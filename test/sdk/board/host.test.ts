@@ -3,7 +3,7 @@ import { keccak256 } from "ethers";
 import type { GameSummary, HostMessage } from "../../../protocol/game/tableProtocol";
 import { BoardHost, type Move } from "../../../sdk/board/host";
 
-describe("The host of a board", () => {
+describe("BoardHost", () => {
   let now = 0;
   let sent = [] as HostMessage[];
   let played = [] as Move[];
@@ -21,7 +21,7 @@ describe("The host of a board", () => {
     );
   });
 
-  it("passes on a move and its note, hashes, and refuses all else", async () => {
+  it("forwards valid move and hash requests from a game's UI, and responds with MALFORMED to invalid ones", async () => {
     const bytes = (count: number): string => `0x${"11".repeat(count)}`;
     for (const request of [
       { type: "transfer", to: 1 },
@@ -41,7 +41,7 @@ describe("The host of a board", () => {
     expect(sent.at(-1)).to.deep.equal({ type: "response", id: 3, hash: keccak256("0x01") });
   });
 
-  it("passes on a summary only if its scores and its animation are within their limits", async () => {
+  it("forwards a game summary only if its scores and animation time are within their limits", async () => {
     const summaries: GameSummary[] = [];
     const options = { isBot: false, language: "en", onSummary: (each: GameSummary) => void summaries.push(each) };
     host = new BoardHost(
@@ -65,7 +65,7 @@ describe("The host of a board", () => {
     expect(summaries).to.deep.equal([{ scores: [15, -3], animationMs: 5_000 }]);
   });
 
-  it("takes ten requests a second", async () => {
+  it("accepts at most ten requests per second from a game's UI", async () => {
     for (now = 0; now < 2_000; now += 10) await host.receive({ type: "play", id: now, move: "0x01" });
     expect(played).to.have.lengthOf(20);
   });

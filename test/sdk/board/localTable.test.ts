@@ -9,8 +9,8 @@ import { liarsDice } from "../../../sdk/games/liarsDice";
 import { simpleLiarsDice } from "../../../sdk/games/simplePlayers";
 import { rulesOfCode } from "../../../sdk/rules/ruleBook";
 
-describe("A local table", () => {
-  it("does not take a second copy of an opening for the next round's commitment", async () => {
+describe("LocalTable", () => {
+  it("does not mistake a duplicate Liar's Dice reveal for the next round's commitment", async () => {
     const shown: BoardTable[] = [];
     let now = 0;
     const hosts = [0, 1].map((seat) => {

@@ -66,7 +66,7 @@ async function withTransfer() {
 }
 
 describe("BridgeRoute", () => {
-  it("finds the counterpart, and asks for an approval only for a lockbox", async () => {
+  it("finds the token's counterpart on the target chain, and requires an ERC-20 approval only for a lockbox", async () => {
     const { out, back, token, qsc, lockbox, request } = await load(withTransfer);
     expect([out.source.token, out.target.address]).to.deep.equal([token.target, qsc.target]);
     expect(await out.quote()).to.include({ gasLimit: 250_000n, fee: 250_000n * WEI_PER_GAS });
@@ -78,7 +78,7 @@ describe("BridgeRoute", () => {
     );
   });
 
-  it("follows a transfer until it has succeeded", async () => {
+  it("reports a transfer's status as inTransit, paused and finally succeeded", async () => {
     const { out, id, token, lockbox, gateway, remote, wallets } = await load(withTransfer);
     expect(await token.balanceOf(lockbox)).to.equal(400n);
     expect(await out.status(id)).to.equal("inTransit");
@@ -90,7 +90,7 @@ describe("BridgeRoute", () => {
     expect(await out.status(id)).to.equal("succeeded");
   });
 
-  it("reclaims a failed transfer for its sender, once", async () => {
+  it("lets any account reclaim a failed transfer once, refunding its sender", async () => {
     const { out, id, token, alice, bob, gateway, remote, wallets } = await load(withTransfer);
     const reclaim = out.source.reclaim(id);
     expect(await failureOf(sendCall(bob, reclaim))).to.equal("NotReclaimable");
@@ -104,7 +104,7 @@ describe("BridgeRoute", () => {
     expect(() => out.source.transferId(receipt)).to.throw("NO_TRANSFER");
   });
 
-  it("pays for more gas if the token needs it, up to the lane's maximum", async () => {
+  it("pays for more delivery gas if the token needs it, and throws DELIVERY_WOULD_FAIL above the lane's maximum", async () => {
     const { back, token, request } = await load(withTransfer);
     await token.setTransferGas(300_000n);
     expect((await back.transfer(request)).value).to.equal(500_000n * WEI_PER_GAS);
@@ -112,14 +112,14 @@ describe("BridgeRoute", () => {
     expect(await codeOf(back.transfer(request))).to.equal("DELIVERY_WOULD_FAIL");
   });
 
-  it("does not pay a fee that was raised after the transfer was prepared", async () => {
+  it("builds a transfer that reverts with WrongFee if the fee is raised before it is sent", async () => {
     const { back, alice, gateway, request } = await load(withTransfer);
     const call = await back.transfer(request);
     await gateway.setFees(REMOTE_CHAIN, { base: 1n, perGas: 1n, perByte: 0n });
     expect(await failureOf(sendCall(alice, call))).to.equal("WrongFee");
   });
 
-  it("rejects a transfer that the source chain would reject", async () => {
+  it("rejects a transfer that exceeds the balance, has a zero amount or uses a paused lockbox", async () => {
     const { out, back, lockbox, pauser, request } = await load(withTransfer);
     for (const route of [out, back]) {
       expect(await failureOf(route.transfer({ ...request, amount: HELD + 1n }))).to.equal("ERC20InsufficientBalance");
@@ -129,7 +129,7 @@ describe("BridgeRoute", () => {
     expect(await failureOf(out.transfer(request))).to.equal("EnforcedPause");
   });
 
-  it("rejects a transfer above the target's limit, and reports the scheduled limit", async () => {
+  it("rejects a transfer above the target chain's inbound rate limit, and reports the scheduled limit increase", async () => {
     const { back, lockbox, linker, request } = await load(withTransfer);
     await lockbox.connect(linker).setInboundLimit(REMOTE_CHAIN, { capacity: 100n, window: DAY });
     await lockbox.connect(linker).setInboundLimit(REMOTE_CHAIN, { capacity: 500n, window: DAY });
@@ -148,13 +148,13 @@ describe("BridgeRoute", () => {
     expect(await failureOf(out.check(request))).to.equal("LanePaused");
   });
 
-  describe("with a target chain that responds differently", () => {
+  describe("with a stubbed target chain", () => {
     const routeWith = ({ source, target }: BridgeRoute, changes: Partial<BridgeProvider>): BridgeRoute => {
       const gateway = new GatewayClient(target.gateway.address, REMOTE_CHAIN, { ...provider, ...changes });
       return new BridgeRoute(source, new TokenBridge(target.address, target.token, gateway));
     };
 
-    it("rejects a receiver that is a contract only on the source chain", async () => {
+    it("throws RECEIVER_NOT_DEPLOYED if the receiver is a contract on the source chain but has no code on the target chain", async () => {
       const { out, manager, request } = await load(withTransfer);
       const toContract = { ...request, receiver: await manager.getAddress() };
       const route = routeWith(out, { getCode: async () => "0x" });
@@ -162,7 +162,7 @@ describe("BridgeRoute", () => {
       expect(await codeOf(route.check(toContract))).to.equal("RECEIVER_NOT_DEPLOYED");
     });
 
-    it("does not take a failed request for a failed delivery", async () => {
+    it("reports an RPC timeout during the delivery simulation as TIMEOUT, not as a failed delivery", async () => {
       const { out, request } = await load(withTransfer);
       const timeout = Object.assign(new Error("no response"), { code: "TIMEOUT" });
       const route = routeWith(out, { call: (call) => (call.gasLimit ? Promise.reject(timeout) : provider.call(call)) });
@@ -172,7 +172,7 @@ describe("BridgeRoute", () => {
 });
 
 describe("availableFrom", () => {
-  it("returns when the limit has refilled, or else when a larger limit starts", () => {
+  it("returns when an amount fits the bridge rate limit: after a refill, once a larger limit starts, or never", () => {
     const limit = {
       available: 10n,
       capacity: 100n,
@@ -185,7 +185,7 @@ describe("availableFrom", () => {
 });
 
 describe("GatewayClient", () => {
-  it("tops up a pending message, and finds it in the logs", async () => {
+  it("tops up a pending message's delivery fee, and finds the message in the logs", async () => {
     const { out, id, bob, qsc } = await load(withTransfer);
     const { gateway } = out.source;
     await sendCall(bob, gateway.topUp(id, WEI_PER_GAS));
@@ -196,7 +196,7 @@ describe("GatewayClient", () => {
     expect(await findMessage(ethers.provider, gateway.address, ethers.ZeroHash)).to.equal(undefined);
   });
 
-  it("reports the delivery of a message, and retries it after a failure", async () => {
+  it("reports a message's delivery status, and retries a failed message", async () => {
     const { gateway, target, remote, wallets, receiver, recipient } = await loadFixture(deployGatewayWithReceiver);
     const client = new GatewayClient(target.gateway, target.chainId, ethers.provider);
     const chain = remote.copy();

@@ -43,7 +43,7 @@ async function failureOf(work: Promise<unknown>): Promise<unknown> {
 }
 
 describe("ContractClient", () => {
-  it("reads what the contract returns", async () => {
+  it("calls a view function and decodes its return value", async () => {
     const asked: unknown[] = [];
     const client = clientOf({
       call: async (call: unknown) => {
@@ -55,7 +55,7 @@ describe("ContractClient", () => {
     expect(asked).to.deep.equal([{ to: ADDRESS, data: ABI.encodeFunctionData("owed", [ACCOUNT]) }]);
   });
 
-  it("names the contract's error with what it says", async () => {
+  it("throws CHAIN_REVERTED with the name and arguments of the contract's custom error", async () => {
     const data = ABI.dynamic.encodeErrorResult("NothingOwed", [ACCOUNT]);
     const client = clientOf({ call: () => Promise.reject(revert(data)) });
     expect(await failureOf(client.read("owed", [ACCOUNT]))).to.deep.equal([
@@ -66,7 +66,7 @@ describe("ContractClient", () => {
     ]);
   });
 
-  it("tells a revert that it does not know from an endpoint that failed", async () => {
+  it("throws CHAIN_REVERTED for unknown revert data, and CHAIN_FAILED for an RPC failure or malformed response", async () => {
     const cut = ABI.dynamic.encodeErrorResult("NothingOwed", [ACCOUNT]).slice(0, -2);
     for (const data of ["0x", "0x1234", "0x12345678", cut, null]) {
       const failed = await failureOf(clientOf({ call: () => Promise.reject(revert(data)) }).read("owed", [ACCOUNT]));
@@ -78,7 +78,7 @@ describe("ContractClient", () => {
     }
   });
 
-  it("waits for what it sends, and says where nothing came of it", async () => {
+  it("waits for a transaction's confirmations, and throws if it has no receipt or reverts", async () => {
     const receipt = { hash: "0x01" };
     const sent: unknown[] = [];
     const signer = (wait: (confirmations: number) => Promise<unknown>): Signer =>
@@ -110,14 +110,14 @@ describe("ContractClient", () => {
     expect(((await failureOf(client.write(lost, "pay", [5n]))) as unknown[])[2]).to.equal("NothingOwed");
   });
 
-  it("tells a sender without coins from an endpoint that failed", async () => {
+  it("throws CHAIN_UNFUNDED if the sender has insufficient funds", async () => {
     for (const words of ["insufficient funds for gas * price + value", "Sender doesn't have enough funds to send tx"]) {
       const underfunded = { sendTransaction: () => Promise.reject(new Error(words)) } as unknown as Signer;
       expect(await failureOf(clientOf({}).write(underfunded, "pay", [5n]))).to.deep.equal(["CHAIN_UNFUNDED", "pay"]);
     }
   });
 
-  it("reads logs from the newest block on, never of more than 5,000 at once, and in their order", async () => {
+  it("scans logs backward from the latest block, 5,000 blocks at a time, and returns them oldest first", async () => {
     const asked: (readonly [number, number])[] = [];
     const client = clientOf({
       getBlockNumber: async () => 12_345,
@@ -141,7 +141,7 @@ describe("ContractClient", () => {
     expect(asked).to.deep.equal([]);
   });
 
-  it("asks for fewer blocks where the endpoint refuses so many", async () => {
+  it("requests logs for fewer blocks if the RPC endpoint rejects the range as too large", async () => {
     const responded: number[] = [];
     const client = clientOf({
       getBlockNumber: async () => 5_000,
@@ -156,7 +156,7 @@ describe("ContractClient", () => {
     expect(responded).to.deep.equal([1_250, 1_250, 1_250, 1_250]);
   });
 
-  it("says that the endpoint failed where it has no logs or no block", async () => {
+  it("throws CHAIN_FAILED if the RPC endpoint cannot serve logs or the latest block", async () => {
     const broken = (): Promise<never> => Promise.reject(new Error("pruned"));
     const client = clientOf({ getBlockNumber: broken, getBlock: broken });
     expect(await failureOf(client.logsBackwards([null], 0, () => false))).to.deep.equal(["CHAIN_FAILED", "getLogs"]);
@@ -170,7 +170,7 @@ describe("ContractClient", () => {
 });
 
 describe("pause", () => {
-  it("ends with its signal", async () => {
+  it("resolves early if its signal aborts before or during the wait", async () => {
     const aborted = new AbortController();
     const paused = pause(2 ** 30, aborted.signal);
     aborted.abort();

@@ -8,7 +8,7 @@ describe("explainContractError", () => {
     ["GameEngine", IGameEngine__factory.createInterface()],
     ["RollupVault", IRollupVault__factory.createInterface()],
   ] as const) {
-    it(`has words for every error of ${name}`, () => {
+    it(`has a readable explanation for every custom error of ${name}`, () => {
       contract.forEachError(({ name: error }) => expect(explainContractError(error), error).not.to.equal(undefined));
     });
   }

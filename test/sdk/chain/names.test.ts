@@ -8,8 +8,8 @@ import type { SdkError } from "../../../sdk/errors";
 import { buyName } from "../../support/scenes/buyName";
 import { deployHome } from "../../support/scenes/deployment";
 
-describe("Names in the SDK", () => {
-  it("are resolved by a provider of their network, and refused with a reason otherwise", async () => {
+describe("addressOf: .cos names", () => {
+  it("resolves a registered name, and throws INVALID_NAME, UNKNOWN_NAME or NO_NAMES if it cannot", async () => {
     const deployment = await deployHome();
     const names = deployment.names!;
     const ada = (await ethers.getSigners())[5]!;

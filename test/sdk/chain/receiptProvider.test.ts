@@ -32,7 +32,7 @@ class IdleChain extends ReceiptProvider {
 describe("ReceiptProvider", () => {
   const firstPolls = { "came too early": async () => null, failed: () => Promise.reject(new Error("unavailable")) };
   for (const [name, first] of Object.entries(firstPolls)) {
-    it(`finds a receipt without a further block, although the first poll ${name}`, async () => {
+    it(`finds a receipt without waiting for a new block, although the first poll ${name}`, async () => {
       const provider = new IdleChain(first);
       const receipt = await new Promise<TransactionReceipt>((resolve) => void provider.once(HASH, resolve));
       provider.destroy();

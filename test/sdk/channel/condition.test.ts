@@ -3,12 +3,12 @@ import { Condition } from "../../../sdk/channel/condition";
 import { codeOf } from "../../support/failures";
 
 describe("Condition", () => {
-  it("is met at once where it holds, whatever the signal says", async () => {
+  it("resolves immediately if the predicate is already true, even with an aborted signal", async () => {
     expect(await codeOf(new Condition().until(() => true))).to.equal("done");
     expect(await codeOf(new Condition().until(() => true, AbortSignal.abort()))).to.equal("done");
   });
 
-  it("wakes those for whom it holds, and no others", async () => {
+  it("wakes only the waiters whose predicate is true on notify", async () => {
     const condition = new Condition();
     let value = 0;
     const woken: number[] = [];
@@ -26,7 +26,7 @@ describe("Condition", () => {
     expect(woken).to.deep.equal([1, 2, 3]);
   });
 
-  it("gives up with its signal, before or while it waits", async () => {
+  it("rejects with PEER_TIMEOUT if the signal aborts before or during the wait", async () => {
     const condition = new Condition();
     const aborted = new AbortController();
     const waited = codeOf(condition.until(() => false, aborted.signal));
@@ -35,7 +35,7 @@ describe("Condition", () => {
     expect(await waited).to.equal("PEER_TIMEOUT");
   });
 
-  it("asks no more for those who gave up, nor for those who were woken", async () => {
+  it("stops evaluating a waiter's predicate once the wait is aborted or resolved", async () => {
     const condition = new Condition();
     let asked = 0;
     const aborted = new AbortController();

@@ -65,7 +65,7 @@ async function holding(
 
 describe("ChannelClient: consent", () => {
   for (const host of [0, 1]) {
-    it(`begins no round after participant ${host} gave its invitation up, when the other accepts it later [CLIENT-9]`, async () => {
+    it(`starts no round if participant ${host} aborts its invitation before the peer accepts it [CLIENT-9]`, async () => {
       let agree = (_isAccepted: boolean): void => undefined;
       const acceptTerms = (): Promise<boolean> =>
         new Promise((resolve) => {
@@ -95,7 +95,7 @@ describe("ChannelClient: consent", () => {
     });
   }
 
-  it("lets go of terms that a third one has declined, also who accepts them later", async () => {
+  it("drops an invitation that a third participant declined, even if another participant accepts it later", async () => {
     let agree = (_isAccepted: boolean): void => undefined;
     const slowly = (): Promise<boolean> =>
       new Promise((resolve) => {
@@ -115,7 +115,7 @@ describe("ChannelClient: consent", () => {
     await until("the round with the lower stake begins", () => zero.state.stake === 1n);
   });
 
-  it("says that a step may still come to be which it has signed, and then it may", async () => {
+  it("sets isSigned on the PEER_TIMEOUT of an aborted update that it already signed, which can still take effect", async () => {
     const { parties, release } = await holding("signed");
     const [one, two] = clientsOf(parties);
     const given = new AbortController();
@@ -127,7 +127,7 @@ describe("ChannelClient: consent", () => {
     await until("the second player is at version 1", () => one.state.version === 1n);
   });
 
-  it("plays no move that was given up, and the others play on", async () => {
+  it("does not apply an aborted move, and lets both players continue the round", async () => {
     // The first participant proposes the requested move only when the other has given it up.
     const { parties, release } = await holding("request");
     const [one, two] = clientsOf(parties);
@@ -153,7 +153,7 @@ describe("ChannelClient: consent", () => {
     ["anyone may move", new CountdownRules()],
     ["it has the turn", new SimultaneousRules()],
   ] as const) {
-    it(`plays on after a move was called off behind another one, after which ${title}`, async () => {
+    it(`continues the round after a player aborts a move queued behind the peer's move, when ${title}`, async () => {
       // The request waits at the first participant, whose own move is on its way.
       const { parties, held, hold, release } = await holding(undefined, () => ({ rules }));
       const [one, two] = clientsOf(parties);
@@ -178,14 +178,14 @@ describe("ChannelClient: consent", () => {
     });
   }
 
-  it("proposes a requested move itself once it has the turn", async () => {
+  it("proposes its own move once it has the turn, after first asking the peer to propose it", async () => {
     const [one, two] = clientsOf(await table(2, () => ({ rules: new SimultaneousRules() })));
     await one.begin(FREE);
     await Promise.all([one.play(take(1)), two.play(take(2))]);
     expect([two.state.version, heapOf(two.state.gameState)]).to.deep.equal([3n, 2]);
   });
 
-  it("begins no round on an acceptance whose time is over, and then one that is accepted anew [CLIENT-9]", async () => {
+  it("starts no round on an expired acceptance, but starts one after a new acceptance [CLIENT-9]", async () => {
     let isWilling = true;
     const acceptTerms = (): boolean => isWilling;
     const { parties, held, release } = await holding("propose", () => ({ acceptanceMs: ACCEPTANCE_MS, acceptTerms }));

@@ -33,8 +33,8 @@ function codeOf(text: string): string {
   return "read";
 }
 
-describe("a channel's record", () => {
-  it("is read as it was written, in one line", () => {
+describe("encodeRecord and decodeRecord: stored channel state", () => {
+  it("encodes the stored state on one line and decodes it unchanged", () => {
     for (const record of [FIRST, FULL]) {
       const text = encodeRecord(record);
       expect(text).not.to.contain("\n");
@@ -42,7 +42,7 @@ describe("a channel's record", () => {
     }
   });
 
-  it("is not read where anything is missing, more, torn or of another kind", () => {
+  it("throws STORE_CORRUPT if a field is missing, extra or of the wrong type, or the text is truncated", () => {
     const text = encodeRecord(FULL);
     const value = JSON.parse(text) as Record<string, unknown>;
     expect(codeOf(text)).to.equal("read");

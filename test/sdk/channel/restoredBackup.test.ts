@@ -60,10 +60,10 @@ async function playRound(clients: readonly [ChannelClient, ChannelClient], setup
   }
 }
 
-describe("ChannelClient: a store that is put back to a backup", () => {
+describe("ChannelClient: restoring from an old backup", () => {
   for (const me of [0, 1]) {
     for (const [title, setup] of Object.entries(SETUPS)) {
-      it(`never signs a second content for a version, whichever record participant ${me} has (${title}) [CLIENT-1]`, async () => {
+      it(`never signs two different states with one version after participant ${me} restores any backup (move order: ${title}) [CLIENT-1]`, async () => {
         const channel = channelOf(2);
         const store = new BackedUpStore();
         const witness = new Witness(me);
@@ -93,7 +93,7 @@ describe("ChannelClient: a store that is put back to a backup", () => {
     }
   }
 
-  it("signs no state any more where it had signed to close [CLIENT-3]", async () => {
+  it("recovers its signed cooperative close from the peer after restoring a backup that predates it [CLIENT-3]", async () => {
     const channel = channelOf(2);
     const store = new BackedUpStore();
     const links = memoryTransports().map((end) => new PeerLink(end)) as [PeerLink, PeerLink];
@@ -196,8 +196,8 @@ const moveOf = (player: number, count: number): { kind: "move"; player: number; 
   move: take(count),
 });
 
-describe("ChannelClient: who was restored hears everyone before it signs", () => {
-  it("proposes no other move than the one that it proposed before", async () => {
+describe("ChannelClient: syncing with all peers after a restore, before signing", () => {
+  it("repeats its earlier proposal, which a peer reports, before proposing a newly requested move", async () => {
     const { client, peers, heardOf } = await restoredTable(0);
     const [, one, two] = peers as [Stranger, Stranger, Stranger];
     // The third participant does not know of the second one's proposed move.
@@ -215,7 +215,7 @@ describe("ChannelClient: who was restored hears everyone before it signs", () =>
     expect(client.state).to.deep.equal(taken(1));
   });
 
-  it("signs no other proposal than the one that it signed before", async () => {
+  it("rejects a conflicting proposal with OLD_VERSION after a peer reports the state that it signed earlier", async () => {
     const { client, peers, heardOf } = await restoredTable(1);
     const [zero, , two] = peers as [Stranger, Stranger, Stranger];
     zero.say(await hello(BEGUN));
@@ -229,7 +229,7 @@ describe("ChannelClient: who was restored hears everyone before it signs", () =>
     expect(client.state).to.deep.equal(taken(1));
   });
 
-  it("signs what was proposed meanwhile, once it has heard everyone", async () => {
+  it("signs a proposal that arrived during the sync once every peer has reported its state", async () => {
     const { client, peers } = await restoredTable(1);
     const [zero, , two] = peers as [Stranger, Stranger, Stranger];
     zero.say(await hello(BEGUN));
@@ -240,7 +240,7 @@ describe("ChannelClient: who was restored hears everyone before it signs", () =>
     expect(client.state).to.deep.equal(BEGUN);
   });
 
-  it("begins no round that it has begun already on other terms", async () => {
+  it("does not propose a new round if a peer reports that a round has already started on other terms", async () => {
     const { client, peers, heardOf } = await restoredTable(0);
     const [, one, two] = peers as [Stranger, Stranger, Stranger];
     const terms = { version: 0n, stake: STAKE, setup: "0x05" } as const;
@@ -256,7 +256,7 @@ describe("ChannelClient: who was restored hears everyone before it signs", () =>
     expect(await heardOf(1, "propose")).to.deep.equal([]);
   });
 
-  it("signs to close with no balances from before", async () => {
+  it("rejects a cooperative close with outdated balances after a peer reports a newer state", async () => {
     const { client, peers, heardOf } = await restoredTable(1);
     const [zero, , two] = peers as [Stranger, Stranger, Stranger];
     const balances = [DEPOSIT, DEPOSIT, DEPOSIT];
@@ -273,7 +273,7 @@ describe("ChannelClient: who was restored hears everyone before it signs", () =>
   });
 });
 
-describe("ChannelClient: messages that overtake each other among three", () => {
+describe("ChannelClient: out-of-order messages among three participants", () => {
   /** Seats the second participant in a round, with a request for a move. */
   async function requesting(): Promise<Table & { readonly played: Promise<void> }> {
     const table = await restoredTable(1);
@@ -284,7 +284,7 @@ describe("ChannelClient: messages that overtake each other among three", () => {
     return { ...table, played };
   }
 
-  it("repeats a request with the newest version, so that a restored first participant takes it", async () => {
+  it("resends its move request with the latest state version when the proposer is restored from a backup", async () => {
     const { client, peers } = await requesting();
     const [zero, , two] = peers as [Stranger, Stranger, Stranger];
     two.say(await hello(BEGUN, { proposer: 0, step: moveOf(2, 3), state: taken(3), by: [0] }));
@@ -294,7 +294,7 @@ describe("ChannelClient: messages that overtake each other among three", () => {
     expect(await zero.next("request")).to.deep.include({ version: "2", step: moveOf(1, 1) });
   });
 
-  it("reports no move as refused that it has signed", async () => {
+  it("ignores a late rejection of its move request if it has already signed the state with that move", async () => {
     const { client, peers, played, heardOf } = await requesting();
     const [zero, , two] = peers as [Stranger, Stranger, Stranger];
     two.say(await hello(BEGUN, { proposer: 0, step: moveOf(1, 1), state: taken(1), by: [0] }));
@@ -306,7 +306,7 @@ describe("ChannelClient: messages that overtake each other among three", () => {
     expect(client.state).to.deep.equal(taken(1));
   });
 
-  it("signs to close with a peer that will never sign its void step", async () => {
+  it("signs a peer's cooperative close while its own proposal to void a state is still pending", async () => {
     const { peers, heardOf } = await restoredTable(1);
     const [zero, , two] = peers as [Stranger, Stranger, Stranger];
     two.say(await hello(INITIAL));

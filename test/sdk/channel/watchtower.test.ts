@@ -32,7 +32,7 @@ async function rejectionOf(work: Promise<unknown>): Promise<unknown> {
   return "kept";
 }
 
-describe("Watchtower, over a relayer's own API", () => {
+describe("Watchtower client: against the relayer's API", () => {
   let store: Store;
   let api: FastifyInstance;
   let baseUrl: string;
@@ -86,7 +86,7 @@ describe("Watchtower, over a relayer's own API", () => {
 
   const stateOf = (version: number): SignedState => history[version - 1] as SignedState;
 
-  it("keeps the newest of the states that it was handed, and says which", async () => {
+  it("stores the newest submitted channel state, returns its version, and gets STATE_NOT_NEWER for an older one", async () => {
     expect(await tower.newest(channel, VENUE)).to.equal(undefined);
     await tower.keep(channel, VENUE, stateOf(2));
     expect(await tower.newest(channel, VENUE)).to.equal(2n);
@@ -97,7 +97,7 @@ describe("Watchtower, over a relayer's own API", () => {
     expect(await tower.newest(channel, VENUE)).to.equal(5n);
   });
 
-  it("says why a state is refused", async () => {
+  it("reports the HTTP status and error code if the watchtower rejects a state, such as for bad signatures", async () => {
     const { state, signatures } = stateOf(3);
     const keep = (given: Partial<SignedState>, venue = VENUE, of = channel): Promise<unknown> =>
       rejectionOf(tower.keep(of, venue, { state, signatures, ...given }));
@@ -115,7 +115,7 @@ describe("Watchtower, over a relayer's own API", () => {
     expect(await tower.newest(channel, VENUE)).to.equal(undefined);
   });
 
-  it("says that a watchtower is silent, or is none", async () => {
+  it("throws WATCHTOWER_UNAVAILABLE if the server is down, and WATCHTOWER_REJECTED if it is not a watchtower", async () => {
     const other = new Watchtower(`${baseUrl}/elsewhere`, fetch);
     expect(((await rejectionOf(other.keep(channel, VENUE, stateOf(3)))) as unknown[])[0]).to.equal(404);
     expect(((await rejectionOf(other.newest(channel, VENUE))) as unknown[])[0]).to.equal(404);
@@ -146,7 +146,7 @@ describe("Watchtower, over a relayer's own API", () => {
       return new WatchtowerFeed(client, channel, VENUE, new Watchtower(baseUrl, noting), (error) => errors.push(error));
     }
 
-    it("hands over the newest state, once", async () => {
+    it("uploads the newest signed state only once, however often push is called", async () => {
       const feed = feedOf(parties[0] as Party);
       for (let times = 0; times < 5; times++) feed.push();
       await feed.flush();
@@ -156,7 +156,7 @@ describe("Watchtower, over a relayer's own API", () => {
       expect(errors).to.deep.equal([]);
     });
 
-    it("goes on with what was agreed on meanwhile, and leaves out what was overtaken", async () => {
+    it("uploads only the newest of the states that were signed during an earlier upload", async () => {
       let response = (): void => undefined;
       const waiting = new Promise<void>((resolve) => {
         response = resolve;
@@ -176,7 +176,7 @@ describe("Watchtower, over a relayer's own API", () => {
       expect(await tower.newest(channel, VENUE)).to.equal(MOVES + 2n);
     });
 
-    it("tells what failed, and hands the state over with the next push", async () => {
+    it("reports a failed upload to the error callback, and retries on the next flush", async () => {
       let isBroken = true;
       const feed = feedOf(parties[1] as Party, (url, init) =>
         isBroken ? Promise.reject(new Error("no connection")) : fetch(url, init),
@@ -189,13 +189,13 @@ describe("Watchtower, over a relayer's own API", () => {
       expect(await tower.newest(channel, VENUE)).to.equal(MOVES);
     });
 
-    it("hands over nothing before there is a signed state", async () => {
+    it("uploads nothing before the channel has a signed state", async () => {
       const [fresh] = await table(2);
       await feedOf(fresh as Party).flush();
       expect([posts, errors]).to.deep.equal([[], []]);
     });
 
-    it("lets both participants have one watchtower", async () => {
+    it("lets both participants upload the same state to one watchtower", async () => {
       await Promise.all(parties.map((party) => feedOf(party).flush()));
       expect(errors).to.deep.equal([]);
       expect(await tower.newest(channel, VENUE)).to.equal(MOVES);

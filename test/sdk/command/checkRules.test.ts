@@ -34,28 +34,28 @@ describe("cos-gamenet check", () => {
     );
   const rejection = (content: unknown): Promise<string> => rejectionOf(check(content));
 
-  it("admits rules as Hardhat, Foundry and a plain file have them", async () => {
+  it("accepts game rules as a Hardhat artifact, a Foundry artifact or a plain hex file", async () => {
     const size = `${code.length / 2 - 1} bytes`;
     expect(await check({ abi, deployedBytecode: code })).to.contain(size);
     expect(await check({ abi, deployedBytecode: { object: code, linkReferences: {} } })).to.contain(size);
     expect(await check(`${code.slice(2)}\n`)).to.contain(size);
   });
 
-  it("prints the gas of a call, and refuses one that the registry refuses", async () => {
+  it("prints the per-call gas limit, and rejects one outside the game registry's range", async () => {
     expect(await check({ deployedBytecode: code, callGas: 25_000 })).to.contain("25000 gas");
     for (const callGas of [9_999, 1_000_001]) {
       await rejection({ deployedBytecode: code, callGas });
     }
   });
 
-  it("rejects a gas limit below one and a half times the most expensive call", async () => {
+  it("rejects a gas limit below 1.5 times the cost of the most expensive rules call", async () => {
     const game = await artifacts.readArtifact(scaled("Heist", "LiarsDice"));
     const minGas = Math.ceil(1.5 * (await playTrials(await rulesOfCode(game.deployedBytecode))).gas);
     await check({ ...game, callGas: minGas });
     expect(await rejection({ ...game, callGas: minGas - 1 })).to.contain(`${minGas}`);
   });
 
-  it("names the error with which the rules reject a listed table, and measures starts with items", async () => {
+  it("reports the rules' error for an unsupported player count, and rejects a gas limit too low to start with items", async () => {
     const heist = await artifacts.readArtifact("Heist");
     const meter = { used: 0n };
     const start = (seats: number, callGas: number): Promise<void> => {
@@ -78,30 +78,30 @@ describe("cos-gamenet check", () => {
     expect(await rejectionOf(start("TicTacToe"))).to.contain("IllegalSetup");
   });
 
-  it("fails rules that accept a move after the end", async () => {
+  it("rejects rules that accept a move after the game has ended", async () => {
     expect(await rejection(await artifacts.readArtifact("ForgetfulGameMock"))).to.contain("0x0103");
   });
 
-  it("names the instruction that is refused, and its likely cause", async () => {
+  it("reports a forbidden opcode with its offset and likely cause, such as msg.sender", async () => {
     expect(await rejection({ deployedBytecode: "0x5b33" }))
       .to.contain("CALLER (0x33) at offset 1")
       .and.contain("msg.sender");
   });
 
-  it("refuses contracts that are no game, that link a library, and that have no code", async () => {
+  it("rejects a contract that lacks the game interface, links a library or has no code", async () => {
     expect(await rejection({ abi: [], deployedBytecode: code })).to.contain("start(bytes,uint256)");
     expect(await rejection({ abi, deployedBytecode: "0x73__$abc$__" })).to.contain("library");
     expect(await rejection({ abi, deployedBytecode: "0x" })).to.contain("no code");
   });
 
-  it("refuses files that are missing or no artifact", async () => {
+  it("rejects a file that is missing or is not valid JSON", async () => {
     expect(await rejection("{")).to.contain("not valid JSON");
     await rejectionOf(checkRules(join(file, "none")));
   });
 });
 
-describe("The template of a new game", () => {
-  it("has the versions of this repository", () => {
+describe("Game project template", () => {
+  it("pins the same dependency versions as this repository's package.json", () => {
     const read = (path: string): Record<string, Record<string, string>> =>
       JSON.parse(readFileSync(join(__dirname, "../../..", path), "utf8"));
     const root = read("package.json");

@@ -49,8 +49,8 @@ async function withTwoVersions() {
   return { games, wallet, version, define: () => defineQuests(studio, version, quests) };
 }
 
-describe("The quests of cos-gamenet items", () => {
-  it("are created once for a new version, and pay an item of the retired first version", async () => {
+describe("cos-gamenet items: defineQuests", () => {
+  it("creates a new game version's quests only once, and they reward an item of the retired first version", async () => {
     const { games, wallet, version, define } = await withTwoVersions();
     await games.registry.connect(wallet).retire(version.firstId);
     await define();
@@ -62,7 +62,7 @@ describe("The quests of cos-gamenet items", () => {
     expect(await games.assets.balanceOf(wallet, equipmentId(version.firstId, 1))).to.equal(1);
   });
 
-  it("are skipped if their version is retired", async () => {
+  it("creates no quests for a retired game version", async () => {
     const { games, wallet, version, define } = await withTwoVersions();
     await games.registry.connect(wallet).retire(version.id);
     await define();

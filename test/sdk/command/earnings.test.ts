@@ -3,7 +3,7 @@ import { advanceAll } from "../../../sdk/command/earnings";
 import type { Income } from "../../../sdk/command/income";
 
 describe("cos-gamenet earnings", () => {
-  it("advances what is due and worth its gas, and continues after a step that fails", async () => {
+  it("collects only earnings that are due and worth the gas, and continues after one step fails", async () => {
     const advanced: bigint[] = [];
     const income = (stage: Income["stage"], fees: bigint): Income => ({
       stage,

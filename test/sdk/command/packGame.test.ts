@@ -25,8 +25,8 @@ async function resultOf(script: string, files = {}): Promise<string> {
   return context.result;
 }
 
-describe("Reading game.json", () => {
-  it("rejects a rake that the registry would reject", () => {
+describe("readGameFile", () => {
+  it("rejects a game.json whose rake exceeds the registry's maximum of 10%", () => {
     const read = (rakeBps: number) =>
       readGameFile(folderWith({ "game.json": JSON.stringify({ ...readGameFile(TEMPLATE), rakeBps }) }));
     expect(read(1_000).rakeBps).to.equal(1_000);
@@ -34,8 +34,8 @@ describe("Reading game.json", () => {
   });
 });
 
-describe("Packing a board", () => {
-  it("embeds every type of file that the template declares", async () => {
+describe("packGame: bundling a game's UI", () => {
+  it("embeds every asset type that the project template declares as a data URL", async () => {
     const declared = readFileSync(join(TEMPLATE, "board/assets.d.ts"), "utf8").match(/(?<="\*\.)\w+/g);
     expect(declared).to.deep.equal(ASSET_TYPES).and.include.members(["wasm", "wav", "ttf"]);
     const bytes = Buffer.from(Array.from({ length: 256 }, (_, at) => at));
@@ -45,7 +45,7 @@ describe("Packing a board", () => {
     }
   });
 
-  it("accepts an engine's branch for Node.js, but no static import of a Node.js module", async () => {
+  it("accepts a conditional import of a Node.js module, but rejects a static import", async () => {
     const engine = 'if (globalThis.process) { require("fs"); import("node:module"); } result = import.meta.url';
     expect(await resultOf(engine)).to.equal("https://files.example/");
     const installed = { "node_modules/events/index.js": 'module.exports = "installed"' };
@@ -55,7 +55,7 @@ describe("Packing a board", () => {
     );
   });
 
-  it("accepts 64 MB and no more", async () => {
+  it("accepts a UI file of 64 MB and rejects one byte more", async () => {
     const folder = folderWith({
       "game.json": JSON.stringify({ ...readGameFile(TEMPLATE), board: "board.html" }),
       "board.html": Buffer.alloc(64_000_000),

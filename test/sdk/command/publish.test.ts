@@ -55,7 +55,7 @@ async function published() {
 }
 
 describe("cos-gamenet publish", () => {
-  it("registers changed rules only after a confirmation, once, and linked to the first version's items", async () => {
+  it("registers changed rules as a new version only after confirmation, only once, and linked to the first version", async () => {
     const { studio, folder, registry, firstId } = await published();
     const nonce = await studio.wallet.getNonce();
     for (const changed of [CHANGED, { ...GAME, rakeBps: 1 }, { ...GAME, code: SAMPLE_RULES.TicTacToe }]) {
@@ -71,13 +71,13 @@ describe("cos-gamenet publish", () => {
     expect(await register(studio, folder, GAME, yes)).to.deep.equal({ id: firstId + 2, firstId });
   });
 
-  it("rejects a successor from another developer before it spends anything", async () => {
+  it("rejects a new version from another developer before sending any transaction", async () => {
     const { thief, folder } = await published();
     await expectRejection(register(thief, folder, CHANGED, yes));
     expect(await thief.wallet.getNonce()).to.equal(0);
   });
 
-  it("continues after a failed registration, even if a false successor has taken its ID", async () => {
+  it("retries a failed registration even if another developer's fake version has taken the expected game ID", async () => {
     const { studio, thief, folder, registry, firstId } = await published();
     saveVersions(studio, folder, [firstId, firstId + 1]);
     expect(await publishedVersions(studio, folder)).to.deep.equal([firstId]);
@@ -87,7 +87,7 @@ describe("cos-gamenet publish", () => {
     expect(await publishedVersions(studio, folder)).to.deep.equal([firstId, firstId + 2]);
   });
 
-  it("registers no duplicate from an outdated file, and no version of a game that the site does not know", async () => {
+  it("registers no duplicate if published.json is outdated, and no new version of a game that the site has not indexed", async () => {
     const { studio, folder, firstId, indexed } = await published();
     const second = await register(studio, folder, CHANGED, yes);
     indexed.push(second.id);
@@ -97,7 +97,7 @@ describe("cos-gamenet publish", () => {
     await expectRejection(register(studio, folder, { ...GAME, rakeBps: 1 }, yes));
   });
 
-  it("does not adopt the game that takes the ID of a reverted registration", async () => {
+  it("does not treat another game as its own if that game takes the ID of a reverted registration", async () => {
     const { studio } = await published();
     const folder = temporaryFolder("game-");
     await register(studio, folder, { ...GAME, rakeBps: 10_000 }, no).catch(() => undefined);
@@ -105,13 +105,13 @@ describe("cos-gamenet publish", () => {
     expect(await publishedVersions(studio, folder)).to.deep.equal([]);
   });
 
-  it("reads a file that has a single ID", async () => {
+  it("reads a published.json that holds a single game ID instead of a list of versions", async () => {
     const { studio, folder, firstId } = await published();
     writeFileSync(join(folder, "published.json"), JSON.stringify({ test: firstId }));
     expect(await register(studio, folder, GAME, no)).to.deep.equal({ id: firstId, firstId });
   });
 
-  it("rejects a manifest that drops an item of the shop, and ignores other kinds of items", async () => {
+  it("rejects a manifest that omits an already defined equipment item, but ignores other kinds of items", async () => {
     const { studio, folder, firstId } = await published();
     const terms = {
       unique: false,

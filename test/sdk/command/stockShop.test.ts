@@ -4,7 +4,7 @@ import type { LeafNamed } from "../../../sdk/layer2/sequencerApi";
 
 const item = (id: bigint, amount: bigint) => ({ kind: "Item", id, amount }) as LeafNamed<"Item">;
 
-describe("A shop's stock", () => {
+describe("stockOf: a shop's item stock on L2", () => {
   /** An account with each item on a page of its own. */
   const holding = (...held: readonly LeafNamed<"Item">[]) => ({
     items: async (after = 0) => ({
@@ -13,13 +13,13 @@ describe("A shop's stock", () => {
     }),
   });
 
-  it("is the largest leaf of its item, also behind pages of strangers' gifts", async () => {
+  it("returns the account's largest holding of the item, even behind pages of unsolicited gifts", async () => {
     const account = holding(item(1n, 1n), item(2n, 900n), item(3n, 0n), item(1n, 50n));
     expect(await stockOf(account, 1n)).to.deep.equal(item(1n, 50n));
     expect(await stockOf(account, 3n)).to.equal(undefined);
   });
 
-  it("is looked for on four pages only", async () => {
+  it("searches only the first four pages of the account's items", async () => {
     const account = holding(...[1n, 2n, 3n, 4n, 5n].map((amount) => item(1n, amount)));
     expect(await stockOf(account, 1n)).to.deep.equal(item(1n, 4n));
   });

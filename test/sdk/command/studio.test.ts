@@ -25,7 +25,7 @@ const BLOCK = {
   transactions: [],
 };
 
-describe("A studio's key at a hostile site", () => {
+describe("withStudio: protecting the developer's key from a malicious site", () => {
   let server: Server, site: string, folder: string;
   let told: { chainId: number; contracts: object; price: bigint; gasPrice: bigint };
   /** Values of the transactions that the site has got signed. */
@@ -66,7 +66,7 @@ describe("A studio's key at a hostile site", () => {
   });
   afterEach(() => server.close().closeAllConnections());
 
-  it("signs for no more value and gas in a run than its limit", async () => {
+  it("signs no transaction that would push a run's total value and gas above the spending limit", async () => {
     told.price = parseEther("0.02");
     expect(await run((studio) => list(studio).catch(() => list(studio)))).to.be.instanceOf(CommandError);
     told.price = 1n;
@@ -76,7 +76,7 @@ describe("A studio's key at a hostile site", () => {
     expect(signed).to.deep.equal([parseEther("0.04"), 2n]);
   });
 
-  it("exempts only plain payments to the studio's chosen address from that limit", async () => {
+  it("exempts only plain transfers to the developer's chosen address from the spending limit", async () => {
     const value = parseEther("1");
     const pay = (to: string, data: string | null = null) =>
       run(({ wallet }) => wallet.sendTransaction({ to, value, data }), { to: HONEST });
@@ -86,7 +86,7 @@ describe("A studio's key at a hostile site", () => {
     expect(signed).to.deep.equal([value]);
   });
 
-  it("leaves no unhandled rejection if its work ends during a poll for a receipt", async () => {
+  it("leaves no unhandled rejection if the command ends while polling for a receipt", async () => {
     const unhandled: unknown[] = [];
     const hear = (error: unknown): number => unhandled.push(error);
     process.prependListener("unhandledRejection", hear);
@@ -96,7 +96,7 @@ describe("A studio's key at a hostile site", () => {
     expect(unhandled).to.deep.equal([]);
   });
 
-  it("works with no other contracts on a chain than at its first use, and not for every chain at once", async () => {
+  it("rejects contract addresses that differ from those first seen on that chain, and rejects chain ID 0", async () => {
     const work = async () => "done";
     expect([await run(work), await run(work)]).to.deep.equal(["done", "done"]);
     for (const name of Object.keys(CONTRACTS)) {

@@ -6,8 +6,8 @@ const OWNER = "0x0101";
 const OTHER = "0x0202";
 const FILE = { name: "日记.txt", content: new TextEncoder().encode("Dear diary") };
 
-describe("A private file", () => {
-  it("has the documented format", async () => {
+describe("encryptFile and decryptFile: private files", () => {
+  it("writes the documented format: a magic prefix, a salt and AES-256-GCM ciphertext", async () => {
     const file = Buffer.from(await encryptFile(OWNER, FILE));
     const plain = Buffer.from(`\n${FILE.name}Dear diary`);
     const derive = (purpose: string, salt: Buffer): Buffer =>
@@ -20,7 +20,7 @@ describe("A private file", () => {
     expect(Buffer.concat([cipher.update(file.subarray(40, -16)), cipher.final()])).to.deep.equal(plain);
   });
 
-  it("opens with its own key only, and not after a change [WORLD-10]", async () => {
+  it("decrypts a file only with that file's key, and not if it was truncated [WORLD-10]", async () => {
     const file = await encryptFile(OWNER, FILE);
     const second = await encryptFile(OWNER, { ...FILE, name: "b" });
     const key = await fileKeyOf(OWNER, file);
@@ -34,7 +34,7 @@ describe("A private file", () => {
     expect(await Promise.all(opened)).to.deep.equal([undefined, undefined, undefined, undefined]);
   });
 
-  it("keeps the end of a long name", async () => {
+  it("truncates a long file name from the start, keeping its extension", async () => {
     const file = await encryptFile(OWNER, { ...FILE, name: `${"a".repeat(300)}.pdf` });
     expect(file.length).to.equal(FILE.content.length + MAX_ADDED_BYTES);
     expect((await decryptFile(await fileKeyOf(OWNER, file), file))?.name).to.match(/^a{251}\.pdf$/);

@@ -9,14 +9,14 @@ import { FileServerScene, codeOf } from "../../support/fileServerScene";
 const SMALL = Buffer.from("small");
 const LARGE = Buffer.alloc(BLOCK_BYTES + 9, "abcdefg");
 
-describe("Transfers of files", () => {
+describe("fetchFile and uploadFiles", () => {
   const scene = new FileServerScene();
   after(() => scene.stop());
   const blocks = new Map([SMALL, LARGE].flatMap(blocksOf).map(({ cid, bytes }) => [`/ipfs/${cid}?format=raw`, bytes]));
   const honest = () => scene.serve(({ url }, response) => response.end(blocks.get(`${url}`)));
   const flood = (response: ServerResponse): unknown => response.write(LARGE, (error) => error || flood(response));
 
-  it("follow a site to the files origin that it publishes, but never to the target of its redirect", async () => {
+  it("downloads from the file server that a site publishes, and never follows the site's redirect", async () => {
     let misled = 0;
     let asked = 0;
     const trap = await scene.serve((_request, response) => response.end(`${misled++}`));
@@ -36,7 +36,7 @@ describe("Transfers of files", () => {
     expect(misled).to.equal(0);
   });
 
-  it("get past a lying, an endless and a redirecting host, each asked once", async () => {
+  it("skips file servers that send wrong data, an endless body or a redirect, after one request each", async () => {
     let asked = 0;
     let misled = 0;
     const location = await scene.serve((_request, response) => response.end(`${misled++}`));
@@ -56,7 +56,7 @@ describe("Transfers of files", () => {
     ]);
   });
 
-  it("leave a silent host for the next one", async () => {
+  it("times out on each unresponsive file server, and then throws FILE_MISSING", async () => {
     const origins = [
       await scene.serve(() => undefined),
       await scene.serve((_request, response) => response.flushHeaders()),
@@ -64,7 +64,7 @@ describe("Transfers of files", () => {
     expect(await codeOf(fetchFile({ origins, blockMs: 20 }, fileIdOf(SMALL)))).to.equal("FILE_MISSING");
   });
 
-  it("refuse a size that is one byte short or long", async () => {
+  it("rejects a download whose expected size is off by one byte", async () => {
     const origins = [await honest()];
     const codes = [SMALL, LARGE].flatMap((file) =>
       [-1, 1].map((by) => codeOf(fetchFile({ origins }, { ...fileIdOf(file), size: file.length + by }))),
@@ -72,7 +72,7 @@ describe("Transfers of files", () => {
     expect(await Promise.all(codes)).to.deep.equal(["FILE_MISSING", "WRONG_SIZE", "WRONG_SIZE", "WRONG_SIZE"]);
   });
 
-  it("upload again while the host lags, and not after a lasting refusal", async () => {
+  it("retries an upload after temporary errors such as BUSY, but not after FULL", async () => {
     const errors = ["NOT_NAMED", "BUSY", "FULL", "unasked"];
     const origin = await scene.serve((_request, response) =>
       response.writeHead(403).end(JSON.stringify({ error: errors.shift() })),

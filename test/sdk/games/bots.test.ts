@@ -44,7 +44,7 @@ async function play(rules: Rules, players: readonly Player[]): Promise<readonly 
   }
 }
 
-describe("Bots", () => {
+describe("botMove", () => {
   let random: () => number;
 
   beforeEach(() => {
@@ -70,18 +70,18 @@ describe("Bots", () => {
     ["Heist", "heist", 800, 200],
     ["LiarsDice", "liars-dice", 100, 120],
   ] as const) {
-    it(`beat the next lower level at ${path} [BOTS-1]`, async () => {
+    it(`outscores the next lower difficulty level at ${path} [BOTS-1]`, async () => {
       expect(await score(game, path, ["medium", "easy"], operationCount(lower))).to.be.above(0.5);
       expect(await score(game, path, ["hard", "medium"], operationCount(upper))).to.be.above(0.5);
     });
   }
 
-  it("beat the next lower level at a game of which they know only the rules [BOTS-1]", async () => {
+  it("outscores the next lower difficulty level at a game for which it has only the rules and no strategy [BOTS-1]", async () => {
     expect(await score("TicTacToe", "7", ["medium", "easy"], scaled(4, 50))).to.be.above(0.5);
     expect(await score("TicTacToe", "7", ["hard", "medium"], scaled(4, 50))).to.be.above(0.5);
   });
 
-  it("are less predictable at rock, paper, scissors with each level [BOTS-1]", async () => {
+  it("is less predictable at rock, paper, scissors at each higher difficulty level [BOTS-1]", async () => {
     const view = rockPaperScissors.read(Uint8Array.of(3, 1));
     const tools = { secrets: memorySecrets(), random };
     for (const [level, expected] of [
@@ -96,7 +96,7 @@ describe("Bots", () => {
     }
   });
 
-  it("finish rock, paper, scissors, and Liar's Dice for six", async () => {
+  it("plays complete games of rock, paper, scissors and of six-player Liar's Dice", async () => {
     for (const [game, path, seats] of [
       ["RockPaperScissors", "rock-paper-scissors", 2],
       ["LiarsDice", "liars-dice", 6],
@@ -107,7 +107,7 @@ describe("Bots", () => {
     }
   });
 
-  it("send the same thief whichever one the opponent has sealed [BOTS-2]", async () => {
+  it("makes the same Heist move regardless of the opponent's hidden committed choice [BOTS-2]", async () => {
     const rules = await rulesOfCode(SAMPLE_RULES.Heist);
     const thieves = new Set<string>();
     const sealed = new Set<string>();
@@ -130,7 +130,7 @@ describe("Bots", () => {
     expect([sealed.size, thieves.size, thieves.has("none")]).to.deep.equal([7, 1, false]);
   });
 
-  it("stop searching a game that never ends, or that has no move of one byte [BOTS-4]", async () => {
+  it("stops searching within a call budget if the game never ends or has no one-byte move [BOTS-4]", async () => {
     const real = await rulesOfCode(SAMPLE_RULES.TicTacToe);
     const position = { seat: 0, seats: 2, state: hexlify(new Uint8Array(3)), note: null, shares: null, canPlay: true };
     for (const [next, hasMove] of [

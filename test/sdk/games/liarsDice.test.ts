@@ -37,7 +37,7 @@ async function played(rules: Rules, table: Table, player: number, move: Uint8Arr
 }
 
 describe("liarsDice", () => {
-  it("reads phase, round, turn, bid and dice", () => {
+  it("decodes the phase, round, turn, bid and dice from the game state", () => {
     const hashes = [`0x${"11".repeat(32)}`, ZeroHash, `0x${"33".repeat(32)}`];
     const state = `0x030304020405000104050002${hashes.map((hash) => hash.slice(2)).join("")}01060200003100000002`;
     expect(liarsDice.read(getBytes(state))).to.deep.equal({
@@ -53,7 +53,7 @@ describe("liarsDice", () => {
     });
   });
 
-  it("offers every bid that the rules take, and no other", async () => {
+  it("offers exactly the bids that the rules contract accepts", async () => {
     const rules = await rulesOf("LiarsDice");
     const opened = await mixed(rules, [0, 1], 2);
     const raised = await played(rules, opened, 0, Uint8Array.of(2, 3));
@@ -71,7 +71,7 @@ describe("liarsDice", () => {
     }
   });
 
-  it("sees the dice that the rules count", async () => {
+  it("derives the same dice from a player's secret as the rules contract counts", async () => {
     const rules = await rulesOf("LiarsDice");
     const table = await mixed(rules, [0, 1, 2], 5);
     const counts: number[][] = [];
@@ -87,7 +87,7 @@ describe("liarsDice", () => {
     }
   });
 
-  it("needs the secret where it was committed to", async () => {
+  it("throws SECRET_MISSING on a reveal, and shows no dice, on a device that lacks the committed secret", async () => {
     const rules = await rulesOf("LiarsDice");
     const committed = await followedUp(rules, await begun(rules, 2, 1), [0, 1]);
     const bidding = await followedUp(rules, committed, [0, 1]);
@@ -107,7 +107,7 @@ describe("liarsDice", () => {
     expect(await ownDice(viewOf(bidding), 2, bidding.secrets)).to.equal(undefined);
   });
 
-  it("shares the pot where all are late, the rounding to the last", async () => {
+  it("splits the pot evenly if all players time out, with the rounding remainder going to the last player", async () => {
     const rules = await rulesOf("LiarsDice");
     const { state } = await begun(rules, 3, 1);
     expect(liarsDice.result(liarsDice.read((await rules.expire(state))!))).to.deep.equal([3_333, 3_333, 3_334]);

@@ -34,7 +34,7 @@ async function committed(
 }
 
 describe("rockPaperScissors", () => {
-  it("reads rounds, wins, commitments and what is opened", () => {
+  it("decodes rounds, wins, commitments and revealed choices from the game state", () => {
     expect(read(`0x05030102000300${ONE}${TWO}`)).to.deep.equal({
       rounds: 5,
       played: 3,
@@ -45,7 +45,7 @@ describe("rockPaperScissors", () => {
     });
   });
 
-  it("commits to a choice for one round and player, by another salt each time", async () => {
+  it("binds a commitment to the round and player, with a fresh salt each time", async () => {
     const view = read(`0x05030102000000${NOTHING}${NOTHING}`);
     const kept: (readonly string[])[] = [];
     const secrets = { ...memorySecrets(), keep: async (...entry: readonly string[]) => void kept.push(entry) };
@@ -61,7 +61,7 @@ describe("rockPaperScissors", () => {
     }
   });
 
-  it("opens only what was committed to here", async () => {
+  it("reveals a choice from the stored secret, and throws SECRET_MISSING on a device that lacks it", async () => {
     const { state, secrets } = await committed(await rulesOf("RockPaperScissors"), ["paper", "rock"]);
     const view = rockPaperScissors.read(state);
     expect((await rockPaperScissors.followUp(view, 0, secrets))?.[0]).to.equal(2);
@@ -77,14 +77,14 @@ describe("rockPaperScissors", () => {
     { title: "a missed deadline, whoever was ahead", head: "0x05020200010000", result: [0, 10_000] },
     { title: "a deadline that both missed", head: "0x05020200030000", result: [5_000, 5_000] },
   ]) {
-    it(`says how the game ended by ${title}`, () => {
+    it(`returns the payout shares of a game that ended with ${title}`, () => {
       const view = read(`${head}${NOTHING}${NOTHING}`);
       expect(rockPaperScissors.result(view)).to.deep.equal(result);
       expect(rockPaperScissors.waitingFor(view)).to.deep.equal([]);
     });
   }
 
-  it("tells how a round ended, and both choices from the one that was opened first", async () => {
+  it("reports a finished round's winner, and infers both choices from the first reveal", async () => {
     const rules = await rulesOf("RockPaperScissors");
     for (const [first, choice] of HANDS.entries()) {
       for (const [second, other] of HANDS.entries()) {
@@ -108,7 +108,7 @@ describe("rockPaperScissors", () => {
     }
   });
 
-  it("tells of no round where several ended", () => {
+  it("reports no finished round if several rounds ended between two states", () => {
     const [before, after] = ["0x05000000000000", "0x05020200000000"].map((head) =>
       read(concat([head, `0x${NOTHING}${NOTHING}`])),
     );

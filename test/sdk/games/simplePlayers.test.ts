@@ -32,7 +32,7 @@ describe("simpleTicTacToe", () => {
     });
   }
 
-  it("does not move out of turn", async () => {
+  it("throws NOT_YOUR_TURN if it is called out of turn", async () => {
     expect(await codeOf(simpleTicTacToe(boardOf("X........"), 0, { secrets, random: () => 0 }))).to.equal(
       "NOT_YOUR_TURN",
     );
@@ -42,12 +42,12 @@ describe("simpleTicTacToe", () => {
 describe("simpleRockPaperScissors", () => {
   const view = rockPaperScissors.read(getBytes(`0x03${"00".repeat(70)}`));
 
-  it("chooses each as often", async () => {
+  it("chooses rock, paper and scissors equally often", async () => {
     const chosen = RANDOMS.map((random) => simpleRockPaperScissors(view, 0, { secrets, random: () => random }));
     expect(await Promise.all(chosen)).to.deep.equal(["rock", "rock", "paper", "paper", "scissors", "scissors"]);
   });
 
-  it("does not move out of turn", async () => {
+  it("throws NOT_YOUR_TURN for a player who has no move to make", async () => {
     expect(await codeOf(simpleRockPaperScissors(view, 2, { secrets, random: () => 0 }))).to.equal("NOT_YOUR_TURN");
   });
 });
@@ -67,7 +67,7 @@ describe("simpleLiarsDice", () => {
     hashes: [`0x${"11".repeat(32)}`, `0x${"22".repeat(32)}`],
   };
 
-  it("bids what it has", async () => {
+  it("opens the bidding with the face of its own die", async () => {
     const [face] = (await ownDice(first, 0, known)) ?? [];
     for (const random of RANDOMS) {
       const choice = await simpleLiarsDice(first, 0, { secrets: known, random: () => random });
@@ -75,7 +75,7 @@ describe("simpleLiarsDice", () => {
     }
   });
 
-  it("doubts where it expects neither the bid nor a higher one", async () => {
+  it("challenges a bid if neither that bid nor a higher one is likely to be true", async () => {
     const [face = 0] = (await ownDice(first, 0, known)) ?? [];
     const bids = [
       { quantity: 1, face: 6 },
@@ -87,12 +87,12 @@ describe("simpleLiarsDice", () => {
     }
   });
 
-  it("bids also where its dice were rolled elsewhere", async () => {
+  it("still makes a legal bid if this device lacks the secret for its dice", async () => {
     const choice = await simpleLiarsDice(first, 0, { secrets, random: () => 0.5 });
     expect(liarsDice.choices(first, 0)).to.deep.include(choice);
   });
 
-  it("does not move out of turn", async () => {
+  it("throws NOT_YOUR_TURN if it is called out of turn or during the commit phase", async () => {
     const raised = { ...first, bid: { quantity: 2, face: 6, bidder: 1 } };
     expect(await codeOf(simpleLiarsDice(raised, 1, { secrets, random: () => 0 }))).to.equal("NOT_YOUR_TURN");
     const committing: LiarsDiceView = { ...first, phase: "commit", hashes: [ZeroHash, ZeroHash] };

@@ -9,7 +9,7 @@ const RUNNING = "0x000411";
 const NONE = undefined;
 
 describe("ticTacToe", () => {
-  it("reads marks row by row", () => {
+  it("decodes the cells row by row from the game state", () => {
     const cells = [0, 1, NONE, NONE, 0, NONE, NONE, NONE, NONE];
     expect(read(RUNNING)).to.deep.equal({ cells, line: undefined, late: undefined });
     expect(ticTacToe.result(read(RUNNING))).to.equal(undefined);
@@ -30,7 +30,7 @@ describe("ticTacToe", () => {
     { title: "a missed deadline of player 0", state: "0x040000", line: NONE, late: 0, result: [0, 10_000] },
     { title: "a missed deadline of player 1", state: "0x080001", line: NONE, late: 1, result: [10_000, 0] },
   ]) {
-    it(`says how the game ended by ${title}`, () => {
+    it(`returns the winning line, timed-out player and payout shares of a game that ended with ${title}`, () => {
       const view = read(state);
       expect([view.line, view.late, ticTacToe.result(view)]).to.deep.equal([line, late, result]);
       expect(ticTacToe.waitingFor(view)).to.deep.equal([]);

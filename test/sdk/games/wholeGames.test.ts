@@ -124,15 +124,15 @@ class SampleGame<View, Choice> {
   }
 }
 
-describe("the boards of the sample games", () => {
-  it("agree with the rules in whole games of tic-tac-toe", async () => {
+describe("Sample games: client-side game logic", () => {
+  it("matches the rules contract's legal moves and results throughout full games of tic-tac-toe", async () => {
     const game = new SampleGame(await rulesOf("TicTacToe"), ticTacToe, simpleTicTacToe);
     const results = new Set<string>();
     for (let count = 0; count < 8; ++count) results.add((await game.play(2, "0x")).join());
     expect([...results]).to.include.members(["10000,0", "5000,5000"]);
   });
 
-  it("agree with the rules in whole games of rock, paper, scissors", async () => {
+  it("matches the rules contract's legal moves and results throughout full games of rock, paper, scissors", async () => {
     const game = new SampleGame(await rulesOf("RockPaperScissors"), rockPaperScissors, simpleRockPaperScissors);
     const results = new Set<string>();
     const setups = ["0x", "0x01", "0x02"];
@@ -140,7 +140,7 @@ describe("the boards of the sample games", () => {
     expect([...results]).to.have.members(["10000,0", "0,10000", "5000,5000"]);
   });
 
-  it("agree with the rules in whole games of Heist", async () => {
+  it("matches the rules contract's legal moves and results throughout full games of Heist", async () => {
     const game = new SampleGame(await rulesOf("Heist"), heist, simpleHeist);
     const results = new Set<string>();
     const wins = ["10000,0", "0,10000"];
@@ -157,7 +157,7 @@ describe("the boards of the sample games", () => {
     [3, "0x01"],
     [4, "0x01"],
   ] as const) {
-    it(`agree with the rules in a whole game of liar's dice for ${players}`, async () => {
+    it(`matches the rules contract's legal moves and results throughout a game of Liar's Dice with ${players} players`, async () => {
       const game = new SampleGame(await rulesOf("LiarsDice"), liarsDice, simpleLiarsDice);
       expect((await game.play(players, setup)).filter((share) => share > 0)).to.deep.equal([10_000]);
     });

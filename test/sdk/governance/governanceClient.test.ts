@@ -71,7 +71,7 @@ describe("GovernanceClient", () => {
     );
   });
 
-  it("lets the proposer cancel, and hands voting power to a delegate", async () => {
+  it("lets only the proposer cancel a proposal, and delegates voting power to another account", async () => {
     const { governance, signer, proposal } = await loadFixture(proposed);
     expect(await governance.liveProposalOf(signer.address)).to.equal(proposal.id);
     expect(await governance.canCancel(proposal.id, RECEIVER)).to.equal(false);
@@ -84,7 +84,7 @@ describe("GovernanceClient", () => {
     expect((await governance.votingPower(RECEIVER)).total).to.equal(STAKED);
   });
 
-  it("cannot be created for a deployment without governance", async () => {
+  it("throws NOT_DEPLOYED for a deployment without governance contracts", async () => {
     const deployment = DeploymentFile.read({ chainId: 56, contracts: {} });
     expect((await sdkErrorOf(() => new GovernanceClient(ethers.provider, deployment))).code).to.equal("NOT_DEPLOYED");
   });

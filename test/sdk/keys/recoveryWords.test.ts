@@ -11,20 +11,20 @@ function walletOf(prfOutput: Uint8Array): HDNodeWallet {
   return HDNodeWallet.fromMnemonic(Mnemonic.fromEntropy(hexlify(new Uint8Array(entropy))));
 }
 
-describe("Recovery words", () => {
-  it("are asked of a passkey with an input that never changes [WEBAPP-1]", () => {
+describe("Recovery phrase derivation", () => {
+  it("uses a fixed passkey PRF input that matches the test vector [WEBAPP-1]", () => {
     expect(hexlify(PASSKEY_INPUT)).to.equal(vectors.input);
   });
 
   for (const { prfOutput, words, privateKey, address } of vectors.players) {
-    it(`lead to ${address}, for ever [WEBAPP-1]`, async () => {
+    it(`derives the test vector's phrase, private key and address ${address} from the passkey's output [WEBAPP-1]`, async () => {
       expect(await wordsOfPasskey(getBytes(prfOutput))).to.equal(words);
       expect(await keyOfWords(words)).to.equal(privateKey);
       expect(walletOf(getBytes(prfOutput))).to.deep.include({ address, privateKey });
     });
   }
 
-  it("are read as somebody types them, and refused with a typing error", async () => {
+  it("ignores case and whitespace in a typed phrase, and throws BAD_WORDS for a missing, wrong or reordered word", async () => {
     const [{ words, privateKey }] = vectors.players as [(typeof vectors.players)[number]];
     expect(await keyOfWords(`  ${words.toUpperCase().replaceAll(" ", "\n ")} `)).to.equal(privateKey);
     const swapped = words.split(" ").reverse().join(" ");
@@ -34,7 +34,7 @@ describe("Recovery words", () => {
     }
   });
 
-  it("stand for random bytes where no passkey keeps the key", () => {
+  it("turns 16 bytes of entropy into the standard BIP-39 phrase, for accounts without a passkey", () => {
     expect(wordsOfEntropy(new Uint8Array(16))).to.equal(Mnemonic.fromEntropy(`0x${"00".repeat(16)}`).phrase);
   });
 });

@@ -15,14 +15,14 @@ const IMPLEMENTATIONS: readonly (readonly [string, Signatures])[] = [
   ["in browsers", nobleSignatures],
 ];
 
-describe("signatures of channels", () => {
+describe("State channel signatures", () => {
   for (const [where, signatures] of IMPLEMENTATIONS) {
     describe(where, () => {
-      it("are by the key's address", () => {
+      it("derives the same address from a private key as ethers", () => {
         expect(signatures.keyOf(SECRET).address).to.equal(ADDRESS);
       });
 
-      it("are the compact ones of EIP-2098, with either parity", async () => {
+      it("produces EIP-2098 compact signatures with either parity", async () => {
         const key = signatures.keyOf(SECRET);
         const parities = new Set<number>();
         for (const digest of DIGESTS) {
@@ -33,14 +33,14 @@ describe("signatures of channels", () => {
         expect([...parities].sort()).to.deep.equal([0, 1]);
       });
 
-      it("tell whose they are", () => {
+      it("recovers the signer's address from a compact signature", () => {
         for (const digest of DIGESTS) {
           const { compactSerialized } = new SigningKey(SECRET).sign(digest);
           expect(signatures.recover(digest, compactSerialized)).to.equal(ADDRESS.toLowerCase());
         }
       });
 
-      it("are nobody's with a high s, which the contract refuses", () => {
+      it("rejects a signature with a high s value, as the contract does", () => {
         for (const digest of DIGESTS) {
           const { r, s, yParity } = new SigningKey(SECRET).sign(digest);
           const high = ORDER - BigInt(s);
@@ -51,12 +51,12 @@ describe("signatures of channels", () => {
         }
       });
 
-      it("are somebody's with the highest s that is low", () => {
+      it("accepts a signature with the largest allowed s value", () => {
         const { r } = new SigningKey(SECRET).sign(id("state"));
         expect(signatures.recover(id("state"), concat([r, toBeHex(ORDER >> 1n, 32)]))).to.match(/^0x[0-9a-f]{40}$/);
       });
 
-      it("are another's with the other parity", () => {
+      it("does not recover the signer if the parity bit is flipped", () => {
         for (const digest of DIGESTS) {
           const { r, yParityAndS } = new SigningKey(SECRET).sign(digest);
           const other = concat([r, toBeHex(BigInt(yParityAndS) ^ PARITY_BIT, 32)]);
@@ -64,7 +64,7 @@ describe("signatures of channels", () => {
         }
       });
 
-      it("are nobody's when they are not 64 bytes of a signature", () => {
+      it("recovers no address from a malformed or wrong-length signature", () => {
         const { compactSerialized, serialized } = new SigningKey(SECRET).sign(id("state"));
         const malformed = [
           "",

@@ -20,13 +20,13 @@ async function deployed() {
 }
 
 describe("checkDeposit", () => {
-  it("allows an amount that fills the cap, and reports DepositCapExceeded for one more", async () => {
+  it("allows a deposit that exactly fills the cap, and reports DepositCapExceeded for one wei more", async () => {
     const { checkBnb } = await load(deployed);
     expect(await checkBnb(40n)).to.deep.equal({ error: undefined, room: 40n });
     expect(await checkBnb(41n)).to.deep.equal({ error: "DepositCapExceeded", room: 40n });
   });
 
-  it("reports no room if the cap is below the vault's holdings", async () => {
+  it("reports no remaining capacity if the cap is below the vault's holdings", async () => {
     const { bank, checkBnb } = await load(deployed);
     await bank.setDepositCap(BNB_ASSET, 10);
     expect(await checkBnb(1n)).to.deep.equal({ error: "DepositCapExceeded", room: 0n });

@@ -41,8 +41,8 @@ async function deceived({ baseUrl, account, game }: Scene) {
   return { liar, terms, open, client: () => new L2Account(liar, accountOf(0), signer) };
 }
 
-describe("L2Account, with a sequencer that denies what it has taken", () => {
-  it("stops after any transaction that was executed all the same, and signs no other", () =>
+describe("L2Account: when the sequencer falsely reports a rejection", () => {
+  it("throws NONCE_MOVED instead of signing again if a supposedly rejected transaction of any kind was executed", () =>
     withScene(rules, FUNDS, async (scene) => {
       const { api, chain, account } = scene;
       const { liar, terms, open, client } = await deceived(scene);
@@ -108,7 +108,7 @@ describe("L2Account, with a sequencer that denies what it has taken", () => {
     }));
 
   for (const executes of [true, false]) {
-    it(`loses one stake, not five, if it ${executes ? "hides the used nonce" : "executes the joins later"}`, () =>
+    it(`pays only one wager for five supposedly rejected table joins if the sequencer ${executes ? "hides the used nonce" : "executes the joins later"}`, () =>
       withScene(rules, FUNDS, async (scene) => {
         const { liar, open, client } = await deceived(scene);
         const alice = client();

@@ -46,7 +46,7 @@ async function failure(action: Promise<unknown>): Promise<SdkError> {
 }
 
 describe("L2Account", () => {
-  it("finds the accounts of an owner and what they hold", () =>
+  it("finds an owner's L2 accounts and their balances", () =>
     withSequencer(async ({ api, account }) => {
       const signer = await walletSigner(walletOf(1), VENUE);
       const found = await L2Account.of(api, signer);
@@ -55,7 +55,7 @@ describe("L2Account", () => {
       expect(await (await account(1)).balance(5)).to.equal(undefined);
     }));
 
-  it("pays to a name, in the order of the calls", () =>
+  it("resolves a receiver's name for transfers and withdrawals, and assigns nonces in call order", () =>
     withSequencer(async ({ baseUrl }) => {
       const resolveName = async (name: string) => (name === "bob.dice.cos" ? TO_BOB.receiver : null);
       const api = new SequencerApi(baseUrl, fetch, { resolveName });
@@ -69,7 +69,7 @@ describe("L2Account", () => {
       expect(exit.receiver).to.equal(TO_BOB.receiver.toLowerCase());
     }));
 
-  it("pays, signed by a wallet that shows each field", () =>
+  it("transfers to an existing account and to a new address with a wallet's typed-data signature", () =>
     withSequencer(async ({ api, account }) => {
       const alice = await account(0);
       const receipt = await alice.transfer(balanceOf(0), balanceOf(1), 400n, TO_BOB);
@@ -85,7 +85,7 @@ describe("L2Account", () => {
       expect(["posted", "certified", "final"]).to.include(receiptNow.status);
     }));
 
-  it("plays by a session key what the key may, and nothing else", () =>
+  it("lets a session key play a game but not transfer funds, and lets the key revoke itself", () =>
     withSequencer(async ({ api, account, game }) => {
       const alice = await account(0);
       const bob = await account(1);
@@ -112,7 +112,7 @@ describe("L2Account", () => {
       expect(await L2Account.of(api, key)).to.deep.equal([]);
     }));
 
-  it("tells a player's accounts from those that strangers have granted the same key", () =>
+  it("filters accounts by owner if other users have granted the same session key", () =>
     withSequencer(async ({ api, account }) => {
       const secret = Wallet.createRandom();
       const key = keySigner(nobleSignatures.keyOf(secret.privateKey), VENUE);
@@ -126,7 +126,7 @@ describe("L2Account", () => {
       expect(await indices(secret.address)).to.deep.equal([]);
     }));
 
-  it("gives each of four keys a slot, even if granted at once, and a fifth only one that is named or revoked", () =>
+  it("assigns four concurrently granted session keys their own slots, and a fifth only a specified or revoked slot", () =>
     withSequencer(async ({ api, account }) => {
       const alice = await account(0);
       const [a, b, c, d, e, f] = [1, 2, 3, 4, 5, 6].map((number) => hexlify(player(10 + number).address));
@@ -142,7 +142,7 @@ describe("L2Account", () => {
       expect(await keys()).to.deep.equal([a, f, e, d]);
     }));
 
-  it("lets a key move at the owner's seat once it is given, at the expense of its budget", () =>
+  it("lets a session key move only after giveSeat assigns it the owner's seat, and charges the wager to its budget", () =>
     withSequencer(async ({ api, account, game }) => {
       const alice = await account(0);
       const bob = await account(1);
@@ -158,7 +158,7 @@ describe("L2Account", () => {
       expect((await api.account(alice.index))?.keys[0]).to.include({ budget: 600n });
     }));
 
-  it("hands the account to a new owner, without its keys", () =>
+  it("transfers the account to a new owner and removes its session keys", () =>
     withSequencer(async ({ api, account }) => {
       const alice = await account(0);
       const newOwner = await walletSigner(walletOf(9), VENUE);
@@ -171,7 +171,7 @@ describe("L2Account", () => {
       expect(await alice.balance(0)).to.include({ amount: FUNDS - 5n });
     }));
 
-  it("signs for somebody else to submit, the same bytes until the nonce is used", () =>
+  it("signs a transaction for someone else to submit, returning identical bytes until the nonce is used", () =>
     withSequencer(async ({ api, game }) => {
       const signer = keySigner(nobleSignatures.keyOf(walletOf(0).privateKey), VENUE);
       const alice = new L2Account(api, accountOf(0), signer);
@@ -185,7 +185,7 @@ describe("L2Account", () => {
       expect(await alice.balance(0)).to.include({ amount: FUNDS });
     }));
 
-  it("joins only at the stake that the player saw", () =>
+  it("throws TERMS_CHANGED on joining if the table's wager differs from the one that the player saw", () =>
     withSequencer(async ({ account, game }) => {
       const alice = await account(0);
       const bob = await account(1);
@@ -197,7 +197,7 @@ describe("L2Account", () => {
       expect(await alice.balance(0)).to.include({ amount: FUNDS });
     }));
 
-  it("leaves layer 2 with an exit of its own", () =>
+  it("creates a withdrawal with the given receiver, amount, fee and fill deadline", () =>
     withSequencer(async ({ api, account }) => {
       const { exit } = await (
         await account(2)
@@ -207,7 +207,7 @@ describe("L2Account", () => {
       expect(await api.leaf(exit.index)).to.deep.equal(exit);
     }));
 
-  it("refuses amounts that a transfer cannot carry, and says which can", () =>
+  it("throws AMOUNT_NOT_PAYABLE, with the nearest valid amount, if a transfer amount has too many digits to encode", () =>
     withSequencer(async ({ account }) => {
       const amount = 10n ** 18n + 1n;
       const error = await failure((await account(0)).transfer(balanceOf(0), balanceOf(1), amount, TO_BOB));
@@ -232,7 +232,7 @@ describe("L2Account", () => {
   const reject = (error: string) => async (send: () => Promise<Response>) =>
     new Response((await (await send()).text()).replace(/"status":"\w+"/, `"error":"${error}","message":""`));
 
-  it("resends the same bytes until it has a receipt, and pays once", () =>
+  it("resends the same signed transfer after 5xx errors or a lost response until it gets a receipt, and pays once", () =>
     withSequencer(async ({ baseUrl, account }) => {
       const { bodies, pay } = await troubled(baseUrl, [respond(503), loseResponse, respond(502), respond(429)]);
       expect(await pay()).to.include({ nonce: 0n });
@@ -241,7 +241,7 @@ describe("L2Account", () => {
       expect(await pay()).to.include({ nonce: 1n });
     }));
 
-  it("does not resend after a clear refusal, nor after resendMs", () =>
+  it("does not resend after an initial 429 response, or once resendMs has elapsed", () =>
     withSequencer(async ({ baseUrl }) => {
       const { alice, bodies, pay } = await troubled(baseUrl, [429, 503, 503, 503].map(respond));
       expect((await failure(pay())).context).to.include({ status: 429 });
@@ -272,7 +272,7 @@ describe("L2Account", () => {
       }
     }));
 
-  it("sends a transaction without a nonce only once", () =>
+  it("does not resend a settle or timeout transaction, which has no nonce", () =>
     withSequencer(async ({ baseUrl }) => {
       for (const kind of ["SessionSettle", "SessionTimeout"] as const) {
         const { alice, bodies } = await troubled(baseUrl, [respond(503)]);
@@ -281,7 +281,7 @@ describe("L2Account", () => {
       }
     }));
 
-  it("names the transaction where the sequencer did not answer, and does not pay again unasked", () =>
+  it("reports the transaction hash if the sequencer's response is lost, and throws NONCE_MOVED before paying a second time", () =>
     withSequencer(async ({ baseUrl, api, account }) => {
       const deaf: Fetch = async (url, init) => {
         const response = await fetch(url, init);
@@ -305,7 +305,7 @@ describe("L2Account", () => {
       expect(await (await account(1)).balance(0)).to.include({ amount: FUNDS + 18n });
     }));
 
-  it("signs for the same nonce again what was refused, and counts nothing that was not signed", () =>
+  it("reuses the nonce of a rejected transaction, and does not consume a nonce if the wallet declines to sign", () =>
     withSequencer(async ({ api }) => {
       const signer = await walletSigner(walletOf(0), VENUE);
       let declines = true;
@@ -329,7 +329,7 @@ describe("L2Account", () => {
       expect(late.context).to.include({ kind: "Transfer", error: "UNDERFUNDED", nonce: 1n });
     }));
 
-  it("signs for no nonce before one that it has signed for, whatever the sequencer says", () =>
+  it("throws NONCE_WENT_BACK if the sequencer reports a nonce below one that it has already signed", () =>
     withSequencer(async ({ api, account }) => {
       const alice = await account(0);
       for (const amount of [1n, 2n]) await alice.transfer(balanceOf(0), balanceOf(1), amount, TO_BOB);

@@ -21,7 +21,7 @@ const deadline = (): AbortSignal => AbortSignal.timeout(60_000);
 /** The options of a wait that sends requests to the sequencer. */
 const PATIENT = { minPause: 100 };
 
-describe("Layer2, with the contracts and a sequencer", () => {
+describe("Layer2 client: with real contracts and a sequencer", () => {
   let deployment: Deployment;
   let local: RunningLayer2;
   let layer2: Layer2;
@@ -40,7 +40,7 @@ describe("Layer2, with the contracts and a sequencer", () => {
   });
   after(() => local?.stop());
 
-  it("refuses the sequencer of another rollup", async () => {
+  it("throws ROLLUP_MISMATCH if the sequencer serves another rollup", async () => {
     const other: Fetch = async (url, init) => {
       const response = await fetch(url, init);
       const text = (await response.text()).replace(rollup.toLowerCase(), alice.address.toLowerCase());
@@ -50,14 +50,14 @@ describe("Layer2, with the contracts and a sequencer", () => {
     expect(error).to.be.instanceOf(SdkError).and.to.have.property("code", "ROLLUP_MISMATCH");
   });
 
-  it("opens an account by the first deposit", async () => {
+  it("creates an L2 account with the first deposit", async () => {
     expect(await layer2.account(alice)).to.equal(undefined);
     account = await layer2.deposit(alice, ASSET.BNB, parseEther("2"), deadline());
     expect(await account.balance(ASSET.BNB)).to.include({ amount: parseEther("2") });
     expect((await layer2.account(alice))?.index).to.equal(account.index);
   });
 
-  it("adds later deposits to the account that is there", async () => {
+  it("credits later deposits to the existing account", async () => {
     const again = await layer2.deposit(alice, ASSET.BNB, parseEther("0.5"), deadline());
     expect(again.index).to.equal(account.index);
     const accounts = await layer2.sequencer.accountsOf(alice.address.toLowerCase());
@@ -65,7 +65,7 @@ describe("Layer2, with the contracts and a sequencer", () => {
     expect(await account.balance(ASSET.BNB)).to.include({ amount: parseEther("2.5") });
   });
 
-  it("withdraws until layer 1 has paid", async () => {
+  it("completes a withdrawal by claiming the funds on L1 after the challenge period", async () => {
     const had = await ethers.provider.getBalance(alice.address);
     const paid = layer2.withdraw(account, ASSET.BNB, parseEther("1"), payer, deadline());
     await passWindow(await nextExit());
@@ -74,7 +74,7 @@ describe("Layer2, with the contracts and a sequencer", () => {
     expect(await layer2.unpaid(alice.address)).to.deep.equal([]);
   });
 
-  it("goes on with a withdrawal that a closed page began", async () => {
+  it("claims a withdrawal whose original withdraw call was aborted", async () => {
     const page = new AbortController();
     const paid = layer2.withdraw(account, ASSET.BNB, parseEther("0.25"), payer, page.signal).catch(() => "closed");
     const exit = await nextExit();
@@ -86,14 +86,14 @@ describe("Layer2, with the contracts and a sequencer", () => {
     expect((await ethers.provider.getBalance(alice.address)) - had).to.equal(parseEther("0.25"));
   });
 
-  it("does not wait for a withdrawal that was rolled back", async () => {
+  it("throws TRANSACTION_LOST instead of waiting for a withdrawal that was rolled back", async () => {
     const [exit] = await layer2.sequencer.exitsOf(alice.address.toLowerCase());
     const lost = { ...(exit as Exit), amount: 1n };
     const error = await layer2.claim(lost, payer, deadline()).catch((cause: unknown) => cause);
     expect(error).to.be.instanceOf(SdkError).and.to.have.property("code", "TRANSACTION_LOST");
   });
 
-  it("takes no other exit's proof for a payment, and finds an exit that a rollback has moved to another leaf", async () => {
+  it("ignores a proof for a different withdrawal, and claims a withdrawal that a rollback moved to another leaf", async () => {
     const balance = (await account.balance(ASSET.BNB))!;
     const { exit: other } = await account.withdraw(balance, 1n);
     const { exit } = await account.withdraw(balance, 500n);
@@ -128,7 +128,7 @@ describe("Layer2, with the contracts and a sequencer", () => {
     expect((await ethers.provider.getBalance(alice.address)) - had).to.equal(501n);
   });
 
-  it("ends a withdrawal with a fee once it is advanced, and pays the advancer when it is final", async () => {
+  it("resolves a fast withdrawal once it is filled, and repays the filler when the batch is final", async () => {
     const filler = await funded();
     const { address: receiver } = Wallet.createRandom();
     const paid = layer2.withdraw(account, ASSET.BNB, 1_000n, payer, deadline(), { receiver, fee: 30n });
@@ -145,7 +145,7 @@ describe("Layer2, with the contracts and a sequencer", () => {
     expect(await ethers.provider.getBalance(receiver)).to.equal(970n);
   });
 
-  it("finds a first deposit behind the accounts of one wei that a stranger opens meanwhile", async () => {
+  it("finds the account of a first deposit even if an attacker opens 1-wei accounts for the same owner meanwhile", async () => {
     const bob = await funded();
     const raced = await Layer2.connect(rollup, local.url, ethers.provider, fetch);
     raced.contracts.deposit = async (...all) => {
@@ -157,7 +157,7 @@ describe("Layer2, with the contracts and a sequencer", () => {
     expect((await layer2.account(bob))?.index).to.equal(found.index);
   });
 
-  it("deposits into no account that a stranger has filled with balances and handed over", async () => {
+  it("does not deposit into an account whose balance slots an attacker filled before giving it to the user", async () => {
     const bob = await funded();
     const stranger = await funded();
     const gift = await layer2.deposit(stranger, ASSET.BNB, 1n, deadline());
@@ -167,7 +167,7 @@ describe("Layer2, with the contracts and a sequencer", () => {
     expect((await layer2.deposit(bob, ASSET.BNB, 500n, deadline())).index).not.to.equal(gift.index);
   });
 
-  it("returns the account that is richest in the asset, not one with a wei of another", async () => {
+  it("selects the owner's account with the largest balance of the requested asset", async () => {
     const balances = (index: number, asset: number, amount: string) => ({
       index,
       kind: "Account",
@@ -183,7 +183,7 @@ describe("Layer2, with the contracts and a sequencer", () => {
     expect((await client.account(alice, ASSET.COS))?.index).to.equal(5);
   });
 
-  it("lets a stranger force the move that a key has signed without the sequencer", async () => {
+  it("lets any account force a move through L1 that a session key signed while the sequencer was unreachable", async () => {
     const { registry } = deployment.games!;
     const terms = [await ethers.deployContract("TicTacToe"), 0, 100_000, "ipfs://game", 0] as const;
     const gameId = await registry.connect(payer).registerGame.staticCall(...terms);

@@ -31,8 +31,8 @@ function rules(call: RulesCall): RulesResult {
   return { state: Uint8Array.of(call.call === "start" ? 1 : 2) };
 }
 
-describe("play on layer 2, through the SDK and a sequencer", () => {
-  it("signs for no other game, rules, rake, asset, item or receiver than the caller names", () =>
+describe("L2Account and Layer2: games and items with a sequencer", () => {
+  it("throws TERMS_CHANGED instead of signing if the game, rules, rake, asset, item or receiver is not the expected one", () =>
     withScene(rules, FUNDS, async ({ api, chain, account, game }) => {
       const alice = await account(0);
       const bob = await account(1);
@@ -76,7 +76,7 @@ describe("play on layer 2, through the SDK and a sequencer", () => {
       expect((await alice.items()).leaves).to.deep.equal([allowance]);
     }));
 
-  it("reuses a finished session's leaf after an hour, and takes no session for the one before it", () => {
+  it("reuses a finished table's state leaf after an hour, without confusing the new table with the old one", () => {
     let skipped = 0;
     const clock = { ...systemClock, monotonic: () => systemClock.monotonic() + skipped };
     return withScene(
@@ -115,7 +115,7 @@ describe("play on layer 2, through the SDK and a sequencer", () => {
     );
   });
 
-  it("lends a staker's quota, and that of nobody else", () => {
+  it("lets only a staker delegate its free transaction quota, and no more than 100% of it", () => {
     const stakes = {
       ...NO_STAKES,
       hasGame: async () => true,
@@ -138,7 +138,7 @@ describe("play on layer 2, through the SDK and a sequencer", () => {
     );
   });
 
-  it("shows deadlines in Unix seconds after a halt, and pays the winner of a missed one who does nothing", () =>
+  it("extends a move deadline by the length of an outage, and pays the winner automatically once it is missed", () =>
     withScene(rules, FUNDS, async ({ api, chain, account, game }) => {
       const alice = await account(0);
       const bob = await account(1);

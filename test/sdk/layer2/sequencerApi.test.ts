@@ -5,7 +5,7 @@ import { SequencerApi } from "../../../sdk/layer2/sequencerApi";
 import type { Fetch } from "../../../sdk/transport/fetch";
 
 describe("SequencerApi", () => {
-  it("passes on what a proxy before the sequencer says", async () => {
+  it("throws SEQUENCER_REJECTED with the status and text of a reverse proxy's error response", async () => {
     const limited: Fetch = async () => ({ ok: false, status: 429, text: async () => "Too many requests from you" });
     const error = await new SequencerApi("https://layer2.example", limited).info().catch((thrown: unknown) => thrown);
     expect(error).to.be.instanceOf(SdkError).with.property("code", "SEQUENCER_REJECTED");
@@ -53,7 +53,7 @@ describe("SequencerApi", () => {
     ],
   };
   for (const [name, [ask, response, other, list]] of Object.entries(questions)) {
-    it(`does not take ${name} for the answer`, async () => {
+    it(`throws SEQUENCER_FAILED if the response contains ${name}`, async () => {
       const responding = (value: object): SequencerApi => {
         const text = JSON.stringify(list === undefined ? value : { [list]: [value] });
         return new SequencerApi("https://layer2.example", async () => ({
@@ -68,7 +68,7 @@ describe("SequencerApi", () => {
     });
   }
 
-  it("refuses a list without end", async () => {
+  it("throws SEQUENCER_FAILED if a paginated list has thousands of empty pages", async () => {
     let pages = 0;
     const text = async () => JSON.stringify({ leaves: [], sessions: [], next: ++pages < 3_000 ? pages : undefined });
     const api = new SequencerApi("", async () => ({ ok: true, status: 200, text }));

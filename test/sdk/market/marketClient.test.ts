@@ -43,7 +43,7 @@ async function deployClient() {
 }
 
 describe("MarketClient", () => {
-  it("sells for BNB in parts, and pays the seller the proceeds that it announced", async () => {
+  it("fills a BNB sell order in parts, and credits the seller with the quoted proceeds", async () => {
     const { client, list, terms, assets, alice, bob, carol, potion, time } = await loadFixture(deployClient);
     const signed = await list(alice);
     expect(readOrderFile(writeOrderFile(signed))).to.deep.equal(signed);
@@ -66,7 +66,7 @@ describe("MarketClient", () => {
     expect(await ethers.provider.getBalance(carol)).to.equal(before + sale.proceeds);
   });
 
-  it("sells for a token, with an allowance of exactly the price", async () => {
+  it("fills a sell order priced in an ERC-20 token, approving exactly the price", async () => {
     const { client, list, terms, market, gold, alice, bob } = await loadFixture(deployClient);
     const before = await gold.balanceOf(bob);
     const token = await gold.getAddress();
@@ -83,7 +83,7 @@ describe("MarketClient", () => {
     expect([await assets.balanceOf(bob, potion), await client.balance(bob.address)]).to.deep.equal([8n, 0n]);
   });
 
-  it("does not fill an order that differs from the agreed terms, and names the term", async () => {
+  it("throws INVALID_ORDER, naming the field, instead of filling an order that differs from the expected terms", async () => {
     const { client, list, terms, gold, alice } = await loadFixture(deployClient);
     const signed = await list(alice);
     const changes = { side: "bid", id: terms.id + 1n, unitPrice: PRICE - 1n, token: await gold.getAddress() };
@@ -93,7 +93,7 @@ describe("MarketClient", () => {
     }
   });
 
-  it("sends nothing if the signer's chain has no contract at the call's address", async () => {
+  it("throws CONTRACT_MISSING, and sends nothing, if the signer's chain has no contract at the call's address", async () => {
     const { client, list, terms, alice, bob, carol } = await loadFixture(deployClient);
     const call = { ...(await client.fill(await list(alice), 1n, terms)), to: carol.address };
     const nonce = await bob.getNonce();
@@ -116,7 +116,7 @@ describe("MarketClient", () => {
     expect(await failureOf(sendCall(bob, await client.fill(second, 1n, terms)))).to.equal("CounterMismatch");
   });
 
-  it("rejects terms that nobody could fill, and names the term", async () => {
+  it("throws INVALID_ORDER, naming the field, when creating an order that could never be filled", async () => {
     const { client, terms, time, alice, carol } = await loadFixture(deployClient);
     const invalid = { amount: 0n, unitPrice: 0n, expiry: time, taker: alice.address, token: carol.address };
     for (const [field, value] of [...Object.entries(invalid), ["amount", 11n] as const]) {

@@ -19,8 +19,8 @@ function filled(length: number): Uint8Array {
   return Uint8Array.from({ length }, (_, index) => (index * 31 + (index >> 5)) % 251);
 }
 
-describe("calls of a game's functions", () => {
-  it("are what a general encoder makes of them", () => {
+describe("Calldata encoders for game rules", () => {
+  it("produces the same calldata as ethers for start, play, turn, expire and outcome", () => {
     for (const length of STATE_LENGTHS) {
       const bytes = filled(length);
       for (const name of ["turn", "expire", "outcome"] as const) {

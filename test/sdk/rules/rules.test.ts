@@ -74,7 +74,7 @@ async function put(code: string): Promise<Both> {
 
 describe("EvmRules", () => {
   for (const { name, players, setups, move } of SAMPLES) {
-    it(`answers as the chain does in random games of ${name}`, async () => {
+    it(`returns the same results as on-chain execution in random games of ${name}`, async () => {
       const { chain, evm } = await loadFixture(fixture);
       const address = await (await ethers.deployContract(name)).getAddress();
       const both = new Both(chain, address, new EvmRules(evm, getBytes(await ethers.provider.getCode(address))));
@@ -101,19 +101,19 @@ describe("EvmRules", () => {
   }
 
   for (const { title, code } of HOSTILE_CODES) {
-    it(`answers as the chain does for code that ${title} [CLIENT-6, SDK-1]`, async () => {
+    it(`returns the same results as on-chain execution for game rules code that ${title} [CLIENT-6, SDK-1]`, async () => {
       await (await put(code)).all("0x01", 2);
     });
   }
 
-  it("answers as the chain does for every answer that rules may give [CLIENT-6, SDK-1]", async () => {
+  it("decodes valid and malformed return data from game rules the same way as the on-chain caller [CLIENT-6, SDK-1]", async () => {
     for (const { returnData } of [...STATES, ...TURNS]) await (await put(codeReturning(returnData))).all("0x01", 2);
     for (const { returnData, players } of OUTCOMES) await (await put(codeReturning(returnData))).look("0x01", players);
   });
 });
 
 describe("RuleBook", () => {
-  it("fetches rules once", async () => {
+  it("fetches a game's rules bytecode only once per address", async () => {
     let asked = 0;
     const book = new RuleBook({
       getCode: async () => {
@@ -128,19 +128,19 @@ describe("RuleBook", () => {
     expect(asked).to.equal(1);
   });
 
-  it("refuses an address without code, and asks again later", async () => {
+  it("throws RULES_MISSING for an address without code, and does not cache the failure", async () => {
     const codes = ["0x", "0x5f5ffd"];
     const book = new RuleBook({ getCode: async () => codes.shift() as string });
     expect(await codeOf(book.rulesAt(CODE_AT, 1_000_000))).to.equal("RULES_MISSING");
     expect(await codeOf(book.rulesAt(CODE_AT, 1_000_000))).to.equal("done");
   });
 
-  it("refuses rules that are not pure", async () => {
+  it("throws RULES_IMPURE for game rules that use a forbidden opcode such as TIMESTAMP", async () => {
     const book = new RuleBook({ getCode: async () => "0x4200" });
     expect(await codeOf(book.rulesAt(CODE_AT, 1_000_000))).to.equal("RULES_IMPURE");
   });
 
-  it("says that the endpoint failed", async () => {
+  it("throws CHAIN_FAILED if the RPC request for the code fails", async () => {
     const book = new RuleBook({ getCode: () => Promise.reject(new Error("no")) });
     expect(await codeOf(book.rulesAt(CODE_AT, 1_000_000))).to.equal("CHAIN_FAILED");
   });

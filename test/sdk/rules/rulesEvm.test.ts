@@ -35,22 +35,22 @@ function hardWord(random: Random): string {
   return zeroPadValue(concat(digits), 32);
 }
 
-describe("The EVM for rules", () => {
-  describe("gives the results, outputs and gas of the chain", () => {
+describe("WasmEvm and BigIntEvm: off-chain EVMs for game rules", () => {
+  describe("compared with on-chain execution", () => {
     let comparison: EvmComparison;
 
     before(async () => {
       comparison = await EvmComparison.create();
     });
 
-    it("at the edges of stack, memory, jumps and length", async () => {
+    it("matches the result, output and gas at the limits of the stack, memory, jumps and code length", async () => {
       const hostile = HOSTILE_CODES.map(({ code }) => getBytes(code));
       for (const code of [...hostile, ...EDGE_PROGRAMS]) {
         await comparison.compare({ code, data: DATA, gas: CALL_GAS });
       }
     });
 
-    it("for random programs and changed games [CLIENT-6, SDK-1]", async () => {
+    it("matches the result, output and gas for random programs and mutated game bytecode [CLIENT-6, SDK-1]", async () => {
       const random = new Random(SEED);
       const first = comparison.runs;
       while (comparison.runs < first + operationCount(6_000)) await comparison.compareRandom(random);
@@ -58,7 +58,7 @@ describe("The EVM for rules", () => {
     });
   });
 
-  it("calculates with words whose digits are hard to divide and to carry", async () => {
+  it("computes the same arithmetic results in both EVMs for operands that stress long division and carries", async () => {
     const wasm = await WasmEvm.create();
     const twin = new BigIntEvm();
     const random = new Random(SEED);
@@ -70,7 +70,7 @@ describe("The EVM for rules", () => {
     }
   });
 
-  it("keeps apart any number of codes, also after one that is refused", async () => {
+  it("runs the right code when alternating among 40 contracts, even after rejecting an invalid one", async () => {
     const evm = await WasmEvm.create();
     const codes = Array.from({ length: 40 }, (_, index) =>
       assemble(`${toBeHex(index, 1)} PUSH0 MSTORE8 0x01 PUSH0 RETURN`),
@@ -83,7 +83,7 @@ describe("The EVM for rules", () => {
     }
   });
 
-  describe("with stored images", () => {
+  describe("with pre-analyzed bytecode images", () => {
     const SLOTS = 32;
     const twin = new BigIntEvm();
     let analyzer: WasmEvm;
@@ -114,7 +114,7 @@ describe("The EVM for rules", () => {
       expect(kinds).to.deep.equal(["failed", "failed", "returned", "failed", "failed"]);
     });
 
-    it("gives the results and gas of the plain EVM if longer and shorter code reuses a slot", () => {
+    it("matches BigIntEvm's results and gas when code of a different length reuses a cache slot", () => {
       // Each pattern has jump targets where the others have PUSH data, and its blocks cost another amount of gas.
       const patterns = ["JUMPDEST STOP", "0x5b5b JUMPDEST PUSH0 STOP", "JUMPDEST 0x5b POP PUSH0 PUSH0 REVERT"];
       const lengths = [24_576, 9, 300, 24_575, 4, 257, 8_000];
@@ -131,7 +131,7 @@ describe("The EVM for rules", () => {
       }
     });
 
-    it("loads an evicted contract again if the image that replaced it could not be read", () => {
+    it("reloads an evicted contract if the image that replaced it in the cache could not be read", () => {
       const codes = Array.from({ length: SLOTS }, () => stored(assemble("0x01 PUSH0 RETURN")));
       for (const code of codes) evm.run(code, DATA, CALL_GAS);
       const readInto = (image: Uint8Array): void => {
@@ -142,12 +142,12 @@ describe("The EVM for rules", () => {
       for (const code of codes) expect(evm.run(code, DATA, CALL_GAS).kind).to.equal("returned");
     });
 
-    it("makes no image of code with a forbidden opcode", () => {
+    it("throws when creating an image of code with a forbidden opcode", () => {
       expect(() => analyzer.imageOf(assemble("0x01 TIMESTAMP"))).to.throw();
     });
   });
 
-  it("does not remember a block that an earlier call had too little gas to analyze", async () => {
+  it("does not cache a basic block's partial analysis from a call that ran out of gas", async () => {
     const evm = await WasmEvm.create();
     const code = assemble(`0x03 JUMP JUMPDEST ${"PUSH0 POP ".repeat(50)}`);
     const used = [30, 212, 211, 1_000].map((gas) => evm.run(code, new Uint8Array(), gas));
@@ -159,7 +159,7 @@ describe("The EVM for rules", () => {
     ]);
   });
 
-  it("starts each call with empty memory and without the last calldata", async () => {
+  it("starts each call with empty memory and no calldata left over from the previous call", async () => {
     const code = assemble("PUSH0 MLOAD 0x01 CALLDATALOAD PUSH0 MSTORE 0x20 MSTORE 0x40 PUSH0 RETURN");
     for (const evm of [await WasmEvm.create(), new BigIntEvm()]) {
       expect(evm.run(code, DATA, CALL_GAS).output).to.deep.equal(getBytes(concat([DATA.slice(1), new Uint8Array(32)])));
@@ -167,7 +167,7 @@ describe("The EVM for rules", () => {
     }
   });
 
-  it("refuses exactly the code that the purity check refuses", async () => {
+  it("rejects exactly the opcodes that the purity check forbids", async () => {
     for (const evm of [await WasmEvm.create(), new BigIntEvm()]) {
       for (let opcode = 0; opcode < 256; opcode++) {
         const run = (): unknown => evm.run(Uint8Array.of(0, opcode), DATA, CALL_GAS);
@@ -177,13 +177,13 @@ describe("The EVM for rules", () => {
     }
   });
 
-  it("refuses more code than a contract can have", async () => {
+  it("throws RangeError for code above the 24,576-byte contract size limit", async () => {
     for (const evm of [await WasmEvm.create(), new BigIntEvm()]) {
       expect(() => evm.run(new Uint8Array(24_577), DATA, CALL_GAS)).to.throw(RangeError);
     }
   });
 
-  it("does without WebAssembly where that is forbidden", async () => {
+  it("falls back to BigIntEvm if the environment forbids WebAssembly", async () => {
     const forbidding = createContext({}, { codeGeneration: { wasm: false, strings: true } });
     const evm = await createRulesEvm(runInContext("WebAssembly", forbidding) as WebAssemblyApi);
     expect(evm).to.be.instanceOf(BigIntEvm);

@@ -26,7 +26,7 @@ async function expectFailure(call: Promise<unknown>, reason: string, value = "")
 }
 
 describe("testRules", () => {
-  it("returns the same results as the rules that players run", async () => {
+  it("returns the same results as the production rules runner, rulesOfCode", async () => {
     const artifact = await artifacts.readArtifact("TicTacToe");
     const rules = await testRules(artifact);
     const real = await rulesOfCode(artifact.deployedBytecode);
@@ -36,7 +36,7 @@ describe("testRules", () => {
     expect(await rules.turn(state)).to.equal(0n);
   });
 
-  it("names each custom error with its arguments, even among concurrent calls", async () => {
+  it("reports each custom error with its arguments, even for concurrent calls", async () => {
     const rules = await testRules(await artifacts.readArtifact("TicTacToe"));
     const state = await rules.start(NONE, 2n);
     await Promise.all([
@@ -59,7 +59,7 @@ describe("testRules", () => {
     }
   });
 
-  it("reports the gas that a call needs, and gives up on an endless loop", async () => {
+  it("throws OUT_OF_GAS with the gas needed if the limit is too low, and stops an endless loop", async () => {
     const artifact = await artifacts.readArtifact("TicTacToe");
     const meter = { used: 0n };
     await (await testRules(artifact)).start(NONE, 2n, meter);
@@ -68,7 +68,7 @@ describe("testRules", () => {
     await expectFailure((await testRules({ deployedBytecode: "0x5b5f56" })).turn(STATE), "OUT_OF_GAS");
   });
 
-  it("names the limit that an input or a result exceeds", async () => {
+  it("reports which limit an input or result violates, such as INPUT_OUT_OF_RANGE or STATE_TOO_LARGE", async () => {
     const returning = (length: number) => endingWith(RETURN, encode(["bytes"], new Uint8Array(length)));
     const rules = await returning(1_024);
     expect(await rules.play(STATE, 0n, new Uint8Array(255))).to.have.lengthOf(1_024);
@@ -81,7 +81,7 @@ describe("testRules", () => {
     await expectFailure(unfair.outcome(STATE, 2n), "MALFORMED_RESULT");
   });
 
-  it("lets the rules recognize their own items", async () => {
+  it("provides the test game ID so that the rules recognize their own game's items", async () => {
     const rules = await testRules(await artifacts.readArtifact("Heist"));
     const startWith = (game: number) => rules.startWithItems(NONE, [equipmentId(game, 1), 0n]);
     expect(await startWith(TEST_GAME_ID)).not.to.deep.equal(await startWith(TEST_GAME_ID + 1));

@@ -37,12 +37,12 @@ describe("playTrials", () => {
     "the end, if it is a commitment": [(_, __, move) => move.length === 32, `0x${"01".repeat(32)}`],
   };
   for (const [title, [isAccepted, named]] of Object.entries(cases)) {
-    it(`finds a move that is accepted after ${title}`, async () => {
+    it(`reports rules that still accept a move after ${title}`, async () => {
       expect((await playTrials(rulesThat(isAccepted))).fault).to.contain(named);
     });
   }
 
-  it("passes rules that refuse, and says which ends it could not try", async () => {
+  it("passes rules that reject moves after the game ends, and lists the endings that it could not test", async () => {
     const untried = async (changes: Partial<Rules>): Promise<readonly string[]> => {
       const { fault, summary } = await playTrials(rulesThat(() => false, changes));
       expect(fault).to.equal(undefined);

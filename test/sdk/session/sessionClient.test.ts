@@ -57,7 +57,7 @@ async function running({ sessions, gameId, players }: Scene): Promise<bigint> {
 }
 
 describe("SessionClient", () => {
-  it("shows a session as it was at one time, though a move arrives between its reads", async () => {
+  it("returns a consistent snapshot of a game session even if a move lands between its reads", async () => {
     const it = await scene();
     const sessionId = await running(it);
     let hasMoved = false;
@@ -80,7 +80,7 @@ describe("SessionClient", () => {
     expect(seen).to.deep.equal(await it.sessions.view(sessionId));
   });
 
-  it("plays a session to its end and withdraws what was won", async () => {
+  it("plays an on-chain game to its end and withdraws the winnings minus the rake", async () => {
     const it = await scene();
     const { sessions, players, provider } = it;
     const sessionId = await running(it);
@@ -97,7 +97,7 @@ describe("SessionClient", () => {
     expect(await provider.getBalance(receiver)).to.equal(pot);
   });
 
-  it("joins at the price that the player was shown, in a token", async () => {
+  it("joins a session and pays the ERC-20 wager that the player was shown", async () => {
     const { sessions, players, gameId, gold } = await scene();
     const sessionId = await sessions.create(players[0], gameId, { ...TERMS, token: gold });
     const token = await ethers.getContractAt("HostileERC20Mock", gold);
@@ -107,7 +107,7 @@ describe("SessionClient", () => {
     expect((await sessions.view(sessionId)).phase).to.equal("playing");
   });
 
-  it("does not join at another price, and pays nothing", async () => {
+  it("throws TERMS_CHANGED, and sends nothing, if the wager or token differs from the one that the player was shown", async () => {
     const { sessions, players, gameId, gold, provider } = await scene();
     const inBnb = await sessions.create(players[0], gameId, TERMS);
     const inGold = await sessions.create(players[0], gameId, { ...TERMS, token: gold });
@@ -126,7 +126,7 @@ describe("SessionClient", () => {
     expect(await provider.getTransactionCount(players[1].address)).to.equal(nonce);
   });
 
-  it("asks the rules before it sends a move", async () => {
+  it("checks a move against the rules locally, and throws ILLEGAL_MOVE without sending a transaction", async () => {
     const it = await scene();
     const { sessions, players, provider } = it;
     const sessionId = await running(it);
@@ -136,7 +136,7 @@ describe("SessionClient", () => {
     expect(await provider.getTransactionCount(players[0].address)).to.equal(nonce);
   });
 
-  it("has a missed move expired", async () => {
+  it("lets any account expire a missed move after its deadline, so that the late player loses", async () => {
     const it = await scene();
     const { sessions, players } = it;
     const sessionId = await running(it);
@@ -147,14 +147,14 @@ describe("SessionClient", () => {
     expect((await sessions.payouts(sessionId, 0))?.[0]).to.equal(0n);
   });
 
-  it("leaves a session that has not started", async () => {
+  it("leaves a session that has not started, and gets the wager credited back", async () => {
     const { sessions, players, gameId } = await scene();
     const sessionId = await sessions.create(players[0], gameId, TERMS);
     await sessions.leave(players[0], sessionId);
     expect(await sessions.owed(players[0].address, ZeroAddress)).to.equal(STAKE);
   });
 
-  it("names what the engine refuses", async () => {
+  it("reports the game engine's custom error, such as WrongPhase or NotSeated, when a call reverts", async () => {
     const it = await scene();
     const { sessions, players, gameId } = it;
     const sessionId = await running(it);
@@ -165,7 +165,7 @@ describe("SessionClient", () => {
     expect(await failureOf(sessions.withdraw(players[2], ZeroAddress, players[2].address))).to.equal("NothingOwed");
   });
 
-  it("tells of every change, and once", async () => {
+  it("reports every game state to the follow callback until the session is settled", async () => {
     const it = await scene();
     const { sessions, players } = it;
     const sessionId = await running(it);

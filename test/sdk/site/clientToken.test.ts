@@ -47,8 +47,8 @@ function site(tokenStatus = 200) {
   return { seen, server: { origin: ORIGIN, fetcher, connect } satisfies Server };
 }
 
-describe("The SDK's client token", () => {
-  it("is bought once for concurrent callers, and once more when it has expired", async () => {
+describe("SDK: proof-of-work client tokens", () => {
+  it("obtains one token for concurrent requests, and one more after it expires", async () => {
     const { seen, server } = site();
     const askAll = () => Promise.all([1, 2, 3].map(() => ask({ ...server }, "/x")));
     expect(await askAll()).to.deep.equal(["t1", "t1", "t1"]);
@@ -56,13 +56,13 @@ describe("The SDK's client token", () => {
     expect(await askAll()).to.deep.equal(["t2", "t2", "t2"]);
   });
 
-  it("is bought anew for each further account", async () => {
+  it("obtains a new token for each account that it opens", async () => {
     const { server } = site();
     const tokens = await Promise.all([1, 2, 3, 4].map(() => ask(server, "/account", {})));
     expect(tokens).to.have.members(["t1", "t2", "t3", "t4"]);
   });
 
-  it("may take longer than the timeout of the request that needs it", async () => {
+  it("completes a request even if solving the token challenge outlasts the request's timeout", async () => {
     const { server } = site();
     const timeout = new AbortController();
     const solve: Server["solve"] = (challenge) => {
@@ -77,7 +77,7 @@ describe("The SDK's client token", () => {
     expect(response.status).to.equal(200);
   });
 
-  it("goes to the site's sequencer and sockets, but not to other origins, with ballots or over a seat token [WEB-9]", async () => {
+  it("sends the token to the site's sequencer and sockets, but not to other origins, anonymously or instead of a seat token [WEB-9]", async () => {
     const { seen, server } = site();
     await ensureToken(server);
     seen.sent.length = 0;
@@ -97,7 +97,7 @@ describe("The SDK's client token", () => {
     ]);
   });
 
-  it("is obtained before a Nostr link connects, unless the site has no tokens or the link is closed first", async () => {
+  it("obtains a token before connecting to the Nostr relay, unless the site issues none or the link is closed first", async () => {
     const sites = [site(), site(), site(404)];
     const handlers = { onState() {}, wants: () => false, onEvent() {} };
     const links = sites.map(({ server }) => new RelayLink(ORIGIN, generateSecretKey(), { ...handlers, server }));
@@ -112,20 +112,20 @@ describe("The SDK's client token", () => {
     ]);
   });
 
-  it("reports the site's error if none can be bought", async () => {
+  it("throws the site's TOKEN_REQUIRED error if no token can be obtained", async () => {
     for (const status of [400, 404, 429]) {
       expect(await codeOf(ask(site(status).server, "/x"))).to.equal("TOKEN_REQUIRED");
     }
   });
 
-  it("survives a restart in a store", async () => {
+  it("reuses a token from the token store after a restart", async () => {
     const { server } = site();
     const tokenStore = memoryKeyStore();
     const restarted = (): Server => ({ origin: ORIGIN, fetcher: (url, init) => server.fetcher(url, init), tokenStore });
     expect([await ask(restarted(), "/x"), await ask(restarted(), "/x")]).to.deep.equal(["t1", "t1"]);
   });
 
-  it("is not bought for a challenge whose single attempt would block the solver", async () => {
+  it("rejects a challenge whose cost per attempt would hang the solver", async () => {
     const solving = solveChallenge({ parameters: { nonce: "", salt: "", cost: 2 ** 31, keyPrefix: "" } });
     expect(await solving.catch(() => "refused")).to.equal("refused");
   });

@@ -57,8 +57,8 @@ async function portalOf({ api, chain, baseUrl }: Scene) {
   return { grant, as, stake };
 }
 
-describe("The key that the portal grants to a game", () => {
-  it("lets a hostile game lose its budget, and nothing else [IDENTITY-6]", () =>
+describe("grantGameKey: session keys for third-party games", () => {
+  it("limits a malicious game to wagering its budget in that game, with no transfers, withdrawals or key changes [IDENTITY-6]", () =>
     withScene(rules, FUNDS, async (scene) => {
       const { grant, as, stake } = await portalOf(scene);
       const key = randomWallet();
@@ -85,7 +85,7 @@ describe("The key that the portal grants to a game", () => {
       expect((await (await as(key)).balance(0))?.amount).to.equal(FUNDS - 3n * STAKE);
     }));
 
-  it("leaves another game's key valid, also if it names that key, or if all slots are taken [IDENTITY-6]", () =>
+  it("keeps another game's key valid, throwing FOREIGN_KEY if that key is requested and NO_FREE_SLOT if all slots are taken [IDENTITY-6]", () =>
     withScene(rules, FUNDS, async (scene) => {
       const { grant, stake } = await portalOf(scene);
       const first = randomWallet();

@@ -1,7 +1,7 @@
 import { expect } from "chai";
 import { impatient } from "../../../sdk/site/impatient";
 
-describe("an impatient read", () => {
+describe("impatient: interruptible reads", () => {
   function scene({ isHurried = true, hasNews = false }) {
     const responses: ((value: string) => void)[] = [];
     let onLate = (): void => undefined;
@@ -17,7 +17,7 @@ describe("an impatient read", () => {
     return { responses, late, interrupt, finish, read: () => read().catch(() => "rejected") };
   }
 
-  it("stops waiting when it is interrupted, and gives the result to a later call", async () => {
+  it("rejects an interrupted read, and returns its late result to the next call", async () => {
     const { read, interrupt, responses, late } = scene({});
     const first = read();
     interrupt();
@@ -26,7 +26,7 @@ describe("an impatient read", () => {
     expect([await first, await read(), responses.length]).to.deep.equal(["rejected", "posted", 1]);
   });
 
-  it("gets a result although the reader always has news", async () => {
+  it("returns a late result even if pending updates interrupt every read", async () => {
     const { read, responses, late } = scene({ hasNews: true });
     expect([await read(), await read()]).to.deep.equal(["rejected", "rejected"]);
     responses[0]?.("posted");
@@ -34,7 +34,7 @@ describe("an impatient read", () => {
     expect([await read(), responses.length]).to.deep.equal(["posted", 1]);
   });
 
-  it("finishes an interrupted read on request, unless the server stays silent", async () => {
+  it("waits for an interrupted read in finish(), and returns false if the server does not respond", async () => {
     const { read, interrupt, finish, responses } = scene({});
     expect(await finish()).to.equal(false);
     void read();

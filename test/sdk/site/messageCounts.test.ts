@@ -162,9 +162,9 @@ const withSite = (test: (site: Site) => Promise<void>) =>
 
 const total = ({ requests, handshakes, frames }: Network["counts"]): number => requests + handshakes + frames;
 
-describe("The messages of a game that is played with the SDK", () => {
+describe("SDK: network traffic of one tic-tac-toe game", () => {
   it(
-    "are at most 6 requests, 2 handshakes and 60 frames once the players are connected to the lobby",
+    "needs at most 6 HTTP requests, 2 WebSocket handshakes and 60 frames once the players are connected to the lobby",
     withSite(async ({ play }) => {
       await play();
       const { requests, handshakes, frames } = await play();
@@ -175,7 +175,7 @@ describe("The messages of a game that is played with the SDK", () => {
   );
 
   it(
-    "include one request for each player, whose response has the seat token",
+    "needs only one HTTP request per player once the players are connected to the lobby",
     withSite(async ({ play }) => {
       await play();
       expect(await play()).to.include({ requests: 2 });
@@ -191,7 +191,7 @@ describe("The messages of a game that is played with the SDK", () => {
   );
 
   it(
-    "confirm the start of a game with a wager in the seat lane, and not on the lobby's word",
+    "confirms the start of a game with a wager by one request to the sequencer, instead of trusting the lobby",
     withSite(async ({ network, findTables }) => {
       const found = await findTables({ ...FREE, stake: "100" });
       expect(found.map((table) => table?.seat?.session.phase)).to.deep.equal(["running", "running"]);
@@ -202,7 +202,7 @@ describe("The messages of a game that is played with the SDK", () => {
   );
 
   it(
-    "grow by at most a fifth if every response is delayed by three seconds",
+    "sends at most 20% more messages if every response is delayed by three seconds",
     withSite(async ({ network, play }) => {
       await play();
       const fast = total(await play());
@@ -212,7 +212,7 @@ describe("The messages of a game that is played with the SDK", () => {
   );
 
   it(
-    "still finish the game if the seat lane's sockets become silent without closing",
+    "still finishes the game if the sequencer's WebSockets drop all messages without closing",
     withSite(async ({ network, play }) => {
       await play((moves) => {
         network.isLaneCut = moves >= 3;

@@ -5,7 +5,7 @@ import { PostedWatch } from "../../../sdk/site/postedWatch";
 
 const tableAt = (progress: bigint) => ({ progress, state: "0x00", moveSeconds: 7_200 }) as PostedTable;
 
-describe("A table that has turned from the index to the sponsor", () => {
+describe("PostedWatch: reading a table's L1 state from the sponsor instead of the indexer", () => {
   let witness: () => Promise<PostedTable | undefined>;
   let watch: PostedWatch;
 
@@ -14,7 +14,7 @@ describe("A table that has turned from the index to the sponsor", () => {
     await watch.read(false, false);
   });
 
-  it("finds a start that the sequencer hides, though the sponsor had not executed its batch at first", async () => {
+  it("keeps polling the sponsor service until it reports a game start that it had not processed at first", async () => {
     witness = async () => undefined;
     await watch.callWitness();
     witness = async () => tableAt(2n);
@@ -22,7 +22,7 @@ describe("A table that has turned from the index to the sponsor", () => {
     expect(watch.table?.progress).to.equal(2n);
   });
 
-  it("goes by the index while the sponsor is silent, and can turn again", async () => {
+  it("falls back to the indexer while the sponsor service is unavailable, and can switch back", async () => {
     witness = async () => tableAt(1n);
     await watch.callWitness();
     witness = () => Promise.reject(new Error("silent"));

@@ -7,15 +7,15 @@ const commit = (nonce: number, digit: string): SavedMove => ({
   note: `0x${digit}0`,
 });
 
-describe("A seat's notes", () => {
-  it("outlast any moves that a sequencer provokes with other nonces, or with the same", () => {
+describe("withMove and noteAfter: private notes saved with a player's moves", () => {
+  it("keeps a committed move's note even if a malicious sequencer provokes 200 more moves with any nonce", () => {
     let saved = withMove([], commit(5, "a"), 5);
     for (let nonce = 0; nonce < 200; nonce++) saved = withMove(saved, commit(nonce, "b"), 5);
     expect(noteAfter(saved, 6, `0x01${"a".repeat(64)}`)).to.equal("0xa0");
     expect(noteAfter(saved, 6, "0x01")).to.equal("0xb0");
   });
 
-  it("hold until the next one, and old moves are dropped then", () => {
+  it("keeps a note until a later move replaces it, and only then prunes old moves", () => {
     let saved = withMove([], commit(0, "a"), 0);
     for (let nonce = 1; nonce < 200; nonce++) saved = withMove(saved, { nonce, move: "0x01" }, nonce);
     expect([noteAfter(saved, 0, "0x"), noteAfter(saved, 200, "0x")]).to.deep.equal([null, "0xa0"]);

@@ -99,9 +99,9 @@ const withPlayers = (test: (players: Players) => Promise<void>) =>
     await test(players).finally(() => players.leave());
   });
 
-describe("A table in the seat lane", () => {
+describe("Table: using the sequencer's reserved connection for seated players", () => {
   it(
-    "finishes its game while the web server hangs and the sequencer serves only seat tokens [SEAT-2]",
+    "finishes a game while the web server hangs and the sequencer serves only requests with a seat token [SEAT-2]",
     withPlayers(async (players) => {
       const hangs = (): Promise<never> => players.hang();
       let posted = (): Promise<undefined> => Promise.resolve(undefined);
@@ -115,7 +115,7 @@ describe("A table in the seat lane", () => {
   );
 
   it(
-    "plays to the result over its open socket while new connections are blocked",
+    "finishes a game over its open WebSocket while new connections are blocked",
     withPlayers(async (players) => {
       await players.sit();
       await until("both players are subscribed", () => players.subscribed === 2);
@@ -127,7 +127,7 @@ describe("A table in the seat lane", () => {
   );
 
   it(
-    "sends its move over HTTP if the sequencer keeps the socket busy but never responds",
+    "sends its move over HTTP if the WebSocket carries only noise and never a response",
     withPlayers(async (players) => {
       const sockets: WebSocket[] = [];
       players.connect = (url) => {
@@ -149,7 +149,7 @@ describe("A table in the seat lane", () => {
   );
 
   it(
-    "needs no public request after a reload, no WebSocket class, no correct clock and no preflight",
+    "uses only its stored seat token after a reload, even without WebSockets, a correct clock or CORS preflights",
     withPlayers(async (players) => {
       players.connect = noSockets;
       players.seats.aheadMs = 3_600_000;
@@ -172,7 +172,7 @@ describe("A table in the seat lane", () => {
   );
 
   it(
-    "takes the public path at a site without a seat lane, and asks for a token only once",
+    "falls back to the public API if the site issues no seat tokens, and requests a token only once",
     withPlayers(async (players) => {
       let asked = 0;
       players.fetcher = async (url, init) => {
@@ -187,7 +187,7 @@ describe("A table in the seat lane", () => {
   );
 
   it(
-    "takes the public path when the lane limits its rate",
+    "falls back to the public API if requests with a seat token are rate limited",
     withPlayers(async (players) => {
       players.connect = noSockets;
       players.fetcher = async (url, init) => (hasToken(url) ? Response.json({}, { status: 429 }) : fetch(url, init));

@@ -2,8 +2,8 @@ import { expect } from "chai";
 import type { OnchainConfig } from "../../../protocol/api/onchainConfig";
 import { nativeSymbolOf } from "../../../sdk/site/server";
 
-describe("The symbol of a network's coin", () => {
-  it("is the one that the holder's pages show, and tBNB on the testnet without them", () => {
+describe("nativeSymbolOf", () => {
+  it("returns the configured native token symbol, or else tBNB on the BSC testnet and BNB on mainnet", () => {
     const chains = [
       { chainId: 1, nativeSymbol: "ETH" },
       { chainId: 97, nativeSymbol: "TEST" },

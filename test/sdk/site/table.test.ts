@@ -132,9 +132,9 @@ async function lenientRules(): Promise<Rules> {
 
 const zeros = (bytes: number): string => hexlify(new Uint8Array(bytes));
 
-describe("A seat at a table", () => {
+describe("Table: a player's client for a rollup game", () => {
   it(
-    "plays a move of 255 bytes, and stores none that layer 2 cannot encode",
+    "plays a move of 255 bytes, and rejects a longer or malformed move as MALFORMED without storing it",
     withGame(async (game) => {
       const store = memoryKeyStore();
       const table = await game.open({}, { rules: await lenientRules(), store });
@@ -148,7 +148,7 @@ describe("A seat at a table", () => {
   );
 
   it(
-    "moves again if its store has a move that layer 2 cannot encode",
+    "can still move if its store holds an unsent move that is too long for L2",
     withGame(async (game) => {
       const store = memoryKeyStore();
       const nonce = Number((await game.scene.api.session(game.session))?.players[0]?.nonce);
@@ -162,7 +162,7 @@ describe("A seat at a table", () => {
   );
 
   it(
-    "signs nothing for an illegal move, for a second one, and without a stored note [WEBAPP-4]",
+    "rejects an illegal move, a second concurrent move and a move that cannot be saved locally [WEBAPP-4]",
     withGame(async (game) => {
       const full = await game.open(
         {},
@@ -183,7 +183,7 @@ describe("A seat at a table", () => {
   );
 
   it(
-    "signs no move that was made for a position before its last one",
+    "returns BUSY for a move that was chosen for a position before the player's previous move",
     withGame(async (game) => {
       const table = await game.open();
       const nonce = table.view.position?.nonce as number;
@@ -198,7 +198,7 @@ describe("A seat at a table", () => {
   );
 
   it(
-    "makes a move once where the answer is lost, and shows it meanwhile [WEBAPP-3]",
+    "shows a move optimistically, and does not send it again if the sequencer's response is lost [WEBAPP-3]",
     withGame(async (game) => {
       const table = await game.open();
       let posts = 0;
@@ -214,7 +214,7 @@ describe("A seat at a table", () => {
   );
 
   it(
-    "sends the same move after a reload, and gives its note back [WEBAPP-3]",
+    "resends an unsent move after a page reload, and restores the private note saved with it [WEBAPP-3]",
     withGame(async (game) => {
       const first = await game.open();
       game.fetcher = unavailable;
@@ -231,7 +231,7 @@ describe("A seat at a table", () => {
   );
 
   it(
-    "takes a pushed session without a request, and no older one after it",
+    "applies a pushed game state without a request, and ignores an older one that arrives later",
     withGame(async (game) => {
       const table = await game.open();
       table.isTold = true;
@@ -252,7 +252,7 @@ describe("A seat at a table", () => {
   );
 
   it(
-    "says why a refused move waits, and sends it again",
+    "reports RATE_LIMITED as the reason for a delayed move, and resends it",
     withGame(async (game) => {
       const table = await game.open();
       game.fetcher = rejecting("RATE_LIMITED");
@@ -268,7 +268,7 @@ describe("A seat at a table", () => {
   );
 
   it(
-    "hands one signed move to the sponsor while the sequencer is silent, which is a valid one",
+    "asks the sponsor service to force one valid signed move through L1 while the sequencer is unavailable",
     withGame(async (game) => {
       const table = await game.open({ afterMs: 0 });
       game.fetcher = unavailable;
@@ -285,7 +285,7 @@ describe("A seat at a table", () => {
 
   for (const lie of ["an old state", "another state", "no table"]) {
     it(
-      `goes by the posted table and forces its move, if the sequencer shows ${lie}`,
+      `follows the game state posted on L1 and forces its move through L1 if the sequencer returns ${lie}`,
       withGame(async (game) => {
         await game.mark(0, 4);
         const old = await game.json();
@@ -313,7 +313,7 @@ describe("A seat at a table", () => {
     "a move that is never posted": {},
   })) {
     it(
-      `shows the player's turn and takes its move, if the index alone tells of ${lie}`,
+      `keeps playing through the sequencer, without forcing a move, if only the indexer reports ${lie}`,
       withGame(async (game) => {
         const told = { ...(await game.post()), ...change };
         await game.mark(0, 4, 0);
@@ -330,7 +330,7 @@ describe("A seat at a table", () => {
   }
 
   it(
-    "reveals a secret in time, if the index hides its certificate and its deadline",
+    "reveals a secret before the move deadline even if the indexer hides the batch certificate and the deadline",
     withGame(async (game) => {
       const posted = async () => ({ ...(await game.post()), deadline: 2n ** 40n });
       const table = await game.open({ certifiedAbove: STAKE - 1n, posted, witness: () => game.post() });
@@ -342,7 +342,7 @@ describe("A seat at a table", () => {
   );
 
   it(
-    "forces a move that the sequencer refuses, or shows and does not post",
+    "forces a move through L1 if the sequencer rejects it, or accepts it but never posts it",
     withGame(async (game) => {
       const first = await game.post();
       const table = await game.open({
@@ -373,7 +373,7 @@ describe("A seat at a table", () => {
   );
 
   it(
-    "goes on with a table whose ending the sequencer shows and does not post",
+    "returns to the unfinished game on L1 if the sequencer reports an ending that it never posts",
     withGame(async (game) => {
       const first = await game.post();
       const { index, opening } = game.session;
@@ -403,7 +403,7 @@ describe("A seat at a table", () => {
 
   for (const [kind, moveSeconds] of Object.entries({ fast: 60, protected: 7_200 })) {
     it(
-      `keeps the result of a ${kind} table provisional until it is posted, and sends lost moves again [WEBAPP-14]`,
+      `keeps the result of a ${kind} table provisional until it is posted on L1, and resends moves that the sequencer lost [WEBAPP-14]`,
       withGame(async (game) => {
         await game.mark(0, 0, 4, 1, 8);
         const posted: string[] = [];
@@ -441,7 +441,7 @@ describe("A seat at a table", () => {
   }
 
   it(
-    "withdraws a provisional result if the sequencer has lost the whole table [WEBAPP-14]",
+    "retracts a provisional result if the sequencer has lost the whole table [WEBAPP-14]",
     withGame(async (game) => {
       await game.mark(0, 0, 4, 1, 8);
       const table = await game.open({ result: () => Promise.reject(new Error("not posted")) });
@@ -455,7 +455,7 @@ describe("A seat at a table", () => {
   );
 
   it(
-    "explains that the sequencer cannot reach layer 1, and sends the move again",
+    "reports L1_UNAVAILABLE as the reason for a delayed move, and resends it",
     withGame(async (game) => {
       const table = await game.open();
       game.fetcher = rejecting("L1_UNAVAILABLE");
@@ -467,7 +467,7 @@ describe("A seat at a table", () => {
   );
 
   it(
-    "reveals a secret above the site's stake only once the table is certified",
+    "delays revealing a secret until validators certify the game state if the wager is above the site's threshold",
     withGame(async (game) => {
       let isCertified = false;
       const table = await game.open({ certifiedAbove: STAKE - 1n, posted: () => game.post(() => isCertified) });
@@ -481,7 +481,7 @@ describe("A seat at a table", () => {
   );
 
   it(
-    "does not reveal a secret because of an old deadline while the indexer is being read",
+    "does not reveal a secret early because of a stale deadline while an indexer read is pending",
     withGame(async (game) => {
       const current = await game.post();
       let posted = async (): Promise<PostedTable> => ({ ...current, deadline: now() });
@@ -502,7 +502,7 @@ describe("A seat at a table", () => {
   );
 
   it(
-    "believes neither the sequencer's stake nor its seat's key",
+    "trusts L1 over a sequencer that misreports the wager or the owner of the player's seat",
     withGame(async (game) => {
       const told = (await game.json()) as { players: object[] };
       let lie: object = { stake: "0" };
@@ -530,7 +530,7 @@ describe("A seat at a table", () => {
   );
 
   it(
-    "rejects a resignation during an update after which the empty move is a pass",
+    "rejects a resignation during a state update after which the empty move would mean a pass",
     withGame(async (game) => {
       const rules = await rulesOfCode(SAMPLE_RULES.TicTacToe);
       const table = await game.open({}, { rules });
@@ -549,7 +549,7 @@ describe("A seat at a table", () => {
   );
 
   it(
-    "has the pot paid by the last mover, and offers a spectator no move",
+    "settles the pot after the winning move, and does not let a spectator move",
     withGame(async (game) => {
       await game.mark(0, 0, 4, 1, 8);
       const table = await game.open();

@@ -2,8 +2,8 @@ import { EventEmitter, once } from "node:events";
 import { expect } from "chai";
 import { watch } from "../../../sdk/site/watch";
 
-describe("Watching a table", () => {
-  it("goes on after a site's malformed messages", async () => {
+describe("watch: live updates of a game table", () => {
+  it("ignores malformed WebSocket messages from the site, and still delivers valid updates", async () => {
     const events = new EventEmitter();
     const ended = new AbortController();
     const pushed = [] as unknown[];

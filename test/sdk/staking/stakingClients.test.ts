@@ -15,8 +15,8 @@ import { outsideDeveloper, sdkErrorOf } from "../../support/scenes/outsideDevelo
 
 const THOUSAND = parseEther("1000");
 
-describe("The SDK's staking clients", () => {
-  it("stake COS with one approval, unstake it, claim the reward and withdraw", async () => {
+describe("SDK staking clients", () => {
+  it("stakes COS with one approval, unstakes it, claims the reward and withdraws", async () => {
     const { deployment, signer, cos } = await loadFixture(outsideDeveloper);
     const staking = new COSStakingClient(signer, deployment);
     const [flexible] = (await staking.lockPeriods()) as [LockPeriod];
@@ -42,7 +42,7 @@ describe("The SDK's staking clients", () => {
     expect(await cos.balanceOf(signer)).to.equal(before + reward);
   });
 
-  it("stake a cellular node with the signer's own sendTransaction, and renew it", async () => {
+  it("stakes a cellular node through the signer's own sendTransaction, and renews it after the lock period", async () => {
     const { deployment, signer } = await loadFixture(outsideDeveloper);
     const nodes = new NodeStakingClient(ethers.provider, deployment);
     const { price, remaining } = await nodes.terms("cellular");
@@ -59,7 +59,7 @@ describe("The SDK's staking clients", () => {
     expect([await nodes.stateOf(id), renewal?.id]).to.deep.equal(["renewed", id + 1n]);
   });
 
-  it("delegate through a plain ethers provider, undelegate a part, and withdraw it after the unbonding period", async () => {
+  it("delegates COS through a plain ethers provider, undelegates part of it, and withdraws after the unbonding period", async () => {
     const { deployment, signer: account, cos } = await loadFixture(outsideDeveloper);
     const provider = new BrowserProvider(network.provider);
     const signer = await provider.getSigner(account.address);
@@ -83,7 +83,7 @@ describe("The SDK's staking clients", () => {
     expect((await client.delegation(validator, account.address)).unbondings).to.deep.equal([]);
   });
 
-  it("report a revert in the same way from a read, a check, sendCall and the signer", async () => {
+  it("reports a revert as CHAIN_REVERTED, whether it comes from a read, a local check, sendCall or the signer", async () => {
     const { deployment, signer } = await loadFixture(outsideDeveloper);
     const staking = new COSStakingClient(ethers.provider, deployment);
     const [flexible] = (await staking.lockPeriods()) as [LockPeriod];
@@ -104,7 +104,7 @@ describe("The SDK's staking clients", () => {
     expect(decodeRevert(new Error("connection lost"), call.errors)).to.equal(undefined);
   });
 
-  it("report a sender that cannot pay", async () => {
+  it("throws CHAIN_UNFUNDED if the sender cannot pay for the stake", async () => {
     const { deployment, signer } = await loadFixture(outsideDeveloper);
     const call = await new NodeStakingClient(signer, deployment).prepareStake("cellular");
     await setBalance(signer.address, call.value / 2n);

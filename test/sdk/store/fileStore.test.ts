@@ -26,7 +26,7 @@ describe("FileStore", () => {
   }
 
   for (const durability of ["process", "power"] as const) {
-    it(`has after reopening what was saved last (${durability})`, async () => {
+    it(`returns each channel's last saved state after reopening (durability: ${durability})`, async () => {
       const store = await FileStore.open(folder, { durability });
       await Promise.all([store.save("0xa", "one"), store.save("0xb", "two words"), store.save("0xa", "three")]);
       await store.close();
@@ -39,14 +39,14 @@ describe("FileStore", () => {
     });
   }
 
-  it("has written a record when saving it is done", async () => {
+  it("has written the state to the journal file by the time save resolves", async () => {
     const store = await FileStore.open(folder);
     await store.save("0xa", "record");
     expect(await readFile(journal, "utf8")).to.contain(" 0xa record\n");
     await store.close();
   });
 
-  it("forgets no more than the last batch where it is torn, at whichever byte", async () => {
+  it("loses only the last write if the journal is truncated at any byte of that write", async () => {
     await stored(async (store) => {
       await store.save("0xa", "one");
       await store.save("0xa", "two");
@@ -61,7 +61,7 @@ describe("FileStore", () => {
     }
   });
 
-  it("takes whole lines of a torn batch behind a bad one for torn too", async () => {
+  it("discards the rest of the last write batch, even intact lines, after a corrupt line in it", async () => {
     // The first record is written alone; the others wait and are written together.
     await stored((store) =>
       Promise.all([store.save("0xa", "one"), store.save("0xa", "two"), store.save("0xb", "three")]),
@@ -73,7 +73,7 @@ describe("FileStore", () => {
     });
   });
 
-  it("refuses a journal that is damaged before its last batch", async () => {
+  it("throws STORE_CORRUPT if the journal is damaged before its last write batch", async () => {
     await stored(async (store) => {
       await store.save("0xa", "one");
       await store.save("0xa", "two");
@@ -84,7 +84,7 @@ describe("FileStore", () => {
     expect(await codeOf(FileStore.open(folder))).to.equal("STORE_CORRUPT");
   });
 
-  it("rewrites the journal to what lives when it has grown", async () => {
+  it("compacts a large journal, keeping each channel's latest state", async () => {
     const store = await FileStore.open(folder, { durability: "process", compactAboveBytes: 4_096 });
     await store.save("0xb", "kept");
     for (let save = 0; save < 500; save++) await store.save("0xa", `${save}`.padStart(100, "-"));
@@ -96,7 +96,7 @@ describe("FileStore", () => {
     await again.close();
   });
 
-  it("refuses a rewritten journal that is damaged before its last line", async () => {
+  it("throws STORE_CORRUPT if a compacted journal is damaged before its last line", async () => {
     const store = await FileStore.open(folder, { compactAboveBytes: 0 });
     for (const id of ["0xa", "0xb", "0xc"]) await store.save(id, "one");
     await store.close();
@@ -105,14 +105,14 @@ describe("FileStore", () => {
     expect(await codeOf(FileStore.open(folder))).to.equal("STORE_CORRUPT");
   });
 
-  it("is held by one process at a time", async () => {
+  it("throws STORE_LOCKED if the folder is already open in another store", async () => {
     const store = await FileStore.open(folder);
     expect(await codeOf(FileStore.open(folder))).to.equal("STORE_LOCKED");
     await store.close();
     await (await FileStore.open(folder)).close();
   });
 
-  it("promises nothing more after a write has failed", async () => {
+  it("rejects every save after the store is closed", async () => {
     const store = await FileStore.open(folder);
     await store.save("0xa", "one");
     await store.close();
@@ -151,9 +151,9 @@ describe("FileStore after a power loss", () => {
     },
   };
 
-  it("has every saved record, whenever the power fails [CLIENT-1]", () => expectToSurvivePowerLoss(scenario));
+  it("keeps every saved channel state, wherever the power fails [CLIENT-1]", () => expectToSurvivePowerLoss(scenario));
 
-  it("has every record that was loaded after a crash of the process [CLIENT-1]", () =>
+  it("keeps every channel state that it returned after a process crash if the power then fails [CLIENT-1]", () =>
     expectToSurvivePowerLossAfterCrash(scenario, async (disk) => {
       const store = await FileStore.open(join(disk.root, FOLDER), { fs: disk });
       disk.acknowledge(await recordsOf(store));

@@ -20,7 +20,7 @@ describe("FolderLock", () => {
     path = join(folder, "lock");
   });
 
-  it("is held by one at a time, and leaves nothing behind", async () => {
+  it("allows one holder at a time, and leaves no files after release", async () => {
     const lock = await FolderLock.take(path);
     expect(await FolderLock.take(path)).to.equal(undefined);
     await lock?.release();
@@ -30,7 +30,7 @@ describe("FolderLock", () => {
     expect(await readdir(folder)).to.deep.equal([]);
   });
 
-  it("goes to exactly one of several that start at once after a crash", async () => {
+  it("grants a stale lock to exactly one of several concurrent callers after a crash", async () => {
     for (let round = 0; round < ROUNDS; round++) {
       await writeFile(path, "4194304");
       const taken = await Promise.all(Array.from({ length: AT_ONCE }, () => FolderLock.take(path)));
@@ -40,7 +40,7 @@ describe("FolderLock", () => {
     }
   });
 
-  it("has one holder at a time among many that take and release it", async () => {
+  it("never has two holders while six workers repeatedly take and release it", async () => {
     let holders = 0;
     let taken = 0;
     const worker = async (): Promise<void> => {
@@ -59,7 +59,7 @@ describe("FolderLock", () => {
     expect(taken).to.be.greaterThan(0);
   });
 
-  it("is free once its process was killed, and not before", async () => {
+  it("becomes available when the process that holds it is killed, and not before", async () => {
     const source = join(__dirname, "../../../sdk/store/folderLock.ts");
     const script = join(folder, "holder.cjs");
     const take = `require(${JSON.stringify(source)}).FolderLock.take(${JSON.stringify(path)})`;
@@ -77,7 +77,7 @@ describe("FolderLock", () => {
     await lock?.release();
   });
 
-  it("works in a folder whose path is too long for a socket", async () => {
+  it("works in a folder whose path is too long for a Unix socket", async () => {
     const deep = join(folder, "a".repeat(120));
     await mkdir(deep);
     const lock = await FolderLock.take(join(deep, "lock"));

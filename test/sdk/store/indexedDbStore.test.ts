@@ -63,7 +63,7 @@ describe("IndexedDbStore", () => {
 
   const open = (given = factory): Promise<IndexedDbStore> => IndexedDbStore.open(given, locks, NAME);
 
-  it("has after reopening what was saved last", async () => {
+  it("returns each channel's last saved state after reopening", async () => {
     const store = await open();
     await Promise.all([store.save("0xa", "one"), store.save("0xb", "two"), store.save("0xa", "three")]);
     await store.close();
@@ -74,7 +74,7 @@ describe("IndexedDbStore", () => {
     expect(await again.channels()).to.deep.equal(["0xa", "0xb"]);
   });
 
-  it("stores what is being saved when it is closed", async () => {
+  it("completes a pending save when it is closed", async () => {
     const store = await open();
     const saved = store.save("0xa", "one");
     const closed = store.close();
@@ -83,7 +83,7 @@ describe("IndexedDbStore", () => {
     expect(await (await open()).load("0xa")).to.equal("one");
   });
 
-  it("asks for every record that it survives the machine's death", async () => {
+  it("writes with strict IndexedDB durability, so that a saved state survives a power loss", async () => {
     const asked: unknown[] = [];
     const noting = browserOf(factory, (database) => ({
       createObjectStore: (name) => database.createObjectStore(name),
@@ -97,7 +97,7 @@ describe("IndexedDbStore", () => {
     expect(asked).to.deep.equal([["readwrite", "strict"]]);
   });
 
-  it("does not say that a record is stored where its transaction is undone", async () => {
+  it("rejects a save whose IndexedDB transaction is aborted, and keeps the previous state", async () => {
     await (await open()).save("0xa", "one");
     locks = new FakeLocks();
     const full = browserOf(factory, (database) => ({
@@ -116,14 +116,14 @@ describe("IndexedDbStore", () => {
     expect(await store.load("0xa")).to.equal("one");
   });
 
-  it("is held by one tab at a time", async () => {
+  it("throws STORE_LOCKED if another tab has the store open", async () => {
     const store = await open();
     expect(await failureOf(open())).to.equal("STORE_LOCKED");
     await store.close();
     await (await open()).close();
   });
 
-  it("does not hold what it could not open", async () => {
+  it("releases its lock if the database fails to open", async () => {
     const broken: IndexedDb = {
       open() {
         throw FULL;
@@ -133,13 +133,13 @@ describe("IndexedDbStore", () => {
     await (await open()).close();
   });
 
-  it("refuses a record that is none of its own", async () => {
+  it("throws STORE_CORRUPT if a stored value is not a string", async () => {
     const store = await open();
     await store.save("0xa", { forged: true } as unknown as string);
     expect(await failureOf(store.load("0xa"))).to.equal("STORE_CORRUPT");
   });
 
-  it("lets a page go on with its channel after it was loaded anew", async () => {
+  it("lets a ChannelClient resume its game after a page reload", async () => {
     const channel = channelOf(2);
     const [links, others] = mesh(2) as [Parameters<typeof join>[2], Parameters<typeof join>[2]];
     const store = await open();

@@ -15,17 +15,17 @@ function browserFetch(this: unknown, ..._request: Parameters<Fetch>): ReturnType
   return Promise.resolve({ ok: false, status: 404, text: async () => body });
 }
 
-describe("A browser's fetch", () => {
-  it("is called on its own by the sequencer's client", async () => {
+describe("SequencerApi and Watchtower: use of fetch", () => {
+  it('calls fetch unbound in SequencerApi, which avoids a browser\'s "Illegal invocation" error', async () => {
     expect(await new SequencerApi("https://layer2.example", browserFetch).receipt(HASH)).to.equal(undefined);
   });
 
-  it("is called on its own by the watchtower's client", async () => {
+  it('calls fetch unbound in Watchtower, which avoids a browser\'s "Illegal invocation" error', async () => {
     const tower = new Watchtower("https://tower.example", browserFetch);
     expect(await tower.newest(CHANNEL, VENUE)).to.equal(undefined);
   });
 
-  it("has met silence where only a proxy answers", async () => {
+  it("reports the service as unavailable if a reverse proxy responds with 502 or 504", async () => {
     for (const status of [502, 504]) {
       const proxy: Fetch = async () => ({ ok: false, status, text: async () => "<html>" });
       expect(await codeOf(new SequencerApi("https://layer2.example", proxy).info())).to.equal("SEQUENCER_UNAVAILABLE");

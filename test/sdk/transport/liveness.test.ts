@@ -44,7 +44,7 @@ class Scene {
 }
 
 describe("watchSocket", () => {
-  it("asks a peer that has been silent, and takes the connection for dead where it stays so", () => {
+  it("pings an idle peer, and declares the connection dead if no message follows", () => {
     const scene = new Scene(OPEN);
     scene.silence();
     expect([scene.sent, scene.deaths]).to.deep.equal([[QUESTION], 0]);
@@ -52,7 +52,7 @@ describe("watchSocket", () => {
     expect([scene.sent, scene.deaths]).to.deep.equal([[QUESTION], 1]);
   });
 
-  it("takes any text for a sign of life, however often it had to ask", () => {
+  it("treats any incoming message as proof that the connection is alive", () => {
     const scene = new Scene(OPEN);
     for (let times = 0; times < 3; times++) {
       scene.silence();
@@ -61,13 +61,13 @@ describe("watchSocket", () => {
     expect([scene.sent, scene.deaths]).to.deep.equal([[QUESTION, QUESTION, QUESTION], 0]);
   });
 
-  it("gives up a connection that does not open", () => {
+  it("declares a connection dead if it does not open in time", () => {
     const scene = new Scene(0);
     scene.silence();
     expect([scene.sent, scene.deaths]).to.deep.equal([[], 1]);
   });
 
-  it("says nothing of a socket that it was told to leave alone", () => {
+  it("sends no ping and reports no dead connection after it is stopped", () => {
     const scene = new Scene(OPEN);
     scene.stop();
     scene.text();

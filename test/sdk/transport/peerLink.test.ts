@@ -42,7 +42,7 @@ describe("PeerLink", () => {
 
   const say = (channel: unknown, body: unknown): void => raw.send(JSON.stringify({ channel, body }));
 
-  it("brings each channel what is its own, until it leaves", async () => {
+  it("routes each message to its channel, and responds with UNKNOWN_CHANNEL after that channel leaves", async () => {
     const one = new End();
     const two = new End();
     const leave = link.join("0x01", one);
@@ -60,7 +60,7 @@ describe("PeerLink", () => {
     expect(responses[0]?.body.code).to.equal("UNKNOWN_CHANNEL");
   });
 
-  it("lets a channel that is opened again take the place of the one before, which cannot make it leave", async () => {
+  it("replaces a channel's receiver when it joins again, and ignores the old receiver's leave call", async () => {
     const before = new End();
     const after = new End();
     const leave = link.join("0x01", before);
@@ -71,7 +71,7 @@ describe("PeerLink", () => {
     expect([before.heard, after.heard]).to.deep.equal([[], [1]]);
   });
 
-  it("tells each channel that a connection is there, whenever it comes", async () => {
+  it("notifies each channel of an open connection, whether it joined before or after the connection opened", async () => {
     const early = new End();
     const late = new End();
     link.join("0x01", early);
@@ -80,7 +80,7 @@ describe("PeerLink", () => {
     expect([early.times, late.times]).to.deep.equal([1, 1]);
   });
 
-  it("answers what is none of this protocol with GARBAGE", async () => {
+  it("responds with GARBAGE to a malformed or oversized message", async () => {
     const longest = MAX_MESSAGE_CHARACTERS - JSON.stringify({ channel: "0x01", body: "" }).length;
     const end = new End();
     link.join("0x01", end);
@@ -95,7 +95,7 @@ describe("PeerLink", () => {
     expect(end.heard).to.have.length(1);
   });
 
-  it("refuses no refusal, so that two links that know nothing of each other come to an end", async () => {
+  it("never responds to a rejection message, so that two links cannot reject each other in a loop", async () => {
     const [one, two] = memoryTransports();
     let texts = 0;
     const counting = sendingBy(one, (text) => {

@@ -85,7 +85,7 @@ describe("WebSocketTransport", () => {
   };
   const closeCode = async (socket: WebSocket): Promise<number> => ((await once(socket, "close")) as [number])[0];
 
-  it("carries texts both ways, whole and in order", async () => {
+  it("delivers messages in both directions, intact and in order", async () => {
     const client = connect("/alice");
     const here = new Ear(client);
     const there = new Ear(alice);
@@ -99,7 +99,7 @@ describe("WebSocketTransport", () => {
     expect(here.texts).to.deep.equal(TEXTS.map((text) => `${text} back`));
   });
 
-  it("keeps peers apart by their paths", async () => {
+  it("routes each peer to its own transport by URL path", async () => {
     const one = new Ear(connect("/alice"));
     const two = new Ear(connect("/bob"));
     await Promise.all([one, two].map((ear) => ear.untilOpened(1)));
@@ -109,7 +109,7 @@ describe("WebSocketTransport", () => {
     expect([one.texts, two.texts]).to.deep.equal([["for alice"], ["for bob"]]);
   });
 
-  it("keeps what comes before there is a listener, and no more of it than 64 texts", async () => {
+  it("buffers up to 64 messages that arrive before a listener is added", async () => {
     const client = new Ear(connect("/alice"));
     await client.untilOpened(1);
     const socket = await raw("/bob");
@@ -120,7 +120,7 @@ describe("WebSocketTransport", () => {
     expect(heard.texts).to.deep.equal(Array.from({ length: 64 }, (_, index) => `${index}`));
   });
 
-  it("drops what is sent while there is no connection", async () => {
+  it("drops messages that are sent while there is no connection", async () => {
     alice.send("into the void");
     const ear = new Ear(connect("/alice"));
     await ear.untilOpened(1);
@@ -129,7 +129,7 @@ describe("WebSocketTransport", () => {
     expect(ear.texts).to.deep.equal(["heard"]);
   });
 
-  it("tries until there is a server, and again when the connection ends", async () => {
+  it("retries until the server is up, and reconnects when the connection ends", async () => {
     const { port } = server;
     await server.close();
     const client = connectPeer(`ws://127.0.0.1:${port}/alice`, stopped.signal);
@@ -145,7 +145,7 @@ describe("WebSocketTransport", () => {
     expect(there.texts).to.deep.equal(["connection 1", "connection 2"]);
   });
 
-  it("disconnects a peer that sends pings and reads no answer", async () => {
+  it("disconnects a peer that floods it with pings without reading the pongs", async () => {
     const socket = await raw("/alice");
     socket.pause();
     const ping = Buffer.alloc(125);
@@ -157,7 +157,7 @@ describe("WebSocketTransport", () => {
     expect(socket.readyState).not.to.equal(WebSocket.OPEN);
   });
 
-  it("replaces a connection that carries nothing any more, though nobody has closed it", async () => {
+  it("reconnects if the client's liveness check declares an open connection dead", async () => {
     const deaths: (() => void)[] = [];
     const client = keepConnected(
       () => new WebSocket(url("/alice")) as unknown as SocketLike,
@@ -179,7 +179,7 @@ describe("WebSocketTransport", () => {
     expect(there.texts).to.deep.equal(["connection 1", "connection 2"]);
   });
 
-  it("ends a connection whose peer does not answer any more, at the serving end too", async () => {
+  it("drops a connection that the server's liveness check declares dead, after which the client reconnects", async () => {
     await server.close();
     const deaths: (() => void)[] = [];
     const watch = (_socket: unknown, onDead: () => void): (() => void) => {
@@ -200,7 +200,7 @@ describe("WebSocketTransport", () => {
     expect(there.texts).to.deep.equal(["connection 1", "connection 2"]);
   });
 
-  it("answers a peer that asks whether it is there, and tells no program of it", async () => {
+  it("responds to a peer's liveness ping, and hides pings and pongs from listeners", async () => {
     const ear = new Ear(alice);
     const socket = await raw("/alice");
     socket.send("?");
@@ -210,7 +210,7 @@ describe("WebSocketTransport", () => {
     expect(ear.texts).to.deep.equal(["text"]);
   });
 
-  it("asks a peer that ends every connection ever more seldom, until it says something", () => {
+  it("backs off exponentially if the peer closes every connection, and resets the delay after a message", () => {
     const sockets: FakeSocket[] = [];
     const waits: number[] = [];
     let next = (): void => undefined;
@@ -234,7 +234,7 @@ describe("WebSocketTransport", () => {
     expect(waits).to.deep.equal([100, 200, 400, 800, 1_600, 3_200, 6_400, 10_000, 10_000, 100]);
   });
 
-  it("lets a peer's newer connection take the place of its older", async () => {
+  it("replaces a peer's older connection with its newer one", async () => {
     const first = await raw("/alice");
     const ear = new Ear(alice);
     await ear.untilOpened(1);
@@ -248,7 +248,7 @@ describe("WebSocketTransport", () => {
     expect(ear.texts).to.deep.equal(["from the newer"]);
   });
 
-  it("lets nobody in whose path it does not know", async () => {
+  it("responds with 404 to a connection on an unknown path", async () => {
     for (const path of ["/", "/alice/", "/carol", "/alice?x"]) {
       const socket = new WebSocket(url(path));
       const [, { statusCode }] = (await once(socket, "unexpected-response")) as [unknown, { statusCode: number }];
@@ -257,7 +257,7 @@ describe("WebSocketTransport", () => {
     expect(new Ear(alice).opened).to.equal(0);
   });
 
-  it("ends a connection with a frame that is too long, and takes the peer's next one", async () => {
+  it("closes a connection that sends an oversized frame, and accepts the peer's next connection", async () => {
     const ear = new Ear(alice);
     const socket = await raw("/alice");
     socket.send(OVERSIZED);
@@ -267,7 +267,7 @@ describe("WebSocketTransport", () => {
     expect(ear.texts).to.deep.equal(["short"]);
   });
 
-  it("takes no frame that is too long from a server either, and connects again", async () => {
+  it("discards an oversized frame from the server, and reconnects", async () => {
     const ear = new Ear(connect("/alice"));
     await ear.untilOpened(1);
     alice.send(OVERSIZED);
@@ -277,7 +277,7 @@ describe("WebSocketTransport", () => {
     expect(ear.texts).to.deep.equal(["short"]);
   });
 
-  it("leaves out what is no text", async () => {
+  it("ignores binary frames", async () => {
     const ear = new Ear(alice);
     const socket = await raw("/alice");
     socket.send(Buffer.from("bytes"));
@@ -286,7 +286,7 @@ describe("WebSocketTransport", () => {
     expect(ear.texts).to.deep.equal(["text"]);
   });
 
-  it("ends with its signal, and does not connect again", async () => {
+  it("does not reconnect after its signal aborts", async () => {
     const ear = new Ear(connect("/alice"));
     const there = new Ear(alice);
     await Promise.all([ear, there].map((each) => each.untilOpened(1)));
@@ -297,7 +297,7 @@ describe("WebSocketTransport", () => {
     expect([ear.opened, there.opened]).to.deep.equal([1, 2]);
   });
 
-  it("makes no connection where its signal is aborted already", () => {
+  it("does not connect if its signal is already aborted", () => {
     let made = 0;
     stopped.abort();
     keepConnected(() => {
@@ -307,7 +307,7 @@ describe("WebSocketTransport", () => {
     expect(made).to.equal(0);
   });
 
-  it("ends for good when it is closed: neither end opens it again", async () => {
+  it("neither reconnects nor accepts a new connection after close", async () => {
     let made = 0;
     const client = keepConnected(() => {
       made += 1;
@@ -323,7 +323,7 @@ describe("WebSocketTransport", () => {
     expect([made, here.opened, there.opened]).to.deep.equal([1, 1, 1]);
   });
 
-  it("ends every connection when its server is closed, and frees the port", async () => {
+  it("closes every connection and frees the port when the server is closed", async () => {
     const sockets = await Promise.all([raw("/alice"), raw("/bob")]);
     const codes = Promise.all(sockets.map(closeCode));
     const { port } = server;

@@ -77,9 +77,9 @@ const withBots = (test: (site: Awaited<ReturnType<typeof siteWithBots>>, scene: 
     await test(site, scene).finally(site.close);
   });
 
-describe("The bots service", () => {
+describe("Bots service", () => {
   it(
-    "plays a game to its payout, although it is restarted in the middle [BOTS-5]",
+    "finishes a game even if the service is restarted in the middle of it [BOTS-5]",
     withBots(async ({ server, player: enter, bots, restart }, { api }) => {
       const player = await enter(0);
       const table = await playBots({ server, player, ticket: { ...FREE, players: bots.slice(0, 1) } });
@@ -99,7 +99,7 @@ describe("The bots service", () => {
   );
 
   it(
-    "joins no table with a wager, other settings, or another person [BOTS-3]",
+    "responds with NOT_FOR_BOTS for a table with a wager, nonstandard settings or an unsupported invitation list [BOTS-3]",
     withBots(async ({ server, player: enter, bots: [bot = ""] }, { api, game }) => {
       const { account, balance } = await enter(0);
       const friend = await enter(1);
@@ -129,7 +129,7 @@ describe("The bots service", () => {
   );
 
   it(
-    "seats the same bots at several tables at once, and at most three for one client [BOTS-4]",
+    "seats the same bots at several tables at once, and rejects one client's fourth table with TOO_MANY_BOT_GAMES [BOTS-4]",
     withBots(async ({ server, player: enter, bots }, { api }) => {
       const players = [await enter(0), await enter(1), await enter(2)];
       const ticket = { ...FREE, seats: 3, players: bots };
@@ -139,7 +139,7 @@ describe("The bots service", () => {
     }),
   );
 
-  it("has the same bots on every machine, and keeps them when the token secret is replaced", () => {
+  it("derives the same bot accounts on every machine, and keeps them when the token secret is replaced", () => {
     const files = filesIn(temporaryFolder("bots-"));
     const roster = loadRoster(files);
     expect(loadRoster({ ...files, keyFile: `${files.keyFile}.other` })).to.deep.equal(roster);
@@ -149,7 +149,7 @@ describe("The bots service", () => {
   });
 });
 
-describe("The bots' tables on PostgreSQL", () => {
+describe("BotTables on PostgreSQL", () => {
   let server: LocalPostgres;
   let engine: SqlEngine<BotsDatabase>;
   let time = 0;
@@ -171,7 +171,7 @@ describe("The bots' tables on PostgreSQL", () => {
   afterEach(() => engine.db.deleteFrom("bot_tables").execute());
   after(() => engine.close().then(() => server.stop()));
 
-  it("pass to one other process with their secrets when a lease ends, and the old one cannot write [BOTS-5]", async () => {
+  it("hands a game and its secrets to exactly one other process when a lease expires, and blocks the old one's writes [BOTS-5]", async () => {
     const old = newProcess();
     const others = [newProcess(), newProcess()] as const;
     await old.add(tableOf(1));
@@ -184,7 +184,7 @@ describe("The bots' tables on PostgreSQL", () => {
     expect([await (await others[0].storeOf("1")).get("seat"), await old.claim()]).to.deep.equal(["secret", []]);
   });
 
-  it("are limited per address and for all processes together, and expire [BOTS-4]", async () => {
+  it("limits bot games per IP address and across all processes with BOTS_BUSY, until old games expire [BOTS-4]", async () => {
     await newProcess().add(tableOf(1, "school", 10n));
     expect(await codeOf(newProcess().add(tableOf(2, "school")))).to.equal("BOTS_BUSY");
     for (const opening of [3, 4, 5]) await newProcess().add(tableOf(opening, undefined, 10n));
@@ -193,7 +193,7 @@ describe("The bots' tables on PostgreSQL", () => {
     expect([await newProcess().claim(), await codeOf(newProcess().add(tableOf(6)))]).to.deep.equal([[], "done"]);
   });
 
-  it("refuse a machine that has other bots", async () => {
+  it("throws CONFIG_INVALID for a machine that is configured with different bot accounts", async () => {
     expect(await codeOf(openBotTables(engine, "0xb1", "bots.key"))).to.equal("CONFIG_INVALID");
   });
 });

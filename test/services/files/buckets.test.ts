@@ -45,7 +45,7 @@ function standIn(): Server {
   });
 }
 
-describe("A bucket", () => {
+describe("Bucket and FileStore: disk and S3 storage", () => {
   const server = standIn();
   let url = "";
   const s3 = (changed = {}): Bucket =>
@@ -77,7 +77,7 @@ describe("A bucket", () => {
     });
   }
 
-  it("does not take a wrong key or a missing bucket for an empty one", async () => {
+  it("throws STORE_UNAVAILABLE for wrong S3 credentials or a missing bucket, instead of listing it as empty", async () => {
     for (const changed of [{ accessKeyId: "stranger" }, { url: `${url}-missing` }]) {
       const error = await s3(changed)
         .list("blocks")
@@ -86,7 +86,7 @@ describe("A bucket", () => {
     }
   });
 
-  it("gives one site the files of another, counts them within a minute, and forgets what the other has deleted", async () => {
+  it("shares files, their total size and deletions between two sites that use the same S3 bucket", async () => {
     let now = 0;
     const [one, other] = [s3(), s3()].map((bucket) => new FileStore(bucket, { monotonic: () => now }));
     const before = await other!.used();
@@ -100,7 +100,7 @@ describe("A bucket", () => {
     expect([await other!.block(leaf!), await other!.leavesOf(leaf!)]).to.deep.equal([undefined, undefined]);
   });
 
-  it("cannot change a file: a block with other bytes is deleted, and not served [FILES-10]", async () => {
+  it("deletes a block whose stored bytes do not match its CID, instead of serving it [FILES-10]", async () => {
     const store = new FileStore(s3(), { monotonic: () => 0 });
     const blocks = blocksOf(Buffer.from("a listed board"));
     const { cid } = blocks[0]!;

@@ -24,14 +24,14 @@ const THREE = fileOf("3");
 const LARGE = fileOf("abcdefg", 2 * BLOCK_BYTES + 1);
 const at = (x: number) => ({ parcel: [x, 0] }) as const;
 
-describe("A host", () => {
+describe("File server", () => {
   let town = new FileServerScene();
   beforeEach(() => {
     town = new FileServerScene();
   });
   afterEach(() => town.stop());
 
-  it("takes what a parcel, a work or an account names, before the index knows of it", async () => {
+  it("accepts only uploads that a land parcel, creation or account refers to on chain, even before they are indexed", async () => {
     const { put, url, statuses } = await town.start();
     const files = town.build(1, [ONE]);
     const creation = jsonFile({ kind: "model", name: "", description: "", model: fileIdOf(TWO) });
@@ -56,7 +56,7 @@ describe("A host", () => {
     expect(await statuses(ONE, TWO, LARGE, THREE)).to.deep.equal([200, 200, 200, 404]);
   });
 
-  it("lets any page read and upload, and serves an uploaded script as a download alone", async () => {
+  it("allows cross-origin reads and uploads, and serves an uploaded script only as a sandboxed download", async () => {
     const { put, url } = await town.start();
     const script = Buffer.from("alert(1)");
     town.list(BOB, script);
@@ -83,7 +83,7 @@ describe("A host", () => {
     ).to.include("PUT");
   });
 
-  it("lets a false size spoil no other parcel, and gain no rank", async () => {
+  it("does not let a parcel that declares a false file size block that file for others or raise its storage priority", async () => {
     const { put, refresh, statuses } = await town.start({ maxBytes: 30_000 });
     await put(town.build(1, [], BOB, [{ ...fileIdOf(ONE), size: 1 }]), at(1));
     expect([await put([ONE], at(1)), await put(town.build(3, [ONE]), at(3))]).to.deep.equal(["WRONG_BYTES", "OK"]);
@@ -92,7 +92,7 @@ describe("A host", () => {
     expect(await statuses(ONE)).to.deep.equal([404]);
   });
 
-  it("shares a full disk by the pledges, also if an account splits [FILES-6]", async () => {
+  it("divides a full disk among accounts by their COS stake, and splitting a stake across accounts gains nothing [FILES-6]", async () => {
     const shares = async (pledges: readonly (readonly [string, number])[]): Promise<number[]> => {
       town.listings = [];
       const { put, holds } = await town.start({ maxBytes: 100_000 });
@@ -120,7 +120,7 @@ describe("A host", () => {
     ).to.deep.equal([0, 0, 10]);
   });
 
-  it("evicts works before listed files, those before parcels, and far parcels before near ones", async () => {
+  it("evicts creations first, then accounts' listed files, then parcels' files from the farthest to the nearest", async () => {
     const { put, holds } = await town.start({ maxBytes: 29_000 });
     town.creations.push({ id: "7", creator: BOB, cid: fileIdOf(ONE).cid });
     town.list(BOB, TWO);
@@ -132,7 +132,7 @@ describe("A host", () => {
     expect([...holds(TWO, THREE), await put([TWO], { account: BOB })]).to.deep.equal([false, false, "FULL"]);
   });
 
-  it("gives 1 MiB for each COS, and deletes seven days after a withdrawal, also across a restart", async () => {
+  it("allows 1 MiB per staked COS, and deletes the files seven days after the stake is withdrawn, even across a restart", async () => {
     const bucket = diskBucket(temporaryFolder("host-"));
     const first = await town.start({}, { bucket });
     for (const file of [ONE, LARGE]) town.list(BOB, file, 2);
@@ -154,7 +154,7 @@ describe("A host", () => {
     }
   });
 
-  it("neither opens nor replaces a catalog that a newer version has saved", async () => {
+  it("throws DATA_TOO_NEW instead of opening or overwriting a catalog that a newer version has saved", async () => {
     const bucket = diskBucket(temporaryFolder("host-"));
     const running = await town.start({}, { bucket });
     const newer = Buffer.from('{"version":2,"shards":[]}');
@@ -167,7 +167,7 @@ describe("A host", () => {
     expect(await bucket.get("state/catalog")).to.deep.equal(newer);
   });
 
-  it("keeps its owner's files whatever the index says, until its denylist names them [FILES-7]", async () => {
+  it("keeps the server owner's files regardless of what the indexer reports, until they are on its own denylist [FILES-7]", async () => {
     const bucket = diskBucket(temporaryFolder("host-"));
     const first = await town.start({ owner: ALICE }, { bucket });
     await first.put(town.build(1, [ONE]), at(1));
@@ -191,7 +191,7 @@ describe("A host", () => {
     expect(third.holds(ONE, TWO)).to.deep.equal([false, true]);
   });
 
-  it("does not keep a buyer's files as its owner's, while the index has not told of the sale", async () => {
+  it("does not pin a parcel buyer's files as the server owner's while the indexer has not yet reported the sale", async () => {
     const { put, refresh, holds } = await town.start({ owner: ALICE });
     town.build(1, []);
     await refresh();
@@ -205,7 +205,7 @@ describe("A host", () => {
     expect(holds(ONE, TWO, THREE)).to.deep.equal([true, false, false]);
   });
 
-  it("withholds the files of a blocked parcel that its owner holds, unless something lawful names them", async () => {
+  it("responds with 410 for files of the server owner's blocked parcel, unless unblocked content also refers to them", async () => {
     const { put, refresh, statuses, holds } = await town.start({ owner: ALICE });
     const files = town.build(1, [ONE, TWO]);
     await put(files, at(1));
@@ -220,7 +220,7 @@ describe("A host", () => {
     expect(await statuses(...files)).to.deep.equal([410, 200, 200]);
   });
 
-  it("deletes a blocked file, and keeps the leaves that it shares with a lawful one [FILES-8]", async () => {
+  it("deletes a blocked file, but keeps the IPFS blocks that it shares with an allowed file [FILES-8]", async () => {
     const { put, refresh, statuses, host, url } = await town.start();
     const lawful = LARGE.subarray(0, BLOCK_BYTES + 5);
     for (const file of [LARGE, lawful]) town.list(BOB, file);
@@ -236,7 +236,7 @@ describe("A host", () => {
     expect(lawful.equals(await fetchFile({ origins: [url] }, fileIdOf(lawful)))).to.equal(true);
   });
 
-  it("hides a blocked or denied parcel, also after rebuilding, and deletes what no other names", async () => {
+  it("hides a blocked or denylisted parcel even after it is rebuilt, and deletes the files that only it refers to", async () => {
     const { put, refresh, grid, holds, url } = await town.start({ denylist: ["3,0"] });
     for (const [x, models] of [
       [1, [ONE, TWO]],
@@ -259,7 +259,7 @@ describe("A host", () => {
     expect(await (await fetch(`${url}/file-server`)).json()).to.deep.include({ denylist: ["3,0"] });
   });
 
-  it("makes room on a disk that is full before its limit, and serves no file whose writing broke off [FILES-9]", async () => {
+  it("frees space if the disk fills before the configured limit, and does not serve a partly written file [FILES-9]", async () => {
     const disk = diskBucket(temporaryFolder("host-"));
     const put: Bucket["put"] = async (path, bytes) => {
       const used = (await disk.list("blocks")).reduce((sum, { size }) => sum + size, bytes.length);
@@ -274,7 +274,7 @@ describe("A host", () => {
   });
 
   for (const written of [0, 1, 3]) {
-    it(`serves nothing of an upload that a kill ends after ${written} of 4 blocks, and gets its space back`, async () => {
+    it(`serves nothing of an upload that a crash interrupts after ${written} of 4 blocks, and reclaims its space`, async () => {
       const folder = temporaryFolder("host-");
       const file = fileIdOf(LARGE);
       const disk = diskBucket(folder);
@@ -303,7 +303,7 @@ describe("A host", () => {
     });
   }
 
-  it("neither takes a root for its file nor forgets a block, when an upload ends during a request", async () => {
+  it("neither serves a root block as the file nor loses track of a block if an upload finishes during a read", async () => {
     const disk = diskBucket(temporaryFolder("host-"));
     const late: Pick<Bucket, "get" | "sizeOf"> = {
       get: (path) => disk.get(path).finally(() => store.put(blocksOf(LARGE))),
@@ -315,7 +315,7 @@ describe("A host", () => {
     expect([...store.sizes.keys()]).to.include.members([fileIdOf(LARGE).cid, fileIdOf(ONE).cid]);
   });
 
-  it("plans nothing anew for a file that anybody uploads again", async () => {
+  it("does not rescan its storage when an already stored file is uploaded again", async () => {
     const disk = diskBucket(temporaryFolder("host-"));
     let lists = 0;
     const list: Bucket["list"] = (folder) => disk.list(folder).finally(() => lists++);
@@ -328,7 +328,7 @@ describe("A host", () => {
     expect(lists).to.equal(0);
   });
 
-  it("copies a work whose metadata a stranger lists with a false size", async () => {
+  it("copies a creation's metadata from a peer even if an attacker lists that file with a false size", async () => {
     const first = await town.start();
     town.creations.push({ id: "7", creator: BOB, cid: fileIdOf(ONE).cid });
     await first.put([ONE], { creation: 7n });
@@ -340,7 +340,7 @@ describe("A host", () => {
     expect(holds(ONE)).to.deep.equal([true]);
   });
 
-  it("copies the town, which stands without the first host and the index, also after a restart", async () => {
+  it("mirrors parcels' files from a peer, and serves them after a restart while that peer and the indexer are down", async () => {
     const first = await town.start();
     const bucket = diskBucket(temporaryFolder("host-"));
     const files = town.build(1, [ONE, LARGE]);
@@ -366,7 +366,7 @@ describe("A host", () => {
     expect(LARGE.equals(await fetchFile({ origins: [site.url] }, fileIdOf(LARGE)))).to.equal(true);
   });
 
-  it("asks for a missing file with growing pauses", async () => {
+  it("retries a missing file from peers with exponential backoff", async () => {
     let asked = 0;
     const { host, refresh } = await town.start({
       peers: [await town.serve((_request, response) => response.writeHead(404).end(`${asked++}`))],
@@ -381,7 +381,7 @@ describe("A host", () => {
     expect([pauses, asked, host.status().missing]).to.deep.equal([[5_000, 4_000, 10_000, 20_000], 3, 1]);
   });
 
-  it("uploads its owner's files, and no others, to a peer that lacks them", async () => {
+  it("uploads only the server owner's files to a peer that lacks them", async () => {
     const site = await town.start();
     const home = await town.start({ owner: ALICE, peers: [site.url] });
     await home.put(town.build(1, [ONE]), at(1));
@@ -392,7 +392,7 @@ describe("A host", () => {
   });
 
   for (const route of ["files", "ipfs"]) {
-    it(`holds a client to its limit when its requests for /${route} come at once`, async () => {
+    it(`enforces a client's rate limit on concurrent requests for /${route}`, async () => {
       const { host } = await town.start({ requestsPerSecond: 1 });
       const leaf = fileOf("x", 1_000_000);
       await host.store.put(blocksOf(leaf));
@@ -412,14 +412,14 @@ describe("A host", () => {
     return { host, statusOf: async (range: string) => (await app.inject({ url, headers: { range } })).statusCode };
   }
 
-  it("charges a byte range for every block that it touches", async () => {
+  it("charges a range request against the rate limit for every block that it touches", async () => {
     const { statusOf } = await serveRanges();
     const statuses = [] as number[];
     for (let count = 0; count < 4; count++) statuses.push(await statusOf(ACROSS_BLOCKS));
     expect(statuses).to.deep.equal([206, 206, 206, 429]);
   });
 
-  it("counts a byte range as a large download if it touches several blocks", async () => {
+  it("counts a range request as a large download if it touches several blocks", async () => {
     const { host, statusOf } = await serveRanges();
     for (let count = 0; count < LARGE_DOWNLOADS.perClient; count++) {
       host.allowance.startDownload(anonymousClient("127.0.0.1"), () => undefined);
@@ -427,14 +427,14 @@ describe("A host", () => {
     expect([await statusOf(ACROSS_BLOCKS), await statusOf(`bytes=0-${BLOCK_BYTES - 1}`)]).to.deep.equal([503, 206]);
   });
 
-  it("is not passed over for its peers by a request that is too long for it alone", async () => {
+  it("responds with 431 to an oversized request instead of serving it from a peer", async () => {
     const { url } = await town.start({ peers: [await town.serve((_request, response) => response.end(ONE))] });
     const path = `/ipfs/${fileIdOf(ONE).cid}?`.padEnd(2 ** 14 - 70, "x");
     const status = await new Promise((resolve) => get(url + path, (response) => resolve(response.resume().statusCode)));
     expect(status).to.equal(431);
   });
 
-  it("bounds the memory of uploads, and makes room for those of another address", async () => {
+  it("limits the memory used by uploads, and interrupts a larger upload to admit one from another IP address", async () => {
     const allowance = new Allowance(50, { monotonic: () => 0 });
     const interrupted = [] as string[];
     const upload = (ip: string, size: number, done = Promise.resolve()) =>

@@ -10,7 +10,7 @@ import type { FilesConfig } from "../../../services/files/filesConfig";
 import { SITE, UNREADABLE, gameOf, startGameFilesSite, type GameFilesSite } from "../../support/scenes/gameFilesScene";
 import { temporaryFolder } from "../../support/temporaryFolder";
 
-describe("The files of games, through a site", () => {
+describe("File server: game files", () => {
   let uris = new Map<number, string>();
   let directory = "";
   let origin = "";
@@ -41,7 +41,7 @@ describe("The files of games, through a site", () => {
   });
   afterEach(stop);
 
-  it("stores only what a registered game names, with its hash and size [FILES-1]", async () => {
+  it("stores only files that a registered game's manifest refers to, with matching hash and size [FILES-1]", async () => {
     const game = gameOf(100);
     expect(await put(1, game.manifest)).to.equal(403);
     uris.set(1, `ipfs://${game.cid}`);
@@ -57,7 +57,7 @@ describe("The files of games, through a site", () => {
     expect(await put(3, game.board)).to.equal(422);
   });
 
-  it("leads a game's link to its newest listed version, and serves each version under its own ID", async () => {
+  it("resolves a game's link to its newest listed version, and serves each version under its own ID", async () => {
     const game = gameOf(100);
     await publish(1, game);
     // Game 4 only claims to be a version, and the files of version 5 are not on this site.
@@ -79,7 +79,7 @@ describe("The files of games, through a site", () => {
     expect(await offered()).to.deep.equal({ links: [1, 3, 1], home: [1, 4] });
   });
 
-  it("serves a large board in its sandbox, as a download, by range and by block [FILES-2, WEB-1]", async () => {
+  it("serves a large game UI with sandbox headers, as a download, by byte range and by IPFS block [FILES-2, WEB-1]", async () => {
     const game = gameOf(2_500_000, "abcdefg");
     expect(await publish(1, game)).to.deep.equal([200, 200, 200]);
     const { cid } = fileIdOf(game.board);
@@ -100,7 +100,7 @@ describe("The files of games, through a site", () => {
     expect((await fetch(`${origin}/files/..%2Fgames.json`)).status).to.equal(400);
   });
 
-  it("accepts a manifest whose board has 64 MB, and rejects one whose board is larger", async () => {
+  it("accepts a manifest with a 64 MB game UI, and responds with 422 to a larger one", async () => {
     const manifest = JSON.parse(`${gameOf(BLOCK_BYTES + 1).manifest}`) as { readonly board: FileId };
     const putWithBoardOf = (id: number, size: number): Promise<number> => {
       const changed = Buffer.from(JSON.stringify({ ...manifest, board: { ...manifest.board, size } }));
@@ -111,7 +111,7 @@ describe("The files of games, through a site", () => {
     expect(await putWithBoardOf(2, 64_000_001)).to.equal(422);
   });
 
-  it("lists a game only with the manifest that the operator has named, and keeps the board of running tables [FILES-4, FILES-5]", async () => {
+  it("lists a game only with the manifest that the site operator approved, and keeps the approved UI after an update [FILES-4, FILES-5]", async () => {
     const first = gameOf(100, 1);
     const second = gameOf(100, 2);
     await start({ listed: { 1: first.cid } });
@@ -130,7 +130,7 @@ describe("The files of games, through a site", () => {
     });
   });
 
-  it("keeps the listed board of a game that came from a peer, when its developer uploads a manifest alone", async () => {
+  it("keeps the approved UI of a game that was copied from a peer if its developer uploads only a new manifest", async () => {
     const first = gameOf(100, 1);
     const second = gameOf(100, 2);
     await start({ listed: { 1: first.cid } });
@@ -141,7 +141,7 @@ describe("The files of games, through a site", () => {
     expect(await read("/games/1")).to.include({ cid: first.cid, listedBoard: fileIdOf(first.board).cid });
   });
 
-  it("serves a game whose uri cannot be read, and lists the others", async () => {
+  it("still serves a game whose metadata URI cannot be read, and lists the other games", async () => {
     for (const id of [1, 2]) await publish(id, gameOf(100));
     uris.set(1, UNREADABLE);
     await start({ listsAll: true });
@@ -149,7 +149,7 @@ describe("The files of games, through a site", () => {
     expect(await read("/games/1")).to.include({ isListed: false });
   });
 
-  it("makes room from earlier manifests alone, and takes a listed game also when it is full [FILES-3]", async () => {
+  it("evicts only files of superseded manifests, and accepts a listed game even when storage is full [FILES-3]", async () => {
     const [old, older, next, stranger, listed] = [1, 2, 3, 4, 5].map((fill) => gameOf(100_000, fill)) as ReturnType<
       typeof gameOf
     >[];
@@ -160,7 +160,7 @@ describe("The files of games, through a site", () => {
     expect([(await publish(3, stranger!)).at(-1), (await publish(4, listed!)).at(-1)]).to.deep.equal([507, 200]);
   });
 
-  it("gives the last room to one of two uploads that come at once", async () => {
+  it("accepts one of two concurrent uploads that compete for the last space, and responds with 507 to the other", async () => {
     const games = [gameOf(100_000, 1), gameOf(100_000, 2)];
     await start({ maxBytes: 150_000 });
     for (const [at, { cid, manifest }] of games.entries()) {
@@ -170,7 +170,7 @@ describe("The files of games, through a site", () => {
     expect(await Promise.all(games.map(({ board }, at) => put(at + 1, board)))).to.have.members([200, 507]);
   });
 
-  it("has its games after a restart", async () => {
+  it("still lists its games after a restart", async () => {
     await publish(1, gameOf(100));
     await start({ listsAll: true });
     expect(await read<HostedGame[]>("/games")).to.have.lengthOf(1);

@@ -43,24 +43,24 @@ describe("GameFiles", () => {
     });
   }
 
-  it("serves the rules while another client's read of them exceeds its rate limit", async () => {
+  it("serves a game's rules code while another client's read of it exceeds that client's rate limit", async () => {
     await games.listed();
     const [, game] = await Promise.all([overLimit(() => games.game(1)), games.game(1)]);
     expect(game.code).to.equal("0x00");
   });
 
-  it("keeps the cached URI when another client's upload exceeds its rate limit", async () => {
+  it("keeps a game's cached metadata URI when another client's upload exceeds its rate limit", async () => {
     await games.listed();
     await overLimit(() => games.admit(1, FILE));
     expect(await overLimit(() => games.listed())).to.have.lengthOf(1);
   });
 
-  it("fails instead of reporting a game as unlisted to a client that exceeds its rate limit", async () => {
+  it("throws RATE_LIMITED instead of reporting a game as unlisted to a client that exceeds its rate limit", async () => {
     const outcome = await isLimited.run(true, () => games.listed()).catch((error: unknown) => error);
     expect(outcome).to.have.property("code", "RATE_LIMITED");
   });
 
-  it("finishes a read whose cache entry another client's upload replaces", async () => {
+  it("completes a read of a game while another client's upload replaces its cache entry", async () => {
     const [, game] = await Promise.all([games.admit(1, FILE), games.game(1)]);
     expect(game.isListed).to.equal(true);
   });

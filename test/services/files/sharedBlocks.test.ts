@@ -2,7 +2,7 @@ import { expect } from "chai";
 import { SharedBlocks } from "../../../services/files/store/sharedBlocks";
 
 describe("SharedBlocks", () => {
-  it("reads a block once for concurrent downloads, and forgets it when the last one stops", async () => {
+  it("reads a block once for concurrent downloads, and drops it from memory when the last one stops", async () => {
     const block = Buffer.alloc(200_000);
     const reads = [] as string[];
     const blocks = new SharedBlocks({

@@ -4,8 +4,8 @@ import { indexerAt } from "../../../services/files/pinning/sources";
 import { ALICE, BOB, CAROL, signal } from "../../support/fileServerScene";
 import { listen } from "../../support/endpoints/loopback";
 
-describe("A host's reading of the index", () => {
-  it("gets its owner's and its pledgers' files behind a flood, which gets pages by its pledge", async () => {
+describe("File server: reading file listings from the indexer", () => {
+  it("finds the server owner's and stakers' files despite one account's flood, allotting result pages by stake", async () => {
     const listed = (account: string, count: number) =>
       Array.from({ length: count }, (_, at) => ({ account, ...fileIdOf(Buffer.from(`${at}`)) }));
     const files = [...listed(CAROL, 1_000), ...listed(BOB, 150), ...listed(ALICE, 1)];

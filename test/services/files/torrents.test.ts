@@ -12,7 +12,7 @@ import { cid, fill, infoHash, size } from "../../vectors/torrent.json";
 const FILE = Buffer.alloc(size, fill);
 const hex = (...parts: string[]): Buffer => Buffer.from(parts.join(""), "hex");
 
-describe("A host's torrents", () => {
+describe("File server: torrents", () => {
   const town = new FileServerScene();
   let started: Awaited<ReturnType<FileServerScene["start"]>>;
   before(async () => {
@@ -23,7 +23,7 @@ describe("A host's torrents", () => {
   });
   after(() => town.stop());
 
-  it("have the info hash that aria2 has verified, the site as web seed, and a tracker that names the host alone", async () => {
+  it("serves torrents with the info hash that aria2 verified, the site as web seed, and a tracker that lists only this server", async () => {
     const read = async (path: string) => Buffer.from(await (await fetch(started.url + path)).arrayBuffer());
     const { magnet } = JSON.parse(`${await read(`/files/${cid}/servers`)}`) as FileAvailability;
     expect(magnet).to.include(`xt=urn:btih:${infoHash}&`);
@@ -33,7 +33,7 @@ describe("A host's torrents", () => {
     );
   });
 
-  it("are seeded in parts until a message is too long, and not once they are blocked", async () => {
+  it("seeds pieces until a peer sends an oversized message, and stops seeding a blocked file", async () => {
     const { server, close } = createSeeder(started.host);
     await once(server.listen(0, "127.0.0.1"), "listening");
     const talk = (): Promise<Buffer> => {

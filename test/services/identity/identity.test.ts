@@ -43,7 +43,7 @@ const failureOf = (attempt: Promise<unknown>): Promise<unknown> =>
     ({ error, code, status }: Record<string, unknown>) => error ?? (status === 401 ? status : code),
   );
 
-describe("The service identity, judged by openid-client", () => {
+describe("Identity service (OpenID Connect), tested with openid-client", () => {
   const stops: (() => Promise<unknown>)[] = [];
   let client: typeof import("openid-client");
   let origin = "";
@@ -191,7 +191,7 @@ describe("The service identity, judged by openid-client", () => {
     return { provider, flow, response: `${posted.headers.get("location")}`.replace("/login/back#", "") };
   }
 
-  it("gives two games the same sub, with tokens of an hour and none to refresh them [IDENTITY-1]", async () => {
+  it("gives two games the player's address as sub, with one-hour access tokens and no refresh token [IDENTITY-1]", async () => {
     const ada = randomWallet();
     for (const game of [1, 2]) {
       const { config, back, redeem } = await logIn(ada, game, { prompt: "login", max_age: "0" });
@@ -202,7 +202,7 @@ describe("The service identity, judged by openid-client", () => {
     }
   });
 
-  it("refuses a signature that is another's, for another site or request, used or expired [IDENTITY-2]", async () => {
+  it("responds with BAD_PROOF to a login signature from another key, for another site or request, reused or expired [IDENTITY-2]", async () => {
     const ada = randomWallet();
     const { query } = await requestOf(1);
     const other = await requestOf(1);
@@ -223,7 +223,7 @@ describe("The service identity, judged by openid-client", () => {
     expect(await failureOf(send(query, { proof: late }))).to.equal("BAD_PROOF");
   });
 
-  it("redirects only to a page that the game's manifest names, and gives no code without PKCE [IDENTITY-3]", async () => {
+  it("redirects only to a URI in the game's manifest, and issues no authorization code without PKCE [IDENTITY-3]", async () => {
     const ada = randomWallet();
     const foreign = [
       [1, { redirect_uri: pageOf(2) }],
@@ -240,7 +240,7 @@ describe("The service identity, judged by openid-client", () => {
     expect(await accountOf(await proofOf(ada))).to.deep.equal({ logins: [], bindings: [], log: [] });
   });
 
-  it("logs in to a native game on any loopback port, or through its own scheme [IDENTITY-3]", async () => {
+  it("redirects a native game's login to any loopback port, or to the game's custom URI scheme [IDENTITY-3]", async () => {
     for (const [game, uri, recipient] of [
       [1, "http://127.0.0.1:50123/back", "http://127.0.0.1:50123"],
       [2, "http://[::1]:50124/back", "http://[::1]:50124"],
@@ -254,7 +254,7 @@ describe("The service identity, judged by openid-client", () => {
     }
   });
 
-  it("binds a native game's code to its port and to PKCE [IDENTITY-4]", async () => {
+  it("binds a native game's authorization code to its loopback port and to PKCE [IDENTITY-4]", async () => {
     const ada = randomWallet();
     const native = { redirect_uri: "http://127.0.0.1:50123/back" };
     const { back, redeem } = await logIn(ada, 2, native);
@@ -266,7 +266,7 @@ describe("The service identity, judged by openid-client", () => {
     }
   });
 
-  it("redeems a code once, for its own game and verifier, and ends the login of a replayed one [IDENTITY-4]", async () => {
+  it("redeems an authorization code once, only for its own game and PKCE verifier, and revokes the token on a replay [IDENTITY-4]", async () => {
     const ada = randomWallet();
     const { config, back, redeem } = await logIn(ada, 1);
     expect(await failureOf(redeem(back, await configOf(2)))).to.equal("invalid_grant");
@@ -279,7 +279,7 @@ describe("The service identity, judged by openid-client", () => {
     expect(results.filter((result) => result === "none")).to.have.length.below(2);
   });
 
-  it("issues an ID token that another game's client refuses [IDENTITY-4]", async () => {
+  it("issues an ID token that another game's client rejects [IDENTITY-4]", async () => {
     const { config, back, redeem } = await logIn(randomWallet(), 1);
     const tokens = await redeem(back);
     const given = async (to: Configuration): Promise<unknown> => {
@@ -292,7 +292,7 @@ describe("The service identity, judged by openid-client", () => {
     ]);
   });
 
-  it("shows an account its own logins, and lets only it end one", async () => {
+  it("shows an account only its own logins, and lets only that account revoke one", async () => {
     const ada = randomWallet();
     const thief = await proofOf(randomWallet());
     const { config, back, redeem } = await logIn(ada, 1);
@@ -313,7 +313,7 @@ describe("The service identity, judged by openid-client", () => {
   });
 
   for (const provider of PROVIDERS) {
-    it(`logs in by a bound account, unless the game demands the key: ${provider}`, async () => {
+    it(`logs in through a linked ${provider} account, unless the game requires a signature from the player's key`, async () => {
       const ada = randomWallet();
       const proof = await proofOf(ada);
       const { query, redeem } = await requestOf(1);
@@ -331,7 +331,7 @@ describe("The service identity, judged by openid-client", () => {
     });
   }
 
-  it("binds only with both logins from one browser, and never takes a binding from its account [IDENTITY-5]", async () => {
+  it("links an Apple account only if both logins come from one browser, and never moves a link to another account [IDENTITY-5]", async () => {
     const ada = await proofOf(randomWallet());
     const thief = await proofOf(randomWallet());
     const own = await visit("apple", "eve");
@@ -342,7 +342,7 @@ describe("The service identity, judged by openid-client", () => {
     expect(await failureOf(accountOf(thief, { bind: await visit("apple", "eve") }))).to.equal("ALREADY_BOUND");
   });
 
-  it("limits the logins of one network address, and of no other", async () => {
+  it("rate limits logins per IP address without affecting other IP addresses", async () => {
     const from = async (ip: string): Promise<number> => {
       const headers = { "content-type": "application/json", "x-forwarded-for": ip };
       return (await fetch(`${service}/identity/provider`, { method: "POST", headers, body: '{"provider":"google"}' }))
@@ -352,7 +352,7 @@ describe("The service identity, judged by openid-client", () => {
     expect([statuses.includes(429), await from("192.0.2.2")]).to.deep.equal([true, 200]);
   });
 
-  it("needs no setting, and keeps what is made under another host name apart", async () => {
+  it("runs with default settings, and keeps tokens and logins separate for each host name", async () => {
     const [at] = await startSite({ sqlite: join(temporaryFolder("identity-"), "identity.sqlite") }, {});
     const ada = randomWallet();
     const other = at.replace("127.0.0.1", "localhost");
@@ -365,7 +365,7 @@ describe("The service identity, judged by openid-client", () => {
     expect((await accountOf(await proofOf(ada, undefined, { at }), {}, at)).log).to.deep.equal([]);
   });
 
-  it("counts a request under a new host name like a login", async () => {
+  it("counts a request under a new host name against the login rate limit", async () => {
     const [, at] = await startSite({ sqlite: join(temporaryFolder("identity-"), "identity.sqlite") }, {});
     const statusOf = async (name: string, host: string): Promise<number> => {
       const headers = { "content-type": "application/json", "x-forwarded-host": host };
@@ -376,7 +376,7 @@ describe("The service identity, judged by openid-client", () => {
     expect([statuses.includes(429), await statusOf("challenge", "play.example")]).to.deep.equal([true, 200]);
   });
 
-  it("gets no page, redirect or cookie onto the pages' origin [IDENTITY-7]", async () => {
+  it("cannot place HTML, a redirect or a cookie on the web app's origin through the proxy [IDENTITY-7]", async () => {
     const hostile = fastify({ forceCloseConnections: true });
     hostile.get("/identity/jwks", async (_request, reply) =>
       reply.headers({ "set-cookie": "a=b" }).type("text/html").send('"<script>"'),
@@ -417,10 +417,10 @@ describe("The service identity, judged by openid-client", () => {
     await engine.close();
   }
 
-  it("makes room in a full log at the cost of its heaviest writer", () =>
+  it("trims a full activity log by deleting entries of the account that wrote the most", () =>
     expectBounded({ sqlite: join(temporaryFolder("identity-"), "identity.sqlite") }));
 
-  it("shares its secrets and logins with another site on the same PostgreSQL", async () => {
+  it("shares its signing keys and login state with another instance on the same PostgreSQL database", async () => {
     const postgres = await startPostgres();
     stops.push(() => postgres.stop());
     const store = { postgres: await postgres.createDatabase("identity") };

@@ -9,8 +9,8 @@ import { EAS_HANDLERS } from "../../../services/indexer/apps/eas/easHandlers";
 import { EAS_APP } from "../../../services/indexer/apps/eas/app";
 import { IndexerStore } from "../../../services/indexer/indexerStore";
 
-describe("An attestation whose reading has failed", () => {
-  it("is tried again before a flood of later ones", async () => {
+describe("Indexer: readAttestations", () => {
+  it("retries a failed EAS attestation read before a flood of later attestations", async () => {
     const store = await IndexerStore.open({ sqlite: ":memory:" }, "", () => undefined, [EAS_APP]);
     const asked = [] as string[];
     const log = createLog({ operator: "test", level: "error" }, process.stdout);

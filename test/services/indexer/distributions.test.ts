@@ -7,7 +7,7 @@ import { LOCAL, paramsOf } from "../../support/contracts/qsc";
 import { startInProcessEndpoint, type InProcessEndpoint } from "../../support/endpoints/inProcessEndpoint";
 import { runIndexer, type RunningIndexer } from "../../support/scenes/runningIndexer";
 
-describe("The index of distributions", () => {
+describe("Indexer: token distributions", () => {
   let scene: Awaited<ReturnType<typeof deployDistributions>>;
   let endpoint: InProcessEndpoint;
   let indexer: RunningIndexer;
@@ -39,7 +39,7 @@ describe("The index of distributions", () => {
     await endpoint.stop();
   });
 
-  it("shows the last declaration once the token's creation has filled it, whatever is issued later", async () => {
+  it("shows the issuer's last declared allocations once the token's creation has funded them, despite later minting", async () => {
     await declare("APP", [scene.locked]);
     const holdings = await declare("APP");
     expect(await get("APP")).to.deep.equal({ state: "none", allocations: [] });
@@ -53,7 +53,7 @@ describe("The index of distributions", () => {
     expect(await get("APP")).to.deep.equal({ state: "filled", allocations });
   });
 
-  it("shows no locks of an issuer that created the token with other holdings than it declared [DIST-5]", async () => {
+  it("reports a distribution as broken if the token was created with other holdings than its issuer declared [DIST-5]", async () => {
     const frauds: Record<string, (locked: Holding) => Holding[]> = {
       UNLOCKED: (locked) => [{ ...locked, account: scene.locked.beneficiary }],
       LESS: (locked) => [{ ...locked, amount: 1n }],

@@ -15,7 +15,7 @@ import { runIndexer, type RunningIndexer } from "../../support/scenes/runningInd
 
 const shapeOf = ({ steps, forks }: Branch): unknown[] => [...steps.map(({ uid }) => uid), ...forks.map(shapeOf)];
 
-describe("Records, in the index and for a reader who does not trust it", () => {
+describe("Indexer and verifying reader: EAS attestations", () => {
   let scene: EasScene;
   let endpoint: InProcessEndpoint;
   let indexer: RunningIndexer;
@@ -55,7 +55,7 @@ describe("Records, in the index and for a reader who does not trust it", () => {
     await endpoint.stop();
   });
 
-  it("hide a step by a writer who was not named, and all after it [EAS-2]", async () => {
+  it("hides a supply chain step whose attester was not designated by the previous step, and all steps after it [EAS-2]", async () => {
     const { farm, mill, shop, stranger, step } = scene;
     const first = await step(farm, "茶 & 7", mill);
     const unnamed = await step(stranger, "茶 & 7", shop, first);
@@ -76,7 +76,7 @@ describe("Records, in the index and for a reader who does not trust it", () => {
     expect([(await examine(second)).listing, (await examine(second, [])).listing]).to.deep.equal(["whole", "behind"]);
   });
 
-  it("show a fork from each of its steps, and a second beginning as one [EAS-3]", async () => {
+  it("shows a forked supply chain trace from any of its steps, and shows a second start of the same lot as a fork [EAS-3]", async () => {
     const { farm, mill, shop, step } = scene;
     const first = await step(farm, "honey", mill);
     const left = await step(mill, "honey", shop, first);
@@ -88,7 +88,7 @@ describe("Records, in the index and for a reader who does not trust it", () => {
     expect(shapeOf((await examine(sold)).trace)).to.deep.equal([forked, [again]]);
   });
 
-  it("end a line after 64 steps [EAS-2]", async () => {
+  it("ends a supply chain trace after 64 steps [EAS-2]", async () => {
     const line: string[] = [];
     while (line.length < 65) line.push(await scene.step(scene.mill, "long", scene.mill, line.at(-1)));
     expect((await list("lot=long&limit=1")).rows[0]?.uid).to.equal(line[63]);
@@ -96,7 +96,7 @@ describe("Records, in the index and for a reader who does not trust it", () => {
     expect(await examine(line[64]!)).to.equal("stray");
   });
 
-  it("show a credit or identity record only while its subject's consent is in force [EAS-4]", async () => {
+  it("shows a credit or identity attestation only while its subject's consent is neither revoked nor expired [EAS-4]", async () => {
     const { farm, shop, stranger, write, revoke } = scene;
     for (const kind of ["credit", "identity"] as const) {
       const document = id(kind);
@@ -129,7 +129,7 @@ describe("Records, in the index and for a reader who does not trust it", () => {
     }
   });
 
-  it("list certified writers by themselves, until their certificates end", async () => {
+  it("filters attestations by certified attesters until their certificates expire or are revoked", async () => {
     const { farm, mill, stranger, write, certifier } = scene;
     const notice = { kind: "notice", text: "Recall", document: id("recall") } as const;
     const all = [await write(stranger, notice), await write(farm, notice), await write(mill, notice)];
@@ -151,7 +151,7 @@ describe("Records, in the index and for a reader who does not trust it", () => {
     ]);
   });
 
-  it("are read without other schemas' logs, and past malformed data [EAS-6]", async () => {
+  it("fetches no logs of other schemas, and keeps indexing after an attestation with malformed data [EAS-6]", async () => {
     const { eas, stranger, send, step } = scene;
     const registry = await ethers.provider.call({ to: eas, data: EAS.encodeFunctionData("getSchemaRegistry") });
     const other = ["bool other", ZeroAddress, false] as const;
@@ -171,7 +171,7 @@ describe("Records, in the index and for a reader who does not trust it", () => {
     expect((await indexer.request("/attestations?lot=%00")).status).to.equal(400);
   });
 
-  it("are read past more unreadable ones than are asked at once, which are tried again [EAS-6]", async () => {
+  it("keeps indexing after 17 unreadable attestations, and retries them later [EAS-6]", async () => {
     const { farm, mill, write, step } = scene;
     rejectedText = "Unreadable";
     const late: string[] = [];

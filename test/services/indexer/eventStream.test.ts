@@ -10,8 +10,8 @@ import type { IndexerConfig } from "../../../services/indexer/indexerConfig";
 import { IndexerStore } from "../../../services/indexer/indexerStore";
 import { crypto } from "../../support/layer2/ledger";
 
-describe("The index's stream", () => {
-  it("pays for its bytes, and waits while its client is in debt", async () => {
+describe("Indexer: event stream", () => {
+  it("charges streamed bytes to the client's rate limit, and pauses its stream while the limit is exceeded", async () => {
     const store = await IndexerStore.open({ sqlite: ":memory:" }, "", () => undefined);
     const changes = new Changes();
     // The first 200 cost 60 requests, twice what a client may use at once.
@@ -64,7 +64,7 @@ describe("The index's stream", () => {
     }
   });
 
-  it("sends an event that its own process has stored without waiting for the next poll", async () => {
+  it("pushes an event that the same process has stored without waiting for the next poll", async () => {
     const store = await IndexerStore.open({ sqlite: ":memory:" }, "", () => undefined);
     const app = fastify();
     const config = { chains: [{ chainId: 1 }], pollMs: 3_600_000 };

@@ -2,7 +2,7 @@ import { expect } from "chai";
 import { ZeroAddress, ZeroHash } from "ethers";
 import { MAX_HEADER_DISTANCE, isUsableFor } from "../../../services/indexer/api/queries/evidence";
 
-describe("The lane header in a message's evidence", () => {
+describe("isUsableFor: lane headers as evidence for a message", () => {
   const SEQ = 7;
   const header = { source: "56", sourceBlock: "1", epoch: "1", acc: ZeroHash, ackSeq: "0", resAcc: ZeroHash };
   const isUsable = (toSeq: number, signatures: number): boolean =>
@@ -12,11 +12,11 @@ describe("The lane header in a message's evidence", () => {
       members: Array<string>(4).fill(ZeroAddress),
     });
 
-  it("needs a quorum", () => {
+  it("accepts a lane header only if a quorum of validators has signed it", () => {
     expect([isUsable(SEQ, 2), isUsable(SEQ, 3)]).to.deep.equal([false, true]);
   });
 
-  it("is left out if relayers have pruned all headers near the message", () => {
+  it("rejects a lane header that is more than MAX_HEADER_DISTANCE messages past the message", () => {
     const last = SEQ + MAX_HEADER_DISTANCE;
     expect([isUsable(last, 4), isUsable(last + 1, 4)]).to.deep.equal([true, false]);
   });

@@ -47,7 +47,7 @@ const register =
   (changes) =>
     [event("GameRegistered", { gameId, developer }), setUri(gameId, firstId)].forEach((step) => step(changes));
 
-describe("The indexer's games", () => {
+describe("Indexer: games", () => {
   let store: IndexerStore;
   let count = 0;
 
@@ -80,7 +80,7 @@ describe("The indexer's games", () => {
   });
 
   for (const index of [together, separately]) {
-    it(`are versions only if one developer owns both at registration, with blocks read ${index.name} [INDEXER-9]`, async () => {
+    it(`links two games as versions only if one developer owns both at registration (events indexed ${index.name}) [INDEXER-9]`, async () => {
       await index(
         register(1, "ada"),
         register(2, "ada", 1),
@@ -100,7 +100,7 @@ describe("The indexer's games", () => {
     });
   }
 
-  it("are no longer active versions once they are retired, or stay with a former developer", async () => {
+  it("marks a version inactive while it is retired or if it stays with the game's former developer", async () => {
     const activeAfter = async (...steps: Step[]) => {
       await together(...steps);
       return (await describeVersions(store, [1]))[0]?.active;
@@ -127,7 +127,7 @@ describe("The indexer's games", () => {
   }
 
   for (const index of [together, separately]) {
-    it(`count a claim toward the quest's version and not the reward's, with blocks read ${index.name}`, async () => {
+    it(`counts a quest claim toward the quest's game version, not the reward item's (events indexed ${index.name})`, async () => {
       await index(...withQuests());
       const { quests, claimed } = await questsOf(store, 2, "bob");
       expect(quests.map(({ id, left }) => [id, left])).to.have.deep.members([
@@ -138,7 +138,7 @@ describe("The indexer's games", () => {
     });
   }
 
-  it("list only the quests that the player has claimed while their version is retired", async () => {
+  it("lists only the quests that the player has claimed if their game version is retired", async () => {
     const listed = async () => (await questsOf(store, 2, "bob")).quests.map(({ id }) => id);
     await together(...withQuests(), event("GameRetired", { gameId: 1 }));
     expect(await listed()).to.have.members([7, 8]);
@@ -146,7 +146,7 @@ describe("The indexer's games", () => {
     expect(await listed()).to.deep.equal([7]);
   });
 
-  it("have a limited number of versions", async () => {
+  it("links at most MAX_VERSIONS versions of a game", async () => {
     await together(...Array.from({ length: MAX_VERSIONS + 1 }, (_, at) => register(at + 1, "ada", 1)));
     expect((await versionsOf(store, [1, MAX_VERSIONS + 1])).map(({ length }) => length)).to.deep.equal([
       MAX_VERSIONS,
@@ -154,7 +154,7 @@ describe("The indexer's games", () => {
     ]);
   });
 
-  it("share ratings and the daily limit between versions, but not with a false successor [INDEXER-9]", async () => {
+  it("shares ratings and the daily limit on rated games between versions, but not with another developer's fake version [INDEXER-9]", async () => {
     await together(register(1, "ada"), register(2, "ada", 1), register(3, "thief", 1));
     const last = win(2, "a", "b");
     await recordResults(store, [win(1, "a", "b"), win(2, "a", "b"), win(3, "b", "a")]);
@@ -164,7 +164,7 @@ describe("The indexer's games", () => {
     expect(await store.entity("result", last.table)).to.include({ gameId: 2 });
   });
 
-  it("hold back results until their registration has been read", async () => {
+  it("holds back a game's results until its registration has been indexed", async () => {
     const cursorAt = (block: number) => together((changes) => changes.set("cursor", 56, { block, time: 1, at: 1 }));
     await together(register(1, "ada"));
     await cursorAt(9);
@@ -176,7 +176,7 @@ describe("The indexer's games", () => {
     expect(await knowsGames(store, [1, 2], 56, 10)).to.equal(true);
   });
 
-  it("count each player once, no bots, and only the native token as sales", async () => {
+  it("counts each player once and no bots in a game's stats, and counts only native token sales as sales volume", async () => {
     await together(register(1, "ada"), register(2, "ada", 1));
     await recordResults(store, [win(1, "a", "b"), win(2, "c", "c")]);
     await recordResults(store, [win(2, "a", "bot")], { bot: "easy" });
@@ -186,7 +186,7 @@ describe("The indexer's games", () => {
     expect(await store.entity("gameStats", 1)).to.deep.equal({ players: 3, tables: 3, itemsSold: "4", salesWei: "10" });
   });
 
-  it("list a withdrawal of fees until it is paid, whichever layer is read first", async () => {
+  it("lists a game's fee withdrawal until it is paid, whether L1 or L2 is indexed first", async () => {
     const collect =
       (leaf: number): Step =>
       (changes) =>

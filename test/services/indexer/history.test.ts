@@ -53,7 +53,7 @@ async function listAll(store: IndexerStore, filter: EventFilter, limit: number):
 }
 
 for (const kind of ["SQLite", "PostgreSQL"]) {
-  describe(`Layer 2's history in ${kind}`, () => {
+  describe(`Indexer: L2 event history in ${kind}`, () => {
     let server: LocalPostgres | undefined;
     let store: IndexerStore;
     let databases = 0;
@@ -98,14 +98,14 @@ for (const kind of ["SQLite", "PostgreSQL"]) {
       }
     });
 
-    it("ignores the pages of a colliding term", async () => {
+    it("returns no unrelated events if search terms collide in the page index", async () => {
       await store.query(
         "insert into indexer_terms select distinct term, id from indexer_terms, indexer_pages where true on conflict do nothing",
       );
       expectDeepEqual(await listAll(store, { subject: "game:7" }, 1), expected({ subject: "game:7" }));
     });
 
-    it("continues a stream after any event", async () => {
+    it("resumes an event stream after any event", async () => {
       const keys = ["0", ...expected({ chain: LAYER2 }).map(({ key }) => key)];
       for (const [at, after] of keys.entries()) {
         const found = await eventsAfter(store, LAYER2, after, 20);
@@ -116,7 +116,7 @@ for (const kind of ["SQLite", "PostgreSQL"]) {
       }
     });
 
-    it("deletes expired events a bounded number at a time, and leaves no term behind", async () => {
+    it("deletes expired events a bounded number at a time, and leaves no orphaned search terms", async () => {
       const before = eventKey(6, 0, 0, 0);
       await deleteHistory(store, before, 32);
       expect((await listAll(store, { chain: LAYER2 }, 100))[0]?.block).to.equal(3);
@@ -128,7 +128,7 @@ for (const kind of ["SQLite", "PostgreSQL"]) {
       ).to.deep.equal([]);
     });
 
-    it("reads compressed replays, and those from before the migration", async () => {
+    it("reads compressed game replays, and uncompressed ones from before the migration", async () => {
       await store.insert("replays", [["new", await encodeReplay({ text: "棋" })]]);
       const found = await Promise.all(["new", "none"].map((name) => findReplay(store, name)));
       expect(found).to.deep.equal([{ text: "棋" }, undefined]);

@@ -26,7 +26,7 @@ import { scaled } from "../../support/operationCount";
 import { temporaryFolder } from "../../support/temporaryFolder";
 import { until } from "../../support/until";
 
-describe("The index of a whole home chain", () => {
+describe("Indexer: a full BSC deployment", () => {
   let deployment: Deployment;
   let endpoint: InProcessEndpoint;
   let indexer: RunningIndexer;
@@ -56,14 +56,14 @@ describe("The index of a whole home chain", () => {
     await endpoint.stop();
   });
 
-  it("has every log of every deployed contract", async () => {
+  it("indexes every log of every deployed contract", async () => {
     const address = Object.values(deployment.deploymentFile.contracts).map((contract) => contract.address);
     const logs = await ethers.provider.getLogs({ address, fromBlock: 0 });
     const csv = await (await indexer.request("/events?format=csv")).text();
     expect(csv.trim().split("\r\n")).to.have.length(logs.length + 1);
   });
 
-  it("reads every block from an endpoint that finds each answer with logs too large [INDEXER-7]", async () => {
+  it("indexes every block even if the RPC endpoint rejects any response with more than one log [INDEXER-7]", async () => {
     const capped = await startInProcessEndpoint((method, result) => {
       if (method !== "eth_getLogs" || (result as unknown[]).length < 2) return result;
       throw new Error("query returned more than 1 results");
@@ -125,7 +125,7 @@ describe("The index of a whole home chain", () => {
     }
   });
 
-  it("lists validators with their deposits, their positions and their spread, and the supply of COS", async () => {
+  it("lists validators with their collateral, staking positions and concentration, and the supply of COS", async () => {
     const { validators, spreads } = await indexer.until<api.Validators>(
       "four validators are listed",
       "/validators",
@@ -150,7 +150,7 @@ describe("The index of a whole home chain", () => {
     });
   });
 
-  it("shows the roles that the deployment gave, and a call while it is scheduled", async () => {
+  it("lists the roles granted at deployment, and an admin call while it is scheduled", async () => {
     const { accessManager: manager, gateway } = deployment;
     const { multisig } = await parts();
     const data = gateway.interface.encodeFunctionData("unpauseLane", [REMOTE_CHAIN]);
@@ -178,7 +178,7 @@ describe("The index of a whole home chain", () => {
     await indexer.until<api.Roles[]>("no call is scheduled", "/roles", ([first]) => first?.scheduled.length === 0);
   });
 
-  it("drops the calls that were cancelled all at once, but not those scheduled afterward", async () => {
+  it("drops scheduled calls after cancelAll, but lists calls that are scheduled afterward", async () => {
     const manager = deployment.accessManager.connect((await parts()).multisig);
     const { gateway } = deployment;
     const unpause = (chainId: number): string => gateway.interface.encodeFunctionData("unpauseLane", [chainId]);
@@ -197,7 +197,7 @@ describe("The index of a whole home chain", () => {
     await scheduled();
   });
 
-  it("answers with what it has read while its endpoint is dead, and keeps the endpoint's words to itself", async () => {
+  it("serves indexed data while its RPC endpoint is down, and does not leak the endpoint's error text", async () => {
     isDead = true;
     const body = JSON.stringify({ method: "eth_getBlockByNumber", params: ["latest", false] });
     const response = await indexer.request("/chains/31337/rpc", {
@@ -213,7 +213,7 @@ describe("The index of a whole home chain", () => {
     await indexer.reached(await ethers.provider.getBlockNumber());
   });
 
-  describe("for the market", () => {
+  describe("marketplace orders and quests", () => {
     const item = idOf("item", 1n);
     let maker: HardhatEthersSigner;
 
@@ -223,7 +223,7 @@ describe("The index of a whole home chain", () => {
       await assets.connect(maker).defineItem(1, params());
     });
 
-    it("keeps a maker's orders while they can be filled, the cheapest first", async () => {
+    it("lists a seller's orders, cheapest first, until they are filled, canceled or expired", async () => {
       const { assets, marketplace: market } = deployment.games!;
       const [seller, buyer] = (await ethers.getSigners()).slice(-2) as [HardhatEthersSigner, HardhatEthersSigner];
       const venue = { chainId: 31_337n, market: `${market.target}` };
@@ -265,7 +265,7 @@ describe("The index of a whole home chain", () => {
       expect(await indexer.get(`/addresses/${seller.address}/orders`)).to.deep.equal([]);
     });
 
-    it("shows no order that only a simulation can fill, and none hides an open one", async () => {
+    it("hides orders that would fill only in a simulation, and does not let unfillable orders hide a fillable one", async () => {
       const { assets, marketplace: market } = deployment.games!;
       const [thief, honest] = (await ethers.getSigners()).slice(-4) as [HardhatEthersSigner, HardhatEthersSigner];
       const venue = { chainId: 31_337n, market: `${market.target}` };
@@ -329,7 +329,7 @@ describe("The index of a whole home chain", () => {
       expect(await prices()).to.deep.equal([]);
     });
 
-    it("has a game's quests, and a player's rewards and achievements", async () => {
+    it("returns a game's quests, and a player's claimed rewards and achievements", async () => {
       const { registry, quests } = deployment.games!;
       const player = `0x${"5".repeat(40)}`;
       const until = (await time.latest()) + 600;
@@ -348,7 +348,7 @@ describe("The index of a whole home chain", () => {
     });
   });
 
-  describe("for a replay", () => {
+  describe("game replays", () => {
     const kept = new Map<string, string>();
     const secrets = {
       keep: async (name: string, secret: string) => void kept.set(name, secret),
@@ -382,7 +382,7 @@ describe("The index of a whole home chain", () => {
       };
     }
 
-    it("has the moves of rock, paper, scissors, with a draw and a missed move", async () => {
+    it("returns the moves of a rock, paper, scissors game with a drawn round and a missed deadline", async () => {
       const table = await sitDown(2, rockPaperScissors, 2, "0x");
       await table.choose(0, "rock");
       await table.choose(1, "paper");
@@ -395,7 +395,7 @@ describe("The index of a whole home chain", () => {
       expect(frames.slice(-2).map(({ shares }) => shares)).to.deep.equal([null, [10_000, 0]]);
     });
 
-    it("has the moves of liar's dice for three, with the dice of a showdown", async () => {
+    it("returns the moves of a three-player Liar's Dice game, including the dice revealed at a showdown", async () => {
       const table = await sitDown(3, liarsDice, 3, "0x02");
       const bidding = await table.view();
       const dice = await Promise.all([0, 1, 2].map(async (seat) => (await ownDice(bidding, seat, secrets))!));
@@ -412,7 +412,7 @@ describe("The index of a whole home chain", () => {
     });
   });
 
-  describe("after offences", () => {
+  describe("after validators are slashed", () => {
     const keys = attesters();
     const newest = async () =>
       (await caughtUp().then(() => indexer.get<api.Page<api.IndexedSlashing>>("/slashings"))).rows[0]!;
@@ -420,7 +420,7 @@ describe("The index of a whole home chain", () => {
     const statusOf = async ({ key }: api.IndexedSlashing) =>
       (await indexer.request(`/slashings/${key}/statements`)).status;
 
-    it("lists a slashing with both losses, and the two headers that proved it", async () => {
+    it("lists a slashing with the lost collateral and delegations, and the two lane headers that proved it", async () => {
       const { operators, multisig } = await parts();
       const operator = (await operators[0]!.getAddress()).toLowerCase();
       const { cos, ecosystemVault } = deployment.token!;
@@ -447,7 +447,7 @@ describe("The index of a whole home chain", () => {
       expect(validators[0]).to.include({ operator, status: "slashed", deposit: "0" });
     });
 
-    it("keeps the time since which there are too few validators", async () => {
+    it("keeps the original start time of the SIGNERS_FEW warning when it reads the validators again", async () => {
       const { time: since } = await newest();
       // Without an event they are read again after five minutes.
       await time.increase(300);
@@ -459,7 +459,7 @@ describe("The index of a whole home chain", () => {
       );
     });
 
-    it("shows no statements that an endpoint invents", async () => {
+    it("responds with 404 for a slashing's signed evidence if the RPC endpoint returns forged calldata", async () => {
       const slashing = await newest();
       const encode = (...call: Parameters<typeof messagesEvidence>) =>
         deployment.slashing!.interface.encodeFunctionData("proveMessages", [...messagesEvidence(...call)]);
@@ -470,7 +470,7 @@ describe("The index of a whole home chain", () => {
       expect(await statusOf(slashing)).to.equal(200);
     });
 
-    it("shows the signer sets of an equivocation, and no statements of a proof that a contract sent", async () => {
+    it("shows both signer sets of a rotation equivocation, and responds with 404 if a contract submitted the proof", async () => {
       const rotation = { epoch: 2n, validUntil: 1n, signers: [keys[1]!.address] };
       const both = [rotation, { ...rotation, validUntil: 2n }].map((each) => signedRotation(keys[1]!, each));
       await deployment.slashing!.proveRotations(LANE, both[0]!, both[1]!);
@@ -488,7 +488,7 @@ describe("The index of a whole home chain", () => {
       expect(await statusOf(await newest())).to.equal(404);
     });
 
-    it("shows the certificate of a false batch", async () => {
+    it("shows the certificate for an invalid batch as the evidence for its slashing", async () => {
       const { rollup, certificateSlashing } = deployment.rollup!;
       const { sequencer, user: prover } = await parts();
       const { block } = deployment.deploymentFile.contracts.Rollup!;

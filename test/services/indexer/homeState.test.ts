@@ -8,8 +8,8 @@ import { IndexerStore } from "../../../services/indexer/indexerStore";
 
 const block = { number: 9n, timestamp: 0n, hash: ZeroHash, parentHash: ZeroHash, stateRoot: ZeroHash };
 
-describe("The index's reading of validators", () => {
-  it("follows an event with all calls, attendance with one, and a delivery with none", async () => {
+describe("Indexer: validator state", () => {
+  it("rereads all validator state after a delegation event, only uptime after a liveness event, and none after a gateway event", async () => {
     const store = await IndexerStore.open({ sqlite: ":memory:" }, "", () => undefined);
     const asked: string[] = [];
     const responses = {
@@ -49,8 +49,8 @@ describe("The index's reading of validators", () => {
   });
 });
 
-describe("The index's reading of sequencers", () => {
-  it("calls one poor once it has spent half of the 0.05 tBNB of a launch, and not before", async () => {
+describe("Indexer: sequencer balances", () => {
+  it("reports a testnet sequencer's balance as low below 0.025 tBNB, and not at exactly that amount", async () => {
     const store = await IndexerStore.open({ sqlite: ":memory:" }, "", () => undefined);
     const balances: Record<string, bigint> = { "0xa": parseEther("0.025"), "0xb": parseEther("0.025") - 1n };
     const changes = new Changes();

@@ -12,8 +12,8 @@ import { IndexerStore } from "../../../services/indexer/indexerStore";
 const HOLDER = `0x${"11".repeat(20)}`;
 const STRANGER = `0x${"22".repeat(20)}`;
 
-describe("The index of items on other chains", () => {
-  it("keeps an account's transfers and older items in sight under a stranger's flood, and says that it cut", async () => {
+describe("Indexer: bridged items", () => {
+  it("still lists an account's own transfers and older items after an attacker's flood, and marks the list incomplete", async () => {
     const changes = new Changes();
     let key = 1_000;
     const emit = (name: string, args: Record<string, unknown>): void =>

@@ -7,7 +7,7 @@ import { buyName } from "../../support/scenes/buyName";
 import { deployHome } from "../../support/scenes/deployment";
 import { runIndexer, type RunningIndexer } from "../../support/scenes/runningIndexer";
 
-describe("The index of names", () => {
+describe("Indexer: .cos names", () => {
   let deployment: Deployment;
   let endpoint: InProcessEndpoint;
   let indexer: RunningIndexer;
@@ -35,7 +35,7 @@ describe("The index of names", () => {
     await endpoint.stop();
   });
 
-  it("finds a name in any form, and the older one that it looks like", async () => {
+  it("looks up a name in any notation, and reports an older name that it resembles", async () => {
     expect(await get("/names/billy")).to.deep.equal({ name: "billy.cos", holder: ada });
     expect(await get("/names/bi1ly.cos")).to.deep.equal({ name: "bi1ly.cos", holder: bob, resembles: "billy.cos" });
     expect(await get("/names/b0b@billy")).to.deep.equal({ name: "b0b.billy.cos", resembles: "bob.billy.cos" });
@@ -46,7 +46,7 @@ describe("The index of names", () => {
     expect((await indexer.request(`/names?accounts=${Array(101).fill(ada).join()}`)).status).to.equal(400);
   });
 
-  it("shows a name only while its holder has chosen it and holds it", async () => {
+  it("shows an account's primary name only while the account has set it and still owns it", async () => {
     const shown = () => get(`/names?accounts=${ada},${bob}`);
     expect(await shown()).to.deep.equal({});
     await (await namesAs(ada)).setPrimary(nodeOf("billy.cos"));

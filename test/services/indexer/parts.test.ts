@@ -7,7 +7,7 @@ import { csvOf } from "../../../services/indexer/api/csv";
 import { CONTRACTS } from "../../../services/indexer/chains/contracts";
 import { decodeAnyLog } from "../../../services/indexer/chains/decodeLog";
 
-describe("The index's decoder", () => {
+describe("Indexer: decodeAnyLog", () => {
   let count = 0;
   const sampleOf = (types: readonly ParamType[]): Record<string, unknown> =>
     Object.fromEntries(types.map((type) => [type.name, sample(type)]));
@@ -27,7 +27,7 @@ describe("The index's decoder", () => {
     return { address: word.slice(0, 42), bool: count % 2 === 0, string: `é${word}` }[type.type];
   }
 
-  it("reads what ethers writes, for every event of every contract", () => {
+  it("decodes every event of every contract as ethers encodes it", () => {
     const rare = new ContractAbi(["event Rare(int8[2] a, (uint8 b, bool c)[2] d, string[2] e, bytes4 indexed f)"]);
     for (const abi of [rare, ...Object.values(CONTRACTS).map((contract) => contract.abi)]) {
       abi.dynamic.forEachEvent((event) => {
@@ -40,7 +40,7 @@ describe("The index's decoder", () => {
     }
   });
 
-  it("reads a text that is not UTF-8, and refuses a log that is cut short", () => {
+  it("decodes a string that is not valid UTF-8, and throws for a truncated log", () => {
     const abi = new ContractAbi(["event Named(string name)"]);
     const { topics, data } = abi.dynamic.encodeEventLog("Named", ["zz"]);
     expect(decodeAnyLog(abi, { topics, data: data.replace("7a7a", "ff7a") })?.args).to.deep.equal({ name: "\ufffdz" });
@@ -48,14 +48,14 @@ describe("The index's decoder", () => {
   });
 });
 
-describe("The index's files", () => {
-  it("quote cells of CSV, and disarm formulas", () => {
+describe("Indexer: csvOf", () => {
+  it("quotes CSV cells, and escapes spreadsheet formulas", () => {
     expect(csvOf([{ args: { uri: "x;=1+1;" } }])).not.to.contain(";");
     expect(csvOf([{ a: "=1+1", b: { c: 'x,"y"' } }, { d: 1 }])).to.equal(`a,b.c,d\r\n'=1+1,"x,""y""",\r\n,,1\r\n`);
   });
 });
 
-describe("The conditions of operations", () => {
+describe("Indexer: conditionsOf (operational warnings)", () => {
   const now = 1_800_000_000;
   const long = now - 3_600;
   const chain = { chainId: 1, name: "one", contracts: {}, read: { block: 1, time: now, at: now } };
@@ -112,10 +112,10 @@ describe("The conditions of operations", () => {
     },
   };
 
-  it("are none while all is well", () => expect(conditionsOf(well)).to.deep.equal([]));
+  it("reports no warning if the network is healthy", () => expect(conditionsOf(well)).to.deep.equal([]));
 
   for (const [codes, change] of Object.entries(cases)) {
-    it(`name ${codes}, and since when`, () => {
+    it(`reports ${codes} with the time at which the problem began`, () => {
       const found = conditionsOf({ ...well, ...change });
       expect(found.map(({ code }) => code).join()).to.equal(codes);
       expect(found.map(({ since }) => since)).to.deep.equal(found.map(() => long));

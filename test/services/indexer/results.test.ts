@@ -4,7 +4,7 @@ import { Changes } from "../../../services/indexer/changes";
 import { IndexerStore } from "../../../services/indexer/indexerStore";
 import { DAY_SECONDS, recordResults, type Ending } from "../../../services/indexer/layer2/results";
 
-describe("Ratings", () => {
+describe("Indexer: player ratings", () => {
   let store: IndexerStore;
   let count = 0;
 
@@ -30,12 +30,12 @@ describe("Ratings", () => {
   const ratings = async (...owners: string[]) =>
     Promise.all(owners.map(async (owner) => (await store.entity("rating", `${owner}:1`))?.rating));
 
-  it("are 1,516 and 1,484 after a first game, and unchanged by a game against oneself", async () => {
+  it("rates players 1,516 and 1,484 after their first game, and does not rate a game against oneself", async () => {
     await recordResults(store, [win("a", "b"), win("c", "c")]);
     expect(await ratings("a", "b", "c")).to.deep.equal([1_516, 1_484, undefined]);
   });
 
-  it("leave out a game whose seat was handed to a stranger", async () => {
+  it("does not rate a game in which a seat was handed to another account", async () => {
     const ending = win("a", "stranger");
     const changes = new Changes();
     changes.set("sitters", ending.sessionId, ["a", "b"]);
@@ -44,7 +44,7 @@ describe("Ratings", () => {
     expect(await ratings("a", "stranger")).to.deep.equal([undefined, undefined]);
   });
 
-  it("leave out a game with a bot, which also earns no tournament points and no opponent [BOTS-6]", async () => {
+  it("gives no rating, tournament points or opponent count for a game with a bot [BOTS-6]", async () => {
     const withTwo = { ...win("a", "b"), seats: ["a", "b", "bot"], shares: [10_000, 0, 0] };
     await recordResults(store, [win("a", "bot"), win("bot", "b"), withTwo], { bot: "easy" });
     const counts = ["rating", "points", "pair", "played"] as const;
@@ -52,12 +52,12 @@ describe("Ratings", () => {
     expect(sizes).to.deep.equal([0, 0, 0, 7]);
   });
 
-  it("are pairwise by shares, divided by the number of opponents", () => {
+  it("computes Elo changes pairwise from payout shares, divided by the number of opponents", () => {
     expect(ratingsAfter([1_500, 1_500, 1_500], [10_000, 0, 0], () => true)).to.deep.equal([1_516, 1_492, 1_492]);
     expect(ratingsAfter([1_900, 1_500], [5_000, 5_000], () => true)).to.deep.equal([1_887, 1_513]);
   });
 
-  it("count a pair three times a day, however the games fall into batches", async () => {
+  it("rates at most three games a day between the same two players, however the games are batched", async () => {
     await recordResults(
       store,
       Array.from({ length: 5 }, () => win("a", "b")),
@@ -69,7 +69,7 @@ describe("Ratings", () => {
     expect(await ratings("a")).to.deep.equal([1_524]);
   });
 
-  it("are stored with the result of each game that changes them", async () => {
+  it("stores the ratings before and after with the result of each rated game", async () => {
     const endings = [...Array.from({ length: 4 }, () => win("a", "b")), win("c", "c")];
     await recordResults(store, endings);
     const results = await Promise.all(endings.map(({ table }) => store.entity("result", table)));
@@ -78,7 +78,7 @@ describe("Ratings", () => {
     ).to.deep.equal(["1500,1516 1500,1484", "1516,1531 1484,1469", "1531,1544 1469,1456", undefined, undefined]);
   });
 
-  it("rank a player once, from the tenth different opponent on", async () => {
+  it("adds a player to the ranking once, after the tenth distinct opponent", async () => {
     const ranked = async () =>
       [...(await store.entitiesUnder("rank", "1:")).values()].map(({ owner, games }) => [owner, games]);
     await recordResults(

@@ -4,11 +4,11 @@ import { ROLLUP_VAULT } from "../../../protocol/abi/rollupVault";
 import { subjectsOf } from "../../../services/indexer/chains/contracts";
 import { decodeAnyLog } from "../../../services/indexer/chains/decodeLog";
 
-describe("the vault's events in the index", () => {
+describe("Indexer: RollupVault events", () => {
   const subjects = (name: string, values: readonly unknown[]): readonly string[] =>
     subjectsOf("RollupVault", decodeAnyLog(ROLLUP_VAULT, ROLLUP_VAULT.dynamic.encodeEventLog(name, values))!);
 
-  it("finds an advance by its exit, payer and receiver, a closing by its game, and a market by its item", () => {
+  it("indexes ExitFilled by withdrawal, payer and receiver, GameClosed by game, and ItemListed by item", () => {
     const exit = id("exit");
     const payer = `0x${"11".repeat(20)}`;
     const receiver = `0x${"22".repeat(20)}`;

@@ -17,7 +17,7 @@ const DAY = 86_400;
 const [ONE, TWO, THREE] = ["one", "two", "three"].map(digestOfText) as [string, string, string];
 const lower = ({ address }: HardhatEthersSigner): string => address.toLowerCase();
 
-describe("The index of the world", () => {
+describe("Indexer: virtual world", () => {
   let deployment: Deployment;
   let world: World;
   let files: Files;
@@ -82,7 +82,7 @@ describe("The index of the world", () => {
     await endpoint.stop();
   });
 
-  it("lists parcels in a square and from the centre outwards, with their scenes", async () => {
+  it("lists land parcels with their scene files, either within a square or sorted by distance from the center", async () => {
     await world.connect(ada).build(1, 0, ONE, 100);
     expect(await parcel(1, 0)).to.deep.equal({
       x: 1,
@@ -100,7 +100,7 @@ describe("The index of the world", () => {
     expect((await indexer.request("/parcels?radius=16")).status).to.equal(400);
   });
 
-  it("follows a parcel's holder, whom no transfer of nothing changes, and empties a burned one", async () => {
+  it("tracks a parcel's owner, ignores zero-amount transfers, and clears the owner and scene when the parcel is burned", async () => {
     const { assets } = deployment.games!;
     await world.connect(ada).build(2, 0, TWO, 5);
     await assets.connect(bob).safeTransferFrom(bob, bob, land + 2n, 0, "0x");
@@ -111,7 +111,7 @@ describe("The index of the world", () => {
     expect(await parcel(2, 0)).to.not.have.any.keys("holder", "scene");
   });
 
-  it("shows a parcel for sale until the ask is cancelled, voided, expired or filled", async () => {
+  it("marks a parcel as for sale until its sell order is canceled, invalidated, expired or filled", async () => {
     const { assets, marketplace } = deployment.games!;
     const market = marketplace.connect(ada);
     const venue = { chainId: 31_337n, market: `${marketplace.target}` };
@@ -149,7 +149,7 @@ describe("The index of the world", () => {
     }
   });
 
-  it("lists works, newest first, with their prices and sales", async () => {
+  it("lists user creations, newest first, with their current prices and sales counts", async () => {
     const uri = `ipfs://${fileAt(THREE, 9).cid}`;
     await world.connect(ada).publish(uri, 7, true, 0, 10);
     await world.connect(bob).publish("x".repeat(513), 1, false, 0, 0);
@@ -164,7 +164,7 @@ describe("The index of the world", () => {
     expect((await indexer.request(`/creations/${BigInt(now.id) + 1n}`)).status).to.equal(404);
   });
 
-  it("lists files in the order of their listing, in which a new size is a new file", async () => {
+  it("lists pinned files in the order of pinning, and moves a file to the end if it is pinned again with a new size", async () => {
     for (const account of [ada, bob]) await deployment.cosStaking!.connect(account).pledge(0, parseEther("100"), 0);
     const kept = [
       [ada, ONE, 1],
@@ -181,7 +181,7 @@ describe("The index of the world", () => {
     expect(await all(`/files?account=${ada.address}`)).to.deep.equal(own);
   });
 
-  it("hides a blocked parcel after rebuilding and after a dismissal, also in a rebuilt index, until its time", async () => {
+  it("hides a blocked parcel's scene until the block expires, even after a new scene, a dismissed complaint or reindexing", async () => {
     const subject = toBeHex(land + 1n, 32);
     const until = await ruled(subject, true, 10);
     await world.connect(ada).build(1, 0, TWO, 7);
@@ -203,7 +203,7 @@ describe("The index of the world", () => {
     expect(await all("/blocked")).to.deep.equal([]);
   });
 
-  it("blocks a parcel or a work by its file too, until an appeal is upheld", async () => {
+  it("marks a parcel or creation as blocked if its file is blocked, until an appeal is upheld", async () => {
     const blocked = async () => [
       (await parcel(1, 0))?.isBlocked,
       (await all<api.IndexedCreation>("/creations"))[2]?.isBlocked,
@@ -214,7 +214,7 @@ describe("The index of the world", () => {
     expect(await blocked()).to.deep.equal([true, false]);
   });
 
-  it("tells complaints with their subjects, answers and ends", async () => {
+  it("returns each complaint with its subject, responses and outcome", async () => {
     const [creation] = await all<api.IndexedCreation>("/creations");
     await files.connect(bob).complain(toBeHex(creation!.id, 32), "a copy\0");
     const id = await files.complaintCount();

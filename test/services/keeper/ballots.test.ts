@@ -41,7 +41,7 @@ const codeOf = (action: Promise<unknown>) => action.then(String, ({ code }: User
 const sent = (account = payee) => ethers.provider.getTransactionCount(account);
 const nativeBalance = (account: string) => ethers.provider.getBalance(account);
 
-describe("The keeper of polls", () => {
+describe("Keeper: anonymous polls", () => {
   let scene: SavingsScene;
   let api: FastifyInstance;
   let polls: Polls;
@@ -124,7 +124,7 @@ describe("The keeper of polls", () => {
   };
   const read = async (pollId: string) => (await readPoll(scene.site, pollId)) as Poll;
 
-  it("sends what the pages sign for members without coins, at a profit [KEEPER-4]", async () => {
+  it("submits signed registrations and votes for members who have no gas money, and earns more than it spends [KEEPER-4]", async () => {
     const members = voters();
     const poll = await read(await createPoll(scene.ada, draft));
     for (const member of members) await takePart(member, poll);
@@ -141,7 +141,7 @@ describe("The keeper of polls", () => {
     await reclaim(scene.ada, await read(poll.pollId));
   });
 
-  it("leaves members their own transactions while it is empty, and the pages make no vote public unasked", async () => {
+  it("lets members pay their own gas when the keeper's balance is too low, but send a public vote only if they opt in", async () => {
     const members = voters();
     const poll = await read(await createPoll(scene.ada, draft));
     await setBalance(payee, 1);
@@ -154,7 +154,7 @@ describe("The keeper of polls", () => {
     expect([(await read(poll.pollId)).votes, await sent()]).to.deep.equal([1, 0]);
   });
 
-  it("sends nothing that is false, repeated, underpaid or another's, and pauses an address that floods or costs gas [KEEPER-4, KEEPER-5]", async () => {
+  it("rejects invalid, duplicate or underpaid requests, and rate-limits an IP address that floods it or wastes its gas [KEEPER-4, KEEPER-5]", async () => {
     const { pollId, ballotOf } = await support.createPoll(polls, 5, 5, PAYS);
     const cheap = await support.createPoll(polls, 5, 0);
     const voting = (ballot: Args<PollsAbi, "vote">[1]): string => POLLS.encodeFunctionData("vote", [pollId, ballot]);
@@ -195,7 +195,7 @@ describe("The keeper of polls", () => {
     expect(ownCalls).to.deep.equal(["eth_call", "eth_getBalance"]);
   });
 
-  it("is not needed to find a poll, which no stranger's poll pushes out", async () => {
+  it("lists polls through the indexer in separate lists, so that spam polls do not push out those of known creators", async () => {
     const [member] = voters();
     const list = async (name: string, account = member.user.address): Promise<readonly string[]> => {
       await scene.settle();
@@ -224,7 +224,7 @@ describe("The keeper of polls", () => {
     expect(codes).to.deep.equal(["BAD_QUESTION", "BAD_CHOICES", "BAD_MEMBERS"]);
   });
 
-  it("is not believed by the pages that it has sent a vote which the poll does not show", async () => {
+  it("makes the web app fail with NOT_COUNTED if the keeper reports a vote as sent but the poll does not contain it", async () => {
     const members = voters();
     const poll = await read(await createPoll(scene.ada, draft));
     for (const member of members) await takePart(member, poll);

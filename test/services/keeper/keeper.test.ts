@@ -30,7 +30,7 @@ const TRAP = randomWallet().address;
 const BURNER = "0xfe";
 const { signal } = new AbortController();
 
-describe("The keeper", () => {
+describe("Keeper: scheduled Safe transactions", () => {
   let scene: SavingsScene;
   let config: KeeperConfig;
   let asked: string[];
@@ -109,7 +109,7 @@ describe("The keeper", () => {
   const sent = () => ethers.provider.getTransactionCount(KEY.address);
   const nativeBalance = (account: string) => ethers.provider.getBalance(account);
 
-  it("runs the pages' payments when they are due, at a profit, and asks the chain nothing before [KEEPER-1]", async () => {
+  it("executes scheduled payments at a profit when they are due, and makes no RPC calls before then [KEEPER-1]", async () => {
     const safe = await scene.save(scene.ada, scene.bob);
     const keeper = await start();
     const payment = { token: scene.nativeToken, to: FRIEND, amount: ONE };
@@ -126,7 +126,7 @@ describe("The keeper", () => {
     expect(await nativeBalance(KEY.address)).to.be.greaterThan(ONE);
   });
 
-  it("sends nothing that fails, burns gas or tips too little, and gets past a Safe full of such plans [KEEPER-2]", async () => {
+  it("skips transactions that revert, use all gas or tip too little, and still executes another Safe's valid one [KEEPER-2]", async () => {
     const honest = await scene.save(scene.ada);
     const hostile = await scene.save(scene.eve);
     await setCode(TRAP, BURNER);
@@ -144,7 +144,7 @@ describe("The keeper", () => {
     expect([await nativeBalance(FRIEND), await sent()]).to.deep.equal([ONE, 1]);
   });
 
-  it("bars a Safe for good whose call burns gas after its simulation, but not one that was cancelled just before [KEEPER-3]", async () => {
+  it("permanently bans a Safe whose call burns all gas after a successful simulation, but not for a last-moment cancellation [KEEPER-3]", async () => {
     const { eve } = scene;
     const safe = await scene.save(eve);
     for (let count = 0; count < 3; count++) await scheduleTx(eve, safe, TRAP, 0n);

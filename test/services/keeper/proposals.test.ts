@@ -3,8 +3,8 @@ import { ZeroAddress, ZeroHash } from "ethers";
 import { PROPOSAL_STATES } from "../../../protocol/apps/governance/proposal";
 import { ProposalKeeper, type ProposalDeps } from "../../../services/keeper/apps/governance/proposals";
 
-describe("The keeper of proposals", () => {
-  it("sends a step again after its pause if a reorg has undone it", async () => {
+describe("ProposalKeeper", () => {
+  it("queues a governance proposal again after ten minutes if a reorg undid the first transaction", async () => {
     const rows = [{ id: "7", deadline: 1, eta: 0 }];
     let now = 0;
     const keys: string[] = [];

@@ -31,7 +31,7 @@ const TOKEN_RAKE = 10n ** 33n;
 const UNUSED = toBeHex(0xcc00, 20);
 const { signal } = new AbortController();
 
-describe("The keeper's revenue jobs", () => {
+describe("Keeper: revenue forwarding", () => {
   let indexer: RunningIndexer;
   let config: KeeperConfig;
   /** The keeper's time, in milliseconds since the start of a day. */
@@ -143,7 +143,7 @@ describe("The keeper's revenue jobs", () => {
 
   const sent = async () => (await ethers.provider.getTransactionCount(KEY.address)) - firstNonce;
 
-  it("forward the rake of each game and token once a day, also across a restart [KEEPER-7]", async () => {
+  it("forwards the rake of each game and token at most once a day, even across a restart [KEEPER-7]", async () => {
     const fixture = await startGames();
     const { engine, splitter, gold } = fixture;
     await earn(fixture, 1n, RAKE);
@@ -174,7 +174,7 @@ describe("The keeper's revenue jobs", () => {
     expect(warnings).to.deep.equal([]);
   });
 
-  it("forward the marketplace's fees [KEEPER-7]", async () => {
+  it("forwards the marketplace's fees to the revenue splitter [KEEPER-7]", async () => {
     const fixture = await loadFixture(deployMarket);
     const { market, splitter, venue, alice, bob } = fixture;
     await startSite({ Marketplace: market });
@@ -187,7 +187,7 @@ describe("The keeper's revenue jobs", () => {
     await listed();
   });
 
-  it("forward the world's income, and send nothing for the wei that remains [KEEPER-7]", async () => {
+  it("forwards the World contract's income, and sends no transaction for the 1 wei that remains [KEEPER-7]", async () => {
     const { world, splitter, cos, alice } = await loadFixture(deployWorld);
     await startSite({ World: world });
     await world.connect(alice).claim(1, 0);
@@ -200,7 +200,7 @@ describe("The keeper's revenue jobs", () => {
     expect(await sent()).to.equal(1);
   });
 
-  it("send nothing for dust in BNB or in a token [KEEPER-8]", async () => {
+  it("sends no transaction for dust amounts of BNB or of a token [KEEPER-8]", async () => {
     const fixture = await startGames();
     const dust = (await fixture.gold.totalSupply()) / 10_000_000n - 1n;
     await earn(fixture, 1n, 100n);
@@ -212,7 +212,7 @@ describe("The keeper's revenue jobs", () => {
     expect(warnings).to.deep.equal([]);
   });
 
-  it("forward only a token's 20 largest amounts in a day, also across a restart, and the rest later [KEEPER-8]", async () => {
+  it("forwards only a token's 20 largest amounts per day, even across a restart, and the rest on the next day [KEEPER-8]", async () => {
     const fixture = await startGames();
     const { engine, gold } = fixture;
     const small = Array<bigint>(20).fill(9n * RAKE);
@@ -234,7 +234,7 @@ describe("The keeper's revenue jobs", () => {
     await listed();
   });
 
-  it("forward the other tokens if one fails, and try that one again after an hour [KEEPER-9]", async () => {
+  it("forwards the other tokens if one token fails, and retries that token after an hour [KEEPER-9]", async () => {
     const fixture = await startGames();
     const { engine, splitter, gold, silver } = fixture;
     for (const token of [gold, silver]) await earn(fixture, 1n, TOKEN_RAKE, token);
@@ -253,7 +253,7 @@ describe("The keeper's revenue jobs", () => {
     expect(await engine.rakeDue(1, gold)).to.equal(0n);
   });
 
-  it("forward a token's other games if the call for one of them fails [KEEPER-9]", async () => {
+  it("forwards the rake of the other games if the call for one game fails [KEEPER-9]", async () => {
     const fixture = await startGames();
     const { engine } = fixture;
     await earn(fixture, 1n, 2n * RAKE);

@@ -17,7 +17,7 @@ import vector from "../../vectors/rustNostrChat.json";
 
 const codeOf = (attempt: Promise<unknown>) => attempt.then(String, ({ code }: ChatError) => code);
 
-describe("Friends and chat", () => {
+describe("Nostr chat: friends and messages", () => {
   const opened: { close(): unknown }[] = [];
   const keep = <Part extends { close(): unknown }>(part: Part): Part => {
     opened.unshift(part);
@@ -44,7 +44,7 @@ describe("Friends and chat", () => {
     await other.chat.befriend(one.account);
   }
 
-  it("derives the chat key by HKDF, and opens a message of rust-nostr", async () => {
+  it("derives the chat key from the owner key with HKDF, and decrypts a message created by rust-nostr", async () => {
     const secret = await chatSecretOf(vector.ownerKey);
     const expected = hkdfSync("sha256", Buffer.from(vector.ownerKey.slice(2), "hex"), "", "cos-gamenet/chat/1", 32);
     expect(secret).to.deep.equal(new Uint8Array(expected));
@@ -52,7 +52,7 @@ describe("Friends and chat", () => {
     expect(message).to.include({ from: vector.from, conversation: vector.from, text: vector.text });
   });
 
-  it("stores only for a key that an account has signed for, and hands a third key nothing [NOSTR-8]", async () => {
+  it("rejects messages from a chat key that no account has signed for, and returns no private events to other users [NOSTR-8]", async () => {
     const ann = await player();
     const bob = await player();
     const thief = keep(await openChat(relay.origin));
@@ -68,7 +68,7 @@ describe("Friends and chat", () => {
     expect(await link.query({ kinds, "#p": [bob.key] }, { kinds, authors: [ann.key] })).to.deep.equal([]);
   });
 
-  it("takes 30 messages a minute, and brings friends and history to a new device in pages", async () => {
+  it("limits a sender to 30 messages a minute, and restores friends and paginated history on a new device", async () => {
     const ann = await player();
     const bob = await player();
     await befriend(ann, bob);
@@ -89,7 +89,7 @@ describe("Friends and chat", () => {
     expect([again.texts(), again.chat.hasEarlier]).to.deep.equal([[longest, ...texts], false]);
   });
 
-  it("keeps a friend's message and a stranger's only one through a flood [NOSTR-9]", async () => {
+  it("keeps a friend's messages and an unknown sender's single message when spammers flood the mailbox [NOSTR-9]", async () => {
     const engine = keep(openSqlite<EventTables>(join(temporaryFolder("mail-"), "chat.sqlite")));
     let now = 0;
     let count = 0;
@@ -122,7 +122,7 @@ describe("Friends and chat", () => {
     expect([await kept(vector.from), await kept("honest"), await kept("flood")]).to.deep.equal([0, 2, 0]);
   });
 
-  it("deletes the messages of a client that floods it, and not those of its neighbors [NOSTR-9]", async () => {
+  it("deletes the messages of a flooding client, but not those of other clients at the same IP address [NOSTR-9]", async () => {
     const engine = keep(openSqlite<EventTables>(join(temporaryFolder("mail-"), "chat.sqlite")));
     const store = await EventStore.open(engine, { now: () => 0 });
     const write = (key: string, id: string) =>
@@ -133,7 +133,7 @@ describe("Friends and chat", () => {
     expect(await engine.db.selectFrom("nostr_events").select("sender").execute()).to.deep.equal([{ sender: "pupil" }]);
   });
 
-  it("drops a forged sender, and a stranger's message into a friend's conversation [NOSTR-10]", async () => {
+  it("discards a message with a forged sender, or one that an outsider addresses to a conversation between friends [NOSTR-10]", async () => {
     const ann = await player();
     const bob = await player();
     const thief = await player();
@@ -160,7 +160,7 @@ describe("Friends and chat", () => {
     }
   });
 
-  it("gives a removed member no later message [NOSTR-11]", async () => {
+  it("stops delivering a team's messages to a member who has been removed [NOSTR-11]", async () => {
     const ann = await player();
     const bob = await player();
     const eve = await player();
@@ -178,7 +178,7 @@ describe("Friends and chat", () => {
     expect(await codeOf(ann.chat.saveTeam("Eleven", [..."0123456789"]))).to.equal("BAD_TEAM");
   });
 
-  it("tells only friends who is online, and hides a blocked player [NOSTR-12]", async () => {
+  it("shows online status only to mutual friends, and hides the messages of a blocked player [NOSTR-12]", async () => {
     const ann = await player();
     const bob = await player();
     const sees = (state: string) =>
@@ -196,7 +196,7 @@ describe("Friends and chat", () => {
     expect([again.chat.shown, again.chat.requests]).to.deep.equal([[], []]);
   });
 
-  it("passes phrases between strangers at a table, and text only once both allow it", async () => {
+  it("delivers preset phrases between players at a game table, and free text only after both allow it", async () => {
     const ann = await player();
     const bob = await player();
     const seat = (own: Player, other: Player) => {
@@ -221,7 +221,7 @@ describe("Friends and chat", () => {
     await ann.until("Ann hears the reply", () => anns.lines.some(({ text }) => text === "nice to meet you"));
   });
 
-  it("carries a message between two relays on one PostgreSQL", async () => {
+  it("delivers a message between two relays that share a PostgreSQL database", async () => {
     const server = await startPostgres();
     keep({ close: () => server.stop() });
     const store = { postgres: await server.createDatabase("chat") };

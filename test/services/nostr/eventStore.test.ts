@@ -91,7 +91,7 @@ async function fill({ db }: SqlEngine<EventTables>): Promise<void> {
 }
 
 for (const database of ["sqlite", "postgres"] as const) {
-  describe(`The relay's stored events, in ${database}`, () => {
+  describe(`Nostr EventStore (${database})`, () => {
     let postgres: LocalPostgres | undefined;
     let engine: SqlEngine<EventTables>;
     let store: EventStore;
@@ -132,14 +132,14 @@ for (const database of ["sqlite", "postgres"] as const) {
     }
 
     for (const kind of STORED_KINDS) {
-      it(`reads only the rows that a filter names, for every shape of filter on kind ${kind}`, async () => {
+      it(`avoids scanning unrelated rows for every combination of filter fields on event kind ${kind}`, async () => {
         for (const filter of FILTERS) {
           await expectBoundedQueries(JSON.stringify(filter), () => store.find(READER, kind, filter));
         }
       });
     }
 
-    it("reads only the rows of the keys concerned when it stores an event or looks up friends", async () => {
+    it("avoids scanning unrelated rows when it stores an event or looks up friends", async () => {
       await expectBoundedQueries("friends", () => store.marksOf(AUTHORS));
       const tags = [
         ["d", FRIENDS],
@@ -200,7 +200,7 @@ for (const database of ["sqlite", "postgres"] as const) {
       expect(await repliesToLookup()).to.equal(0);
     });
 
-    it("returns the newest matching events, and none that the reader may not read", async () => {
+    it("returns the newest matching events, and omits other users' private events", async () => {
       const find = async (kind: number, filter: EventFilter) =>
         (await store.find(READER, kind, filter)).map(({ event }) => event.id);
       const { profile, wrap, set, blocked } = CHAT_KINDS;

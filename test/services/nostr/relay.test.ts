@@ -8,11 +8,11 @@ import { KINDS } from "../../../protocol/nostr/nostr";
 import { anonymousClient } from "../../../runtime/http/client";
 import { matcherOf } from "../../../services/nostr/filters";
 import { nostrSettings } from "../../../services/nostr/nostrConfig";
-import { Figure, Presence } from "../../../services/nostr/presence";
+import { Avatar, Presence } from "../../../services/nostr/presence";
 import { NostrRelay, type RelaySettings } from "../../../services/nostr/relay";
 import vector from "../../vectors/rustNostr.json";
 
-describe("The relay", () => {
+describe("NostrRelay", () => {
   let relay: NostrRelay;
   const start = (settings: Partial<RelaySettings> = {}) => {
     relay = new NostrRelay({ ...nostrSettings.parse({}), requiresToken: false, ...settings }, { monotonic: () => 0 });
@@ -55,7 +55,7 @@ describe("The relay", () => {
 
   const verdict = ([, , isTaken, reason]: unknown[]) => isTaken === true || `${reason}`.split(":")[0];
 
-  it("lets nobody connect or publish under another's key [NOSTR-1]", () => {
+  it("rejects attempts to authenticate or publish with another user's public key [NOSTR-1]", () => {
     const victim = join();
     const proofs = [
       (thief: typeof victim) => ({ ...thief.proof(), pubkey: victim.key }),
@@ -72,7 +72,7 @@ describe("The relay", () => {
     expect(verdict(join().ask("EVENT", victim.sign(KINDS.chat, { p: victim.key })))).to.equal("restricted");
   });
 
-  it("hands an ephemeral event to its recipient alone, and takes no other [NOSTR-2]", () => {
+  it("delivers an ephemeral event only to its recipient, and rejects unsupported kinds and missing or unknown recipients [NOSTR-2]", () => {
     const ann = join();
     const bob = join();
     const spy = join();
@@ -85,7 +85,7 @@ describe("The relay", () => {
     expect(events).to.deep.equal([[["EVENT", "all", JSON.parse(JSON.stringify(event))]], []]);
   });
 
-  it("limits the questions of one client, and none of the answers to them [NOSTR-6]", () => {
+  it("rate-limits one client's requests to a key server, but not the key server's responses [NOSTR-6]", () => {
     const host = join("home");
     for (const source of ["a", "b", "c", "d", "e", "f", "g"]) {
       const asker = join(source);
@@ -100,7 +100,7 @@ describe("The relay", () => {
     expect(host.state.isDropped).to.equal(false);
   });
 
-  it("requires a client token for chat, but not for listening or for a key server [NOSTR-13]", () => {
+  it("requires a client token to send chat events, but not to receive them or to exchange events with a key server [NOSTR-13]", () => {
     start({ requiresToken: true });
     const anonymous = join();
     const holder = join("one", "client:1");
@@ -114,7 +114,7 @@ describe("The relay", () => {
     for (const kind of [KINDS.question, KINDS.response]) expect(verdictOf(anonymous, holder, kind)).to.equal(true);
   });
 
-  it("lets a client reach a recipient whom its neighbor has flooded", () => {
+  it("delivers a client's message even if another client at the same IP address has flooded the recipient", () => {
     const teacher = join("home");
     const flooder = join("school", "client:1");
     const pupil = join("school", "client:2");
@@ -124,7 +124,7 @@ describe("The relay", () => {
     expect(verdicts.map(verdict)).to.deep.equal(["rate-limited", true]);
   });
 
-  it("makes room in a full world for a visitor from another address", () => {
+  it("disconnects a visitor from the busiest IP address to admit one from another address when the virtual world is full", () => {
     start({ visitors: 3 });
     const visitors = ["a", "a", "a", "a", "b"].map((ip) => join(ip));
     for (const { ask } of visitors) ask("POSE", [0, 0, 0, 0]);
@@ -154,7 +154,7 @@ describe("The relay", () => {
     }
   });
 
-  it("answers nonsense with a notice, and ends a flood", () => {
+  it("responds to malformed frames with NOTICE, and disconnects a client that floods it", () => {
     const { ask, state } = join();
     for (const frame of [["POSE", [3_021, 0, 0, 0]], ["SHOW", {}], ["REQ", 1], []]) {
       expect(ask(...frame)[0]).to.equal("NOTICE");
@@ -163,15 +163,15 @@ describe("The relay", () => {
     expect(state.isDropped).to.equal(true);
   });
 
-  it("tells the 24 nearest within 48 m, and nothing while they stand [NOSTR-7]", async () => {
+  it("sends each visitor the positions of the 24 nearest visitors within 48 m, and no updates while nobody moves [NOSTR-7]", async () => {
     const presence = new Presence();
     const ticks = new EventEmitter();
     const told = new Map<number, string[]>();
-    const place = (number: number, x: number): Figure => {
+    const place = (number: number, x: number): Avatar => {
       const send = (text: string) => ticks.emit("tick", told.set(number, [...(told.get(number) ?? []), text]));
-      const figure = new Figure(number, `${number}`, send);
-      presence.move(figure, [x, 0, 0, 0]);
-      return figure;
+      const avatar = new Avatar(number, `${number}`, send);
+      presence.move(avatar, [x, 0, 0, 0]);
+      return avatar;
     };
     const inSight = (number: number) =>
       (JSON.parse(told.get(number)?.at(-1) ?? "") as number[][][])[1]?.map(([n]) => n);
@@ -188,7 +188,7 @@ describe("The relay", () => {
     expect([...told]).to.deep.equal([[101, ['["NEAR",[[100,[1001,0,0,0]]],[]]']]]);
   });
 
-  it("passes on an event of rust-nostr, which its recipient reads", () => {
+  it("relays an event created by rust-nostr, and the recipient can decrypt it", () => {
     const secret = Buffer.from(vector.own, "hex");
     const [sender, recipient] = [vector.theirs, vector.own].map((own) => {
       const client = connect();

@@ -27,7 +27,7 @@ const vouch = (visit: Visit, wallet: Wallet) =>
   visit.vouch(wallet.address, ({ domain, types, message }) => wallet.signTypedData(domain, types, message));
 const codeOf = (failing: Promise<unknown>) => failing.then(String, ({ code }: { code: string }) => code);
 
-describe("A visit of the world", () => {
+describe("Visit (virtual world client)", () => {
   const started: { close(): unknown }[] = [];
   const keep = <Part extends { close(): unknown }>(part: Part): Part => {
     started.unshift(part);
@@ -57,7 +57,7 @@ describe("A visit of the world", () => {
     for (const part of started.splice(0)) await part.close();
   });
 
-  it("sees and hears another through the site, and learns no network address [NOSTR-2]", async () => {
+  it("receives another visitor's position and encrypted chat through the relay, but never an IP address [NOSTR-2]", async () => {
     const [ann, bob] = await pair();
     expect(ann.seen.near).to.deep.equal([{ key: bob.visit.key, pose: [3, 0, 4, 0] }]);
     const longest = "界".repeat(MAX_CHAT_LENGTH);
@@ -70,7 +70,7 @@ describe("A visit of the world", () => {
     await until("Ann sees that Bob has left", () => ann.seen.near.length === 0);
   });
 
-  it("drops a frame that is changed, replayed, sent back or malformed [NOSTR-3]", async () => {
+  it("ignores frames that are tampered with, replayed, reflected to their sender or malformed [NOSTR-3]", async () => {
     const [ann, bob] = await pair();
     await bob.visit.say("one");
     await until("Ann hears the first line", () => ann.seen.chat.length === 1);
@@ -84,7 +84,7 @@ describe("A visit of the world", () => {
     expect([ann.seen.chat.length, bob.seen.chat.length, ann.seen.near.length]).to.deep.equal([1, 0, 1]);
   });
 
-  it("shows an account only while it is shown, and only under the key that it signed for [NOSTR-4]", async () => {
+  it("shows a visitor's account only while that visitor shares it, and only for the key that the account signed for [NOSTR-4]", async () => {
     const [ann, bob] = await pair();
     await vouch(bob.visit, holder);
     bob.visit.show({ wears: "7" });
@@ -116,7 +116,7 @@ describe("A visit of the world", () => {
     expect([-3, -1, 0].map(holdsAt)).to.deep.equal([false, true, false]);
   });
 
-  it("comes back under the same key after a lost connection", async () => {
+  it("reconnects with the same public key after the connection is lost", async () => {
     const [ann, bob] = await pair();
     bob.sockets[0]?.terminate();
     bob.visit.move([5, 0, 5, 0]);
@@ -125,7 +125,7 @@ describe("A visit of the world", () => {
     expect(ann.seen.near.map(({ key }) => key)).to.deep.equal([bob.visit.key]);
   });
 
-  it("gets a locked file's key with the ticket, and neither without it nor by the holder's signature [NOSTR-5]", async () => {
+  it("gets an encrypted file's key only if the account holds the ticket item, and not with a copy of a holder's signature [NOSTR-5]", async () => {
     expect(await relayInfo(origin)).to.deep.equal({ keyServer, ...REALM });
     const file = await lockFile(CONTENT, { item: "7", keyServer });
     expect(file).to.have.length(CONTENT.length + LOCK_BYTES);
@@ -152,7 +152,7 @@ describe("A visit of the world", () => {
     expect(await codeOf(ann.visit.keyOf({ item: "7", keyServer }, foreign))).to.equal("BAD_LOCK");
   });
 
-  it("reaches a key host that has joined from home, under its lasting key", async () => {
+  it("reaches a self-hosted key server once it joins the relay, under the same public key as before its restart", async () => {
     const folder = temporaryFolder("home-");
     const first = await startTestRelay(folder);
     await first.close();
@@ -170,7 +170,7 @@ describe("A visit of the world", () => {
       .with.property("code", "CONFIG_INVALID");
   });
 
-  it("learns from any origin what a holder wears", async () => {
+  it("looks up the URI of a wearable item only for its holder, through routes that allow any CORS origin", async () => {
     expect(await wornUri(origin, holder.address, "7")).to.equal("ipfs://7");
     expect(await wornUri(origin, stranger.address, "7")).to.equal(undefined);
     for (const path of ["", `/wearables/${holder.address}/7`, "/wearables/1/2"]) {
@@ -178,7 +178,7 @@ describe("A visit of the world", () => {
     }
   });
 
-  it("is one of 32 connections of its client, and sends at most 2 KiB a frame", async () => {
+  it("is disconnected by the relay beyond 32 connections per client, or after a frame larger than 2 KiB", async () => {
     const open = async (address: string) => {
       const socket = keep(new WebSocket(`${origin}/nostr`, { headers: { "x-forwarded-for": address } }));
       const [first] = (await Promise.race([once(socket, "message"), once(socket, "close")])) as unknown[];
@@ -192,7 +192,7 @@ describe("A visit of the world", () => {
     await once(socket, "close");
   });
 
-  it("holds a ticket that is on layer 1 or on layer 2, and is not refused for a silent chain", async () => {
+  it("detects a ticket item held on L1 or L2, and throws instead of returning false if the RPC call fails", async () => {
     const app = keep(createHttpApi([], console));
     const owner = holder.address.toLowerCase();
     app.post<{ Body: { id: number; params: [{ data: string }] } }>("/rpc", async ({ body }) => {

@@ -7,8 +7,8 @@ import type { Holdings } from "../../../services/nostr/holdings";
 import { addWearables } from "../../../services/nostr/wearables";
 import { until } from "../../support/until";
 
-describe("The lookup of wearables", () => {
-  it("does not fail because of another client's rate limit", async () => {
+describe("Nostr relay: wearable item lookup route", () => {
+  it("responds with 200 to one client after another client's lookup of the same item was rate-limited", async () => {
     const app = createHttpApi([], { error: () => undefined });
     const holdings: Holdings = {
       holds: async (_account, _item, caller) => caller?.id !== "192.0.2.1" || Promise.reject(rateLimited()),
@@ -20,7 +20,7 @@ describe("The lookup of wearables", () => {
     expect([await statusFor("192.0.2.1"), await statusFor("192.0.2.2")]).to.deep.equal([503, 200]);
   });
 
-  it("charges a client for each lookup that repeats a rate-limited one", async () => {
+  it("counts retries of a rate-limited lookup against the client's limit, so that concurrent requests cause few lookups", async () => {
     const app = createHttpApi([], { error: () => undefined });
     const requests = 100;
     let arrived = 0;

@@ -8,7 +8,7 @@ import { temporaryFolder } from "../../support/temporaryFolder";
 
 const sender = { keystore: "missing.json", passwordFile: "missing" };
 
-describe("The reverse proxy's configuration", () => {
+describe("loadProxyConfig", () => {
   const folder = temporaryFolder("proxy-");
   const written = edgeSettings({ domain: "Play.example", filesDomain: "files.example" });
 
@@ -19,7 +19,7 @@ describe("The reverse proxy's configuration", () => {
     return loadProxyConfig(join(folder, "site.yaml"), env);
   }
 
-  it("follows from what site init writes, without keystores or deployment files", () => {
+  it("derives the proxy settings from the output of site init, without reading keystores or deployment files", () => {
     const { haproxy, acme, tokenSecretFile, monitor } = load(written);
     expect(haproxy).to.include({ origin: "https://play.example", leader: undefined });
     expect(haproxy).to.deep.include({ webServers: ["127.0.0.1:7480"], sequencers: ["127.0.0.1:7482"] });
@@ -31,11 +31,11 @@ describe("The reverse proxy's configuration", () => {
     expect(monitor).to.deep.equal({ host: "127.0.0.1", port: 7_489 });
   });
 
-  it("never routes to a sequencer that is given by its URL", () => {
+  it("adds no proxy route for a sequencer that is configured as a URL", () => {
     expect(load({ ...written, sequencer: "http://10.0.0.3:7482" }).haproxy.sequencers).to.deep.equal([]);
   });
 
-  it("lists every machine's servers, and faces the internet only on a machine with the role proxy", () => {
+  it("lists the servers of all machines, and opens public ports only on a machine with the proxy role", () => {
     const machines = [
       { address: "10.0.0.1", roles: ["proxy", "web"] },
       { address: "10.0.0.2", roles: ["web", "sequencer"] },
@@ -56,7 +56,7 @@ describe("The reverse proxy's configuration", () => {
     expect(publicParts(inner)).to.deep.equal(Array(4).fill(undefined));
   });
 
-  it("needs an HTTPS origin, and domains without a scheme or path", () => {
+  it("requires an HTTPS origin, and domains without a scheme or path", () => {
     for (const settings of [{}, { origin: "http://localhost" }]) expect(() => load(settings)).to.throw("origin");
     for (const domain of ["https://play.example", "play.example/a", "--files-domain", ""]) {
       expect(() => edgeSettings({ domain }), domain).to.throw("--domain");

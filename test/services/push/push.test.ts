@@ -45,8 +45,8 @@ const GAME_LEAF = {
 const log = createLog({ operator: "push", level: "error" }, process.stderr);
 const { signal } = new AbortController();
 
-describe("A push endpoint", () => {
-  it("must belong to a browser vendor [PUSH-1]", () => {
+describe("isPushEndpoint", () => {
+  it("accepts only the HTTPS push service URLs of known browser vendors, and rejects look-alike and internal URLs [PUSH-1]", () => {
     const hostile = [
       "http://fcm.googleapis.com/x",
       "https://127.0.0.1/",
@@ -78,7 +78,7 @@ describe("A push endpoint", () => {
 });
 
 for (const kind of ["SQLite", "PostgreSQL"]) {
-  describe(`Web Push with ${kind}`, () => {
+  describe(`Web Push notifications (${kind})`, () => {
     let server: LocalPostgres | undefined;
     let engine: SqlEngine<PushTables>;
     let store: PushStore;
@@ -125,7 +125,7 @@ for (const kind of ["SQLite", "PostgreSQL"]) {
         return { ...request, signature: compactSerialized };
       }
 
-      it("need a current signature for this site, by a key for all games [PUSH-2]", async () => {
+      it("accepts a subscription only with an unexpired signature for this site by a session key that is valid for all games [PUSH-2]", async () => {
         const { target } = new PushDevice();
         const other = new PushDevice().target;
         const refused = {
@@ -155,7 +155,7 @@ for (const kind of ["SQLite", "PostgreSQL"]) {
         expect(await targetsOf(ADA)).to.deep.equal([]);
       });
 
-      it("are limited for an account whose owner changes, and for an owner with many accounts", async () => {
+      it("keeps at most five subscriptions per account and per owner, even if the account's owner changes", async () => {
         const owners = Array.from({ length: 7 }, (_, at) => `0x${at}`);
         for (const [at, owner] of owners.entries()) {
           await store.subscribe({ ...AS_ADA, owner }, new PushDevice().target, NOW + at);
@@ -165,7 +165,7 @@ for (const kind of ["SQLite", "PostgreSQL"]) {
         expect(targets.map(({ length }) => length)).to.deep.equal([0, 0, 1, 1, 1, 1, 1, 5]);
       });
 
-      it("are limited to an owner's five newest, move with the browser's account, and expire", async () => {
+      it("keeps an owner's five newest subscriptions, reassigns a browser that switches accounts, and deletes expired ones", async () => {
         const last = new PushDevice().target;
         const earlier = Array.from({ length: 6 }, () => new PushDevice().target);
         for (const [at, target] of [...earlier, last].entries()) await store.subscribe(AS_ADA, target, NOW + at);
@@ -176,7 +176,7 @@ for (const kind of ["SQLite", "PostgreSQL"]) {
       });
     });
 
-    describe("a notification", () => {
+    describe("sendNotification", () => {
       const notification: Notification = {
         occasion: "1",
         owner: ADA,
@@ -200,7 +200,7 @@ for (const kind of ["SQLite", "PostgreSQL"]) {
         return sendNotification(deps, { ...notification, occasion, ...changes }, signal);
       }
 
-      it("is encrypted for the device, signed by the site, and sent once by all processes [PUSH-3]", async () => {
+      it("encrypts the message for the device, signs it with the site's VAPID key, and sends it once despite concurrent calls [PUSH-3]", async () => {
         const device = new PushDevice();
         await store.subscribe(AS_ADA, device.target, NOW);
         await Promise.all([send(201), send(201)]);
@@ -219,7 +219,7 @@ for (const kind of ["SQLite", "PostgreSQL"]) {
         expect(JSON.parse(Buffer.from(claims, "base64url").toString()).aud).to.equal("https://fcm.googleapis.com");
       });
 
-      it("of a turn is sent only if both the account and its owner subscribed", async () => {
+      it("sends a turn notification only if a subscription matches both the account and its owner", async () => {
         await store.subscribe(AS_ADA, new PushDevice().target, NOW);
         await send(201, "received account", { account: 9 });
         await send(201, "former account", { account: 1, owner: BOB });
@@ -228,7 +228,7 @@ for (const kind of ["SQLite", "PostgreSQL"]) {
         expect(sent).to.have.length(1);
       });
 
-      it("is sent only while the account has the key that subscribed, even if it has expired [PUSH-2]", async () => {
+      it("sends only while the session key that subscribed is still on the account, even if that key has expired [PUSH-2]", async () => {
         await store.subscribe(AS_ADA, new PushDevice().target, NOW);
         const accounts = {
           revoked: { owner: ADA, keys: [{ ...KEY, address: ZeroAddress }] },
@@ -245,7 +245,7 @@ for (const kind of ["SQLite", "PostgreSQL"]) {
         }
       });
 
-      it("ends a subscription only if the push service says that it is gone", async () => {
+      it("deletes a subscription only if the push service responds with 404 or 410", async () => {
         for (const [status, remaining] of [
           [500, 1],
           [429, 1],
@@ -260,14 +260,14 @@ for (const kind of ["SQLite", "PostgreSQL"]) {
         }
       });
 
-      it("is never sent to a stored endpoint that is not a vendor's [PUSH-1]", async () => {
+      it("deletes a stored subscription without sending if its URL is not a browser vendor's push service [PUSH-1]", async () => {
         await store.subscribe(AS_ADA, { ...new PushDevice().target, endpoint: "https://evil.example/" }, NOW);
         await send(201);
         expect([sent, await targetsOf(ADA)]).to.deep.equal([[], []]);
       });
     });
 
-    it("calls an invitation's other players when one of them accepts", async () => {
+    it("notifies an invitation's host when an invited player accepts it", async () => {
       const invitations = openEngine<InvitationTables>({ sqlite: ":memory:" }, () => undefined);
       const open = new InvitationStore(invitations, clock, () => undefined);
       const settings = { gameId: 1, stake: "0", seats: 2, moveSeconds: 60, lifeSeconds: 600, allowsItems: false };
@@ -282,7 +282,7 @@ for (const kind of ["SQLite", "PostgreSQL"]) {
       await invitations.close();
     });
 
-    describe("a watched table", () => {
+    describe("TurnWatcher", () => {
       let rules: Rules;
       let current: L2Session | undefined | Error;
       let notified: Notification[];
@@ -347,7 +347,7 @@ for (const kind of ["SQLite", "PostgreSQL"]) {
         await turns.watch(await sessionAfter([]));
       });
 
-      it("notifies only the player to move, and only after a pause", async () => {
+      it("notifies only the player whose turn it is, once, and only after a delay", async () => {
         turns.changed(["table:7"]);
         expect(await stepAfter(PATIENCE_MS - 1)).to.deep.equal([]);
         current = await sessionAfter([4]);
@@ -357,7 +357,7 @@ for (const kind of ["SQLite", "PostgreSQL"]) {
         expect(await stepAfter(PATIENCE_MS)).to.deep.equal([]);
       });
 
-      it("is read again after a failure, is silent once the game is over, and is forgotten when it ends", async () => {
+      it("retries after a sequencer error, sends nothing once the game is over, and stops watching a closed table", async () => {
         current = new Error("the sequencer is down");
         turns.changed(["table:7"]);
         expect(await stepAfter(PATIENCE_MS)).to.deep.equal([]);
@@ -371,7 +371,7 @@ for (const kind of ["SQLite", "PostgreSQL"]) {
         expect(await store.watched(10)).to.deep.equal([]);
       });
 
-      it("reports a player's own turn as a new occasion after a turn that was open to everyone", async () => {
+      it("treats a player's own turn as a new notification if the previous turn was open to all players", async () => {
         const occasions = new Set<string>();
         const api = { session: () => sessionAfter([]) };
         const notify = ({ owner, occasion }: Notification) => owner === ADA && occasions.add(occasion);
@@ -385,7 +385,7 @@ for (const kind of ["SQLite", "PostgreSQL"]) {
         expect(occasions.size).to.equal(2);
       });
 
-      it("is matched to subscribers by the account of each seat", async () => {
+      it("watches a table only if the account in one of its seats has a subscription", async () => {
         const session = (await sessionAfter([])) as L2Session;
         await turns.watch({ ...session, index: 8, players: session.players.map((seat) => ({ ...seat, account: 9 })) });
         expect(await store.watched(10)).to.deep.equal([7]);
@@ -396,7 +396,7 @@ for (const kind of ["SQLite", "PostgreSQL"]) {
         expect(notified.map(({ account }) => account)).to.deep.equal([1]);
       });
 
-      it("ranks below running tables until it starts, and then by its wager", async () => {
+      it("gives running tables priority over waiting ones, and orders running tables by wager", async () => {
         const session = (await sessionAfter([])) as L2Session;
         await turns.watch({ ...session, index: 8, stake: 10n ** 30n, phase: "waiting" });
         await turns.watch({ ...session, index: 9, stake: 9n });
@@ -407,7 +407,7 @@ for (const kind of ["SQLite", "PostgreSQL"]) {
         expect(await store.watched(10)).to.deep.equal([8, 9, 7]);
       });
 
-      it("counts against the limit of each subscribed account separately", async () => {
+      it("applies the limit on watched tables to each subscribed account separately", async () => {
         const session = (await sessionAfter([])) as L2Session;
         await store.subscribe(AS_BOB, new PushDevice().target, NOW);
         await turns.watch(session);
@@ -419,7 +419,7 @@ for (const kind of ["SQLite", "PostgreSQL"]) {
           .and.include(7);
       });
 
-      it("with a wager is never displaced by free tables", async () => {
+      it("never drops a table with a wager in favor of tables without one", async () => {
         await store.watch(1, { leaf: 8, isRunning: true, wager: 1n, expiresAt: NOW + 1_000_000 });
         expect(await store.watched(1)).to.deep.equal([8]);
       });

@@ -12,7 +12,7 @@ import { GWEI, openTables } from "../../../services/sponsor/sponsorTables";
 const OPEN_SECONDS = 86_400n;
 const POSTED_AT = 1_000_000n;
 
-describe("The sponsor's advances", () => {
+describe("Sponsor: fast withdrawals", () => {
   /** Largest advance if the first waiting entry was this old when the latest batch was posted. */
   function maxWith(age: bigint, { frozen = false, isCurrent = true } = {}): Promise<bigint> {
     const head = { number: 9n, postedAt: POSTED_AT, queue: 128n, queueLength: 200n, frozen };
@@ -30,18 +30,18 @@ describe("The sponsor's advances", () => {
     return new Exits(deps as unknown as SponsorDeps).max(new AbortController().signal);
   }
 
-  it("stop if an old entry lets anyone freeze the rollup before the latest batch is final [SPONSOR-1]", async () => {
+  it("offers none if an old L1 queue entry would let anyone freeze the rollup before the latest batch is final [SPONSOR-1]", async () => {
     // The next entry can count as up to 60 seconds older than this one.
     const ages = [OPEN_SECONDS - 61n, OPEN_SECONDS - 60n, OPEN_SECONDS];
     expect(await Promise.all(ages.map((age) => maxWith(age)))).to.deep.equal([7n, 0n, 0n]);
   });
 
-  it("stop on a frozen rollup, and behind a batch that the follower has not found true", async () => {
+  it("offers none if the rollup is frozen, or if the sponsor has not verified the latest batch", async () => {
     expect([await maxWith(0n, { frozen: true }), await maxWith(0n, { isCurrent: false })]).to.deep.equal([0n, 0n]);
   });
 });
 
-describe("Requests to claim a withdrawal", () => {
+describe("Sponsor: requests to claim a withdrawal", () => {
   const STAKE = 1_000n;
 
   /** The budget pays for eight claims. Withdrawals at leaves below 1,000 are tiny, and the others are large. */
@@ -86,14 +86,14 @@ describe("Requests to claim a withdrawal", () => {
     return { seen, claim };
   }
 
-  it("get a quarter of the budget for tiny amounts, and the rest for large ones [SPONSOR-7]", async () => {
+  it("spends at most a quarter of the gas budget on tiny withdrawals, and still accepts large ones afterwards [SPONSOR-7]", async () => {
     const { claim } = await scene(false);
     const codes = [] as string[];
     for (const leaf of [1, 2, 3, 1_000]) codes.push(await claim(leaf));
     expect(codes).to.deep.equal(["OK", "OK", "BUDGET_SPENT", "OK"]);
   });
 
-  it("read a paid withdrawal once, and keep reads for large amounts [SPONSOR-8]", async () => {
+  it("reads a claimed withdrawal only once for concurrent requests, and reserves RPC calls for large withdrawals [SPONSOR-8]", async () => {
     const { seen, claim } = await scene(true);
     await Promise.all([1, 1, 1].map(claim));
     expect(seen.reads).to.equal(1);

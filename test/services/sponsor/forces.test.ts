@@ -10,8 +10,8 @@ import { sponsorSettings } from "../../../services/sponsor/sponsorConfig";
 import type { SponsorDeps } from "../../../services/sponsor/sponsorDeps";
 import { GWEI, openTables } from "../../../services/sponsor/sponsorTables";
 
-describe("The sponsor's forced transactions", () => {
-  it("go to the sender again under the same key while they still apply, since a reorg may have dropped them", async () => {
+describe("Sponsor: forced transactions", () => {
+  it("resubmits a forced transaction under the same idempotency key in case a reorg dropped it, and charges for it once", async () => {
     const db = await openTables(openSqlite(":memory:"));
     const keys = [] as string[];
     const row = { subject: "balance 2", signed: "0x01", client: "a", day: 0n, gwei: 0n, due_at: 0n, queued: 0n };
@@ -40,7 +40,7 @@ describe("The sponsor's forced transactions", () => {
     expect([keys, spent]).to.deep.equal([[keys[0], keys[0]], 7n]);
   });
 
-  it("go to the sequencer again until it accepts them, and stay due whatever it answers", async () => {
+  it("retries submission to the sequencer after rate limits or failures, and keeps the L1 fallback scheduled regardless", async () => {
     const limited = { error: "RATE_LIMITED" };
     const transaction = { kind: "SessionMove", session: 1, player: 0, move: new Uint8Array() } as const;
     const signed = hexlify(encodeSigned({ transaction, signature: new Uint8Array(64) }));
@@ -81,7 +81,7 @@ describe("The sponsor's forced transactions", () => {
   });
 });
 
-describe("The budget for forced moves", () => {
+describe("Sponsor: gas budget for forced moves", () => {
   const STAKE = 3n * GWEI;
 
   /** The budget pays for twenty moves, each of which costs a third of the site's wager. */
@@ -124,19 +124,19 @@ describe("The budget for forced moves", () => {
     return { seen, accepted };
   }
 
-  it("keeps half for the site's wager, however many free and small tables ask first [SPONSOR-7]", async () => {
+  it("reserves half of the budget for tables with the site's standard wager, even if cheaper tables request it first [SPONSOR-7]", async () => {
     const { accepted } = await scene();
     expect([await accepted(0n), await accepted(1n), await accepted(STAKE - 1n), await accepted(STAKE)]).to.deep.equal([
       5, 0, 5, 10,
     ]);
   });
 
-  it("treats a seat as free once it has cost more than its wager [SPONSOR-7]", async () => {
+  it("applies the limit for zero-wager tables to a player whose forced moves have cost more than the wager [SPONSOR-7]", async () => {
     const { accepted } = await scene();
     expect([await accepted(STAKE, "one seat"), await accepted(STAKE)]).to.deep.equal([5, 15]);
   });
 
-  it("is checked with one read of the price for all requests [SPONSOR-8]", async () => {
+  it("reads the L1 queue price only once for many requests [SPONSOR-8]", async () => {
     const { seen, accepted } = await scene();
     await accepted(STAKE);
     expect(seen.reads).to.equal(1);

@@ -24,7 +24,7 @@ const OPEN_VAULT = { areDepositsStopped: false, depositCapOf: 100n * FUNDS, held
 type VaultState = typeof OPEN_VAULT;
 const viewOf = (vault: VaultState) => async (_abi: unknown, _to: string, name: keyof VaultState) => vault[name];
 
-describe("The sponsor's guests", () => {
+describe("Sponsor: new player accounts and welcome gifts", () => {
   const config = { ...sponsorSettings.parse({}), games: [], stake: 1_000n };
   let now = 0;
 
@@ -45,7 +45,7 @@ describe("The sponsor's guests", () => {
   const client = (address = "a") => ({ id: `client:${count++}`, address });
   const newPlayer = (): string => hexlify(randomBytes(20));
 
-  it("get an account and no gift on BSC [SPONSOR-3]", () =>
+  it("creates one L2 account for a player, and rejects a gift request with NO_GIFT on BSC mainnet [SPONSOR-3]", () =>
     funded(async (scene) => {
       const [onboarding] = await twoProcesses(scene, 56n);
       const { address } = randomWallet();
@@ -57,7 +57,7 @@ describe("The sponsor's guests", () => {
       ]);
     }));
 
-  it("get one account and one gift for a token, also from another process [SPONSOR-3]", () =>
+  it("allows one account and one gift per client token, even across two processes [SPONSOR-3]", () =>
     funded(async (scene) => {
       const [one, other] = await twoProcesses(scene, 97n);
       const own = client();
@@ -74,7 +74,7 @@ describe("The sponsor's guests", () => {
       expect([await amountsOf(scene, ada), await amountsOf(scene, bob)]).to.deep.equal([[config.gift + 1n], [1n]]);
     }));
 
-  it("cost no signature and no place in the queue with a used token", () =>
+  it("rejects a used client token with TOKEN_USED before it takes a place in the queue or requests a signature", () =>
     funded(async (scene) => {
       const remote = await startRemoteSigner(walletOf(0));
       const [onboarding] = await twoProcesses(scene, 97n, {}, remote.key);
@@ -89,7 +89,7 @@ describe("The sponsor's guests", () => {
       expect([[...new Set(codes)], remote.requests - before]).to.deep.equal([["TOKEN_USED", undefined], 1]);
     }));
 
-  it("fill only their address's share of the queue", () =>
+  it("limits the requests of one IP address to its share of the queue", () =>
     funded(async (scene) => {
       // This player has an account, so the requests take places in the queue without using the budget.
       const player = walletOf(0).address.toLowerCase();
@@ -104,7 +104,7 @@ describe("The sponsor's guests", () => {
       }
     }));
 
-  it("are turned away at once while the remote signer fails, and keep their tokens", () =>
+  it("rejects requests with BUSY while the remote signer is down, without using up their client tokens", () =>
     funded(async (scene) => {
       const remote = await startRemoteSigner(walletOf(0));
       const [onboarding] = await twoProcesses(scene, 97n, {}, remote.key);
@@ -119,7 +119,7 @@ describe("The sponsor's guests", () => {
       expect(await amountsOf(scene, ada)).to.deep.equal([1n]);
     }));
 
-  it("get no second gift when their balance is below the wager again [SPONSOR-3]", () =>
+  it("rejects a second gift for the same player with NO_GIFT, even if the balance is below the standard wager [SPONSOR-3]", () =>
     funded(async (scene) => {
       const [one, other] = await twoProcesses(scene, 97n, { stake: 2n * config.gift });
       const ada = newPlayer();
@@ -127,7 +127,7 @@ describe("The sponsor's guests", () => {
       expect(await outcomeOf(other.fund(ada, client("b")))).to.equal("NO_GIFT");
     }));
 
-  it("get accounts and gifts as a class of thirty at one address, with the default limits", () =>
+  it("gives accounts and gifts to 30 players behind one IP address with the default limits", () =>
     funded(async (scene) => {
       const [onboarding] = await twoProcesses(scene, 97n);
       const gifts = Array.from({ length: 30 }, async () => {
@@ -138,7 +138,7 @@ describe("The sponsor's guests", () => {
       expect(await Promise.all(gifts)).to.deep.equal(Array(30).fill(config.gift));
     }));
 
-  it("get their accounts from a few submissions if thirty sign up at once", () =>
+  it("batches 30 simultaneous sign-ups into at most three submissions to the sequencer", () =>
     funded(async (scene) => {
       const sizes: number[] = [];
       const submit: SequencerApi["submit"] = (signed) => {
@@ -152,7 +152,7 @@ describe("The sponsor's guests", () => {
       expect(sizes.length).to.be.at.most(3);
     }));
 
-  it("get an account each from two processes that submit several at once", () =>
+  it("creates exactly one account per player when two processes submit sign-ups at the same time", () =>
     funded(async (scene) => {
       const [one, other] = await twoProcesses(scene, 56n);
       const players = Array.from({ length: 9 }, newPlayer);
@@ -160,7 +160,7 @@ describe("The sponsor's guests", () => {
       for (const player of players) expect(await amountsOf(scene, player)).to.deep.equal([1n]);
     }));
 
-  it("get accounts when the gifts have run out, up to the limits for accounts [SPONSOR-4]", () =>
+  it("still creates accounts after the gift budget is spent, up to the daily and per-IP account limits [SPONSOR-4]", () =>
     funded(async (scene) => {
       const [onboarding] = await twoProcesses(scene, 97n, { dailyGifts: 0n, dailyAccounts: 2, accountsPerIp: 1 });
       const codes = [await outcomeOf(onboarding.fund(newPlayer(), client()))];
@@ -168,13 +168,13 @@ describe("The sponsor's guests", () => {
       expect(codes).to.deep.equal(["BUDGET_SPENT", undefined, "IP_RATE_LIMITED", undefined, "BUDGET_SPENT"]);
     }));
 
-  it("get no gift that would leave the purse without funds for accounts [SPONSOR-4]", () =>
+  it("rejects a gift with SPONSOR_BALANCE_LOW if it would leave no L2 funds for creating accounts [SPONSOR-4]", () =>
     funded(async (scene) => {
       const [onboarding] = await twoProcesses(scene, 97n, { gift: FUNDS, dailyGifts: 5n * FUNDS });
       expect(await outcomeOf(onboarding.fund(newPlayer(), client()))).to.equal("SPONSOR_BALANCE_LOW");
     }));
 
-  it("can ask again for a gift that never reached the sequencer", () =>
+  it("lets a player request a gift again if the first transfer never reached the sequencer", () =>
     funded(async ({ api }) => {
       const flaky = Object.assign(Object.create(api), {
         submit: () => Promise.reject(new SdkError("SEQUENCER_UNAVAILABLE")),
@@ -190,7 +190,7 @@ describe("The sponsor's guests", () => {
     ["open", 1n],
     ["fund", config.gift],
   ] as const) {
-    it(`get one transfer if they repeat \`${request}\` while the first still waits in the sequencer [SPONSOR-3]`, () =>
+    it(`sends only one transfer if a player repeats the ${request} request while the first is still in the sequencer's mempool [SPONSOR-3]`, () =>
       funded(async (scene) => {
         const { api } = scene;
         const waiting: Uint8Array[] = [];
@@ -214,7 +214,7 @@ describe("The sponsor's guests", () => {
       }));
   }
 
-  it("get one gift each from two processes that are asked at once [SPONSOR-3]", () =>
+  it("sends each player exactly one gift when two processes receive requests at the same time [SPONSOR-3]", () =>
     funded(async (scene) => {
       const [one, other] = await twoProcesses(scene, 97n);
       const [ada, bob, eve] = [1, 2, 3].map(() => randomWallet().address) as [string, string, string];
@@ -223,7 +223,7 @@ describe("The sponsor's guests", () => {
       for (const guest of [ada, bob, eve]) expect(await amountsOf(scene, guest)).to.deep.equal([config.gift]);
     }));
 
-  it("are charged for a gift whose answer is lost, and not for one that is refused", () =>
+  it("charges the budget for a gift if the sequencer's response is lost, but not if the transfer is rejected", () =>
     funded(async ({ api }) => {
       const submits: SequencerApi["submit"][] = [
         (signed) => api.submit(signed).then(() => Promise.reject(new SdkError("SEQUENCER_UNAVAILABLE"))),
@@ -239,7 +239,7 @@ describe("The sponsor's guests", () => {
       expect(charged).to.deep.equal([config.gift, 0n, 0n]);
     }));
 
-  it("get a purse whose deposit a reorg has dropped: its key goes to the sender once more", async () => {
+  it("resubmits the deposit that funds its L2 balance under the same idempotency key if a reorg drops it", async () => {
     const keys: string[] = [];
     const send = async (key: string) => ({ known: keys.push(key) > 1, outcome: { succeeded: true } });
     const deps = {
@@ -268,7 +268,7 @@ describe("The sponsor's guests", () => {
     ["DepositsAreStopped", { areDepositsStopped: true }],
     ["DepositCapExceeded", { heldOf: OPEN_VAULT.depositCapOf }],
   ] as const) {
-    it(`get a purse only after the vault has stopped rejecting deposits with ${error}`, async () => {
+    it(`waits to refill its L2 balance until the vault no longer rejects deposits with ${error}`, async () => {
       const vault = { ...OPEN_VAULT, ...change };
       const keys: string[] = [];
       const warnings: unknown[] = [];
@@ -300,7 +300,7 @@ describe("The sponsor's guests", () => {
     });
   }
 
-  it("stop blaming the vault for an empty purse once the sponsor cannot afford a refill", async () => {
+  it("reports its own low L1 balance instead of the vault's error once it cannot afford to refill its L2 balance", async () => {
     const vault = { ...OPEN_VAULT, areDepositsStopped: true };
     let spare = FUNDS;
     const deps: unknown = {
@@ -323,7 +323,7 @@ describe("The sponsor's guests", () => {
     expect(() => onboarding.check()).to.throw(`if ${walletOf(0).address} has more than`);
   });
 
-  it("have a new limit on the next day", async () => {
+  it("keeps a separate daily budget for each purpose, and resets it on the next day", async () => {
     const db = await openTables(openSqlite(":memory:"));
     const budget = new Budget(db, config, { now: () => now });
     await budget.spend("gifts", "a", budget.limit("gifts", "a"));

@@ -19,7 +19,7 @@ const TERMS = { gameId: 1n, until: 2n ** 39n, claims: 9n, played: 0n, won: 1n, a
 const { signal } = new AbortController();
 const ownerOf = (player: number): string => `0x${`${player}`.padStart(40, "0")}`;
 
-describe("The sponsor's quests on PostgreSQL", () => {
+describe("Sponsor: quests (PostgreSQL)", () => {
   let server: LocalPostgres;
   let engine: SqlEngine;
   let db: SponsorDb;
@@ -122,25 +122,25 @@ describe("The sponsor's quests on PostgreSQL", () => {
     return { world, node, budget, sit, win, claims, step: () => quests.step(signal).catch(() => undefined) };
   }
 
-  it("count no game against a bot [BOTS-6]", async () => {
+  it("rejects a game against a bot with NOT_SPONSORED [BOTS-6]", async () => {
     expect(await codeOf(scene().sit(WITH_BOT))).to.equal("NOT_SPONSORED");
     expect(await db.selectFrom("sponsor_seats").selectAll().execute()).to.deep.equal([]);
   });
 
-  it("hold an address's limit against requests at once", async () => {
+  it("enforces an IP address's budget when several requests arrive at the same time", async () => {
     const { sit } = scene();
     const responses = await Promise.allSettled([1, 2, 3, 4, 5, 6].map((player) => sit(100 * player, "thief")));
     expect(responses.filter(({ status }) => status === "fulfilled")).to.have.length(1);
   });
 
-  it("charge the gas that comes with a reward to the address that asks, and not yet to the total", async () => {
+  it("charges the gas money for a quest reward to the requesting IP address at once, but not yet to the total budget", async () => {
     const { sit, budget } = scene();
     await sit(100, "thief");
     expect(await budget.spent("quests")).to.equal(550_000n * GWEI);
     expect(await budget.spent("quests", "thief")).to.equal((550_000n + 800_002n) * GWEI);
   });
 
-  it("keep a player's table, however many longer ones a stranger names", async () => {
+  it("keeps tracking a player's table when an attacker registers many longer-running tables for that player", async () => {
     const { sit } = scene();
     await sit(100);
     for (let leaf = 101; leaf < 120; leaf++) await sit(leaf, "thief").catch(() => undefined);
@@ -150,13 +150,13 @@ describe("The sponsor's quests on PostgreSQL", () => {
       .and.have.length(8 + 5);
   });
 
-  it("read the chain once per quest and player, on the budget of the client that asks [SPONSOR-8]", async () => {
+  it("reads the chain once per quest and player, and charges the RPC calls to the requesting client [SPONSOR-8]", async () => {
     const { world, sit } = scene();
     for (const leaf of [100, 100, 101, 200]) await sit(leaf);
     expect(world.readers).to.deep.equal(["100", "100", "200"]);
   });
 
-  it("count and claim for others while one table's rules fail", async () => {
+  it("still claims quests for other players if one table's rules contract fails", async () => {
     const { win, step, claims } = scene();
     await win(1, BROKEN)
       .then(() => win(2))
@@ -164,7 +164,7 @@ describe("The sponsor's quests on PostgreSQL", () => {
     expect(claims()).to.deep.equal([2]);
   });
 
-  it("claim for others while four claims throw", async () => {
+  it("still claims a fifth player's quest while four other claims keep throwing", async () => {
     const { win, step, claims } = scene((key) => {
       if (!key.endsWith("5")) throw new Error("out of gas");
       return 100_000n;
@@ -174,7 +174,7 @@ describe("The sponsor's quests on PostgreSQL", () => {
     expect(claims()).to.deep.equal([5]);
   });
 
-  it("give gas for the reward once, only to a player without any, and the next day if the budget is spent", async () => {
+  it("sends gas money with a reward once, only to a player without BNB, and on the next day if the budget is spent", async () => {
     const { world, budget, win, step, claims } = scene((key) => (key.startsWith("reward") ? 21_000n : 100_000n));
     const given = () => world.sent.filter((key) => key.startsWith("reward")).map((key) => Number(key.slice(-2)));
     await win(1).then(() => win(50));
@@ -188,13 +188,13 @@ describe("The sponsor's quests on PostgreSQL", () => {
     }
   });
 
-  it("send no call that burns gas", async () => {
+  it("sends no transaction whose gas estimate is too high", async () => {
     const { world, win, step } = scene(() => 2_000_000n);
     await win(1).then(step);
     expect(world.sent).to.deep.equal([]);
   });
 
-  it("pay once for a claim that reverts only on the chain", async () => {
+  it("does not resend a claim that passed gas estimation but reverted on chain", async () => {
     const { world, win, step, claims } = scene(undefined, false);
     await win(1).then(step);
     world.now += DAY_MS;
@@ -202,7 +202,7 @@ describe("The sponsor's quests on PostgreSQL", () => {
     expect(claims()).to.deep.equal([1]);
   });
 
-  it("examine the tracked seats only after a new batch or a new seat", async () => {
+  it("rereads the tracked tables only after a new batch or a newly tracked player", async () => {
     const { node, sit, step } = scene();
     const readsOfStep = async (): Promise<number> => {
       node.leafReads = 0;
@@ -219,7 +219,7 @@ describe("The sponsor's quests on PostgreSQL", () => {
     expect(await readsOfStep()).to.equal(0);
   });
 
-  it("keep a game of the 89th day until it is final", async () => {
+  it("still claims the quest for a game that ends on day 89 of tracking and becomes final a week later", async () => {
     const { world, win, step, claims } = scene();
     await win(1);
     world.now = world.now + 89 * DAY_MS;

@@ -41,7 +41,7 @@ const FIXED_FEE = parseEther("0.001");
 /** An address gets three gifts, and all together fifteen. */
 const LIMITS = { gift: 1, dailyGifts: 15, ipPercent: 20, dailyGas: 1, exitFee: 0.001, maxFastWithdrawal: 0.5 };
 
-describe("The sponsor", () => {
+describe("Sponsor service: end to end", () => {
   const key = randomWallet();
   const warnings: string[] = [];
   /** Passes the sponsor's requests on to the sequencer, unless that is down for it. */
@@ -161,7 +161,7 @@ describe("The sponsor", () => {
     await Promise.all([relay.close(), layer2?.stop(), endpoint?.stop(), signer?.stop()]);
   });
 
-  it("names its account while it is empty, then lists its games and fills its purse, once", async () => {
+  it("reports its address while its balance is too low, and once funded lists its games on L2 and deposits only once", async () => {
     await until(
       "the sponsor reports its low balance",
       async () => (await readiness()).reasons.join().includes(`balance is too low: send ${key.address}`),
@@ -179,14 +179,14 @@ describe("The sponsor", () => {
     ]);
   });
 
-  it("gives a guest one gift, however often it asks", async () => {
+  it("gives a player one welcome gift, and rejects concurrent duplicates with ALREADY_FUNDED", async () => {
     const { address } = randomWallet();
     const responses = await Promise.all([1, 2, 3].map(() => post("fund", { address })));
     expect(responses.sort()).to.deep.equal(["ALREADY_FUNDED", "ALREADY_FUNDED", "OK"]);
     expect((await balancesOf(address)).map(({ amount }) => amount)).to.deep.equal([GIFT]);
   });
 
-  it("advances an exit with its fee once, unasked and without the sequencer's word, and is repaid [SPONSOR-1]", async () => {
+  it("fills a fast withdrawal once, even while the sequencer is unavailable, and is repaid after the challenge period [SPONSOR-1]", async () => {
     const ada = await sharedGuest();
     isDown = true;
     const exit = await withdraw(ada, "0.4");
@@ -199,7 +199,7 @@ describe("The sponsor", () => {
     expect((await ethers.provider.getBalance(key.address)) - before).to.be.within(exit.amount - exit.fee, exit.amount);
   });
 
-  it("advances no exit that its follower does not have, whatever its database says [SPONSOR-1]", async () => {
+  it("does not fill a fast withdrawal that is in its database but not in the rollup state that it verified [SPONSOR-1]", async () => {
     const ada = await guest();
     const real = await withdraw(ada, "0.1", false);
     const invented = { ...real, ...fillOffer(real.amount / 10n, await client.time()) };
@@ -212,7 +212,7 @@ describe("The sponsor", () => {
     expect(await received(real)).to.equal(0n);
   });
 
-  it("pays in full what it cannot advance when that is final, and an exit without a fee on request", async () => {
+  it("claims withdrawals that it cannot fill early once they are final, and those without a fee only on request", async () => {
     const ada = await guest();
     const unasked = await withdraw(ada, "0.1", false);
     const asked = await withdraw(ada, "0.1", false);
@@ -234,7 +234,7 @@ describe("The sponsor", () => {
     expect(await Promise.all([unasked, asked, large].map(received))).to.deep.equal([0n, asked.amount, large.amount]);
   });
 
-  it("sends no two advances of which it can afford only one [SPONSOR-5]", async () => {
+  it("skips a second fast withdrawal that it cannot afford, and fills it once it has the funds [SPONSOR-5]", async () => {
     await setBalance(key.address, RESERVE_GAS * site.chains[0].maxGasPrice + parseEther("0.5"));
     const ada = await guest();
     await sponsor.stop();
@@ -254,7 +254,7 @@ describe("The sponsor", () => {
     await filled(small);
   });
 
-  it("keeps the games that bring a quest nearer, across a restart, and claims it once they are final", async () => {
+  it("tracks a player's quest progress across a restart, and claims the reward once the games are final", async () => {
     const { registry, assets, quests } = games;
     const item = idOf("item", 1n);
     const studio = await ethers.getSigner((await registry.gameOf(1)).developer);
@@ -309,7 +309,7 @@ describe("The sponsor", () => {
     expect(await assets.balanceOf(player, item)).to.equal(0n);
   });
 
-  it("forces a move and a withdrawal while the sequencer is down for it, once for each nonce [SPONSOR-2]", async () => {
+  it("forces a move and a withdrawal through the L1 queue while the sequencer is unavailable, once per nonce [SPONSOR-2]", async () => {
     const ada = await guest();
     const bob = await guest();
     const [game] = await api.games();
@@ -407,7 +407,7 @@ describe("The sponsor", () => {
     );
   });
 
-  it("hands the sequencer what it is asked to force, and refunds the budget", async () => {
+  it("first submits a forced transaction to the sequencer, and refunds its gas budget if the sequencer executes it", async () => {
     const engine = openSqlite((site.sponsor.relayer.store as { readonly sqlite: string }).sqlite);
     const db = await openTables(engine);
     // The test says when the transaction is due.
@@ -443,7 +443,7 @@ describe("The sponsor", () => {
     await until("the charge is refunded", async () => (await spent()) === 0n, WAIT).finally(() => engine.close());
   });
 
-  it("gives one name to each player who consents, once it holds its domain and while its budget lasts [SPONSOR-6]", async () => {
+  it("registers one subdomain name per consenting player, only if it owns the parent domain and has budget left [SPONSOR-6]", async () => {
     const names = deployment.names!;
     const ada = randomWallet();
     const bob = randomWallet();
@@ -478,7 +478,7 @@ describe("The sponsor", () => {
     await restart();
   });
 
-  it("limits the gifts of one network address and of all, also after a restart [SPONSOR-4]", async () => {
+  it("enforces the per-IP and total limits on welcome gifts, even after a restart [SPONSOR-4]", async () => {
     const ask = (from: string) => post("fund", { address: randomWallet().address }, from);
     for (const subnet of [1, 2, 3]) expect(await ask(`2001:db8:0:${subnet}::1`)).to.equal("OK");
     await restart();
@@ -491,7 +491,7 @@ describe("The sponsor", () => {
     expect(await post("accounts", { address: randomWallet().address }, "2001:db8:0:4::1")).to.equal("OK");
   });
 
-  it("charges a reverted fill to its own budget, and offers no fast withdrawals once that is exceeded [SPONSOR-4]", async () => {
+  it("charges a reverted fill to a separate budget, and offers no fast withdrawals once that budget is exceeded [SPONSOR-4]", async () => {
     const ada = await sharedGuest();
     await sponsor.stop();
     const engine = openSqlite((site.sponsor.relayer.store as { readonly sqlite: string }).sqlite);
@@ -516,7 +516,7 @@ describe("The sponsor", () => {
     await restart();
   });
 
-  it("claims a withdrawal that its previous key filled, and none that somebody else filled", async () => {
+  it("claims a fast withdrawal that it filled with its previous key, but not one that another account filled", async () => {
     const ada = await sharedGuest();
     const next = randomWallet();
     await sponsor.stop();

@@ -11,7 +11,7 @@ import { systemClock as clock } from "../../../runtime/systemClock";
 import { SponsorAccount } from "../../../services/sponsor/sponsorAccount";
 import { startInProcessEndpoint, type InProcessEndpoint } from "../../support/endpoints/inProcessEndpoint";
 
-describe("The sponsor's account", () => {
+describe("SponsorAccount", () => {
   const { signal } = new AbortController();
   let endpoint: InProcessEndpoint;
   let store: Store;
@@ -21,7 +21,7 @@ describe("The sponsor's account", () => {
   });
   after(() => Promise.all([endpoint.stop(), store.close()]));
 
-  it("repeats a call after each reorg that drops it, pays once, and rests when it is final", async () => {
+  it("resends a transaction after each reorg that drops it, pays only once, and stops polling when it is final", async () => {
     const signer = Wallet.createRandom();
     const { address: to } = Wallet.createRandom();
     await setBalance(signer.address, parseEther("100"));

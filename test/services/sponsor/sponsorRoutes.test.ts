@@ -9,7 +9,7 @@ import { temporaryFolder } from "../../support/temporaryFolder";
 
 const clock = { ...systemClock, monotonic: () => 0 };
 
-describe("The sponsor's limits", () => {
+describe("Sponsor: HTTP route limits", () => {
   function scene() {
     const secretFile = join(temporaryFolder("sponsor-"), "secret");
     const seen = { turns: 0n };
@@ -30,13 +30,13 @@ describe("The sponsor's limits", () => {
     return { api, seen, post, tokens: new Tokens(loadTokenSecret(secretFile)) };
   }
 
-  it("answer all questions about fast withdrawals with one turn of the follower [SPONSOR-8]", async () => {
+  it("serves 60 requests for the max fast withdrawal from one cached lookup [SPONSOR-8]", async () => {
     const { api, seen } = scene();
     for (let count = 0; count < 60; count++) await api.inject("/sponsor/fast-withdrawals");
     expect(seen.turns).to.equal(1n);
   });
 
-  it("need a valid client token for accounts, gifts, quests and names", async () => {
+  it("responds with 401 to account, gift, quest and name requests without a valid client token", async () => {
     const { post, tokens } = scene();
     const address = ZeroAddress;
     const given = [undefined, tokens.issue("client:a", -1), tokens.issue("seat:a", 60), tokens.issue("client:a", 60)];
@@ -52,7 +52,7 @@ describe("The sponsor's limits", () => {
     }
   });
 
-  it("let a player at a flooding address force a move and claim, without a token [SPONSOR-7]", async () => {
+  it("accepts force and claim requests without a client token, even from an IP address that is rate-limited on sign-ups [SPONSOR-7]", async () => {
     const { post, tokens } = scene();
     const flood = Array.from({ length: 500 }, (_, at) =>
       post("accounts", { address: ZeroAddress }, tokens.issue(`client:${at}`, 60)),

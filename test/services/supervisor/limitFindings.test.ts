@@ -8,8 +8,8 @@ import { findingsOfLimits } from "../../../services/supervisor/limitFindings";
 import { mergeMetrics } from "../../../services/supervisor/siteMetrics";
 import { until } from "../../support/until";
 
-describe("A site's checks of its connection limits", () => {
-  it("name the setting once four fifths of its WebSockets have been open at the same time", async () => {
+describe("findingsOfLimits (connection limit checks)", () => {
+  it("warns and suggests raising web.sockets once 80% of the allowed WebSockets have been open at the same time", async () => {
     const app = createHttpApi([], { error: () => undefined });
     serveMetrics(app);
     const settings = { maxBytes: 100, proxies: [], maxConnections: 5 };
@@ -44,7 +44,7 @@ describe("A site's checks of its connection limits", () => {
     }
   });
 
-  it("report the fullest of the proxy's limits that its setting raises", () => {
+  it("reports the most heavily used of the proxy limits that proxy.connections controls", () => {
     const sample = (proxy: string, peak: number, limit: number): string =>
       `haproxy_server_max_sessions{proxy="${proxy}",server="a"} ${peak}\n` +
       `haproxy_server_limit_sessions{proxy="${proxy}",server="a"} ${limit}\n`;

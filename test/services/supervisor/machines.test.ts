@@ -24,7 +24,7 @@ const MACHINES = [
 ];
 const DATABASES = { DATABASE_URL: "postgres://db/site", SEQUENCER_DATABASE_URL: "postgres://db/sequencer" };
 
-describe("A site on several machines", () => {
+describe("Site configuration: multiple machines", () => {
   const deployment = writeDeploymentFile(97, { ValidatorRegistry: CONTRACT, Rollup: CONTRACT, RollupVault: CONTRACT });
   const file = {
     origin: "https://play.example",
@@ -45,7 +45,7 @@ describe("A site on several machines", () => {
     return [];
   }
 
-  it("gives each machine its own part of one configuration file", () => {
+  it("derives each machine's services and keys from its roles in one shared configuration file", () => {
     const sites = MACHINES.map(({ address }) => load(address));
     const has = (service: string) => sites.map((site) => servicesOf(site).some(({ name }) => name === service));
     expect(has("sequencer")).to.deep.equal([true, true, false, true]);
@@ -56,7 +56,7 @@ describe("A site on several machines", () => {
     expect(sites[1]?.keeper?.sender).to.deep.include(keyOf("second keeper"));
   });
 
-  it("opens only the web server and the sequencer to the other machines, and trusts those as proxies", () => {
+  it("exposes only the web server and the sequencer to the other machines, and trusts those machines as proxies", () => {
     const site = load("10.0.0.2");
     const exposed = servicesOf(site).filter(({ host }) => host !== "127.0.0.1");
     expect(exposed.map(({ name, host }) => `${name} ${host}`)).to.have.members(["web 10.0.0.2", "sequencer 10.0.0.2"]);
@@ -66,7 +66,7 @@ describe("A site on several machines", () => {
     expect(site.sequencer?.store).to.deep.equal({ postgres: DATABASES.SEQUENCER_DATABASE_URL });
   });
 
-  it("sends every service to the leader through the local proxy, or through sequencer.url", () => {
+  it("points every service at the leading sequencer through the local proxy, or through sequencer.url if it is set", () => {
     const urlsOf = ({ web, sponsor, nostr }: SiteConfig) => [
       ...new Set([web, sponsor, nostr].map((of) => of.sequencer)),
     ];
@@ -79,13 +79,13 @@ describe("A site on several machines", () => {
     expect(urlsOf(load("10.0.0.3", { machines: [MACHINES[0], MACHINES[2]] }))).to.deep.equal(["http://10.0.0.1:7482"]);
   });
 
-  it("divides the visitors' RPC budget for the services that are active on every web machine", () => {
+  it("divides the visitors' RPC budget among the web machines for services that are active on all of them", () => {
     const { web, indexer, sponsor, nostr, keeper } = load("10.0.0.1", { web: { totalCallsPerSecond: 300 } });
     const totals = [web, indexer, sponsor.visitorRpc, nostr.visitorRpc, keeper?.visitorRpc];
     expect(totals.map((each) => each?.totalCallsPerSecond)).to.deep.equal([100, 100, 100, 300, 300]);
   });
 
-  it("finds this machine by its network interfaces", () => {
+  it("identifies the local machine by its network interfaces, and rejects a SITE_MACHINE that is not listed", () => {
     const machines = [
       { ...MACHINES[0], address: "10.255.255.254" },
       { ...MACHINES[1], address: "127.0.0.1" },
@@ -94,7 +94,7 @@ describe("A site on several machines", () => {
     expect(rejected({}, { SITE_MACHINE: "10.0.0.9" })).to.deep.equal(["machines"]);
   });
 
-  it("names each setting with which the machines could not work together", () => {
+  it("rejects settings that cannot work across machines, and reports the key of each", () => {
     const [first, second, third] = MACHINES;
     expect(rejected({}, { DATABASE_URL: "" })).to.deep.equal(["postgres"]);
     expect(rejected({}, { SEQUENCER_DATABASE_URL: "" })).to.deep.equal(["sequencer.postgres"]);
@@ -113,7 +113,7 @@ describe("A site on several machines", () => {
     }
   });
 
-  it("starts only if every machine has a private address", () => {
+  it("rejects a machine whose IP address is not private", () => {
     const problemsWith = (address: string) => rejected({ machines: [...MACHINES, { address, roles: ["proxy"] }] });
     for (const address of [
       "8.8.8.8",
@@ -131,7 +131,7 @@ describe("A site on several machines", () => {
     }
   });
 
-  describe("under doctor", () => {
+  describe("doctor command", () => {
     const log = createLog({ operator: "test", level: "silent" }, process.stdout);
     const SECRETS = { tokens: "a".repeat(64), relay: "b".repeat(64) };
     let change: object;
@@ -166,7 +166,7 @@ describe("A site on several machines", () => {
       return findings.find(({ subject, ok }) => subject === "127.0.0.1" && !ok)?.detail;
     }
 
-    it("reports exactly the shared values that differ", async () => {
+    it("reports exactly which shared secrets and settings differ between two machines", async () => {
       const first = (files: object, env?: object, more?: object) =>
         complaintAbout(machineWith("127.0.0.1", { ...SECRETS, ...files }, env, more));
       expect(await first({}, { DATABASE_URL: "postgres://another:user@db/site" })).to.equal(undefined);
@@ -178,7 +178,7 @@ describe("A site on several machines", () => {
       expect(await first({ "keeper.json": copied })).to.contain(keyOf("keeper").address);
     });
 
-    it("asks for a missing secret instead of generating another one", async () => {
+    it("reports a missing shared secret instead of generating a new one", async () => {
       for (const [setting, files] of Object.entries({
         tokenSecretFile: { relay: "b" },
         "nostr.keyFile": { tokens: "a" },

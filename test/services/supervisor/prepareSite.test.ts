@@ -33,7 +33,7 @@ const REGISTER_GAME = GAME_REGISTRY.getFunction("registerGame").selector;
 const REGISTRATION_GAS = scaled(8_000_000, undefined);
 const { signal } = new AbortController();
 
-describe("The start of a site", () => {
+describe("prepareSite (site startup)", () => {
   const sponsor = Wallet.createRandom();
   const LOCAL_KEYS = [SEQUENCER, sponsor].map(({ privateKey }) => ({ privateKey }));
   let fixture: TasksFixture;
@@ -87,13 +87,13 @@ describe("The start of a site", () => {
     return (error as Error).message;
   }
 
-  it("has the code of the sample games as they are compiled: `npm run snapshot` writes it", async () => {
+  it("bundles sample game bytecode that matches the compiled contracts (update it with npm run snapshot)", async () => {
     for (const game of GAMES) {
       expect(SAMPLE_RULES[game]).to.equal((await artifacts.readArtifact(game)).deployedBytecode);
     }
   });
 
-  it("pays the bond and registers its own games once, and only after a yes", async () => {
+  it("pays the sequencer bond and registers the sample games once, and only if --yes is given", async () => {
     const config = await site();
     const { rollup } = fixture.deployment.rollup!;
     expect(await rejection(config, false)).to.contain("--yes");
@@ -115,7 +115,7 @@ describe("The start of a site", () => {
     });
   });
 
-  it("checks its remote signers, and pays the bond and registers the games with them", async () => {
+  it("fails if a remote signer is down, and otherwise uses the remote signers to pay the bond and register the games", async () => {
     const signers = await Promise.all([SEQUENCER, sponsor, Wallet.createRandom()].map(startRemoteSigner));
     try {
       const config = await site(
@@ -139,11 +139,11 @@ describe("The start of a site", () => {
     }
   });
 
-  it("asks for the sum of all four budgets for gas", async () => {
+  it("shows the sum of all four daily gas budgets in the launch summary", async () => {
     expect(formatLaunch(await site(), { bond: 0n, games: [] })).to.contain("0.1 BNB a day");
   });
 
-  it("takes its games from no single endpoint, and needs none for a later start", async () => {
+  it("rejects game IDs on which the RPC endpoints disagree, and restarts from the stored IDs without any endpoint", async () => {
     const config = await site();
     await prepareSite(config, true, () => undefined);
     // It shows the deployer's games, which come first, as the sponsor's.
@@ -162,7 +162,7 @@ describe("The start of a site", () => {
     expect(await rejection(other)).to.contain("Use a new directory for this deployment");
   });
 
-  it("names a port that is taken, a wrong record and an unfunded key, and sends nothing", async () => {
+  it("reports a port in use, a wrong deployment file or an unfunded key, and sends no transaction", async () => {
     const config = await site();
     const other = createServer().listen(config.indexer.port, "127.0.0.1");
     await once(other, "listening");
@@ -181,7 +181,7 @@ describe("The start of a site", () => {
     expect(await rejection(config)).to.contain(`Send native tokens to ${sponsor.address}`);
   });
 
-  it("has a status that fails without a supervisor, a bond, funds or a quorum's reserve, and when overdue", async () => {
+  it("reports a stopped site, a missing bond, low balances, too few spare validators and an overdue batch in its status", async () => {
     const config = await site();
     const withKeeper = await site(fixture.file, {}, [...LOCAL_KEYS, { privateKey: Wallet.createRandom().privateKey }]);
     const failed = async (of = config) =>

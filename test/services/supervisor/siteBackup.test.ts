@@ -60,7 +60,7 @@ function pathsBelow(folder: string, value: unknown): readonly string[] {
     : [];
 }
 
-describe("A site's backup", () => {
+describe("Site backup and restore", () => {
   const sponsor = Wallet.createRandom();
   const warnings: string[] = [];
   const stops: (() => unknown)[] = [];
@@ -156,7 +156,7 @@ describe("A site's backup", () => {
   const balanceOf = async (api: SequencerApi, { address }: { readonly address: string }) =>
     (await api.accountsOf(address.toLowerCase()))[0]!.balances[0]!;
 
-  it("brings a running site back in an empty folder, although the site went on after it", async () => {
+  it("restores a running site into an empty folder, and recovers L2 transfers that were posted after the backup", async () => {
     const lost = await newSite(endpoint.url);
     await setBalance(sponsor.address, parseEther("100"));
     const { registry } = fixture.deployment.games!;
@@ -216,7 +216,7 @@ describe("A site's backup", () => {
     ]);
   });
 
-  it("declares every path in the site's directory that a service is configured with", async () => {
+  it("declares every data path that a service is configured with inside the site's directory", async () => {
     const site = await newSite("http://127.0.0.1:1");
     const declared = siteData(site).flatMap((item) => ("path" in item ? [item.path] : []));
     // The indexer's directory is declared file by file.
@@ -224,7 +224,7 @@ describe("A site's backup", () => {
     expect([...new Set(undeclared)]).to.deep.equal([site.indexer.directory]);
   });
 
-  it("reports absent databases, because the site may run with a DATABASE_URL that the command lacks", async () => {
+  it("adds a hint about DATABASE_URL for each SQLite database that is missing", async () => {
     const site = await newSite("http://127.0.0.1:1");
     const hints = (config: SiteConfig) => siteBackupPlan(config).notes.filter((note) => note.includes("DATABASE_URL"));
     const env = { DATABASE_URL: "postgres://site@db/site", SEQUENCER_DATABASE_URL: "postgres://sequencer@db/log" };
@@ -234,7 +234,7 @@ describe("A site's backup", () => {
     expect(hints(onPostgres)).to.deep.equal([]);
   });
 
-  it("is refused for PostgreSQL and S3, with one command for each", async () => {
+  it("fails with BACKUP_FAILED for PostgreSQL and S3 storage, and prints the command that backs up each", async () => {
     const urls = { "https://games.s3.example": "https://s3.example", "http://minio:9000/games/": "http://minio:9000" };
     for (const [url, endpoint] of Object.entries(urls)) {
       const s3 = { url, accessKeyId: "id", secretFile: "sponsor.password" };

@@ -13,7 +13,7 @@ const CONTRACT = `0x${"cc".repeat(20)}`;
 const HOME = { ValidatorRegistry: CONTRACT, Rollup: CONTRACT, RollupVault: CONTRACT };
 const sender = { keystore: "key.json" };
 
-describe("A site's file", () => {
+describe("Site configuration file", () => {
   const chainOf = (deployment: string) => ({
     name: "bsc",
     deployment,
@@ -31,7 +31,7 @@ describe("A site's file", () => {
     return [];
   }
 
-  it("has an example with every key, whose comments show the defaults", () => {
+  it("has an example file that lists every key and shows the defaults in comments", () => {
     const text = readFileSync("services/config.example.yaml", "utf8");
     const shown = parse(text.replaceAll(/^( *)# (\w+: )/gm, "$1$2")) as Record<string, object>;
     expect(siteSchema.parse(shown)).to.deep.equal(siteSchema.parse(parse(text)));
@@ -48,7 +48,7 @@ describe("A site's file", () => {
     expect(all.sequencer).to.have.all.keys(Object.keys(sequencer.options[1].shape));
   });
 
-  it("puts the services on the ports after the pages', and shares only the index's and the sponsor's store", () => {
+  it("assigns services the ports after the web server's, and uses PostgreSQL for the indexer and sponsor but not the sequencer", () => {
     const site = load({ web: { port: 8_000 }, postgres: "postgres://db/site" });
     expect([site.monitor.port, ...servicesOf(site).map(({ name, port }) => `${name} ${port}`)]).to.deep.equal([
       8_001,
@@ -66,7 +66,7 @@ describe("A site's file", () => {
     expect(stores.map((store) => Object.keys(store ?? {})[0])).to.deep.equal(["sqlite", "postgres", "postgres"]);
   });
 
-  it("passes the wager switch to its own sequencer", () => {
+  it("passes wagers.enabled to the site's sequencer, and rejects an invalid wagers.minimumAge", () => {
     const sites = [load(), load({ wagers: { enabled: false } })];
     expect(sites.map(({ sequencer }) => sequencer?.rollup?.sequencer?.wagers)).to.deep.equal([true, false]);
     expect(rejected({ wagers: { minimumAge: "adult" } })).to.deep.equal(["wagers.minimumAge"]);
@@ -85,13 +85,13 @@ describe("A site's file", () => {
     }
   });
 
-  it("runs no sequencer if it names another site's", () => {
+  it("runs no sequencer if the sequencer setting is the URL of another one", () => {
     const site = load({ sequencer: "http://10.0.0.1:7482/" });
     expect(servicesOf(site).map(({ name }) => name)).not.to.include("sequencer");
     expect([site.web.sequencer, site.sponsor.sequencer]).to.deep.equal(Array(2).fill("http://10.0.0.1:7482"));
   });
 
-  it("accepts a files origin only on a second registrable domain [WEB-10]", () => {
+  it("accepts filesOrigin only if it is on a different registrable domain than origin [WEB-10]", () => {
     for (const [origin, filesOrigin] of [
       ["https://play.example", "https://files.play.example"],
       ["https://play.example", "https://play.example:8443"],
@@ -111,7 +111,7 @@ describe("A site's file", () => {
     expect(rejected({ filesOrigin: "https://play-files.example" })).to.deep.equal(["origin"]);
   });
 
-  it("only warns about a missing files origin, and gives the site's origin to the identity service", () => {
+  it("only warns if filesOrigin is missing, and passes origin to the identity service", () => {
     const origin = "https://play.example";
     expect(originWarnings(load({ origin }))).to.have.lengthOf(1);
     expect(originWarnings(load({ origin, filesOrigin: "https://play-files.example" }))).to.deep.equal([]);
@@ -119,7 +119,7 @@ describe("A site's file", () => {
     expect(rejected({ identity: { google: { clientId: "a", secretFile: "b" } } })).to.deep.equal(["origin"]);
   });
 
-  it("names each value that cannot work", () => {
+  it("rejects invalid or inconsistent settings, and reports the key of each", () => {
     const home = chainOf(writeDeploymentFile(97, HOME));
     expect(rejected({ chains: [chainOf(writeDeploymentFile(97))] })).to.deep.equal(["chains.0.deployment"]);
     expect(rejected({ chains: [home, home] })).to.deep.equal(["chains"]);

@@ -11,7 +11,7 @@ import { temporaryFolder } from "../../support/temporaryFolder";
 /** The SQLite databases that stay on their machine. Every other one has to be moved. */
 const LOCAL = [SITE_FILES.launch, SQLITE_FILES.keeper, `indexer/${REPLICA_FILES.state}`, `indexer/${QUEUE_FILE}`];
 
-describe("The plan for moving a site to PostgreSQL", () => {
+describe("planSiteMove (migration to PostgreSQL)", () => {
   let onFiles: SiteConfig;
   let onPostgres: SiteConfig;
   let paths: readonly string[];
@@ -23,14 +23,14 @@ describe("The plan for moving a site to PostgreSQL", () => {
     paths = planSiteMove(onPostgres).map(({ path }) => path);
   });
 
-  it("covers every file that a database replaces", () => {
+  it("includes every local file that PostgreSQL replaces", () => {
     const local = (site: SiteConfig) =>
       siteData(site).flatMap((item) => ("path" in item && item.copy ? [item.path] : []));
     const replaced = local(onFiles).filter((path) => !local(onPostgres).includes(path));
     expect(replaced.filter((path) => !path.startsWith(logOf(onFiles)))).to.have.members(paths.slice(0, -1));
   });
 
-  it("moves every SQLite database that is not declared local", () => {
+  it("includes every SQLite database except those that must stay on their machine", () => {
     const databases = siteData(onFiles).flatMap((item) => ("path" in item && /^(.*)-wal$/.exec(item.path)?.[1]) || []);
     const left = databases.filter((path) => !paths.includes(path));
     expect(left.map((path) => relative(onFiles.directory, path))).to.have.members(LOCAL);

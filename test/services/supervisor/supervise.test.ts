@@ -3,10 +3,10 @@ import { createLog } from "../../../runtime/log/log";
 import { ServiceProcess } from "../../../services/supervisor/serviceProcess";
 import { mergeMetrics } from "../../../services/supervisor/siteMetrics";
 
-describe("A site's supervisor", () => {
+describe("Site supervisor", () => {
   const log = createLog({ operator: "site", level: "silent" }, process.stdout);
 
-  it("starts a service again after longer and longer pauses, and knows why it ended", async () => {
+  it("restarts a crashed service with exponential backoff, and records its exit code and error", async () => {
     const pauses = [] as number[];
     const lines = [] as string[];
     const end = new AbortController();
@@ -20,7 +20,7 @@ describe("A site's supervisor", () => {
     expect(service).to.include({ pid: undefined, lastEnd: "ended with code 3: CONFIG_INVALID: no disk" });
   });
 
-  it("ends a service when it stops, and does not start it again", async () => {
+  it("terminates a service with SIGTERM on shutdown, and does not restart it", async () => {
     const end = new AbortController();
     const clock = { now: () => 0, monotonic: () => 0, sleep: async () => undefined };
     const script = 'console.log("began"); setInterval(() => {}, 1000)';
@@ -29,7 +29,7 @@ describe("A site's supervisor", () => {
     expect(service).to.include({ restarts: 0, lastEnd: "was killed by SIGTERM" });
   });
 
-  it("joins the services' metrics by family, each sample with its service", () => {
+  it("merges the services' Prometheus metrics by family, and labels each sample with its service", () => {
     const text = (value: number) =>
       `# HELP a A\n# TYPE a gauge\na ${value}\n\n# HELP b B\n# TYPE b counter\nb{x="}"} ${value}\n`;
     const merged = mergeMetrics([

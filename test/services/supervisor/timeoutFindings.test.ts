@@ -4,21 +4,21 @@ import { probeFinding, timeoutsFinding } from "../../../services/supervisor/time
 const origin = "https://play.example";
 const UNREACHABLE = { origin, outage: "unreachable", probeError: "certificate has expired" } as const;
 
-describe("A site's checks of its timeouts", () => {
-  it("fail in status while timeouts are suspended, and name the probe's error", async () => {
+describe("Site health checks: sequencer move timeouts", () => {
+  it("fails the status check while move timeouts are suspended, and shows the reachability probe's error", async () => {
     const statuses = [{}, { origin }, UNREACHABLE, { outage: "stalled" } as const, undefined];
     const findings = await Promise.all(statuses.map(timeoutsFinding));
     expect(findings.map(({ ok }) => ok)).to.deep.equal([true, true, false, false, false]);
     expect(findings[2]?.detail).to.contain(UNREACHABLE.probeError);
   });
 
-  it("pass on a standby, whose probe is answered by the leader", async () => {
+  it("passes on a standby sequencer, although the leader responds to its reachability probe", async () => {
     const status = { origin, outage: "standby", probeError: "the response is not from this sequencer" } as const;
     const findings = await Promise.all([timeoutsFinding(status), probeFinding(origin, status)]);
     expect(findings.map(({ ok }) => ok)).to.deep.equal([true, true]);
   });
 
-  it("fail in doctor without an origin or with a failing probe, but not before the site runs", async () => {
+  it("fails the doctor check if origin is unset or the reachability probe fails, but not if the site has not started", async () => {
     const findings = await Promise.all([
       probeFinding(origin, undefined),
       probeFinding(origin, { origin }),

@@ -13,7 +13,7 @@ interface Call {
   readonly params: readonly unknown[];
 }
 
-describe("The pages' proxy of a chain", () => {
+describe("Web server: JSON-RPC proxy", () => {
   let web: FastifyInstance | undefined;
   let node: FastifyInstance | undefined;
   let now: number;
@@ -58,7 +58,7 @@ describe("The pages' proxy of a chain", () => {
   const results = async (...calls: readonly Asked[]): Promise<unknown[]> =>
     (await post(calls)).json<{ result: unknown }[]>().map(({ result }) => result);
 
-  it("shares an answer among visitors for one block, under each call's own id", async () => {
+  it("caches a response for all visitors for one block time, and returns it with each request's own ID", async () => {
     await post([["eth_call", "a"]]);
     now = 449;
     expect(
@@ -77,7 +77,7 @@ describe("The pages' proxy of a chain", () => {
     expect(await results(["eth_call", "a"])).to.deep.equal([4]);
   });
 
-  it("shares no nonce, estimate, transaction or error", async () => {
+  it("never caches nonces, gas estimates, sent transactions, receipts or errors", async () => {
     const calls: Asked[] = [
       ["eth_getTransactionCount"],
       ["eth_estimateGas"],
@@ -90,7 +90,7 @@ describe("The pages' proxy of a chain", () => {
     expect(asked).to.equal(2 * calls.length);
   });
 
-  it("gives no answer from before a receipt that it has passed on", async () => {
+  it("clears its cache when it returns a receipt from a new block", async () => {
     const receipt: Asked = ["eth_getTransactionReceipt", { result: { blockNumber: "0x7" } }];
     await results(["eth_call", "a"]);
     await results(["eth_call", "b"], receipt);
@@ -99,13 +99,13 @@ describe("The pages' proxy of a chain", () => {
     expect(await results(["eth_call", "a"])).to.deep.equal([4]);
   });
 
-  it("does not multiply a long answer from its cache", async () => {
+  it("responds with 502 to a batch that repeats a large cached response 50 times", async () => {
     const long: Asked = ["eth_call", { result: "0".repeat(15_000) }];
     await post([long]);
     expect((await post(Array<Asked>(50).fill(long))).statusCode).to.equal(502);
   });
 
-  it("limits all visitors together, and still serves a newcomer while 25 addresses flood it [WEB-4]", async () => {
+  it("enforces a total rate limit, and still serves a new visitor while 25 IP addresses flood it [WEB-4]", async () => {
     const some = Array<Asked>(5).fill(["eth_estimateGas"]);
     const statuses = new Set<number>();
     for (let at = 0; at < 200; at++) statuses.add((await post(some, at % 25)).statusCode);

@@ -10,7 +10,7 @@ import { addChangeStream } from "../../../services/web/changeStream";
 const [ADA, BOB] = ["a", "b"].map((digit) => `0x${digit.repeat(40)}`) as [string, string];
 const SOCKETS = 3;
 
-describe("The stream of changes", () => {
+describe("Web server: change notifications over WebSocket", () => {
   /** Index and sequencer in one. */
   let upstream: Server;
   let sequencer: WebSocketServer;
@@ -38,7 +38,7 @@ describe("The stream of changes", () => {
     return { socket, next: async () => JSON.parse(String((await messages.next()).value[0])) as string[] };
   }
 
-  it("tells each page the addresses that events name, also across chunks, and no others", async () => {
+  it("notifies a client only of subscribed addresses that appear in indexer events, even if an address spans two chunks", async () => {
     const asked = once(upstream, "request");
     const ada = await page([ADA]);
     const bob = await page([BOB, "indexer"]);
@@ -51,7 +51,7 @@ describe("The stream of changes", () => {
     expect(await bob.next()).to.deep.equal(["indexer"]);
   });
 
-  it("subscribes once for all pages, passes the sequencer's news on, and unsubscribes when they have gone", async () => {
+  it("shares one sequencer subscription among clients, forwards its events, and unsubscribes when all clients leave", async () => {
     const connected = once(sequencer, "connection");
     const pages = [await page([ADA]), await page([ADA])];
     const [socket] = (await connected) as [WebSocket];
@@ -67,7 +67,7 @@ describe("The stream of changes", () => {
     expect(await response()).to.deep.include({ unsubscribe: { sessions: [], owners: [ADA] } });
   });
 
-  it("subscribes again after a failover, and tells pages to refetch, even those that came during it", async () => {
+  it("resubscribes after a sequencer failover, and prompts all clients to refetch, including those that connected during it", async () => {
     const confirm = (socket: WebSocket) => socket.on("message", () => socket.send('{"id":0,"subscribed":1}'));
     const connected = once(sequencer, "connection");
     const ada = await page([ADA]);
@@ -82,18 +82,18 @@ describe("The stream of changes", () => {
     expect([await ada.next(), await bob.next()]).to.deep.equal([[ADA], [BOB]]);
   });
 
-  it("accepts no more pages than web.sockets", async () => {
+  it("closes new connections with code 1013 once the web.sockets limit is reached", async () => {
     for (let count = 0; count < SOCKETS; count++) await page([ADA]);
     const refused = new WebSocket(`${web.listeningOrigin.replace("http", "ws")}${CHANGES_PATH}`);
     expect((await once(refused, "close"))[0]).to.equal(1_013);
   });
 
-  it("keeps a table reading while the sequencer confirms nothing", async () => {
+  it("repeatedly prompts a client to refetch its table while the sequencer has not confirmed the subscription", async () => {
     const table = await page(["table:7"]);
     expect([await table.next(), await table.next()]).to.deep.equal([["table:7"], ["table:7"]]);
   });
 
-  it("disconnects a page with too many topics, or unknown ones", async () => {
+  it("disconnects a client that subscribes to too many topics or to an unknown topic", async () => {
     for (const topics of [Array<string>(MAX_TOPICS + 1).fill("indexer"), ["all"]]) {
       await once((await page(topics)).socket, "close");
     }

@@ -60,9 +60,9 @@ const withSite = (test: (site: Awaited<ReturnType<typeof startSite>>) => Promise
     await test(site).finally(site.close);
   });
 
-describe("A daily challenge", () => {
+describe("Daily challenge API", () => {
   it(
-    "shows a score at once, and its log only when no run can use that seed any more [DAILY-2]",
+    "publishes a run's score at once, but its moves only after the day has ended [DAILY-2]",
     withSite(async ({ time, ada, day, seed, read, submit }) => {
       const own = {
         owner: ada.address,
@@ -82,7 +82,7 @@ describe("A daily challenge", () => {
   );
 
   it(
-    "rejects forged, illegal and oversized runs, and a flood [DAILY-1]",
+    "rejects forged, illegal and oversized runs, and rate-limits a flood of submissions [DAILY-1]",
     withSite(async ({ server, eve, day, read, submit }) => {
       const attempts = {
         FORGED: [
@@ -113,7 +113,7 @@ describe("A daily challenge", () => {
   );
 });
 
-describe("A run that waits for its replay", () => {
+describe("Daily challenge: a run that is queued for verification", () => {
   /** Makes something happen before the next replay starts. */
   function whileQueued(event: () => unknown): void {
     mock.method(
@@ -130,7 +130,7 @@ describe("A run that waits for its replay", () => {
   afterEach(() => mock.reset());
 
   it(
-    "is not stored once its day is published [DAILY-2]",
+    "is rejected with WRONG_DAY if the day ends before it is verified [DAILY-2]",
     withSite(async ({ time, day, read, submit }) => {
       whileQueued(() => time.ms++);
       expect(await codeOf(submit())).to.equal("WRONG_DAY");
@@ -139,7 +139,7 @@ describe("A run that waits for its replay", () => {
   );
 
   it(
-    "is listed before an equal score that arrived later",
+    "ranks above an equal score that was submitted later but verified first",
     withSite(async ({ time, ada, eve, submit }) => {
       time.ms -= 2;
       whileQueued(async () => {
@@ -152,7 +152,7 @@ describe("A run that waits for its replay", () => {
   );
 });
 
-describe("The queue of replays [DAILY-3]", () => {
+describe("ReplayQueue (daily challenge verification) [DAILY-3]", () => {
   /** Queues one job from each host at once, and returns the turn or the error code of each job. */
   function outcomes(queue: ReplayQueue, hosts: readonly number[], owner?: string) {
     let turn = 0;
@@ -160,27 +160,27 @@ describe("The queue of replays [DAILY-3]", () => {
     return Promise.all(submitters.map((each) => queue.run(each, async () => ++turn).catch(({ code }) => code)));
   }
 
-  it("limits an account across IP addresses until its jobs have finished", async () => {
+  it("limits an account to two pending jobs, even if they come from different IP addresses", async () => {
     const queue = new ReplayQueue();
     for (let round = 0; round < 2; round++) {
       expect(await outcomes(queue, [1, 2, 3], "ada")).to.deep.equal([1, 2, "RATE_LIMITED"]);
     }
   });
 
-  it("limits an IP address across accounts", async () => {
+  it("limits an IP address to eight pending jobs, even if they come from different accounts", async () => {
     expect((await outcomes(new ReplayQueue(), Array<number>(9).fill(1))).slice(7)).to.deep.equal([8, "RATE_LIMITED"]);
   });
 
-  it("drops the newest job of the heaviest IP address when it is full", async () => {
+  it("drops the newest job of the IP address with the most jobs when the queue is full", async () => {
     expect(await outcomes(new ReplayQueue(5), [1, 1, 2, 2, 2, 3])).to.deep.equal([1, 4, 2, 5, "BUSY", 3]);
   });
 
-  it("rejects a job when it is full and no IP address is heavier", async () => {
+  it("rejects a new job with BUSY when the queue is full and no IP address has more jobs than the sender's", async () => {
     expect(await outcomes(new ReplayQueue(2), [1, 2, 3, 1])).to.deep.equal([1, 2, "BUSY", "BUSY"]);
   });
 });
 
-describe("The replay of runs [DAILY-3]", () => {
+describe("Replayer (daily challenge verification) [DAILY-3]", () => {
   let replayer: Replayer;
   const replay = (address: string, setup = PUTT, log = SHORT_RUN) =>
     replayer.scoreOf({ id: address, owner: address, address }, setup, log);
@@ -190,7 +190,7 @@ describe("The replay of runs [DAILY-3]", () => {
   });
   after(() => replayer.close());
 
-  it("ends rules that loop forever, and a game that never ends", async () => {
+  it("aborts a run whose rules contract loops forever or whose game never ends", async () => {
     expect(await codeOf(replay("127.0.0.1", { ...PUTT, code: "0x5b5f56" }))).to.equal("RULES_FAILED");
     // These rules burn gas by touching high memory. They return "not over" to `outcome`, and otherwise a state.
     const burn = "620800005150";
@@ -200,20 +200,20 @@ describe("The replay of runs [DAILY-3]", () => {
     expect(await codeOf(replay("127.0.0.1", { ...PUTT, code }, `0x${"00".repeat(100)}`))).to.equal("RUN_TOO_LONG");
   });
 
-  it("admits a run while 30 other addresses have filled their queues", async () => {
+  it("accepts a run while 30 other IP addresses have filled their queues", async () => {
     const flood = Array.from({ length: 240 }, (_, at) =>
       replayer.scoreOf({ id: `${at}`, owner: `${at}`, address: `127.0.1.${at % 30}` }, PUTT, SHORT_RUN),
     );
     await Promise.all([...flood, replay("127.0.0.3")]);
   });
 
-  it("gives the retries of a waiting run its score, and leaves room for the player's next run", async () => {
+  it("returns one shared score for retries of a queued run, and still accepts the player's next run", async () => {
     const retries = Array.from({ length: 3 }, () => replay("127.0.0.4"));
     expect(await codeOf(replay("127.0.0.4", PUTT, "0x"))).to.equal("RUN_UNFINISHED");
     expect(new Set(await Promise.all(retries)).size).to.equal(1);
   });
 
-  it("lets another address go ahead of a flood, and bounds the flood's queue", async () => {
+  it("verifies another IP address's run ahead of a flooding client's backlog, and limits that backlog", async () => {
     const order: string[] = [];
     const addresses = ["127.0.0.2", "127.0.0.2", "127.0.0.2", "127.0.0.3"];
     await Promise.all(
@@ -229,7 +229,7 @@ describe("The replay of runs [DAILY-3]", () => {
 });
 
 for (const kind of ["SQLite", "PostgreSQL"]) {
-  describe(`The runs in ${kind}`, () => {
+  describe(`Daily challenge RunStore (${kind})`, () => {
     let postgres: LocalPostgres | undefined;
     let engine: SqlEngine<RunTables>;
     let store: RunStore;
@@ -254,14 +254,14 @@ for (const kind of ["SQLite", "PostgreSQL"]) {
     beforeEach(() => store.sweep(1_000));
     after(() => engine.close().finally(() => postgres?.stop()));
 
-    it("have one seed per day, even if two servers draw it at once", async () => {
+    it("stores one seed per day, even if two servers generate it at the same time", async () => {
       const [one, other] = await Promise.all([store, store].map((each) => each.drawSeed(1)));
       expect(one)
         .to.equal(other)
         .and.not.equal(await store.drawSeed(2));
     });
 
-    it("keep each player's best, and give equal scores the same rank", async () => {
+    it("keeps each player's best score, and gives equal scores the same rank", async () => {
       await store.drawSeed(1);
       for (const [owner, score] of [
         ["a", 1],
@@ -279,7 +279,7 @@ for (const kind of ["SQLite", "PostgreSQL"]) {
       expect(await store.find(1, 1, "a")).to.include({ score: 7, log: "7" });
     });
 
-    it("continue a streak across versions, and end it after a missed day", async () => {
+    it("continues a player's daily streak across game versions, and ends it after a missed day", async () => {
       await add("a", 1, 1);
       await add("a", 2, 1, "home", 2);
       for (const day of [3, 3, 6]) await add("a", day, count);
@@ -291,7 +291,7 @@ for (const kind of ["SQLite", "PostgreSQL"]) {
       [1, 1],
       [2, 3],
     ] as const) {
-      it(`keep a streak from version ${version} if version 2 is played while the indexer is unavailable`, async () => {
+      it(`keeps a daily streak from game version ${version} if version 2 is played while the indexer is unavailable`, async () => {
         for (const day of [1, 2]) await add("a", day, 1, "home", version);
         await store.add({ id: 2 }, { owner: "a", day: 3, score: 1, log: "", signer: "", signature: "" }, "home", 0);
         expect(await store.scores({ id: 2 }, 3, "a")).to.include({ streak: shown });
@@ -302,14 +302,14 @@ for (const kind of ["SQLite", "PostgreSQL"]) {
       });
     }
 
-    it("are swept from an address by age, and then from the lowest score", async () => {
+    it("evicts the oldest runs of an IP address first, and then its lowest scores, when the store is over its limit", async () => {
       await add("a", 1, 99);
       for (const [owner, score] of Object.entries({ v: 1, w: 9, x: 7, y: 8, z: 2 })) await add(owner, 2, score);
       await store.sweep(2);
       expect((await scores(2)).top.map(({ score }) => score)).to.deep.equal([9, 8, 7]);
     });
 
-    it("expire, and give way at the address that has the most", async () => {
+    it("deletes expired runs, and evicts runs of the IP address with the most runs when the store is over its limit", async () => {
       await add("a", 1, 1);
       for (const owner of "vwxyz") await add(owner, 2, 9, "flood");
       const players = async (): Promise<number[]> => [(await scores(1)).players, (await scores(2)).players];

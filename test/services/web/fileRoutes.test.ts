@@ -7,8 +7,8 @@ import { MAX_COMPRESSIONS, addFileRoutes } from "../../../services/web/fileRoute
 import { listen } from "../../support/endpoints/loopback";
 import { until } from "../../support/until";
 
-describe("A download through the site", () => {
-  it("is uncompressed while too many others are being compressed, until their connection closes", async () => {
+describe("Web server: file downloads", () => {
+  it("skips gzip while the max number of compressions is running, and resumes it when their connection closes", async () => {
     const service = await listen(({ url }, response) =>
       url?.endsWith("endless") ? response.write("a") : response.end("a"),
     );
@@ -44,8 +44,8 @@ describe("A download through the site", () => {
   });
 });
 
-describe("An upload through the site", () => {
-  it("smuggles no request in another's name into the service, by a body without a length [WEB-2]", async () => {
+describe("Web server: file uploads", () => {
+  it("prevents a chunked body from smuggling a request with a forged IP address into the file server [WEB-2]", async () => {
     const service = createServer().listen(0, "127.0.0.1");
     const app = fastify({ forceCloseConnections: true });
     await once(service, "listening");

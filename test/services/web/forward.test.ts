@@ -10,7 +10,7 @@ import { listen, type Listening } from "../../support/endpoints/loopback";
 const JSON_TYPE = { "content-type": "application/json" };
 const SANDBOX = "sandbox; default-src 'none'; frame-ancestors 'none'";
 
-describe("A forwarded answer", () => {
+describe("Web server: forwarding to backend services", () => {
   let upstream: Listening;
   let app: FastifyInstance;
   let origin: string;
@@ -38,7 +38,7 @@ describe("A forwarded answer", () => {
     return { status: fetched.status, headers: Object.fromEntries(own), body: await fetched.text() };
   }
 
-  it("answers a request whose body was passed on byte for byte, with its length", async () => {
+  it("forwards a request body byte for byte, with its content length", async () => {
     listener = (request, reply) =>
       void text(request).then((body) =>
         reply.writeHead(200, JSON_TYPE).end(JSON.stringify([body, request.headers["content-length"]])),
@@ -51,7 +51,7 @@ describe("A forwarded answer", () => {
     }
   });
 
-  it("has no header of its server's choice, and is sandboxed [WEB-1]", async () => {
+  it("strips unsafe headers from the upstream response, and adds a sandbox content security policy [WEB-1]", async () => {
     const hostile = {
       "content-type": "Application/JSON; charset=utf-16, text/html",
       "clear-site-data": '"storage"',
@@ -84,7 +84,7 @@ describe("A forwarded answer", () => {
     }
   });
 
-  it("is refused unless its type is data and its status an answer, and that is logged once", async () => {
+  it("responds with 502 if the upstream content type or status is not allowed, and logs only the first case", async () => {
     const types = ["text/html", "text/javascript", "image/svg+xml", "application/pdf", "application/json, text/html"];
     const responses = [
       ...types.map((type) => [200, { "content-type": type }] as const),
@@ -101,7 +101,7 @@ describe("A forwarded answer", () => {
     expect(warnings.map((line) => JSON.parse(line).type)).to.deep.equal(["text/html"]);
   });
 
-  it("keeps what programs need: refusals, tags, pages of CSV and other origins", async () => {
+  it("passes on error statuses and the ETag, Retry-After, pagination and CORS headers, and serves CSV as a download", async () => {
     const needed = {
       etag: '"0-3-17.56-9-18"',
       "retry-after": "1",
@@ -119,14 +119,14 @@ describe("A forwarded answer", () => {
     expect((await passed(200, csv, "/api/wallet.exe")).headers["content-disposition"]).to.contain('"response.csv"');
   });
 
-  it("can demand a token, but never makes a browser prompt for a password", async () => {
+  it("passes on a 401 response without its WWW-Authenticate header, so that browsers show no password prompt", async () => {
     const allowed = { "access-control-allow-headers": "*, authorization" };
     const { status, headers } = await passed(401, { ...JSON_TYPE, ...allowed, "www-authenticate": "Basic" });
     expect(status).to.equal(401);
     expect(headers).to.include(allowed).and.not.to.have.property("www-authenticate");
   });
 
-  it("is streamed, and ends at the server when its reader leaves", async () => {
+  it("streams a response, and closes the upstream connection when the client disconnects", async () => {
     const closed = new Promise((resolve) => {
       listener = ({ headers }, reply) =>
         reply
@@ -140,7 +140,7 @@ describe("A forwarded answer", () => {
     await closed;
   });
 
-  it("was asked for without the visitor's cookies and password", async () => {
+  it("does not forward the visitor's cookies or Basic credentials", async () => {
     listener = ({ headers }, reply) => reply.writeHead(200, JSON_TYPE).end(JSON.stringify(headers));
     const headers = { ...JSON_TYPE, cookie: "a=b", authorization: "Basic YTpi", "if-none-match": '"1"' };
     expect(await (await fetch(`${origin}/api/rpc`, { method: "POST", headers, body: "{}" })).json()).to.have.all.keys(
@@ -153,7 +153,7 @@ describe("A forwarded answer", () => {
     );
   });
 
-  it("is of no path outside its prefix, such as a service's metrics [WEB-2]", async () => {
+  it("never forwards a path that escapes its prefix, such as /api/../metrics [WEB-2]", async () => {
     const asked: string[] = [];
     listener = ({ url = "" }, reply) => {
       asked.push(url);

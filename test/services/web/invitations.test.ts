@@ -47,9 +47,9 @@ const withSites = (test: (start: Start, scene: Scene) => Promise<void>) => () =>
     await test(start, scene).finally(() => Promise.all(sites.map(({ close }) => close())));
   });
 
-describe("An invitation", () => {
+describe("Game invitations API", () => {
   it(
-    "survives a restart, locks nothing until both players come, and is then used up [INVITE-2]",
+    "keeps an invitation across a restart, locks no wager until both players arrive, and closes it when the game starts [INVITE-2]",
     withSites(async (start, { api }) => {
       const first = await start();
       const ada = await first.player(0);
@@ -94,7 +94,7 @@ describe("An invitation", () => {
   );
 
   it(
-    "can be made and changed only by its own players, and only for a table that the site offers [INVITE-1]",
+    "lets only an invitation's own players create or change it, and only with table settings that the site offers [INVITE-1]",
     withSites(async (start) => {
       const site = await start();
       const ada = await site.player(0);
@@ -127,7 +127,7 @@ describe("An invitation", () => {
   );
 
   it(
-    "has one guest if two accept on different machines, and its host is notified on a third",
+    "admits only one of two players who accept on different servers, and notifies the host on a third server",
     withSites(async (start) => {
       const postgres = await startPostgres();
       const store = { postgres: await postgres.createDatabase("invitations") };
@@ -159,7 +159,7 @@ describe("An invitation", () => {
 });
 
 for (const kind of ["SQLite", "PostgreSQL"]) {
-  describe(`The invitations in ${kind}`, () => {
+  describe(`InvitationStore (${kind})`, () => {
     const clock = { time: 1, now: () => clock.time };
     let postgres: LocalPostgres | undefined;
     let engine: SqlEngine<InvitationTables> | undefined;
@@ -184,7 +184,7 @@ for (const kind of ["SQLite", "PostgreSQL"]) {
     });
     after(() => engine?.close().finally(() => postgres?.stop()));
 
-    it("last a day [INVITE-3]", async () => {
+    it("expires an invitation after one day [INVITE-3]", async () => {
       const first = await create("ada");
       const second = await create("ada");
       clock.time += 1_000 * INVITATION_SECONDS - 1;
@@ -193,7 +193,7 @@ for (const kind of ["SQLite", "PostgreSQL"]) {
       expect(await rows()).to.have.lengthOf(1);
     });
 
-    it("are limited per host in all states, and closed ones are deleted first [INVITE-3]", async () => {
+    it("limits the invitations per host, including closed ones, and deletes closed ones first [INVITE-3]", async () => {
       const kept = await create("ada");
       for (let count = 0; count < 15; count++) await act("leave", await create("ada"), "ada");
       expect([(await rows()).length, (await store!.get(kept)).state]).to.deep.equal([12, "open"]);
@@ -205,7 +205,7 @@ for (const kind of ["SQLite", "PostgreSQL"]) {
       ]);
     });
 
-    it("make room at the expense of the hosts and IP addresses that have the most [INVITE-3]", async () => {
+    it("evicts invitations of the hosts and IP addresses that have the most when a limit is reached [INVITE-3]", async () => {
       const modest = [await create("ada", "school"), await create("bob", "home"), await create("bob", "home")];
       for (let count = 0; count < 24; count++) await create(`eve ${count % 3}`, "school");
       expect((await rows()).filter(({ address }) => address === "school")).to.have.lengthOf(15);
@@ -215,7 +215,7 @@ for (const kind of ["SQLite", "PostgreSQL"]) {
       expect((await rows()).length).to.be.within(19, 20);
     });
 
-    it("call their players once all seats are taken, and then every five minutes at most per side [INVITE-6]", async () => {
+    it("notifies players once all seats are taken, and then at most every five minutes each for the host and the guests [INVITE-6]", async () => {
       const id = await create("ada", "home", 3);
       const calls = new Map<bigint, string>();
       const join = async (player: string) =>
@@ -232,14 +232,14 @@ for (const kind of ["SQLite", "PostgreSQL"]) {
   });
 }
 
-describe("A link preview", () => {
+describe("Web server: link previews", () => {
   const tagsOf = (html: string): Record<string, string> =>
     Object.fromEntries(
       [...html.matchAll(/property="og:(\w+)" content="([^"]*)"/g)].map(([, name, text]) => [name, text]),
     );
 
   it(
-    "names the host, the game and the wager, has a picture, and adds nothing else to the page [INVITE-4]",
+    "adds escaped Open Graph tags with the host, game, wager and picture, and changes nothing else in the page [INVITE-4]",
     withSites(async (start) => {
       const site = await start({ name: `"><script>$'` });
       const ada = await site.player(0);

@@ -30,7 +30,7 @@ const TICKET: MatchmakingTicket = {
 };
 const CHAIN_TIME = 1_000_000n;
 
-describe("The lobby", () => {
+describe("Lobby: matchmaking", () => {
   let now = 0;
   let told = new Map<number, FromLobby>();
   let sessions = new Map<number, object>();
@@ -73,13 +73,13 @@ describe("The lobby", () => {
     return lobby.step();
   };
 
-  it("makes 50 tables of 100 wishes from one address, with nobody twice", async () => {
+  it("pairs 100 players from one IP address into 50 tables, with no player matched twice", async () => {
     for (let client = 0; client < 100; client++) ticket(client);
     await Promise.all([lobby.step(), lobby.step()]);
     expect([tables().length, new Set(tables().join(" ").split(" ")).size]).to.deep.equal([50, 100]);
   });
 
-  it("pairs the longest waiting with the nearest rating, within 100 and 50 for each second", async () => {
+  it("pairs the longest-waiting player with the nearest rating, within a range of 100 that grows by 50 per second", async () => {
     for (const [client, rating] of [1_500, 1_590, 1_450, 1_790].entries()) ticket(client, { rating });
     await pass(0);
     await pass(1_900);
@@ -88,7 +88,7 @@ describe("The lobby", () => {
     expect(tables()).to.deep.equal(["p0 p2", "p1 p3"]);
   });
 
-  it("keeps terms and invitations apart, and lets a rematch's first player open", async () => {
+  it("matches only players with the same wager and room, and lets the first listed player open a rematch's table", async () => {
     ticket(0);
     ticket(1, {}, { stake: "1" });
     ticket(2, {}, { room: "secret" });
@@ -98,7 +98,7 @@ describe("The lobby", () => {
     expect([lobby.waiting().map(({ stake }) => stake), lobby.waiting("secret").length]).to.deep.equal([["0", "1"], 1]);
   });
 
-  it("draws the opener of an invitation's table when its players meet, whatever their order [INVITE-5]", async () => {
+  it("randomly picks the player who opens an invitation's table, and lets neither player opt out of that draw [INVITE-5]", async () => {
     const invitation = { id: "id", host: "p1", guests: ["p0"], settings: TICKET, state: "open", expires: 0 } as const;
     const invited = ticketOf({ ...invitation, players: ["p1", "p0"] });
     ticket(1, {}, { ...invited, drawsOpener: false });
@@ -110,7 +110,7 @@ describe("The lobby", () => {
     expect(tables()).to.deep.equal(["p0 p1"]);
   });
 
-  it("has one wish of an owner, and none of a closed socket", async () => {
+  it("replaces a player's earlier matchmaking ticket with a new one, and removes the ticket of a closed socket", async () => {
     ticket(0);
     ticket(1, { owner: "p0" });
     ticket(2, {}, { seats: 3 });
@@ -123,7 +123,7 @@ describe("The lobby", () => {
     ]);
   });
 
-  it("drops whoever does not sit down, and the others keep their places", async () => {
+  it("drops a matched player who does not join the table in time, and keeps the others' places in the queue", async () => {
     for (const client of [0, 1, 2]) ticket(client, {}, { seats: 3 });
     await pass(0);
     ticket(3, {}, { seats: 3 });
@@ -139,7 +139,7 @@ describe("The lobby", () => {
   });
 
   for (const isConnected of [false, true]) {
-    it(`holds a new ticket until the match of the owner's ${isConnected ? "open" : "closed"} socket has ended`, async () => {
+    it(`holds a player's new matchmaking ticket until the pending match on the player's ${isConnected ? "open" : "closed"} socket ends`, async () => {
       for (const client of [0, 1]) ticket(client);
       await pass(0);
       if (!isConnected) lobby.remove(1);
@@ -171,7 +171,7 @@ describe("The lobby", () => {
     "a start deadline that passes before the guest can sit down": { startBy: CHAIN_TIME + 1n },
   };
   for (const [title, fault] of Object.entries(WRONG_TABLES)) {
-    it(`drops the opener, and not the guest, of a table with ${title}`, async () => {
+    it(`drops the player who opened the table, and requeues the opponent, if the table has ${title}`, async () => {
       for (const client of [0, 1]) ticket(client);
       await pass(0);
       await open(0, ["p1"], fault);
@@ -184,7 +184,7 @@ describe("The lobby", () => {
     ["leaves the table", undefined],
     ["replaces the table after the lobby has checked it", { opening: 2n, stake: 1n }],
   ] as const) {
-    it(`drops the opener, and not the guest, if the opener ${title}`, async () => {
+    it(`drops the player who opened the table, and requeues the opponent, if the opener ${title}`, async () => {
       for (const client of [0, 1]) ticket(client);
       await pass(0);
       await open(0, ["p1"]);
@@ -196,7 +196,7 @@ describe("The lobby", () => {
     });
   }
 
-  it("sends a guest only to a table that the guest accepts, even if their clocks differ", async () => {
+  it("sends a player only to a table whose start deadline the client accepts, even with clock skew", async () => {
     const offered: bigint[] = [];
     for (let ahead = -5n; ahead <= 200n; ahead++) {
       for (const client of [0, 1]) ticket(client, {}, { room: `${ahead}` });
@@ -213,7 +213,7 @@ describe("The lobby", () => {
     expect(offered).to.include(BigInt(START_SECONDS));
   });
 
-  it("pairs a player with anyone, however many seats the player or its network address has missed", async () => {
+  it("keeps matching a player, however often that player or IP address has failed to join a table", async () => {
     for (let round = 0; round < 40; round++) {
       for (const client of [0, 1]) ticket(client);
       await pass(0);
@@ -248,8 +248,8 @@ async function enterSite(app: FastifyInstance, baseUrl: string) {
   return { server, network, guests };
 }
 
-describe("The lobby's socket", () => {
-  it("is closed if it holds no wish", async () => {
+describe("Lobby: WebSocket", () => {
+  it("closes a socket that submits no matchmaking ticket", async () => {
     const app = fastify({ forceCloseConnections: true });
     const nobody = "http://127.0.0.1:9";
     addLobby(
@@ -262,7 +262,7 @@ describe("The lobby's socket", () => {
     await once(socket, "close").finally(() => app.close());
   });
 
-  it("closes a seated player's socket to make room for a newcomer when it is nearly full", () =>
+  it("closes the socket of an already matched player to admit a new client when the lobby is nearly full", () =>
     withScene(
       () => ({ state: new Uint8Array(3) }),
       1_000n,
@@ -286,7 +286,7 @@ describe("The lobby's socket", () => {
       },
     ));
 
-  it("judges a table's start deadline by the chain's clock, and not by the server's", () =>
+  it("checks a table's start deadline against the chain's clock instead of the server's", () =>
     withScene(
       () => ({ state: new Uint8Array(3) }),
       1_000n,
@@ -327,7 +327,7 @@ describe("The lobby's socket", () => {
       },
     ));
 
-  it("keeps a guest in the queue if the opener leaves just before the guest sits down", () =>
+  it("requeues a player if the opponent leaves the table just before that player joins", () =>
     withScene(
       () => ({ state: new Uint8Array(3) }),
       1_000n,
@@ -365,7 +365,7 @@ describe("The lobby's socket", () => {
       },
     ));
 
-  it("seats two players, and takes no wish in another's name or beyond a key's budget [WEB-5]", () =>
+  it("matches two players, and rejects tickets with a forged signature or a wager above the session key's budget [WEB-5]", () =>
     withScene(
       () => ({ state: new Uint8Array(3) }),
       1_000n,

@@ -30,7 +30,7 @@ function builtApp(): string {
   return folder;
 }
 
-describe("A site's two origins", () => {
+describe("Web server: separate origin for uploaded files", () => {
   let site: OriginsScene;
   let single: OriginsScene;
   const ask = (origin: string, url: string, headers: object = {}, { web } = site) =>
@@ -42,7 +42,7 @@ describe("A site's two origins", () => {
   });
   after(() => Promise.all([site.stop(), single.stop()]));
 
-  it("serve uploaded content only on the files origin, to which the site redirects [WEB-10]", async () => {
+  it("serves uploaded content only on the files origin, and redirects there from the main origin [WEB-10]", async () => {
     for (const route of ["files", "boards", "ipfs", "torrents", "%69pfs"]) {
       const url = `/${route}/${uploaded}?format=raw`;
       for (const headers of [{}, { host: "10.0.0.1" }, { "x-forwarded-host": new URL(site.filesOrigin).host }]) {
@@ -53,7 +53,7 @@ describe("A site's two origins", () => {
     }
   });
 
-  it("serve neither the web app nor its API on the files origin [WEB-10]", async () => {
+  it("serves neither the web app nor its API on the files origin [WEB-10]", async () => {
     const paths = ["/", "/assets/a.js", "/world.html", "/network", "/games", "/lobby", "/rollup", "/api/chains"];
     for (const url of [...paths, "/tokens/challenge", "/grid", `/files/${uploaded}/servers`]) {
       expect((await ask(site.filesOrigin, url)).json(), url).to.include({ error: "NOT_FOUND" });
@@ -68,7 +68,7 @@ describe("A site's two origins", () => {
     expect((await ask(site.filesOrigin, "/health")).statusCode).to.equal(200);
   });
 
-  it("accept no WebSocket on the files origin [WEB-10]", async () => {
+  it("responds with 404 to WebSocket connections on the files origin [WEB-10]", async () => {
     for (const path of ["/lobby", "/changes"]) {
       const refused = new WebSocket(site.filesOrigin.replace("http", "ws") + path);
       const [, response] = (await once(refused, "unexpected-response")) as [unknown, IncomingMessage];
@@ -76,7 +76,7 @@ describe("A site's two origins", () => {
     }
   });
 
-  it("send a person who opens the files origin to the site, and never anywhere else", async () => {
+  it("redirects a browser that opens the files origin to the main origin, and never to another host", async () => {
     const open = async (url: string) => (await ask(site.filesOrigin, url, { accept: "text/html" })).headers.location;
     expect(await open("/play/7?table=1")).to.equal(`${site.origin}/play/7?table=1`);
     for (const path of ["//other.example/x", "http://other.example/x", "/\\other.example/x"]) {
@@ -86,7 +86,7 @@ describe("A site's two origins", () => {
     }
   });
 
-  it("recognize every spelling of the files host, and no other host", () => {
+  it("recognizes the files host regardless of case, default port or trailing dot, and no other host", () => {
     const matches = (host: string | undefined) => isForFiles({ headers: { host } }, "https://files.example");
     for (const host of ["files.example", "FILES.example", "files.example:443", "files.example."]) {
       expect(matches(host), host).to.equal(true);
@@ -96,7 +96,7 @@ describe("A site's two origins", () => {
     }
   });
 
-  it("serve a board only to a frame of the site [WEB-11]", async () => {
+  it("serves a game's board page only inside an iframe of the main origin [WEB-11]", async () => {
     for (const origin of [site.origin, site.filesOrigin]) {
       for (const cid of [uploaded, sample, `${uploaded}?loader`]) {
         for (const headers of [{}, ...["document", "embed", "object"].map((each) => ({ "sec-fetch-dest": each }))]) {
@@ -118,17 +118,17 @@ describe("A site's two origins", () => {
     }
   });
 
-  it("let the web app load pictures, files and boards from the files origin, but no code", async () => {
+  it("lets the web app load images, data and frames from the files origin, but no scripts", async () => {
     const directives = `${(await ask(site.origin, "/")).headers["content-security-policy"]}`.split("; ");
     const allowing = directives.filter((each) => each.includes(site.filesOrigin)).map((each) => each.split(" ")[0]);
     expect(allowing).to.have.members(["img-src", "connect-src", "frame-src"]);
   });
 
-  it("name the files origin in torrents and magnet links", async () => {
+  it("advertises the files origin as the download source for torrents and magnet links", async () => {
     expect((await ask(site.origin, `/files/${uploaded}/servers`)).json()).to.deep.equal({ origin: site.filesOrigin });
   });
 
-  it("let programs that know only the site's origin upload, download and mirror files", async () => {
+  it("lets clients that are configured with only the main origin upload, download and mirror files", async () => {
     await uploadFiles(site.origin, [UPLOADED], { game: 7 }, { pausesMs: [] });
     expect(UPLOADED.equals(await fetchFile({ origins: [site.origin] }, fileIdOf(UPLOADED)))).to.equal(true);
     const scene = new FileServerScene();
@@ -143,7 +143,7 @@ describe("A site's two origins", () => {
     }
   });
 
-  it("serve only the sample games without a files origin, and other files only as downloads [WEB-10]", async () => {
+  it("serves only the sample games if no files origin is configured, and other files only as downloads [WEB-10]", async () => {
     const read = (url: string) => ask(single.origin, url, FRAME, single);
     expect([(await read("/games")).json(), (await ask(site.origin, "/games")).json().length]).to.deep.equal([[], 1]);
     for (const url of ["/games/7", `/boards/${uploaded}`, `/boards/${uploaded}?loader`]) {
@@ -155,7 +155,7 @@ describe("A site's two origins", () => {
     }
   });
 
-  it("stream the sample games' files instead of reading them into memory", async () => {
+  it("streams the sample games' files instead of reading them into memory", async () => {
     const app = fastify();
     const streamed = [] as boolean[];
     app.addHook("onSend", async (_request, _reply, payload) => void streamed.push(payload instanceof Readable));

@@ -32,8 +32,8 @@ function matchByModel(players: readonly Player[], opponents: number, range: numb
   return matches;
 }
 
-describe("The rating ladder", () => {
-  it("makes the same matches as a comparison of all players", () => {
+describe("RatingLadder", () => {
+  it("produces the same matches as a brute-force comparison of all players", () => {
     const pools = fc.array(fc.nat(30), { maxLength: 60, size: "max" });
     const property = fc.property(pools, fc.integer({ min: 1, max: 7 }), fc.nat(35), (ratings, opponents, range) => {
       const players = ratings.map((rating, id) => ({ id, rating }));
@@ -47,7 +47,7 @@ describe("The rating ladder", () => {
     close: (id: number) => 1_400 + ((id * 7_919) % 200),
     "too far apart": (id: number) => id * 1_000,
   })) {
-    it(`does work in proportion to the number of players if their ratings are ${kind}`, () => {
+    it(`reads fewer than 20 ratings per player when it matches 5,000 players whose ratings are ${kind}`, () => {
       let reads = 0;
       const players = Array.from({ length: 5_000 }, (_, id) => ({
         id,

@@ -4,8 +4,8 @@ import { FIRST_RATING } from "../../../protocol/game/rating";
 import { anonymousClient } from "../../../runtime/http/client";
 import { RATING_MS, Ratings } from "../../../services/web/lobby/ratings";
 
-describe("The lobby's ratings", () => {
-  it("are read again after five minutes, and at once after the indexer has failed", async () => {
+describe("Lobby: Ratings cache", () => {
+  it("caches a player's rating for five minutes, but does not cache the default that it uses when the indexer fails", async () => {
     let rating: number | undefined;
     let now = 0;
     const indexer = fastify({ forceCloseConnections: true });

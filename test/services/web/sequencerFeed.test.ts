@@ -5,8 +5,8 @@ import { WebSocketServer } from "ws";
 import { SequencerFeed } from "../../../services/web/sequencerFeed";
 import { until } from "../../support/until";
 
-describe("The sequencer's feed", () => {
-  it("follows more topics than one connection can have, and each of them once", async () => {
+describe("SequencerFeed", () => {
+  it("spreads 9,000 table subscriptions over several connections, with at most 4,000 on each", async () => {
     const sequencer = new WebSocketServer({ host: "127.0.0.1", port: 0 });
     const subscribed: number[][] = [];
     sequencer.on("connection", (socket) => {

@@ -23,7 +23,7 @@ import { temporaryFolder } from "../../support/temporaryFolder";
 const LOOPBACK = { host: "127.0.0.1", port: 0 };
 const log = createLog({ operator: "test", level: "silent" }, process.stdout);
 
-describe("Buying a client token", () => {
+describe("Web server: proof-of-work client tokens", () => {
   let web: FastifyInstance;
   let upstream: FastifyInstance;
   let tokens: Tokens;
@@ -72,7 +72,7 @@ describe("Buying a client token", () => {
     return { ...response.json<{ token: string; error?: string }>(), cookie: response.headers["set-cookie"] };
   }
 
-  it("yields the same token for a replay, which expires a week after the challenge [WEB-8]", async () => {
+  it("returns the same token for a replayed solution, and the token expires a week after its challenge was issued [WEB-8]", async () => {
     const purchase = await solved();
     const issuedAt = time.now;
     const { token } = await redeem(purchase);
@@ -86,7 +86,7 @@ describe("Buying a client token", () => {
     expect(tokens.subjectOf(token)).to.equal(undefined);
   });
 
-  it("rejects a wrong solution, an edited challenge and another address's challenge [WEB-8]", async () => {
+  it("rejects a wrong solution, an edited challenge, and a challenge issued to another IP address [WEB-8]", async () => {
     const { challenge, solution } = await solved();
     const edited = (change: object) => ({ ...challenge, parameters: { ...challenge.parameters, ...change } });
     const responses = [
@@ -99,7 +99,7 @@ describe("Buying a client token", () => {
     expect((await redeem({ challenge: [[[]]], solution })).error).to.equal("BAD_REQUEST");
   });
 
-  it("gets harder after a network's daily number, also for challenges that it collected before [WEB-8]", async () => {
+  it("requires harder challenges once an IP range has used its daily token allowance, and rejects easy ones collected earlier [WEB-8]", async () => {
     const collected = [] as object[];
     const errors = [] as unknown[];
     const from = (at: number) => `2001:db8:0:${at}::1`;
@@ -114,7 +114,7 @@ describe("Buying a client token", () => {
     expect(all.map(({ challenge }) => challenge.parameters.data.isHard)).to.deep.equal([true, false, false]);
   });
 
-  it("limits the challenges of one address", async () => {
+  it("responds with 429 if one IP address requests too many challenges", async () => {
     const statuses: number[] = [];
     for (const remoteAddress of ["10.0.0.1", "10.0.0.1", "10.0.0.1", "10.0.0.1", "10.0.0.2"]) {
       statuses.push((await web.inject({ url: "/tokens/challenge", remoteAddress })).statusCode);
@@ -122,7 +122,7 @@ describe("Buying a client token", () => {
     expect(statuses).to.deep.equal([200, 200, 200, 429, 200]);
   });
 
-  it("sets and accepts the cookie only for the site's own origin [WEB-9]", async () => {
+  it("sets and accepts the token cookie only on same-origin requests [WEB-9]", async () => {
     const purchase = await solved();
     const host = "play.example";
     const own = [{ "sec-fetch-site": "same-origin" }, { host, origin: "https://play.example" }];
@@ -142,7 +142,7 @@ describe("Buying a client token", () => {
     }
   });
 
-  it("is done by the SDK when the sponsor asks for a token", async () => {
+  it("lets the SDK obtain one token automatically for concurrent requests to a service that requires it", async () => {
     const server = { origin: await web.listen(LOOPBACK), fetcher: fetch };
     const ids = await Promise.all([1, 2, 3].map(async () => (await ask<{ id: string }>(server, "/sponsor/who")).id));
     expect(new Set(ids).size).to.equal(1);

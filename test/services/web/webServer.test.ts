@@ -31,7 +31,7 @@ async function echo(): Promise<{ readonly app: FastifyInstance; readonly url: st
   return { app, url: await app.listen({ host: "127.0.0.1", port: 0 }) };
 }
 
-describe("The server of the pages", () => {
+describe("Web server", () => {
   let web: FastifyInstance;
   let upstream: FastifyInstance;
   let config: WebConfig;
@@ -75,7 +75,7 @@ describe("The server of the pages", () => {
     await upstream.close();
   });
 
-  it("shows a page at each address that links lead to, and at no other", async () => {
+  it("serves the web app at each of its routes, and responds with 404 to other paths", async () => {
     for (const url of ["/", "/play/tic-tac-toe", "/pledge", "/pledge/"]) {
       const { statusCode, body, headers } = await web.inject({ url, headers: PAGE });
       expect([statusCode, body], url).to.deep.equal([200, "<h1>COS GameNet</h1>"]);
@@ -114,7 +114,7 @@ describe("The server of the pages", () => {
     });
   }
 
-  it("sends what was compressed before, to be kept for ever", async () => {
+  it("serves precompressed assets with an immutable cache header", async () => {
     const { body, headers } = await web.inject({
       url: "/assets/main-1.js",
       headers: { "accept-encoding": "br, gzip" },
@@ -124,7 +124,7 @@ describe("The server of the pages", () => {
     expect((await web.inject({ url: "/assets/main-1.js" })).body).to.equal("play()");
   });
 
-  it("passes on to the sequencer alone what is the sequencer's, and in whose name", async () => {
+  it("forwards /rollup requests to the sequencer with the client's real IP address, and blocks path traversal", async () => {
     const asked = await web.inject({ url: "/rollup/sessions?owner=0x01", remoteAddress: "203.0.113.7" });
     expect(asked.json()).to.include({ url: "/rollup/sessions?owner=0x01", from: "203.0.113.7" });
     const spoofed = await web.inject({
@@ -144,7 +144,7 @@ describe("The server of the pages", () => {
     }
   });
 
-  it("refuses JSON with too many values before it parses it, but takes large strings and full batches", async () => {
+  it("responds with 413 to JSON with too many values, but accepts long strings and a full JSON-RPC batch", async () => {
     const post = (url: string, payload: string) =>
       web.inject({ method: "POST", url, payload, headers: { "content-type": "application/json" } });
     for (const url of ["/rpc", "/rpc/5611", "/nowhere"]) {
@@ -168,7 +168,7 @@ describe("The server of the pages", () => {
     }
   });
 
-  it("passes a client's token to the site's own services, and to no other server [WEB-7]", async () => {
+  it("forwards a client token only to the site's own services that need it, and never to another site's sequencer [WEB-7]", async () => {
     const tokenSecretFile = join(temporaryFolder("secret-"), "token-secret");
     const token = new Tokens(loadTokenSecret(tokenSecretFile)).issue("client:1", 60);
     const seenBy = async (ownsSequencer: boolean, paths: readonly string[]) => {
@@ -187,12 +187,12 @@ describe("The server of the pages", () => {
     expect(await seenBy(false, ["/rollup/games", "/keeper/polls"])).to.deep.equal([0]);
   });
 
-  it("issues no seat tokens, because it cannot carry the seat lane", async () => {
+  it("responds with 404 NO_SEAT_LANE to a request for a seated player's priority token", async () => {
     const response = await web.inject({ method: "POST", url: "/rollup/seats", payload: {} });
     expect([response.statusCode, response.json<{ error: string }>().error]).to.deep.equal([404, "NO_SEAT_LANE"]);
   });
 
-  it("sandboxes what it passes on, and forbids browsers to guess its type", async () => {
+  it("adds sandbox and nosniff headers to forwarded responses", async () => {
     const { headers } = await web.inject({ url: "/rollup" });
     expect(headers["content-security-policy"]).to.match(/^sandbox;/);
     expect(headers["x-content-type-options"]).to.equal("nosniff");
@@ -200,7 +200,7 @@ describe("The server of the pages", () => {
     expect(missing.headers["content-security-policy"]).to.contain("script-src 'self'");
   });
 
-  it("believes the proxies of a range", async () => {
+  it("trusts X-Forwarded-For only from the configured proxy IP ranges, and rejects invalid or catch-all ranges", async () => {
     const proxies = trustedProxies.parse(["172.16.0.0/12", "fd00::/8"]);
     const behind = await webWith({ proxies });
     const headers = { "x-forwarded-for": "198.51.100.1" };
@@ -217,7 +217,7 @@ describe("The server of the pages", () => {
     }
   });
 
-  it("serves others while strangers send requests that never end", async () => {
+  it("keeps serving requests while 200 other connections leave their requests unfinished", async () => {
     await web.listen({ host: "127.0.0.1", port: 0 });
     const { port } = web.server.address() as AddressInfo;
     const head =
@@ -236,7 +236,7 @@ describe("The server of the pages", () => {
     for (const socket of strangers) socket.destroy();
   });
 
-  it("says that the sequencer is silent where it is", async () => {
+  it("responds with 502 if the sequencer or the RPC endpoint is unavailable", async () => {
     const alone = await webWith({ sequencer: NOWHERE, rpcUrl: NOWHERE });
     const { statusCode, body } = await alone.inject({ url: "/rollup" });
     expect([statusCode, (JSON.parse(body) as { error: string }).error]).to.deep.equal([502, "UPSTREAM_UNAVAILABLE"]);
@@ -246,7 +246,7 @@ describe("The server of the pages", () => {
     await alone.close();
   });
 
-  it("keeps a key that the endpoint of layer 1 repeats [WEB-3]", async () => {
+  it("redacts the RPC provider's API key if it appears in a response [WEB-3]", async () => {
     const key = "d41d8cd98f00b204";
     const echo = await startCannedEndpoint({ eth_gasPrice: `the limit of ${key} is reached` });
     const behind = await webWith({ rpcUrl: `${echo.url}/v3/${key}` });
@@ -257,7 +257,7 @@ describe("The server of the pages", () => {
     await echo.stop();
   });
 
-  it("holds no more of an answer of layer 1 than its methods have", async () => {
+  it("responds with 502 RPC_UNAVAILABLE if an L1 RPC response is too large for its method", async () => {
     const endless = await startCannedEndpoint({ eth_gasPrice: "0".repeat(1_000_000) });
     const behind = await webWith({ rpcUrl: endless.url });
     const payload = { jsonrpc: "2.0", id: 1, method: "eth_gasPrice" };
@@ -267,7 +267,7 @@ describe("The server of the pages", () => {
     await endless.stop();
   });
 
-  it("limits requests by the /56 of an IPv6 address", async () => {
+  it("rate-limits IPv6 clients by their /56 prefix", async () => {
     const from = (host: string) => ({ method: "POST", remoteAddress: `2001:db8:0:${host}` }) as const;
     const payload = { jsonrpc: "2.0", id: 1, method: "eth_gasPrice" };
     const asked: number[] = [];
@@ -278,7 +278,7 @@ describe("The server of the pages", () => {
     expect((await web.inject({ ...from("100::1"), url: "/rpc", payload })).statusCode).to.equal(200);
   });
 
-  it("lets a studio's own page use sponsor and lobby, and nothing that it does not need", async () => {
+  it("allows cross-origin requests to the network, lobby and sponsor routes, but not to the web app itself", async () => {
     const allowed = async (method: "GET" | "OPTIONS", url: string) =>
       (await web.inject({ method, url })).headers["access-control-allow-origin"];
     for (const url of ["/network", "/lobby", "/sponsor/fast-withdrawals"]) {
@@ -287,7 +287,7 @@ describe("The server of the pages", () => {
     expect([await allowed("OPTIONS", "/sponsor/fund"), await allowed("GET", "/")]).to.deep.equal(["*", undefined]);
   });
 
-  it("asks layer 1 what pages need, and nothing else [WEB-3]", async () => {
+  it("proxies only the JSON-RPC methods that the web app needs, and rejects others and state overrides with 400 [WEB-3]", async () => {
     const call = (method: string, params: readonly unknown[] = []) =>
       web.inject({ method: "POST", url: "/rpc", payload: { jsonrpc: "2.0", id: 1, method, params } });
     expect((await call("eth_gasPrice")).json()).to.have.property("result", "eth_gasPrice");
@@ -298,7 +298,7 @@ describe("The server of the pages", () => {
     expect((await call("eth_getStorageAt", ["0x", "0x", "latest"])).statusCode).to.equal(200);
   });
 
-  it("checks and counts each call of a batch, over all chains", async () => {
+  it("validates each call of a JSON-RPC batch, and counts it against one rate limit for all chains", async () => {
     const post = (url: string, methods: readonly string[]) =>
       web.inject({ method: "POST", url, payload: methods.map((method, id) => ({ jsonrpc: "2.0", id, method })) });
     const calls = (count: number): string[] => Array<string>(count).fill("eth_gasPrice");
@@ -310,7 +310,7 @@ describe("The server of the pages", () => {
     expect((await post("/rpc", calls(10))).statusCode).to.equal(200);
   });
 
-  it("serves an account's entries in airdrops, and refuses to start with a file that was changed", async () => {
+  it("serves an account's airdrop entries, and refuses to start if an airdrop file has been tampered with", async () => {
     const airdrops = temporaryFolder("airdrops-");
     const account = `0x${"ab".repeat(20)}`;
     const file = airdropFile([{ account, amount: 5n }]);

@@ -4,7 +4,7 @@ import { WebSocket } from "ws";
 import { createHttpApi } from "../../../runtime/http/httpApi";
 import { createLog } from "../../../runtime/log/log";
 import { systemClock } from "../../../runtime/systemClock";
-import type { Visitor } from "../../../sdk/nostr/sight";
+import type { Visitor } from "../../../sdk/nostr/visitorTracker";
 import { joinRelay } from "../../../sdk/nostr/visit";
 import type { Holdings } from "../../../services/nostr/holdings";
 import { nostrSettings, type NostrConfig } from "../../../services/nostr/nostrConfig";

@@ -6,7 +6,7 @@ import { idOf, params } from "../../support/contracts/assets";
 import { errorMessageOf, run, running } from "../support";
 
 describe("game:claim-quest", () => {
-  it("mints the reward to another account, once", async () => {
+  it("mints a quest's reward to the given account, and rejects a second claim", async () => {
     const { deployment, file } = await running();
     const { registry, assets, quests } = deployment.games!;
     const developer = await ethers.getSigner((await registry.gameOf(1)).developer);

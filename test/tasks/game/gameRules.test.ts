@@ -15,14 +15,14 @@ const METADATA = "0xa164736f6c634300081e000a";
 const check = (rules: string): Promise<unknown> => hre.run("game:check", { rules, noCompile: true, quiet: true });
 
 describe("game:check [gas]", () => {
-  it("admits a game of the build by its name, and on the network by its address", async () => {
+  it("accepts a game's rules given by contract name or by deployed address, and returns the code size", async () => {
     const rules = await ethers.deployContract("TicTacToe");
     const size = dataLength(await ethers.provider.getCode(rules));
     expect(await check("TicTacToe")).to.equal(size);
     expect(await check(await rules.getAddress())).to.equal(size);
   });
 
-  it("rejects a gas limit below one and a half times what a trial game needs", async () => {
+  it("rejects a --call-gas limit below 1.5 times the gas that a trial game uses", async () => {
     const { address: rules, gas } = await deployFurnace(5);
     const withGas = (callGas: number) => hre.run("game:check", { rules, callGas: `${callGas}`, quiet: true });
     const minGas = Math.ceil(1.5 * gas);
@@ -30,12 +30,12 @@ describe("game:check [gas]", () => {
     expect(await errorMessageOf(withGas(minGas - 1))).to.contain(`${gas}`);
   });
 
-  it("fails rules that accept a move after the end, and none of the samples", async () => {
+  it("rejects rules that accept a move after the game has ended, and accepts the sample games", async () => {
     expect(await errorMessageOf(check("ForgetfulGameMock"))).to.contain("move 0x01 of player 1 in the state 0x0103");
     for (const sample of ["RockPaperScissors", "LiarsDice"]) await check(sample);
   });
 
-  it("names the instruction that is refused, its offset and what may be the cause", async () => {
+  it("reports a forbidden opcode with its offset and likely cause", async () => {
     await setCode(CODE_AT, "0x5b33");
     expect(await errorMessageOf(check(CODE_AT)))
       .to.contain("CALLER (0x33) at offset 1")
@@ -48,7 +48,7 @@ describe("game:check [gas]", () => {
     expect(await errorMessageOf(check(CODE_AT))).to.contain("UNKNOWN (0x0c) at offset 1");
   });
 
-  it("tells metadata from code", async () => {
+  it("suggests disabling appendCBOR only if the forbidden opcode is in the compiler's metadata", async () => {
     const rules = await ethers.deployContract("TicTacToe");
     const code = await ethers.provider.getCode(rules);
     await setCode(CODE_AT, concat([code, METADATA]));
@@ -61,21 +61,21 @@ describe("game:check [gas]", () => {
       .and.not.contain("appendCBOR");
   });
 
-  it("refuses an address without code, and one that is none", async () => {
+  it("rejects an address without code, and a malformed address", async () => {
     await setCode(CODE_AT, "0x");
     expect(await errorMessageOf(check(CODE_AT))).to.contain("no code");
     expect(await errorMessageOf(check("0x1234"))).to.contain("not an address");
   });
 
-  it("refuses a contract that is unknown, that is no game, or an interface", async () => {
+  it("rejects an unknown contract name, a contract that does not implement IGame, and an interface", async () => {
     expect(await errorMessageOf(check("NoSuchGame"))).to.contain("NoSuchGame");
     expect(await errorMessageOf(check("COSToken"))).to.contain("start(bytes,uint256)");
     expect(await errorMessageOf(check("IGame"))).to.contain("no code");
   });
 });
 
-describe("likelyCause", () => {
-  it("has a cause for every instruction that is refused", () => {
+describe("likelyCause (hints for forbidden opcodes in game rules)", () => {
+  it("returns a specific hint for every forbidden opcode", () => {
     for (let opcode = 0; opcode < 256; ++opcode) {
       if (isAdmitted(opcode) || opcodeName(opcode) === undefined) continue;
       expect(likelyCause(Uint8Array.of(0x5b, opcode), 1, opcode), opcodeName(opcode)).to.not.contain(
@@ -84,12 +84,12 @@ describe("likelyCause", () => {
     }
   });
 
-  it("knows an account that delegates", () => {
+  it("recognizes an EIP-7702 delegation only at the start of the code", () => {
     expect(likelyCause(Uint8Array.of(0xef, 1, 0), 0, 0xef)).to.contain("EIP-7702");
     expect(likelyCause(Uint8Array.of(0x5b, 0xef), 1, 0xef)).to.not.contain("EIP-7702");
   });
 
-  it("finds metadata only where there is any", () => {
+  it("finds the offset of compiler metadata, and finds none in code without valid metadata", () => {
     expect(metadataOffset(ethers.getBytes(concat(["0x5b5b", METADATA])))).to.equal(2);
     for (const code of ["0x", "0x5b", "0x5b5b", "0x5bffff", "0xa100", concat(["0xa1", toBeHex(0, 2), "0x0003"])]) {
       expect(metadataOffset(ethers.getBytes(code)), code).to.equal(undefined);
@@ -100,7 +100,7 @@ describe("likelyCause", () => {
 describe("game:new", () => {
   const scaffold = (name: string): Promise<unknown> => hre.run("game:new", { name, quiet: true });
 
-  it("refuses what is no contract's name, and a name that is taken", async () => {
+  it("rejects a --name that is not a valid contract name or is already in use", async () => {
     for (const name of ["", "chess", "A", "Connect-Four", "../Chess", "1Chess", "A".repeat(65)]) {
       expect(await errorMessageOf(scaffold(name)), name).to.contain("--name");
     }

@@ -31,8 +31,8 @@ async function begun(): Promise<TasksFixture> {
 const play = (file: string, from: string, args: Readonly<Record<string, unknown>>): Promise<Table> =>
   run<Table>(file, "game:play", { from, session: "1", ...args });
 
-describe("tasks of games", () => {
-  it("register a game that is deployed, or deploy it first", async () => {
+describe("game:* tasks", () => {
+  it("register a game from a deployed rules address, or deploy the named rules contract first", async () => {
     const { file, deployment } = await loadFixture(deployed);
     const before = (await deployment.games?.registry.gameCount()) ?? 0n;
     const rules = deployment.deploymentFile.contracts.TicTacToe?.address ?? "";
@@ -56,7 +56,7 @@ describe("tasks of games", () => {
     expect(await deployment.games?.registry.metadataOf(first.gameId)).to.equal("ipfs://x");
   });
 
-  it("publish the source of a developer's rules, for the copy that decides", async () => {
+  it("verify the source of a game's registered rules contract on the block explorer", async () => {
     const { file } = await loadFixture(deployed);
     const contract = "PuppetGameMock";
     const { gameId, rules } = await run<RegisteredGame>(file, "game:register", {
@@ -86,7 +86,7 @@ describe("tasks of games", () => {
     expect(await errorMessageOf(rulesSubject(session, { game: "99", contract }))).to.contain("Unknown game");
   });
 
-  it("deploy rules once, however often they are registered, and none that the registry refuses", async () => {
+  it("deploy a rules contract only once for repeated registrations, and not at all if the registry would reject it", async () => {
     const { file } = await loadFixture(deployed);
     const [sender] = await ethers.getSigners();
     const transactions = async (contract: string): Promise<number> => {
@@ -99,7 +99,7 @@ describe("tasks of games", () => {
     expect(await transactions("OperatorMock")).to.equal(0);
   });
 
-  it("refuse to register what is no game, in words", async () => {
+  it("reject invalid rules, --rake and --call-gas values in game:register with readable errors", async () => {
     const { file, deployment } = await loadFixture(deployed);
     const token = deployment.deploymentFile.contracts.COSToken?.address ?? "";
     const register = (args: Readonly<Record<string, unknown>>): Promise<string> =>
@@ -117,7 +117,7 @@ describe("tasks of games", () => {
     expect(await register({ contract: "NoSuchGame" })).to.contain("--contract NoSuchGame");
   });
 
-  it("play a game of tic-tac-toe for a stake, from its opening to the payment", async () => {
+  it("play a tic-tac-toe game with a wager, from opening the session to withdrawing the winnings", async () => {
     const { file, deployment } = await loadFixture(deployed);
     const opened = await run<Table>(file, "game:play", { from: ALICE, game: "1", stake: "0.5" });
     expect([opened.sessionId, opened.phase, opened.seat, opened.turn]).to.deep.equal([1n, "open", 0, undefined]);
@@ -140,7 +140,7 @@ describe("tasks of games", () => {
     expect(await errorMessageOf(play(file, BOB, { withdraw: true }))).to.contain("Nothing owed");
   });
 
-  it("play for COS, whose stake they approve", async () => {
+  it("approve and transfer both players' wagers in a game played for COS", async () => {
     const { file, deployment } = await loadFixture(deployed);
     const { token, games } = deployment;
     if (token === undefined || games === undefined) throw new Error("not the home chain");
@@ -153,7 +153,7 @@ describe("tasks of games", () => {
     expect(await token.cos.balanceOf(games.engine)).to.equal(2n * STAKE);
   });
 
-  it("keep what was chosen secretly in a file, and open it from there", async () => {
+  it("store a rock-paper-scissors commitment's secret in a file, and reveal the move from that file", async () => {
     const { file, deployment } = await loadFixture(deployed);
     // One round: whoever wins it has the pot.
     const opened = await run<Table>(file, "game:play", { from: ALICE, game: "2", stake: "0.5", setup: "0x01" });
@@ -170,7 +170,7 @@ describe("tasks of games", () => {
     expect(await deployment.games?.engine.sessionCount()).to.equal(1);
   });
 
-  it("roll, mix, bid, doubt and show hidden dice", async () => {
+  it("play a game of Liar's Dice from the hidden roll to settlement", async () => {
     const { file } = await loadFixture(deployed);
     // One die each: who loses it has lost.
     const opened = await run<Table>(file, "game:play", { from: ALICE, game: "3", stake: "0.5", setup: "0x01" });
@@ -188,7 +188,7 @@ describe("tasks of games", () => {
     expect(await errorMessageOf(play(file, ALICE, { ...both, move: "2" }))).to.contain("--move 2");
   });
 
-  it("show a session without joining it, and give a seat back", async () => {
+  it("show a session without joining it, and credit the wager back to a player who leaves before the start", async () => {
     const { file } = await loadFixture(deployed);
     await run(file, "game:play", { from: ALICE, game: "1", stake: "0.5" });
     for (const without of ["leave", "expire", "withdraw"]) await errorMessageOf(play(file, BOB, { [without]: true }));
@@ -198,7 +198,7 @@ describe("tasks of games", () => {
     expect([left.phase, left.owed]).to.deep.equal(["voided", STAKE]);
   });
 
-  it("have a missed deadline decided", async () => {
+  it("let any account settle a session with --expire after a player misses the move deadline", async () => {
     const { file } = await loadFixture(begun);
     expect(await errorMessageOf(play(file, BOB, { expire: true }))).to.contain("Move still due");
     await time.increase(301);
@@ -208,7 +208,7 @@ describe("tasks of games", () => {
     expect(await errorMessageOf(play(file, ALICE, { move: "1" }))).to.contain("Wrong phase");
   });
 
-  it("refuse bad input in words", async () => {
+  it("reject invalid game:play options and moves with readable errors", async () => {
     const { file } = await loadFixture(begun);
     const rejected = (args: Readonly<Record<string, unknown>>): Promise<string> =>
       errorMessageOf(run(file, "game:play", { from: CAROL, ...args }));
@@ -229,7 +229,7 @@ describe("tasks of games", () => {
     expect(await errorMessageOf(play(file, BOB, { move: "1" }))).to.contain("Move rejected");
   });
 
-  it("say who won, or how the pot is shared", () => {
+  it("print the winner, or each player's share of the pot", () => {
     expect(resultOf({ shareBps: [0n, 10_000n], seat: 1 })).to.equal("you won");
     expect(resultOf({ shareBps: [0n, 10_000n], seat: 0 })).to.equal("player 1 won");
     expect(resultOf({ shareBps: [3_333n, 0n, 6_667n], seat: 2 })).to.equal(
@@ -237,7 +237,7 @@ describe("tasks of games", () => {
     );
   });
 
-  it("draw tic-tac-toe with the numbers of its free cells", async () => {
+  it("draw the tic-tac-toe board with numbers in its free cells", async () => {
     // X in the middle and the corner, O above.
     const position = { state: "0x000411", players: 2, seat: 1, secretFile: "none" };
     expect(await terminalTicTacToe.draw(position)).to.deep.equal([

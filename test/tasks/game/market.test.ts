@@ -71,8 +71,8 @@ async function listed(): Promise<MarketTasks> {
   return fixture;
 }
 
-describe("tasks of assets and the market", () => {
-  it("define an item, say its id, and mint it", async () => {
+describe("asset:* and market:* tasks", () => {
+  it("define an item, return its ID and mint it, and reject invalid options or an unauthorized sender", async () => {
     const { file, games } = await loadFixture(withGame);
     const gameId = await games.registry.gameCount();
     const args = {
@@ -103,7 +103,7 @@ describe("tasks of assets and the market", () => {
     );
   });
 
-  it("mint pieces, and say their ids", async () => {
+  it("mint items to an account, and return the first and last token IDs", async () => {
     const { file, games, potion, hero } = await loadFixture(withGame);
     expect(await games.assets.balanceOf(await account(SELLER), potion)).to.equal(5n);
     const args = { from: SELLER, item: String(hero), to: await account(BUYER) };
@@ -113,7 +113,7 @@ describe("tasks of assets and the market", () => {
     expect(await games.assets.balanceOf(await account(BUYER), hero + 4n)).to.equal(1n);
   });
 
-  it("refuse to mint what is no item, or for whom does not speak for the game", async () => {
+  it("reject minting an unknown item or a zero amount, and a sender that is not authorized for the game", async () => {
     const { file, potion, hero } = await loadFixture(withGame);
     for (const item of ["5", String(hero + 1n)]) {
       expect(await errorMessageOf(run(file, "asset:mint", { from: SELLER, item }))).to.contain(`--item ${item}`);
@@ -125,7 +125,7 @@ describe("tasks of assets and the market", () => {
     expect(await errorMessageOf(run(file, "asset:mint", none))).to.contain("Mints nothing");
   });
 
-  it("sell for BNB: list, approve, buy in parts, withdraw", async () => {
+  it("list an item for BNB, fill the order in parts, and withdraw the seller's proceeds", async () => {
     const { file, games, potion, out } = await listed();
     const market = games.marketplace;
     const seller = await account(SELLER);
@@ -150,7 +150,7 @@ describe("tasks of assets and the market", () => {
     expect(await run(file, "payouts", { from: SELLER })).to.deep.equal([]);
   });
 
-  it("buy for BNB and for COS by a bid", async () => {
+  it("place and fill buy orders in BNB and in COS", async () => {
     const { file, deployment, games, potion, out } = await loadFixture(withGame);
     const cos = deployment.token!.cos;
     const seller = await account(SELLER);
@@ -171,7 +171,7 @@ describe("tasks of assets and the market", () => {
     expect((await cos.balanceOf(seller)) - before).to.equal((parseEther("4") * (10_000n - 500n - fee)) / 10_000n);
   });
 
-  it("sell for COS: the buyer lets the market take the price", async () => {
+  it("sell an item for COS, and approve the buyer's payment automatically", async () => {
     const { file, deployment, games, potion, out } = await loadFixture(withGame);
     const cos = deployment.token!.cos;
     await giveCOS(deployment, await account(BUYER));
@@ -181,7 +181,7 @@ describe("tasks of assets and the market", () => {
     expect(await games.assets.balanceOf(await account(BUYER), potion)).to.equal(1n);
   });
 
-  it("cancel one order, or all", async () => {
+  it("cancel a single order, or all of an account's orders with --all", async () => {
     const { file, games, potion, out } = await listed();
     expect(await errorMessageOf(run(file, "market:cancel", { from: OTHER, order: out }))).to.contain(
       "it was created by",
@@ -202,7 +202,7 @@ describe("tasks of assets and the market", () => {
     }
   });
 
-  it("keep an order for the taker that it names, until it expires", async () => {
+  it("reject a purchase by an account other than the order's taker, or after the order expires", async () => {
     const { file, potion, out } = await loadFixture(withGame);
     const expiry = (await time.latest()) + 1_000;
     const args = { from: SELLER, id: String(potion), price: "0.25", out, taker: await account(BUYER) };
@@ -212,7 +212,7 @@ describe("tasks of assets and the market", () => {
     expect(await errorMessageOf(run(file, "market:buy", { from: BUYER, order: out }))).to.contain("Order expired");
   });
 
-  it("refuse bad input in words", async () => {
+  it("reject invalid market:list and market:buy options and order files with readable errors", async () => {
     const { file, potion, hero, out } = await listed();
     const list = (args: Readonly<Record<string, unknown>>): Promise<string> =>
       errorMessageOf(run(file, "market:list", { from: SELLER, id: String(potion), price: "1", ...args }));
@@ -239,7 +239,7 @@ describe("tasks of assets and the market", () => {
     expect(await buy({})).to.contain("not an order file created by market:list");
   });
 
-  it("refuse an order that nobody could fill, and an approval for one that is void", async () => {
+  it("reject an order for a non-transferable item or unsupported token, and send no approval for a canceled order", async () => {
     const { file, games, potion, out } = await listed();
     const game = String(await games.registry.gameCount());
     const medal = { game, kind: "item", cap: "3", bound: true, from: SELLER };
@@ -259,7 +259,7 @@ describe("tasks of assets and the market", () => {
     expect(await ethers.provider.getTransactionCount(holder)).to.equal(sent);
   });
 
-  it("print the order where no file is named", async () => {
+  it("return the signed order with a default amount and expiry if --out is omitted", async () => {
     const { file, potion } = await loadFixture(withGame);
     const signed = await run<SignedOrder>(file, "market:list", { from: SELLER, id: String(potion), price: "0.25" });
     expect(signed.order.amount).to.equal(1n);

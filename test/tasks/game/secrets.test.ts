@@ -4,8 +4,8 @@ import { expectToSurvivePowerLoss } from "../../support/powerLoss";
 
 const FILE = "games/secrets.json";
 
-describe("a file of game secrets", () => {
-  it("has every saved secret after a power loss at any point", () =>
+describe("secretsIn (file of commit-reveal game secrets)", () => {
+  it("keeps every saved secret after a power loss at any point", () =>
     expectToSurvivePowerLoss<readonly (string | undefined)[]>({
       initial: [undefined, undefined],
       async run(disk) {

@@ -3,7 +3,7 @@ import { ethers } from "hardhat";
 import { afresh, errorMessageOf, run, running } from "../support";
 
 describe("layer2:bond", () => {
-  it("pays the bond of the account that sends, once", async () => {
+  it("pays the sequencer bond for the sender, and rejects a second payment", async () => {
     const { deployment, file } = await afresh(running);
     const contracts = deployment.rollup;
     if (contracts === undefined) throw new Error("not the home chain");

@@ -29,7 +29,7 @@ describe("layer2:challenge", () => {
   const challenge = (file: string, args: Readonly<Record<string, unknown>> = {}): Promise<Challenged> =>
     run<Challenged>(file, "layer2:challenge", { from: PROVER, rpcUrls: endpoint.url, ...args });
 
-  it("says that every batch is true, and sends nothing", async () => {
+  it("reports that all batches are valid, and sends no transaction", async () => {
     const { file, rollup } = await loadPosted();
     const [, , , , , , , prover] = await ethers.getSigners();
     const nonce = await prover!.getNonce();
@@ -40,7 +40,7 @@ describe("layer2:challenge", () => {
     expect((await rollup.head()).number).to.equal(2n);
   });
 
-  it("proves a false batch, is paid half of its bond, and takes away what is built on it", async () => {
+  it("proves an invalid batch, receives half of the sequencer bond, and rolls back the batches built on it", async () => {
     const { file, rollup, layer2 } = await loadPosted();
     const { sequencer } = await parts();
     const lie = await layer2.post(Layer2.lie(await layer2.draft([bodyOf(layer2, 0), bodyOf(layer2, 0)]), 1));
@@ -64,7 +64,7 @@ describe("layer2:challenge", () => {
     expect(await challenge(file)).to.deep.equal({ validUpTo: 2n, found: undefined, isProven: false, reward: 0n });
   });
 
-  it("only tells of a false batch in a dry run, without an account too", async () => {
+  it("reports an invalid batch with --dry-run, without sending a transaction or needing an account", async () => {
     const { file, rollup, layer2 } = await loadPosted();
     const lie = await layer2.post(Layer2.lie(await layer2.draft([bodyOf(layer2, 0)]), 0));
     const block = await ethers.provider.getBlockNumber();
@@ -77,7 +77,7 @@ describe("layer2:challenge", () => {
     expect(await rollup.isProvenInvalid(lie.hash)).to.equal(false);
   });
 
-  it("withdraws what an earlier run has earned and not been paid", async () => {
+  it("withdraws an unclaimed reward from an earlier fraud proof", async () => {
     const { file, rollup, layer2 } = await loadPosted();
     const [, , , , , , , prover] = await ethers.getSigners();
     const lie = await layer2.post(Layer2.lie(await layer2.draft([bodyOf(layer2, 0)]), 0));
@@ -92,7 +92,7 @@ describe("layer2:challenge", () => {
     expect(await rollup.owed(prover!, ZeroAddress)).to.equal(0n);
   });
 
-  it("says that a false batch is final, and that nothing helps any more", async () => {
+  it("reports that an invalid batch is already final and can no longer be challenged", async () => {
     const { file, rollup, layer2 } = await loadPosted();
     await layer2.post(Layer2.lie(await layer2.draft([bodyOf(layer2, 0)]), 0));
     const window = await rollup.CHALLENGE_SECONDS();
@@ -105,7 +105,7 @@ describe("layer2:challenge", () => {
     expect(await errorMessageOf(challenge(file, { batch: "4" }))).to.contain("--batch 4 has been final since");
   });
 
-  it("refuses a batch that is none, an account that is none, and endpoints that do not answer", async () => {
+  it("rejects a nonexistent batch, invalid accounts, invalid URLs and a missing deployment file", async () => {
     const { file } = await loadPosted();
     expect(await errorMessageOf(challenge(file, { batch: "3" }))).to.contain(
       "--batch 3: this batch does not exist. The latest is batch 2",
@@ -122,7 +122,7 @@ describe("layer2:challenge", () => {
     );
   });
 
-  it("believes no endpoint that is alone with what it says", async () => {
+  it("succeeds if two distinct RPC endpoints respond, and fails with ENDPOINT_UNAVAILABLE if only one does", async () => {
     const { file } = await loadPosted();
     const unavailable = "http://127.0.0.1:1";
     const three = [endpoint.url, unavailable, `${endpoint.url}/another`].join(", ");

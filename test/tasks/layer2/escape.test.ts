@@ -141,7 +141,7 @@ describe("layer2:escape", () => {
   const escape = (file: string, args: Readonly<Record<string, unknown>> = {}): Promise<Escaped> =>
     run<Escaped>(file, "layer2:escape", { from: STRANGER, rpcUrls: endpoint.url, ...args });
 
-  it("refuses while layer 2 is served, and says from when on it helps", async () => {
+  it("refuses to run while the rollup is not frozen, and rejects invalid --account options", async () => {
     const { file, rollup, user } = await loadFixture(unavailable);
     expect(await errorMessageOf(escape(file))).to.contain("Layer 2 is not frozen, so use layer2:withdraw");
     expect(await errorMessageOf(escape(file, { account: user, all: true }))).to.contain("--account or --all, not both");
@@ -149,7 +149,7 @@ describe("layer2:escape", () => {
     expect((await rollup.head()).frozen).to.equal(false);
   });
 
-  it("says what it would pay, and sends nothing, in a dry run", async () => {
+  it("lists the payouts with --dry-run, and sends no transaction", async () => {
     const { file, rollup, user } = await loadFixture(dead);
     const block = await ethers.provider.getBlockNumber();
     const { lines, ...found } = await recordingSay(() => escape(file, { account: user, dryRun: true, quiet: false }));
@@ -162,7 +162,7 @@ describe("layer2:escape", () => {
     expect((await rollup.head()).frozen).to.equal(false);
   });
 
-  it("ends layer 2 and pays an account from chain data alone, whoever sends; then everybody else", async () => {
+  it("lets any account freeze a stalled rollup and pay out one account from L1 data alone, and then all others with --all", async () => {
     const { file, rollup, vault, user, other } = await loadFixture(dead);
     const balances = () => Promise.all([user, other].map((each) => ethers.provider.getBalance(each)));
     const [userBefore, otherBefore] = await balances();
@@ -185,13 +185,13 @@ describe("layer2:escape", () => {
     expect(await ethers.provider.getBalance(vault)).to.equal(0n);
   });
 
-  it("pays the earnings of a market with everybody's leaves", async () => {
+  it("pays out an L2 market's accrued royalties with --all", async () => {
     const { file, royaltyReceiver } = await loadFixture(deadWithMarket);
     expect(await escape(file, { all: true })).to.deep.equal({ leaves: [4, 5, 6], entries: [] });
     expect(await ethers.provider.getBalance(royaltyReceiver)).to.equal(100n);
   });
 
-  it("pays tokens and items, and gives back those that layer 2 never took", async () => {
+  it("pays out tokens and items, and refunds deposits that the rollup never processed", async () => {
     const { file, vault, user, cos, assets, potion } = await loadFixture(deadWithAssets);
     const { lines, ...found } = await recordingSay(() => escape(file, { account: user, quiet: false }));
     expect(found).to.deep.equal({ leaves: [2, 4, 6], entries: [3n, 4n] });

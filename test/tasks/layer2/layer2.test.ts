@@ -34,7 +34,7 @@ const TIC_TAC_TOE = "1";
 
 type Args = Readonly<Record<string, unknown>>;
 
-describe("tasks of layer 2", () => {
+describe("layer2:* tasks", () => {
   let fixture: TasksFixture;
   /** A second deployment on the same chain, whose layer 2 has no sequencer. */
   let idle: TasksFixture;
@@ -79,7 +79,7 @@ describe("tasks of layer 2", () => {
   };
 
   describe("layer2:deposit", () => {
-    it("pays in for the account that sends, waits until it has arrived, and adds to its balance", async () => {
+    it("deposits for the sender, waits for the L2 credit, and adds a second deposit to the same balance", async () => {
       const held = await ethers.provider.getBalance(vault);
       const first = await ask<Deposit>("layer2:deposit", ALICE, { amount: "2" });
       expect(await balanceOf(ALICE)).to.equal(parseEther("2"));
@@ -89,7 +89,7 @@ describe("tasks of layer 2", () => {
       expect((await ethers.provider.getBalance(vault)) - held).to.equal(parseEther("2.5"));
     });
 
-    it("pays in for somebody else, without waiting", async () => {
+    it("deposits for another account with --to, and returns without waiting if --wait is 0", async () => {
       const made = await ask<Deposit>("layer2:deposit", ALICE, { amount: "1", to: await address(BOB), wait: "0" });
       expect(made.balance).to.equal(undefined);
       // A second deposit would open another account if the first one had not arrived yet.
@@ -98,7 +98,7 @@ describe("tasks of layer 2", () => {
       expect(await balanceOf(BOB)).to.equal(parseEther("2"));
     });
 
-    it("pays COS into the same account, and lets the vault take no more than that", async () => {
+    it("deposits COS into the same L2 account, and approves only the deposited amount", async () => {
       const { token } = fixture.deployment;
       if (token === undefined) throw new Error("not the home chain");
       const rich = await token.ecosystemVault.getAddress();
@@ -113,7 +113,7 @@ describe("tasks of layer 2", () => {
       expect(await token.cos.balanceOf(vault)).to.equal(parseEther("5"));
     });
 
-    it("refuses amounts, assets and accounts that are none, before anything is sent", async () => {
+    it("rejects invalid amounts, assets and accounts before it sends a transaction", async () => {
       const nonce = await (accounts[Number(ALICE)] as Signer).getNonce();
       expect(await rejected("layer2:deposit", ALICE, { amount: "0" })).to.contain("--amount 0");
       expect(await rejected("layer2:deposit", ALICE, { amount: "a lot" })).to.contain("--amount a lot");
@@ -127,7 +127,7 @@ describe("tasks of layer 2", () => {
       expect(await (accounts[Number(ALICE)] as Signer).getNonce()).to.equal(nonce);
     });
 
-    it("refuses a sequencer that is none, does not answer, or serves another rollup", async () => {
+    it("rejects a sequencer URL that is missing, malformed or unavailable, or that serves another rollup", async () => {
       const none = await errorMessageOf(run(fixture.file, "layer2:deposit", { from: ALICE, amount: "1" }));
       expect(none).to.contain("SEQUENCER_URL");
       const unavailable = await rejected("layer2:deposit", ALICE, { amount: "1", sequencer: "http://127.0.0.1:1" });
@@ -143,7 +143,7 @@ describe("tasks of layer 2", () => {
   });
 
   describe("layer2:transfer", () => {
-    it("pays an account, one that has none yet, and a balance by its number", async () => {
+    it("transfers to an existing L2 account, to an address without one, and to a balance given by its index", async () => {
       const before = await balanceOf(BOB);
       await ask<Receipt>("layer2:transfer", ALICE, { amount: "0.25", to: await address(BOB) });
       expect(await balanceOf(BOB)).to.equal(before + parseEther("0.25"));
@@ -155,7 +155,7 @@ describe("tasks of layer 2", () => {
       expect((await api.receipt(receipt.hash))?.error).to.equal(undefined);
     });
 
-    it("refuses what cannot be paid, in words", async () => {
+    it("rejects an excessive or too precise amount, an invalid recipient and a sender without a balance", async () => {
       const to = await address(BOB);
       expect(await rejected("layer2:transfer", ALICE, { amount: "1000", to })).to.contain("2.125");
       expect(await rejected("layer2:transfer", ALICE, { amount: "0.123456789012345678", to })).to.contain(
@@ -178,7 +178,7 @@ describe("tasks of layer 2", () => {
     const play = (from: string, session: number, args: Args): Promise<L2Table> =>
       ask<L2Table>("layer2:play", from, { session: `${session}`, ...args });
 
-    it("plays a game for a stake to its end, which pays the winner", async () => {
+    it("plays a game with a wager to the end, and pays the pot minus the rake to the winner", async () => {
       const alice = await balanceOf(ALICE);
       const bob = await balanceOf(BOB);
       const opened = await ask<L2Table>("layer2:play", ALICE, { game: TIC_TAC_TOE, stake: "0.5" });
@@ -208,7 +208,7 @@ describe("tasks of layer 2", () => {
       expect(await errorMessageOf(play(ALICE, session, { show: true }))).to.contain(`--session ${session}`);
     });
 
-    it("gives a seat back before the start", async () => {
+    it("refunds the wager of a player who leaves before the game starts", async () => {
       const { session } = await ask<L2Table>("layer2:play", ALICE, { game: TIC_TAC_TOE, stake: "0.5" });
       const before = await balanceOf(ALICE);
       const left = await play(ALICE, session, { leave: true });
@@ -217,7 +217,7 @@ describe("tasks of layer 2", () => {
       expect((await balanceOf(ALICE)) - before).to.equal(parseEther("0.5"));
     });
 
-    it("opens a fast table for a guest, with items allowed, and asks both to accept its risk", async () => {
+    it("opens an invitation-only table with 60-second moves, and requires --fast from both players to accept the risk", async () => {
       const terms = { game: TIC_TAC_TOE, moveTime: "60", guests: await address(BOB), allowItems: true, startIn: "500" };
       expect(await rejected("layer2:play", ALICE, terms)).to.contain("--fast");
       expect(await rejected("layer2:play", ALICE, { ...terms, fast: true, stake: "0.5" })).to.contain("0.01 BNB");
@@ -229,7 +229,7 @@ describe("tasks of layer 2", () => {
       expect(await errorMessageOf(play(BOB, session, {}))).to.contain("--fast");
     });
 
-    it("signs a move that somebody else forces", async () => {
+    it("signs a move with --sign, which another account can then force through the L1 queue", async () => {
       const { session } = await ask<L2Table>("layer2:play", ALICE, { game: TIC_TAC_TOE });
       await play(BOB, session, {});
       const { signed, turn } = await play(ALICE, session, { move: "5", sign: true });
@@ -239,7 +239,7 @@ describe("tasks of layer 2", () => {
       await until("it is Bob's turn", async () => (await play(BOB, session, { show: true })).turn === 1);
     });
 
-    it("shows a session to whoever looks, without joining it", async () => {
+    it("shows a session to any account with --show, without joining it", async () => {
       const { session } = await ask<L2Table>("layer2:play", ALICE, { game: TIC_TAC_TOE });
       const seen = await play(BOB, session, { show: true });
       expect([seen.phase, seen.seat, seen.accounts]).to.deep.equal([
@@ -255,7 +255,7 @@ describe("tasks of layer 2", () => {
       return leaf?.fees ?? 0n;
     };
 
-    it("refuses what cannot be played, in words", async () => {
+    it("rejects unlisted games, unknown sessions and invalid table settings with readable errors", async () => {
       expect(await rejected("layer2:play", ALICE))
         .to.contain("--game")
         .and.contain("--session");
@@ -275,8 +275,8 @@ describe("tasks of layer 2", () => {
     });
   });
 
-  describe("session keys and owners", () => {
-    it("grants a key a budget in a slot, gives it a seat, and revokes it", async () => {
+  describe("session keys, account ownership and quota delegation", () => {
+    it("grants a session key, enforces its wager budget, assigns it to a player's seat, and revokes it", async () => {
       const key = await address(DAVE);
       const account = `${(await holderOf(ALICE)).index}`;
       const keyOf = async () => (await ask<readonly L2Holder[]>("layer2:accounts", ALICE))[0]?.keys[0];
@@ -296,7 +296,7 @@ describe("tasks of layer 2", () => {
       expect(await rejected("layer2:revoke-key", ALICE, { key })).to.contain("no such key");
     });
 
-    it("lists and uses an account that the accounts of strangers hide, and gives it to another owner", async () => {
+    it("lists all 40 accounts that someone else created for an owner, and transfers the one chosen with --account", async () => {
       const owner = await address(ERIN);
       const newOwner = Wallet.createRandom().address;
       for (let count = 1n; count <= 40n; count++) await client.deposit(accounts[Number(BOB)]!, 0, count, owner);
@@ -310,7 +310,7 @@ describe("tasks of layer 2", () => {
       expect(await api.account(index)).to.include({ owner: newOwner.toLowerCase() });
     });
 
-    it("lends a staker's quota to an existing game or an owner, and lists the delegations of both sides", async () => {
+    it("delegates a staker's free transaction quota to a game or an address, and lists the delegations given and received", async () => {
       const { token, cosStaking } = fixture.deployment;
       const rich = await ethers.getSigner(await token!.ecosystemVault.getAddress());
       const staker = accounts[Number(STAKER)]!;
@@ -361,7 +361,7 @@ describe("tasks of layer 2", () => {
       item = `${id}`;
     });
 
-    it("sells an item to a buyer who names at least its price, once", async () => {
+    it("sells items only at or below the buyer's max price, charges royalties, and sells no more than was offered", async () => {
       const before = await balanceOf(CAROL);
       expect(await rejected("layer2:offer", CAROL, { item, price: "0.125", amount: "5" })).to.contain("--item");
       await ask("layer2:offer", CAROL, { item, price: "0.125", amount: "3" });
@@ -376,7 +376,7 @@ describe("tasks of layer 2", () => {
       expect((await api.session(session))?.items).to.deep.equal([BigInt(item)]);
     });
 
-    it("renews a market, and sells only to a buyer whom the offer names", async () => {
+    it("renews an item's market listing, and sells a private offer only to its designated buyer", async () => {
       const [market] = await api.marketsOf(BigInt(item));
       expect(await ask("layer2:list-item", DAVE, { item })).to.deep.equal(market);
       await ask("layer2:offer", CAROL, { item, price: "0.125", buyer: await address(BOB) });
@@ -384,7 +384,7 @@ describe("tasks of layer 2", () => {
       await ask("layer2:buy", BOB, { item, price: "0.2" });
     });
 
-    it("collects a market's earnings, and pays them once they are final", async () => {
+    it("withdraws a market's royalties from L2, and pays them on L1 once the batch is final", async () => {
       const exit = await ask<number>("layer2:collect", DAVE, { item });
       expect(await rejected("layer2:collect", DAVE, { item })).to.contain("nothing to collect");
       expect(await rejected("layer2:collect", DAVE, { claim: `${exit}` })).to.contain("not final");
@@ -395,7 +395,7 @@ describe("tasks of layer 2", () => {
   });
 
   describe("layer2:withdraw, layer2:exit-proof and layer2:status", () => {
-    it("leaves layer 2, is refused until its batch is final, and is then paid once", async () => {
+    it("rejects a withdrawal's claim until its batch is final, and then pays it exactly once", async () => {
       const { exits } = await ask<Withdrawn>("layer2:withdraw", ALICE, { amount: "0.5" });
       const [exit] = exits;
       expect(await api.leaf(exit as number)).to.include({ kind: "Exit", amount: parseEther("0.5") });
@@ -417,7 +417,7 @@ describe("tasks of layer 2", () => {
       expect(await ask<Withdrawn>("layer2:withdraw", ALICE, { claim: "all" })).to.deep.equal({ exits: [] });
     });
 
-    it("withdraws to a receiver, whom somebody else pays at once for the fee", async () => {
+    it("lets another account fill a fast withdrawal for its fee, and repays that account once the batch is final", async () => {
       const to = Wallet.createRandom().address;
       expect(await rejected("layer2:withdraw", ALICE, { amount: "0.1", fee: "0.1" })).to.contain("--fee 0.1");
       const [exit = 0] = (await ask<Withdrawn>("layer2:withdraw", ALICE, { amount: "0.1", fee: "0.01", to })).exits;
@@ -430,7 +430,7 @@ describe("tasks of layer 2", () => {
       expect((await ethers.provider.getBalance(await address(DAVE))) - before).to.equal(parseEther("0.1"));
     });
 
-    it("takes a join and moves that the SDK forces, and shows the finished session to the quests", async () => {
+    it("executes a join and moves forced through the SDK, and produces evidence of the game that the quests contract accepts", async () => {
       const { session } = await ask<L2Table>("layer2:play", ALICE, { game: TIC_TAC_TOE });
       const shown = (await api.session(session))!;
       const alice = accounts[Number(ALICE)]!;
@@ -452,7 +452,7 @@ describe("tasks of layer 2", () => {
       expect(await fixture.deployment.games!.quests.recordLayer2Session.staticCall(evidence)).to.equal(shown.opening);
     });
 
-    it("refuses what cannot leave, in words", async () => {
+    it("rejects invalid withdrawal amounts, claims and proof options with readable errors", async () => {
       expect(await rejected("layer2:withdraw", ALICE))
         .to.contain("--amount")
         .and.contain("--claim");
@@ -467,7 +467,7 @@ describe("tasks of layer 2", () => {
       expect(await rejected("layer2:exit-proof", ALICE, { leaf: "1", at: "once" })).to.contain("--at once");
     });
 
-    it("shows where layer 2 stands, with its sequencer and without", async () => {
+    it("shows the rollup's status with and without a sequencer URL", async () => {
       const status = await ask<RollupStatus>("layer2:status", ALICE);
       const { number, postedAt } = await rollup.head();
       expect(status).to.deep.include({
@@ -487,7 +487,7 @@ describe("tasks of layer 2", () => {
     });
   });
 
-  describe("layer2:deposit-cap, and a vault that is full or stopped", () => {
+  describe("layer2:deposit-cap and stopped deposits", () => {
     /** Runs a task of the multisig twice, to schedule its call and to execute it after the delay. */
     async function afterDelay(name: string, args: Args): Promise<void> {
       const from = fixture.deployment.parameters.multisig;
@@ -504,7 +504,7 @@ describe("tasks of layer 2", () => {
       expect(await errorMessageOf(caps({ asset: "BNB", cap: `${10n ** 21n}` }))).to.contain("--cap");
     });
 
-    it("sets a cap, above which a deposit is rejected before its approval", async () => {
+    it("sets a cap, and rejects a deposit above it before sending the token approval", async () => {
       await afterDelay("layer2:deposit-cap", { asset: "COS", cap: "7" });
       const cap = parseEther("7");
       const held = await vault.heldOf(1);
@@ -521,7 +521,7 @@ describe("tasks of layer 2", () => {
       expect(await alice.getNonce()).to.equal(nonce);
     });
 
-    it("rejects deposits from when role:call stops them until it resumes them", async () => {
+    it("rejects deposits after stopDeposits, and accepts them again after resumeDeposits", async () => {
       await run(fixture.file, "role:call", { from: fixture.deployment.parameters.guardian, function: "stopDeposits" });
       expect((await caps()).map(({ room }) => room)).to.deep.equal([0n, 0n]);
       expect(await rejected("layer2:deposit", ALICE, { amount: "1" })).to.contain("DepositsAreStopped");
@@ -537,7 +537,7 @@ describe("tasks of layer 2", () => {
   });
 
   describe("game:retire and layer2:close-game", () => {
-    it("closes a retired game on layer 2, at once where a sequencer is named", async () => {
+    it("closes a retired game on L2, in the same step as game:retire if a sequencer is given", async () => {
       const { developer } = await fixture.deployment.games!.registry.gameOf(TIC_TAC_TOE);
       await ask("layer2:list-game", ALICE, { game: "2" });
       expect(await run(fixture.file, "game:retire", { from: developer, game: "2" })).to.deep.equal([]);
@@ -549,7 +549,7 @@ describe("tasks of layer 2", () => {
       expect(await rejected("layer2:close-game", DAVE, { game: "2" })).to.contain("--game 2");
     });
 
-    it("reopens a game on layer 2 once the guardian's retirement is reversed", async () => {
+    it("reopens a game on L2 after the multisig reinstates a game that the guardian retired", async () => {
       const { guardian, multisig } = await parts();
       const { games, accessManager } = fixture.deployment;
       const game = { game: "3" };

@@ -18,10 +18,10 @@ async function withSafeCouncil(): Promise<TasksFixture & { readonly council: str
   return { ...fixture, council, batch: join(dirname(fixture.file), "council.json") };
 }
 
-describe("the security council's tasks", () => {
+describe("council:* tasks (security council)", () => {
   const pending = (file: string): Promise<readonly PendingCall[]> => run(file, "role:pending");
 
-  it("cancel one call of ADMIN, and then all of the multisig's calls, through the council's Safe", async () => {
+  it("cancel one scheduled admin call, and then all of the multisig's scheduled calls, through the council's Safe", async () => {
     const { file, batch, council } = await afresh(withSafeCouncil);
     const { deployer, user } = await parts();
     const grant = { contract: "AccessManager", function: "grantRole", args: `0,${await user.getAddress()},0` };
@@ -39,7 +39,7 @@ describe("the security council's tasks", () => {
     expect(await pending(file)).to.deep.equal([]);
   });
 
-  it("suspend the multisig, which role:call, roles and verify:state report until the council lifts it", async () => {
+  it("suspend the multisig, which role:call, roles and verify:state report until the council lifts the suspension", async () => {
     const { deployment, file, batch } = await afresh(withSafeCouncil);
     const { deployer } = await parts();
     const { multisig } = deployment.parameters;
@@ -69,7 +69,7 @@ describe("the security council's tasks", () => {
     expect(await pending(file)).to.have.lengthOf(1);
   });
 
-  it("revoke the guardian once, after which RECOVERY appoints a successor", async () => {
+  it("revoke the guardian only once, after which the multisig can appoint a successor with replaceGuardian", async () => {
     const { deployment, file, batch } = await afresh(withSafeCouncil);
     await run(file, "council:revoke-guardian", { safe: batch });
     await executeBatch((await parts()).deployer, batch);
@@ -85,7 +85,7 @@ describe("the security council's tasks", () => {
     expect((await deployment.accessManager.hasRole(GUARDIAN_ROLE, successor)).isMember).to.equal(true);
   });
 
-  it("refuse after the council's term, until ADMIN appoints a council, which verify:state then expects", async () => {
+  it("fail after the council's term ends, and work again once the admin appoints a new council", async () => {
     const fixture = await afresh(withSafeCouncil);
     const { file } = fixture;
     await time.increase(730 * 86_400);

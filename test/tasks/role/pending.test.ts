@@ -50,7 +50,7 @@ describe("role:pending", () => {
   }
   const pass = (days: number) => mine(days * 144, { interval: 600 });
 
-  it("reads only the longest delay plus the expiry, newest first, and says how to find older calls", async () => {
+  it("searches only logs within the longest timelock plus expiry, lists newest first, and suggests --all for older calls", async () => {
     await schedule(100, 90);
     await pass(60);
     await schedule(200);
@@ -63,7 +63,7 @@ describe("role:pending", () => {
     expect(lines.join()).not.to.contain("--all");
   });
 
-  it("finds a call for a later date that was scheduled between two runs, however far apart they are", async () => {
+  it("finds a far-future call that was scheduled between two runs, however far apart the runs are", async () => {
     expect(await fees()).to.deep.equal([]);
     await schedule(100, 90);
     await pass(60);
@@ -72,7 +72,7 @@ describe("role:pending", () => {
     expect(await fees()).to.deep.equal([]);
   });
 
-  it("allows for a long delay that has since been reduced", async () => {
+  it("searches back far enough for a long timelock that has since been reduced", async () => {
     const { deploymentFile } = fixture.deployment;
     const granted = (delay: number) => ({
       contract: "AccessManager",
@@ -86,7 +86,7 @@ describe("role:pending", () => {
     expect(await fees()).to.deep.equal([100]);
   });
 
-  it("prints what a pruned node has and fails, unless earlier runs have covered the pruned blocks", async () => {
+  it("prints partial results and fails if the node has pruned logs, unless earlier runs covered those blocks", async () => {
     await schedule(100);
     await mine(2_000);
     await fees();
@@ -105,7 +105,7 @@ describe("role:pending", () => {
     expect(await fees()).to.deep.equal([200, 100]);
   });
 
-  it("works with a damaged file of earlier results", async () => {
+  it("still lists scheduled calls if its cache file is corrupted", async () => {
     await schedule(100);
     await writeFile(`${fixture.file}.scheduled`, "{");
     expect(await fees()).to.deep.equal([100]);

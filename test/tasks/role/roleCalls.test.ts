@@ -123,7 +123,7 @@ async function openRound({ deployment }: TasksFixture): Promise<void> {
 const nameOf = ({ contract, fragment }: RestrictedFunction): string => `${contract}.${fragment.name}`;
 
 describe("role:call", () => {
-  it("carries out every function that an account may have, and verify:state and roles hold afterwards", async () => {
+  it("executes every reachable role-restricted function, and verify:state and roles report no differences afterwards", async () => {
     const fixture = await afresh(running);
     const { deployment, file } = fixture;
     const { deploymentFile, parameters } = deployment;
@@ -157,7 +157,7 @@ describe("role:call", () => {
     expect(rows.filter(({ verdict }) => verdict !== "same")).to.deep.equal([]);
   });
 
-  it("prints the one step that is next for a holder whose key is elsewhere", async () => {
+  it("prints the next call (schedule, then execute) if the role member's key is not available locally", async () => {
     const { file, deployment } = await afresh(running);
     const { multisig } = await parts();
     for (const step of ["schedule", "execute"]) {
@@ -174,7 +174,7 @@ describe("role:call", () => {
     expect((await run<RoleOutcome>(file, "role:call", { ...SETTER, again: true })).outcome).to.equal("printed");
   });
 
-  it("writes several calls into one file for a Safe, with the builder's checksum", async () => {
+  it("appends several calls to one Safe Transaction Builder file with a valid checksum, and rejects duplicates", async () => {
     const { file, deployment } = await afresh(running);
     const safe = join(dirname(file), "batch.json");
     await run(file, "role:call", { ...SETTER, safe });
@@ -189,7 +189,7 @@ describe("role:call", () => {
     expect(await errorMessageOf(run(file, "role:call", guarded))).to.contain("Use another file");
   });
 
-  it("computes the checksum that the builder itself computes, whatever the name of the batch is", () => {
+  it("computes the same checksum as the Safe Transaction Builder, regardless of the batch's name", () => {
     const batch: SafeBatch = {
       version: "1.0",
       chainId: "97",
@@ -208,7 +208,7 @@ describe("role:call", () => {
     expect(checksumOf({ ...batch, meta: { ...batch.meta, name: "Fees", checksum } })).to.equal(checksum);
   });
 
-  it("names the functions and their arguments where it is asked for none, or for one that is not there", async () => {
+  it("lists the available functions or expected arguments if the function is omitted, unknown or called incorrectly", async () => {
     const { file } = await afresh(running);
     const all = await run<readonly RestrictedFunction[]>(file, "role:call", { contract: "Gateway" });
     expect(all.map(nameOf)).to.include.members(["Gateway.addLane", "Gateway.pauseAll"]);
@@ -224,7 +224,7 @@ describe("role:call", () => {
 });
 
 describe("role:import-tx", () => {
-  it("enters what a transaction decided, which verify:state had named", async () => {
+  it("imports an admin transaction into the deployment file, so that verify:state no longer reports a difference", async () => {
     const fixture = await afresh(running);
     const { file, deployment } = fixture;
     const { guardian } = await parts();

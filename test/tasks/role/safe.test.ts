@@ -34,8 +34,8 @@ async function underSafe(): Promise<SafeFixture> {
 
 const GUARDIAN = { from: "2" };
 
-describe("a deployment under a Safe", () => {
-  it("opens a lane, changes a fee, opens an airdrop round and resumes a lane, in one transaction a step", async () => {
+describe("Admin tasks with a Safe as the multisig", () => {
+  it("batch four admin actions into one Safe transaction to schedule them and one to execute them", async () => {
     const fixture = await afresh(underSafe);
     const { deployment, file, batch } = fixture;
     const { gateway, games, token } = deployment;
@@ -76,7 +76,7 @@ describe("a deployment under a Safe", () => {
     expect(await differences(fixture)).to.deep.equal([]);
   });
 
-  it("adds no call to a file that the Safe has executed: the calls in it would run twice", async () => {
+  it("refuse to append to a batch file that the Safe has already executed, since its calls would run twice", async () => {
     const { deployment, file } = await afresh(underSafe);
     const batch = join(dirname(file), "executed.json");
     const { user } = await parts();
@@ -98,7 +98,7 @@ describe("a deployment under a Safe", () => {
     expect((JSON.parse(await readFile(next, "utf8")) as SafeBatch).transactions).to.have.lengthOf(1);
   });
 
-  it("writes no file for a contract that is no Safe", async () => {
+  it("refuse to write a batch file for a contract that is not a Safe", async () => {
     const { deployer } = await parts();
     const other = await (await ethers.deployContract("OddTokenMock", [await deployer.getAddress(), 1])).getAddress();
     const added = addToBatch(
@@ -113,7 +113,7 @@ describe("a deployment under a Safe", () => {
     expect(await errorMessageOf(added)).to.contain("is not a Safe");
   });
 
-  it("lists scheduled calls whose arguments are cut short or padded, each with a call that cancels it", async () => {
+  it("list scheduled calls with truncated or padded calldata, each with the calldata that cancels it", async () => {
     const { deployment, file } = await afresh(running);
     const { multisig, guardian } = await parts();
     const manager = deployment.accessManager;
@@ -126,7 +126,7 @@ describe("a deployment under a Safe", () => {
     expect(await run(file, "role:pending", {})).to.deep.equal([]);
   });
 
-  it("lets the guardian see and cancel what the Safe has scheduled", async () => {
+  it("let the guardian list and cancel a call that the Safe has scheduled", async () => {
     const fixture = await afresh(underSafe);
     const { deployment, file, safe, batch } = fixture;
     const fee = { contract: "Marketplace", function: "setFee", args: "300" };

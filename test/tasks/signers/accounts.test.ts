@@ -16,8 +16,8 @@ const CHAIN = 31_337n;
 const live = (environment: Environment, chainId = CHAIN): Promise<readonly TaskSigner[]> =>
   accountsOf(hre, true, chainId, environment);
 
-describe("accounts of tasks", () => {
-  describe("behind a keystore", () => {
+describe("accountsOf (signers for Hardhat tasks)", () => {
+  describe("with KEYSTORE", () => {
     const wallet = new Wallet(id("an owner"));
     let folder: string;
     let keystore: string;
@@ -30,7 +30,7 @@ describe("accounts of tasks", () => {
       await writeFile(password, "secret\n", { mode: 0o600 });
     });
 
-    it("send with its key", async () => {
+    it("returns one signer that sends with the keystore's key", async () => {
       const [signer, other] = await live({ KEYSTORE: keystore, KEYSTORE_PASSWORD_FILE: password });
       expect(other).to.equal(undefined);
       expect(signer?.address).to.equal(wallet.address);
@@ -40,7 +40,7 @@ describe("accounts of tasks", () => {
       expect((await sent?.wait())?.from).to.equal(wallet.address);
     });
 
-    it("are refused for another password, for none, and for what is no keystore", async () => {
+    it("rejects a wrong password, a missing password file and a file that is not a keystore", async () => {
       const wrong = join(folder, "wrong");
       await writeFile(wrong, "guess", { mode: 0o600 });
       for (const environment of [
@@ -53,14 +53,14 @@ describe("accounts of tasks", () => {
     });
   });
 
-  describe("behind a wallet's endpoint", () => {
+  describe("with a SIGNER_RPC wallet that signs and sends", () => {
     let endpoint: InProcessEndpoint;
     before(async () => {
       endpoint = await startInProcessEndpoint();
     });
     after(() => endpoint.stop());
 
-    it("are the wallet's, which signs and sends", async () => {
+    it("returns the wallet's accounts, which can send transactions and sign messages and typed data", async () => {
       const offered = await live({ SIGNER_RPC: endpoint.url });
       const own = await ethers.getSigners();
       expect(offered.map(({ address }) => address)).to.deep.equal(own.map(({ address }) => address));
@@ -76,13 +76,13 @@ describe("accounts of tasks", () => {
       expect(verifyMessage("hello", await signer.signMessage("hello"))).to.equal(signer.address);
     });
 
-    it("are asked for where the wallet shows none", async () => {
+    it("throws if the wallet exposes no account", async () => {
       const shy = await startInProcessEndpoint((method, result) => (method === "eth_accounts" ? [] : result));
       expect(await errorMessageOf(live({ SIGNER_RPC: shy.url }))).to.contain("shows no account");
       await shy.stop();
     });
 
-    it("are refused on another chain, and where nothing answers", async () => {
+    it("throws if the wallet is on another chain or does not respond", async () => {
       expect(await errorMessageOf(live({ SIGNER_RPC: endpoint.url }, 97n))).to.contain("is on chain 31337");
       const gone = await startInProcessEndpoint();
       await gone.stop();
@@ -90,14 +90,14 @@ describe("accounts of tasks", () => {
     });
   });
 
-  describe("behind a wallet that signs and does not send", () => {
+  describe("with a SIGNER_RPC wallet that only signs", () => {
     const wallet = new Wallet(id("an account in a signer"));
     const to = new Wallet(id("a payee of a signer")).address;
     let signer: Listening;
     afterEach(() => signer.stop());
 
     for (const dialect of ["clef", "web3signer"] as const) {
-      it(`sign typed data, such as an order of the market: ${dialect}`, async () => {
+      it(`signs EIP-712 typed data with ${dialect}`, async () => {
         signer = await startSignerStub(wallet, dialect);
         const [account] = await live({ SIGNER_RPC: signer.url });
         const types = { Order: [{ name: "price", type: "uint256" }] };
@@ -106,7 +106,7 @@ describe("accounts of tasks", () => {
         expect(verifyTypedData(domain, types, { price: 7n }, signature)).to.equal(wallet.address);
       });
 
-      it(`refuse in the wallet's own words, in one line: ${dialect}`, async () => {
+      it(`reports a rejection by ${dialect} in one line, with the wallet's own message`, async () => {
         signer = await startSignerStub(wallet, dialect, { rejection: "request denied" });
         const [account] = await live({ SIGNER_RPC: signer.url });
         const request = { to, value: 1n, gasLimit: 100_000n, data: `0x${"12".repeat(10_000)}` };
@@ -115,7 +115,7 @@ describe("accounts of tasks", () => {
         );
       });
 
-      it(`are sent by the network's own endpoint: ${dialect}`, async () => {
+      it(`broadcasts transactions signed by ${dialect} through the network's RPC endpoint`, async () => {
         signer = await startSignerStub(wallet, dialect);
         const [funder] = await ethers.getSigners();
         await funder?.sendTransaction({ to: wallet.address, value: parseEther("1") });
@@ -131,7 +131,7 @@ describe("accounts of tasks", () => {
       });
     }
 
-    it("are refused where it signs another transaction than it was asked for", async () => {
+    it("throws and sends nothing if the wallet signs a different transaction than the one requested", async () => {
       signer = await startSignerStub(wallet, "web3signer", { change: { to: wallet.address } });
       const [account] = await live({ SIGNER_RPC: signer.url });
       const before = await ethers.provider.getTransactionCount(wallet.address);
@@ -142,14 +142,14 @@ describe("accounts of tasks", () => {
     });
   });
 
-  it("come from one place: none and two are refused, empty ones are absent", async () => {
+  it("requires exactly one key source, and treats empty environment variables as unset", async () => {
     expect(await errorMessageOf(live({ KEYSTORE: "", SIGNER_RPC: " " }))).to.contain("has no account");
     expect(await errorMessageOf(live({ DEPLOYER_KEY: id("a key"), KEYSTORE: "k" }))).to.contain(
       "KEYSTORE and DEPLOYER_KEY",
     );
   });
 
-  it("are the node's on a local chain, whatever the environment names", async () => {
+  it("uses the node's accounts on a local chain, and ignores KEYSTORE", async () => {
     const found = await accountsOf(hre, false, CHAIN, { KEYSTORE: "nothing" });
     expect(found.map(({ address }) => address)).to.deep.equal(
       (await ethers.getSigners()).map(({ address }) => address),

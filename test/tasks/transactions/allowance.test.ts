@@ -32,14 +32,14 @@ async function allowanceAfter(reason: string): Promise<bigint> {
   return token.allowance(payer!, PAYEE);
 }
 
-describe("an approval before a payment", () => {
-  it("is given to a foreign token, which has its own words for a missing one", async () => {
+describe("allowPayment and permitPayment (ERC-20 approvals in tasks)", () => {
+  it("approve a third-party token if the simulated payment reverts with a nonstandard error string or a panic", async () => {
     const text = "BEP20: transfer amount exceeds allowance";
     expect(await allowanceAfter(REASONS.encodeErrorResult("Error", [text]))).to.equal(AMOUNT);
     expect(await allowanceAfter(REASONS.encodeErrorResult("Panic", [0x11]))).to.equal(AMOUNT);
   });
 
-  it("takes the place of a permit for a token that has none", async () => {
+  it("fall back to approve if the token does not support permit", async () => {
     await setCode(PAYEE, "0x00");
     const [payer] = await ethers.getSigners();
     const token = await ethers.deployContract("HostileERC20Mock");
@@ -51,7 +51,7 @@ describe("an approval before a payment", () => {
     expect(await token.allowance(payer!, PAYEE)).to.equal(AMOUNT);
   });
 
-  it("is not paid for where the payment fails for another reason", async () => {
+  it("throw the payment's own error instead of approving if it reverts for a reason other than the allowance", async () => {
     const words = await errorMessageOf(allowanceAfter(REASONS.encodeErrorResult("OrderExhausted", [1n, 0n])));
     expect(words).to.contain("Order exhausted").and.to.contain("the order has already been filled");
   });

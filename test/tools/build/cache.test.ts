@@ -14,7 +14,7 @@ import { expect } from "chai";
 import { buildIfStale, type CachedBuild } from "../../../tools/build/cache.cjs";
 import { temporaryFolder } from "../../support/temporaryFolder";
 
-describe("The build cache", () => {
+describe("buildIfStale (build cache)", () => {
   let root: string;
   let builds: number;
   let target: CachedBuild;
@@ -37,7 +37,7 @@ describe("The build cache", () => {
     builds = 0;
   });
 
-  it("does not build again after a change of documentation, hidden files or modification times", async () => {
+  it("does not rebuild if only documentation, hidden files or modification times change", async () => {
     write("src/README.md", "text");
     write("src/.DS_Store", "noise");
     utimesSync(join(root, "src/inner/a.ts"), 1, 1);
@@ -56,7 +56,7 @@ describe("The build cache", () => {
     "damage to its own record": () => write("dist/app/.build.json", "{"),
   };
   for (const [change, apply] of Object.entries(CHANGES)) {
-    it(`builds once more after ${change}`, async () => {
+    it(`rebuilds exactly once after ${change}`, async () => {
       apply();
       await buildIfStale(target);
       await buildIfStale(target);
@@ -64,7 +64,7 @@ describe("The build cache", () => {
     });
   }
 
-  it("notices an edit that keeps the file's size and modification time", async () => {
+  it("rebuilds after an edit that keeps the file's size and modification time", async () => {
     utimesSync(join(root, "src/inner/a.ts"), 1, 1);
     await buildIfStale(target);
     write("src/inner/a.ts", "two");
@@ -110,7 +110,7 @@ describe("The build cache", () => {
     expect(read("dist/app/out.js")).to.equal("two");
   });
 
-  it("leaves an earlier build unchanged for the programs that are running from it, and reuses it", async () => {
+  it("leaves an earlier build's folder unchanged for running programs, and reuses it if the sources are reverted", async () => {
     const earlier = await buildIfStale(target);
     write("src/inner/a.ts", "two");
     await buildIfStale(target);
@@ -129,7 +129,7 @@ describe("The build cache", () => {
     expect(read("dist/app/out.js")).to.equal("11");
   });
 
-  it("gives up if the sources change during every build", async () => {
+  it("throws and keeps the previous output if the sources change during every build attempt", async () => {
     write("src/inner/a.ts", "two");
     const build = (draft: string): Promise<void> => target.build(draft).then(() => write("src/b.ts", `${builds}`));
     expect(await buildIfStale({ ...target, build }).catch((error) => error)).to.be.instanceOf(Error);
@@ -143,7 +143,7 @@ describe("The build cache", () => {
     expect(read("dist/app/out.js")).to.equal("two");
   });
 
-  it("removes the old draft of a killed build, but not the draft of a running one", async () => {
+  it("removes the stale temporary folder of a killed build, but not that of a running build", async () => {
     for (const draft of [".app-killed", ".app-running"]) mkdirSync(join(root, "dist", draft));
     utimesSync(join(root, "dist/.app-killed"), 1, 1);
     write("src/inner/a.ts", "two");

@@ -3,8 +3,8 @@ import { resolve } from "node:path";
 import { expect } from "chai";
 import { licencesOf } from "../../../tools/build/licences";
 
-describe("The pages' licences", () => {
-  it("have the whole text of each bundled package, once, also of one inside another", () => {
+describe("licencesOf (third-party license file of the web app)", () => {
+  it("includes the full license text of each bundled package once, including nested dependencies", () => {
     const inner = "node_modules/nostr-tools/node_modules/@noble/hashes";
     const files = ["web/src/main.ts", "node_modules/preact/a.js", "node_modules/preact/hooks/b.js", `${inner}/c.js`];
     const text = licencesOf(files.map((file) => resolve(file)));

@@ -15,12 +15,12 @@ function projectWith(installedVersion: string): string {
   return root;
 }
 
-describe("The check of installed packages before a build", () => {
-  it("accepts the locked versions, and packages that are not installed on this platform", () => {
+describe("requireLockedVersions", () => {
+  it("accepts packages that match the lockfile, and optional packages that are not installed on this platform", () => {
     expect(() => requireLockedVersions(projectWith("8.0.1"))).to.not.throw();
   });
 
-  it("rejects a package at another version", () => {
+  it("throws if an installed package's version differs from the lockfile", () => {
     expect(() => requireLockedVersions(projectWith("8.0.0"))).to.throw("node_modules/ws");
   });
 });

@@ -16,23 +16,23 @@ async function bundledSources(target: TargetName): Promise<readonly string[]> {
 const isInput = (target: TargetName, path: string): boolean =>
   TARGETS[target].inputs.some((input) => `${path}/`.startsWith(`${input}/`));
 
-describe("The build targets", () => {
+describe("Build targets", () => {
   for (const target of ["programs", "devnet"] as const) {
-    it(`list every source that is bundled into ${target} as an input`, async () => {
+    it(`declare every source file in the ${target} bundle as a build cache input`, async () => {
       const sources = (await bundledSources(target)).filter((path) => !path.includes("node_modules/"));
       expect(sources).to.include("runtime/errors.ts");
       expect(sources.filter((path) => !isInput(target, path))).to.deep.equal([]);
     });
   }
 
-  it("list every layer that the web app may import as an input", () => {
+  it("declare every source folder that the web app may import as a build cache input", () => {
     const layers = new Set(["web"]);
     for (const layer of layers) for (const below of LAYERS.get(layer) ?? []) layers.add(below);
     expect(layers).to.include("protocol");
     expect([...layers].filter((layer) => !isInput("web", layer))).to.deep.equal([]);
   });
 
-  it("bundle only production packages into the programs", async () => {
+  it("bundle no development dependencies into the server programs", async () => {
     const lockfile = readFileSync(join(ROOT, "package-lock.json"), "utf8");
     const { packages } = JSON.parse(lockfile) as { packages: Record<string, { dev?: true }> };
     const folders = (await bundledSources("programs")).flatMap(
@@ -42,7 +42,7 @@ describe("The build targets", () => {
     expect([...new Set(folders)].filter((folder) => packages[folder]?.dev === true)).to.deep.equal([]);
   });
 
-  it("give programs whose source maps point to the TypeScript sources", async () => {
+  it("produce source maps that point stack traces to the TypeScript sources", async () => {
     const missing = join(temporaryFolder("build-"), "missing");
     const args = [await builtProgram("relayer"), "keys", "new", `${missing}.json`, "--password-file", missing];
     expect(() => execFileSync(process.execPath, ["--enable-source-maps", ...args], { stdio: "pipe" })).to.throw(

@@ -55,17 +55,17 @@ const LANE: LaneFacts = {
 const lane = (change: Partial<LaneFacts>): readonly string[] => auditLane({ ...LANE, ...change });
 const [firstDelivery, lastDelivery] = LANE.delivered as [(typeof LANE.delivered)[0], (typeof LANE.delivered)[0]];
 
-describe("the audit of a lane", () => {
-  it("passes where each message was executed once, in order, as it was sent", () => {
+describe("Chaos test checks: auditLane", () => {
+  it("reports nothing if each message was executed once, in order and unchanged", () => {
     expect(auditLane(LANE)).to.deep.equal([]);
   });
 
-  it("passes where a delivery brings messages again that another one had brought", () => {
+  it("reports nothing if a delivery repeats messages from an earlier delivery", () => {
     const again = { ...lastDelivery, messages: [messageOf(2n), messageOf(3n)] };
     expect(lane({ delivered: [firstDelivery, again] })).to.deep.equal([]);
   });
 
-  it("finds a message that is missing, at whatever step", () => {
+  it("reports a message that was not logged, not executed or not acknowledged", () => {
     expect(lane({ delivered: [firstDelivery] })).to.include("lane: message 3 was never executed");
     expect(lane({ results: LANE.results.slice(0, 1) })).to.include("lane: the result of message 3 was never recorded");
     expect(lane({ inSeq: 2n })).to.include("lane: 3 sent, 2 executed");
@@ -73,7 +73,7 @@ describe("the audit of a lane", () => {
     expect(lane({ sent: LANE.sent.slice(0, 2) })).to.include("lane: 2 logs of 3 messages");
   });
 
-  it("finds a message that was executed twice, or was never sent", () => {
+  it("reports a message that was executed twice, or executed without having been sent", () => {
     const twice = lane({ delivered: [firstDelivery, firstDelivery, lastDelivery] });
     expect(twice).to.include("lane: message 1 was executed twice");
     expect(lane({ executions: new Map([[idOf(1n), 2n]]) })).to.include("lane: the receiver took message 1 2 times");
@@ -84,7 +84,7 @@ describe("the audit of a lane", () => {
     );
   });
 
-  it("finds a message that was changed, and one out of order", () => {
+  it("reports a message that was altered or executed out of order", () => {
     const changed = { ...lastDelivery, messages: [{ ...messageOf(3n), payload: "0xff" }] };
     const found = lane({ delivered: [firstDelivery, changed] });
     expect(found).to.deep.equal(["lane: message 3 was executed otherwise than it was sent"]);
@@ -92,7 +92,7 @@ describe("the audit of a lane", () => {
     expect(lane({ delivered: [backwards, lastDelivery] })).to.include("lane: message 2 was executed as 1");
   });
 
-  it("finds a result that says otherwise, and a status that does", () => {
+  it("reports an acknowledgment or source status that does not match the message's actual outcome", () => {
     const [first, last] = LANE.results as [(typeof LANE.results)[0], (typeof LANE.results)[0]];
     const told = lane({ results: [{ ...first, failures: 0n }, last] });
     expect(told).to.include("lane: the result of message 2 is another one than it had");
@@ -113,14 +113,14 @@ const TOKEN: TokenFacts = {
   reclaimed: [{ id: "b", amount: 5n }],
 };
 
-describe("the audit of a token", () => {
+describe("Chaos test checks: auditToken", () => {
   const token = (change: Partial<TokenFacts>): readonly string[] => auditToken({ ...TOKEN, ...change });
 
-  it("passes where all arrived or was taken back, once", () => {
+  it("reports nothing if every bridge transfer was received or refunded exactly once", () => {
     expect(auditToken(TOKEN)).to.deep.equal([]);
   });
 
-  it("finds what was made, lost, doubled, or paid on both chains", () => {
+  it("reports a changed total supply, and transfers that are lost, duplicated, never sent, or both received and refunded", () => {
     expect(token({ supplies: [60n, 41n] })).to.deep.equal(["GOLD: 101 of 100 are left over both chains"]);
     expect(token({ received: [] })).to.deep.equal(["GOLD: 40 of a, and 0 came"]);
     expect(token({ received: [...TOKEN.received, ...TOKEN.received] })).to.include("GOLD: a was received twice");
@@ -155,14 +155,14 @@ const LEDGER: LedgerFacts = {
   canonical: ["one", "two"],
 };
 
-describe("the audit of layer 2", () => {
+describe("Chaos test checks: auditLedger (rollup)", () => {
   const ledger = (change: Partial<LedgerFacts>): readonly string[] => auditLedger({ ...LEDGER, ...change });
 
-  it("passes where every word was kept, and the vault has what layer 2 has", () => {
+  it("reports nothing if all accepted transactions were posted and the vault's funds match the L2 balances", () => {
     expect(auditLedger(LEDGER)).to.deep.equal([]);
   });
 
-  it("finds a transaction that was acknowledged and is missing, twice there, or does not apply", () => {
+  it("reports a transaction that the sequencer accepted but that is missing, posted twice or not applicable", () => {
     const [first, last] = LEDGER.batches as [(typeof LEDGER.batches)[0], (typeof LEDGER.batches)[0]];
     const missing = ledger({ batches: [first] });
     expect(missing).to.deep.equal(["transaction y was acknowledged and is in no batch"]);
@@ -174,7 +174,7 @@ describe("the audit of layer 2", () => {
     expect(void_).to.deep.equal(["transaction y in batch 2 does not apply"]);
   });
 
-  it("finds a state that the sequencer has otherwise, a batch that is false, and an entry that waits", () => {
+  it("reports a diverging sequencer state, an invalid batch, and an unprocessed L1 queue entry", () => {
     expect(ledger({ differentLeaves: [4, 9] })).to.deep.equal(["the sequencer has 2 leaves otherwise: 4,9"]);
     const [first] = LEDGER.batches as [(typeof LEDGER.batches)[0]];
     const untrue = ledger({ acknowledged: ["x"], batches: [{ ...first, isValid: false }] });
@@ -182,18 +182,18 @@ describe("the audit of layer 2", () => {
     expect(ledger({ queue: 2n })).to.deep.equal(["2 of 3 entries were consumed"]);
   });
 
-  it("finds a stake that was lost by a player who moved in time", () => {
+  it("reports a player who moved in time but still lost by timeout", () => {
     const lost = ledger({ duels: [{ table: 6, batch: 2n, late: 0 }] });
     expect(lost).to.deep.equal(["player 0 moved in time, and lost table 6 in batch 2"]);
   });
 
-  it("finds money that is not there, or is nobody's", () => {
+  it("reports a mismatch between the vault's balance, the L2 balances and the total deposits and withdrawals", () => {
     expect(ledger({ inLeaves: 71n })).to.have.length(1);
     expect(ledger({ paidOut: 31n })).to.have.length(1);
     expect(ledger({ balance: 69n })).to.have.length(1);
   });
 
-  it("finds a certificate of what is false, a lie that stands, and a proof against what is true", () => {
+  it("reports a certified invalid batch, an unchallenged forged batch, and a fraud proof against a valid batch", () => {
     expect(ledger({ certified: ["lie"] })).to.deep.equal(["batch lie is certified and proven false"]);
     expect(ledger({ canonical: ["one", "lie"], provenInvalid: [] })).to.deep.equal([
       "the forged batch lie still stands",
@@ -201,7 +201,7 @@ describe("the audit of layer 2", () => {
     expect(ledger({ forged: [] })).to.deep.equal(["batch lie was proven false, and nobody forged it"]);
   });
 
-  it("knows transactions in a segment by the hashes that receipts have", () => {
+  it("computes the same hashes for a segment's transactions as their receipts use", () => {
     const transfer = (to: number): Transaction => ({ kind: "Transfer", from: 2, to, amount: 1_000n });
     const signed = [4, 6].map((to) =>
       Uint8Array.from([...encodeTransaction(transfer(to)), ...new Uint8Array(64).fill(to)]),
@@ -210,7 +210,7 @@ describe("the audit of layer 2", () => {
     expect(hashesOf(body).map(({ hash }) => hash)).to.deep.equal(signed.map((bytes) => keccak256(hexlify(bytes))));
   });
 
-  it("counts the coins of balances, seats, fees and exits, but not of exits that were paid", () => {
+  it("sums the BNB in balances, wagers, fees and pending withdrawals, but not in paid withdrawals", () => {
     const nobody = new Uint8Array(20);
     const game = {
       kind: "Game",
@@ -259,7 +259,7 @@ describe("the audit of layer 2", () => {
   });
 });
 
-describe("the audit of signatures", () => {
+describe("Chaos test checks: auditSignatures", () => {
   const signatures = (change: Partial<SigningFacts>): readonly string[] =>
     auditSignatures({
       rows: [],
@@ -275,13 +275,13 @@ describe("the audit of signatures", () => {
     content,
   });
 
-  it("passes where all stand for the same, wherever it is kept", () => {
+  it("reports nothing if all validators signed the same content, even if several relayers store a signature", () => {
     const rows = [row("one", "A", "block 1", "x"), row("two", "A", "block 1", "x"), row("two", "B", "block 1", "x")];
     const headers = [{ operator: "one", signer: "A", acc: "acc", resAcc: "results" }];
     expect(signatures({ rows, headers, invalidBatches: ["lie"] })).to.deep.equal([]);
   });
 
-  it("finds a signer of two contents, signers who differ, and a certificate of what is false", () => {
+  it("reports equivocation, validators that disagree, and a certificate for an invalid batch", () => {
     const two = [row("one", "A", "block 1", "x"), row("two", "A", "block 1", "y")];
     expect(signatures({ rows: two })).to.include("A signed two contents of block 1 (two)");
     const differ = [row("one", "A", "block 1", "x"), row("two", "B", "block 1", "y")];
@@ -290,7 +290,7 @@ describe("the audit of signatures", () => {
     expect(signatures({ rows: certified, invalidBatches: ["lie"] })).to.deep.equal(["A certified the false batch lie"]);
   });
 
-  it("finds who signed messages or results that never were, though nobody signed anything else", () => {
+  it("reports a signed lane header whose message or acknowledgment hash never existed on a gateway", () => {
     const header = { operator: "one", signer: "A", acc: "acc", resAcc: "results" };
     for (const change of [{ acc: "invented" }, { resAcc: "invented" }]) {
       expect(signatures({ headers: [{ ...header, ...change }] })).to.deep.equal([
@@ -300,10 +300,10 @@ describe("the audit of signatures", () => {
   });
 });
 
-describe("the audit of processes", () => {
+describe("Chaos test checks: auditProcesses", () => {
   const QUIET: ProcessFacts = { deaths: [], errors: new Map(), open: [], suffered: new Map(), invalidBatches: 0 };
 
-  it("looks for messages that the relayer writes", () => {
+  it("matches only log messages that exist in the relayer's source code", () => {
     const files = ["relayer", "runtime"].flatMap((top) =>
       readdirSync(top, { recursive: true }).map((file) => `${top}/${file}`),
     );
@@ -316,41 +316,41 @@ describe("the audit of processes", () => {
 
   const processes = (change: Partial<ProcessFacts>): readonly string[] => auditProcesses({ ...QUIET, ...change });
 
-  it("explains a thread that ended only in a process whose thread was crashed", () => {
+  it("tolerates a thread-ended error only in a process in which a thread crash was injected", () => {
     const line = (name: string): string => `${name}: layer 2 thread ended, replacing it ThreadEnded`;
     const errors = new Map(["sequencer", "operator-1"].map((name) => [line(name), 1]));
     const suffered = new Map([["sequencer", new Set(["threadCrash"] as const)]]);
     expect(processes({ errors, suffered })).to.deep.equal([`unexplained, 1 times: ${line("operator-1")}`]);
   });
 
-  it("explains a failed login only by a disturbed host of files", () => {
+  it("tolerates a failed identity service request only if a fault was injected into the file server", () => {
     const errors = new Map([["identity: request failed SERVER_UNAVAILABLE", 1]]);
     const found = (name: string) => processes({ errors, suffered: new Map([[name, new Set(["kill"] as const)]]) });
     expect([found("files").length, found("identity").length]).to.deep.equal([0, 1]);
   });
 
-  it("explains a stuck lane only by deliveries that were held back", () => {
+  it("tolerates a stuck-lane error only if the run held back deliveries", () => {
     const errors = new Map([[`operator-1: ${MESSAGES.laneStuck}`, 1]]);
     const found = (kind: "fullLanes" | "kill") =>
       processes({ errors, suffered: new Map([["operator-1", new Set([kind])]]) });
     expect([found("fullLanes").length, found("kill").length]).to.deep.equal([0, 1]);
   });
 
-  it("explains a sequencer that may not post by a false batch alone", () => {
+  it("tolerates the sequencer's POSTING_REJECTED error only if an invalid batch was injected", () => {
     expect(auditProcesses(QUIET)).to.deep.equal([]);
     const errors = new Map([["sequencer: part failed, retrying POSTING_REJECTED", 1]]);
     expect(processes({ errors, invalidBatches: 1 })).to.deep.equal([]);
     expect(processes({ errors })).to.have.lengthOf(1);
   });
 
-  it("explains a rejected posting in both sequencers of a pair, and in no other process", () => {
+  it("tolerates POSTING_REJECTED from both the leader and the standby sequencer, but from no other process", () => {
     const found = (name: string, invalidBatches: number) =>
       processes({ errors: new Map([[`${name}: ${MESSAGES.failed} POSTING_REJECTED`, 1]]), invalidBatches }).length;
     expect([found("sequencer-1", 1), found("sequencer-2", 1)]).to.deep.equal([0, 0]);
     expect([found("sequencer-2", 0), found("operator-1", 1)]).to.deep.equal([1, 1]);
   });
 
-  it("takes an error for explained only by what was done to whoever said it", () => {
+  it("tolerates an error only if a matching fault was injected into the process that logged it", () => {
     const said = "part failed, retrying PROOF_INVALID";
     const errors = new Map([[`operator-1: ${said}`, 3]]);
     expect(processes({ errors, suffered: new Map([["operator-1", new Set(["lie"] as const)]]) })).to.deep.equal([]);
@@ -363,7 +363,7 @@ describe("the audit of processes", () => {
     );
   });
 
-  it("finds whoever ended for another reason, an alert, and a transaction that hangs", () => {
+  it("reports an unexpected process exit, a signing conflict, and a transaction that never settled", () => {
     const deaths = ["sequencer"];
     expect(processes({ deaths, invalidBatches: 1 })).to.deep.equal(["sequencer ended by itself"]);
     const errors = new Map([

@@ -12,8 +12,8 @@ const PROGRAM = `setInterval(() => {
   console.log(String(Math.round(ahead / 3_600_000)), new Date(0).getTime());
 }, 20)`;
 
-describe("A process with a stepped clock", () => {
-  it("sees its wall clock jump while it runs, and its monotonic one go on", async () => {
+describe("Chaos test tool: stepClock", () => {
+  it("shifts a running process's wall clock without affecting its monotonic clock", async () => {
     const folder = temporaryFolder("clock-");
     const preload = resolve(__dirname, "../../../tools/chaos/steppedClock.ts");
     const args = ["--require", "tsx/cjs", "--require", preload, "--eval", PROGRAM];

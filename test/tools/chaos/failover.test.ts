@@ -49,10 +49,10 @@ function scene() {
   return { events, roles, processes, supervisor, pair, failOver };
 }
 
-describe("the two sequencers of a chaos run", () => {
+describe("Chaos test tool: SequencerPair (failover)", () => {
   const successor = { ...LEADER, term: 2 };
 
-  it("targets the holder of the latest term, or the last known one if none responds", async () => {
+  it("identifies the leader by the highest lease term, and keeps the last known leader if it stops responding", async () => {
     const { pair, roles } = scene();
     expect((await pair.leaseHolder()).name).to.equal("b");
     roles.b = undefined;
@@ -62,7 +62,7 @@ describe("the two sequencers of a chaos run", () => {
     expect((await pair.leaseHolder()).name).to.equal("a");
   });
 
-  it("waits for a ready standby, and keeps the leader down until the standby serves", async () => {
+  it("kills the leader only once the standby is ready, and restarts it only after the standby has taken over", async () => {
     const { pair, roles, events, failOver } = scene();
     roles.a = { ...STANDBY, isReady: false };
     await failOver("kill", STANDBY, { ...successor, role: "recovering" }, successor);
@@ -70,21 +70,21 @@ describe("the two sequencers of a chaos run", () => {
     expect(pair.takeovers).to.deep.equal({ kill: 1, halt: 0 });
   });
 
-  it("resumes a paused leader after the takeover", async () => {
+  it("resumes a leader that it paused with SIGSTOP after the standby has taken over", async () => {
     const { pair, events, failOver } = scene();
     await failOver("halt", successor);
     expect(events).to.deep.equal(["begin b", "SIGSTOP b", "leader a", "SIGCONT b"]);
     expect(pair.takeovers).to.deep.equal({ kill: 0, halt: 1 });
   });
 
-  it("restarts the leader and counts nothing if the standby never takes over", async () => {
+  it("restarts the killed leader and counts no takeover if the standby never takes over", async () => {
     const { pair, events, failOver } = scene();
     await failOver("kill");
     expect(events).to.deep.equal(["begin b", "kill b", "start b"]);
     expect(pair.takeovers).to.deep.equal({ kill: 0, halt: 0 });
   });
 
-  it("leaves the leader alone while another disturbance has the standby", async () => {
+  it("throws and leaves the leader running while another fault is being injected into the standby", async () => {
     const { supervisor, events, failOver } = scene();
     await supervisor.alone("a", async () => {
       expect(await failOver("kill").catch((error: unknown) => error)).to.be.instanceOf(Error);
@@ -93,14 +93,14 @@ describe("the two sequencers of a chaos run", () => {
     expect(events).to.deep.equal([]);
   });
 
-  it("records a process that had already exited when it was to be killed", async () => {
+  it("records an unexpected exit if a process had already stopped before it was killed", async () => {
     const { supervisor, processes } = scene();
     await processes[0].stop();
     for (const process of processes) await supervisor.kill(process);
     expect(supervisor.deaths).to.deep.equal(["a"]);
   });
 
-  it("fails the audit unless the standby took over from a killed leader", () => {
+  it("fails a run with a standby unless the standby took over from a killed leader at least once", () => {
     const runs = [undefined, { kill: 1, halt: 0 }, { kill: 0, halt: 0 }, { kill: 0, halt: 1 }];
     expect(runs.map((takeovers) => auditTakeovers(takeovers).length)).to.deep.equal([0, 0, 1, 1]);
   });

@@ -17,7 +17,7 @@ import { mineBlocks } from "../../support/endpoints/hardhatNode";
 const CHAIN_ID = 31_507;
 const KEY = "0xac0974bec39a17e36ba4a6b4d238ff944bacb478cbed5efcae784d7bf4f2ff80";
 
-describe("A chain that endpoints invent together", () => {
+describe("Chaos test tool: Invention (colluding RPC endpoints)", () => {
   const signal = AbortSignal.timeout(600_000);
   let node: LocalNode;
   let endpoint: BscEndpoint;
@@ -58,7 +58,7 @@ describe("A chain that endpoints invent together", () => {
     return { proven: toSeq, logged: messageIdSeq(id) };
   }
 
-  it("convinces who believes endpoints, and nobody who checks votes", async () => {
+  it("fools a reader that trusts an RPC quorum with a forged chain, but not one that verifies BSC's finality votes", async () => {
     const script = await Invention.script({ ...node, rpc: (...call) => nodeRpc(endpoint.url, ...call) }, lane);
     for (const proxy of proxies) proxy.set({ kind: "scripted", script });
     const options = { chainId: lane.sourceChainId, endpoints: proxies.map(({ url }) => url), quorum: 3 };

@@ -22,31 +22,31 @@ const SERVICES = ["sponsor", "indexer", "keeper", "files", "nostr", "identity", 
 const CAST = { relayers: ["one", "two", "three", "four"], sequencer: "sequencer", services: SERVICES };
 const LENGTH_MS = 600_000;
 
-describe("the schedule of a chaos run", () => {
+describe("Chaos test tool: scheduleOf (fault schedule)", () => {
   const schedule = scheduleOf(7, LENGTH_MS, CAST);
   const textOf = (planned: readonly Planned[]): string => JSON.stringify(planned);
   const ofKind = <Kind extends Disturbance["kind"]>(kind: Kind) =>
     schedule.map(({ disturbance }) => disturbance).filter((one): one is OfKind<Kind> => one.kind === kind);
 
-  it("is the same for the same seed, and another one for another", () => {
+  it("returns the same schedule for the same seed, and a different one for another seed", () => {
     expect(textOf(scheduleOf(7, LENGTH_MS, CAST))).to.equal(textOf(schedule));
     expect(textOf(scheduleOf(8, LENGTH_MS, CAST))).not.to.equal(textOf(schedule));
   });
 
-  it("begins in the same way, however long the run is", () => {
+  it("returns a prefix of a longer run's schedule for a shorter run", () => {
     const shorter = scheduleOf(7, LENGTH_MS / 2, CAST);
     expect(textOf(schedule.slice(0, shorter.length))).to.equal(textOf(shorter));
     expect(schedule.length).to.be.greaterThan(shorter.length);
   });
 
-  it("is in order of time, and within the run", () => {
+  it("orders the faults by time, and keeps them within the run's duration", () => {
     const times = schedule.map(({ atMs }) => atMs);
     expect(times).to.deep.equal([...times].sort((one, other) => one - other));
     expect(Math.min(...times)).to.be.at.least(0);
     expect(Math.max(...times)).to.be.below(LENGTH_MS);
   });
 
-  it("has every kind of disturbance in ten minutes, against everybody", () => {
+  it("includes every kind of fault, and targets every process, in a ten-minute run", () => {
     const kinds = new Set(schedule.map(({ disturbance }) => disturbance.kind));
     const ofProcesses = ["kill", "halt", "threadCrash", "clockStep", "outage", "cutUpload"];
     const ofChains = ["reorg", "noBlocks", "nodeHalts", "feeSpike", "highMinTip", "invalidBatch", "fullLanes", "flood"];
@@ -61,7 +61,7 @@ describe("the schedule of a chaos run", () => {
     expect(new Set(schedule.map(({ disturbance }) => nameOf(disturbance).split(" ")[0]))).to.include("reorg");
   });
 
-  it("kills and pauses the leader within two minutes if there is a standby, and changes nothing else", () => {
+  it("adds a kill and a pause of the leader within two minutes if there is a standby, and leaves the other faults unchanged", () => {
     for (let seed = 0; seed < 20; seed++) {
       const planned = scheduleOf(seed, 120_000, { ...CAST, hasStandby: true });
       const ways = planned.flatMap(({ disturbance }) => (disturbance.kind === "failover" ? [disturbance.by] : []));
@@ -71,7 +71,7 @@ describe("the schedule of a chaos run", () => {
     }
   });
 
-  it("undoes a few blocks at a time, and steps clocks by an hour at most, in both directions", () => {
+  it("limits the depth of reorgs, and shifts clocks by at most an hour in both directions", () => {
     const depths = ofKind("reorg").map(({ depth }) => depth);
     expect(Math.min(...depths)).to.be.at.least(1);
     expect(Math.max(...depths)).to.be.at.most(MAX_UNDONE);
@@ -84,7 +84,7 @@ describe("the schedule of a chaos run", () => {
   const liarsOf = (kind: EndpointKind): ReadonlySet<number> =>
     new Set(ofKind(kind).map(({ faults }) => faults.filter((own) => own.length > 0).length));
 
-  it("has one of three endpoints lie, and more only where votes are checked", () => {
+  it("makes one of three RPC endpoints return false data, and several only on the home chain, where finality is verified", () => {
     for (const kind of ["lie", "wrongNonce", "lowPrice"] as const) {
       expect(liarsOf(kind), kind).to.deep.equal(new Set([1]));
     }
@@ -95,7 +95,7 @@ describe("the schedule of a chaos run", () => {
     );
   });
 
-  it("has all endpoints refuse at once: everything, or one thing alone", () => {
+  it("makes all RPC endpoints reject requests at the same time, either for all methods or for a single one", () => {
     expect(liarsOf("reject")).to.deep.equal(new Set([ENDPOINTS]));
     const rejected = ofKind("reject").flatMap(({ faults }) =>
       faults.flat().map((fault) => ("method" in fault ? fault.method : undefined)),
@@ -104,7 +104,7 @@ describe("the schedule of a chaos run", () => {
     expect(ofKind("reject").some(({ chains }) => chains.length === 2)).to.equal(true);
   });
 
-  it("disturbs no chain for the sequencer that it does not read", () => {
+  it("injects RPC faults for the sequencer only on the home chain", () => {
     const ofSequencer = schedule.flatMap(({ disturbance }) =>
       "faults" in disturbance && disturbance.victim === CAST.sequencer ? disturbance.chains : [],
     );
@@ -112,19 +112,19 @@ describe("the schedule of a chaos run", () => {
   });
 });
 
-describe("the options of a chaos run", () => {
-  it("are two minutes and a drawn seed where nothing is said", () => {
+describe("Chaos test tool: readOptions", () => {
+  it("defaults to two minutes and a random seed, and parses --minutes and --seed", () => {
     const { minutes, seed } = readOptions([]);
     expect(minutes).to.equal(2);
     expect(seed).to.satisfy(Number.isInteger);
     expect(readOptions(["--minutes", "0.5", "--seed", "12"])).to.deep.equal({ minutes: 0.5, seed: 12, standby: false });
   });
 
-  it("include a standby on request", () => {
+  it("enables a standby sequencer with --standby", () => {
     expect(readOptions(["--standby"]).standby).to.equal(true);
   });
 
-  it("are refused where they are no numbers in range, or others", () => {
+  it("throws for non-numeric or out-of-range values, and for unknown options", () => {
     for (const text of ["0", "-1", "ten", "100000"]) expect(() => readOptions([`--minutes=${text}`])).to.throw(Error);
     for (const text of ["1.5", "0x1", "4294967296"]) expect(() => readOptions([`--seed=${text}`])).to.throw(Error);
     expect(() => readOptions(["--hours"])).to.throw(Error);

@@ -2,8 +2,8 @@ import { expect } from "chai";
 import { auditIndexer } from "../../../tools/chaos/audit/indexed";
 import { Promises } from "../../../tools/chaos/site/promises";
 
-describe("the audit of a site", () => {
-  it("finds a promise that is broken or cannot be read, until it is kept", async () => {
+describe("Chaos test checks: site services", () => {
+  it("reports an acknowledged request whose result is wrong or unreadable, until the result is correct", async () => {
     const promises = new Promises();
     let coins = 0n;
     promises.add("gift", "for Ada", 5n, async () => coins);
@@ -16,13 +16,13 @@ describe("the audit of a site", () => {
     expect(await promises.broken()).to.deep.equal([unread]);
   });
 
-  it("finds a service that has served nobody", () => {
+  it("reports a kind of request that never succeeded during the run", () => {
     const promises = new Promises();
     promises.add("gift", "for Ada", 5n, async () => 5n);
     expect(promises.missing(["gift", "login"])).to.deep.equal(["no login was acknowledged"]);
   });
 
-  it("finds an event that the index lacks, has twice, has invented or has out of order", () => {
+  it("reports indexer events that are missing, duplicated, not on chain or out of order", () => {
     const found = (indexed: string) => auditIndexer({ name: "home", actual: [..."abc"], indexed: [...indexed] }).length;
     expect(["abc", "", "ab", "ac", "abbc", "abcd", "acb"].map(found)).to.deep.equal([0, 1, 1, 1, 1, 1, 1]);
   });

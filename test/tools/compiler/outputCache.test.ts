@@ -4,7 +4,7 @@ import { expect } from "chai";
 import { OutputCache } from "../../../tools/compiler/outputCache";
 import { temporaryFolder } from "../../support/temporaryFolder";
 
-describe("The cache of the compiler's output", () => {
+describe("OutputCache (Solidity compiler cache)", () => {
   let folder: string;
   let cache: OutputCache;
   beforeEach(() => {
@@ -35,7 +35,7 @@ describe("The cache of the compiler's output", () => {
     expect(cache.read("input")).to.equal(undefined);
   });
 
-  it("does not fail a build if its folder cannot be written", () => {
+  it("does not throw if its folder is not writable", () => {
     const unusable = new OutputCache(onlyFile(), "0.8.30");
     unusable.write("input", "output");
     expect(unusable.read("input")).to.equal(undefined);

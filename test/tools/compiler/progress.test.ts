@@ -27,8 +27,8 @@ async function linesOf(parts: readonly number[]): Promise<readonly string[]> {
   return lines;
 }
 
-describe("progress of the compiler", () => {
-  it("says before and after each part which it is, how many files it has and how long it took", async () => {
+describe("Solidity compiler progress output", () => {
+  it("prints each compilation job's number and file count when it starts, and its duration when it ends", async () => {
     const [first = "", second = "", ...rest] = await linesOf([70, 1]);
     expect(first).to.match(/1 of 2.*70 files\n$/);
     expect(second).to.match(/1 of 2.*\d\.\d s\n$/);

@@ -35,7 +35,7 @@ function linksWith(apps: readonly WebApp[]): readonly string[] {
 
 const pathsOf = ({ pages = {} }: WebApp): readonly string[] => Object.keys(pages);
 
-describe("The web app's optional applications", () => {
+describe("Web app: optional applications", () => {
   const sources = readdirSync(SOURCES, { recursive: true, encoding: "utf8" }).filter((file) => /\.tsx?$/.test(file));
   const folders = sources.filter((file) => file.endsWith("webApp.ts")).map((file) => join(file, "../"));
   let previous: readonly WebApp[];
@@ -46,30 +46,30 @@ describe("The web app's optional applications", () => {
   });
   after(() => installApps(previous));
 
-  it("are all in the list, each with its own contract", () => {
+  it("registers every application folder in APPS, each with a different contract", () => {
     expect(new Set(APPS.map(({ contract }) => contract)).size).to.equal(folders.length);
     expect(APPS).to.have.lengthOf(folders.length);
   });
 
-  it("add nothing to a network that has none of them", () => {
+  it("shows only the core navigation links if no optional application is deployed", () => {
     const home = homeWith([]);
     expect(appsOn(home)).to.deep.equal([]);
     expect(linksWith([])).to.deep.equal(["/", "/market", "/earn", "/wallet"]);
     expect([nameServiceOn(home), remoteItemsOn(home)]).to.deep.equal([undefined, undefined]);
   });
 
-  it("lose their own links, and no others, when their contract is missing", () => {
+  it("hides only an application's own links if its contract is not deployed", () => {
     for (const app of APPS) {
       const expected = linksWith(APPS).filter((path) => !pathsOf(app).includes(path));
       expect(linksWith(APPS.filter((other) => other !== app)), app.contract).to.have.members(expected);
     }
   });
 
-  it("make five main tabs together", () => {
+  it("shows five main tabs if all applications are deployed", () => {
     expect(mainTabs(APPS).map(({ href }) => href)).to.deep.equal(["/", "/world", "/market", "/earn", "/wallet"]);
   });
 
-  it("are each listed under All apps, with links to their own pages", () => {
+  it("lists each application on the All apps page, with links to its own pages", () => {
     // Node.js cannot resolve the declarations' `import()` paths, which have no extension.
     const load = createRequire(__filename);
     for (const folder of folders) {
@@ -84,7 +84,7 @@ describe("The web app's optional applications", () => {
     expect(ROUTES.map(({ pattern }) => pattern)).to.include.members(CORE_ENTRIES.slice(1).map(({ href }) => href));
   });
 
-  it("are reachable by a link when they are deployed alone", () => {
+  it("links to an application's pages if it is the only one deployed", () => {
     for (const app of APPS.filter(({ pages }) => pages)) {
       const added = linksWith([app]).filter((path) => !linksWith([]).includes(path));
       expect(added, app.contract).to.have.length.above(0);
@@ -92,7 +92,7 @@ describe("The web app's optional applications", () => {
     }
   });
 
-  it("own their routes, which no earlier route hides", () => {
+  it("routes each application's paths to that application, without an earlier route shadowing them", () => {
     for (const app of APPS) {
       for (const path of pathsOf(app)) {
         const first = ROUTES.find(({ pattern }) => new RegExp(`^${pattern.replace(":id", "[^/]+")}$`).test(path));
@@ -101,7 +101,7 @@ describe("The web app's optional applications", () => {
     }
   });
 
-  it("highlight the main tab that their pages belong to", () => {
+  it("highlights the main tab that the current page belongs to", () => {
     const apps: readonly WebApp[] = [
       { contract: "EAS", pages: { "/own/:id": ROUTES[0]!.load }, parentTab: "/earn" },
       { contract: "EAS", pages: { "/side": ROUTES[0]!.load }, tab: { href: "/tab", name: "Tab", icon: "play" } },
@@ -111,7 +111,7 @@ describe("The web app's optional applications", () => {
     expect(currentTab(APPS, "/market/land")).to.equal("/market");
   });
 
-  it("have no path that a core file links to", () => {
+  it("has no hard-coded link from a core file to an optional application's path", () => {
     const paths = APPS.flatMap(pathsOf).filter((path) => !path.includes(":"));
     const mentions = sources
       .filter((file) => !folders.some((folder) => file.startsWith(folder)))

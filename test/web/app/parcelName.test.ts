@@ -15,7 +15,7 @@ const serverWith = (events: () => Response): Server => ({
   fetcher: async (url) => (url === "/games" ? Response.json([]) : events()),
 });
 
-describe("The name of a parcel", () => {
+describe("Web app: itemName for land parcels", () => {
   let previous: ReturnType<typeof installedApps>;
   before(() => {
     previous = installedApps();
@@ -23,12 +23,12 @@ describe("The name of a parcel", () => {
   });
   after(() => installApps(previous));
 
-  it("has the coordinates at which it was claimed", async () => {
+  it("returns a name with the parcel's coordinates", async () => {
     const server = serverWith(() => Response.json({ rows: [{ args: { x: "-2", y: "3" } }] }));
     expect(await itemName({ server, home: HOME }, PARCEL)).to.equal("Parcel -2, 3");
   });
 
-  it("falls back to its serial number while the indexer is unavailable", async () => {
+  it("falls back to the parcel's serial number while the indexer is unavailable", async () => {
     const server = serverWith(() => Response.json({ error: "BUSY" }, { status: 503 }));
     expect(await itemName({ server, home: HOME }, PARCEL)).to.contain("16");
   });

@@ -14,8 +14,8 @@ const appExtensions = (): readonly ExplorerExtension[] =>
     .filter((file) => /^features.\w+.explorer\.ts$/.test(file))
     .map((file) => (createRequire(__filename)(join(SOURCES, file)) as { EXPLORER: ExplorerExtension }).EXPLORER);
 
-describe("The sentences of events", () => {
-  it("exist for each event that the index reads, and name only its arguments", () => {
+describe("Web app: event descriptions in the explorer", () => {
+  it("has a description template for every indexed event, and each template uses only that event's arguments", () => {
     const entries = [SENTENCES, ...appExtensions().map((each) => each.sentences)].flatMap(Object.entries<string>);
     const sentences = new Map(entries);
     expect(sentences.size, "an event has two sentences").to.equal(entries.length);
@@ -36,7 +36,7 @@ describe("The sentences of events", () => {
     expect(wrong).to.deep.equal([]);
   });
 
-  it("describe mints, burns, single messages, lifted suspensions and cleared flags with sentences of their own", () => {
+  it("uses separate descriptions for mints, burns, single-message deliveries, lifted suspensions and cleared flags", () => {
     const account = `0x${"11".repeat(20)}`;
     for (const [name, args, key] of [
       ["TransferSingle", { from: ZERO_ADDRESS, to: account }, "TransferSingle:mint"],

@@ -2,8 +2,8 @@ import { mock } from "node:test";
 import { expect } from "chai";
 import { lastDone } from "../../../web/src/ui/Toast";
 
-describe("A toast", () => {
-  it("stays for eight seconds from when it is set, whatever was shown before and whenever the page renders", () => {
+describe("Web app: toast notification", () => {
+  it("stays visible for eight seconds after it is set, even if it replaces an earlier toast", () => {
     mock.timers.enable({ apis: ["setTimeout"] });
     try {
       for (const before of [undefined, { text: "Deposit", path: "/" }]) {

@@ -3,9 +3,9 @@ import { QueryClient, QueryObserver } from "@tanstack/query-core";
 import { expect } from "chai";
 import { invalidateAll } from "../../../web/src/chain/invalidateAll";
 
-describe("Invalidating all queries", () => {
+describe("Web app: invalidateAll (query cache)", () => {
   for (const [name, initialData] of Object.entries({ "first fetch": undefined, refetch: "cached" })) {
-    it(`replaces the result of a ${name} that started before the change, with one more request`, async () => {
+    it(`replaces the result of an in-flight ${name} with exactly one new request`, async () => {
       const client = new QueryClient();
       const responders: ((value: string) => void)[] = [];
       const queryFn = () => new Promise<string>((resolve) => responders.push(resolve));
@@ -22,7 +22,7 @@ describe("Invalidating all queries", () => {
     });
   }
 
-  it("repeats only the first fetches that match the filters", async () => {
+  it("restarts only the in-flight initial fetches that match the filter", async () => {
     const client = new QueryClient();
     const requests = [] as string[];
     const subscriptions = ["rating", "file"].map((key) =>

@@ -9,7 +9,7 @@ const [ACCOUNT, BUNDLER, ENTRY_POINT, RECEIVER] = ["11", "22", "33", "44"].map((
   string,
 ];
 
-describe("A smart wallet's call in a bundle that succeeded", () => {
+describe("Web app: hasSucceeded for ERC-4337 bundles", () => {
   const failure = (address: string) => ({
     address,
     topics: [
@@ -26,11 +26,11 @@ describe("A smart wallet's call in a bundle that succeeded", () => {
       askedOf(RECEIVER, data, 1n),
     );
 
-  it("has failed if the entry point says so, and not if the receiver does", () => {
+  it("returns false if the entry point logs a failed user operation, but ignores the same log from the recipient", () => {
     expect([succeeded("0x", ENTRY_POINT), succeeded("0x", RECEIVER)]).to.deep.equal([false, true]);
   });
 
-  it("has failed if the called contract has emitted nothing", () => {
+  it("returns false for a contract call if the called contract emitted no event", () => {
     expect(succeeded("0x01")).to.equal(false);
   });
 });

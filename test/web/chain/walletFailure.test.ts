@@ -1,7 +1,7 @@
 import { expect } from "chai";
 import { walletFailure } from "../../../web/src/chain/walletFailure";
 
-describe("A wallet's error", () => {
+describe("Web app: walletFailure", () => {
   const SHAPES: Readonly<Record<string, readonly unknown[]>> = {
     DECLINED: [
       { code: 4001 },
@@ -25,12 +25,12 @@ describe("A wallet's error", () => {
     ],
   };
   for (const [code, errors] of Object.entries(SHAPES)) {
-    it(`is ${code} in each shape that wallets give it`, () => {
+    it(`maps each error format that wallets use for this case to ${code}`, () => {
       expect(errors.filter((error) => walletFailure(error).code !== code)).to.deep.equal([]);
     });
   }
 
-  it("is shown in the wallet's innermost words, also if it contains itself", () => {
+  it("shows the wallet's innermost error message, even if the error has a circular reference", () => {
     const error = { message: "Internal error", data: { message: "Enable blind signing" }, cause: {} };
     error.cause = error;
     expect(walletFailure(error).message).to.contain("“Enable blind signing”");

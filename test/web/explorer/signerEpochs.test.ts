@@ -7,7 +7,7 @@ import { signDigest, signerWallets } from "../../support/contracts/crosschain";
 const TARGET = { chainId: 31_338n, gateway: `0x${"ca".repeat(20)}` };
 
 describe("followSigners", () => {
-  it("follows signers by bisection, and only by two thirds of the trusted ones", async () => {
+  it("verifies signer set rotations by binary search, and requires signatures from two thirds of the trusted set", async () => {
     const wallets = signerWallets(14);
     const setOf = (epoch: number) => wallets.slice(epoch - 1, epoch + 5).map(({ address }) => address.toLowerCase());
     const asked: number[] = [];

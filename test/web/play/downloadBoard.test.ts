@@ -26,8 +26,8 @@ async function download(faults: readonly Fault[], signal = new AbortController()
   return { attempts, progress, isIntact: board && FILE.equals(Buffer.from(await board.arrayBuffer())) };
 }
 
-describe("The download of a large board", () => {
-  it("retries a block after a rate limit, a server error, a lost connection and a truncated response", async () => {
+describe("Web app: downloadBoard (a game's UI file)", () => {
+  it("retries a chunk after a rate limit, a server error, a lost connection and a truncated response", async () => {
     const offline = () => Promise.reject(new TypeError("offline"));
     const truncated = () => new Response(new ReadableStream({ pull: (body) => body.error(new TypeError("reset")) }));
     const result = await download([status(429), status(503), offline, truncated]);
@@ -38,7 +38,7 @@ describe("The download of a large board", () => {
     expect(await download(Array<Fault>(10).fill(status(503)))).to.include({ attempts: 6, isIntact: undefined });
   });
 
-  it("does not retry a block that is missing or removed", async () => {
+  it("does not retry a chunk after a 404 or 410 response", async () => {
     for (const code of [404, 410]) {
       expect(await download([status(code)])).to.include({ attempts: 1, isIntact: undefined });
     }

@@ -215,8 +215,8 @@ function accountAt(scene: Scene, script: Script) {
   return { user, reviews, nativeToken: site.tokens[0] as Token };
 }
 
-describe("A guest of the pages", () => {
-  it("loses one stake, and is told, if the sequencer executes each join and denies it [WEBAPP-8]", () =>
+describe("Web app: player account", () => {
+  it("loses at most one wager, and gets an error, if the sequencer executes each join but reports it as rejected [WEBAPP-8]", () =>
     withScene(rules, FUNDS, async (scene) => {
       const accomplice = deviceOf(scene, 1);
       const tables = [await accomplice.open(), await accomplice.open(), await accomplice.open()];
@@ -230,7 +230,7 @@ describe("A guest of the pages", () => {
       expect(await player.account.balance(0)).to.include({ amount: FUNDS - STAKE });
     }));
 
-  it("joins no table on other terms than its wish, whatever the lobby says [WEBAPP-5]", () =>
+  it("joins no table whose settings differ from its matchmaking ticket, even if the lobby sends it there [WEBAPP-5]", () =>
     withScene(rules, FUNDS, async (scene) => {
       const { open } = deviceOf(scene, 1);
       const { seek } = deviceOf(scene, 0);
@@ -254,7 +254,7 @@ describe("A guest of the pages", () => {
       expect(await seek([join(table)])).to.include({ opening: table.opening });
     }));
 
-  it("takes one seat however often the lobby asks, and reaches its table although an answer is lost", () =>
+  it("joins only once if the lobby repeats its instruction, and still reaches the table if a response is lost", () =>
     withScene(rules, FUNDS, async (scene) => {
       const { open } = deviceOf(scene, 1);
       const { seek, signIn } = deviceOf(scene, 0, { losses: 1 });
@@ -265,7 +265,7 @@ describe("A guest of the pages", () => {
       expect(await seek([join(small)])).to.include({ opening: small.opening });
     }));
 
-  it("leaves a table that the others do not join, and keeps its place only at a free one", () =>
+  it("leaves a table that no opponent joins, and stays in the matchmaking queue only if there is no wager", () =>
     withScene(rules, FUNDS, async (scene) => {
       const { seek, signIn } = deviceOf(scene, 0);
       const messages: readonly FromLobby[] = [OPEN, { type: "waiting" }, OPEN];
@@ -276,7 +276,7 @@ describe("A guest of the pages", () => {
       expect(await scene.api.sessionsOf(account.index)).to.deep.equal([]);
     }));
 
-  it("takes a free seat although another client has used the nonce that it remembers", () =>
+  it("opens a table without a wager even if another tab has used its cached nonce", () =>
     withScene(rules, FUNDS, async (scene) => {
       const { server, owner, keys, signIn } = deviceOf(scene, 0);
       const first = await signIn();
@@ -288,7 +288,7 @@ describe("A guest of the pages", () => {
       expect(await scene.api.sessionsOf(first.account.index)).to.have.length(3);
     }));
 
-  it("is told at the next press that a denied opening was executed", () =>
+  it("gets NONCE_MOVED on the next attempt if the sequencer executed a table opening that it reported as rejected", () =>
     withScene(rules, FUNDS, async (scene) => {
       const script: Script = {};
       const { signIn, seek } = deviceOf(scene, 0, script);
@@ -300,7 +300,7 @@ describe("A guest of the pages", () => {
       ]);
     }));
 
-  it("has no budget for free tables, and stakes its budget without the owner, who then renews the same key [WEBAPP-8]", () =>
+  it("gets no wager budget for free play, and otherwise needs the owner key again only when the session key's budget is spent [WEBAPP-8]", () =>
     withScene(rules, FUNDS, async (scene) => {
       const { owner, signIn, open, seek } = deviceOf(scene, 0);
       const first = await signIn(0n);
@@ -313,7 +313,7 @@ describe("A guest of the pages", () => {
       expect(owner.prompts).to.equal(3);
     }));
 
-  it("keeps four devices signed in, and a fifth replaces the first", () =>
+  it("stays signed in on four devices, and a fifth device replaces the first", () =>
     withScene(rules, FUNDS, async (scene) => {
       const devices = Array.from({ length: 5 }, () => deviceOf(scene, 0));
       for (const { signIn } of devices) await signIn();
@@ -323,7 +323,7 @@ describe("A guest of the pages", () => {
       expect(guests.map((player) => player !== undefined)).to.deep.equal([false, true, true, true, true]);
     }));
 
-  it("moves a running seat to a second device", () =>
+  it("moves its seat in a running game to a second device, after which the first device cannot move", () =>
     withScene(rules, FUNDS, async (scene) => {
       const first = deviceOf(scene, 0);
       const second = deviceOf(scene, 0);
@@ -340,13 +340,13 @@ describe("A guest of the pages", () => {
       expect([first.owner.prompts, second.owner.prompts]).to.deep.equal([1, 1]);
     }));
 
-  it("signs times by layer 1's clock, not the sequencer's [WEBAPP-9]", () =>
+  it("derives signed deadlines from L1's clock instead of the sequencer's [WEBAPP-9]", () =>
     withScene(rules, FUNDS, async (scene) => {
       const { seek } = deviceOf(scene, 0, { lag: 1_000n });
       expect(await failureOf(seek([OPEN]))).to.equal("WRONG_TIME");
     }));
 
-  it("finds its coins behind a stranger's account, in which it has a key already [WEBAPP-10]", () =>
+  it("signs in to its funded L2 account, even if an attacker created a dust account for it first [WEBAPP-10]", () =>
     withScene(rules, FUNDS, async (scene) => {
       const stranger = await scene.account(1);
       const { address } = walletOf(7);
@@ -357,7 +357,7 @@ describe("A guest of the pages", () => {
       expect(await signIn()).to.include({ balance: leaves[1], budget: BUDGET });
     }));
 
-  it("is warned before it sends coins to an address that has no account", () =>
+  it("is warned before a transfer to an address that has no L2 account", () =>
     withScene(rules, FUNDS, async (scene) => {
       const { user, reviews } = accountAt(scene, {});
       const [coins] = (await assetsOnLayer2(user.site, user.address)).rows;
@@ -365,7 +365,7 @@ describe("A guest of the pages", () => {
       expect(reviews.map(({ warning }) => warning !== undefined)).to.deep.equal([false, true]);
     }));
 
-  it("cashes out to any address, and is paid when layer 1 has paid this very exit", () =>
+  it("withdraws to any address, and sees the withdrawal as paid only once L1 has paid that exact withdrawal", () =>
     withScene(rules, FUNDS, async (scene) => {
       const script: Script = { filled: keccak256("0x") };
       const { user, reviews, nativeToken } = accountAt(scene, script);
@@ -384,7 +384,7 @@ describe("A guest of the pages", () => {
     }));
 
   for (const drops of ["requests", "responses"] as const) {
-    it(`pays exactly once, and finds that out after a reload, if ${drops} to submit a transfer are lost`, () =>
+    it(`pays exactly once, and confirms it after a reload, if ${drops} are lost while it submits a transfer`, () =>
       withScene(rules, FUNDS, async (scene) => {
         const script: Script = { drops };
         const { user } = accountAt(scene, script);
@@ -400,7 +400,7 @@ describe("A guest of the pages", () => {
   }
 
   for (const isReloaded of [false, true]) {
-    it(`is warned before it repeats a transfer whose receipt is hidden${isReloaded ? ", after a reload" : ""}`, () =>
+    it(`gets NONCE_MOVED before it repeats a transfer whose receipt the sequencer withholds${isReloaded ? ", after a reload" : ""}`, () =>
       withScene(rules, FUNDS, async (scene) => {
         const script: Script = { drops: "responses" };
         let { user } = accountAt(scene, script);
@@ -415,7 +415,7 @@ describe("A guest of the pages", () => {
       }));
   }
 
-  describe("that covers a shortfall", () => {
+  describe("when funds must move between L1 and L2 to pay for an action", () => {
     const progress = (signal = new AbortController().signal) => ({ signal, report: () => undefined });
 
     async function withdrawalPlan(scene: Scene, script: Script) {
@@ -429,13 +429,13 @@ describe("A guest of the pages", () => {
       return { ...account, plan: plans[0]! };
     }
 
-    it("is told that its action was not sent if the withdrawal is left pending", () =>
+    it("gets NOT_FUNDED if the withdrawal is still pending", () =>
       withScene(rules, FUNDS, async (scene) => {
         const { plan, reviews } = await withdrawalPlan(scene, { drops: "responses" });
         expect([await codeOf(plan.run(progress())), reviews]).to.deep.equal(["NOT_FUNDED", []]);
       }));
 
-    it("reviews the withdrawal again if it is no longer fast, and does not wait for it", () =>
+    it("reviews the withdrawal again if a fast withdrawal is no longer available, and gets NOT_FUNDED instead of waiting", () =>
       withScene(rules, FUNDS, async (scene) => {
         const script: Script = {};
         const { plan, reviews } = await withdrawalPlan(scene, script);
@@ -443,7 +443,7 @@ describe("A guest of the pages", () => {
         expect([await codeOf(plan.run(progress())), reviews.length]).to.deep.equal(["NOT_FUNDED", 1]);
       }));
 
-    it("signs no withdrawal after it has cancelled, but can withdraw later", () =>
+    it("signs no withdrawal after canceling, but can withdraw later", () =>
       withScene(rules, FUNDS, async (scene) => {
         const { plan, user, nativeToken } = await withdrawalPlan(scene, {});
         expect(await codeOf(plan.run(progress(AbortSignal.abort())))).to.equal("CANCELLED");
@@ -465,7 +465,7 @@ describe("A guest of the pages", () => {
         expect(await codeOf(waiting)).to.equal("WAITED");
       }));
 
-    it("is shown the whole price of a purchase, although only a part of it has to be moved", () =>
+    it("sees the full price of a token purchase, even if only part of it has to be withdrawn from L2", () =>
       withScene(rules, FUNDS, async (scene) => {
         const { user, nativeToken } = accountAt(scene, { wei: 9n * STAKE, max: FUNDS });
         const quotePurchase = async () => ({ costWei: 10n * STAKE, minOut: 1n, buy: async () => undefined });
@@ -479,7 +479,7 @@ describe("A guest of the pages", () => {
       }));
   });
 
-  it("hands a withdrawal that the sequencer refuses to the sponsor, and is told so", () =>
+  it("asks the sponsor to force a withdrawal through L1 if the sequencer rejects it, and gets the code FORCED", () =>
     withScene(rules, FUNDS, async (scene) => {
       const script: Script = { forced: [], denies: true };
       const { user, nativeToken } = accountAt(scene, script);
@@ -489,7 +489,7 @@ describe("A guest of the pages", () => {
       expect(user.journal.entries()[0]).to.include({ state: "sent", isForced: true });
     }));
 
-  it("signs a valid withdrawal of the posted balance while the sequencer is silent", () =>
+  it("signs a valid forced withdrawal of its last posted balance while the sequencer is unavailable", () =>
     withScene(rules, FUNDS, async (scene) => {
       const script: Script = { forced: [], isUnavailable: true };
       const { user, nativeToken } = accountAt(scene, script);

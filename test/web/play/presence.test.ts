@@ -1,18 +1,18 @@
 import { expect } from "chai";
 import { isPresent } from "../../../web/src/features/invitations/presence";
 
-describe("A player who has confirmed an invitation", () => {
+describe("Web app: isPresent (auto-joining an invitation's table)", () => {
   const settings = { gameId: 1, seats: 2, moveSeconds: 60, lifeSeconds: 600, allowsItems: false };
   /** The times are in seconds since the confirmation. */
   const isSeated = (stake: string, active: number, now: number): boolean =>
     isPresent({ settings: { ...settings, stake }, confirmedAt: 0 }, 1_000 * active, 1_000 * now);
 
-  it("is seated with a wager only within a minute of the confirmation or of later input [INVITE-2]", () => {
+  it("allows joining a game with a wager only within a minute of the player's confirmation or latest input [INVITE-2]", () => {
     expect([isSeated("1", -100, 59), isSeated("1", -100, 60)]).to.deep.equal([true, false]);
     expect([isSeated("1", 200, 259), isSeated("1", 200, 260)]).to.deep.equal([true, false]);
   });
 
-  it("needs no input for a free game, and is asked again after ten minutes in any case", () => {
+  it("needs no recent input for a game without a wager, and expires any confirmation after ten minutes", () => {
     expect([isSeated("0", 0, 599), isSeated("0", 599, 600), isSeated("1", 599, 600)]).to.deep.equal([
       true,
       false,

@@ -25,15 +25,15 @@ async function stopsOf(name: keyof typeof SAMPLE_RULES, path: string, seats: num
   return stepsOf(table.history).map((index) => hexToBytes(table.history[index]!.state));
 }
 
-describe("The steps of a replay", () => {
-  it("are two per round of Heist: both players choose, and both reveal", async () => {
+describe("Web app: stepsOf (game replay steps)", () => {
+  it("returns two steps per round of the Heist game: one after both players commit and one after both reveal", async () => {
     const views = (await stopsOf("Heist", "heist", 2, 8)).map(heist.read);
     const chosen = views.map(({ players }) => players.filter(({ commitment }) => commitment).length);
     expect(chosen).to.deep.equal([0, 2, 0, 2, 0]);
     expect(views.map(({ players }) => players[0]?.thieves.length)).to.deep.equal([7, 7, 6, 6, 5]);
   });
 
-  it("keep the first bid of Liar's Dice apart from the roll before it", async () => {
+  it("returns separate steps for the dice roll and the first bid in Liar's Dice", async () => {
     const views = (await stopsOf("LiarsDice", "liars-dice", 3, 7)).map(liarsDice.read);
     expect(views.map(({ phase, bid }) => `${phase} ${bid?.bidder ?? "-"}`)).to.deep.equal([
       "commit -",
@@ -43,11 +43,11 @@ describe("The steps of a replay", () => {
     ]);
   });
 
-  it("are one per move when the players take turns", async () => {
+  it("returns one step per move if the players take turns", async () => {
     expect(await stopsOf("TicTacToe", "tic-tac-toe", 2, 4)).to.have.lengthOf(5);
   });
 
-  it("show a missed deadline on its own, and are empty without a history", () => {
+  it("returns a separate step for a missed deadline, and no steps for an empty history", () => {
     const history: Pick<PastState, "seat" | "turn">[] = [
       { seat: undefined, turn: ANYONE },
       { seat: 0, turn: 1n },

@@ -7,9 +7,9 @@ import { GAME_FILE, packGame } from "../../../sdk/command/packGame";
 const SAMPLES = join(__dirname, "../../../web/samples");
 const MAX_BOARD_BYTES = 80_000;
 
-describe("The sample boards", () => {
+describe("Web app: sample game UIs", () => {
   for (const name of readdirSync(SAMPLES).filter((each) => existsSync(join(SAMPLES, each, GAME_FILE)))) {
-    it(`stay within their size budget: ${name}`, async () => {
+    it(`keeps the ${name} UI within 80 kB after gzip`, async () => {
       const { files, manifest } = await packGame(join(SAMPLES, name));
       expect(gzipSync(files.get(manifest.board.cid)!).length).to.be.at.most(MAX_BOARD_BYTES);
     });

@@ -6,7 +6,7 @@ import { codeOf } from "../../support/failures";
 
 const runOf = (score: number, day = 1, gameId = 1) => ({ gameId, day, seed: `seed ${day}`, log: `${score}`, score });
 
-describe("Unsaved runs", () => {
+describe("Web app: UnsavedRuns (daily challenge scores not yet submitted)", () => {
   const items = new Map<string, string>();
   const storage: TextStore = { getItem: (key) => items.get(key) ?? null, setItem: (key, text) => items.set(key, text) };
   const visit = (player?: string) => new UnsavedRuns(storage, player);
@@ -14,13 +14,13 @@ describe("Unsaved runs", () => {
 
   beforeEach(() => items.clear());
 
-  it("keep the best score of each game for the next visit", () => {
+  it("keeps the best score of each game across page loads", () => {
     expect([5, 9, 7].map((score) => visit().keep(runOf(score)).score)).to.deep.equal([5, 9, 9]);
     visit().keep(runOf(0, 1, 2));
     expect([best(), best(undefined, 1, 2)]).to.deep.equal([9, 0]);
   });
 
-  it("pass from a visitor to an account, but not between accounts", () => {
+  it("passes an anonymous visitor's run to the account that signs in, but never from one account to another", () => {
     visit().keep(runOf(5));
     expect(best("ada")).to.equal(5);
     visit("ada").keep(runOf(9));
@@ -28,12 +28,12 @@ describe("Unsaved runs", () => {
     expect([best(), best("ada"), best("eve")]).to.deep.equal([undefined, 9, 1]);
   });
 
-  it("are deleted by a run of a later day, but not of an earlier one", () => {
+  it("deletes a stored run when a later day's run is stored, but not when an earlier day's is", () => {
     for (const day of [2, 3, 1]) visit("ada").keep(runOf(5, day));
     expect([best("ada", 2), best("ada", 3)]).to.deep.equal([undefined, 5]);
   });
 
-  it("stay after a temporary failure, but not after the day has ended", async () => {
+  it("keeps a run after a temporary submission failure, and deletes it after WRONG_DAY", async () => {
     const run = visit().keep(runOf(5));
     await visit().submit(run, async () => undefined);
     for (const code of ["BUSY", "SERVER_UNAVAILABLE", "FORGED", "WRONG_DAY"]) {
@@ -42,7 +42,7 @@ describe("Unsaved runs", () => {
     }
   });
 
-  it("are deleted once accepted, except for a better run that has finished meanwhile", async () => {
+  it("deletes a run once the server accepts it, but keeps a better run that finished during the submission", async () => {
     await visit().submit(visit().keep(runOf(5)), async () => visit().keep(runOf(9)));
     expect(best()).to.equal(9);
     await visit().submit(runOf(9), async () => "accepted");

@@ -10,7 +10,7 @@ import { applicationOf } from "../../../tools/lint/applications";
 
 const placeholdersOf = (text: string): string => [...new Set(text.match(/\{\w+\}/g))].sort().join();
 
-describe("The pages' texts", () => {
+describe("Web app: translations", () => {
   const catalogues = readdirSync(SOURCES, { recursive: true, encoding: "utf8" }).filter((file) =>
     file.endsWith("zh.json"),
   );
@@ -23,7 +23,7 @@ describe("The pages' texts", () => {
   });
   afterEach(() => setLanguage("en-GB", {}));
 
-  it("are all in Chinese, once and with their placeholders, and none stands bare in markup", () => {
+  it("has exactly one Chinese translation with matching placeholders for every text, and no untranslated text in markup", () => {
     const { marked, bare } = texts;
     const used = new Set([
       ...marked.map(([, text]) => text),
@@ -44,7 +44,7 @@ describe("The pages' texts", () => {
     expect(bare.filter(([file]) => !file.endsWith("ComponentsPage.tsx"))).to.deep.equal([]);
   });
 
-  it("are translated in an application's folder exactly if only that application uses them", () => {
+  it("stores a translation in an optional application's folder if and only if no other code uses it", () => {
     const ownerOf = (file: string): string => applicationOf(`web/src/${file}`) ?? "core";
     const owners = new Map<string, string>();
     for (const [file, text] of texts.marked) {
@@ -58,11 +58,11 @@ describe("The pages' texts", () => {
     expect(misplaced).to.deep.equal([]);
   });
 
-  it("show an escape in a stranger's value as it was written", () => {
+  it("leaves backslash escapes in an untrusted placeholder value unchanged", () => {
     expect(t("For {purpose}", { purpose: "\\u202e \\x41" })).to.equal("For \\u202e \\x41");
   });
 
-  it("use the singular for exactly one in English, and a single form in Chinese", () => {
+  it("uses the singular for a count of one in English, and a single form in Chinese", () => {
     const items = (count: bigint | number): string =>
       plural(count, "{count} item for {name}", "{count} items for {name}", { name: "Ada" });
     expect([0, 1, 1n, 1_200n].map(items)).to.deep.equal([
@@ -75,7 +75,7 @@ describe("The pages' texts", () => {
     expect([1, 2].map(items)).to.deep.equal(["给 Ada 的 1 件物品", "给 Ada 的 2 件物品"]);
   });
 
-  it("follow the language in words, their order and dates, and never read a value as a placeholder", () => {
+  it("localizes word order, durations and dates, and never expands a placeholder inside a value", () => {
     expect(t("Send {what} to {chain}", { what: "{chain} $&", chain: "Away" })).to.equal("Send {chain} $& to Away");
     setLanguage("zh-Hans", Object.fromEntries(chinese));
     const link = { element: "a" };

@@ -4,7 +4,7 @@ import { ensureStorage, isStorageBlocked } from "../../../web/src/ui/storage";
 
 const NAMES = ["localStorage", "sessionStorage"] as const;
 
-describe("Web storage that does not work", () => {
+describe("Web app: ensureStorage", () => {
   const originals = NAMES.map((name) => [name, Object.getOwnPropertyDescriptor(globalThis, name)] as const);
   const deny = (): never => {
     throw new DOMException("denied", "SecurityError");
@@ -22,7 +22,7 @@ describe("Web storage that does not work", () => {
     "throws on every write": () => ({ getItem: () => null, setItem: deny }),
   };
   for (const [fault, get] of Object.entries(faults)) {
-    it(`is replaced with memory if it ${fault}`, () => {
+    it(`falls back to in-memory storage if the browser's storage ${fault}`, () => {
       for (const name of NAMES) Object.defineProperty(globalThis, name, { get, configurable: true });
       ensureStorage();
       const [local, session] = NAMES.map((name): TextStore => Reflect.get(globalThis, name));

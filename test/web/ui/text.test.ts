@@ -13,8 +13,8 @@ import {
 
 const COS = { symbol: "COS", decimals: 18 };
 
-describe("A holder's amount", () => {
-  it("is read as it is written, to the last digit", () => {
+describe("Web app: parsing and formatting amounts", () => {
+  it("parses an amount without losing digits, and accepts decimal commas and full-width digits", () => {
     for (const decimals of [0, 6, 18]) {
       const unit = { ...COS, decimals };
       for (const amount of [1n, 10n, 10n ** 18n, 10n ** 18n + 1n]) {
@@ -26,13 +26,13 @@ describe("A holder's amount", () => {
     }
   });
 
-  it("is shown as a balance without the wei that opens an account", () => {
+  it("formats a balance without the 1 wei that was deposited to open the account", () => {
     const texts = [1n, 10n ** 10n + 1n, 10n ** 18n + 1n].map((amount) => balanceText(amount, COS));
     expect(texts).to.deep.equal(["0 COS", "0.00000001 COS", "1 COS"]);
     expect(balanceText(1n, { symbol: "Sword", decimals: 0, isItem: true })).to.equal("1 × Sword");
   });
 
-  it("is rounded down or up for display, and is shown as 0 only if it is zero", () => {
+  it("rounds an amount down or up for display, and shows 0 only for zero", () => {
     for (const [amount, decimals, down, up] of [
       [0n, 18, "0", "0"],
       [1n, 18, "0.000000000000000001", "0.000000000000000001"],
@@ -48,12 +48,12 @@ describe("A holder's amount", () => {
     }
   });
 
-  it("is written as a quantity of an item", () => {
+  it("formats an item amount as a quantity, such as 1,200 × Sword", () => {
     const sword = { symbol: "Sword", decimals: 0, isItem: true };
     expect([amountText(1_200n, sword), exactText(1n, sword)]).to.deep.equal(["1,200 × Sword", "1 × Sword"]);
   });
 
-  it("is refused if it is none, or could mean two things", () => {
+  it("throws BAD_AMOUNT for invalid, zero or ambiguous input, such as 1,000", () => {
     for (const text of [
       "",
       ".",
@@ -76,19 +76,19 @@ describe("A holder's amount", () => {
     }
   });
 
-  it("is 0 in each spelling, where a field allows 0", () => {
+  it("parses empty input and every spelling of zero as 0 in fields that allow zero", () => {
     const read = ["", " 0 ", "0.0", "0,00", "０", "0.05"].map((text) => parseAmountOrZero(text, COS));
     expect(read).to.deep.equal([0n, 0n, 0n, 0n, 0n, 5n * 10n ** 16n]);
   });
 
-  it("is shown rounded down, and as 0 only if it is 0", () => {
+  it("rounds down in formatDecimal, and never shows a nonzero amount as 0", () => {
     const shown = [0n, 1n, 123_456_000_000n, 1_234_999_999n * 10n ** 12n].map((amount) => formatDecimal(amount, COS));
     expect(shown).to.deep.equal(["0", "0.000000000000000001", "0.0000001234", "1,234.9999"]);
   });
 });
 
-describe("The calendar file of a lock", () => {
-  it("has the end in UTC, short lines, and no line that a title makes", () => {
+describe("Web app: calendarFile (reminder for the end of a staking lock)", () => {
+  it("writes the end date in UTC, folds long lines, and escapes line breaks in the title", () => {
     const file = calendarFile(
       "1,000 A;\r\nEND:VEVENT",
       { from: 0n, until: 1_860_796_800n },

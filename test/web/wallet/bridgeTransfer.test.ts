@@ -66,8 +66,8 @@ async function wayBack() {
   return { token, transfer, lockbox: lockbox.connect(of.linker), sender: of.alice.address };
 }
 
-describe("A crossing, by the pages' code", () => {
-  it("names the gas that the token needs, and is not sent at a price that was not shown", async () => {
+describe("Web app: bridge transfers", () => {
+  it("quotes the gas that the token needs on the target chain, and fails with MORE_GAS instead of paying more than was shown", async () => {
     const { token, transfer, sender } = await loadFixture(wayBack);
     expect(await checkBridgeTransfer(sender, transfer)).to.deep.equal({
       gasLimit: 250_000n,
@@ -80,7 +80,7 @@ describe("A crossing, by the pages' code", () => {
     expect(await codeOf(bridgeToken({ address: sender } as ConnectedAccount, transfer))).to.equal("MORE_GAS");
   });
 
-  it("is told the date from which a waiting limit admits it", async () => {
+  it("shows the date from which a scheduled increase of the inbound limit will allow the transfer", async () => {
     const { transfer, lockbox, sender } = await loadFixture(wayBack);
     const words = () => checkBridgeTransfer(sender, transfer).catch(({ message }: Error) => message);
     await lockbox.setInboundLimit(REMOTE_CHAIN, { capacity: 0n, window: 1n });
@@ -92,7 +92,7 @@ describe("A crossing, by the pages' code", () => {
       .and.contain("500 TAX");
   });
 
-  it("is refused if the lane has too little gas for the token, or a message too little room for the amount", async () => {
+  it("rejects a transfer if the token needs more than the lane's max gas, or if the amount exceeds 96 bits", async () => {
     const { token, transfer, sender } = await loadFixture(wayBack);
     await token.setTransferGas(MAX_GAS);
     expect(await codeOf(checkBridgeTransfer(sender, transfer))).to.equal("REVERTED");

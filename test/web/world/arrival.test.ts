@@ -3,8 +3,8 @@ import { PITCH_METRES } from "../../../protocol/files/scene";
 import type { Pose } from "../../../protocol/nostr/nostr";
 import { freePlace } from "../../../web/src/features/world/talk/arrival";
 
-describe("Visitors who arrive at the same parcel", () => {
-  it("each find a place of their own, until the street is full", () => {
+describe("Virtual world: freePlace", () => {
+  it("gives each visitor who arrives at the same parcel a different position, until all 13 are taken", () => {
     const middle = 3 * PITCH_METRES;
     const at = (east: number): Pose => [middle + east, 0, 9, 0];
     expect(freePlace(at(0), [at(2)])).to.equal(undefined);

@@ -24,7 +24,7 @@ const failureOf = (...files: File[]): Promise<string> =>
     ({ code, message }) => `${code}: ${message}`,
   );
 
-describe("Importing a model", () => {
+describe("Virtual world: importModel", () => {
   const embedded = stack({ image: IMAGE });
   const expected = { parts: readModels([{ bytes: embedded }], PARCEL), notice: undefined };
 
@@ -41,12 +41,12 @@ describe("Importing a model", () => {
     "..\\Textures\\Color Map.PNG",
     "https://a.example/color map.png",
   ]) {
-    it(`embeds the image ${uri} from the chosen files`, async () => {
+    it(`embeds the image referenced as ${uri} from the files that the user selected`, async () => {
       expect(await imported(fileOf("color map.png", IMAGE), fileOf("a.glb", textured(uri)))).to.deep.equal(expected);
     });
   }
 
-  it("takes a glTF file with a separate buffer, or with data URIs", async () => {
+  it("accepts a glTF file with a separate buffer file or with data URIs", async () => {
     const [json, binary] = chunksOf(embedded);
     const gltf = (uri: string) =>
       fileOf("a.gltf", JSON.stringify({ ...json, buffers: [{ uri, byteLength: binary.length }] }));
@@ -57,7 +57,7 @@ describe("Importing a model", () => {
     expect(await failureOf(gltf("a.bin"))).to.match(/^MODEL_INCOMPLETE.*a\.bin/);
   });
 
-  it("takes a model whose animations exceed the limit on JSON, and says that they are not drawn", async () => {
+  it("accepts a model whose animations exceed the JSON size limit, and warns that animations are not rendered", async () => {
     const animation = {
       channels: [{ sampler: 0, target: { node: 0, path: "scale" } }],
       samplers: [{ input: 0, output: 0 }],
@@ -71,7 +71,7 @@ describe("Importing a model", () => {
     expect(notice).to.contain("animations");
   });
 
-  it("names every feature that is not drawn, including unknown extensions", async () => {
+  it("lists every glTF feature that is not rendered, including unknown extensions", async () => {
     const json = {
       extensionsUsed: ["VENDOR_fur"],
       materials: [
@@ -83,7 +83,7 @@ describe("Importing a model", () => {
     for (const feature of ["VENDOR_fur", "lines", "texture maps", "UV maps"]) expect(notice).to.contain(feature);
   });
 
-  it("names the real cause of a rejection", async () => {
+  it("rejects missing textures, wrong file types, required extensions and oversized models with specific error codes", async () => {
     const model = fileOf("a.glb", embedded);
     expect(await failureOf(fileOf("a.glb", textured("Textures/colormap.png")))).to.match(
       /^MODEL_INCOMPLETE.*colormap\.png/,
@@ -98,18 +98,18 @@ describe("Importing a model", () => {
   });
 });
 
-describe("A transparent material", () => {
-  const looksOf = (material: object) =>
+describe("Virtual world: transparent materials in readModels", () => {
+  const alphaOf = (material: object) =>
     readModels([{ bytes: stack({ image: IMAGE, json: { materials: [material] } }) }], PARCEL).map(
       ({ alphaMode, opacity }) => [alphaMode, opacity],
     );
   const withAlpha = (alpha: unknown) => ({ pbrMetallicRoughness: { baseColorFactor: [1, 1, 1, alpha] } });
 
-  it("keeps its mode, and is never invisible", () => {
-    expect(looksOf({ alphaMode: "MASK" })).to.deep.equal([["MASK", 1]]);
-    expect(looksOf({ alphaMode: "BLEND", ...withAlpha(0.5) })).to.deep.equal([["BLEND", 0.5]]);
-    expect(looksOf({ alphaMode: "BLEND", ...withAlpha(-3) })).to.deep.equal([["BLEND", 0.25]]);
-    expect(looksOf({ alphaMode: "BLEND", ...withAlpha(9) })).to.deep.equal([["BLEND", 1]]);
-    expect(looksOf({ alphaMode: "other", ...withAlpha(0.5) })).to.deep.equal([[undefined, 1]]);
+  it("keeps a material's alpha mode, and clamps its opacity so that it is never invisible", () => {
+    expect(alphaOf({ alphaMode: "MASK" })).to.deep.equal([["MASK", 1]]);
+    expect(alphaOf({ alphaMode: "BLEND", ...withAlpha(0.5) })).to.deep.equal([["BLEND", 0.5]]);
+    expect(alphaOf({ alphaMode: "BLEND", ...withAlpha(-3) })).to.deep.equal([["BLEND", 0.25]]);
+    expect(alphaOf({ alphaMode: "BLEND", ...withAlpha(9) })).to.deep.equal([["BLEND", 1]]);
+    expect(alphaOf({ alphaMode: "other", ...withAlpha(0.5) })).to.deep.equal([[undefined, 1]]);
   });
 });

@@ -8,7 +8,7 @@ import { until } from "../../support/until";
 import { stack } from "../../support/world/models";
 import { StaticFileServer } from "../../support/world/staticFileServer";
 
-describe("Land", () => {
+describe("Virtual world: Land (parcel loader)", () => {
   let host: StaticFileServer;
   let land: Land;
   beforeEach(async () => {
@@ -30,7 +30,7 @@ describe("Land", () => {
     return until(condition, () => isMet.value);
   };
 
-  it("leaves each bad parcel empty with its reason, and its neighbours whole [WORLD-6]", async () => {
+  it("leaves a parcel with invalid content empty with an error code, and still loads the other parcels [WORLD-6]", async () => {
     const oak = host.pin(KIT.oak);
     host.build(0, 1, [{ ...oak, size: oak.size + 1 }]);
     host.build(1, 0, [host.pin(stack({ size: 100 }))]);
@@ -55,7 +55,7 @@ describe("Land", () => {
     await untilShown("the parcel with the late file is loaded", () => states()["-1,0"] === true);
   });
 
-  it("loads the 5 × 5 nearest parcels, the nearest first and a shared model once, and frees the others [WORLD-8]", async () => {
+  it("loads the nearest 5 × 5 parcels starting with the closest, downloads a shared model once, and unloads distant parcels [WORLD-8]", async () => {
     const oak = host.pin(KIT.oak);
     for (const { x, y } of around({ x: 20, y: 0 }, 8)) host.build(x, y, [oak]);
     land = new Land([host.origin], { x: 20, y: 0 });
@@ -70,7 +70,7 @@ describe("Land", () => {
     expect(host.asked.filter((path) => path.startsWith("/ipfs/"))).to.have.lengthOf(25 + 5 + 1);
   });
 
-  it("downloads no locked model, and shows it once it is opened", async () => {
+  it("does not download an encrypted model, and shows it once its decrypted content is provided", async () => {
     const locked = fileIdOf(Buffer.from("sealed"));
     host.build(1, 0, [{ ...locked, lock: { item: "7", keyServer: "ab".repeat(32) } }]);
     land = new Land([host.origin], { x: 1, y: 0 });
@@ -82,7 +82,7 @@ describe("Land", () => {
     expect(host.asked).not.to.include(`/ipfs/${locked.cid}`);
   });
 
-  it("offers only free parcels that share a side with the town, and reads any link as a place in the world", () => {
+  it("offers only unclaimed parcels next to claimed land, and clamps a link's coordinates to the world's bounds", () => {
     host.build(1, 0, []);
     const offered = around({ x: 0, y: 0 }, 3).filter((cell) => isClaimable(host.parcels, cell));
     expect(offered.map(({ x, y }) => `${x},${y}`)).to.have.members(["-1,0", "0,1", "0,-1", "1,1", "1,-1", "2,0"]);

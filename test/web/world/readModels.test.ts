@@ -58,10 +58,11 @@ describe("readModels", () => {
     "vertices beyond its end": [{ json: accessor(6) }, "NOT_GLB"],
   };
   for (const [name, [model, expected]] of Object.entries(cases)) {
-    it(`gives ${expected} for ${name} [WORLD-5]`, () => expect(outcome([{ bytes: stack(model) }])).to.equal(expected));
+    it(`returns ${expected} (a triangle count or an error code) for a model with ${name} [WORLD-5]`, () =>
+      expect(outcome([{ bytes: stack(model) }])).to.equal(expected));
   }
 
-  it("counts a parcel's models together and after placing, and a repeated file's image once [WORLD-5]", () => {
+  it("applies the limits to all of a parcel's models together after placement, and counts a repeated file's image once [WORLD-5]", () => {
     const half = { bytes: stack({ count: 10_001, size: 0.1 }) };
     const textured = { bytes: stack({ image: png(8) }) };
     expect(outcome([half, half])).to.equal("TRIANGLES");
@@ -70,17 +71,17 @@ describe("readModels", () => {
     expect(outcome(times(5, () => ({ bytes: textured.bytes.slice() })))).to.equal("IMAGES");
   });
 
-  it("holds a wearable to its own limits", () => {
+  it("applies the stricter size, triangle, image and byte limits to a wearable item", () => {
     const worn = (model: Parameters<typeof stack>[0]) => outcome([{ bytes: stack({ size: 0.1, ...model }) }], WEARABLE);
     const models = [{}, { size: 0.6 }, { count: 2_001, size: 0.01 }, { image: png(257) }, { count: 8_000 }];
     expect(models.map(worn)).to.deep.equal([1, "BOX", "TRIANGLES", "IMAGE", "BYTES"]);
   });
 
-  it("accepts each model of the kit", () => {
+  it("accepts every model of the built-in building kit", () => {
     for (const [name, bytes] of Object.entries(KIT)) expect(outcome([{ bytes }]), name).to.be.within(10, 1_000);
   });
 
-  it("accepts no damaged file with too many triangles or a stray vertex [WORLD-5]", () => {
+  it("never accepts a fuzzed GLB file that has too many triangles or a vertex outside the parcel [WORLD-5]", () => {
     const random = new Random(1);
     const originals = [KIT.lamp, KIT.wall, stack({ image: png(8), size: 4 })];
     const values = [-1, 0, 1, 0.5, 3, 1e9, 2 ** 53, -1e308, 1e308, null, "7", "__proto__", [], {}, [0, 0, 0, 0], true];

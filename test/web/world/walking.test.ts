@@ -25,36 +25,36 @@ function walk(walker: Walker, steps: number, x: number, z: number): number[] {
   return walker.position.toArray().map((value) => Math.round(10 * value) / 10 || 0);
 }
 
-describe("Walker", () => {
-  it("stops before a wall, also with the long steps of a slow device, and slides along it", () => {
+describe("Virtual world: Walker (avatar movement)", () => {
+  it("stops in front of a wall even with the long steps of a slow device, and slides along it", () => {
     expect(walk(before(3, 4), 9, 0, -1.75)).to.deep.equal([0, 0, 3.8]);
     expect(walk(before(3, 16), 8, 0.5, -0.5)).to.deep.equal([4, 0, 8.5]);
   });
 
-  it("climbs a stair, and comes down behind it", () => {
+  it("climbs onto a low step, and drops back to the ground behind it", () => {
     const walker = before(0.4, 4);
     expect(walk(walker, 17, 0, -0.5)).to.deep.equal([0, 0.4, 0.5]);
     expect(walk(walker, 9, 0, -0.5)).to.deep.equal([0, 0, -4]);
   });
 
-  it("walks along the street beside a parcel that is one block, and not out of the world [WORLD-7]", () => {
+  it("can walk along the street next to a fully built parcel, and stops at the edge of the world [WORLD-7]", () => {
     expect(walk(before(32, 16), 4_000, 1, 0)).to.deep.equal([3_010, 0, 9]);
   });
 });
 
-describe("Watchdog", () => {
-  it("barks after two slow frames in a row, and not after a rest or a hidden tab", () => {
+describe("Virtual world: Watchdog (slow rendering detector)", () => {
+  it("triggers after two consecutive slow frames, but not after an idle period or a hidden tab", () => {
     const watchdog = new Watchdog();
     const clock = { now: 0 };
     const frame = (ms: number, meanwhile?: () => void): boolean => {
-      watchdog.drew(clock.now);
+      watchdog.recordFrame(clock.now);
       meanwhile?.();
       clock.now += ms;
-      return watchdog.barks(clock.now);
+      return watchdog.detectOverload(clock.now);
     };
     expect([501, 500, 501, 501, 501].map((ms) => frame(ms))).to.deep.equal([false, false, false, true, false]);
     clock.now += 60_000;
-    expect(watchdog.barks(clock.now)).to.equal(false);
+    expect(watchdog.detectOverload(clock.now)).to.equal(false);
     expect(frame(60_000, () => watchdog.reset())).to.equal(false);
   });
 });

@@ -52,13 +52,13 @@ async function clubIn(token: ERC20, creator: number): Promise<bigint> {
   return clubId;
 }
 
-describe("Mutual", () => {
+describe("Mutual (mutual insurance clubs)", () => {
   beforeEach(async () => {
     f = await loadFixture(fiveFriends);
   });
 
-  describe("a claim", () => {
-    it("takes 5 from each after votes of 0, 5, 8 and 10, once, and logs each part [COVER-4]", async () => {
+  describe("claims", () => {
+    it("charges every other member 5 after votes of 0, 5, 8 and 10, emits each share, and settles only once [COVER-4]", async () => {
       const opening = f.by(2).openClaim(1, 10, DOCUMENT);
       await emits(opening, "ClaimOpened", 1, accountAt(2), 1, f.token, 10, 0b11011, DOCUMENT);
       const openedAt = await time.latest();
@@ -86,7 +86,7 @@ describe("Mutual", () => {
       await rejected(f.mutual.settle(1), "ClaimNotOpen", 1);
     });
 
-    it("counts silence as 0, and only a member's last vote", async () => {
+    it("counts a missing vote as 0, and counts only a member's latest vote", async () => {
       expect(await f.mutual.awardOf(1)).to.equal(0);
       const { endsAt } = await claim(0, { 1: 9, 2: 9, 3: 1 });
       expect(await f.mutual.awardOf(1)).to.equal(1);
@@ -97,18 +97,18 @@ describe("Mutual", () => {
       expect(await f.mutual.awardOf(2)).to.equal(0);
     });
 
-    it("gives no vote to the claimant or to a stranger [COVER-4]", async () => {
+    it("reverts with NotClaimPayer if the claimant or a non-member votes [COVER-4]", async () => {
       await claim(1);
       for (const voter of [1, 5]) await rejected(f.by(voter).vote(1, 1), "NotClaimPayer", accountAt(voter));
     });
 
-    it("asks for at most the cap, and gets at most what it asks for", async () => {
+    it("reverts with PerHeadTooHigh if a claim exceeds the club's per-member cap, or a vote exceeds the claimed amount", async () => {
       await rejected(f.by(0).openClaim(1, CAP + 1n, DOCUMENT), "PerHeadTooHigh", CAP + 1n, CAP);
       await f.by(0).openClaim(1, 10, DOCUMENT);
       await rejected(f.by(1).vote(1, 11), "PerHeadTooHigh", 11, 10);
     });
 
-    it("is voted on for 7 days, lapses after 14, and is its member's only one until then", async () => {
+    it("accepts votes for 7 days, expires a claim after 14 days, and allows one open claim per member", async () => {
       const { endsAt, expiresAt } = await claim(0);
       await time.increaseTo(endsAt - 1);
       await f.by(1).vote.staticCall(1, 1);
@@ -124,7 +124,7 @@ describe("Mutual", () => {
       await claim(0);
     });
 
-    it("keeps the payers of its opening, whoever leaves, withdraws, is expelled or becomes covered [COVER-5]", async () => {
+    it("charges the members who were covered when the claim opened, even if membership or balances change afterward [COVER-5]", async () => {
       await back("admit", 5, 0, 1, 2);
       await f.by(5).join(1);
       await f.by(5).deposit(1, CAP);
@@ -142,7 +142,7 @@ describe("Mutual", () => {
       expect(await balances()).to.deep.equal([600, 200, 200, 0, 300, 100]);
     });
 
-    it("is paid to a claimant who was expelled", async () => {
+    it("pays an open claim even if the claimant has since been expelled", async () => {
       const { endsAt } = await claim(0, { 1: 1, 2: 1, 3: 1 });
       await back("expel", 0, 2, 3, 4);
       await at(endsAt);
@@ -151,7 +151,7 @@ describe("Mutual", () => {
       await rejected(f.by(0).openClaim(1, 1, DOCUMENT), "NotCovered", accountAt(0));
     });
 
-    it("needs three covered members; a smaller club can still admit", async () => {
+    it("reverts with TooFewPayers with fewer than three covered members, although such a club can still admit members", async () => {
       for (const index of [3, 4]) await f.by(index).giveNotice(1);
       await claim(0);
       await f.by(2).giveNotice(1);
@@ -161,7 +161,7 @@ describe("Mutual", () => {
     });
   });
 
-  describe("a dishonest minority", () => {
+  describe("attacks by a minority of the members", () => {
     /** Six of ten members hold exactly the cap, so a claim for one unit has just ended their cover. */
     async function mostlyUncovered() {
       const club = await coveredClub(10);
@@ -176,13 +176,13 @@ describe("Mutual", () => {
       f = await loadFixture(mostlyUncovered);
     });
 
-    it("cannot open a claim while most members are not covered [COVER-4]", async () => {
+    it("reverts with TooFewPayers if a claim is opened while most members are not covered [COVER-4]", async () => {
       await rejected(f.by(0).openClaim(1, CAP, DOCUMENT), "TooFewPayers", 3, 5);
       await time.increase(60 * DAY);
       await rejected(f.by(0).openClaim(1, CAP, DOCUMENT), "TooFewPayers", 3, 5);
     });
 
-    it("gets nothing with a majority of the payers that is not one of the members [COVER-4]", async () => {
+    it("awards nothing if a claim is backed by a majority of the paying members but not of all members [COVER-4]", async () => {
       for (const index of [4, 5]) await f.by(index).deposit(1, 1);
       const { claimId } = await claim(0, { 1: 9, 2: 9, 3: 9, 4: 9 });
       expect(await f.mutual.awardOf(claimId)).to.equal(0);
@@ -191,8 +191,8 @@ describe("Mutual", () => {
     });
   });
 
-  describe("a dishonest majority", () => {
-    it("takes at most the cap in any 30 days [COVER-2]", async () => {
+  describe("attacks by a majority of the members", () => {
+    it("limits each member's payments to the club's cap in any 30-day window [COVER-2]", async () => {
       const first = await pay(60);
       const second = await pay(40);
       const left = [];
@@ -203,7 +203,7 @@ describe("Mutual", () => {
       expect(left).to.deep.equal([0, 60, 60, 100]);
     });
 
-    it("takes one cap from a member who gives notice, however it times its claims, and delays no exit [COVER-3]", async () => {
+    it("charges a leaving member at most the club's cap however the claims are timed, and does not delay their withdrawal [COVER-3]", async () => {
       const gang = [0, 1, 2, 3];
       const votesFor = (claimant: number) => gang.filter((one) => one !== claimant).map((one) => [one, 70] as const);
       const claims = [];
@@ -222,15 +222,15 @@ describe("Mutual", () => {
       await rejected(f.by(3).settle(4), "ClaimNotOpen", 4);
     });
 
-    it("cannot settle another's claim while the room is too small", async () => {
+    it("reverts with AwardAboveRoom if an award exceeds the remaining 30-day cap, unless the claimant settles for less", async () => {
       await pay(60);
       await rejected(pay(41), "AwardAboveRoom", 41, 40);
       await emits(f.by(0).settle(2), "ClaimSettled", 1, accountAt(0), 2, f.token, 160);
     });
   });
 
-  describe("cover", () => {
-    it("starts 30 days after the balance has reached the cap", async () => {
+  describe("insurance cover", () => {
+    it("starts 30 days after a member's balance reaches the club's cap", async () => {
       await back("admit", 5, 0, 1, 2);
       await f.by(5).join(1);
       await f.by(5).deposit(1, CAP - 1n);
@@ -244,7 +244,7 @@ describe("Mutual", () => {
       await claim(5);
     });
 
-    it("returns at once only for a member who refills within 14 days of paying", async () => {
+    it("resumes immediately if a member tops up within 14 days of paying a claim, and otherwise after 30 days", async () => {
       for (const index of [3, 4]) await f.by(index).withdraw(1, 200, accountAt(index));
       const late = (await pay(1)) + 14 * DAY;
       await at(late - 1);
@@ -257,7 +257,7 @@ describe("Mutual", () => {
   });
 
   describe("membership", () => {
-    it("is the founder's alone, until a friend accepts within 14 days [COVER-6]", async () => {
+    it("starts a club with only its founder, and lets invited accounts join within 14 days [COVER-6]", async () => {
       const creation = await f.by(5).createClub(f.token, 1, "x", accountsAt(0, 2));
       const until = (await time.latest()) + 14 * DAY;
       await emits(creation, "ClubCreated", 2, accountAt(5), f.token, 1, "x");
@@ -272,7 +272,7 @@ describe("Mutual", () => {
       await f.by(5).admit.staticCall(2, accountAt(1));
     });
 
-    it("needs a token, a cap, a name, and 2 to 63 different friends", async () => {
+    it("creates a club only with a token contract, a nonzero cap, a name of 1 to 64 bytes and 2 to 63 distinct invitees", async () => {
       const createClub = f.by(0).createClub.staticCall;
       const two = accountsAt(1, 2);
       await rejected(createClub(accountAt(9), 1, "x", two), "InvalidClubTerms");
@@ -287,7 +287,7 @@ describe("Mutual", () => {
       expect(await createClub(f.token, 1, "x".repeat(64), accountsAt(1, 63))).to.equal(2);
     });
 
-    it("gives no say to strangers, or after a notice", async () => {
+    it("reverts with NotClubMember if a non-member or a member who has given notice votes, deposits or gives notice", async () => {
       const notice = await f.by(4).giveNotice(1);
       const leavesAt = (await time.latest()) + 14 * DAY;
       await emits(notice, "NoticeGiven", 1, accountAt(4), leavesAt);
@@ -302,7 +302,7 @@ describe("Mutual", () => {
       }
     });
 
-    it("is given and taken by more than half, and no vote counts twice", async () => {
+    it("admits or expels a member once more than half of the members vote for it, counting each voter once", async () => {
       await emits(back("admit", 5, 0, 1, 1), "AdmissionBacked", 1, accountAt(1), accountAt(5));
       await rejected(f.by(5).join(1), "NoClubInvitation", accountAt(5));
       await back("admit", 5, 2);
@@ -314,7 +314,7 @@ describe("Mutual", () => {
       await emits(passing, "MemberExpelled", 1, accountAt(5), leavesAt);
     });
 
-    it("counts no vote of a motion that is 7 days old, or of a member who leaves [COVER-6]", async () => {
+    it("ignores admission votes once the motion is 7 days old, and votes of a member who has given notice [COVER-6]", async () => {
       const endsAt = (await timeOf(f.by(0).admit(1, accountAt(5)))) + 7 * DAY;
       await at(endsAt - 1);
       await back("admit", 5, 1);
@@ -326,7 +326,7 @@ describe("Mutual", () => {
       await expect(back("admit", 5, 0)).to.emit(f.mutual, "MemberInvited");
     });
 
-    it("passes a seat on without its balance, and seats a member who returns once, as a newcomer", async () => {
+    it("reuses a former member's seat without transferring their balance, and treats a returning member as new", async () => {
       await pay(1);
       for (const index of [0, 1, 2]) await f.by(index).giveNotice(1);
       await time.increase(14 * DAY);
@@ -341,7 +341,7 @@ describe("Mutual", () => {
       expect(await f.mutual.freeBalanceOf(1, accountAt(0))).to.equal(304);
     });
 
-    it("gives the first free seat to a member whose old seat is taken", async () => {
+    it("gives a returning member the first free seat if their old seat is taken", async () => {
       const leave = (index: number) =>
         f
           .by(index)
@@ -356,8 +356,8 @@ describe("Mutual", () => {
     });
   });
 
-  describe("money", () => {
-    it("comes in, and goes out at once as far as it is above the cap", async () => {
+  describe("deposits and withdrawals", () => {
+    it("lets a member withdraw the balance above the club's cap immediately, and reverts with AboveFreeBalance for more", async () => {
       await emits(f.by(0).deposit(1, 7), "CoverDeposited", 1, accountAt(0), f.token, 7);
       for (const amount of [208, 9_999]) {
         await rejected(f.by(0).withdraw(1, amount, accountAt(9)), "AboveFreeBalance", amount, 207);
@@ -376,7 +376,7 @@ describe("Mutual", () => {
       await rejected(f.by(0).deposit(1, 2n ** 128n), "SafeCastOverflowedUintDowncast", 128, 2n ** 128n);
     });
 
-    it("does not come in with a fee, or while the token has taken from the contract; it still goes out", async () => {
+    it("reverts a deposit if the token charges a fee or the contract has a shortfall, but still allows withdrawals", async () => {
       await f.token.setFee(100);
       await rejected(f.by(0).deposit(1, 100), "DepositNotExact", 99, 100);
       await f.token.burn(f.mutual, 1);
@@ -384,7 +384,7 @@ describe("Mutual", () => {
       await expect(f.by(0).withdraw(1, 100, accountAt(0))).to.changeTokenBalance(f.token, accountAt(0), 99);
     });
 
-    it("pays a tax on the sender from the member's own balance, and not from another club's [COVER-1]", async () => {
+    it("charges a token's sender-side transfer tax to the withdrawing member, not to another club's funds [COVER-1]", async () => {
       const token = await ethers.deployContract("TaxingERC20Mock", [await ethers.provider.getSigner(), 10_000]);
       const own = await clubIn(token, 0);
       await clubIn(token, 1);
@@ -395,7 +395,7 @@ describe("Mutual", () => {
       expect(state).to.deep.equal([100, 400, 400]);
     });
 
-    it("waits while the token is frozen or paused, and claims and notices go on", async () => {
+    it("reverts deposits and withdrawals while token transfers fail, but still settles claims and accepts notices to leave", async () => {
       await f.token.setReturnsFalse(true);
       await rejected(f.by(0).deposit(1, 1), "SafeERC20FailedOperation", f.token);
       await pay(5);
@@ -406,7 +406,7 @@ describe("Mutual", () => {
       await f.by(0).withdraw(1, 320, accountAt(0));
     });
 
-    it("does not move while a token's transfer runs", async () => {
+    it("reverts with ReentrancyGuardReentrantCall if the token reenters deposit or withdraw", async () => {
       const token = await ethers.deployContract("HookedERC20Mock");
       await token.mint(await ethers.provider.getSigner(), 10_000);
       const clubId = await clubIn(token, 0);
@@ -418,8 +418,8 @@ describe("Mutual", () => {
     });
   });
 
-  describe("a full club", () => {
-    it("refuses a 65th member, and pays the largest cap with the vote of its last seat", async () => {
+  describe("with the max of 64 members", () => {
+    it("reverts with ClubFull for a 65th member, and pays a claim at the max cap that needs the 64th member's vote", async () => {
       const { token, by, fund } = await deployMutual(65);
       const cap = 2n ** 96n - 1n;
       await by(0).createClub(token, cap, "Full", accountsAt(1, 63));

@@ -13,7 +13,7 @@ async function termsOf(address: string) {
 }
 
 describe("Distributions", function () {
-  it("creates a wallet with the declared terms for each locked allocation [DIST-1]", async function () {
+  it("creates a vesting wallet with the declared schedule for each locked allocation [DIST-1]", async function () {
     const { of, distributions, token, free, locked } = await loadFixture(deployDistributions);
     const rows = [locked, free, { ...free, start: 1 }, { ...free, duration: 1, amount: 1n }];
     const declared = await distributions.declare("CHAOS", rows);
@@ -28,7 +28,7 @@ describe("Distributions", function () {
     ]);
   });
 
-  it("locks what `lockedAt` computes, around the start, the cliff and the end", async function () {
+  it("vests the amounts that the lockedAt helper computes, around the start, the cliff and the end", async function () {
     const { of, factory, code, distributions, token, locked } = await loadFixture(deployDistributions);
     const rows = [locked, { ...locked, duration: 0, cliff: 0 }];
     await distributions.declare("CHAOS", rows);
@@ -44,7 +44,7 @@ describe("Distributions", function () {
     }
   });
 
-  it("refuses an issuer without a valid certificate", async function () {
+  it("reverts with NotCertified if the issuer's certificate is missing or expired", async function () {
     const { of, distributions, validUntil, free } = await loadFixture(deployDistributions);
     await expect(distributions.connect(of.carol).declare("CHAOS", [free]))
       .to.be.revertedWithCustomError(distributions, "NotCertified")
@@ -55,7 +55,7 @@ describe("Distributions", function () {
       .withArgs(of.alice, validUntil);
   });
 
-  it("refuses an allocation without a beneficiary or an amount, a long label, and a cliff after the end", async function () {
+  it("reverts if an allocation has no beneficiary, a zero amount, a label over 40 bytes or a cliff after its end", async function () {
     const { distributions, free, locked } = await loadFixture(deployDistributions);
     for (const fault of [{ beneficiary: ZeroAddress }, { amount: 0n }, { label: "x".repeat(41) }]) {
       await expect(distributions.declare("CHAOS", [locked, { ...free, ...fault }]))
@@ -67,7 +67,7 @@ describe("Distributions", function () {
       .withArgs(1, 0);
   });
 
-  it("lets an issuer replace its declaration until the token exists [DIST-2]", async function () {
+  it("lets an issuer replace its declared allocations until the token is created, then reverts with SymbolTaken [DIST-2]", async function () {
     const { of, factory, code, distributions, token, locked } = await loadFixture(deployDistributions);
     await distributions.declare("CHAOS", [locked, locked]);
     const earlier = await distributions.walletsOf(token);
@@ -81,7 +81,7 @@ describe("Distributions", function () {
       .withArgs("CHAOS", token);
   });
 
-  it("gives a token the same wallets whatever another issuer declares before or after [DIST-3]", async function () {
+  it("keeps a token's vesting wallet addresses the same if another issuer declares the same symbol before or after [DIST-3]", async function () {
     const { of, distributions, token, locked } = await loadFixture(deployDistributions);
     await distributions.declare("CHAOS", [locked]);
     const alone = await distributions.walletsOf(token);
@@ -90,7 +90,7 @@ describe("Distributions", function () {
     expect(await distributions.walletsOf(token)).to.deep.equal(alone);
   });
 
-  it("takes 1 to 16 allocations", async function () {
+  it("accepts 16 allocations, and reverts with AllocationCountOutOfRange for 0 or 17", async function () {
     const { distributions, token, locked } = await loadFixture(deployDistributions);
     const rows = (length: number) => Array.from({ length }, () => ({ ...locked, label: "x".repeat(40) }));
     for (const count of [0, 17]) {

@@ -66,8 +66,8 @@ describe("StakeGovernor", () => {
     return f.governor.execute(...args);
   }
 
-  describe("rules", () => {
-    it("are those of its deployment, by OpenZeppelin's names", async () => {
+  describe("governance parameters", () => {
+    it("returns the deployed threshold, quorum, voting delay and voting period through OpenZeppelin's Governor getters", async () => {
       const { governor } = f;
       expect(((await governor.rules()) as unknown as Result).toObject()).to.deep.equal(GOVERNANCE);
       const views = [governor.proposalThreshold(), governor.quorum(0), governor.votingDelay(), governor.votingPeriod()];
@@ -76,19 +76,19 @@ describe("StakeGovernor", () => {
       expect(await governor.COUNTING_MODE()).to.equal("support=bravo&quorum=for,abstain&params=validators");
     });
 
-    it("need a voting delay, a voting period and an execution delay", async () => {
+    it("reverts deployment with InvalidRules if the voting delay, voting period or execution delay is zero", async () => {
       for (const rule of ["votingDelaySeconds", "votingPeriodSeconds", "delaySeconds"]) {
         const deploying = ethers.deployContract("StakeGovernor", [...f.parts, { ...GOVERNANCE, [rule]: 0 }]);
         await expect(deploying, rule).to.be.revertedWithCustomError(f.governor, "InvalidRules");
       }
     });
 
-    it("cannot be changed by a vote [GOV-6]", async () => {
+    it("reverts with RulesFixed if a proposal tries to change the execution delay [GOV-6]", async () => {
       const call = callTo(f.governor, "setBaseDelaySeconds", 1);
       await expect(executing([call])).to.be.revertedWithCustomError(f.governor, "RulesFixed");
     });
 
-    it("keep a proposal so small that any transaction can cancel it", async () => {
+    it("reverts with ProposalTooLarge if a proposal has more than 32 calls or 16,384 bytes", async () => {
       const proposing = (calls: number, text: number) =>
         propose(
           f.governor,
@@ -107,7 +107,7 @@ describe("StakeGovernor", () => {
       );
     });
 
-    it("let nobody propose below the threshold", async () => {
+    it("reverts with GovernorInsufficientProposerVotes if the proposer is below the proposal threshold", async () => {
       await f.pledges.connect(f.zoe.signer).pledge(0, millions(1) - 1n, 0);
       await expect(propose(f.governor, f.zoe.signer, [setting()]))
         .to.be.revertedWithCustomError(f.governor, "GovernorInsufficientProposerVotes")
@@ -115,8 +115,8 @@ describe("StakeGovernor", () => {
     });
   });
 
-  describe("weight", () => {
-    it("adds delegated pledges, a validator's pool, and the bonds that a voter names", async () => {
+  describe("voting power", () => {
+    it("sums the stake delegated to the voter, its own validator pool, and its delegations to the validators that it lists", async () => {
       await f.pledges.connect(f.pia.signer).delegate(f.a.address);
       await f.delegation.connect(f.a.signer).delegate(f.b.address, millions(1));
       const moment = await now();
@@ -129,7 +129,7 @@ describe("StakeGovernor", () => {
       expect(await f.governor.getVotesWithParams(f.pia.address, moment, "0x")).to.equal(0);
     });
 
-    it("is none for COS that is held in a wallet, or locked after the snapshot [GOV-1]", async () => {
+    it("reverts with NoVotes if the voter's COS is unstaked or was staked after the snapshot [GOV-1]", async () => {
       const proposal = await opened();
       await f.pledges.connect(f.zoe.signer).pledge(0, millions(5), 0);
       await f.delegation.connect(f.zoe.signer).delegate(f.a.address, millions(5));
@@ -138,7 +138,7 @@ describe("StakeGovernor", () => {
         .withArgs(f.zoe.address);
     });
 
-    it("is none for a pledge or a bond that has left [GOV-1]", async () => {
+    it("does not count COS that was unstaked or undelegated before the snapshot [GOV-1]", async () => {
       await f.pledges.connect(f.pia.signer).leave(1);
       await f.delegation.connect(f.eve.signer).undelegate(f.a.address, millions(2));
       const proposal = await opened();
@@ -150,8 +150,8 @@ describe("StakeGovernor", () => {
     });
   });
 
-  describe("a vote", () => {
-    it("takes a delegator's bonds out of its validators' votes, whoever was first [GOV-2]", async () => {
+  describe("voting", () => {
+    it("subtracts a delegator's vote from its validators' votes, whichever of them votes first [GOV-2]", async () => {
       const proposal = await opened();
       await expect(proposal.vote(f.eve, ABSTAIN, f.a))
         .to.emit(f.governor, "VoteCastWithParams")
@@ -166,7 +166,7 @@ describe("StakeGovernor", () => {
       expect([...(await f.governor.ballotOf(proposal.id, f.a.address))]).to.deep.equal([true, 1n, millions(5)]);
     });
 
-    it("takes a bond out of any choice", async () => {
+    it("subtracts a delegator's vote from validators that voted against or abstained", async () => {
       const proposal = await opened();
       await proposal.vote(f.a, AGAINST);
       await proposal.vote(f.b, ABSTAIN);
@@ -174,7 +174,7 @@ describe("StakeGovernor", () => {
       expect(await tallyOf(proposal)).to.deep.equal([7, 4, 5]);
     });
 
-    it("is cast once, with one of three choices", async () => {
+    it("reverts if an account votes twice, or with a choice other than for, against or abstain", async () => {
       const proposal = await opened();
       await expect(proposal.vote(f.dan, 3, f.a)).to.be.revertedWithCustomError(f.governor, "GovernorInvalidVoteType");
       expect(await f.governor.hasVoted(proposal.id, f.dan.address)).to.equal(false);
@@ -185,7 +185,7 @@ describe("StakeGovernor", () => {
         .withArgs(f.dan.address);
     });
 
-    it("names each validator once, ascending, and never the voter", async () => {
+    it("reverts with InvalidValidator if the vote's validator list is unsorted, or has a duplicate, the zero address or the voter", async () => {
       const { id } = await opened();
       const [low, high] = [f.a.address, f.b.address].sort((one, other) => (BigInt(one) < BigInt(other) ? -1 : 1));
       const lists = [
@@ -203,7 +203,7 @@ describe("StakeGovernor", () => {
     });
   });
 
-  describe("the outcome", () => {
+  describe("proposal outcome", () => {
     /** Lets a pledge of each amount vote against, for and abstain. */
     async function outcomeOf(...amounts: bigint[]) {
       const voters = (await ethers.getSigners()).slice(16);
@@ -230,8 +230,8 @@ describe("StakeGovernor", () => {
     }
   });
 
-  describe("an extension", () => {
-    it("leaves a day after each change of the outcome, and three in all [GOV-3]", async () => {
+  describe("voting deadline extension", () => {
+    it("extends voting by a day after each late change of the outcome, up to three days in total [GOV-3]", async () => {
       const proposal = await opened();
       const end = await f.governor.proposalDeadline(proposal.id);
       const turns = [
@@ -251,7 +251,7 @@ describe("StakeGovernor", () => {
       expect(await stateOf(proposal)).to.equal("defeated");
     });
 
-    it("does not follow an early change, or a late vote that changes nothing", async () => {
+    it("does not extend voting for an early change of the outcome, or for a late vote that leaves the outcome unchanged", async () => {
       const proposal = await opened();
       const end = await f.governor.proposalDeadline(proposal.id);
       await at(end - DAY);
@@ -261,7 +261,7 @@ describe("StakeGovernor", () => {
       expect(await f.governor.proposalDeadline(proposal.id)).to.equal(end);
     });
 
-    it("follows a late loss of the majority", async () => {
+    it("extends voting by a day if a late vote takes away the proposal's majority", async () => {
       const proposal = await opened();
       const end = await f.governor.proposalDeadline(proposal.id);
       for (const [voter, support] of [
@@ -292,7 +292,7 @@ describe("StakeGovernor", () => {
       expect(await stateOf(proposal)).to.equal("executed");
     });
 
-    it("expires a week after its vote, or after its delay [GOV-4]", async () => {
+    it("expires if it is not queued within a week of the vote, or not executed within a week of its delay [GOV-4]", async () => {
       const first = await passed();
       await time.increaseTo((await f.governor.proposalDeadline(first.id)) + WEEK - 1n);
       expect(await stateOf(first)).to.equal("succeeded");
@@ -305,7 +305,7 @@ describe("StakeGovernor", () => {
       expect(await stateOf(second)).to.equal("expired");
     });
 
-    it("is cancelled with any of its calls in the access manager, also if another one schedules that again [GOV-4]", async () => {
+    it("is canceled if one of its calls is canceled in the AccessManager, even if another proposal reschedules that call [GOV-4]", async () => {
       const calls = [callTo(f.token, "approve", f.zoe.address, 1), setting(2), setting()];
       const first = await propose(f.governor, f.b.signer, calls);
       const second = await opened();
@@ -322,7 +322,7 @@ describe("StakeGovernor", () => {
   });
 
   describe("cancel", () => {
-    it("is allowed for the guardian until the execution", async () => {
+    it("lets the guardian, but not the proposer, cancel a queued proposal", async () => {
       const proposal = await queued();
       await expect(f.governor.connect(f.a.signer).cancel(...proposal.args))
         .to.be.revertedWithCustomError(f.governor, "GovernorUnableToCancel")
@@ -334,7 +334,7 @@ describe("StakeGovernor", () => {
       expect(await stateOf(proposal)).to.equal("cancelled");
     });
 
-    it("is allowed for the proposer before the vote, and for nobody else", async () => {
+    it("lets the proposer, but not another voter, cancel a proposal before voting starts", async () => {
       const { governor } = f;
       const { args } = await propose(governor, f.a.signer, [setting()]);
       const byOther = governor.connect(f.b.signer).cancel(...args);
@@ -343,7 +343,7 @@ describe("StakeGovernor", () => {
     });
   });
 
-  describe("a proposer", () => {
+  describe("limits on proposers", () => {
     const proposing = (by: Account, treasury = 2) => propose(f.governor, by.signer, [setting(treasury)]);
     const isLimitedBy = async ({ id }: { id: string }) => {
       expect(await f.governor.liveProposalOf(f.a.address)).to.equal(id);
@@ -352,7 +352,7 @@ describe("StakeGovernor", () => {
         .withArgs(f.a.address, id);
     };
 
-    it("has one proposal from its creation until its execution [GOV-7]", async () => {
+    it("reverts with ProposerHasLiveProposal from the creation of the proposer's previous proposal until its execution [GOV-7]", async () => {
       const proposal = await proposing(f.a, 1);
       await isLimitedBy(proposal);
       await proposal.open();
@@ -368,7 +368,7 @@ describe("StakeGovernor", () => {
       await proposing(f.a);
     });
 
-    it("can propose again after a cancellation, a defeat or an expiry [GOV-7]", async () => {
+    it("allows a new proposal after the previous one is canceled, defeated or expired [GOV-7]", async () => {
       await f.governor.connect(f.a.signer).cancel(...(await proposing(f.a, 3)).args);
       await (await proposing(f.a, 4)).close();
       await passed();
@@ -376,7 +376,7 @@ describe("StakeGovernor", () => {
       await proposing(f.a);
     });
 
-    it("cannot propose with votes that another account had at the latest checkpoint [GOV-7]", async () => {
+    it("reverts with ProposerVotesTooRecent if the votes belonged to another account at the latest daily checkpoint [GOV-7]", async () => {
       const checkpoint = await nextEpochStart();
       await time.increaseTo(checkpoint - 1n);
       await f.pledges.connect(f.pia.signer).delegate(f.zoe.address);
@@ -389,7 +389,7 @@ describe("StakeGovernor", () => {
       await proposing(f.zoe);
     });
 
-    it("can propose with exactly the threshold, staked in the last second before the checkpoint [GOV-7]", async () => {
+    it("accepts a proposer who staked exactly the threshold one second before the daily checkpoint [GOV-7]", async () => {
       const checkpoint = await nextEpochStart();
       const threshold = await f.governor.proposalThreshold();
       await at(checkpoint - 1n);
@@ -398,7 +398,7 @@ describe("StakeGovernor", () => {
       expect(await f.governor.liveProposalOf(f.zoe.address)).to.equal(id);
     });
 
-    it("cannot propose with COS that counts for its validator, or that it is withdrawing [GOV-7]", async () => {
+    it("does not count COS that is delegated to a validator or being withdrawn toward the proposal threshold [GOV-7]", async () => {
       await f.pledges.connect(f.pia.signer).leave(1);
       await f.delegation.connect(f.dan.signer).undelegate(f.b.address, millions(1));
       await f.delegation.connect(f.b.signer).undelegate(f.b.address, millions(5));
@@ -408,7 +408,7 @@ describe("StakeGovernor", () => {
     });
   });
 
-  describe("a proposal whose proposer is below the threshold", () => {
+  describe("when the proposer falls below the proposal threshold", () => {
     /** Leaves validator B with the given bond. */
     async function lowerTo(bond: bigint): Promise<void> {
       await f.delegation.connect(f.b.signer).undelegate(f.b.address, (await f.delegation.bondOf(f.b.address)) - bond);
@@ -416,7 +416,7 @@ describe("StakeGovernor", () => {
     }
 
     for (const [steps, state] of ["pending", "active", "succeeded", "queued"].entries()) {
-      it(`can be cancelled by anyone while it is ${state} [GOV-8]`, async () => {
+      it(`lets anyone cancel the proposal while it is ${state} [GOV-8]`, async () => {
         await f.delegation.connect(f.dan.signer).undelegate(f.b.address, millions(1));
         const proposal = await propose(f.governor, f.b.signer, [setting()]);
         const voting = () => proposal.open().then(() => proposal.vote(f.a, FOR));
@@ -435,7 +435,7 @@ describe("StakeGovernor", () => {
       });
     }
 
-    it("stays defeated once it has lost", async () => {
+    it("reverts with GovernorUnableToCancel if the proposal is already defeated", async () => {
       const proposal = await propose(f.governor, f.pia.signer, [setting()]);
       await f.pledges.connect(f.pia.signer).leave(1);
       await proposal.close();
@@ -449,7 +449,7 @@ describe("StakeGovernor", () => {
   describe("a removed validator", () => {
     const remove = () => f.delegation.connect(f.registry.signer).close(f.a.address);
 
-    it("has no votes from any source, even at an earlier snapshot, but its delegators have theirs [GOV-9]", async () => {
+    it("has no voting power, even at a snapshot before its removal, while its delegators can still vote [GOV-9]", async () => {
       await f.pledges.connect(f.pia.signer).delegate(f.a.address);
       await f.delegation.connect(f.a.signer).delegate(f.b.address, millions(1));
       const proposal = await opened();
@@ -464,7 +464,7 @@ describe("StakeGovernor", () => {
       expect(await tallyOf(proposal)).to.deep.equal([2, 3, 0]);
     });
 
-    it("keeps a vote that it cast before, which its delegators can still override", async () => {
+    it("keeps a vote cast before its removal, which its delegators can still override", async () => {
       const proposal = await opened();
       await proposal.vote(f.a, FOR);
       await remove();
@@ -487,13 +487,13 @@ describe("StakeGovernor", () => {
       executing([callTo(f.governor, "grant", f.zoe.address, 1_000, seconds, "a game")]);
     beforeEach(() => f.token.connect(f.vault.signer).transfer(f.governor, 1_000));
 
-    it("pays from the governor's balance", async () => {
+    it("pays a grant from the governor's own COS balance", async () => {
       const sent = await granting(0n);
       await expect(sent).to.emit(f.governor, "GrantPaid").withArgs(f.zoe.address, f.zoe.address, 1_000, 0, "a game");
       await expect(sent).to.changeTokenBalances(f.token, [f.governor, f.zoe.address], [-1_000, 1_000]);
     });
 
-    it("pays into a wallet that vests from then on", async () => {
+    it("pays a grant with a vesting period into a wallet that starts vesting at execution", async () => {
       const { blockNumber } = await granting(100n * DAY);
       const [paid] = await f.governor.queryFilter(f.governor.filters.GrantPaid(), blockNumber!);
       const wallet = await ethers.getContractAt("Vesting", paid!.args.wallet);
@@ -506,7 +506,7 @@ describe("StakeGovernor", () => {
       );
     });
 
-    it("is made by a proposal alone [GOV-6]", async () => {
+    it("reverts with GovernorOnlyExecutor unless it is called by an executed proposal [GOV-6]", async () => {
       const sending = f.governor.connect(f.a.signer).grant(f.a.address, 1, 0, "");
       await expect(sending).to.be.revertedWithCustomError(f.governor, "GovernorOnlyExecutor");
     });

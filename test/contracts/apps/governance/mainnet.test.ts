@@ -32,8 +32,8 @@ async function staked() {
   return { ...mainnet, governor, staking, attacker, holder, validator, proposing };
 }
 
-describe("Attacks on the governor, with the mainnet values", () => {
-  it("one stake creates one proposal a day, however often its votes move [GOV-7] [GOV-8]", async () => {
+describe("StakeGovernor: attacks under the mainnet parameters", () => {
+  it("allows one proposal per day for the same stake, even if its votes are delegated to other accounts [GOV-7] [GOV-8]", async () => {
     const { governor, staking, attacker, holder, proposing } = await loadFixture(staked);
     const first = await proposing(attacker);
     await expect(proposing(attacker, "again")).to.be.revertedWithCustomError(governor, "ProposerHasLiveProposal");
@@ -47,7 +47,7 @@ describe("Attacks on the governor, with the mainnet values", () => {
     await expect(governor.connect(holder).cancel(...first.args)).to.emit(governor, "ProposalCanceled");
   });
 
-  it("a proposer who withdraws its stake loses a proposal that is already queued [GOV-8]", async () => {
+  it("lets anyone cancel a queued proposal once its proposer has withdrawn their stake [GOV-8]", async () => {
     const { governor, staking, attacker, holder, validator, proposing } = await loadFixture(staked);
     const proposal = await proposing(attacker);
     await proposal.open();
@@ -58,7 +58,7 @@ describe("Attacks on the governor, with the mainnet values", () => {
     await expect(governor.connect(holder).cancel(...proposal.args)).to.emit(governor, "ProposalCanceled");
   });
 
-  it("a validator that is slashed after the snapshot cannot vote, but its delegator can [GOV-9]", async () => {
+  it("rejects the vote of a validator that was slashed after the snapshot, but counts its delegator's vote [GOV-9]", async () => {
     const { deployment, governor, attesters, holder, validator, proposing } = await loadFixture(staked);
     const registry = deployment.validatorRegistry!;
     const proposal = await proposing(validator);
@@ -76,7 +76,7 @@ describe("Attacks on the governor, with the mainnet values", () => {
     );
   });
 
-  it("a validator that is jailed for downtime after the snapshot keeps its votes", async () => {
+  it("counts the vote of a validator that was jailed for downtime after the snapshot", async () => {
     const { deployment, governor, validator, proposing } = await loadFixture(staked);
     const registry = deployment.validatorRegistry!;
     const proposal = await proposing(validator);
@@ -88,7 +88,7 @@ describe("Attacks on the governor, with the mainnet values", () => {
     expect(await governor.proposalVotes(proposal.id)).to.deep.equal([0, millions(10), 0]);
   });
 
-  it("the council cancels a queued grant after it has revoked the guardian [GOV-10]", async () => {
+  it("lets the security council cancel a queued grant proposal after it has revoked the guardian [GOV-10]", async () => {
     const { deployment, governor, guardian, council, attacker, validator, proposing } = await loadFixture(staked);
     const proposal = await proposing(attacker);
     await proposal.open();
@@ -107,7 +107,7 @@ describe("Attacks on the governor, with the mainnet values", () => {
     );
   });
 
-  it("the council cannot cancel a proposal once its term has ended [GOV-10]", async () => {
+  it("reverts with GovernorUnableToCancel if the security council cancels a proposal after its term has ended [GOV-10]", async () => {
     const { deployment, governor, council, attacker, proposing } = await loadFixture(staked);
     const termEnd = await deployment.accessManager.councilExpiresAt();
     await time.increaseTo(termEnd - 60n);

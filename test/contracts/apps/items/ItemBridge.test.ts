@@ -47,7 +47,7 @@ describe("ItemBridge", () => {
     keccak256(AbiCoder.defaultAbiCoder().encode(["uint64", "uint256"], [HOME, count]));
 
   describe("transfers", () => {
-    it("locks at home and mints the same id, then burns and unlocks", async () => {
+    it("locks items on the home chain and mints the same ID remotely, then burns and unlocks them on return", async () => {
       const { lockbox, bridged, assets, alice, bob, potion } = f;
       const sendId = idAtHome(1n);
       await expect(sendOut(potion, 7n, bob))
@@ -67,7 +67,7 @@ describe("ItemBridge", () => {
       expect(await bridged["totalSupply(uint256)"](potion)).to.equal(4n);
     });
 
-    it("names the deadline and at least 250,000 gas in a reclaimable message", async () => {
+    it("sends a reclaimable message with the caller's deadline and a gas limit of at least 250,000", async () => {
       for (const [deadline, named, gas] of [
         [0n, 249_999n, 250_000n],
         [1n, 250_001n, 250_001n],
@@ -88,7 +88,7 @@ describe("ItemBridge", () => {
       }
     });
 
-    it("refuses bound items, worn equipment and dressed characters [ITEM-6]", async () => {
+    it("reverts when sending a non-transferable item, an equipped item or a character that has items equipped [ITEM-6]", async () => {
       const { assets, alice, hero, sword, medal } = f;
       await assets.connect(alice).setConsent(GAME, true);
       await assets.connect(f.operator).equip(alice, hero + 1n, 0, sword);
@@ -97,7 +97,7 @@ describe("ItemBridge", () => {
       await expect(sendOut(hero + 1n, 1n)).to.be.revertedWithCustomError(assets, "CharacterDressed");
     });
 
-    it("refuses an unlinked chain, the zero receiver, and pieces of others", async () => {
+    it("reverts for an unlinked chain, the zero address as recipient, or items that the sender does not own", async () => {
       const { lockbox, bridged, potion, bob } = f;
       await expect(lockbox.connect(f.alice).send(THIRD, bob, potion, 1n, 0, 0))
         .to.be.revertedWithCustomError(lockbox, "ItemChainNotLinked")
@@ -117,7 +117,7 @@ describe("ItemBridge", () => {
       }
     });
 
-    it("accepts no pieces that could never leave", async () => {
+    it("reverts with ERC1155InvalidReceiver if items are sent directly to the lockbox or its custody address", async () => {
       const { lockbox, assets, alice, potion } = f;
       const failed = await leave(potion, 1n, f.manager);
       for (const attempt of [
@@ -132,8 +132,8 @@ describe("ItemBridge", () => {
     });
   });
 
-  describe("reclaims", () => {
-    it("returns what a receiver has refused, once, in both directions [ITEM-2]", async () => {
+  describe("reclaim", () => {
+    it("refunds items once if the recipient rejected the transfer, in both bridge directions [ITEM-2]", async () => {
       const { lockbox, bridged, alice, potion, manager: rejecter } = f;
       await leave(potion, 5n);
       for (const [end, chainId, sendId] of [
@@ -148,7 +148,7 @@ describe("ItemBridge", () => {
       expect([await bridged.balanceOf(alice, potion), await lockbox.locked(REMOTE, potion)]).to.deep.equal([5n, 5n]);
     });
 
-    it("returns nothing but the recorded pieces of a final failure [ITEM-2]", async () => {
+    it("refunds only if the message status is FailedFinal and the sender, chain, item and amount match the transfer [ITEM-2]", async () => {
       const { lockbox, alice, bob, potion } = f;
       const sendId = await leave(potion, 2n, f.manager);
       for (const [from, chainId, id, amount] of [
@@ -170,7 +170,7 @@ describe("ItemBridge", () => {
       }
     });
 
-    it("lets only the sender name another receiver [ITEM-2]", async () => {
+    it("reverts with NotItemSender unless the original sender is the one who redirects the refund to another address [ITEM-2]", async () => {
       const { lockbox, alice, bob, potion } = f;
       const args = [await leave(potion, 2n, f.manager), alice, REMOTE, potion, 2n, bob] as const;
       await expect(lockbox.connect(bob).reclaim(...args))
@@ -180,7 +180,7 @@ describe("ItemBridge", () => {
       expect(await f.assets.balanceOf(bob, potion)).to.equal(2n);
     });
 
-    it("does not pay a receiver twice that reclaims from its hook", async () => {
+    it("does not refund twice if the recipient reenters reclaim from its ERC-1155 hook", async () => {
       const { lockbox, alice, potion } = f;
       const hook = await ethers.deployContract("AssetReceiverMock");
       await leave(potion, 9n);
@@ -191,8 +191,8 @@ describe("ItemBridge", () => {
     });
   });
 
-  describe("authority", () => {
-    it("links a chain once, by the role [ITEM-3]", async () => {
+  describe("access control", () => {
+    it("lets only an authorized account link a chain, only once, and not to the local chain or the zero address [ITEM-3]", async () => {
       const { lockbox, bob } = f;
       await expect(lockbox.connect(bob).link(THIRD, bob)).to.be.revertedWithCustomError(
         lockbox,
@@ -206,7 +206,7 @@ describe("ItemBridge", () => {
       await expect(lockbox.link(THIRD, bob)).to.emit(lockbox, "ItemChainLinked").withArgs(THIRD, bob);
     });
 
-    it("gives a chain nothing that was locked for another one [ITEM-3]", async () => {
+    it("does not release items locked for one chain to a message from another chain [ITEM-3]", async () => {
       const { lockbox, potion, bob } = f;
       await leave(potion, 5n);
       await lockbox.link(THIRD, bob);
@@ -215,7 +215,7 @@ describe("ItemBridge", () => {
         .withArgs(await lockbox.custodyOf(THIRD), 0n, 1n, potion);
     });
 
-    it("obeys only well-formed messages of the counterpart, from the gateway", async () => {
+    it("reverts unless a message is well-formed, is delivered by the gateway and comes from the linked counterpart contract", async () => {
       const { lockbox, bridged } = f;
       const payload = payloadOf(f.potion, 1n);
       const error = "ERC7786RecipientUnauthorizedGateway";
@@ -231,7 +231,7 @@ describe("ItemBridge", () => {
       }
     });
 
-    it("lets pieces return whatever the admin and the game's developer do [ITEM-4]", async () => {
+    it("lets bridged items return even if the admin closes the bridge, the game is retired or its developer tries to burn them [ITEM-4]", async () => {
       const { lockbox, assets, potion } = f;
       await leave(potion, 1_000n);
       await expect(assets.connect(f.developer).consume(GAME, custody, [potion], [1n])).to.be.revertedWithCustomError(
@@ -245,8 +245,8 @@ describe("ItemBridge", () => {
     });
   });
 
-  describe("limits", () => {
-    it("sends no more at once than can return at once", async () => {
+  describe("rate limits", () => {
+    it("reverts with ItemAmountOutOfRange if the amount sent is zero or above the item's inbound limit", async () => {
       for (const amount of [0n, 1_001n]) {
         await expect(sendOut(f.potion, amount))
           .to.be.revertedWithCustomError(f.lockbox, "ItemAmountOutOfRange")
@@ -254,7 +254,7 @@ describe("ItemBridge", () => {
       }
     });
 
-    it("limits each item by itself, and refills evenly over a day [ITEM-5]", async () => {
+    it("keeps a separate inbound limit for each item, which refills linearly over a day [ITEM-5]", async () => {
       const { lockbox, potion, hero } = f;
       for (const amount of [1_000n, 1_000n]) await sendOut(potion, amount);
       await sendOut(hero + 1n, 1n);
@@ -268,7 +268,7 @@ describe("ItemBridge", () => {
         .withArgs(potion, 501n, 500n);
     });
 
-    it("lets no piece use up the limit by going back and forth", async () => {
+    it("does not exhaust the inbound limit when the same item is bridged back and forth", async () => {
       for (let round = 0; round < 3; round++) {
         await leave(f.hero + 1n, 1n);
         await comeBack(f.hero + 1n, 1n);
@@ -276,13 +276,13 @@ describe("ItemBridge", () => {
       expect(await roomAtHome(f.hero)).to.equal(19n);
     });
 
-    it("refills a limit by no more than the pieces that leave", async () => {
+    it("refills the inbound limit by no more than the quantity that is sent out", async () => {
       for (const move of [leave, comeBack]) for (const serial of [1n, 2n]) await move(f.hero + serial, 1n);
       await leave(f.hero + 1n, 1n);
       expect(await roomAtHome(f.hero)).to.equal(19n);
     });
 
-    it("lets a failed send neither lift nor use the limit", async () => {
+    it("leaves the inbound limit unchanged overall after a failed transfer is reclaimed", async () => {
       const { lockbox, alice, hero } = f;
       const fail = (serial: bigint) => leave(hero + serial, 1n, f.manager);
       await leave(hero + 1n, 1n);
@@ -300,7 +300,7 @@ describe("ItemBridge", () => {
       await expect(lockbox.reclaim(overLimit, alice, REMOTE, f.potion, 900n, alice)).to.emit(lockbox, "ItemReclaimed");
     });
 
-    it("lets no forged failure return a send whose refill a forged arrival has used, until the limit has room [ITEM-5]", async () => {
+    it("reverts a reclaim with ItemLimitExceeded while a forged arrival has used up the limit that the failed transfer freed [ITEM-5]", async () => {
       const { lockbox, alice, potion } = f;
       for (const amount of [1_000n, 1_000n]) await sendOut(potion, amount);
       await forge(payloadOf(potion, 1_000n));
@@ -314,7 +314,7 @@ describe("ItemBridge", () => {
       await expect(reclaim()).to.emit(lockbox, "ItemReclaimed");
     });
 
-    it("refills evenly although transfers come faster than one piece refills", async () => {
+    it("keeps refilling the inbound limit when transfers are more frequent than the time to refill one unit", async () => {
       for (const move of [leave, comeBack]) for (const serial of [1n, 2n, 3n]) await move(f.hero + serial, 1n);
       for (const room of [17n, 18n, 19n]) {
         await time.increase(3_600);
@@ -323,7 +323,7 @@ describe("ItemBridge", () => {
       }
     });
 
-    it("lets a send refill the smallest rest of a piece", async () => {
+    it("restores the full inbound limit on an outgoing transfer when only a tiny fraction of one unit is used", async () => {
       // One second refills all but 1/86,400 of a piece.
       await f.lockbox.raiseLimit(REMOTE, f.potion, 86_399n);
       for (const move of [leave, comeBack]) await move(f.potion, 1n);
@@ -332,7 +332,7 @@ describe("ItemBridge", () => {
       expect(await roomAtHome(f.potion)).to.equal(86_399n);
     });
 
-    it("lets the role raise a limit, and nobody lower it [ITEM-5]", async () => {
+    it("lets only an authorized account raise a limit, and reverts with ItemLimitNotHigher on an attempt to lower it [ITEM-5]", async () => {
       const { lockbox, hero } = f;
       await expect(lockbox.connect(f.bob).raiseLimit(REMOTE, hero, 21n)).to.be.revertedWithCustomError(
         lockbox,
@@ -350,8 +350,8 @@ describe("ItemBridge", () => {
     });
   });
 
-  describe("descriptions", () => {
-    it("copies an item's royalty and URI, also a long one, for all its pieces", async () => {
+  describe("item metadata", () => {
+    it("copies an item's royalty and a 3,000-character URI to the remote chain, for all of the item's serial numbers", async () => {
       const { lockbox, bridged, hero } = f;
       const uri = "u".repeat(3_000);
       await f.assets.connect(f.developer).setURI(hero, uri);
@@ -365,7 +365,7 @@ describe("ItemBridge", () => {
       expect(await bridged.royaltyInfo(hero + 2n, 1_000_000n)).to.deep.equal([f.artist.address, 50_000n]);
     });
 
-    it("claims ERC-1155 and ERC-2981", async () => {
+    it("reports support for ERC-1155 and ERC-2981 in supportsInterface", async () => {
       const claims = ["0xd9b67a26", "0x2a55205a", "0xffffffff"].map((id) => f.bridged.supportsInterface(id));
       expect(await Promise.all(claims)).to.deep.equal([true, true, false]);
     });
@@ -373,7 +373,7 @@ describe("ItemBridge", () => {
 });
 
 describe("ItemBridge on a real gateway", () => {
-  it("quotes the exact fees", async () => {
+  it("quotes the exact gateway fee for an item transfer and for a metadata message", async () => {
     const { lockbox, gateway, bob, potion } = await loadFixture(deployPaidItemLockbox);
     for (const gas of [0n, 400_000n]) {
       const value = await lockbox.fee(REMOTE_CHAIN, gas);
@@ -387,7 +387,7 @@ describe("ItemBridge on a real gateway", () => {
     await expect(lockbox.describe(REMOTE_CHAIN, potion, 0, { value })).to.emit(gateway, "MessageSent");
   });
 
-  it("lets the caller raise the gas limit of a description", async () => {
+  it("lets the caller raise the gas limit of a metadata message", async () => {
     const { lockbox, gateway, potion } = await loadFixture(deployPaidItemLockbox);
     const value = await lockbox.describeFee(REMOTE_CHAIN, potion, 900_000n);
     expect(value).to.equal(await gateway.quote(REMOTE_CHAIN, 192n, 900_000n));

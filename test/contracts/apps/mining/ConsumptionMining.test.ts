@@ -34,9 +34,9 @@ async function funded() {
   };
 }
 
-describe("ConsumptionMining", () => {
-  describe("mining", () => {
-    it("gives the payer 10 tokens for a commission of 10, once, when the day is over [MINING-2]", async () => {
+describe("ConsumptionMining (payment rewards)", () => {
+  describe("daily rewards", () => {
+    it("lets the payer claim 10 reward tokens for a commission of 10 COS, once and only after the day ends [MINING-2]", async () => {
       const { mining, token, payer, shop, day, pay, at, claims, rejects } = await loadFixture(funded);
       await pay(400);
       await pay(600);
@@ -52,7 +52,7 @@ describe("ConsumptionMining", () => {
       await expect(mining.settle(token, payer)).not.to.emit(mining, "MiningDayClosed");
     });
 
-    it("gives it 2.5 beside a self-dealer's commission of 1,990 [MINING-2]", async () => {
+    it("shares the daily issuance pro rata, so a commission of 10 earns 2.5 tokens when a self-paying account adds 1,990 [MINING-2]", async () => {
       const { payer, dealer, pay, at, claims } = await loadFixture(funded);
       await pay(1_000);
       await pay(199_000, dealer, dealer);
@@ -61,7 +61,7 @@ describe("ConsumptionMining", () => {
       await claims(dealer, whole(995));
     });
 
-    it("issues no more than is funded, releases the reserve in proportion, and then takes no commission [MINING-2]", async () => {
+    it("issues no more than the funded amount, releases the operator's reserve pro rata, then reverts with NothingToMine [MINING-2]", async () => {
       const { mining, token, operator, payer, pay, at, claims, collects, stateOf, rejects } = await loadFixture(funded);
       await pay(100_000);
       await at(1n);
@@ -76,7 +76,7 @@ describe("ConsumptionMining", () => {
       await collects(operator, whole(2_000));
     });
 
-    it("converts a single point", async () => {
+    it("pays a reward for the smallest nonzero commission", async () => {
       const { mining, token, payer, shop, at, claims } = await loadFixture(funded);
       await mining.connect(payer).pay(token, shop, 399, NO_BILL);
       await at(1n);
@@ -84,11 +84,11 @@ describe("ConsumptionMining", () => {
     });
   });
 
-  describe("the stream", () => {
+  describe("commissions streamed to accounts that lock the reward token", () => {
     /** A payment whose commission streams 0.01 COS a second. */
     const PAYMENT = 108_000;
 
-    it("pays one second's stream for one second locked, and the operator while nothing is locked [MINING-3]", async () => {
+    it("pays one second of commissions for a one-second lock, and pays the campaign operator while nothing is locked [MINING-3]", async () => {
       const { mining, token, operator, locker, pay, at, collects, rejects } = await loadFixture(funded);
       await pay(PAYMENT);
       await at(1n, 100n);
@@ -105,7 +105,7 @@ describe("ConsumptionMining", () => {
       await rejects(mining.connect(locker).collect(token), "NothingToTransfer");
     });
 
-    it("shares by amount and time, over days without a call", async () => {
+    it("shares commissions by locked amount and duration, including over days without any transaction", async () => {
       const { mining, token, dealer, locker, pay, at, collects, rejects } = await loadFixture(funded);
       const unit = 2n ** 120n;
       await mining.connect(dealer).lock(token, unit);
@@ -121,7 +121,7 @@ describe("ConsumptionMining", () => {
       await rejects(mining.connect(locker).unlock(token, unit + 1n, false), "UnlockExceedsLocked", unit + 1n, unit);
     });
 
-    it("keeps only dust after all withdrawals [MINING-1]", async () => {
+    it("holds only rounding dust after everyone has unlocked, claimed and collected [MINING-1]", async () => {
       const { mining, cos, token, operator, payer, shop, dealer, locker, pay, at } = await loadFixture(funded);
       await mining.connect(locker).lock(token, whole(7));
       for (const days of [1n, 9n]) {
@@ -136,8 +136,8 @@ describe("ConsumptionMining", () => {
     });
   });
 
-  describe("a payment", () => {
-    it("brings the payee the whole amount, and adds it to the payee's bill [MINING-4]", async () => {
+  describe("pay", () => {
+    it("transfers the full amount to the payee, charges the commission on top, and adds the amount to the bill's paid total [MINING-4]", async () => {
       const { mining, cos, token, payer, shop, dealer, pay } = await loadFixture(funded);
       await mining.connect(dealer).pay(token, shop, 1, BILL);
       await mining.connect(dealer).pay(token, dealer, 5, BILL);
@@ -148,20 +148,20 @@ describe("ConsumptionMining", () => {
       expect([await mining.paidOf(shop, BILL), await mining.paidOf(shop, NO_BILL)]).to.deep.equal([1_200n, 0n]);
     });
 
-    it("costs no commission without a token", async () => {
+    it("charges no commission if the payer selects no reward token", async () => {
       const { mining, cos, payer, shop } = await loadFixture(funded);
       const paid = await mining.connect(payer).pay(ZeroAddress, shop, 1_000, BILL);
       await expect(paid).to.changeTokenBalances(cos, [payer, shop], [-1_000, 1_000]);
       expect((await paid.wait())?.logs).to.have.length(2);
     });
 
-    it("takes a permit for amount and commission", async () => {
+    it("accepts a permit that covers the amount plus the commission", async () => {
       const { mining, cos, token, payer, shop, permitOf } = await loadFixture(funded);
       await mining.connect(payer).payWithPermit(token, shop, 1_000, BILL, await permitOf(1_010n));
       expect([await cos.allowance(payer, mining), await mining.paidOf(shop, BILL)]).to.deep.equal([0n, 1_000n]);
     });
 
-    it("is refused without an amount, to the contract, and for a token without a programme", async () => {
+    it("reverts for a zero amount, the contract itself as payee, or a reward token without a campaign", async () => {
       const { mining, other, payer, shop, pay, rejects } = await loadFixture(funded);
       await rejects(pay(0), "NothingToTransfer");
       await rejects(pay(1, payer, mining), "InvalidPayee", mining);
@@ -169,8 +169,8 @@ describe("ConsumptionMining", () => {
     });
   });
 
-  describe("a programme", () => {
-    it("is created once, and only by the token's owner [MINING-5]", async () => {
+  describe("reward campaigns", () => {
+    it("lets only the token's owner create its campaign, only once, and only with nonzero parameters [MINING-5]", async () => {
       const { mining, cos, other, operator, dealer, rejects } = await loadFixture(funded);
       const revertsWithCaller = toBeHex(0xbad, 20);
       await setCode(revertsWithCaller, "0x325f5260205ffd");
@@ -187,7 +187,7 @@ describe("ConsumptionMining", () => {
       await rejects(mining.create(other, operator, 1, 1), "CampaignExists", other);
     });
 
-    it("is funded by its operator alone, below 2^128 in all", async () => {
+    it("lets only the campaign operator fund a campaign, and reverts if the total would reach 2^128", async () => {
       const { mining, token, operator, dealer, stateOf, rejects } = await loadFixture(funded);
       await rejects(mining.connect(dealer).fund(token, 1, 0), "NotCampaignOperator", dealer, operator);
       await rejects(mining.fund(token, 0, 0), "NothingToTransfer");
@@ -199,7 +199,7 @@ describe("ConsumptionMining", () => {
       await expect(mining.fund(token, 2n ** 128n - whole(1_657), 0)).to.be.revertedWithPanic(0x11);
     });
 
-    it("has a commission above 0, and of at most 10 %", async () => {
+    it("reverts deployment with MiningCommissionOutOfRange if the commission is 0 or above 10%", async () => {
       const { cos, token, rejects } = await loadFixture(funded);
       const deploy = (bps: number) => ethers.deployContract("ConsumptionMining", [cos, bps]);
       for (const bps of [0, 1_001]) await rejects(deploy(bps), "MiningCommissionOutOfRange", bps, 1_000);
@@ -207,8 +207,8 @@ describe("ConsumptionMining", () => {
     });
   });
 
-  describe("an odd token", () => {
-    it("cannot enter with a fee, and leaves with one only by consent [MINING-6]", async () => {
+  describe("non-standard reward tokens", () => {
+    it("rejects deposits of a fee-on-transfer token with TokenTookFee, and unlocks it only if the caller accepts the fee [MINING-6]", async () => {
       const { mining, token, operator, rejects } = await loadFixture(funded);
       await mining.lock(token, 100);
       await token.setFee(100);
@@ -220,7 +220,7 @@ describe("ConsumptionMining", () => {
       await expect(mining.unlock(token, 100, true)).to.changeTokenBalances(token, [mining, operator], [-100, 99]);
     });
 
-    it("never takes a fee on top [MINING-6]", async () => {
+    it("reverts with TokenTookFee if the token charges the sender a fee on top of the amount [MINING-6]", async () => {
       const { mining, token, operator, rejects } = await loadFixture(funded);
       await mining.lock(token, 100);
       await token.setSurcharge(1);
@@ -230,7 +230,7 @@ describe("ConsumptionMining", () => {
       await rejects(mining.unlock(token, 100, true), "TokenTookFee", held - 101n, held - 100n);
     });
 
-    it("cannot start a transfer within a transfer", async () => {
+    it("blocks a token that reenters lock or claim with ReentrancyGuardReentrantCall", async () => {
       const { mining, token } = await loadFixture(funded);
       const { interface: abi } = mining;
       for (const call of [
@@ -243,7 +243,7 @@ describe("ConsumptionMining", () => {
       }
     });
 
-    it("stops no COS while it is paused or frozen, and pays all afterwards [MINING-6]", async () => {
+    it("keeps COS payments and commissions working while the reward token is paused or frozen, and pays rewards afterward [MINING-6]", async () => {
       const { mining, payer, shop, operator, at } = await loadFixture(funded);
       const of = await actors();
       const params = paramsOf(of, { holdings: [{ account: operator.address, amount: 101 }] });

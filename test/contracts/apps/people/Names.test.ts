@@ -23,14 +23,14 @@ async function withDomain() {
 
 const loaded = () => loadFixture(withDomain);
 
-describe("Names", () => {
-  it("have a price by their length", async () => {
+describe("Names (.cos name service)", () => {
+  it("prices a name by its length", async () => {
     const { names } = await loaded();
     const prices = ["a-z", "09x0", "a-b-c", "z".repeat(32)].map((label) => names.priceOf(label));
     expect(await Promise.all(prices)).to.deep.equal([...NAME_PRICES, NAME_PRICES[2]]);
   });
 
-  it("refuse other characters, lengths and hyphens, and the beginning of an address", async () => {
+  it("reverts with InvalidLabel for a label with a wrong length, invalid characters, misplaced hyphens or a 0x prefix", async () => {
     const { names, giver, bob } = await loaded();
     const besideValid = ["ad`", "ad{", "ad/", "ad:", "a.b", "a,b"];
     for (const label of ["", "ab", "a".repeat(33), "Ada", "аda", "-ab", "ab-", "a--b", "0xa", ...besideValid]) {
@@ -40,7 +40,7 @@ describe("Names", () => {
     await expect(giver.give(DICE, "Ada", bob, 0, "0x")).to.be.revertedWithCustomError(names, "InvalidLabel");
   });
 
-  it("are bought once, for their price to the vault [NAME-1]", async () => {
+  it("registers a name to its buyer, pays its price to the treasury, and reverts with NameTaken for a second buyer [NAME-1]", async () => {
     const { names, cos, treasurer, alice, bob } = await loaded();
     const bought = await buyName(names, bob, "ada");
     await expect(bought).to.emit(names, "NameCreated").withArgs(ADA, bob, "ada.cos", NAME_PRICES[0]);
@@ -53,7 +53,7 @@ describe("Names", () => {
       .withArgs(ADA);
   });
 
-  it("are bought from ten seconds to a day after their commitment, which nobody can renew meanwhile", async () => {
+  it("allows registration only from 10 seconds to a day after the commitment, which cannot be renewed in that time", async () => {
     const { names, alice, bob } = await loaded();
     const commitment = commitmentOf("ada", bob.address);
     const buyer = names.connect(bob);
@@ -81,7 +81,7 @@ describe("Names", () => {
     await expect(register(second + 10)).to.emit(names, "NameCreated");
   });
 
-  it("are shown by their holder's own choice alone, and only while it holds them [NAME-2]", async () => {
+  it("shows a name as an account's primary name only if the account chose it and still owns it [NAME-2]", async () => {
     const { names, giver, alice, bob, carol } = await loaded();
     const shown = () => Promise.all([alice, bob, carol].map((account) => names.primaryOf(account)));
     await buyName(names, alice, "ada");
@@ -101,7 +101,7 @@ describe("Names", () => {
     expect(await shown()).to.deep.equal(["", "ada.cos", ""]);
   });
 
-  it("are given below a domain by its holder alone, for good, and have none below them [NAME-1]", async () => {
+  it("lets only a domain's owner issue subdomains, which cannot be taken back or have subdomains of their own [NAME-1]", async () => {
     const { names, giver, alice, bob, carol } = await loaded();
     await expect(names.connect(bob).give(DICE, "ada", bob, 0, "0x"))
       .to.be.revertedWithCustomError(names, "NotNameHolder")
@@ -121,7 +121,7 @@ describe("Names", () => {
       .withArgs(ADA_AT_DICE);
   });
 
-  it("are shown without gas by the receiver's consent to that name, until its deadline", async () => {
+  it("sets a new subdomain as the recipient's primary name only with their unexpired signed consent to that name", async () => {
     const { names, giver, bob, carol } = await loaded();
     const deadline = (await time.latest()) + 100;
     const consent = await consentOf(names, bob, ADA_AT_DICE, deadline);
@@ -145,7 +145,7 @@ describe("Names", () => {
       .withArgs(deadline + 1, deadline);
   });
 
-  it("are resolved both ways by ethers, as those of ENS", async () => {
+  it("supports forward and reverse ENS resolution through ethers", async () => {
     const { names, giver, alice, bob } = await loaded();
     await giver.give(DICE, "ada", bob, 0, "0x");
     const { chainId } = await ethers.provider.getNetwork();
@@ -159,7 +159,7 @@ describe("Names", () => {
     expect([await names.addr(ADA), await names.nameOf(ADA)]).to.deep.equal([ZeroAddress, ""]);
   });
 
-  it("tell wallets their standards and their text", async () => {
+  it("reports the ERC-721 and ENS resolver interfaces, and returns the name in tokenURI", async () => {
     const { names } = await loaded();
     const supported = ["0x80ac58cd", "0x3b3b57de", "0x691f3431", "0x9061b923"].map((id) => names.supportsInterface(id));
     expect(await Promise.all(supported)).to.deep.equal([true, true, true, false]);

@@ -46,8 +46,8 @@ async function agreed() {
   return { ...fixture, readyAt: (await time.latest()) + NOTICE };
 }
 
-describe("SavingsModule", () => {
-  it("is configured by each Safe for itself, with one of its owners, within bounds", async () => {
+describe("SavingsModule (Safe module)", () => {
+  it("lets a Safe choose one of its owners as savings key, and reverts if the delay or inactivity period is out of range", async () => {
     const { module, asSafe, safe, alice, bob, since } = await loadFixture(deploySavings);
     const joint = module.connect(asSafe);
     expect(await module.accountOf(safe)).to.deep.equal([alice.address, DELAY, IDLE, since, 0]);
@@ -67,7 +67,7 @@ describe("SavingsModule", () => {
     expect(await module.allowanceOf(safe, ZeroAddress)).to.deep.equal([PER_DAY, PER_DAY]);
   });
 
-  it("lets only the key pay, schedule and prove, and only while it is an owner", async () => {
+  it("lets only the savings key pay, schedule and check in, and only while it is an owner of the Safe", async () => {
     const { module, key, safe, own, alice, bob } = await loadFixture(deploySavings);
     const acts = (by: typeof key) => [
       () => by.pay(safe, ZeroAddress, SHOP, 1),
@@ -83,8 +83,8 @@ describe("SavingsModule", () => {
     }
   });
 
-  describe("the allowance", () => {
-    it("pays each token at once, and not one wei more in a day [SAVINGS-1]", async () => {
+  describe("daily allowance", () => {
+    it("pays immediately up to each token's daily allowance, and reverts with AllowanceExceeded for one wei more [SAVINGS-1]", async () => {
       const { module, key, safe, cos } = await loadFixture(deploySavings);
       const midnight = (Math.floor((await time.latest()) / DAY) + 2) * DAY;
       const paid = await at(midnight - DAY, () => key.pay(safe, ZeroAddress, SHOP, PER_DAY - 3n));
@@ -101,7 +101,7 @@ describe("SavingsModule", () => {
       await expect(at(midnight, () => key.pay(safe, ZeroAddress, SHOP, PER_DAY))).to.changeEtherBalance(SHOP, PER_DAY);
     });
 
-    it("counts the day's payments after a change", async () => {
+    it("still counts the day's earlier payments after the allowance is changed", async () => {
       const { module, key, safe, asSafe } = await loadFixture(deploySavings);
       await at((Math.floor((await time.latest()) / DAY) + 1) * DAY, () => key.pay(safe, ZeroAddress, SHOP, 10));
       await expect(module.connect(asSafe).setAllowance(ZeroAddress, 4))
@@ -110,7 +110,7 @@ describe("SavingsModule", () => {
       expect(await module.allowanceOf(safe, ZeroAddress)).to.deep.equal([4, 0]);
     });
 
-    it("is not used up by a payment that fails, or whose token answers false", async () => {
+    it("reverts with SafeCallFailed if the token transfer reverts or returns false", async () => {
       const { module, key, safe, asSafe } = await loadFixture(deploySavings);
       const token = await ethers.deployContract("NoReturnTokenMock");
       await expect(key.pay(safe, token, SHOP, 0)).to.be.revertedWithCustomError(module, "AllowanceExceeded");
@@ -130,8 +130,8 @@ describe("SavingsModule", () => {
     });
   });
 
-  describe("a plan", () => {
-    it("runs once, for anyone and its tip, not one second early, and only as it was scheduled [SAVINGS-2]", async () => {
+  describe("scheduled transactions", () => {
+    it("lets anyone execute a transaction for its tip, only once, only when it is due and only with the scheduled call [SAVINGS-2]", async () => {
       const { module, safe, admin, rentAt } = await loadFixture(planned);
       const run = (call = RENT) => module.connect(admin).run(safe, 1, call);
       await expect(at(rentAt - 1, run))
@@ -146,7 +146,7 @@ describe("SavingsModule", () => {
       await expect(run()).to.be.revertedWithCustomError(module, "ScheduledTxNotOpen").withArgs(1);
     });
 
-    it("lapses fourteen days after its time", async () => {
+    it("expires a transaction 14 days after it is due", async () => {
       const { module, safe, rentAt } = await loadFixture(planned);
       await time.increaseTo(rentAt + WINDOW - 1);
       expect(await module.scheduledTxOf(safe, 1)).to.deep.equal([rentAt, 1]);
@@ -154,7 +154,7 @@ describe("SavingsModule", () => {
       expect(await module.scheduledTxOf(safe, 1)).to.deep.equal([0, 0]);
     });
 
-    it("starts later and repeats, without the runs that were missed", async () => {
+    it("repeats a recurring transaction from its start time, and skips the runs that were missed", async () => {
       const { module, key, safe, alice, since } = await loadFixture(deploySavings);
       const first = since + 3 * DAY;
       expect(await key.schedule.staticCall(safe, RENT, first, MONTH, 5)).to.equal(1);
@@ -172,7 +172,7 @@ describe("SavingsModule", () => {
       await expect(at(first + 4 * MONTH + WINDOW, run)).to.be.revertedWithCustomError(module, "ScheduledTxNotOpen");
     });
 
-    it("repeats at most once an hour", async () => {
+    it("reverts with InvalidRepetition for zero runs or an interval below one hour", async () => {
       const { module, key, safe } = await loadFixture(deploySavings);
       for (const [every, runs] of [
         [HOUR, 0],
@@ -185,7 +185,7 @@ describe("SavingsModule", () => {
       await expect(key.schedule(safe, RENT, 0, HOUR, 2)).to.emit(module, "TxScheduled");
     });
 
-    it("waits thirty days and runs once if it calls the Safe or the module [SAVINGS-3]", async () => {
+    it("delays a call to the Safe or the module by 30 days, and does not let it recur [SAVINGS-3]", async () => {
       const { module, key, safe, since } = await loadFixture(deploySavings);
       for (const [index, to] of [safe, await module.getAddress()].entries()) {
         const call = { ...RENT, to };
@@ -197,7 +197,7 @@ describe("SavingsModule", () => {
       }
     });
 
-    it("stays open if its call fails", async () => {
+    it("keeps a transaction scheduled if its call fails", async () => {
       const { module, key, safe } = await loadFixture(deploySavings);
       const call = { ...RENT, value: parseEther("1000") };
       await key.schedule(safe, call, 0, 0, 1);
@@ -206,7 +206,7 @@ describe("SavingsModule", () => {
       expect((await module.scheduledTxOf(safe, 1)).runs).to.equal(1);
     });
 
-    it("is cancelled by the key; by a partner too, but for the way of thirty days [SAVINGS-3]", async () => {
+    it("lets the savings key cancel any transaction, and a recovery partner any except calls to the Safe or the module [SAVINGS-3]", async () => {
       const { module, key, safe, admin, alice, bob, open } = await loadFixture(planned);
       const partner = module.connect(bob);
       await expect(module.connect(admin).cancel(safe, 1))
@@ -220,7 +220,7 @@ describe("SavingsModule", () => {
       expect(await open(2)).to.deep.equal([false]);
     });
 
-    it("is cancelled with all others by one call, with the same rights", async () => {
+    it("cancels every transaction in cancelAll, but keeps calls to the Safe if the caller is a recovery partner", async () => {
       const { module, key, safe, bob, open } = await loadFixture(planned);
       await key.schedule(safe, RENT, 0, 0, 1);
       await expect(module.connect(bob).cancelAll(safe)).to.emit(module, "AllScheduledTxsCancelled").withArgs(safe, bob);
@@ -231,7 +231,7 @@ describe("SavingsModule", () => {
       expect(await open(2, 4, 5)).to.deep.equal([false, false, true]);
     });
 
-    it("frees the holder from a partner who cancels everything [SAVINGS-3]", async () => {
+    it("lets the savings key remove a recovery partner from the Safe even if that partner calls cancelAll [SAVINGS-3]", async () => {
       const { module, key, safe, own, alice, bob, carol, parting, partingAt } = await loadFixture(planned);
       await module.connect(bob).cancelAll(safe);
       const ran = await at(partingAt, () => key.run(safe, 2, parting));
@@ -242,7 +242,7 @@ describe("SavingsModule", () => {
       expect(await own.getFunction("getOwners")()).to.deep.equal([alice.address, carol.address]);
     });
 
-    it("administers only in the key's own order, and never removes the key [SAVINGS-3]", async () => {
+    it("lets only the savings key execute a scheduled call to the Safe, and reverts if that call removes the key as an owner [SAVINGS-3]", async () => {
       const { module, key, safe, own, alice, bob, parting } = await loadFixture(planned);
       const swap = {
         ...parting,
@@ -258,7 +258,7 @@ describe("SavingsModule", () => {
         .withArgs(alice);
     });
 
-    it("is a sign of life if the key runs it, and none if another does", async () => {
+    it("resets the inactivity timer only if the savings key itself executes the transaction", async () => {
       const { module, key, safe } = await loadFixture(deploySavings);
       await key.schedule(safe, RENT, 0, HOUR, 2);
       const scheduledAt = await time.latest();
@@ -268,7 +268,7 @@ describe("SavingsModule", () => {
       expect((await module.accountOf(safe)).activeAt).to.equal(scheduledAt + 2 * DAY);
     });
 
-    it("is void once its key is replaced [SAVINGS-2]", async () => {
+    it("voids all scheduled transactions once the savings key is replaced [SAVINGS-2]", async () => {
       const { module, safe, own, asSafe, alice, open } = await loadFixture(planned);
       await own.getFunction("swapOwner")(SENTINEL, alice, NEW_OWNER);
       expect(await open(1, 2)).to.deep.equal([false, false]);
@@ -281,8 +281,8 @@ describe("SavingsModule", () => {
     });
   });
 
-  describe("a recovery", () => {
-    it("begins after the idle time, by a partner, for a new account [SAVINGS-4]", async () => {
+  describe("recovery of an inactive savings key", () => {
+    it("accepts a vote only from a recovery partner, after the inactivity period, and for a new owner outside the Safe [SAVINGS-4]", async () => {
       const { module, safe, admin, alice, bob, carol, since } = await loadFixture(deploySavings);
       const partner = module.connect(bob);
       const idleAt = since + IDLE;
@@ -304,7 +304,7 @@ describe("SavingsModule", () => {
       }
     });
 
-    it("cannot begin while a removal or a payment is pending, with the shortest idle time and longest delay [SAVINGS-5]", async () => {
+    it("reverts with KeyNotIdle while a partner's removal is pending, even with the min inactivity period and max delay [SAVINGS-5]", async () => {
       const { module, key, safe, asSafe, alice, bob, parting } = await loadFixture(planned);
       await module
         .connect(asSafe)
@@ -319,7 +319,7 @@ describe("SavingsModule", () => {
       await expect(key.run(safe, 4, parting)).to.emit(module, "ScheduledTxExecuted");
     });
 
-    it("cannot overlap with a removal that is scheduled for a later date [SAVINGS-5]", async () => {
+    it("does not let a partner's removal be scheduled so late that it could overlap with a recovery [SAVINGS-5]", async () => {
       const { module, key, safe, bob, parting } = await loadFixture(planned);
       const now = (await time.latest()) + 10;
       const latest = (scheduledAt: number) => scheduledAt + IDLE - WINDOW;
@@ -332,7 +332,7 @@ describe("SavingsModule", () => {
       expect((await module.scheduledTxOf(safe, 4)).runs).to.equal(0);
     });
 
-    it("ends when the key schedules a removal, and cannot begin again before that expires [SAVINGS-5]", async () => {
+    it("is canceled when the savings key schedules a partner's removal, and cannot restart while that removal is pending [SAVINGS-5]", async () => {
       const { module, key, safe, bob, carol, parting } = await loadFixture(planned);
       await time.increase(IDLE);
       for (const partner of [bob, carol]) await module.connect(partner).voteForRecovery(safe, NEW_OWNER);
@@ -347,7 +347,7 @@ describe("SavingsModule", () => {
       await expect(key.run(safe, 3, parting)).to.emit(module, "ScheduledTxExecuted");
     });
 
-    it("is not stopped by a standing order that someone else executes [SAVINGS-4]", async () => {
+    it("is not canceled when another account executes a recurring scheduled payment [SAVINGS-4]", async () => {
       const { module, key, safe, bob, carol } = await loadFixture(deploySavings);
       await key.schedule(safe, RENT, 0, NOTICE, 52);
       await time.increase(IDLE);
@@ -358,7 +358,7 @@ describe("SavingsModule", () => {
       await expect(module.recover(safe)).to.emit(module, "SavingsConfigured");
     });
 
-    it("does not begin while the key is no owner", async () => {
+    it("reverts a vote with NotPartner if the savings key is no longer an owner of the Safe", async () => {
       const { module, safe, own, alice, bob } = await loadFixture(agreed);
       await own.getFunction("swapOwner")(SENTINEL, alice, OTHER);
       await expect(module.connect(bob).voteForRecovery(safe, NEW_OWNER)).to.be.revertedWithCustomError(
@@ -367,7 +367,7 @@ describe("SavingsModule", () => {
       );
     });
 
-    it("needs all partners to name the same heir, and each can take its vote back [SAVINGS-4]", async () => {
+    it("requires all recovery partners to vote for the same new owner, and lets each change or withdraw their vote [SAVINGS-4]", async () => {
       const { module, safe, bob, carol } = await loadFixture(agreed);
       await time.increase(NOTICE);
       for (const partner of [bob, carol]) {
@@ -384,7 +384,7 @@ describe("SavingsModule", () => {
       }
     });
 
-    it("replaces the key seven days after the last vote, which repeating does not move [SAVINGS-4]", async () => {
+    it("replaces the key 7 days after the last partner's vote, and a repeated vote does not restart that delay [SAVINGS-4]", async () => {
       const { module, safe, own, bob, carol, readyAt } = await loadFixture(agreed);
       await expect(module.connect(bob).voteForRecovery(safe, NEW_OWNER))
         .to.emit(module, "RecoveryVoteCast")
@@ -400,7 +400,7 @@ describe("SavingsModule", () => {
     });
 
     for (const place of [1, 2]) {
-      it(`replaces a key at place ${place} of the owners`, async () => {
+      it(`replaces a key that is at index ${place} of the Safe's owner list`, async () => {
         const { module, safe, own, asSafe, alice, bob, carol } = await loadFixture(deploySavings);
         const owners = [alice, bob, carol];
         await module.connect(asSafe).configure(owners[place] ?? "", DELAY, IDLE);
@@ -417,7 +417,7 @@ describe("SavingsModule", () => {
       });
     }
 
-    it("ends at any act of the key, and at none of a partner [SAVINGS-4]", async () => {
+    it("is canceled by any action of the savings key, but not by a recovery partner's cancelAll [SAVINGS-4]", async () => {
       const { module, key, safe, bob, readyAt } = await loadFixture(agreed);
       await module.connect(bob).cancelAll(safe);
       expect(await module.recoveryOf(safe)).to.deep.equal([NEW_OWNER, readyAt]);
@@ -437,7 +437,7 @@ describe("SavingsModule", () => {
       }
     });
 
-    it("ends at a sign of life in the second of the last vote", async () => {
+    it("discards a partner's vote if the savings key checks in later in the same block", async () => {
       const { module, key, safe, bob } = await loadFixture(agreed);
       await ethers.provider.send("evm_setAutomine", [false]);
       try {

@@ -44,8 +44,8 @@ const expectStage = (sent: Promise<unknown>, polls: Polls, ...stages: readonly n
     .to.be.revertedWithCustomError(polls, "WrongPollStage")
     .withArgs(...stages);
 
-describe("Polls", () => {
-  it("counts the vectors' ballots once, and none that they refuse [POLL-1]", async () => {
+describe("Polls (anonymous ring-signature voting)", () => {
+  it("counts each valid ballot of the test vectors once, and rejects the invalid and repeated ones [POLL-1]", async () => {
     const { contract, creator, terms, pollId, registrations, ballots, repeated, refused, counts } = VECTORS;
     await setCode(contract, await ethers.provider.getCode(await deployPolls()));
     const polls = await ethers.getContractAt("Polls", contract, await senderAt(creator));
@@ -63,7 +63,7 @@ describe("Polls", () => {
   });
 
   describe("create", () => {
-    it("keeps the terms and the prepayment under the hash of creator and terms, once", async () => {
+    it("stores the poll and its prepayment under the hash of its creator and settings, and reverts with PollExists on a repeat", async () => {
       const { polls, pollId, terms, creation, registersUntil, endsAt } = await loadFixture(fourOfSix);
       const createdAt = (await creation.getBlock())?.timestamp ?? 0;
       const ends = [createdAt + REGISTRATION_SECONDS, createdAt + REGISTRATION_SECONDS + VOTING_SECONDS];
@@ -78,7 +78,7 @@ describe("Polls", () => {
       await expect(polls.create(terms)).to.be.revertedWithCustomError(polls, "PollExists").withArgs(pollId);
     });
 
-    it("takes terms up to their limits, and none beyond", async () => {
+    it("accepts the min and max size of the question, choices and member list, and reverts with LengthOutOfRange beyond them", async () => {
       const { polls, creation } = await loadFixture(fourOfSix);
       const create = (given: Partial<PollTerms>) => {
         const terms = termsOf(membersOf(5), given);
@@ -106,7 +106,7 @@ describe("Polls", () => {
       }
     });
 
-    it("refuses a member that is repeated, out of order or zero, and another prepayment", async () => {
+    it("reverts if the member list is unsorted or has a duplicate or zero address, or if the prepayment is wrong", async () => {
       const { polls, terms } = await loadFixture(fourOfSix);
       const [a = "", b = "", ...others] = terms.members;
       for (const [first, second, wrong] of [
@@ -127,7 +127,7 @@ describe("Polls", () => {
   });
 
   describe("register", () => {
-    it("adds one key for a seat, and pays the payee", async () => {
+    it("adds one voting key per member to the ring, and pays the registration fee to the payee", async () => {
       const { polls, pollId, fifth, terms, ringOf, registrationOf } = await loadFixture(fourOfSix);
       expect(await polls.register.staticCall(pollId, fifth)).to.equal(3);
       const sent = await polls.register(pollId, fifth);
@@ -144,7 +144,7 @@ describe("Polls", () => {
       }
     });
 
-    it("needs the member's consent to key and payee [POLL-2]", async () => {
+    it("reverts with NoMemberConsent unless the member signed both the voting key and the payee [POLL-2]", async () => {
       const { polls, pollId, fifth, terms, registrationOf } = await loadFixture(fourOfSix);
       const other = await registrationOf(4, { secret: 7n });
       for (const change of [{ consent: "0x" }, { consent: other.consent }, { payee: ZeroAddress }]) {
@@ -154,7 +154,7 @@ describe("Polls", () => {
       }
     });
 
-    it("lets no member take another's key, and no bad key into the ring [POLL-2]", async () => {
+    it("reverts for a voting key that is copied from another member, lacks a proof of possession or is not on the curve [POLL-2]", async () => {
       const { polls, pollId, fifth, terms, place, secretOf } = await loadFixture(fourOfSix);
       const thief = await senderAt(terms.members[5] as string);
       const register = (given: object) => polls.connect(thief).register(pollId, { ...fifth, seat: 5, ...given });
@@ -182,7 +182,7 @@ describe("Polls", () => {
       expect(await polls.stageOf(pollId)).to.equal(VOTING);
     });
 
-    it("ends at its time, and then a poll with four keys has ended [POLL-3]", async () => {
+    it("closes at the registration deadline, which ends a poll that has only four voting keys [POLL-3]", async () => {
       const { polls, pollId, fifth, ballots, registersUntil } = await loadFixture(fourOfSix);
       await time.increaseTo(registersUntil - 1n);
       await expectStage(polls.vote.staticCall(pollId, ballots[0] as never), polls, REGISTRATION, VOTING);
@@ -192,7 +192,7 @@ describe("Polls", () => {
   });
 
   describe("vote", () => {
-    it("counts each key's choice for the same pay, and ends with the last one [POLL-4]", async () => {
+    it("counts each ballot, pays the same fee for each, and ends the poll once every key has voted [POLL-4]", async () => {
       const { polls, pollId, ballots, ballot } = await voting();
       expect(await polls.vote.staticCall(pollId, ballot)).to.equal(100);
       for (const each of ballots) {
@@ -205,7 +205,7 @@ describe("Polls", () => {
       expect(await polls.stageOf(pollId)).to.equal(ENDED);
     });
 
-    it("refuses an unknown choice, a new key, and a ballot after the end", async () => {
+    it("reverts for an unknown choice, a key registration during voting, or a ballot after the poll ends", async () => {
       const { polls, pollId, ballot, endsAt, fifth } = await voting();
       await expect(polls.vote(pollId, { ...ballot, choice: 3 }))
         .to.be.revertedWithCustomError(polls, "UnknownChoice")
@@ -215,7 +215,7 @@ describe("Polls", () => {
       await expectStage(polls.vote(pollId, ballot), polls, ENDED, VOTING);
     });
 
-    it("counts although its payee refuses, and keeps that pay for the creator [POLL-4]", async () => {
+    it("counts a ballot even if its payee rejects the fee, and keeps that fee for the poll's creator [POLL-4]", async () => {
       const { polls, pollId, ballot } = await voting();
       await setCode(PAYEE, REVERTING);
       expect(await polls.vote.staticCall(pollId, ballot)).to.equal(0);
@@ -224,7 +224,7 @@ describe("Polls", () => {
     });
   });
 
-  it("gives what is left of an ended poll to its creator, once, and nothing of another poll [POLL-5]", async () => {
+  it("refunds an ended poll's unused prepayment once, only on its creator's call, and without touching other polls' funds [POLL-5]", async () => {
     const { polls, pollId, endsAt, terms } = await voting();
     await polls.create({ ...terms, salt: id("other") }, { value: 618 });
     await expectStage(polls.reclaim(pollId, PAYEE), polls, VOTING, ENDED);

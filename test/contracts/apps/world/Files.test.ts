@@ -21,8 +21,8 @@ async function complained() {
 
 const loaded = () => loadFixture(complained);
 
-describe("Files", () => {
-  it("lists a file of at most 64 MiB for an account with a pledge, and drops one for any account [PIN-3]", async () => {
+describe("Files (file pinning registry)", () => {
+  it("lets only an account with stake pin a file, of at most 64 MiB, and lets any account unpin its own [PIN-3]", async () => {
     const { files, alice, bob } = await loaded();
     await expect(files.connect(alice).pin(DIGEST, MAX)).to.emit(files, "FilePinned").withArgs(alice, DIGEST, MAX);
     await expect(files.connect(alice).pin(DIGEST, MAX + 1))
@@ -35,8 +35,8 @@ describe("Files", () => {
     expect([await files.sizeOf(alice, DIGEST), await files.sizeOf(bob, DIGEST)]).to.deep.equal([MAX, 0]);
   });
 
-  describe("a complaint", () => {
-    it("takes its fee, and blocks nothing yet", async () => {
+  describe("complaints about a file", () => {
+    it("charges the complaint fee, and does not block the file before a ruling", async () => {
       const { files, cos, bob, carol, openedAt } = await loaded();
       const sent = await files.connect(carol).complain(DIGEST, TEXT);
       await expect(sent).to.emit(files, "Complained").withArgs(2, DIGEST, carol, TEXT);
@@ -45,7 +45,7 @@ describe("Files", () => {
       expect([await files.complaintCount(), await files.blockedUntil(DIGEST)]).to.deep.equal([2, 0]);
     });
 
-    it("takes anybody's answer, and texts of at most 2,000 bytes", async () => {
+    it("lets anyone respond to a complaint, and reverts with TextTooLong for a text over 2,000 bytes", async () => {
       const { files, carol } = await loaded();
       await expect(files.connect(carol).respond(1, TEXT)).to.emit(files, "ComplaintResponded").withArgs(1, carol, TEXT);
       for (const sent of [() => files.respond(1, `${TEXT}x`), () => files.complain(DIGEST, `${TEXT}x`)]) {
@@ -53,7 +53,7 @@ describe("Files", () => {
       }
     });
 
-    it("is ruled by the arbiter alone, from the 7th day until the 45th [PIN-2]", async () => {
+    it("lets only the arbiter rule, and only between 7 and 45 days after the complaint [PIN-2]", async () => {
       const { files, bob, openedAt } = await loaded();
       const from = openedAt + 7n * DAY;
       const until = openedAt + 45n * DAY;
@@ -76,7 +76,7 @@ describe("Files", () => {
         .withArgs(until, until);
     });
 
-    it("blocks its subject and returns its fee if it is upheld, also after the file was dropped", async () => {
+    it("blocks the file and refunds the fee if the complaint is upheld, even if the file was unpinned", async () => {
       const { files, cos, staking, alice, bob } = await loaded();
       await files.connect(alice).pin(DIGEST, 0);
       await time.increase(7n * DAY);
@@ -86,7 +86,7 @@ describe("Files", () => {
       expect([await files.blockedUntil(DIGEST), await staking.stakedOf(alice)]).to.deep.equal([UNTIL, MINIMUM]);
     });
 
-    it("pays the treasury and leaves a block if it is dismissed, and lifts one as an upheld appeal [PIN-1, PIN-2]", async () => {
+    it("keeps a block and pays the fee to the treasury if an appeal is dismissed, and lifts the block if it is upheld [PIN-1, PIN-2]", async () => {
       const { files, cos, treasury, alice } = await loaded();
       for (const reason of ["An appeal.", "A better one."]) await files.connect(alice).complain(DIGEST, reason);
       await time.increase(7n * DAY);
@@ -98,7 +98,7 @@ describe("Files", () => {
       expect(await files.blockedUntil(DIGEST)).to.equal(0);
     });
 
-    it("lapses from the 45th day on, and returns its fee", async () => {
+    it("lets anyone expire a complaint after 45 days, which refunds its fee", async () => {
       const { files, cos, bob, carol, openedAt } = await loaded();
       const from = openedAt + 45n * DAY;
       await time.setNextBlockTimestamp(from - 1n);
@@ -111,7 +111,7 @@ describe("Files", () => {
       await expect(sent).to.changeTokenBalances(cos, [files, bob], [-FEE, FEE]);
     });
 
-    it("is closed once [PIN-1]", async () => {
+    it("reverts with ComplaintNotOpen on a ruling, expiry or response for a closed or unknown complaint [PIN-1]", async () => {
       const { files, bob } = await loaded();
       await files.connect(bob).complain(DIGEST, "");
       await time.increase(7n * DAY);

@@ -35,8 +35,8 @@ async function sold(): Promise<WorldFixture> {
 }
 
 describe("World", () => {
-  describe("land", () => {
-    it("is minted for its price, on each side of the plaza", async () => {
+  describe("land parcels", () => {
+    it("mints a parcel for the land price on each of the four sides of the central plaza", async () => {
       const { world, assets, cos, land, alice } = await loaded();
       for (const [at, [x, y]] of SIDES.entries()) {
         const parcel = land + BigInt(at + 1);
@@ -50,7 +50,7 @@ describe("World", () => {
       expect(await assets.supplyOf(land)).to.equal(SIDES.length);
     });
 
-    it("is claimed once, and only beside a claimed parcel [WORLD-1]", async () => {
+    it("reverts a claim with ParcelTaken if the parcel is claimed, and with NoNeighbour if no adjacent parcel is [WORLD-1]", async () => {
       const { world, alice, bob } = await loaded();
       await expect(world.claim(0, 0)).to.be.revertedWithCustomError(world, "ParcelTaken").withArgs(0, 0);
       await expect(world.claim(1, 1)).to.be.revertedWithCustomError(world, "NoNeighbour").withArgs(1, 1);
@@ -59,7 +59,7 @@ describe("World", () => {
       await expect(world.connect(bob).claim(1, 1)).to.emit(world, "ParcelClaimed");
     });
 
-    it("ends at 150 on each side", async () => {
+    it("reverts with OutsideWorld for a coordinate more than 150 parcels from the center", async () => {
       const fixture = await loaded();
       const { world, assets, land, alice } = fixture;
       for (const [x, y] of SIDES) {
@@ -72,13 +72,13 @@ describe("World", () => {
       expect((await assets.itemOf(land)).cap).to.equal(90_600);
     });
 
-    it("has no royalty, and its game no rake", async () => {
+    it("charges no royalty on parcels, and registers the world as a game with zero rake", async () => {
       const { assets, registry, game, land } = await loaded();
       expect(await assets.royaltyInfo(land, PRICE)).to.deep.equal([ZeroAddress, 0]);
       expect((await registry.gameOf(game)).rakeBps).to.equal(0);
     });
 
-    it("comes from claims alone [WORLD-1]", async () => {
+    it("mints parcels only through claim, so that the admin cannot mint them and they cannot be bought as creations [WORLD-1]", async () => {
       const { world, assets, registry, game, land, admin, alice } = await loaded();
       for (const sent of [() => assets.mint(admin, land, 1), () => assets.defineItem(game, params())]) {
         await expect(sent()).to.be.revertedWithCustomError(assets, "NotAuthorizedForGame").withArgs(game, admin);
@@ -94,8 +94,8 @@ describe("World", () => {
     });
   });
 
-  describe("building", () => {
-    it("is for the holder alone, and the scene stays after a sale [WORLD-2]", async () => {
+  describe("build", () => {
+    it("lets only a parcel's owner set its scene, and keeps the scene when the parcel is sold [WORLD-2]", async () => {
       const { world, alice, bob } = await loadFixture(sold);
       expect(await world.parcelAt(1, 0)).to.deep.equal([SCENE, 100, 1]);
       for (const [by, x] of [
@@ -113,7 +113,7 @@ describe("World", () => {
       expect(await world.parcelAt(1, 0)).to.deep.equal([ZeroHash, 0, 1]);
     });
 
-    it("takes a scene of at most 16 KiB", async () => {
+    it("accepts a scene of 16 KiB, and reverts with SceneTooLarge above that", async () => {
       const { world, bob } = await loadFixture(sold);
       await world.connect(bob).build(1, 0, SCENE, 16_384);
       await expect(world.connect(bob).build(1, 0, SCENE, 16_385))
@@ -122,8 +122,8 @@ describe("World", () => {
     });
   });
 
-  describe("a work", () => {
-    it("pays its maker the price less the market's fee, up to its cap [WORLD-3]", async () => {
+  describe("user creations", () => {
+    it("pays the creator the price minus the marketplace fee, and reverts with ItemCapExceeded once the supply is sold out [WORLD-3]", async () => {
       const fixture = await loaded();
       const { world, assets, cos, alice, bob } = fixture;
       const price = parseEther("100");
@@ -137,7 +137,7 @@ describe("World", () => {
       await expect(world.connect(bob).buy(creation, price)).to.be.revertedWithCustomError(assets, "ItemCapExceeded");
     });
 
-    it("costs at most what the buyer has named, and only its maker prices it [WORLD-3]", async () => {
+    it("reverts with PriceAboveLimit above the buyer's max price, and lets only the creator change the price or end the sale [WORLD-3]", async () => {
       const fixture = await loaded();
       const { world, alice, bob } = fixture;
       const creation = await publish(fixture, 10n);
@@ -159,7 +159,7 @@ describe("World", () => {
         .withArgs(creation);
     });
 
-    it("can be passed on unless it is bound", async () => {
+    it("lets a buyer transfer a creation unless it was published as non-transferable", async () => {
       const fixture = await loaded();
       const { world, assets, bob, carol } = fixture;
       const model = await publish(fixture, 1n);
@@ -172,7 +172,7 @@ describe("World", () => {
     });
   });
 
-  it("credits its income as the game's revenue, and pays the developer's share to the present treasury [WORLD-4]", async () => {
+  it("credits land sales as game revenue, and pays the developer's share to the current treasury [WORLD-4]", async () => {
     const { world, market, revenue, splitter, cos, game, admin, carol, artist } = await loadFixture(sold);
     await splitter.connect(admin).setTreasury(artist);
     const credited = await world.connect(carol).creditRevenue();

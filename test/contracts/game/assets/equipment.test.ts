@@ -43,9 +43,9 @@ async function dressed(): Promise<Dressed> {
   return fixture;
 }
 
-describe("GameAssets: what holders and games may do", () => {
+describe("GameAssets: consent, equipment, transfers and burns", () => {
   describe("setConsent", () => {
-    it("is asked of each holder for each game, and withdrawn at any time", async () => {
+    it("lets a holder give or withdraw consent for a game to manage their items, separately for each holder and game", async () => {
       const { assets, alice, bob } = await loadFixture(withItems);
       expect(await assets.consents(alice, GAME)).to.equal(false);
       await expect(assets.connect(alice).setConsent(GAME, true))
@@ -77,7 +77,7 @@ describe("GameAssets: what holders and games may do", () => {
         .withArgs(expiry, expiry);
     });
 
-    it("reverts when the holder did not sign exactly this", async () => {
+    it("reverts with ConsentNotSigned if any argument differs from the signed consent, or the signature is malleated", async () => {
       const { assets, bob, alice, expiry, signature } = await signed();
       const by = assets.connect(bob);
       const tries = [
@@ -94,14 +94,14 @@ describe("GameAssets: what holders and games may do", () => {
       }
     });
 
-    it("reverts when it was signed for another chain", async () => {
+    it("reverts with ConsentNotSigned if the signature is for another chain", async () => {
       const { assets, bob, alice, expiry, signature } = await signed({ chainId: 56n });
       await expect(assets.connect(bob).setConsentFor(alice, GAME, true, expiry, signature))
         .to.be.revertedWithCustomError(assets, "ConsentNotSigned")
         .withArgs(alice.address);
     });
 
-    it("reverts when it was used before", async () => {
+    it("reverts with ConsentNotSigned if the signature was already used", async () => {
       const { assets, bob, alice, expiry, signature } = await signed();
       await assets.connect(bob).setConsentFor(alice, GAME, true, expiry, signature);
       await expect(assets.connect(bob).setConsentFor(alice, GAME, true, expiry, signature))
@@ -109,7 +109,7 @@ describe("GameAssets: what holders and games may do", () => {
         .withArgs(alice.address);
     });
 
-    it("reverts when the holder has decided otherwise since", async () => {
+    it("reverts with ConsentNotSigned if the holder has called setConsent since signing", async () => {
       const { assets, bob, alice, expiry, signature } = await signed();
       await assets.connect(alice).setConsent(GAME, false);
       await expect(assets.connect(bob).setConsentFor(alice, GAME, true, expiry, signature))
@@ -117,7 +117,7 @@ describe("GameAssets: what holders and games may do", () => {
         .withArgs(alice.address);
     });
 
-    it("gives and withdraws what the holder signed, up to the last second", async () => {
+    it("gives or withdraws consent with the holder's signature, until the last second before it expires", async () => {
       for (const given of [true, false]) {
         const { assets, bob, alice, expiry, signature } = await signed({ given });
         await time.setNextBlockTimestamp(expiry - 1n);
@@ -128,7 +128,7 @@ describe("GameAssets: what holders and games may do", () => {
       }
     });
 
-    it("takes the consent of a holder that is a contract", async () => {
+    it("accepts an ERC-1271 signature from a holder that is a contract", async () => {
       const { assets } = await loadFixture(withItems);
       const owner = new ethers.SigningKey(ethers.id("owner"));
       const wallet = await ethers.deployContract("SignatureWalletMock", [ethers.computeAddress(owner)]);
@@ -140,14 +140,14 @@ describe("GameAssets: what holders and games may do", () => {
   });
 
   describe("equip", () => {
-    it("reverts when the caller does not speak for the game", async () => {
+    it("reverts with NotAuthorizedForGame if the caller is neither the game's developer nor its operator", async () => {
       const { assets, alice, alicesHero, sword } = await loadFixture(withHoldings);
       await expect(assets.connect(alice).equip(alice, alicesHero, SLOT, sword))
         .to.be.revertedWithCustomError(assets, "NotAuthorizedForGame")
         .withArgs(GAME, alice.address);
     });
 
-    it("reverts when the holder has not consented [ASSET-4]", async () => {
+    it("reverts with ConsentMissing if the holder has not allowed the game to manage their items [ASSET-4]", async () => {
       const { assets, operator, alice, alicesHero, sword } = await loadFixture(withHoldings);
       await assets.connect(alice).setConsent(GAME, false);
       await expect(assets.connect(operator).equip(alice, alicesHero, SLOT, sword))
@@ -155,7 +155,7 @@ describe("GameAssets: what holders and games may do", () => {
         .withArgs(alice.address, GAME);
     });
 
-    it("reverts when the piece is another game's", async () => {
+    it("reverts with AssetGameMismatch if the equipment belongs to another game", async () => {
       const { assets, rival, operator, alice, alicesHero } = await loadFixture(withHoldings);
       await assets.connect(rival).defineItem(OTHER_GAME, params({ kind: KIND.equipment }));
       const foreign = idOf("equipment", 1n, { gameId: OTHER_GAME });
@@ -165,14 +165,14 @@ describe("GameAssets: what holders and games may do", () => {
         .withArgs(foreign, GAME);
     });
 
-    it("reverts when what would wear it is no character", async () => {
+    it("reverts with NotACharacter if the item that would wear the equipment is not a character", async () => {
       const { assets, operator, alice, potion, sword } = await loadFixture(withHoldings);
       await expect(assets.connect(operator).equip(alice, potion, SLOT, sword))
         .to.be.revertedWithCustomError(assets, "NotACharacter")
         .withArgs(potion);
     });
 
-    it("reverts when what would be worn is no equipment", async () => {
+    it("reverts with NotEquipment if the item to equip is not equipment", async () => {
       const { assets, operator, alice, alicesHero, potion } = await loadFixture(withHoldings);
       for (const other of [potion, alicesHero]) {
         await expect(assets.connect(operator).equip(alice, alicesHero, SLOT, other))
@@ -181,7 +181,7 @@ describe("GameAssets: what holders and games may do", () => {
       }
     });
 
-    it("reverts when the holder has no such character", async () => {
+    it("reverts with NothingToEquip if the holder does not own the character", async () => {
       const { assets, operator, alice, bob, alicesHero, sword } = await loadFixture(withHoldings);
       await assets.connect(alice).safeTransferFrom(alice, bob, alicesHero, 1n, "0x");
       await expect(assets.connect(operator).equip(alice, alicesHero, SLOT, sword))
@@ -189,7 +189,7 @@ describe("GameAssets: what holders and games may do", () => {
         .withArgs(alice.address, alicesHero);
     });
 
-    it("reverts when the holder has no piece that is not worn", async () => {
+    it("reverts with NothingToEquip if the holder has no unequipped unit of the equipment", async () => {
       const { assets, operator, alice, alicesHero, sword, crown, alicesCrown } = await loadFixture(withHoldings);
       const by = assets.connect(operator);
       await expect(by.equip(alice, alicesHero, SLOT, crown))
@@ -204,14 +204,14 @@ describe("GameAssets: what holders and games may do", () => {
       }
     });
 
-    it("reverts when the slot is taken", async () => {
+    it("reverts with SlotTaken if the character's equipment slot is occupied", async () => {
       const { assets, operator, alice, alicesHero, alicesCrown, sword } = await loadFixture(dressed);
       await expect(assets.connect(operator).equip(alice, alicesHero, SLOT, alicesCrown))
         .to.be.revertedWithCustomError(assets, "SlotTaken")
         .withArgs(alicesHero, SLOT, sword);
     });
 
-    it("puts pieces on, in any slots, also of a retired game", async () => {
+    it("equips items in any slot and makes them and the character non-transferable, even for a retired game", async () => {
       const { assets, registry, developer, operator, alice, alicesHero, alicesCrown, sword } =
         await loadFixture(withHoldings);
       await registry.connect(developer).retire(GAME);
@@ -234,7 +234,7 @@ describe("GameAssets: what holders and games may do", () => {
   });
 
   describe("unequip", () => {
-    it("reverts when the caller neither speaks for the game nor holds the character", async () => {
+    it("reverts with NotAuthorizedForGame unless the caller owns the character or is the game's developer or operator", async () => {
       const { assets, bob, alicesHero } = await loadFixture(dressed);
       await expect(assets.connect(bob).unequip(alicesHero, SLOT))
         .to.be.revertedWithCustomError(assets, "NotAuthorizedForGame")
@@ -251,7 +251,7 @@ describe("GameAssets: what holders and games may do", () => {
     });
 
     for (const who of ["alice", "operator"] as const) {
-      it(`takes a piece off for ${who === "alice" ? "the holder, without asking the game" : "the game"}`, async () => {
+      it(`removes an equipped item and makes it transferable again when called by ${who === "alice" ? "the holder, without asking the game" : "the game"}`, async () => {
         const fixture = await loadFixture(dressed);
         const { assets, alice, bob, alicesHero, sword } = fixture;
         await assets.connect(alice).setConsent(GAME, false);
@@ -268,7 +268,7 @@ describe("GameAssets: what holders and games may do", () => {
       });
     }
 
-    it("leaves the character to its next holder", async () => {
+    it("reverts for a character's previous owner after the character was transferred and equipped again", async () => {
       const { assets, operator, alice, bob, alicesHero, sword } = await loadFixture(dressed);
       await assets.connect(alice).unequip(alicesHero, SLOT);
       await assets.connect(alice).safeBatchTransferFrom(alice, bob, [alicesHero, sword], [1n, 1n], "0x");
@@ -282,8 +282,8 @@ describe("GameAssets: what holders and games may do", () => {
     });
   });
 
-  describe("a transfer", () => {
-    it("reverts when a character that wears something would go", async () => {
+  describe("transfers", () => {
+    it("reverts with CharacterDressed if a character that has items equipped is transferred or burned", async () => {
       const { assets, alice, bob, alicesHero } = await loadFixture(dressed);
       await expect(assets.connect(alice).safeTransferFrom(alice, bob, alicesHero, 1n, "0x"))
         .to.be.revertedWithCustomError(assets, "CharacterDressed")
@@ -293,7 +293,7 @@ describe("GameAssets: what holders and games may do", () => {
         .withArgs(alicesHero, 1n);
     });
 
-    it("reverts when a piece that is worn would go, in parts of a batch as well [ASSET-3]", async () => {
+    it("reverts with AssetWorn if an equipped unit would be transferred or burned, even across several entries of a batch [ASSET-3]", async () => {
       const { assets, alice, bob, sword } = await loadFixture(dressed);
       const by = assets.connect(alice);
       await by.safeTransferFrom(alice, bob, sword, 1n, "0x");
@@ -308,7 +308,7 @@ describe("GameAssets: what holders and games may do", () => {
       await by.safeTransferFrom(alice, bob, sword, 1n, "0x");
     });
 
-    it("reverts when what is bound would change hands [ASSET-2]", async () => {
+    it("reverts with AssetBound if a non-transferable (soulbound) item is transferred [ASSET-2]", async () => {
       const fixture = await loadFixture(withHoldings);
       const { assets, alice, bob, medal, soul } = fixture;
       const alicesSoul = await mint(fixture, alice, soul);
@@ -327,7 +327,7 @@ describe("GameAssets: what holders and games may do", () => {
       }
     });
 
-    it("reverts when neither the holder nor somebody approved asks for it, the game included", async () => {
+    it("reverts a transfer or burn by an account without ERC-1155 approval, even the game's developer or operator", async () => {
       const { assets, alice, operator, developer, potion } = await loadFixture(withHoldings);
       for (const by of [operator, developer]) {
         await expect(assets.connect(by).safeTransferFrom(alice, by, potion, 1n, "0x"))
@@ -342,7 +342,7 @@ describe("GameAssets: what holders and games may do", () => {
       }
     });
 
-    it("moves everything else for good, of a retired game as well [ASSET-6]", async () => {
+    it("lets the holder or an approved account transfer items that are not bound or equipped, even for a retired game [ASSET-6]", async () => {
       const { assets, registry, developer, alice, bob, carol, alicesHero, alicesCrown, potion } =
         await loadFixture(withHoldings);
       await registry.connect(developer).retire(GAME);
@@ -358,7 +358,7 @@ describe("GameAssets: what holders and games may do", () => {
   });
 
   describe("locked", () => {
-    it("reverts for what was never minted", async () => {
+    it("reverts with UnknownAsset for a token ID that was never minted", async () => {
       const { assets, soul, potion } = await loadFixture(withItems);
       for (const unknown of [soul + 1n, potion + 1n, idOf("item", 99n)]) {
         await expect(assets.locked(unknown)).to.be.revertedWithCustomError(assets, "UnknownAsset").withArgs(unknown);
@@ -368,7 +368,7 @@ describe("GameAssets: what holders and games may do", () => {
   });
 
   describe("burn", () => {
-    it("is the holder's at any time, of bound pieces and of a retired game as well", async () => {
+    it("lets a holder burn their items, including non-transferable ones and those of a retired game", async () => {
       const fixture = await loadFixture(withHoldings);
       const { assets, registry, developer, alice, medal, alicesCrown, crown } = fixture;
       await registry.connect(developer).retire(GAME);
@@ -384,21 +384,21 @@ describe("GameAssets: what holders and games may do", () => {
   });
 
   describe("consume", () => {
-    it("reverts when the caller does not speak for the game", async () => {
+    it("reverts with NotAuthorizedForGame if the caller is neither the game's developer nor its operator", async () => {
       const { assets, rival, alice, potion } = await loadFixture(withHoldings);
       await expect(assets.connect(rival).consume(GAME, alice, [potion], [1n]))
         .to.be.revertedWithCustomError(assets, "NotAuthorizedForGame")
         .withArgs(GAME, rival.address);
     });
 
-    it("reverts when the holder has not consented [ASSET-4]", async () => {
+    it("reverts with ConsentMissing if the holder has not allowed the game to manage their items [ASSET-4]", async () => {
       const { assets, operator, bob, potion } = await loadFixture(withHoldings);
       await expect(assets.connect(operator).consume(GAME, bob, [potion], [1n]))
         .to.be.revertedWithCustomError(assets, "ConsentMissing")
         .withArgs(bob.address, GAME);
     });
 
-    it("reverts when one is another game's", async () => {
+    it("reverts with AssetGameMismatch if one of the items belongs to another game", async () => {
       const { assets, rival, alice, potion } = await loadFixture(withHoldings);
       await assets.connect(rival).defineItem(OTHER_GAME, params());
       const own = idOf("item", 1n, { gameId: OTHER_GAME });
@@ -414,7 +414,7 @@ describe("GameAssets: what holders and games may do", () => {
       }
     });
 
-    it("reverts when the holder has less, or wears it", async () => {
+    it("reverts if the holder's balance is too low, or the item is equipped or is a character that has items equipped", async () => {
       const { assets, operator, alice, alicesHero, potion, sword } = await loadFixture(dressed);
       const by = assets.connect(operator);
       await expect(by.consume(GAME, alice, [potion], [6n]))
@@ -431,7 +431,7 @@ describe("GameAssets: what holders and games may do", () => {
         .withArgs(1n, 2n);
     });
 
-    it("burns what the game used up, bound pieces as well", async () => {
+    it("lets a game operator burn a consenting holder's items, including non-transferable ones", async () => {
       const { assets, operator, alice, potion, medal, alicesCrown } = await loadFixture(withHoldings);
       const ids = [potion, medal, alicesCrown];
       await expect(assets.connect(operator).consume(GAME, alice, ids, [4n, 1n, 1n]))

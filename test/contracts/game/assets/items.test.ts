@@ -36,7 +36,7 @@ describe("GameAssets: items", () => {
         .withArgs(NOBODY);
     });
 
-    it("keeps the registry, and nothing else to administer", async () => {
+    it("stores the registry address, and has a max royalty of 10%", async () => {
       const { assets, registry } = await loadFixture(deployAssets);
       expect(await assets.REGISTRY()).to.equal(await registry.getAddress());
       expect(await assets.MAX_ROYALTY_BPS()).to.equal(1_000n);
@@ -44,7 +44,7 @@ describe("GameAssets: items", () => {
   });
 
   describe("defineItem", () => {
-    it("reverts when the caller does not speak for the game", async () => {
+    it("reverts with NotAuthorizedForGame if the caller is neither the game's developer nor its operator", async () => {
       const { assets, rival, operator } = await loadFixture(deployAssets);
       await expect(assets.connect(rival).defineItem(GAME, params()))
         .to.be.revertedWithCustomError(assets, "NotAuthorizedForGame")
@@ -70,14 +70,14 @@ describe("GameAssets: items", () => {
         .withArgs(GAME);
     });
 
-    it("reverts when a character is not unique", async () => {
+    it("reverts with CharacterNotUnique if a character is defined as a stackable item", async () => {
       const { assets, operator } = await loadFixture(deployAssets);
       await expect(
         assets.connect(operator).defineItem(GAME, params({ kind: KIND.character })),
       ).to.be.revertedWithCustomError(assets, "CharacterNotUnique");
     });
 
-    it("reverts when nothing could ever be minted", async () => {
+    it("reverts with ZeroCap if the item's supply cap is zero", async () => {
       const { assets, operator } = await loadFixture(deployAssets);
       await expect(assets.connect(operator).defineItem(GAME, params({ cap: 0n }))).to.be.revertedWithCustomError(
         assets,
@@ -85,7 +85,7 @@ describe("GameAssets: items", () => {
       );
     });
 
-    it("reverts when the royalty is above a tenth [ASSET-7]", async () => {
+    it("reverts with RoyaltyTooHigh for a royalty above 10% [ASSET-7]", async () => {
       const { assets, operator } = await loadFixture(deployAssets);
       const high = params({ royaltyReceiver: operator.address, royaltyBps: 1_001n });
       await expect(assets.connect(operator).defineItem(GAME, high))
@@ -93,14 +93,14 @@ describe("GameAssets: items", () => {
         .withArgs(1_001n, 1_000n);
     });
 
-    it("reverts when nobody would get the royalty", async () => {
+    it("reverts with RoyaltyReceiverMissing if a royalty has no receiver", async () => {
       const { assets, operator } = await loadFixture(deployAssets);
       await expect(assets.connect(operator).defineItem(GAME, params({ royaltyBps: 1n })))
         .to.be.revertedWithCustomError(assets, "RoyaltyReceiverMissing")
         .withArgs(1n);
     });
 
-    it("defines an item, with a royalty of up to a tenth", async () => {
+    it("stores an item's supply cap, URI and a royalty of up to 10%, and emits ItemDefined", async () => {
       const { assets, operator, artist } = await loadFixture(deployAssets);
       const id = idOf("equipment", 1n);
       const given = params({ kind: KIND.equipment, royaltyReceiver: artist.address, royaltyBps: 1_000n, cap: 7n });
@@ -117,7 +117,7 @@ describe("GameAssets: items", () => {
       expect(await assets.uri(id)).to.equal(given.uri);
     });
 
-    it("locks a bound item that is stackable at once, and a unique one piece by piece", async () => {
+    it("emits Locked when a non-transferable item is defined as stackable, but not when it is defined as unique", async () => {
       const { assets, operator } = await loadFixture(deployAssets);
       await expect(assets.connect(operator).defineItem(GAME, params({ bound: true })))
         .to.emit(assets, "Locked")
@@ -128,7 +128,7 @@ describe("GameAssets: items", () => {
       );
     });
 
-    it("numbers the items of each game from 1, in ids that tell what they are", async () => {
+    it("numbers each game's items from 1, and encodes the game, kind, uniqueness and transferability in the ID", async () => {
       const { assets, operator, rival } = await loadFixture(deployAssets);
       const kinds = ["character", "item", "equipment"] as const;
       let number = 0n;
@@ -156,14 +156,14 @@ describe("GameAssets: items", () => {
   });
 
   describe("setURI", () => {
-    it("reverts when the caller does not speak for the game", async () => {
+    it("reverts with NotAuthorizedForGame if the caller is neither the game's developer nor its operator", async () => {
       const { assets, alice, potion } = await loadFixture(withItems);
       await expect(assets.connect(alice).setURI(potion, "ipfs://mine"))
         .to.be.revertedWithCustomError(assets, "NotAuthorizedForGame")
         .withArgs(GAME, alice.address);
     });
 
-    it("reverts when there is no such item, or it is a piece's id", async () => {
+    it("reverts with UnknownAsset for an undefined item, or for the ID of a single token of a unique item", async () => {
       const { assets, operator, hero } = await loadFixture(withItems);
       for (const unknown of [idOf("item", 99n), hero + 1n]) {
         await expect(assets.connect(operator).setURI(unknown, "ipfs://new"))
@@ -172,7 +172,7 @@ describe("GameAssets: items", () => {
       }
     });
 
-    it("changes a stackable item's metadata, and says so", async () => {
+    it("changes a stackable item's URI, and emits URI and MetadataUpdate", async () => {
       const { assets, operator, potion } = await loadFixture(withItems);
       await expect(assets.connect(operator).setURI(potion, "ipfs://new"))
         .to.emit(assets, "URI")
@@ -182,7 +182,7 @@ describe("GameAssets: items", () => {
       expect(await assets.uri(potion)).to.equal("ipfs://new");
     });
 
-    it("changes that of all pieces of a unique one", async () => {
+    it("changes the URI of all tokens of a unique item, and emits BatchMetadataUpdate", async () => {
       const fixture = await loadFixture(withItems);
       const { assets, operator, hero, alice } = fixture;
       const tokenId = await mint(fixture, alice, hero);
@@ -192,7 +192,7 @@ describe("GameAssets: items", () => {
       expect(await assets.uri(tokenId)).to.equal("ipfs://new");
     });
 
-    it("works for a retired game", async () => {
+    it("changes an item's URI even if the guardian has retired the game", async () => {
       const { assets, developer } = await loadFixture(retiredByGuardian);
       await assets.connect(developer).setURI(idOf("item", 3n), "ipfs://kept");
       expect(await assets.uri(idOf("item", 3n))).to.equal("ipfs://kept");
@@ -210,7 +210,7 @@ describe("GameAssets: items", () => {
   });
 
   describe("setRoyalty", () => {
-    it("reverts when the caller does not speak for the game", async () => {
+    it("reverts with NotAuthorizedForGame if the caller is neither the game's developer nor its operator", async () => {
       const { assets, artist, sword } = await loadFixture(withItems);
       await expect(assets.connect(artist).setRoyalty(sword, artist, 0n))
         .to.be.revertedWithCustomError(assets, "NotAuthorizedForGame")
@@ -236,14 +236,14 @@ describe("GameAssets: items", () => {
         .withArgs(101n, 100n);
     });
 
-    it("reverts when nobody would get it", async () => {
+    it("reverts with RoyaltyReceiverMissing for a nonzero royalty without a receiver", async () => {
       const { assets, operator, sword } = await loadFixture(withItems);
       await expect(assets.connect(operator).setRoyalty(sword, ZeroAddress, 1n))
         .to.be.revertedWithCustomError(assets, "RoyaltyReceiverMissing")
         .withArgs(1n);
     });
 
-    it("changes who gets it, and lowers it down to nothing", async () => {
+    it("changes the royalty receiver, and can lower the royalty to zero", async () => {
       const { assets, operator, bob, sword } = await loadFixture(withItems);
       await expect(assets.connect(operator).setRoyalty(sword, bob, 500n))
         .to.emit(assets, "RoyaltySet")
@@ -255,7 +255,7 @@ describe("GameAssets: items", () => {
   });
 
   describe("royaltyInfo", () => {
-    it("is that of the item for every piece, rounded down, of any price", async () => {
+    it("returns the item's royalty for any of its tokens, rounded down, for prices up to the uint256 max", async () => {
       const { assets, hero, artist } = await loadFixture(withItems);
       expect([...(await assets.royaltyInfo(hero + 77n, 39n))]).to.deep.equal([artist.address, 1n]);
       expect([...(await assets.royaltyInfo(hero, MaxUint256))]).to.deep.equal([artist.address, MaxUint256 / 20n]);
@@ -264,14 +264,14 @@ describe("GameAssets: items", () => {
   });
 
   describe("setAttributes", () => {
-    it("reverts when the caller does not speak for the game", async () => {
+    it("reverts with NotAuthorizedForGame if the caller is neither the game's developer nor its operator", async () => {
       const { assets, rival, potion } = await loadFixture(withItems);
       await expect(assets.connect(rival).setAttributes(potion, [{ key: POWER, value: word(1n) }]))
         .to.be.revertedWithCustomError(assets, "NotAuthorizedForGame")
         .withArgs(GAME, rival.address);
     });
 
-    it("reverts when there is no such item or piece", async () => {
+    it("reverts with UnknownAsset for an undefined item or an unminted token", async () => {
       const fixture = await loadFixture(withItems);
       const { assets, operator, hero, potion, alice } = fixture;
       const tokenId = await mint(fixture, alice, hero);
@@ -291,7 +291,7 @@ describe("GameAssets: items", () => {
       "begins with a zero byte": `0x0061${"00".repeat(29)}01`,
     };
     for (const [reason, bad] of Object.entries(malformed)) {
-      it(`reverts when a key ${reason}`, async () => {
+      it(`reverts with AttributeKeyMalformed if an attribute key ${reason}`, async () => {
         const { assets, operator, potion } = await loadFixture(withItems);
         await expect(assets.connect(operator).setAttributes(potion, [{ key: bad, value: ZeroHash }]))
           .to.be.revertedWithCustomError(assets, "AttributeKeyMalformed")
@@ -305,7 +305,7 @@ describe("GameAssets: items", () => {
       ["address", TYPE.address, word(2n ** 160n)],
     ];
     for (const [type, number, value] of wrong) {
-      it(`reverts when a value is no ${type}`, async () => {
+      it(`reverts with AttributeValueMalformed if a value is not a valid ${type} value`, async () => {
         const { assets, operator, potion } = await loadFixture(withItems);
         const bad = key("name", number);
         await expect(assets.connect(operator).setAttributes(potion, [{ key: bad, value }]))
@@ -314,7 +314,7 @@ describe("GameAssets: items", () => {
       });
     }
 
-    it("sets values of every type, and takes them away", async () => {
+    it("sets and clears attribute values of every supported type", async () => {
       const { assets, operator, potion, artist } = await loadFixture(withItems);
       const attributes = [
         { key: key("a", TYPE.uint), value: word(MaxUint256) },
@@ -338,7 +338,7 @@ describe("GameAssets: items", () => {
       for (const { key: name } of attributes) expect(await assets.attributeOf(potion, name)).to.equal(ZeroHash);
     });
 
-    it("lets what is set for an item hold for all pieces without a value of their own", async () => {
+    it("applies an item's attribute to all of its tokens that have no value of their own", async () => {
       const fixture = await loadFixture(withItems);
       const { assets, operator, hero, alice } = fixture;
       const first = await mint(fixture, alice, hero, 2n);
@@ -355,7 +355,7 @@ describe("GameAssets: items", () => {
   });
 
   describe("supportsInterface", () => {
-    it("claims ERC-165, ERC-1155, its metadata and ERC-2981, and no extension of ERC-721", async () => {
+    it("reports ERC-165, ERC-1155, ERC-1155 metadata and ERC-2981, but not ERC-721 or its extensions", async () => {
       const { assets } = await loadFixture(deployAssets);
       for (const id of ["0x01ffc9a7", "0xd9b67a26", "0x0e89341c", "0x2a55205a"]) {
         expect(await assets.supportsInterface(id), id).to.equal(true);
@@ -367,7 +367,7 @@ describe("GameAssets: items", () => {
   });
 
   describe("multicall", () => {
-    it("does all that the caller may do, or nothing", async () => {
+    it("defines and mints an item in one transaction for a game operator, and reverts for an unauthorized caller", async () => {
       const { assets, operator, rival, alice } = await loadFixture(deployAssets);
       const id = idOf("item", 1n);
       const { interface: coder } = assets;

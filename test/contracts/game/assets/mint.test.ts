@@ -45,7 +45,7 @@ async function sign(assets: GameAssets, by: HardhatEthersSigner, voucher: Vouche
 }
 
 describe("GameAssets: mint", () => {
-  it("still defines items and mints by every function if the developer has retired the game [ASSET-6]", async () => {
+  it("still allows defineItem, mint, mintBatch and redeem after the developer has retired the game [ASSET-6]", async () => {
     const { assets, registry, developer, operator, alice, potion, voucher, signature } = await loadFixture(withVoucher);
     await registry.connect(developer).retire(GAME);
     await expect(assets.connect(developer).defineItem(GAME, params())).to.emit(assets, "ItemDefined");
@@ -56,14 +56,14 @@ describe("GameAssets: mint", () => {
   });
 
   describe("mint", () => {
-    it("reverts when the caller does not speak for the item's game", async () => {
+    it("reverts with NotAuthorizedForGame if the caller is neither the developer nor an operator of the item's game", async () => {
       const { assets, rival, potion } = await loadFixture(withItems);
       await expect(assets.connect(rival).mint(rival, potion, 1n))
         .to.be.revertedWithCustomError(assets, "NotAuthorizedForGame")
         .withArgs(GAME, rival.address);
     });
 
-    it("reverts when the developer admits the operator no longer", async () => {
+    it("reverts with NotAuthorizedForGame once the developer has removed the operator", async () => {
       const { assets, registry, developer, operator, alice, potion } = await loadFixture(withItems);
       await registry.connect(developer).setOperator(GAME, operator, false);
       await expect(assets.connect(operator).mint(alice, potion, 1n))
@@ -78,7 +78,7 @@ describe("GameAssets: mint", () => {
         .withArgs(GAME);
     });
 
-    it("reverts when there is no such item, or it is a piece's id", async () => {
+    it("reverts with UnknownAsset for an undefined item, or for the ID of a single token of a unique item", async () => {
       const fixture = await loadFixture(withItems);
       const { assets, operator, alice, hero } = fixture;
       const tokenId = await mint(fixture, alice, hero);
@@ -89,14 +89,14 @@ describe("GameAssets: mint", () => {
       }
     });
 
-    it("reverts when it would mint nothing", async () => {
+    it("reverts with MintsNothing for an amount of zero", async () => {
       const { assets, operator, alice, potion } = await loadFixture(withItems);
       await expect(assets.connect(operator).mint(alice, potion, 0n))
         .to.be.revertedWithCustomError(assets, "MintsNothing")
         .withArgs(potion);
     });
 
-    it("reverts when more than the cap would have been minted, what was burned included [ASSET-1]", async () => {
+    it("reverts with ItemCapExceeded if the total ever minted, including burned tokens, would exceed the cap [ASSET-1]", async () => {
       const fixture = await loadFixture(withItems);
       const { assets, operator, alice, crown } = fixture;
       const first = await mint(fixture, alice, crown, 7n);
@@ -113,7 +113,7 @@ describe("GameAssets: mint", () => {
         .withArgs(crown, 1n, 0n);
     });
 
-    it("reverts when nobody or somebody who refuses would receive it", async () => {
+    it("reverts with ERC1155InvalidReceiver for the zero address or a contract that does not accept ERC-1155 tokens", async () => {
       const { assets, registry, operator, potion, hero } = await loadFixture(withItems);
       await expect(assets.connect(operator).mint(ZeroAddress, potion, 1n))
         .to.be.revertedWithCustomError(assets, "ERC1155InvalidReceiver")
@@ -123,7 +123,7 @@ describe("GameAssets: mint", () => {
         .withArgs(await registry.getAddress());
     });
 
-    it("mints pieces that are alike", async () => {
+    it("mints a quantity of a stackable item under a single token ID", async () => {
       const { assets, operator, alice, potion } = await loadFixture(withItems);
       expect(await assets.connect(operator).mint.staticCall(alice, potion, 5n)).to.equal(potion);
       await expect(assets.connect(operator).mint(alice, potion, 5n))
@@ -133,7 +133,7 @@ describe("GameAssets: mint", () => {
       expect(await assets.supplyOf(potion)).to.equal(5n);
     });
 
-    it("mints as many as 128 bits can count", async () => {
+    it("mints up to the uint128 max, and reverts with ItemCapExceeded beyond it", async () => {
       const { assets, operator, alice, potion } = await loadFixture(withItems);
       await assets.connect(operator).defineItem(GAME, params({ cap: MAX_UINT128 }));
       const dust = idOf("item", 7n);
@@ -149,7 +149,7 @@ describe("GameAssets: mint", () => {
       expect(await assets.supplyOf(dust)).to.equal(0n);
     });
 
-    it("mints unique pieces with consecutive serials", async () => {
+    it("mints tokens of a unique item with consecutive serial numbers", async () => {
       const { assets, operator, alice, bob, hero } = await loadFixture(withItems);
       await expect(assets.connect(operator).mint(alice, hero, 1n))
         .to.emit(assets, "TransferSingle")
@@ -163,7 +163,7 @@ describe("GameAssets: mint", () => {
       expect(await assets.balanceOf(bob, hero + 3n)).to.equal(1n);
     });
 
-    it("locks each piece that is bound", async () => {
+    it("emits Locked for each minted token of a unique non-transferable item, but not for a stackable one", async () => {
       const { assets, operator, alice, soul, medal } = await loadFixture(withItems);
       await assets.connect(operator).mint(alice, soul, 2n);
       const locked = await assets.queryFilter(assets.filters.Locked(), "latest");
@@ -173,7 +173,7 @@ describe("GameAssets: mint", () => {
   });
 
   describe("mintBatch", () => {
-    it("reverts when the caller does not speak for the game", async () => {
+    it("reverts with NotAuthorizedForGame if the caller is neither the game's developer nor its operator", async () => {
       const { assets, rival, potion } = await loadFixture(withItems);
       await expect(assets.connect(rival).mintBatch(GAME, rival, [potion], [1n]))
         .to.be.revertedWithCustomError(assets, "NotAuthorizedForGame")
@@ -187,14 +187,14 @@ describe("GameAssets: mint", () => {
         .withArgs(GAME);
     });
 
-    it("reverts when the lists differ in length", async () => {
+    it("reverts with ERC1155InvalidArrayLength if the item and amount lists differ in length", async () => {
       const { assets, operator, alice, potion } = await loadFixture(withItems);
       await expect(assets.connect(operator).mintBatch(GAME, alice, [potion], [1n, 1n]))
         .to.be.revertedWithCustomError(assets, "ERC1155InvalidArrayLength")
         .withArgs(1n, 2n);
     });
 
-    it("reverts when an item is another game's", async () => {
+    it("reverts with AssetGameMismatch if an item belongs to another game", async () => {
       const { assets, rival, potion } = await loadFixture(withItems);
       await assets.connect(rival).defineItem(OTHER_GAME, params());
       const own = idOf("item", 1n, { gameId: OTHER_GAME });
@@ -203,7 +203,7 @@ describe("GameAssets: mint", () => {
         .withArgs(potion, OTHER_GAME);
     });
 
-    it("mints all of it in one transfer", async () => {
+    it("mints stackable and unique items in one TransferBatch, and enforces the cap across repeated items", async () => {
       const { assets, operator, alice, potion, hero, medal } = await loadFixture(withItems);
       const by = assets.connect(operator);
       const items = [potion, hero, medal, hero];
@@ -229,7 +229,7 @@ describe("GameAssets: mint", () => {
         .withArgs(potion, 1_000_000n, 999_996n);
     });
 
-    it("tells a receiver of a batch, also of one, and of a single piece", async () => {
+    it("calls the receiver's batch hook even for one item, while mint calls the single hook when it mints one token ID", async () => {
       const { assets, operator, potion, hero } = await loadFixture(withItems);
       const receiver = await ethers.deployContract("AssetReceiverMock");
       await assets.connect(operator).mintBatch(GAME, receiver, [potion], [1n]);
@@ -252,7 +252,7 @@ describe("GameAssets: mint", () => {
         .withArgs(voucher.expiry, voucher.expiry);
     });
 
-    it("reverts when it was redeemed already, whoever signed it [ASSET-5]", async () => {
+    it("reverts with VoucherUsed if the voucher's nonce was already redeemed, even with another signer [ASSET-5]", async () => {
       const { assets, bob, operator, developer, voucher, signature } = await loadFixture(withVoucher);
       await assets.connect(bob).redeem(voucher, operator, signature);
       const again = { ...voucher, amount: 1n };
@@ -263,7 +263,7 @@ describe("GameAssets: mint", () => {
       }
     });
 
-    it("reverts when the signer speaks for the game no longer", async () => {
+    it("reverts with NotAuthorizedForGame if the voucher's signer is no longer an operator of the game", async () => {
       const { assets, registry, bob, developer, operator, voucher, signature } = await loadFixture(withVoucher);
       await registry.connect(developer).setOperator(GAME, operator, false);
       await expect(assets.connect(bob).redeem(voucher, operator, signature))
@@ -271,7 +271,7 @@ describe("GameAssets: mint", () => {
         .withArgs(GAME, operator.address);
     });
 
-    it("reverts when the signer speaks for another game only", async () => {
+    it("reverts with NotAuthorizedForGame if the voucher's signer is authorized only for another game", async () => {
       const { assets, bob, rival, voucher } = await loadFixture(withVoucher);
       await expect(assets.connect(bob).redeem(voucher, rival, await sign(assets, rival, voucher)))
         .to.be.revertedWithCustomError(assets, "NotAuthorizedForGame")
@@ -286,7 +286,7 @@ describe("GameAssets: mint", () => {
         .withArgs(GAME);
     });
 
-    it("reverts when any part differs from what was signed", async () => {
+    it("reverts with VoucherNotSigned if any voucher field differs from the signed one", async () => {
       const { assets, bob, operator, hero, voucher, signature } = await loadFixture(withVoucher);
       const changes: readonly Partial<Voucher>[] = [
         { to: bob.address },
@@ -302,7 +302,7 @@ describe("GameAssets: mint", () => {
       }
     });
 
-    it("reverts when another signed, or the signature is malleated, short or empty", async () => {
+    it("reverts with VoucherNotSigned if the signature is from another account, malleated, compact or empty", async () => {
       const { assets, bob, operator, developer, voucher, signature } = await loadFixture(withVoucher);
       const { compactSerialized } = ethers.Signature.from(signature);
       const bad = [await sign(assets, developer, voucher), malleated(signature), compactSerialized, "0x"];
@@ -313,7 +313,7 @@ describe("GameAssets: mint", () => {
       }
     });
 
-    it("reverts when it was signed for another chain or contract", async () => {
+    it("reverts with VoucherNotSigned if the voucher was signed for another chain or contract", async () => {
       const { assets, registry, bob, operator, voucher } = await loadFixture(withVoucher);
       const domains = [
         await assetDomain(assets, { chainId: 56n }),
@@ -327,7 +327,7 @@ describe("GameAssets: mint", () => {
       }
     });
 
-    it("reverts when the cap is reached meanwhile", async () => {
+    it("reverts with ItemCapExceeded and leaves the voucher unused if too little of the item's cap is left", async () => {
       const { assets, bob, operator, alice, crown, voucher } = await loadFixture(withVoucher);
       const crowns = { ...voucher, itemId: crown };
       const signature = await sign(assets, operator, crowns);
@@ -338,7 +338,7 @@ describe("GameAssets: mint", () => {
       expect(await assets.isVoucherUsed(GAME, 5n)).to.equal(false);
     });
 
-    it("mints to whom the voucher names, whoever redeems, up to the last second", async () => {
+    it("lets anyone redeem a voucher until the last second before it expires, and mints to the voucher's recipient", async () => {
       const { assets, bob, alice, operator, potion, voucher, signature } = await loadFixture(withVoucher);
       await time.setNextBlockTimestamp(voucher.expiry - 1n);
       await expect(assets.connect(bob).redeem(voucher, operator, signature))
@@ -351,14 +351,14 @@ describe("GameAssets: mint", () => {
       expect(await assets.isVoucherUsed(GAME, 4n)).to.equal(false);
     });
 
-    it("says which id the first piece has", async () => {
+    it("returns the ID of the first token that it mints", async () => {
       const { assets, bob, operator, hero, voucher } = await loadFixture(withVoucher);
       const heroes = { ...voucher, itemId: hero };
       const signature = await sign(assets, operator, heroes);
       expect(await assets.connect(bob).redeem.staticCall(heroes, operator, signature)).to.equal(hero + 1n);
     });
 
-    it("takes the signature of a contract that speaks for the game", async () => {
+    it("accepts an ERC-1271 signature from a contract that is an operator of the game", async () => {
       const { assets, registry, bob, developer, voucher } = await loadFixture(withVoucher);
       const owner = ethers.Wallet.createRandom();
       const wallet = await ethers.deployContract("SignatureWalletMock", [owner.address]);
@@ -372,7 +372,7 @@ describe("GameAssets: mint", () => {
       await expect(assets.connect(bob).redeem(voucher, wallet, good)).to.emit(assets, "VoucherRedeemed");
     });
 
-    it("takes the key's signature of an account that has code as well", async () => {
+    it("accepts an ECDSA signature from a signer whose address also has code", async () => {
       const { assets, bob, operator, voucher, signature } = await loadFixture(withVoucher);
       const wallet = await ethers.deployContract("SignatureWalletMock", [bob.address]);
       const code = await ethers.provider.getCode(wallet);
@@ -383,14 +383,14 @@ describe("GameAssets: mint", () => {
   });
 
   describe("voidVouchers", () => {
-    it("reverts when the caller does not speak for the game", async () => {
+    it("reverts with NotAuthorizedForGame if the caller is neither the game's developer nor its operator", async () => {
       const { assets, alice } = await loadFixture(withVoucher);
       await expect(assets.connect(alice).voidVouchers(GAME, [5n]))
         .to.be.revertedWithCustomError(assets, "NotAuthorizedForGame")
         .withArgs(GAME, alice.address);
     });
 
-    it("voids the others where one of them is redeemed first", async () => {
+    it("skips a voucher that was already redeemed, and voids the others", async () => {
       const { assets, operator, voucher, signature } = await loadFixture(withVoucher);
       await assets.redeem(voucher, operator, signature);
       const voided = assets.connect(operator).voidVouchers(GAME, [5n, 6n]);
@@ -398,7 +398,7 @@ describe("GameAssets: mint", () => {
       expect(await assets.queryFilter(assets.filters.VoucherVoided(GAME, 5n))).to.have.lengthOf(0);
     });
 
-    it("voids them, of this game", async () => {
+    it("makes the given voucher nonces unredeemable, for that game only", async () => {
       const { assets, operator, voucher, signature } = await loadFixture(withVoucher);
       await expect(assets.connect(operator).voidVouchers(GAME, [5n, 6n]))
         .to.emit(assets, "VoucherVoided")
@@ -412,7 +412,7 @@ describe("GameAssets: mint", () => {
     });
   });
 
-  it("is signed as EIP-712 says", async () => {
+  it("computes voucherDigest according to EIP-712", async () => {
     const { assets, voucher } = await loadFixture(withVoucher);
     const expected = ethers.TypedDataEncoder.hash(await assetDomain(assets), VOUCHER_TYPES, voucher);
     expect(await assets.voucherDigest(voucher)).to.equal(expected);

@@ -19,7 +19,7 @@ import {
 } from "../../../support/contracts/stateChannels";
 
 describe("StateChannels: attacks", () => {
-  it("an old half-signed state undoes no move on chain", async () => {
+  it("does not let a withheld signed state override a move that was already played on chain", async () => {
     const fixture = await loadFixture(deployChannels);
     const bout = await Bout.funded(fixture);
     // The cheat withholds version 2, which the victim has signed, and disputes version 1.
@@ -39,7 +39,7 @@ describe("StateChannels: attacks", () => {
       .withArgs(bout.id, [DEPOSIT + 100n, DEPOSIT - 100n]);
   });
 
-  it("several moves where anyone may move do not outrun a newer state", async () => {
+  it("reverts moves with WindowOpen during the challenge period, so that they cannot preempt a newer signed state", async () => {
     const fixture = await loadFixture(deployChannels);
     const bout = await Bout.funded(fixture);
     const free = puppet(ANYONE, MODE.runs, [0, 0]);
@@ -53,7 +53,7 @@ describe("StateChannels: attacks", () => {
     expect((await bout.status()).stateHash).to.equal(hashOf(newest));
   });
 
-  it("many old states, each a little newer, do not delay a dispute by a second [CHANNEL-4]", async () => {
+  it("does not extend a dispute's deadlines when an attacker responds with many slightly newer states [CHANNEL-4]", async () => {
     const fixture = await loadFixture(deployChannels);
     const bout = await Bout.funded(fixture);
     await bout.challenge(bout.initial);
@@ -64,7 +64,7 @@ describe("StateChannels: attacks", () => {
     expect([(await bout.status()).deadline, (await bout.status()).end]).to.deep.equal([deadline, end]);
   });
 
-  it("a challenge cannot be repeated: there is one dispute in a channel's life", async () => {
+  it("reverts a second challenge with WrongChannelPhase, because a channel can be disputed only once", async () => {
     const fixture = await loadFixture(deployChannels);
     const bout = await Bout.funded(fixture);
     await bout.challenge(bout.state());
@@ -73,7 +73,7 @@ describe("StateChannels: attacks", () => {
       .withArgs(bout.id, PHASE.disputed);
   });
 
-  it("rules in which the cheat moves for ever hold nobody's stake longer than the life [CHANNEL-4]", async () => {
+  it("refunds the wagers after the max game duration, even if the rules let an attacker keep moving forever [CHANNEL-4]", async () => {
     const fixture = await loadFixture(deployChannels);
     const bout = await Bout.funded(fixture);
     const state = bout.state({ gameState: puppet(ANYONE, MODE.expireChangesNothing, [0, 0]) });
@@ -83,7 +83,7 @@ describe("StateChannels: attacks", () => {
     await expect(bout.conclude(state)).to.emit(fixture.channels, "ChannelClosed").withArgs(bout.id, [DEPOSIT, DEPOSIT]);
   });
 
-  it("a winner whose win all signed is not robbed of it by a dispute that nobody concludes in time", async () => {
+  it("pays the winner of a finished game that everyone signed, even if the dispute is concluded hours after its deadline", async () => {
     const fixture = await loadFixture(deployChannels);
     const bout = await Bout.funded(fixture);
     const won = bout.state({ gameState: puppet(1, MODE.over, [10_000, 0]) });
@@ -95,7 +95,7 @@ describe("StateChannels: attacks", () => {
       .withArgs(bout.id, [DEPOSIT + 100n, DEPOSIT - 100n]);
   });
 
-  it("states of a channel count for nothing in one that differs in anything", async () => {
+  it("reverts with NotSignedBy if a signed state is replayed on a channel with a different nonce, timing or token", async () => {
     const fixture = await loadFixture(deployChannels);
     const bout = await Bout.funded(fixture);
     const state = bout.state({ balances: [2n * DEPOSIT - 100n, 100n] });
@@ -114,7 +114,7 @@ describe("StateChannels: attacks", () => {
     }
   });
 
-  it("a channel that was closed or cancelled never lives again: its states are worth nothing [CHANNEL-2]", async () => {
+  it("reverts deposits and challenges with WrongChannelPhase once a channel is closed or canceled [CHANNEL-2]", async () => {
     const fixture = await loadFixture(deployChannels);
     const bout = await Bout.funded(fixture);
     await bout.close([DEPOSIT, DEPOSIT]);
@@ -134,7 +134,7 @@ describe("StateChannels: attacks", () => {
     }
   });
 
-  it("a participant with two parts signs for its own only", async () => {
+  it("reverts with NotSignedBy if one participant's signature is repeated in place of another's", async () => {
     const fixture = await loadFixture(deployChannels);
     const bout = await Bout.funded(fixture, {}, 3);
     const state = bout.state();
@@ -146,7 +146,7 @@ describe("StateChannels: attacks", () => {
       .withArgs(1, fixture.keys[1]!.address, one!.address);
   });
 
-  it("BNB and tokens that are forced in change nothing and are nobody's", async () => {
+  it("does not pay out BNB or tokens that were forcibly sent to the contract, and rejects plain BNB transfers", async () => {
     const fixture = await loadFixture(deployChannels);
     const { channels, token, accounts } = fixture;
     const bout = await Bout.funded(fixture);
@@ -164,7 +164,7 @@ describe("StateChannels: attacks", () => {
     ).to.be.revertedWithoutReason();
   });
 
-  it("the deposits of a channel pay no other: its holdings are its own [CHANNEL-1]", async () => {
+  it("does not let an underfunded channel pay out another channel's deposits [CHANNEL-1]", async () => {
     const fixture = await loadFixture(deployChannels);
     const rich = await Bout.funded(fixture);
     const underfunded = new Bout(fixture, await newChannel(fixture));

@@ -68,7 +68,7 @@ const UNLAWFUL: readonly (readonly [
 ];
 
 for (const [way, { prepare, bring }] of Object.entries(WAYS)) {
-  describe(`StateChannels: ${way}, of a state`, () => {
+  describe(`StateChannels: validation of the signed state in a ${way}`, () => {
     async function ready(): Promise<{ fixture: ChannelFixture; bout: Bout }> {
       const fixture = await loadFixture(deployChannels);
       const bout = await Bout.funded(fixture);
@@ -77,7 +77,7 @@ for (const [way, { prepare, bring }] of Object.entries(WAYS)) {
     }
 
     for (const [title, change, error, args] of UNLAWFUL) {
-      it(`${title}, reverts although all signed, as TypeScript says`, async () => {
+      it(`reverts for a fully signed state ${title}, with the same error as the TypeScript check`, async () => {
         const { fixture, bout } = await ready();
         const state = bout.state(change);
         await expect(bring(bout, state, bout.signed(state)))
@@ -87,7 +87,7 @@ for (const [way, { prepare, bring }] of Object.entries(WAYS)) {
       });
     }
 
-    it("that only one signed, twice or beside another's, reverts", async () => {
+    it("reverts with NotSignedBy if a signature is duplicated, out of order or from a non-participant", async () => {
       const { fixture, bout } = await ready();
       const state = bout.state();
       const [one, two] = fixture.keys as [Wallet, Wallet];
@@ -106,7 +106,7 @@ for (const [way, { prepare, bring }] of Object.entries(WAYS)) {
       }
     });
 
-    it("with too few signatures, or more, reverts", async () => {
+    it("reverts with SignatureBytes if there are too few or too many signatures", async () => {
       const { fixture, bout } = await ready();
       const state = bout.state();
       const signature = signDigest(fixture.keys[0]!, stateDigest(state, fixture.domain));
@@ -119,7 +119,7 @@ for (const [way, { prepare, bring }] of Object.entries(WAYS)) {
       }
     });
 
-    it("that all signed for another channel, contract, chain or version, reverts", async () => {
+    it("reverts with NotSignedBy if the signatures are for another channel, contract, chain or version, or for a close", async () => {
       const { fixture, bout } = await ready();
       const other = await Bout.funded(fixture);
       const state = bout.state();
@@ -136,7 +136,7 @@ for (const [way, { prepare, bring }] of Object.entries(WAYS)) {
       }
     });
 
-    it("that all signed, is taken by the same rule in TypeScript", async () => {
+    it("accepts a valid state that all participants signed, as the TypeScript check does", async () => {
       const { fixture, bout } = await ready();
       const state = bout.state({ gameState: `0x${"01".repeat(1_024)}` });
       const digest = stateDigest(state, fixture.domain);
@@ -149,7 +149,7 @@ for (const [way, { prepare, bring }] of Object.entries(WAYS)) {
 }
 
 describe("StateChannels: challenge", () => {
-  it("reverts before all have paid, in a dispute and once closed", async () => {
+  it("reverts with WrongChannelPhase before the channel is fully funded, during a dispute and after it is closed", async () => {
     const fixture = await loadFixture(deployChannels);
     const bout = new Bout(fixture, await newChannel(fixture));
     await deposit(fixture, bout.channel, 0);
@@ -166,7 +166,7 @@ describe("StateChannels: challenge", () => {
     await rejected(PHASE.closed);
   });
 
-  it("reverts from anybody who takes no part, whatever all signed", async () => {
+  it("reverts with NotAParticipant if a non-participant submits a state, even a fully signed one", async () => {
     const fixture = await loadFixture(deployChannels);
     const bout = await Bout.funded(fixture);
     const state = bout.state();
@@ -175,7 +175,7 @@ describe("StateChannels: challenge", () => {
       .withArgs(await fixture.outsider.getAddress());
   });
 
-  it("reverts with a version 0 that is not the deposits, all signatures or none", async () => {
+  it("reverts if a version 0 state differs from the initial deposits, or comes with signatures", async () => {
     const fixture = await loadFixture(deployChannels);
     const bout = await Bout.funded(fixture);
     for (const state of [
@@ -193,7 +193,7 @@ describe("StateChannels: challenge", () => {
       .withArgs(128, 0);
   });
 
-  it("begins with the deposits, without a signature", async () => {
+  it("starts a dispute from the initial deposits without any signatures", async () => {
     const fixture = await loadFixture(deployChannels);
     const bout = await Bout.funded(fixture);
     const challenged = bout.challenge(bout.initial);
@@ -206,7 +206,7 @@ describe("StateChannels: challenge", () => {
     expect(signedStateFault(bout.channel, fixture.venue, { state: bout.initial, signatures: [] })).to.equal(undefined);
   });
 
-  it("is open to a session key as to its account", async () => {
+  it("accepts a challenge that is sent from a participant's session key", async () => {
     const fixture = await loadFixture(deployChannels);
     const bout = await Bout.funded(fixture);
     const key = fixture.keys[1]!;
@@ -217,8 +217,8 @@ describe("StateChannels: challenge", () => {
   });
 });
 
-describe("StateChannels: answer", () => {
-  it("reverts where nothing is disputed", async () => {
+describe("StateChannels: respond", () => {
+  it("reverts with WrongChannelPhase if the channel is not in a dispute", async () => {
     const fixture = await loadFixture(deployChannels);
     const bout = await Bout.funded(fixture);
     await expect(bout.respond(bout.state()))
@@ -226,7 +226,7 @@ describe("StateChannels: answer", () => {
       .withArgs(bout.id, PHASE.open);
   });
 
-  it("reverts with an old state after a newer one, and with the same again", async () => {
+  it("reverts with StateNotNewer unless the state's version is above the disputed one", async () => {
     const fixture = await loadFixture(deployChannels);
     const bout = await Bout.funded(fixture);
     await bout.challenge(bout.state({ version: 5n }));
@@ -237,7 +237,7 @@ describe("StateChannels: answer", () => {
     }
   });
 
-  it("counts in the last second of the window, and not in the next", async () => {
+  it("accepts a response in the last second of the challenge period, and reverts with WindowOver afterward", async () => {
     const fixture = await loadFixture(deployChannels);
     const bout = await Bout.funded(fixture);
     await bout.challenge(bout.initial);
@@ -251,7 +251,7 @@ describe("StateChannels: answer", () => {
       .withArgs(deadline + 1n, deadline);
   });
 
-  it("takes the place of the disputed state, from anybody, and moves no deadline [CHANNEL-5]", async () => {
+  it("lets anyone replace the disputed state with a newer one, without extending any deadline [CHANNEL-5]", async () => {
     const fixture = await loadFixture(deployChannels);
     const bout = await Bout.funded(fixture);
     await bout.challenge(bout.state());
@@ -264,7 +264,7 @@ describe("StateChannels: answer", () => {
     expect(await bout.status()).to.deep.equal([PHASE.disputed, 3, 9, before.deadline, before.end, hashOf(newer)]);
   });
 
-  it("of the greatest version leaves nothing newer, and a close all the same", async () => {
+  it("accepts no response after a state with the max uint64 version, but still allows a cooperative close", async () => {
     const fixture = await loadFixture(deployChannels);
     const bout = await Bout.funded(fixture);
     await bout.challenge(bout.initial);

@@ -17,7 +17,7 @@ import {
 } from "../../../support/contracts/stateChannels";
 
 describe("StateChannels: close", () => {
-  it("reverts before all have paid, when cancelled, and once closed", async () => {
+  it("reverts with WrongChannelPhase if the channel is not fully funded, is canceled or is already closed", async () => {
     const fixture = await loadFixture(deployChannels);
     const bout = new Bout(fixture, await newChannel(fixture));
     const balances = [DEPOSIT, DEPOSIT];
@@ -39,7 +39,7 @@ describe("StateChannels: close", () => {
       .withArgs(closed.id, PHASE.closed);
   });
 
-  it("reverts when the balances are not one each", async () => {
+  it("reverts with BalanceCount unless there is exactly one balance per participant", async () => {
     const fixture = await loadFixture(deployChannels);
     const bout = await Bout.funded(fixture);
     for (const balances of [[2n * DEPOSIT], [DEPOSIT, DEPOSIT, 0n]]) {
@@ -49,7 +49,7 @@ describe("StateChannels: close", () => {
     }
   });
 
-  it("reverts when the balances do not sum to the deposits, however large", async () => {
+  it("reverts with BalancesNotDeposits if the balances do not sum to the deposits, even if the sum overflows", async () => {
     const fixture = await loadFixture(deployChannels);
     const bout = await Bout.funded(fixture);
     for (const balances of [
@@ -67,7 +67,7 @@ describe("StateChannels: close", () => {
       .withArgs(huge, MAX_DEPOSITS);
   });
 
-  it("reverts when a signature is missing, too short, another's, of another place or of nobody [CHANNEL-3]", async () => {
+  it("reverts if a participant's signature is missing, truncated, duplicated, out of order or invalid [CHANNEL-3]", async () => {
     const fixture = await loadFixture(deployChannels);
     const bout = await Bout.funded(fixture);
     const balances = [DEPOSIT, DEPOSIT];
@@ -97,7 +97,7 @@ describe("StateChannels: close", () => {
     }
   });
 
-  it("reverts with signatures for another channel, contract, chain, version, sum, or of a state", async () => {
+  it("reverts with NotSignedBy if the signatures are for another channel, contract, chain, version or balances, or for a state", async () => {
     const fixture = await loadFixture(deployChannels);
     const bout = await Bout.funded(fixture);
     const other = await Bout.funded(fixture);
@@ -121,7 +121,7 @@ describe("StateChannels: close", () => {
     }
   });
 
-  it("pays what all signed, for anyone who brings it", async () => {
+  it("pays out the balances that all participants signed, for any caller", async () => {
     const fixture = await loadFixture(deployChannels);
     const bout = await Bout.funded(fixture, {}, 3);
     const closed = bout.close([0n, 2n * DEPOSIT + 1n, DEPOSIT - 1n]);
@@ -135,7 +135,7 @@ describe("StateChannels: close", () => {
     expect(await bout.phase()).to.equal(PHASE.closed);
   });
 
-  it("pays 16 in a token", async () => {
+  it("pays out a token channel with 16 participants", async () => {
     const fixture = await loadFixture(deployChannels);
     const bout = await Bout.funded(fixture, { token: await fixture.token.getAddress() }, 16);
     const balances = bout.channel.participants.map((_, index) => DEPOSIT + BigInt(index) - 7n);
@@ -147,7 +147,7 @@ describe("StateChannels: close", () => {
     );
   });
 
-  it("counts over states up to the version that it names, in the window and while it is played, and over no newer [CHANNEL-6]", async () => {
+  it("reverts with CloseOutdated if the signed close is older than the disputed state, during or after the challenge period [CHANNEL-6]", async () => {
     const fixture = await loadFixture(deployChannels);
     const bout = await Bout.funded(fixture);
     const begun = bout.state({ version: 5n });
@@ -166,7 +166,7 @@ describe("StateChannels: close", () => {
     expect(await bout.phase()).to.equal(PHASE.closed);
   });
 
-  it("ends a dispute at any time, in its window and while it is played", async () => {
+  it("ends a dispute with a cooperative close, during the challenge period or during on-chain play", async () => {
     const fixture = await loadFixture(deployChannels);
     const disputed = await Bout.funded(fixture);
     await disputed.challenge(disputed.state());

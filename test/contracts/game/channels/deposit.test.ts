@@ -19,7 +19,7 @@ import {
 } from "../../../support/contracts/stateChannels";
 
 describe("StateChannels: deposits", () => {
-  describe("of a channel that nobody can open", () => {
+  describe("validation of the channel's parameters", () => {
     /** Invalid channels with the error's arguments, and the fault that TypeScript reports. */
     const replaced = (channel: Channel, at: number, change: Partial<Participant>): Partial<Channel> => ({
       participants: channel.participants.map((each, index) => (index === at ? { ...each, ...change } : each)),
@@ -79,7 +79,7 @@ describe("StateChannels: deposits", () => {
       ],
     ];
     for (const [title, change, error, args] of cases) {
-      it(`reverts with ${title}, as TypeScript says`, async () => {
+      it(`reverts for a channel with ${title}, with the same error as the TypeScript check`, async () => {
         const fixture = await loadFixture(deployChannels);
         const usual = await newChannel(fixture);
         const channel = { ...usual, ...change(usual) };
@@ -90,7 +90,7 @@ describe("StateChannels: deposits", () => {
       });
     }
 
-    it("accepts the limits themselves, as TypeScript says", async () => {
+    it("accepts the boundary values of the challenge period, game duration and total deposits, as the TypeScript check does", async () => {
       const fixture = await loadFixture(deployChannels);
       for (const challengeSeconds of [300n, 259_200n]) {
         const longest = await newChannel(fixture, { challengeSeconds, lifeSeconds: 31_536_000n });
@@ -116,7 +116,7 @@ describe("StateChannels: deposits", () => {
         .withArgs(GAME);
     });
 
-    it("reverts when it names other rules than the game's", async () => {
+    it("reverts with NotTheRules if the channel's rules contract is not the game's registered one", async () => {
       const fixture = await loadFixture(deployChannels);
       const rules = await fixture.token.getAddress();
       await expect(deposit(fixture, await newChannel(fixture, { rules }), 0))
@@ -125,8 +125,8 @@ describe("StateChannels: deposits", () => {
     });
   });
 
-  describe("of one", () => {
-    it("revert from anybody but the participant's account, its session key included", async () => {
+  describe("deposit", () => {
+    it("reverts with NotTheAccount unless the caller is the participant's own account", async () => {
       const fixture = await loadFixture(deployChannels);
       const channel = await newChannel(fixture);
       const { account } = channel.participants[1]!;
@@ -137,14 +137,14 @@ describe("StateChannels: deposits", () => {
       }
     });
 
-    it("revert for a participant that there is not", async () => {
+    it("reverts with UnknownParticipant if the participant index is out of range", async () => {
       const fixture = await loadFixture(deployChannels);
       await expect(fixture.channels.deposit(given(await newChannel(fixture)), 2, { value: DEPOSIT }))
         .to.be.revertedWithCustomError(fixture.channels, "UnknownParticipant")
         .withArgs(2, 2);
     });
 
-    it("revert a second time", async () => {
+    it("reverts with DepositPaidAlready if a participant deposits twice", async () => {
       const fixture = await loadFixture(deployChannels);
       const channel = await newChannel(fixture);
       await deposit(fixture, channel, 0);
@@ -153,7 +153,7 @@ describe("StateChannels: deposits", () => {
         .withArgs(0);
     });
 
-    it("revert with another value, and with a value beside a token", async () => {
+    it("reverts with WrongDepositValue if the BNB sent differs from the deposit, or is sent with a token deposit", async () => {
       const fixture = await loadFixture(deployChannels);
       const channel = await newChannel(fixture);
       const inToken = await newChannel(fixture, { token: await fixture.token.getAddress() });
@@ -168,7 +168,7 @@ describe("StateChannels: deposits", () => {
       }
     });
 
-    it("revert in a token that takes a fee", async () => {
+    it("reverts with WrongDepositReceived if the token charges a transfer fee", async () => {
       const fixture = await loadFixture(deployChannels);
       await fixture.token.setFee(100);
       const channel = await newChannel(fixture, { token: await fixture.token.getAddress() });
@@ -177,7 +177,7 @@ describe("StateChannels: deposits", () => {
         .withArgs(990, DEPOSIT);
     });
 
-    it("revert in a token that says no", async () => {
+    it("reverts with SafeERC20FailedOperation if the token's transfer returns false", async () => {
       const fixture = await loadFixture(deployChannels);
       await fixture.token.setReturnsFalse(true);
       const channel = await newChannel(fixture, { token: await fixture.token.getAddress() });
@@ -186,7 +186,7 @@ describe("StateChannels: deposits", () => {
         .withArgs(channel.token);
     });
 
-    it("revert in a token that re-enters, and the channel stays unknown", async () => {
+    it("blocks a token from reentering deposit to open another channel", async () => {
       const fixture = await loadFixture(deployChannels);
       const { channels, token } = fixture;
       const channel = await newChannel(fixture, { token: await token.getAddress() });
@@ -198,7 +198,7 @@ describe("StateChannels: deposits", () => {
       expect((await channels.statusOf(channelId(other, fixture.venue))).phase).to.equal(PHASE.none);
     });
 
-    it("open the channel with the first, whoever it is, and fund it with the last", async () => {
+    it("opens the channel on any participant's first deposit, and emits ChannelFunded on the last", async () => {
       const fixture = await loadFixture(deployChannels);
       const { channels } = fixture;
       const channel = await newChannel(fixture, {}, 3);
@@ -219,7 +219,7 @@ describe("StateChannels: deposits", () => {
       expect(await channels.channelIdOf(given(channel))).to.equal(bout.id);
     });
 
-    it("say the whole channel in the event that opens it", async () => {
+    it("emits all of the channel's parameters in ChannelOpened", async () => {
       const fixture = await loadFixture(deployChannels);
       const channel = await newChannel(fixture);
       await deposit(fixture, channel, 0);
@@ -244,7 +244,7 @@ describe("StateChannels: deposits", () => {
       expect(told).to.deep.equal(channel);
     });
 
-    it("take tokens in full", async () => {
+    it("collects the full token deposits of 16 participants", async () => {
       const fixture = await loadFixture(deployChannels);
       const channel = await newChannel(fixture, { token: await fixture.token.getAddress() }, 16);
       const before = await fixture.token.balanceOf(fixture.channels);
@@ -253,7 +253,7 @@ describe("StateChannels: deposits", () => {
       expect(await new Bout(fixture, channel).phase()).to.equal(PHASE.open);
     });
 
-    it("fund a channel that was opened before its game was retired", async () => {
+    it("accepts the remaining deposits of a channel that was opened before its game was retired", async () => {
       const fixture = await loadFixture(deployChannels);
       const channel = await newChannel(fixture);
       await deposit(fixture, channel, 0);
@@ -262,7 +262,7 @@ describe("StateChannels: deposits", () => {
       expect(await new Bout(fixture, channel).phase()).to.equal(PHASE.open);
     });
 
-    it("revert once all have paid", async () => {
+    it("reverts with WrongChannelPhase once the channel is fully funded", async () => {
       const fixture = await loadFixture(deployChannels);
       const bout = await Bout.funded(fixture);
       await expect(deposit(fixture, bout.channel, 0))
@@ -271,8 +271,8 @@ describe("StateChannels: deposits", () => {
     });
   });
 
-  describe("that are taken back", () => {
-    it("revert once all have paid, and where nobody has", async () => {
+  describe("withdrawDeposit", () => {
+    it("reverts with WrongChannelPhase if the channel is fully funded or was never opened", async () => {
       const fixture = await loadFixture(deployChannels);
       const bout = await Bout.funded(fixture);
       await expect(bout.as(0).withdrawDeposit(bout.struct, 0))
@@ -284,7 +284,7 @@ describe("StateChannels: deposits", () => {
         .withArgs(unknown.id, PHASE.none);
     });
 
-    it("revert for anybody but the account, for what was not paid, and twice", async () => {
+    it("reverts for another participant's deposit, an unpaid deposit, or a second withdrawal", async () => {
       const fixture = await loadFixture(deployChannels);
       const bout = new Bout(fixture, await newChannel(fixture));
       await deposit(fixture, bout.channel, 0);
@@ -300,7 +300,7 @@ describe("StateChannels: deposits", () => {
         .withArgs(0);
     });
 
-    it("cancel the channel for good, and leave the others theirs", async () => {
+    it("refunds the deposit and cancels the channel permanently, while other participants can still withdraw theirs", async () => {
       const fixture = await loadFixture(deployChannels);
       const bout = new Bout(fixture, await newChannel(fixture, {}, 3));
       await deposit(fixture, bout.channel, 0);
@@ -321,7 +321,7 @@ describe("StateChannels: deposits", () => {
       );
     });
 
-    it("come back in their token, also of a retired game", async () => {
+    it("refunds a token deposit, even after the game is retired", async () => {
       const fixture = await loadFixture(deployChannels);
       const bout = new Bout(fixture, await newChannel(fixture, { token: await fixture.token.getAddress() }));
       await deposit(fixture, bout.channel, 0);

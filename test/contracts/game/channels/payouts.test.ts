@@ -47,7 +47,7 @@ describe("StateChannels: payouts", () => {
     ["burns all gas", TAKES.burnGas],
     ["returns very much", TAKES.returnBomb],
   ] as const) {
-    it(`to an account that ${title} are kept for it, and the others are paid`, async () => {
+    it(`holds a payout for later withdrawal if its recipient ${title}, and still pays the other participants`, async () => {
       const fixture = await loadFixture(deployChannels);
       const { channels, party, accounts } = fixture;
       const bout = await withContract(fixture);
@@ -73,13 +73,13 @@ describe("StateChannels: payouts", () => {
     });
   }
 
-  it("to a contract that takes BNB are paid at once, with gas to log it", async () => {
+  it("pays a contract that accepts BNB immediately, with enough gas to emit an event", async () => {
     const fixture = await loadFixture(deployChannels);
     const bout = await withContract(fixture);
     await expect(bout.close([DEPOSIT, DEPOSIT])).to.changeEtherBalance(fixture.party, DEPOSIT);
   });
 
-  it("of a deposit that is taken back are kept like the others", async () => {
+  it("holds a withdrawn deposit for later withdrawal if its recipient rejects BNB", async () => {
     const fixture = await loadFixture(deployChannels);
     const { channels, party } = fixture;
     const usual = await newChannel(fixture);
@@ -95,7 +95,7 @@ describe("StateChannels: payouts", () => {
       .withArgs(party, CHANNEL_BNB, DEPOSIT);
   });
 
-  it("cannot be re-entered", async () => {
+  it("blocks a BNB recipient from reentering withdraw during a payout", async () => {
     const fixture = await loadFixture(deployChannels);
     const { channels, party } = fixture;
     const bout = await withContract(fixture);
@@ -111,7 +111,7 @@ describe("StateChannels: payouts", () => {
       .withArgs(false, channels.interface.getError("ReentrancyGuardReentrantCall")!.selector);
   });
 
-  it("in a token that calls back cannot be re-entered, with all the gas it gets", async () => {
+  it("blocks a token from reentering close during a payout", async () => {
     const fixture = await loadFixture(deployChannels);
     const { channels, token } = fixture;
     const bout = await Bout.funded(fixture, { token: await token.getAddress() });
@@ -128,7 +128,7 @@ describe("StateChannels: payouts", () => {
     expect(await token.returnData()).to.equal(channels.interface.getError("ReentrancyGuardReentrantCall")!.selector);
   });
 
-  it("in a token that calls back reach no other function either", async () => {
+  it("blocks a token from reentering the withdrawal and dispute functions during a payout", async () => {
     const fixture = await loadFixture(deployChannels);
     const { channels, token, accounts } = fixture;
     const bout = await Bout.funded(fixture, { token: await token.getAddress() });
@@ -153,7 +153,7 @@ describe("StateChannels: payouts", () => {
     expect(await bout.phase()).to.equal(PHASE.open);
   });
 
-  it("in a token that says no are kept, and taken once it says yes", async () => {
+  it("holds payouts while the token's transfer returns false, and allows their withdrawal once it works again", async () => {
     const fixture = await loadFixture(deployChannels);
     const { channels, token, accounts } = fixture;
     const bout = await Bout.funded(fixture, { token: await token.getAddress() });
@@ -172,7 +172,7 @@ describe("StateChannels: payouts", () => {
     expect(await channels.owed(accounts[0]!, token)).to.equal(DEPOSIT - 5n);
   });
 
-  it("in a token that burns all gas are kept, and the channel is closed all the same", async () => {
+  it("closes the channel and holds the payout for later withdrawal if the token burns all gas", async () => {
     const fixture = await loadFixture(deployChannels);
     const { channels, token, accounts } = fixture;
     const bout = await Bout.funded(fixture, { token: await token.getAddress() });
@@ -186,7 +186,7 @@ describe("StateChannels: payouts", () => {
     expect(await channels.owed(accounts[0]!, token)).to.equal(DEPOSIT);
   });
 
-  it("revert with too little gas for them: nobody makes another's payment fail", async () => {
+  it("reverts with NotEnoughGasToPay, so that a caller cannot make a payout fail by supplying too little gas", async () => {
     const fixture = await loadFixture(deployChannels);
     const { channels } = fixture;
     const bout = await Bout.funded(fixture);
@@ -197,7 +197,7 @@ describe("StateChannels: payouts", () => {
     ).to.be.revertedWithCustomError(channels, "NotEnoughGasToPay");
   });
 
-  it("withdrawn to nobody, or where nothing is owed, revert", async () => {
+  it("reverts withdraw with ZeroReceiver for the zero address, and with NothingOwed if no payout is held", async () => {
     const { channels, accounts } = await loadFixture(deployChannels);
     await expect(channels.withdraw(CHANNEL_BNB, ZeroAddress)).to.be.revertedWithCustomError(channels, "ZeroReceiver");
     await expect(channels.withdraw(CHANNEL_BNB, accounts[0]!))
@@ -205,14 +205,14 @@ describe("StateChannels: payouts", () => {
       .withArgs(CHANNEL_BNB);
   });
 
-  it("of nothing are neither sent nor kept", async () => {
+  it("does not defer a payout of zero, even if its recipient rejects BNB", async () => {
     const fixture = await loadFixture(deployChannels);
     const bout = await withContract(fixture);
     await fixture.party.setBehaviour(TAKES.reject);
     await expect(bout.close([0n, 2n * DEPOSIT])).to.not.emit(fixture.channels, "PayoutDeferred");
   });
 
-  it("add up where several channels keep some", async () => {
+  it("adds up an account's deferred payouts from several channels", async () => {
     const fixture = await loadFixture(deployChannels);
     const { channels, party } = fixture;
     const one = await withContract(fixture);
@@ -237,7 +237,7 @@ describe("BoundedPayment", () => {
     ["true, but reverts", TRUE, true, false],
     ["nothing, but reverts", "0x", true, false],
   ] as const) {
-    it(`takes a token that returns ${title} as OpenZeppelin does`, async () => {
+    it(`judges a token transfer's success as OpenZeppelin's SafeERC20 does if the token returns ${title}`, async () => {
       const token = await deployContract<NoReturnTokenMock>("NoReturnTokenMock");
       const mock = await deployContract<ChannelLibrariesMock>("ChannelLibrariesMock");
       await token.setReturnData(returnData, reverts);
@@ -249,7 +249,7 @@ describe("BoundedPayment", () => {
     });
   }
 
-  it("pays no token that has no code", async () => {
+  it("reports a failed payment if the token address has no code", async () => {
     const mock = await deployContract<ChannelLibrariesMock>("ChannelLibrariesMock");
     const nothing = "0x00000000000000000000000000000000000f00d5";
     await mock.push(nothing, mock, 1);
@@ -260,13 +260,13 @@ describe("BoundedPayment", () => {
     expect(await mock.pushed()).to.equal(true);
   });
 
-  it("requires the gas that gives a receiver of BNB 30,000, and a token 400,000", async () => {
+  it("requires enough gas to forward 30,000 to a BNB recipient and 400,000 to a token", async () => {
     const mock = await deployContract<ChannelLibrariesMock>("ChannelLibrariesMock");
     await expectPaymentGas(mock, 30_000n, (options) => mock.push.staticCall(CHANNEL_BNB, mock, 1, options));
     await expectPaymentGas(mock, 400_000n, (options) => mock.push.staticCall(mock, mock, 1, options));
   });
 
-  it("pays BNB to an account that is new, and to none more than it has", async () => {
+  it("pays BNB to a new account, and reports a failed payment if the sender's balance is too low", async () => {
     const mock = await deployContract<ChannelLibrariesMock>("ChannelLibrariesMock");
     await setBalance(await mock.getAddress(), 10n);
     const fresh = "0x00000000000000000000000000000000000f00d6";
@@ -276,7 +276,7 @@ describe("BoundedPayment", () => {
     expect(await mock.pushed()).to.equal(false);
   });
 
-  it("copies nothing of what a receiver of BNB returns", async () => {
+  it("reports a failed payment instead of reverting if a BNB recipient tries to return oversized data", async () => {
     const mock = await deployContract<ChannelLibrariesMock>("ChannelLibrariesMock");
     const party = await deployContract<ChannelPartyMock>("ChannelPartyMock");
     await party.setBehaviour(TAKES.returnBomb);

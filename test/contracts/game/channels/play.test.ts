@@ -32,7 +32,7 @@ async function playable(
 }
 
 describe("StateChannels: play", () => {
-  it("reverts while newer states count, to the last second", async () => {
+  it("reverts with WindowOpen through the last second of the challenge period, and accepts a move afterward", async () => {
     const fixture = await loadFixture(deployChannels);
     const bout = await Bout.funded(fixture);
     await bout.challenge(bout.state());
@@ -46,7 +46,7 @@ describe("StateChannels: play", () => {
     expect(await bout.phase()).to.equal(PHASE.playing);
   });
 
-  it("reverts where nothing is disputed, and once closed", async () => {
+  it("reverts with WrongChannelPhase if the channel is not in a dispute or is closed", async () => {
     const fixture = await loadFixture(deployChannels);
     const bout = await Bout.funded(fixture);
     await expect(bout.play(bout.state(), 0, NEXT))
@@ -58,7 +58,7 @@ describe("StateChannels: play", () => {
       .withArgs(bout.id, PHASE.closed);
   });
 
-  it("reverts with another state than the disputed one, of this channel or another", async () => {
+  it("reverts with NotTheDisputedState if the given state differs from the channel's disputed state", async () => {
     const { fixture, bout, state } = await playable();
     const other = await Bout.funded(fixture);
     for (const given of [
@@ -77,7 +77,7 @@ describe("StateChannels: play", () => {
       .withArgs(hashOf({ ...state, channelId: other.id }), hashOf(other.state({ version: 3n })));
   });
 
-  it("reverts where no round runs, and where the signed round is over", async () => {
+  it("reverts with NothingToPlay if the disputed state has no game in progress or a finished one", async () => {
     for (const changes of [{ stake: 0n, gameState: "0x" }, { gameState: WON }]) {
       const { fixture, bout, state } = await playable(changes);
       await expect(bout.play(state, 0, NEXT))
@@ -86,7 +86,7 @@ describe("StateChannels: play", () => {
     }
   });
 
-  it("reverts for another's part, for a part that there is not, and from outside", async () => {
+  it("reverts if the caller moves for another participant, gives an unknown participant index or is not a participant", async () => {
     const { fixture, bout, state } = await playable({ gameState: puppet(ANYONE, MODE.runs, [0, 0]) });
     await expect(bout.as(1).play(bout.struct, struct(state), 0, NEXT))
       .to.be.revertedWithCustomError(fixture.channels, "NotTheParticipant")
@@ -99,7 +99,7 @@ describe("StateChannels: play", () => {
       .withArgs(await fixture.outsider.getAddress(), 0);
   });
 
-  it("reverts out of turn", async () => {
+  it("reverts with ChannelMoveRejected for a move out of turn", async () => {
     const { fixture, bout, state } = await playable();
     await expect(bout.play(state, 1, NEXT))
       .to.be.revertedWithCustomError(fixture.channels, "ChannelMoveRejected")
@@ -113,7 +113,7 @@ describe("StateChannels: play", () => {
     ["makes the rules return malformed data", puppet(0, MODE.playIsMalformed, [])],
     ["makes the rules return too much", puppet(0, MODE.playIsTooLong, [])],
   ] as const) {
-    it(`reverts when the move ${title}, and leaves everything as it was`, async () => {
+    it(`reverts with ChannelMoveRejected and keeps the disputed state if the move ${title}`, async () => {
       const { fixture, bout, state } = await playable();
       await expect(bout.play(state, 0, move))
         .to.be.revertedWithCustomError(fixture.channels, "ChannelMoveRejected")
@@ -122,7 +122,7 @@ describe("StateChannels: play", () => {
     });
   }
 
-  it("reverts when a move is played again", async () => {
+  it("reverts with NotTheDisputedState if a move is replayed", async () => {
     const { fixture, bout, state } = await playable({ gameState: puppet(ANYONE, MODE.runs, [0, 0]) });
     await bout.play(state, 0, NEXT);
     await expect(bout.play(state, 0, NEXT))
@@ -130,14 +130,14 @@ describe("StateChannels: play", () => {
       .withArgs(hashOf(state), hashOf(bout.moved(state, NEXT)));
   });
 
-  it("reverts with too little gas for the rules, whoever sends it", async () => {
+  it("reverts with NotEnoughGas if the transaction has too little gas to call the game's rules", async () => {
     const { fixture, bout, state } = await playable();
     await expect(
       bout.as(0).play(bout.struct, struct(state), 0, NEXT, { gasLimit: 1_000_000 }),
     ).to.be.revertedWithCustomError(fixture.channels, "NotEnoughGas");
   });
 
-  it("counts in the last second of the first move, and expires in the next", async () => {
+  it("rejects expire at the first move's deadline, and one second later rejects the move with ChannelMoveTooLate", async () => {
     const { fixture, bout, state } = await playable();
     const deadline = (await bout.status()).deadline + HOUR;
     await time.setNextBlockTimestamp(deadline);
@@ -153,7 +153,7 @@ describe("StateChannels: play", () => {
     expect(await bout.phase()).to.equal(PHASE.closed);
   });
 
-  it("counts in the last second of any later move, and expires in the next", async () => {
+  it("accepts a later move exactly at its deadline, and reverts with ChannelMoveTooLate one second after a deadline", async () => {
     const { fixture, bout, state } = await playable();
     await bout.play(state, 0, NEXT);
     const { deadline } = await bout.status();
@@ -169,7 +169,7 @@ describe("StateChannels: play", () => {
       .withArgs(after.deadline + 1n, after.deadline);
   });
 
-  it("counts in the last second of the life, and not in the next", async () => {
+  it("accepts a move in the last second of the max game duration, and reverts with LifeOver afterward", async () => {
     const { fixture, bout, state } = await playable({ gameState: puppet(ANYONE, MODE.runs, [0, 0]) });
     const { end } = await bout.status();
     let now = (await bout.status()).deadline;
@@ -189,7 +189,7 @@ describe("StateChannels: play", () => {
     expect((await bout.status()).deadline).to.be.greaterThan(end);
   });
 
-  it("takes a move from the account or its session key", async () => {
+  it("accepts a move that is sent from the participant's session key", async () => {
     const { fixture, bout, state } = await playable();
     const key = fixture.keys[0]!;
     await (await fixture.accounts[0]!.sendTransaction({ to: key.address, value: 10n ** 18n })).wait();
@@ -201,7 +201,7 @@ describe("StateChannels: play", () => {
     expect(stateHash).to.equal(hashOf(bout.moved(state, NEXT)));
   });
 
-  it("pays by the outcome as soon as the round is over: stakes only, the rest stays", async () => {
+  it("closes the channel when a move ends the game, and redistributes only the wagers by the outcome", async () => {
     const { fixture, bout, state } = await playable({ balances: [DEPOSIT - 300n, DEPOSIT + 300n] });
     const played = bout.play(state, 0, WON);
     await expect(played).to.emit(fixture.channels, "MovePlayed").withArgs(bout.id, 0, WON, 0, WON);
@@ -212,7 +212,7 @@ describe("StateChannels: play", () => {
     expect(await bout.phase()).to.equal(PHASE.closed);
   });
 
-  it("is open in a game that was retired meanwhile", async () => {
+  it("accepts a move even if the game was retired after the channel opened", async () => {
     const { fixture, bout, state } = await playable();
     await fixture.registry.retire(GAME);
     await bout.play(state, 0, WON);
@@ -229,7 +229,7 @@ describe("StateChannels: play", () => {
     ["a malformed outcome", puppet(1, MODE.outcomeIsMalformed, [0, 0])],
     ["an outcome of 256 KiB", puppet(1, MODE.outcomeIsHuge, [0, 0])],
   ] as const) {
-    it(`gives each its stake back after ${title}`, async () => {
+    it(`refunds the wagers and closes the channel if a move leads to ${title}`, async () => {
       const { fixture, bout, state } = await playable({ balances: [DEPOSIT - 300n, DEPOSIT + 300n] });
       await expect(bout.play(state, 0, gameState))
         .to.emit(fixture.channels, "MovePlayed")
@@ -249,14 +249,14 @@ describe("StateChannels: expire", () => {
     return made;
   }
 
-  it("reverts with another state than the disputed one", async () => {
+  it("reverts with NotTheDisputedState if the given state is not the disputed one", async () => {
     const { fixture, bout, state } = await late();
     await expect(bout.expire({ ...state, version: 2n }))
       .to.be.revertedWithCustomError(fixture.channels, "NotTheDisputedState")
       .withArgs(hashOf({ ...state, version: 2n }), hashOf(state));
   });
 
-  it("reverts where no round runs, and where the signed round is over: nobody undoes a win by waiting", async () => {
+  it("reverts with NothingToPlay if no game is in progress or it is finished, so that waiting cannot undo a win", async () => {
     for (const changes of [{ stake: 0n, gameState: "0x" }, { gameState: WON }]) {
       const { fixture, bout, state } = await late(changes);
       await expect(bout.expire(state))
@@ -265,7 +265,7 @@ describe("StateChannels: expire", () => {
     }
   });
 
-  it("has the one who delayed lose", async () => {
+  it("closes the channel with a loss for the player who missed the move deadline", async () => {
     const { fixture, bout, state } = await late();
     const expired = bout.expire(state);
     await expect(expired)
@@ -276,7 +276,7 @@ describe("StateChannels: expire", () => {
       .withArgs(bout.id, [DEPOSIT - 100n, DEPOSIT + 100n]);
   });
 
-  it("goes on where the rules do, with a whole new time", async () => {
+  it("continues with a full new move deadline if the rules pass the turn instead of ending the game", async () => {
     const gameState = puppet(0, MODE.expirePasses, [0, 0]);
     const { fixture, bout, state } = await late({ gameState });
     const next = puppet(1, MODE.expirePasses, [0, 0]);
@@ -291,13 +291,13 @@ describe("StateChannels: expire", () => {
     ["change nothing", MODE.expireChangesNothing],
     ["burn all gas", MODE.expireBurnsGas],
   ] as const) {
-    it(`gives each its stake back where the rules ${title}`, async () => {
+    it(`refunds the wagers if the game's rules ${title} on a missed move`, async () => {
       const { fixture, bout, state } = await late({ gameState: puppet(0, mode, [0, 0]) });
       await expect(bout.expire(state)).to.emit(fixture.channels, "ChannelClosed").withArgs(bout.id, [DEPOSIT, DEPOSIT]);
     });
   }
 
-  it("reverts once the life is over", async () => {
+  it("reverts with LifeOver after the max game duration", async () => {
     const { fixture, bout, state } = await playable();
     const { end } = await bout.status();
     await time.setNextBlockTimestamp(end + 1n);
@@ -306,7 +306,7 @@ describe("StateChannels: expire", () => {
       .withArgs(end + 1n, end);
   });
 
-  it("counts in the last second of the life", async () => {
+  it("settles a missed move in the last second of the max game duration", async () => {
     const { bout, state } = await playable();
     await time.setNextBlockTimestamp((await bout.status()).end);
     await bout.expire(state);
@@ -315,7 +315,7 @@ describe("StateChannels: expire", () => {
 });
 
 describe("StateChannels: conclude", () => {
-  it("reverts in the window, where nothing is disputed and once closed", async () => {
+  it("reverts if the channel is not in a dispute, is still in the challenge period or is already closed", async () => {
     const fixture = await loadFixture(deployChannels);
     const bout = await Bout.funded(fixture);
     await expect(bout.conclude(bout.initial))
@@ -334,7 +334,7 @@ describe("StateChannels: conclude", () => {
       .withArgs(bout.id, PHASE.closed);
   });
 
-  it("reverts with another state than the disputed one", async () => {
+  it("reverts with NotTheDisputedState if the given state is not the disputed one", async () => {
     const { fixture, bout, state } = await playable({ stake: 0n, gameState: "0x" });
     const other = { ...state, balances: [0n, 2n * DEPOSIT] };
     await expect(bout.conclude(other))
@@ -342,7 +342,7 @@ describe("StateChannels: conclude", () => {
       .withArgs(hashOf(other), hashOf(state));
   });
 
-  it("reverts while a round runs, to the last second of its life", async () => {
+  it("reverts with RoundRuns for an unfinished game until its max duration has passed", async () => {
     // The shares of a running round mean nothing, and may exceed the pot.
     const { fixture, bout, state } = await playable({ gameState: puppet(0, MODE.runs, [20_000, 0]) });
     const { end } = await bout.status();
@@ -353,7 +353,7 @@ describe("StateChannels: conclude", () => {
     expect(await bout.phase()).to.equal(PHASE.closed);
   });
 
-  it("lets nobody who missed the first move wait for the end to get its stake back [CHANNEL-5]", async () => {
+  it("settles a missed first move as a loss after the max game duration, instead of refunding the wager [CHANNEL-5]", async () => {
     const { fixture, bout, state } = await playable();
     await time.setNextBlockTimestamp((await bout.status()).end + 1n);
     const concluded = bout.conclude(state);
@@ -365,7 +365,7 @@ describe("StateChannels: conclude", () => {
       .withArgs(bout.id, [DEPOSIT - 100n, DEPOSIT + 100n]);
   });
 
-  it("lets nobody who missed a later move wait for the end to get its stake back", async () => {
+  it("settles a missed later move as a loss after the max game duration, instead of refunding the wager", async () => {
     const { fixture, bout, state } = await playable();
     await bout.play(state, 0, NEXT);
     await time.setNextBlockTimestamp((await bout.status()).end + 1n);
@@ -379,7 +379,7 @@ describe("StateChannels: conclude", () => {
     ["revert", MODE.expireReverts],
     ["burn all gas", MODE.expireBurnsGas],
   ] as const) {
-    it(`gives each its stake back where a move was missed and the rules ${title}`, async () => {
+    it(`refunds the wagers if a move was missed and the game's rules ${title}`, async () => {
       const { fixture, bout, state } = await playable({ gameState: puppet(0, mode, [0, 0]) });
       await time.setNextBlockTimestamp((await bout.status()).end + 1n);
       const concluded = bout.conclude(state);
@@ -388,7 +388,7 @@ describe("StateChannels: conclude", () => {
     });
   }
 
-  it("gives each its stake back where rules accept moves for ever", async () => {
+  it("refunds the wagers after the max game duration if the rules keep accepting moves without ending the game", async () => {
     const { fixture, bout, state } = await playable({ gameState: puppet(ANYONE, MODE.runs, [0, 0]) });
     const { deadline, end } = await bout.status();
     for (let now = deadline + HOUR; now < end; now += HOUR) {
@@ -401,7 +401,7 @@ describe("StateChannels: conclude", () => {
     await expect(bout.conclude(state)).to.emit(fixture.channels, "ChannelClosed").withArgs(bout.id, [DEPOSIT, DEPOSIT]);
   });
 
-  it("pays the balances where no round runs", async () => {
+  it("pays out the signed balances if no game is in progress", async () => {
     const { fixture, bout, state } = await playable({
       stake: 0n,
       gameState: "0x",
@@ -413,7 +413,7 @@ describe("StateChannels: conclude", () => {
     );
   });
 
-  it("pays by the outcome of a signed round that is over, however late", async () => {
+  it("pays out by the outcome of a finished, signed game, even after the max game duration", async () => {
     const { fixture, bout, state } = await playable({ gameState: WON });
     await time.setNextBlockTimestamp((await bout.status()).end + 100n);
     await expect(bout.conclude(state))
@@ -421,7 +421,7 @@ describe("StateChannels: conclude", () => {
       .withArgs(bout.id, [DEPOSIT + 100n, DEPOSIT - 100n]);
   });
 
-  it("pays a round of three with the rounding to the last", async () => {
+  it("gives the rounding remainder of a three-player pot to the last player", async () => {
     const fixture = await loadFixture(deployChannels);
     const bout = await Bout.funded(fixture, {}, 3);
     const state = bout.state({ stake: 1n, gameState: puppet(0, MODE.over, [3_333, 3_333, 3_334]) });
@@ -436,7 +436,7 @@ describe("StateChannels: conclude", () => {
     ["has no outcome", puppet(0, MODE.outcomeReverts, [0, 0])],
     ["is none of the game", "0xff"],
   ] as const) {
-    it(`gives each its stake back for a signed round that ${title}, and nobody plays on from it`, async () => {
+    it(`refunds the wagers, and allows no move or expiry, for a signed game state that ${title}`, async () => {
       const { fixture, bout, state } = await playable({ gameState });
       const rejected = (call: Promise<unknown>) =>
         expect(call).to.be.revertedWithCustomError(fixture.channels, "NothingToPlay").withArgs(bout.id);

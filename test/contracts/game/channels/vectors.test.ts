@@ -105,7 +105,7 @@ const CASES = {
 
 const DOMAIN = { name: "StateChannels", version: "1" };
 
-describe("Channel vectors", () => {
+describe("State channel test vectors", () => {
   let stored: unknown;
   let solidity: ChannelLibrariesMock;
 
@@ -116,13 +116,13 @@ describe("Channel vectors", () => {
     solidity = await deployContract<ChannelLibrariesMock>("ChannelLibrariesMock");
   });
 
-  it("are those that TypeScript makes", () => {
+  it("match the vectors that the TypeScript implementation generates", () => {
     for (const [name, cases] of Object.entries(CASES)) {
       expect((stored as Record<string, unknown>)[name], name).to.deep.equal(plain(cases()));
     }
   });
 
-  it("of ids hold in Solidity", async () => {
+  it("give the same channel IDs in Solidity and TypeScript", async () => {
     for (const input of sample(fc.record({ channel, venue }))) {
       const { chainId, channels } = input.venue;
       const expected = channelId(input.channel, input.venue);
@@ -130,7 +130,7 @@ describe("Channel vectors", () => {
     }
   });
 
-  it("of states hold in Solidity and in ethers' own encoder", async () => {
+  it("give the same channel state hashes in Solidity, TypeScript and ethers' EIP-712 encoder", async () => {
     for (const input of sample(fc.record({ state, venue }))) {
       const hash = stateHash(input.state);
       expect(await solidity.ofState(input.state.channelId, struct(input.state))).to.equal(hash);
@@ -141,7 +141,7 @@ describe("Channel vectors", () => {
     }
   });
 
-  it("of closes hold in Solidity and in ethers' own encoder", async () => {
+  it("give the same cooperative close digests in Solidity, TypeScript and ethers' EIP-712 encoder", async () => {
     for (const input of sample(fc.record({ channelId: bytesOf(32), version: uint(64), balances, venue }))) {
       const separator = channelDomain(input.venue);
       const hash = await solidity.ofClose(input.channelId, input.version, input.balances);
@@ -152,7 +152,7 @@ describe("Channel vectors", () => {
     }
   });
 
-  it("of rounds hold in Solidity, and neither make nor lose a unit", async () => {
+  it("give the same game settlements in Solidity and TypeScript, and preserve the total balance", async () => {
     for (const input of sample(round)) {
       const expected = roundResult(input.balances, input.stake, input.shareBps);
       expect(await solidity.settle(input.balances, input.stake, input.shareBps)).to.deep.equal(expected);
@@ -161,13 +161,13 @@ describe("Channel vectors", () => {
     }
   });
 
-  it("of rounds round down, the rest to the last", async () => {
+  it("round each share of the pot down and give the remainder to the last player, in Solidity and TypeScript", async () => {
     const input = { balances: [10n, 20n, 30n], stake: 10n, shareBps: [3_333n, 3_333n, 3_334n] };
     expect(roundResult(input.balances, input.stake, input.shareBps)).to.deep.equal([9n, 19n, 32n]);
     expect(await solidity.settle(input.balances, input.stake, input.shareBps)).to.deep.equal([9n, 19n, 32n]);
   });
 
-  it("of rounds are refused by TypeScript where the shares do not divide the pot", () => {
+  it("make TypeScript's roundResult throw a RangeError unless there is one share per player and they sum to 100%", () => {
     expect(() => roundResult([10n, 10n], 5n, [10_000n])).to.throw(RangeError);
     expect(() => roundResult([10n, 10n], 5n, [5_000n, 5_001n])).to.throw(RangeError);
   });

@@ -34,7 +34,7 @@ async function withQSC(): Promise<MarketFixture & { readonly qsc: QSC; readonly 
 
 describe("Marketplace: attacks", () => {
   for (const side of ["ask", "bid"] as const) {
-    describe(`a hostile token in ${side === "ask" ? "an ask" : "a bid"}`, () => {
+    describe(`a malicious payment token in ${side === "ask" ? "an ask" : "a bid"}`, () => {
       const traded = async () => {
         const fixture = await loadFixture(deployMarket);
         const { gold, venue, alice, bob } = fixture;
@@ -49,7 +49,7 @@ describe("Marketplace: attacks", () => {
         return { ...fixture, order, signature, go: () => fill(fixture, taker, order, signature, 1n) };
       };
 
-      it("that keeps a fee moves nothing", async () => {
+      it("reverts with TransferAmountMismatch if the token charges a transfer fee", async () => {
         const { market, assets, gold, alice, potion, go } = await traded();
         const { proceeds } = divided(PRICE);
         await gold.setFee(100n);
@@ -59,7 +59,7 @@ describe("Marketplace: attacks", () => {
         expect(await assets.balanceOf(alice, potion)).to.equal(10n);
       });
 
-      it("that answers false moves nothing", async () => {
+      it("reverts with SafeERC20FailedOperation if the token's transfer returns false", async () => {
         const { market, gold, go } = await traded();
         await gold.setReturnsFalse(true);
         await expect(go())
@@ -67,7 +67,7 @@ describe("Marketplace: attacks", () => {
           .withArgs(await gold.getAddress());
       });
 
-      it("that re-enters finds every door closed [MARKET-4]", async () => {
+      it("blocks the token from reentering fill, fillMany, withdraw and creditRevenue [MARKET-4]", async () => {
         const { market, gold, order, signature, go } = await traded();
         const coder = market.interface;
         const doors = [
@@ -87,7 +87,7 @@ describe("Marketplace: attacks", () => {
     });
   }
 
-  it("a token that hides what arrived at the market is refused, too", async () => {
+  it("reverts with TransferAmountMismatch if a token reduces the marketplace's balance during a payment", async () => {
     const fixture = await loadFixture(deployMarket);
     const { market, gold, venue, alice, bob } = fixture;
     const order = await orderOf(fixture, { token: await gold.getAddress() });
@@ -100,7 +100,7 @@ describe("Marketplace: attacks", () => {
     );
   });
 
-  it("a receiver of the item that re-enters finds every door closed, and what it may do changes nothing", async () => {
+  it("blocks a buyer from reentering through its ERC-1155 hook, and keeps the balances correct", async () => {
     const fixture = await loadFixture(deployMarket);
     const { market, venue, alice, potion, assets } = fixture;
     const buyer = await ethers.deployContract("AssetReceiverMock");
@@ -125,7 +125,7 @@ describe("Marketplace: attacks", () => {
     expect(await held(fixture, BNB)).to.equal(4n * PRICE);
   });
 
-  it("a receiver of BNB that re-enters is paid once", async () => {
+  it("pays only once if a BNB recipient reenters withdraw", async () => {
     const fixture = await loadFixture(deployMarket);
     const { market, alice } = fixture;
     const account = await ethers.deployContract("OperatorMock");
@@ -141,7 +141,7 @@ describe("Marketplace: attacks", () => {
     expect(await held(fixture, BNB)).to.equal(5n);
   });
 
-  it("a buyer that refuses items buys none", async () => {
+  it("reverts with ERC1155InvalidReceiver if the buyer is a contract that does not accept ERC-1155 tokens", async () => {
     const fixture = await loadFixture(deployMarket);
     const { market, assets, venue, alice } = fixture;
     const buyer = await ethers.deployContract("OperatorMock");
@@ -152,7 +152,7 @@ describe("Marketplace: attacks", () => {
       .withArgs(await buyer.getAddress());
   });
 
-  it("a developer that claims the royalty for a contract without a door stops no sale", async () => {
+  it("completes a sale even if the royalty receiver is a contract that cannot accept BNB", async () => {
     const fixture = await loadFixture(deployMarket);
     const { market, assets, registry, operator, venue, alice, bob, potion } = fixture;
     await assets.connect(operator).setRoyalty(potion, registry, 500n);
@@ -161,7 +161,7 @@ describe("Marketplace: attacks", () => {
     expect(await market.owed(registry, BNB)).to.equal(divided(PRICE).royalty);
   });
 
-  it("another game's item with the same number is another item", async () => {
+  it("does not let a seller fill an order with another game's item that has the same item number", async () => {
     const fixture = await loadFixture(deployMarket);
     const { assets, rival, venue, bob } = fixture;
     await assets.connect(rival).defineItem(OTHER_GAME, params());
@@ -173,8 +173,8 @@ describe("Marketplace: attacks", () => {
       .withArgs(rival.address, 0n, 1n, order.id);
   });
 
-  describe("a frozen QSC", () => {
-    it("of the buyer's buys nothing", async () => {
+  describe("a bridgeable payment token (QSC) with frozen balances", () => {
+    it("reverts a purchase while the buyer's tokens are frozen", async () => {
       const fixture = await loadFixture(withQSC);
       const { qsc, freezer, venue, alice, bob } = fixture;
       const order = await orderOf(fixture, { token: await qsc.getAddress() });
@@ -188,7 +188,7 @@ describe("Marketplace: attacks", () => {
       await fill(fixture, bob, order, signature, 1n);
     });
 
-    it("of the seller's is still received", async () => {
+    it("pays the seller even if the seller's tokens are frozen", async () => {
       const fixture = await loadFixture(withQSC);
       const { qsc, freezer, venue, alice, bob } = fixture;
       const order = await orderOf(fixture, { token: await qsc.getAddress() });
@@ -200,7 +200,7 @@ describe("Marketplace: attacks", () => {
       );
     });
 
-    it("of the market's holds back its own royalties and fees, and nothing else [MARKET-5]", async () => {
+    it("blocks only that token's royalty and fee payouts while the marketplace's own balance is frozen [MARKET-5]", async () => {
       const fixture = await loadFixture(withQSC);
       const { market, qsc, freezer, venue, alice, bob, artist } = fixture;
       const order = await orderOf(fixture, { token: await qsc.getAddress() });
@@ -224,7 +224,7 @@ describe("Marketplace: attacks", () => {
     });
   });
 
-  it("a bid for what its maker sells fills neither with itself", async () => {
+  it("reverts with SelfTrade if a maker fills its own bid", async () => {
     const fixture = await loadFixture(deployMarket);
     const { market, venue, alice } = fixture;
     const order = await orderOf(fixture, { side: SIDE.bid, taker: ZeroAddress });

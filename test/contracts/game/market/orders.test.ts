@@ -39,7 +39,7 @@ const listed = (): Promise<Listed> => listedWith({});
 describe("Marketplace: orders", () => {
   describe("constructor", () => {
     for (const [index, part] of ["authority", "assets", "revenue"].entries()) {
-      it(`reverts when the ${part} has no code`, async () => {
+      it(`reverts with NotAContract if the ${part} contract address has no code`, async () => {
         const { market, manager, assets, revenue } = await loadFixture(deployMarket);
         const args = [manager, assets, revenue].map((each, at) => (at === index ? NOBODY : each));
         await expect(ethers.deployContract("Marketplace", [...args, FEE_BPS]))
@@ -48,14 +48,14 @@ describe("Marketplace: orders", () => {
       });
     }
 
-    it("reverts when the fee is above a tenth", async () => {
+    it("reverts with FeeOutOfRange for a fee above 10%", async () => {
       const { market, manager, assets, revenue } = await loadFixture(deployMarket);
       await expect(ethers.deployContract("Marketplace", [manager, assets, revenue, 1_001n]))
         .to.be.revertedWithCustomError(market, "FeeOutOfRange")
         .withArgs(1_001n, 1_000n);
     });
 
-    it("keeps its parts", async () => {
+    it("stores the addresses of its authority, assets, revenue and splitter contracts, and the fee", async () => {
       const { market, manager, assets, revenue, splitter } = await loadFixture(deployMarket);
       expect(await market.authority()).to.equal(await manager.getAddress());
       expect(await market.ASSETS()).to.equal(await assets.getAddress());
@@ -67,7 +67,7 @@ describe("Marketplace: orders", () => {
   });
 
   describe("fill", () => {
-    it("reverts when it fills nothing", async () => {
+    it("reverts with FillsNothing for a fill amount of zero", async () => {
       const { market, bob, order, signature, hash } = await listed();
       await expect(fill({ market }, bob, order, signature, 0n))
         .to.be.revertedWithCustomError(market, "FillsNothing")
@@ -89,7 +89,7 @@ describe("Marketplace: orders", () => {
         .withArgs(hash);
     });
 
-    it("reverts when somebody else was faster and less is left than asked for", async () => {
+    it("reverts with OrderExhausted if earlier fills left less than the requested amount", async () => {
       const { market, assets, potion, bob, carol, order, signature } = await listed();
       await fill({ market }, carol, order, signature, 3n);
       await expect(fill({ market }, bob, order, signature, 2n))
@@ -102,14 +102,14 @@ describe("Marketplace: orders", () => {
       expect([await assets.balanceOf(carol, potion), await assets.balanceOf(bob, potion)]).to.deep.equal([3n, 1n]);
     });
 
-    it("reverts when the order is for nothing", async () => {
+    it("reverts with OrderExhausted if the order's amount is zero", async () => {
       const { market, bob, order, signature } = await listedWith({ amount: 0n });
       await expect(fill({ market }, bob, order, signature, 1n))
         .to.be.revertedWithCustomError(market, "OrderExhausted")
         .withArgs(1n, 0n);
     });
 
-    it("reverts when the whole would cost more than 128 bits", async () => {
+    it("reverts with PriceOutOfRange if the order's total price exceeds 128 bits", async () => {
       for (const [amount, unitPrice, max] of [
         [1n, MAX_UINT128 + 1n, MAX_UINT128],
         [4n, MAX_UINT128 / 4n + 1n, MAX_UINT128 / 4n],
@@ -132,7 +132,7 @@ describe("Marketplace: orders", () => {
         .withArgs(order.expiry, order.expiry);
     });
 
-    it("reverts when the order is for another taker", async () => {
+    it("reverts with NotTheTaker if the order is reserved for another taker", async () => {
       const fixture = await loadFixture(deployMarket);
       const { market, alice, bob, carol, venue } = fixture;
       const order = await orderOf(fixture, { taker: carol.address });
@@ -143,14 +143,14 @@ describe("Marketplace: orders", () => {
       await fill(fixture, carol, order, signature, 1n);
     });
 
-    it("reverts when maker and taker are one", async () => {
+    it("reverts with SelfTrade if the maker fills its own order", async () => {
       const { market, alice, order, signature } = await listed();
       await expect(fill({ market }, alice, order, signature, 1n))
         .to.be.revertedWithCustomError(market, "SelfTrade")
         .withArgs(alice.address);
     });
 
-    it("reverts when the fee was raised above what was signed", async () => {
+    it("reverts with FeeAboveSigned if the marketplace fee exceeds the order's signed max fee", async () => {
       const { market, admin, bob, order, signature } = await listed();
       await market.connect(admin).setFee(FEE_BPS + 1n);
       await expect(fill({ market }, bob, order, signature, 1n))
@@ -160,7 +160,7 @@ describe("Marketplace: orders", () => {
       await fill({ market }, bob, order, signature, 1n);
     });
 
-    it("reverts when the maker has raised the counter", async () => {
+    it("reverts with CounterMismatch if the maker has invalidated its orders with raiseCounter", async () => {
       const { market, alice, bob, order, signature } = await listed();
       await expect(market.connect(alice).raiseCounter()).to.emit(market, "CounterRaised").withArgs(alice.address, 1n);
       expect(await market.counterOf(alice)).to.equal(1n);
@@ -169,21 +169,21 @@ describe("Marketplace: orders", () => {
         .withArgs(0n, 1n);
     });
 
-    it("reverts when the order was signed for a counter to come", async () => {
+    it("reverts with CounterMismatch if the order was signed for a future value of the maker's counter", async () => {
       const { market, bob, order, signature } = await listedWith({ counter: 1n });
       await expect(fill({ market }, bob, order, signature, 1n))
         .to.be.revertedWithCustomError(market, "CounterMismatch")
         .withArgs(1n, 0n);
     });
 
-    it("reverts when revenue may not come in the token", async () => {
+    it("reverts with PaymentTokenNotAllowed if the revenue splitter does not allow the payment token", async () => {
       const { market, bob, order, signature } = await listedWith({ token: NOBODY });
       await expect(fill({ market }, bob, order, signature, 1n))
         .to.be.revertedWithCustomError(market, "PaymentTokenNotAllowed")
         .withArgs(NOBODY);
     });
 
-    it("reverts when any part differs from what was signed [MARKET-3]", async () => {
+    it("reverts with OrderNotSigned if any order field differs from the signed one [MARKET-3]", async () => {
       const { market, bob, sword, gold, order, signature } = await listed();
       const changes: readonly Partial<MarketOrder>[] = [
         { side: SIDE.bid },
@@ -205,7 +205,7 @@ describe("Marketplace: orders", () => {
       }
     });
 
-    it("reverts when the side is neither of the two", async () => {
+    it("reverts if the order's side is neither ask nor bid", async () => {
       const { market, bob, order, signature } = await listed();
       const data = market.interface.encodeFunctionData("fill", [order, signature, 1n]);
       const offset = 10;
@@ -214,7 +214,7 @@ describe("Marketplace: orders", () => {
       await expect(bob.sendTransaction({ to: market, data: bad, value: PRICE })).to.be.revertedWithoutReason();
     });
 
-    it("reverts when the signature is another's, malleated, short, or empty", async () => {
+    it("reverts with OrderNotSigned if the signature is from another account, malleated, malformed or empty", async () => {
       const { market, venue, alice, bob, order, signature } = await listed();
       const { r, s, v, compactSerialized } = Signature.from(signature);
       const bad = [
@@ -232,14 +232,14 @@ describe("Marketplace: orders", () => {
       }
     });
 
-    it("reverts when nobody is the maker", async () => {
+    it("reverts with OrderNotSigned if the maker is the zero address", async () => {
       const { market, bob, order } = await listed();
       await expect(fill({ market }, bob, { ...order, maker: ZeroAddress }, `0x${"00".repeat(65)}`, 1n))
         .to.be.revertedWithCustomError(market, "OrderNotSigned")
         .withArgs(ZeroAddress);
     });
 
-    it("reverts when the order was signed for another chain, or another market", async () => {
+    it("reverts with OrderNotSigned if the order was signed for another chain or another marketplace contract", async () => {
       const { market, venue, alice, bob, order, assets } = await listed();
       for (const elsewhere of [
         { ...venue, chainId: 56n },
@@ -251,7 +251,7 @@ describe("Marketplace: orders", () => {
       }
     });
 
-    it("reverts when the chain was forked since, and the order is the other branch's", async () => {
+    it("reverts with OrderNotSigned for an order signed with the old chain ID after a chain fork", async () => {
       const { market, venue, alice, bob, order, signature } = await listed();
       const [cached, other] = [CHAIN, 56n].map((chain) => toBeHex(chain, 32).slice(2));
       const code = await ethers.provider.getCode(market);
@@ -264,7 +264,7 @@ describe("Marketplace: orders", () => {
       await fill({ market }, bob, order, signature, 1n);
     });
 
-    it("reverts when the seller no longer has it", async () => {
+    it("reverts with ERC1155InsufficientBalance if the seller no longer owns the item", async () => {
       const { market, assets, alice, bob, carol, hero, order, signature } = await listedWith({
         id: idOf("character", 2n, { unique: true, serial: 1n }),
         amount: 1n,
@@ -275,7 +275,7 @@ describe("Marketplace: orders", () => {
         .withArgs(alice.address, 0n, 1n, hero + 1n);
     });
 
-    it("reverts when the seller's character or piece is equipped, and works once it is taken off", async () => {
+    it("reverts for an equipped item or a character that wears one, and fills once the item is unequipped", async () => {
       const fixture = await loadFixture(deployMarket);
       const { market, assets, venue, operator, alice, bob, hero, sword } = fixture;
       await assets.connect(alice).setConsent(GAME, true);
@@ -296,7 +296,7 @@ describe("Marketplace: orders", () => {
       expect(await assets.balanceOf(bob, sword)).to.equal(3n);
     });
 
-    it("reverts when it is bound", async () => {
+    it("reverts with AssetBound if the item is non-transferable", async () => {
       const fixture = await loadFixture(deployMarket);
       const { assets, venue, operator, alice, bob, medal } = fixture;
       await assets.connect(operator).mint(alice, medal, 1n);
@@ -314,7 +314,7 @@ describe("Marketplace: orders", () => {
         .withArgs(venue.market, alice.address);
     });
 
-    it("fills in parts, each at exactly its price, up to the last second [MARKET-2]", async () => {
+    it("fills an order in parts until its last second, and credits the proceeds, royalty and fee of each part [MARKET-2]", async () => {
       const { market, assets, alice, bob, carol, artist, potion, order, signature, hash } = await listedWith({
         unitPrice: 39_999n,
       });
@@ -344,7 +344,7 @@ describe("Marketplace: orders", () => {
       await expect(fill({ market }, bob, order, signature, 4n)).to.emit(market, "OrderFilled");
     });
 
-    it("keeps the fees of each game apart, and pays none where there is neither royalty nor fee", async () => {
+    it("accounts for fees separately for each game, and credits the seller in full if fee and royalty are zero", async () => {
       const fixture = await loadFixture(deployMarket);
       const { market, assets, venue, admin, rival, bob } = fixture;
       await assets.connect(rival).defineItem(OTHER_GAME, params());
@@ -362,7 +362,7 @@ describe("Marketplace: orders", () => {
       expect(await market.owed(ZeroAddress, BNB)).to.equal(0n);
     });
 
-    it("takes the orders of a maker that is a contract, as long as it stands by them", async () => {
+    it("accepts an order from a contract maker only with a valid ERC-1271 signature", async () => {
       const fixture = await loadFixture(deployMarket);
       const { market, assets, operator, venue, alice, bob, potion } = fixture;
       const owner = new SigningKey(id("owner"));
@@ -379,7 +379,7 @@ describe("Marketplace: orders", () => {
       expect(await market.owed(wallet, BNB)).to.equal(divided(PRICE).proceeds);
     });
 
-    it("takes the key's order of an account that has code as well", async () => {
+    it("accepts an ECDSA signature from a maker whose address also has code", async () => {
       const { market, bob, alice, order, signature } = await listed();
       const wallet = await ethers.deployContract("SignatureWalletMock", [bob.address]);
       await network.provider.send("hardhat_setCode", [alice.address, await ethers.provider.getCode(wallet)]);
@@ -389,7 +389,7 @@ describe("Marketplace: orders", () => {
   });
 
   describe("cancel", () => {
-    it("reverts when another made one of the orders", async () => {
+    it("reverts with NotTheMaker if any of the orders belongs to another maker", async () => {
       const { market, alice, bob, order } = await listed();
       const own = { ...order, maker: bob.address };
       await expect(market.connect(bob).cancel([own, order]))
@@ -397,7 +397,7 @@ describe("Marketplace: orders", () => {
         .withArgs(bob.address, alice.address);
     });
 
-    it("voids what is left of each, for good", async () => {
+    it("permanently cancels the unfilled remainder of each order", async () => {
       const { market, alice, bob, order, signature, venue, hash } = await listed();
       const second = { ...order, salt: 8n };
       await fill({ market }, bob, order, signature, 1n);
@@ -413,7 +413,7 @@ describe("Marketplace: orders", () => {
       expect(await market.filled(hash)).to.equal(CANCELLED);
     });
 
-    it("leaves other orders alone", async () => {
+    it("does not affect the maker's other orders", async () => {
       const { market, venue, alice, bob, order, signature } = await listed();
       await market.connect(alice).cancel([{ ...order, salt: 8n }]);
       await fill({ market }, bob, order, signature, 1n);
@@ -423,7 +423,7 @@ describe("Marketplace: orders", () => {
   });
 
   describe("raiseCounter", () => {
-    it("is for the caller's orders alone, and says the new one", async () => {
+    it("increments and returns the caller's order counter, without invalidating other makers' orders", async () => {
       const { market, alice, bob, order, signature } = await listed();
       expect(await market.connect(bob).raiseCounter.staticCall()).to.equal(1n);
       await market.connect(bob).raiseCounter();
@@ -435,7 +435,7 @@ describe("Marketplace: orders", () => {
     });
   });
 
-  it("is signed as EIP-712 says", async () => {
+  it("computes the order hash according to EIP-712", async () => {
     const { market, venue, order } = await listed();
     expect(ethers.TypedDataEncoder.hash(marketDomain(venue), ORDER_TYPES, order)).to.equal(await market.hashOf(order));
   });

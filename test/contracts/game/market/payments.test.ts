@@ -56,7 +56,7 @@ describe("Marketplace: payments", () => {
       return { ...fixture, order, signature: await sign(fixture.venue, fixture.alice, order) };
     };
 
-    it("reverts when the buyer sends more or less than it costs", async () => {
+    it("reverts with PaymentMismatch if the buyer sends more or less than the price", async () => {
       const { market, bob, order, signature } = await listed();
       for (const value of [0n, 2n * PRICE - 1n, 2n * PRICE + 1n]) {
         await expect(fill({ market }, bob, order, signature, 2n, value))
@@ -65,7 +65,7 @@ describe("Marketplace: payments", () => {
       }
     });
 
-    it("keeps what seller, artist and game get until they fetch it", async () => {
+    it("holds the seller's proceeds, the royalty and the game's fee in the contract until they are withdrawn", async () => {
       const fixture = await listed();
       const { market, alice, bob, artist, order, signature } = fixture;
       await expect(fill({ market }, bob, order, signature, 2n)).to.changeEtherBalances(
@@ -77,7 +77,7 @@ describe("Marketplace: payments", () => {
   });
 
   describe("an ask in a token", () => {
-    it("reverts when BNB comes along", async () => {
+    it("reverts with PaymentMismatch if BNB is sent with the fill", async () => {
       const { market, bob, order, signature } = await asked();
       await expect(fill({ market }, bob, order, signature, 1n, 1n))
         .to.be.revertedWithCustomError(market, "PaymentMismatch")
@@ -99,7 +99,7 @@ describe("Marketplace: payments", () => {
       );
     });
 
-    it("pays the seller at once and keeps the rest", async () => {
+    it("pays the seller immediately, and holds the royalty and the fee in the contract", async () => {
       const fixture = await asked();
       const { market, gold, alice, bob, artist, order, signature } = fixture;
       const { fee, royalty, proceeds } = divided(3n * PRICE);
@@ -115,7 +115,7 @@ describe("Marketplace: payments", () => {
     });
   });
 
-  it("takes no token for the market where royalty and fee round to nothing", async () => {
+  it("makes no token transfer to the marketplace if the royalty and the fee round down to zero", async () => {
     const fixture = await loadFixture(deployMarket);
     const { market, venue, gold, alice, bob } = fixture;
     const order = await orderOf(fixture, { token: await gold.getAddress(), unitPrice: 19n });
@@ -128,14 +128,14 @@ describe("Marketplace: payments", () => {
   });
 
   describe("a bid in a token", () => {
-    it("reverts when BNB comes along", async () => {
+    it("reverts with PaymentMismatch if BNB is sent with the fill", async () => {
       const { market, alice, order, signature } = await bid("gold");
       await expect(fill({ market }, alice, order, signature, 1n, 1n))
         .to.be.revertedWithCustomError(market, "PaymentMismatch")
         .withArgs(1n, 0n);
     });
 
-    it("takes the tokens from its maker for whoever delivers [MARKET-4]", async () => {
+    it("takes the tokens from the bidder and pays the seller who fills the bid, minus fee and royalty [MARKET-4]", async () => {
       const { market, assets, gold, alice, bob, artist, potion, order, signature } = await bid("gold");
       const { fee, royalty, proceeds } = divided(4n * PRICE);
       const sent = fill({ market }, alice, order, signature, 4n);
@@ -161,7 +161,7 @@ describe("Marketplace: payments", () => {
   });
 
   describe("a bid in BNB", () => {
-    it("reverts when BNB comes along", async () => {
+    it("reverts with PaymentMismatch if BNB is sent with the fill", async () => {
       const { market, alice, bob, order, signature } = await bid("BNB");
       await market.connect(bob).deposit({ value: PRICE });
       await expect(fill({ market }, alice, order, signature, 1n, 1n))
@@ -169,7 +169,7 @@ describe("Marketplace: payments", () => {
         .withArgs(1n, 0n);
     });
 
-    it("reverts when its maker's deposit does not suffice", async () => {
+    it("reverts with DepositTooSmall if the bidder's deposit does not cover the price", async () => {
       const { market, alice, bob, order, signature } = await bid("BNB");
       await market.connect(bob).deposit({ value: 2n * PRICE - 1n });
       await expect(fill({ market }, alice, order, signature, 2n))
@@ -182,7 +182,7 @@ describe("Marketplace: payments", () => {
         .withArgs(bob.address, 0n, PRICE);
     });
 
-    it("is paid from what its maker is owed, to the last wei", async () => {
+    it("pays the proceeds, royalty and fee out of the bidder's deposit, and can use the whole deposit", async () => {
       const fixture = await bid("BNB");
       const { market, assets, alice, bob, artist, potion, order, signature } = fixture;
       await expect(market.connect(bob).deposit({ value: PRICE }))
@@ -204,7 +204,7 @@ describe("Marketplace: payments", () => {
   });
 
   describe("fillMany", () => {
-    it("reverts when the BNB is not what all cost together", async () => {
+    it("reverts with PaymentMismatch if the BNB sent differs from the total price of all fills", async () => {
       const fixture = await loadFixture(deployMarket);
       const { market, venue, alice, bob } = fixture;
       const order = await orderOf(fixture);
@@ -220,7 +220,7 @@ describe("Marketplace: payments", () => {
       }
     });
 
-    it("reverts as a whole when one cannot be filled", async () => {
+    it("reverts all fills if one order cannot be filled", async () => {
       const fixture = await loadFixture(deployMarket);
       const { market, venue, alice, bob } = fixture;
       const order = await orderOf(fixture);
@@ -255,7 +255,7 @@ describe("Marketplace: payments", () => {
   });
 
   describe("withdraw", () => {
-    it("reverts when nobody would receive it", async () => {
+    it("reverts with ZeroReceiver if the recipient is the zero address", async () => {
       const { market, alice } = await loadFixture(deployMarket);
       await expect(market.connect(alice).withdraw(BNB, ZeroAddress)).to.be.revertedWithCustomError(
         market,
@@ -263,7 +263,7 @@ describe("Marketplace: payments", () => {
       );
     });
 
-    it("keeps the account's slot, so that the next payment to it costs less [gas]", async () => {
+    it("keeps the account's storage slot nonzero, so that its next deposit costs 17,100 less gas [gas]", async () => {
       const { market, alice } = await loadFixture(deployMarket);
       const deposit = async () => (await (await market.connect(alice).deposit({ value: 5n })).wait())!.gasUsed;
       const first = await deposit();
@@ -271,7 +271,7 @@ describe("Marketplace: payments", () => {
       expect(first - (await deposit())).to.equal(17_100n);
     });
 
-    it("reverts when nothing is owed, or it was paid", async () => {
+    it("reverts with NothingOwed if the caller has no balance or has already withdrawn it", async () => {
       const { market, gold, alice } = await loadFixture(deployMarket);
       for (const token of [BNB, await gold.getAddress()]) {
         await expect(market.connect(alice).withdraw(token, alice))
@@ -285,7 +285,7 @@ describe("Marketplace: payments", () => {
         .withArgs(BNB);
     });
 
-    it("reverts when the receiver refuses BNB, and pays another", async () => {
+    it("reverts if the recipient rejects BNB, and then allows a withdrawal to another address", async () => {
       const { market, alice } = await loadFixture(deployMarket);
       const rejecter = await ethers.deployContract("OperatorMock");
       await rejecter.setRejects(true);
@@ -296,7 +296,7 @@ describe("Marketplace: payments", () => {
       await expect(market.connect(alice).withdraw(BNB, RECEIVER)).to.changeEtherBalances([market, RECEIVER], [-5n, 5n]);
     });
 
-    it("pays BNB and tokens, each to its own [MARKET-5]", async () => {
+    it("pays each account its own balance, separately for BNB and for each token [MARKET-5]", async () => {
       const fixture = await asked();
       const { market, venue, gold, alice, bob, artist, order, signature } = fixture;
       const inBNB = await orderOf(fixture);
@@ -317,7 +317,7 @@ describe("Marketplace: payments", () => {
       expect(await held(fixture, gold)).to.equal(await market.feesOf(GAME, gold));
     });
 
-    it("keeps the maker's counter", async () => {
+    it("leaves the maker's order counter unchanged", async () => {
       const { market, alice } = await loadFixture(deployMarket);
       await market.connect(alice).raiseCounter();
       await market.connect(alice).deposit({ value: 5n });
@@ -336,7 +336,7 @@ describe("Marketplace: payments", () => {
       }
     });
 
-    it("divides fees in BNB and in tokens by the game's shares, whoever calls, of a retired game as well", async () => {
+    it("lets anyone split the accrued BNB and token fees by the game's revenue shares, even for a retired game", async () => {
       const fixture = await asked();
       const { market, splitter, registry, venue, gold, developer, alice, bob, carol, order, signature } = fixture;
       const inBNB = await orderOf(fixture);
@@ -357,7 +357,7 @@ describe("Marketplace: payments", () => {
       await expect(market.creditRevenue(OTHER_GAME, BNB)).to.be.revertedWithCustomError(market, "NoFees");
     });
 
-    it("waits as long as the token is not allowed, while sellers and artists are paid", async () => {
+    it("holds the fees and blocks new fills while the token is disallowed, but still pays out royalties", async () => {
       const { market, splitter, admin, gold, artist, bob, order, signature } = await asked();
       await fill({ market }, bob, order, signature, 2n);
       await splitter.connect(admin).setTokenAllowed(gold, false);
@@ -375,7 +375,7 @@ describe("Marketplace: payments", () => {
       expect(await splitter.outstanding(gold)).to.equal(fee);
     });
 
-    it("lets sales for BNB go on where its fees may not be credited for a while", async () => {
+    it("reverts while the revenue splitter disallows BNB, without blocking BNB sales or withdrawals", async () => {
       const fixture = await loadFixture(deployMarket);
       const { market, splitter, admin, venue, alice, bob } = fixture;
       const order = await orderOf(fixture);
@@ -389,21 +389,21 @@ describe("Marketplace: payments", () => {
   });
 
   describe("setFee", () => {
-    it("reverts when the caller is not the timelock", async () => {
+    it("reverts with AccessManagedUnauthorized for an unauthorized caller", async () => {
       const { market, developer } = await loadFixture(deployMarket);
       await expect(market.connect(developer).setFee(0n))
         .to.be.revertedWithCustomError(market, "AccessManagedUnauthorized")
         .withArgs(developer.address);
     });
 
-    it("reverts when it is above a tenth", async () => {
+    it("reverts with FeeOutOfRange for a fee above 10%", async () => {
       const { market, admin } = await loadFixture(deployMarket);
       await expect(market.connect(admin).setFee(1_001n))
         .to.be.revertedWithCustomError(market, "FeeOutOfRange")
         .withArgs(1_001n, 1_000n);
     });
 
-    it("concerns later fills", async () => {
+    it("applies the new fee only to later fills", async () => {
       const fixture = await loadFixture(deployMarket);
       const { market, admin, venue, alice, bob } = fixture;
       const order = await orderOf(fixture, { maxFeeBps: 1_000n });
@@ -415,7 +415,7 @@ describe("Marketplace: payments", () => {
     });
   });
 
-  it("owes nobody BNB or tokens that were forced in [MARKET-1]", async () => {
+  it("credits nobody for BNB or tokens that were forcibly sent, and rejects plain BNB transfers [MARKET-1]", async () => {
     const fixture = await loadFixture(deployMarket);
     const { market, gold, alice } = fixture;
     await expect(alice.sendTransaction({ to: market, value: 1n })).to.be.revertedWithoutReason();

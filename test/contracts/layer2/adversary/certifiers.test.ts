@@ -27,8 +27,8 @@ async function twoBatches() {
   return { fixture, layer2 };
 }
 
-describe("certifiers of a rollup", () => {
-  it("sign what they re-executed, collect from each other, and one brings a quorum to the contract [FOLLOWER-5]", async () => {
+describe("Certifier (validators' approval of rollup batches)", () => {
+  it("signs re-executed batches, collects peers' signatures, and submits a quorum for the newest batch to the contract [FOLLOWER-5]", async () => {
     const { fixture, layer2 } = await loadFixture(twoBatches);
     const { rollup, gateway, wallets } = fixture;
     const rig = await ChallengerRig.start(fixture);
@@ -89,7 +89,7 @@ describe("certifiers of a rollup", () => {
     await Promise.all(stores.map((store) => store.close()));
   });
 
-  it("submit the other validators' quorum while their own remote signer is unavailable", async () => {
+  it("submits a quorum of other validators' signatures while its own remote signer is unavailable", async () => {
     const { fixture, layer2 } = await loadFixture(twoBatches);
     const rig = await ChallengerRig.start(fixture);
     await rig.node.step(rig.signal);
@@ -116,7 +116,7 @@ describe("certifiers of a rollup", () => {
     expect(await fixture.rollup.isCertified(layer2.latest.hash)).to.equal(true);
   });
 
-  it("keep signing while their transaction waits for the sender's remote signer", async () => {
+  it("keeps signing new batches while its submission transaction is stuck waiting for a remote signer", async () => {
     const { fixture, layer2 } = await loadFixture(twoBatches);
     const rig = await ChallengerRig.start(fixture);
     await rig.node.step(rig.signal);
@@ -156,7 +156,7 @@ describe("certifiers of a rollup", () => {
     expect(signed).to.deep.equal([1n, 2n, 3n]);
   });
 
-  it("believe no forged certificate, and none of a stranger", async () => {
+  it("rejects a peer's certificate that is forged, has the wrong batch number or is signed by a non-validator", async () => {
     const { fixture } = await loadFixture(twoBatches);
     const rig = await ChallengerRig.start(fixture);
     await rig.node.step(rig.signal);
@@ -187,7 +187,7 @@ describe("certifiers of a rollup", () => {
     expect(await store.rollup.certificates(target, 0n, { own: false, limit: 9 })).to.deep.equal([]);
   });
 
-  it("remember certificates only as long as they ask for them", async () => {
+  it("forgets a batch's collected signatures once it is certified, and collects them again if it becomes pending again", async () => {
     const { fixture } = await loadFixture(twoBatches);
     const rig = await ChallengerRig.start(fixture);
     await rig.node.step(rig.signal);
@@ -218,7 +218,7 @@ describe("certifiers of a rollup", () => {
     expect(collected).to.deep.equal([2, 1]);
   });
 
-  it("never sign two batches of one number, whatever the epoch [FOLLOWER-5, STORE-5]", async () => {
+  it("rejects signing a second batch with the same number with SIGNING_CONFLICT, in any epoch [FOLLOWER-5, STORE-5]", async () => {
     const store = await Store.open({ sqlite: ":memory:" });
     const target = { chainId: 31_337n, rollup: `0x${"cd".repeat(20)}` };
     const signer = new KeySigner(Wallet.createRandom().privateKey);

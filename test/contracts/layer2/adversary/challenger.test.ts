@@ -7,8 +7,8 @@ import { ALICE, BOB, expectCaught, openScene } from "../../../support/layer2/lie
 import { withdraw } from "../../../support/layer2/vault";
 import { ChallengerRig } from "../../../support/layer2/adversary";
 
-describe("a challenger as a process", () => {
-  it("goes on after a restart between its commitment and its proof [FOLLOWER-4]", async () => {
+describe("Rollup challenger", () => {
+  it("completes a fraud proof after a restart between committing to the proof and submitting it [FOLLOWER-4]", async () => {
     const scene = await openScene();
     const { fixture, layer2, draft, body } = scene;
     const { rollup } = fixture;
@@ -25,7 +25,7 @@ describe("a challenger as a process", () => {
     expect(await rollup.isProvenInvalid(lie.hash)).to.equal(true);
   });
 
-  it("proves two lies one after the other, and follows the honest batch after them [FOLLOWER-2]", async () => {
+  it("proves two consecutive batches invalid, withdraws both rewards, and then follows the next valid batch [FOLLOWER-2]", async () => {
     const scene = await openScene();
     const { fixture, layer2, draft, body } = scene;
     const { rollup, other, sequencer } = fixture;
@@ -54,7 +54,7 @@ describe("a challenger as a process", () => {
     ]);
   });
 
-  it("takes its second reward too where its node sees the rollback before it has the proof's receipt", async () => {
+  it("withdraws a second reward even if its follower sees the rollback before the fraud proof's receipt arrives", async () => {
     const scene = await openScene();
     const { fixture, layer2, draft, body } = scene;
     const { rollup, sequencer } = fixture;
@@ -79,7 +79,7 @@ describe("a challenger as a process", () => {
     expect(await rollup.owed(rig.txManager.address, ZeroAddress)).to.equal(0n);
   });
 
-  it("executes forced transactions whose logs nobody has any more [FOLLOWER-1]", async () => {
+  it("re-executes a forced transaction even if the RPC endpoint no longer has its event log [FOLLOWER-1]", async () => {
     const { fixture, layer2, draft } = await openScene();
     const transaction = encodeTransaction(withdraw(ALICE.balance, 1n));
     await layer2.force(fixture.stranger, transaction);
@@ -94,7 +94,7 @@ describe("a challenger as a process", () => {
     expect(late.node.replica.at.hash).to.equal(posted.hash);
   });
 
-  it("freezes a rollup that nobody has served for a whole window", async () => {
+  it("freezes the rollup once no batch has been posted for the open-posting delay plus a full challenge period", async () => {
     const { fixture, layer2 } = await openScene();
     const { rollup } = fixture;
     const rig = await ChallengerRig.start(fixture);

@@ -92,18 +92,18 @@ async function expectForbidden(scene: Scene, draft: Draft, result: number): Prom
   await expectCaught(scene, await scene.layer2.post(Layer2.conceal(draft)), 0);
 }
 
-describe("A transaction that is not applied", () => {
+describe("Rollup: a transaction that fails", () => {
   for (const [name, failure] of Object.entries(FAILURES)) {
     const result = RESULT[name as keyof typeof FAILURES];
     // For instrumented code, the gas limit of a proof that calls rules exceeds that of a block.
     const tag = result === RESULT.RulesRejected ? "[gas] " : "";
 
-    it(`${tag}ends in a fraud proof if it is posted and fails with ${name} [WORK-2]`, async () => {
+    it(`${tag}leads to a fraud proof if the sequencer includes it and it fails with ${name} [WORK-2]`, async () => {
       const { scene, body } = await failing(failure);
       await expectForbidden(scene, await scene.draft([body]), result);
     });
 
-    it(`leaves its batch valid if it is forced and fails with ${name} [WORK-2]`, async () => {
+    it(`leaves its batch valid if it was forced through the L1 queue and fails with ${name} [WORK-2]`, async () => {
       const { scene, body } = await failing(failure);
       await scene.layer2.force(scene.fixture.stranger, body.subarray(1));
       const draft = await scene.draft([segmentOf(1)]);
@@ -133,7 +133,7 @@ describe("A transaction that is not applied", () => {
     });
   }
 
-  it("leaves its batch valid if it is forced and fails with Malformed [WORK-2]", async () => {
+  it("leaves its batch valid if it was forced through the L1 queue and fails with Malformed [WORK-2]", async () => {
     const scene = await openScene();
     await scene.layer2.force(scene.fixture.stranger, Uint8Array.of(0xff));
     const draft = await scene.draft([segmentOf(1)]);
@@ -141,7 +141,7 @@ describe("A transaction that is not applied", () => {
     await expectValid(scene, await scene.layer2.post(draft));
   });
 
-  it("cannot be posted with its true state, even if the rate limit has saved up all its time [WORK-2]", async () => {
+  it("makes postBatch revert with BatchRateLimitExceeded if the sequencer includes it and claims the correct state [WORK-2]", async () => {
     const { scene, body } = await failing(FAILURES.WrongAmount);
     await time.increase(2n * HOUR);
     const draft = await scene.draft([body]);
@@ -153,7 +153,7 @@ describe("A transaction that is not applied", () => {
   });
 });
 
-describe("A forged signature", () => {
+describe("Rollup: a batch with a forged signature", () => {
   /** Three segments with one transfer each. The second one spends Alice's balance, and `signer` signs it. */
   const segmentsBy = ({ body }: Scene, signer: number): readonly Uint8Array[] => [
     body([BOB.number, REPAYMENT, 1n]),
@@ -168,19 +168,19 @@ describe("A forged signature", () => {
     return { ...draft, segments: draft.segments.map((segment, i) => ({ ...segment, body: forged[i]! })) };
   }
 
-  it("ends in a fraud proof of its segment if the poster claims the states of a valid signature [WORK-5]", async () => {
+  it("is proven invalid at the forged segment if the sequencer claims the state that a valid signature would give [WORK-5]", async () => {
     const scene = await openScene();
     const posted = await scene.layer2.post(await pretending(scene));
     const rig = await expectCaught(scene, posted, 1);
     expect(rig.ofKind("batch_applied").map(({ number }) => number)).to.not.include(posted.batch.number);
   });
 
-  it("ends in a fraud proof of its segment if a later segment also claims a false root [WORK-5]", async () => {
+  it("is proven invalid at the forged segment even if a later segment also claims a wrong state root [WORK-5]", async () => {
     const scene = await openScene();
     await expectCaught(scene, await scene.layer2.post(Layer2.lie(await pretending(scene), 2)), 1);
   });
 
-  it("ends in a fraud proof of the last segment if all other claims are the true forbidden states [WORK-2]", async () => {
+  it("is proven invalid at the last segment if only that segment's claimed state hides the failed transaction [WORK-2]", async () => {
     const scene = await openScene();
     const draft = await scene.draft(segmentsBy(scene, FORGER));
     expect(draft.segments.map(({ after }) => after.work >= FORBIDDEN)).to.deep.equal([false, true, true]);
@@ -188,7 +188,7 @@ describe("A forged signature", () => {
   });
 });
 
-describe("A gas limit that the poster sets", () => {
+describe("Rollup: the sequencer's gas limit for a call to a game's rules", () => {
   const ENOUGH = 1_000 * LIMIT_STEP;
   const TOO_LOW = LIMIT_STEP;
 
@@ -196,7 +196,7 @@ describe("A gas limit that the poster sets", () => {
     Uint8Array.from([0, ...limitedTo(gasLimit, body.subarray(1))]);
   const callRules = (call: RulesCall): RulesResult => (call.callGas === TOO_LOW ? undefined : resultOf(call));
 
-  it("changes only the work counter if the call has a result [WORK-3]", async () => {
+  it("changes only the work counter, not the state root, if the call succeeds within the limit [WORK-3]", async () => {
     const scene = await openScene();
     const body = scene.body([ALICE.number, MOVE, 0n]);
     const unlimited = await scene.draft([body]);
@@ -207,21 +207,21 @@ describe("A gas limit that the poster sets", () => {
     await expectValid(scene, posted);
   });
 
-  it("ends in a fraud proof if it is too low for a move that the poster claims to be applied [WORK-3]", async () => {
+  it("leads to a fraud proof if it is too low for a move that the sequencer claims was applied [WORK-3]", async () => {
     const scene = await openScene();
     const draft = await scene.draft([limited(TOO_LOW, scene.body([ALICE.number, MOVE, 0n]))]);
     expect(draft.segments[0]?.results).to.deep.equal([RESULT.Applied]);
     await expectCaught(scene, await scene.layer2.post(draft), 0);
   });
 
-  it("ends in a fraud proof if it is too low for a move that the poster claims to be rejected [WORK-3]", async () => {
+  it("leads to a fraud proof if it is too low for a move that the sequencer claims was rejected [WORK-3]", async () => {
     const scene = await openScene();
     const body = limited(TOO_LOW, scene.body([ALICE.number, MOVE, 0n]));
     await expectForbidden(scene, await scene.layer2.draft([body], { callRules }), RESULT.RulesRejected);
   });
 
   for (const transaction of [SETTLE, TIMEOUT]) {
-    it(`ends in a fraud proof if it is so low that a ${transaction.kind} refunds a running game [WORK-3]`, async () => {
+    it(`leads to a fraud proof if it is so low that a ${transaction.kind} transaction refunds a running game [WORK-3]`, async () => {
       const scene = await openScene();
       await time.increase(TERMS.moveSeconds + 60);
       const draft = await scene.layer2.draft([limited(TOO_LOW, segmentOf(0, [transaction]))], { callRules });
@@ -230,7 +230,7 @@ describe("A gas limit that the poster sets", () => {
     });
   }
 
-  it("ends in a fraud proof if it is so low that the last join does not start the game [WORK-3]", async () => {
+  it("leads to a fraud proof if it is so low that the last player's join does not start the game [WORK-3]", async () => {
     const scene = await openScene();
     await scene.layer2.run([scene.body([ALICE.number, OPEN, 1n])]);
     const body = limited(TOO_LOW, scene.body([BOB.number, { ...JOIN, session: SESSION + 1 }, 1n]));

@@ -148,13 +148,13 @@ async function expectVerifiedFirst(scene: Scene, entry: Queued): Promise<void> {
   }
 }
 
-describe("a forged witness", () => {
-  it("is tried with every kind of transaction", () => {
+describe("Rollup verifier: forged Merkle witnesses", () => {
+  it("has a forged-witness test case for every transaction type", () => {
     expect(CASES.map(([, { kind }]) => kind)).to.have.members(Object.keys(TRANSACTIONS));
   });
 
   for (const [setup, transaction] of CASES) {
-    it(`is rejected before the verifier executes ${transaction.kind} [ROLLUP-15]`, async () => {
+    it(`rejects a forged witness with WrongRoot before executing a ${transaction.kind} transaction [ROLLUP-15]`, async () => {
       const scene = await Scene.open();
       await setup(scene);
       await expectVerifiedFirst(scene, scene.forced(transaction));
@@ -162,13 +162,13 @@ describe("a forged witness", () => {
   }
 
   for (const [kind, entryOf] of Object.entries(ENTRIES)) {
-    it(`is rejected before the verifier executes the entry ${kind} [ROLLUP-15]`, async () => {
+    it(`rejects a forged witness with WrongRoot before executing an L1 queue entry of type ${kind} [ROLLUP-15]`, async () => {
       const scene = await Scene.open();
       await expectVerifiedFirst(scene, entryOf(scene));
     });
   }
 
-  it("is rejected before any execution if its leaves are omitted, doubled, reordered or moved [ROLLUP-15]", async () => {
+  it("rejects a witness with omitted, duplicated, reordered or misplaced leaves before executing anything [ROLLUP-15]", async () => {
     const scene = await Scene.open();
     const call = await callOf(scene, scene.forced(transferOf()));
     const { indices, leaves, siblings } = call[3];
@@ -186,7 +186,7 @@ describe("a forged witness", () => {
     }
   });
 
-  it("cannot write past the end of a short leaf even if an invalid root contains that leaf", async () => {
+  it("reverts with LeafTooShort instead of writing past the end of a truncated leaf, even if the root contains it", async () => {
     const scene = await Scene.open();
     const [state, context] = await callOf(scene, depositOf(0));
     const body = concat(["0x00", encodeTransaction({ kind: "CollectFees", leaf: 2 })]);

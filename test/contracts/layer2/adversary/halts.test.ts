@@ -74,8 +74,8 @@ const draftBy = ({ layer2 }: Halted, movesHalt: Halt, ...bodies: readonly Uint8A
 
 const resultsOf = ({ segments }: Draft): readonly (readonly number[])[] => segments.map(({ results }) => [...results]);
 
-describe("a halt of moves", () => {
-  it("lets nobody prove a batch false that takes no moves in it, while it lasts and after it", async () => {
+describe("Rollup: scheduled halt of game moves", () => {
+  it("rejects fraud proofs, during and after the halt, against a batch that correctly refused moves during the halt", async () => {
     const scene = await beforeHalt();
     const { fixture, layer2, from, to, body, paying } = scene;
     await time.increaseTo(from);
@@ -96,7 +96,7 @@ describe("a halt of moves", () => {
     await expectValid(scene, posted);
   });
 
-  it("lets nobody prove a batch false that took moves before it, once it has begun", async () => {
+  it("rejects a fraud proof, submitted during the halt, against a batch that applied moves before the halt", async () => {
     const scene = await beforeHalt();
     const { layer2, from, moving } = scene;
     const draft = await draftBy(scene, NO_HALT, moving());
@@ -106,7 +106,7 @@ describe("a halt of moves", () => {
     await expectValid(scene, posted);
   });
 
-  it("lets moves be taken again behind it", async () => {
+  it("treats a batch that applies moves and joins after the halt as valid", async () => {
     const scene = await beforeHalt();
     const { layer2, to, body, moving } = scene;
     await time.increaseTo(to);
@@ -116,7 +116,7 @@ describe("a halt of moves", () => {
     await expectValid(scene, await layer2.post(draft));
   });
 
-  it("has a batch proven false that takes a move in it", async () => {
+  it("accepts a fraud proof against a batch that applies a move during the halt", async () => {
     const scene = await beforeHalt();
     const { layer2, from, moving, body } = scene;
     await time.increaseTo(from);
@@ -124,7 +124,7 @@ describe("a halt of moves", () => {
     await expectCaught(scene, posted, 1);
   });
 
-  it("has such a batch proven false after it too", async () => {
+  it("accepts a fraud proof, submitted after the halt, against a batch that applied a move during the halt", async () => {
     const scene = await beforeHalt();
     const { layer2, to, from, moving } = scene;
     await time.increaseTo(from);
@@ -133,7 +133,7 @@ describe("a halt of moves", () => {
     await expectCaught(scene, posted, 0);
   });
 
-  it("has a batch proven false that calls the rules for a player who joins in it", async () => {
+  it("accepts a fraud proof against a batch that starts a game for a joining player during the halt", async () => {
     const scene = await beforeHalt();
     const { layer2, from, body } = scene;
     await time.increaseTo(from);
@@ -142,12 +142,12 @@ describe("a halt of moves", () => {
   });
 
   // The challenger adds a margin to its estimate; for instrumented code that exceeds a block's gas.
-  describe("[gas]", () => {
+  describe("outside the halt [gas]", () => {
     for (const [when, halted] of [
       ["before it", (scene: Halted) => scene.from - 60n],
       ["behind it", (scene: Halted) => scene.to],
     ] as const) {
-      it(`has a batch proven false that refuses to call the rules ${when}`, async () => {
+      it(`accepts a fraud proof against a batch that wrongly rejects a player's join as halted ${when}`, async () => {
         const scene = await beforeHalt();
         const { layer2, body } = scene;
         await time.increaseTo(halted(scene));
@@ -162,7 +162,7 @@ describe("a halt of moves", () => {
     }
   });
 
-  it("has a batch proven false in it that takes no move, and lies about the state", async () => {
+  it("accepts a fraud proof during the halt against a batch that has no moves but claims a wrong state", async () => {
     const scene = await beforeHalt();
     const { layer2, from, paying } = scene;
     await time.increaseTo(from);

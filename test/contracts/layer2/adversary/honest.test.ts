@@ -95,8 +95,8 @@ async function commitAll({ rollup, prover }: RollupFixture, posted: PostedBatch)
   await mine(2);
 }
 
-describe("an honest sequencer", () => {
-  it("is not slashed, whichever segment of whichever batch is challenged [ROLLUP-3]", async () => {
+describe("Rollup: an honest sequencer", () => {
+  it("is not slashed, because a fraud proof against any segment of any of its batches reverts with BatchIsValid [ROLLUP-3]", async () => {
     const { fixture, layer2 } = await loadFixture(honestBatches);
     const { rollup, verifier, sequencer, prover } = fixture;
     expect(await verifier.getAddress()).to.equal(await rollup.VERIFIER());
@@ -112,7 +112,7 @@ describe("an honest sequencer", () => {
     expect((await rollup.posterOf(sequencer)).bond).to.equal(PARAMS.bond);
   });
 
-  it("is followed by a challenger that finds nothing", async () => {
+  it("has all of its batches re-executed by a challenger, which finds none invalid", async () => {
     const { fixture, layer2 } = await loadFixture(honestBatches);
     const rig = await ChallengerRig.start(fixture);
     await rig.settle();
@@ -124,7 +124,7 @@ describe("an honest sequencer", () => {
     expect(rig.ofKind("proof_committed")).to.deep.equal([]);
   });
 
-  it("is not slashed by a forged leaf that is too short, whose fields would overwrite the verifier's memory [ROLLUP-3]", async () => {
+  it("is not slashed by a proof with a forged, truncated leaf that could overwrite the verifier's memory [ROLLUP-3]", async () => {
     const fixture = await loadFixture(deployRollup);
     const { rollup, verifier, prover } = fixture;
     const layer2 = new Layer2(fixture);
@@ -239,7 +239,7 @@ describe("an honest sequencer", () => {
     ],
   };
   for (const [name, [error, spoil]] of Object.entries(spoils)) {
-    it(`is not slashed by a proof with ${name}`, async () => {
+    it(`is not slashed by a tampered fraud proof that has ${name}`, async () => {
       const { fixture, layer2 } = await loadFixture(honestBatches);
       const { rollup, prover, sequencer } = fixture;
       const posted = layer2.batches.at(-1) as PostedBatch;

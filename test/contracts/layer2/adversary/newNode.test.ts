@@ -22,7 +22,7 @@ import { PeerList } from "../../../../relayer/role/peerList";
 import { RelayerError } from "../../../../runtime/errors";
 import { until } from "../../../support/until";
 
-describe("a new node of a rollup", () => {
+describe("RollupRunner: starting a rollup follower", () => {
   let directory: string;
 
   beforeEach(() => {
@@ -72,7 +72,7 @@ describe("a new node of a rollup", () => {
     return { runner, events };
   }
 
-  it("starts from the newest final snapshot of a peer, and arrives at the same root", async () => {
+  it("starts from a peer's newest snapshot of a final batch, and reaches the same state root", async () => {
     const scene = await openScene();
     const { layer2, draft, body } = scene;
     await layer2.deposit(ALICE.number, 31n, ALICE.balance);
@@ -103,7 +103,7 @@ describe("a new node of a rollup", () => {
     return { publicUrl: "memory", snapshot: () => files.newest() } as unknown as NodePeer;
   }
 
-  it("waits for the registered peers before it decides where to start", async () => {
+  it("waits for the list of registered peers, so that it starts from their snapshot instead of re-executing batches", async () => {
     const scene = await openScene();
     const peer = await peerWithSnapshot(scene);
     const list = new PeerList({ peers: { static: [], fromRegistry: true }, api: { publicUrl: undefined }, chains: [] });
@@ -117,7 +117,7 @@ describe("a new node of a rollup", () => {
     expect(events.filter(({ kind }) => kind === "batch_applied")).to.be.empty;
   });
 
-  it("looks for a snapshot again if no peer had one and the old batches are unavailable", async () => {
+  it("asks its peers for a snapshot again if none had one and the old batches are unavailable", async () => {
     const scene = await openScene();
     const peer = await peerWithSnapshot(scene);
     const reader = new InProcessReader() as unknown as RollupDeps["reader"];
@@ -136,7 +136,7 @@ describe("a new node of a rollup", () => {
     expect(runner.node?.replica.final.hash).to.equal(scene.layer2.latest.hash);
   });
 
-  it("continues from its saved state, and not from that of another chain [FOLLOWER-7]", async () => {
+  it("resumes from its saved state after a restart, and discards a saved state from another chain [FOLLOWER-7]", async () => {
     const scene = await openScene();
     const { fixture, layer2, draft, body } = scene;
     const rollup = { chainId: 31_337n, rollup: (await fixture.rollup.getAddress()).toLowerCase() };
@@ -170,7 +170,7 @@ describe("a new node of a rollup", () => {
     expect(await restarted()).to.deep.equal({ executed: [1n, 2n, 3n, 4n], rejected: 1 });
   });
 
-  it("refuses a snapshot that is none, and begins with the rollup [FOLLOWER-6]", async () => {
+  it("rejects a corrupt snapshot, and re-executes all batches from the start [FOLLOWER-6]", async () => {
     const scene = await openScene();
     const files = new SnapshotFiles(directory, 3_600n);
     writeFileSync(join(directory, `9-0x${"ab".repeat(32)}.snapshot`), "COSL2/1\nnothing");
@@ -180,7 +180,7 @@ describe("a new node of a rollup", () => {
     expect(kinds.filter((kind) => kind === "batch_applied")).to.have.length(3);
   });
 
-  it("skips the snapshots of a newer version, and deletes none of them [FOLLOWER-6]", async () => {
+  it("skips snapshots in a newer file format without deleting them [FOLLOWER-6]", async () => {
     const scene = await openScene();
     await time.increase(PARAMS.challengeSeconds);
     const newer = Buffer.from("COSL2/2\nof a later program");
@@ -197,7 +197,7 @@ describe("a new node of a rollup", () => {
       .and.have.lengthOf(4);
   });
 
-  it("waits for no peer that gives its snapshot without end", async () => {
+  it("times out a peer whose snapshot download stalls, and re-executes the batches instead", async () => {
     const scene = await openScene();
     const snapshot = async function* (signal: AbortSignal): AsyncGenerator<Uint8Array> {
       for (const byte of Buffer.from("COSL2/1\n")) yield Uint8Array.of(byte);

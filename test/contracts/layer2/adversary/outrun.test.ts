@@ -77,15 +77,15 @@ async function expectProven(layer2: Layer2, rig: ChallengerRig): Promise<void> {
   expect(rig.node.replica.at.batch.number).to.equal(batch.number - 1n);
 }
 
-describe("A poster that tries to outrun the challenger", () => {
-  it("cannot post a window of true work in front of its false batch", async () => {
+describe("Rollup: a sequencer that tries to overload the challenger", () => {
+  it("cannot delay a fraud proof by first posting a challenge period's worth of valid work, which exceeds the rate limit", async () => {
     const { layer2, rig, rollup, now } = await begin();
     await expect(post(layer2, now, 256 * CALLS)).to.be.revertedWithCustomError(rollup, "BatchRateLimitExceeded");
     await post(layer2, now + 1n, CALLS, true);
     await expectProven(layer2, rig);
   });
 
-  it("causes no request by the first call of a game that was listed long before, even after a restart or with a new store", async () => {
+  it("cannot trigger an RPC request by calling a long-listed game, whose code the challenger has already stored", async () => {
     const layer2 = new Layer2(await deployRollup());
     const { address } = await deployFurnace(1);
     await layer2.enqueue({
@@ -111,7 +111,7 @@ describe("A poster that tries to outrun the challenger", () => {
     await fresh.close();
   });
 
-  it("is proven false within 30 seconds behind all the work that the clock admits [ROLLUP-9]", async () => {
+  it("has its invalid batch proven within a 30-second challenge period, even after the max work that the rate limit allows [ROLLUP-9]", async () => {
     const { layer2, rig, rollup, now } = await begin();
     const calls = await mostCalls(layer2, now);
     await expect(post(layer2, now, calls + 1)).to.be.revertedWithCustomError(rollup, "BatchRateLimitExceeded");

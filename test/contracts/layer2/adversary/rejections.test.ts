@@ -5,8 +5,8 @@ import { encodeSegments } from "../../../../protocol/layer2/batch";
 import { HOUR } from "../../../support/layer2/rollup";
 import { ALICE, openScene } from "../../../support/layer2/lies";
 
-describe("a sequencer whose batch layer 1 does not take", () => {
-  it("cannot pass over an entry that is an hour old", async () => {
+describe("Rollup.postBatch: rejected batches", () => {
+  it("reverts with QueueSkipped if the batch skips an L1 queue entry that is an hour old", async () => {
     const { fixture, layer2, draft, body } = await openScene();
     const { rollup, sequencer } = fixture;
     const entry = await layer2.deposit(ALICE.number, 5n);
@@ -18,7 +18,7 @@ describe("a sequencer whose batch layer 1 does not take", () => {
       .withArgs(entry, queuedAt);
   });
 
-  it("cannot build on another batch than the latest", async () => {
+  it("reverts with NotOnTheLatest if the batch's parent is not the latest batch", async () => {
     const { fixture, layer2, draft, body } = await openScene();
     const { rollup, sequencer } = fixture;
     const honest = await draft([body()]);
@@ -29,7 +29,7 @@ describe("a sequencer whose batch layer 1 does not take", () => {
       .withArgs(parent, layer2.latest.hash);
   });
 
-  it("cannot post data that is shorter than it says", async () => {
+  it("reverts with SegmentsMalformed if the batch data is shorter than its declared length", async () => {
     const { fixture, layer2, draft, body } = await openScene();
     const { rollup, calldataSegments, sequencer } = fixture;
     const honest = await draft([body(), body()]);
@@ -39,7 +39,7 @@ describe("a sequencer whose batch layer 1 does not take", () => {
       .withArgs(data.length);
   });
 
-  it("cannot post data that is longer than it says", async () => {
+  it("reverts with SegmentsMalformed if the batch data is longer than its declared length", async () => {
     const { fixture, layer2, draft, body } = await openScene();
     const { rollup, calldataSegments, sequencer } = fixture;
     const honest = await draft([body()]);

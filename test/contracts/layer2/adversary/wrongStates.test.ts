@@ -18,22 +18,22 @@ function ending(draft: Draft, state: StateHeader): Draft {
   return { ...draft, segments, state };
 }
 
-describe("a sequencer that claims a state that is none", () => {
+describe("Rollup challenger: batches that claim a wrong state", () => {
   for (const [position, segment] of Object.entries({ first: 0, middle: 1, last: 2 })) {
-    it(`is caught with a wrong root after the ${position} segment`, async () => {
+    it(`proves fraud if the state root after the ${position} segment is wrong`, async () => {
       const scene = await openScene();
       const posted = await scene.layer2.post(Layer2.lie(await threeTransfers(scene), segment));
       await expectCaught(scene, posted, segment);
     });
   }
 
-  it("is caught with a root after the only segment", async () => {
+  it("proves fraud if the state root of a single-segment batch is wrong", async () => {
     const scene = await openScene();
     const posted = await scene.layer2.post(Layer2.lie(await scene.draft([scene.body()]), 0));
     await expectCaught(scene, posted, 0);
   });
 
-  it("is caught with a state hash in the middle that no state has", async () => {
+  it("proves fraud if a middle segment claims a hash that matches no state", async () => {
     const scene = await openScene();
     const draft = await threeTransfers(scene);
     const segments = draft.segments.map((segment, i) =>
@@ -42,14 +42,14 @@ describe("a sequencer that claims a state that is none", () => {
     await expectCaught(scene, await scene.layer2.post({ ...draft, segments }), 1);
   });
 
-  it("is caught with a first unused leaf that is another", async () => {
+  it("proves fraud if the claimed index of the state tree's next free leaf is wrong", async () => {
     const scene = await openScene();
     const draft = await threeTransfers(scene);
     const posted = await scene.layer2.post(ending(draft, { ...draft.state, nextLeaf: draft.state.nextLeaf + 1 }));
     await expectCaught(scene, posted, 2);
   });
 
-  it("is caught where it says that it consumed an entry, and did not", async () => {
+  it("proves fraud if the batch claims to have consumed an L1 queue entry that it did not process", async () => {
     const scene = await openScene();
     await scene.layer2.deposit(ALICE.number, 77n);
     const draft = await threeTransfers(scene);
@@ -57,14 +57,14 @@ describe("a sequencer that claims a state that is none", () => {
     await expectCaught(scene, posted, 2);
   });
 
-  it("is caught in the second of two batches, and the first stays", async () => {
+  it("proves fraud in the second of two batches, and leaves the first in place", async () => {
     const scene = await openScene();
     await scene.layer2.post(await threeTransfers(scene));
     const posted = await scene.layer2.post(Layer2.lie(await scene.draft([scene.body()]), 0));
     await expectCaught(scene, posted, 0);
   });
 
-  it("is caught under batches that are built on its lie, which go with it [FOLLOWER-3]", async () => {
+  it("proves fraud in a batch that later batches build on, which rolls them back too [FOLLOWER-3]", async () => {
     const scene = await openScene();
     const { layer2, draft, body } = scene;
     const lie = await layer2.post(Layer2.lie(await draft([body()]), 0));
@@ -72,7 +72,7 @@ describe("a sequencer that claims a state that is none", () => {
     await expectCaught(scene, lie, 0);
   });
 
-  it("is caught with a root that only its hash gives away", async () => {
+  it("proves fraud if the final state root is wrong by a single bit", async () => {
     const scene = await openScene();
     const draft = await threeTransfers(scene);
     const root = Uint8Array.from(draft.state.root);

@@ -16,8 +16,8 @@ import {
 
 const TRANSFER = { kind: "Transfer", from: ALICE.balance, to: BOB.balance, amount: 100_000n } as const;
 
-describe("a sequencer whose states do not follow from its transactions", () => {
-  it("is caught where it applies a transfer whose signature is forged", async () => {
+describe("Rollup challenger: invalid state transitions", () => {
+  it("proves fraud if the sequencer applies a transfer with a forged signature", async () => {
     const scene = await openScene();
     const { layer2 } = scene;
     const forged = segmentOf(0, [TRANSFER, layer2.sign(player(7).key, TRANSFER, 1n)]);
@@ -29,7 +29,7 @@ describe("a sequencer whose states do not follow from its transactions", () => {
     await expectCaught(scene, await layer2.post(draft), 0);
   });
 
-  it("is caught where it applies a transfer again whose nonce is used", async () => {
+  it("proves fraud if the sequencer replays a transfer whose nonce is already used", async () => {
     const scene = await openScene();
     const { layer2, body } = scene;
     const once = body([ALICE.number, TRANSFER, 1n]);
@@ -41,7 +41,7 @@ describe("a sequencer whose states do not follow from its transactions", () => {
     await expectCaught(scene, await layer2.post(draft), 1);
   });
 
-  it("is caught where it applies a transfer of more than there is", async () => {
+  it("proves fraud if the sequencer applies a transfer that exceeds the sender's balance", async () => {
     const scene = await openScene();
     const { layer2, body } = scene;
     const amount = 2n * FUNDS;
@@ -53,7 +53,7 @@ describe("a sequencer whose states do not follow from its transactions", () => {
     await expectCaught(scene, await layer2.post(draft), 0);
   });
 
-  it("is caught where it leaves out a transfer that is valid", async () => {
+  it("proves fraud if the sequencer includes a valid transfer but does not apply it", async () => {
     const scene = await openScene();
     const { layer2, body } = scene;
     const draft = await tampered(scene, [body([ALICE.number, TRANSFER, 1n])], (ledger) => {
@@ -65,8 +65,8 @@ describe("a sequencer whose states do not follow from its transactions", () => {
   });
 
   // The challenger adds a margin to its estimate; for instrumented code that exceeds a block's gas.
-  describe("[gas]", () => {
-    it("is caught with a move that the rules refuse", async () => {
+  describe("game moves and settlements [gas]", () => {
+    it("proves fraud if the sequencer applies a move that the game's rules reject", async () => {
       const scene = await openScene();
       const { layer2, body } = scene;
       const move = { kind: "SessionMove", session: SESSION, player: 0, move: Uint8Array.of(9) } as const;
@@ -76,7 +76,7 @@ describe("a sequencer whose states do not follow from its transactions", () => {
       await expectCaught(scene, await layer2.post(draft), 0);
     });
 
-    it("is caught with a move by the player whose turn it is not", async () => {
+    it("proves fraud if the sequencer applies a move out of turn", async () => {
       const scene = await openScene();
       const { layer2, draft, body } = scene;
       const move = { kind: "SessionMove", session: SESSION, player: 1, move: Uint8Array.of(4) } as const;
@@ -84,7 +84,7 @@ describe("a sequencer whose states do not follow from its transactions", () => {
       await expectCaught(scene, await layer2.post(await draft([body([BOB.number, move, 0n])])), 0);
     });
 
-    it("is caught where it settles a session for more than its pot", async () => {
+    it("proves fraud if the sequencer pays out more than a table's pot", async () => {
       const scene = await openScene();
       const { layer2 } = scene;
       const settle = segmentOf(0, [{ kind: "SessionSettle", session: SESSION }]);
@@ -96,7 +96,7 @@ describe("a sequencer whose states do not follow from its transactions", () => {
     });
   });
 
-  it("is caught where it ends a session by a time-out that is not due", async () => {
+  it("proves fraud if the sequencer applies a move timeout before the deadline", async () => {
     const scene = await openScene();
     const { layer2 } = scene;
     const timeOut = segmentOf(0, [{ kind: "SessionTimeout", session: SESSION }]);
@@ -106,7 +106,7 @@ describe("a sequencer whose states do not follow from its transactions", () => {
     await expectCaught(scene, await layer2.post(draft), 0);
   });
 
-  it("is caught with an exit of more than was withdrawn", async () => {
+  it("proves fraud if the sequencer records a larger withdrawal than the user requested", async () => {
     const scene = await openScene();
     const { layer2, body } = scene;
     const withdraw = {
@@ -123,7 +123,7 @@ describe("a sequencer whose states do not follow from its transactions", () => {
     await expectCaught(scene, await layer2.post(draft), 0);
   });
 
-  it("is caught with an exit of its own out of nothing", async () => {
+  it("proves fraud if the sequencer creates a withdrawal for itself without any transaction", async () => {
     const scene = await openScene();
     const { layer2, body } = scene;
     const draft = await tampered(scene, [body()], (ledger) => {
@@ -143,7 +143,7 @@ describe("a sequencer whose states do not follow from its transactions", () => {
     await expectCaught(scene, await layer2.post(draft), 0);
   });
 
-  it("is caught with fees of a game that nobody has paid", async () => {
+  it("proves fraud if the sequencer collects game fees that nobody paid", async () => {
     const scene = await openScene();
     const { layer2 } = scene;
     const collect = segmentOf(0, [{ kind: "CollectFees", leaf: GAME }]);
@@ -153,7 +153,7 @@ describe("a sequencer whose states do not follow from its transactions", () => {
     await expectCaught(scene, await layer2.post(draft), 0);
   });
 
-  it("is caught where it credits less than was deposited", async () => {
+  it("proves fraud if the sequencer credits less than was deposited", async () => {
     const scene = await openScene();
     const { layer2 } = scene;
     await layer2.deposit(ALICE.number, 500n, ALICE.balance);
@@ -163,7 +163,7 @@ describe("a sequencer whose states do not follow from its transactions", () => {
     await expectCaught(scene, await layer2.post(draft), 0);
   });
 
-  it("is caught where it consumes a forced transaction without its effect", async () => {
+  it("proves fraud if the sequencer consumes a forced withdrawal without debiting the balance", async () => {
     const scene = await openScene();
     const { fixture, layer2 } = scene;
     const owner = fixture.stranger;
@@ -180,7 +180,7 @@ describe("a sequencer whose states do not follow from its transactions", () => {
     await expectCaught(scene, await layer2.post(draft), 0);
   });
 
-  it("is caught at the segment of the lie, however much is built on it [FOLLOWER-3]", async () => {
+  it("proves fraud at the first invalid segment, even if later segments build on it [FOLLOWER-3]", async () => {
     const scene = await openScene();
     const { layer2, body } = scene;
     const spend = { kind: "Transfer", from: BOB.balance, to: ALICE.balance, amount: 3n * FUNDS } as const;
@@ -193,7 +193,7 @@ describe("a sequencer whose states do not follow from its transactions", () => {
     await expectCaught(scene, await layer2.post(draft), 1);
   });
 
-  it("is caught with data that is garbage and a state that is not the one before", async () => {
+  it("proves fraud if a segment of undecodable data changes the state", async () => {
     const scene = await openScene();
     const { layer2 } = scene;
     const garbage = Uint8Array.from({ length: 300 }, (_, i) => (i * 89 + 200) & 255);
@@ -204,7 +204,7 @@ describe("a sequencer whose states do not follow from its transactions", () => {
     await expectCaught(scene, await layer2.post(draft), 0);
   });
 
-  it("is caught where a transaction is cut short and counts nevertheless", async () => {
+  it("proves fraud if the sequencer applies a truncated transaction", async () => {
     const scene = await openScene();
     const { layer2, body } = scene;
     const cut = body([ALICE.number, TRANSFER, 1n]).subarray(0, -1);
@@ -215,7 +215,7 @@ describe("a sequencer whose states do not follow from its transactions", () => {
     await expectCaught(scene, await layer2.post(draft), 0);
   });
 
-  it("is caught where a seventeenth transaction counts", async () => {
+  it("proves fraud if the sequencer applies a 17th transaction in a segment, which is limited to 16", async () => {
     const scene = await openScene();
     const { layer2, body } = scene;
     const small = { ...TRANSFER, amount: 1n };

@@ -19,8 +19,8 @@ import {
 
 const { Applied, WrongLeaf, WrongAmount, Overflow, NotAuthorized, WrongTerms } = RESULT;
 
-describe("items, in Solidity and in TypeScript", () => {
-  it("moves items neither into what is none, nor into themselves, nor beyond what a leaf holds", async () => {
+describe("L2 ledger (Solidity and TypeScript): items", () => {
+  it("rejects an item transfer with a wrong target leaf, a zero or excessive amount, an overflow or a wrong signer", async () => {
     const scene = await Scene.open();
     const give = (into: number, amount: bigint, to = 3): Transaction => ({
       kind: "ItemTransfer",
@@ -54,7 +54,7 @@ describe("items, in Solidity and in TypeScript", () => {
     expect(scene.leaf(MANY_SWORDS, "Item").amount).to.equal((1n << 64n) - 1n);
   });
 
-  it("burns and withdraws what its holder has, and withdraws to a named receiver", async () => {
+  it("lets only the owner burn or withdraw items, up to the quantity held, and records the withdrawal's receiver", async () => {
     const scene = await Scene.open();
     const burn = { kind: "ItemBurn", item: SWORDS, amount: 1n } as const;
     const withdrawal = { ...burn, kind: "ItemWithdraw", amount: 9n, receiver: addressOf(DORA) } as const;
@@ -80,7 +80,7 @@ describe("items, in Solidity and in TypeScript", () => {
     });
   });
 
-  it("mints into an account, for the holder of the allowance, neither nothing nor more than is allowed", async () => {
+  it("lets only the holder of a mint allowance mint items, and rejects zero or more than the allowance", async () => {
     const scene = await Scene.open();
     const mint = { kind: "ItemMint", allowance: ALLOWANCE, to: 3, amount: 20n } as const;
     await scene.expectAll([
@@ -95,7 +95,7 @@ describe("items, in Solidity and in TypeScript", () => {
     expect(scene.leaf(NEXT, "Item")).to.include({ account: 3, id: SWORD, amount: 20n });
   });
 
-  it("rejects a transfer within an account into the same leaf, or into an allowance for the same item", async () => {
+  it("rejects an item transfer whose target is its own source leaf or a mint allowance for the same item", async () => {
     const scene = await Scene.open();
     const transfer = { kind: "ItemTransfer", item: SWORDS, to: 1, amount: 1n } as const;
     await scene.expectAll([

@@ -36,8 +36,8 @@ const revokeOf = (slot: number, signerSlot = 0): Transaction => ({ kind: "Revoke
 const giveOf = (slot: number, player = 0, session = NEXT): Transaction => ({ kind: "GiveSeat", session, player, slot });
 const budgetOf = (scene: Scene, slot = 1): bigint | undefined => scene.leaf(1, "Account").keys[slot - 1]?.budget;
 
-describe("keys and owners, in Solidity and in TypeScript", () => {
-  it("grants up to four keys, slot by slot, and a fifth in the place of one", async () => {
+describe("L2 ledger (Solidity and TypeScript): session keys and account owners", () => {
+  it("lets the owner grant up to four session keys in consecutive slots or replace one, and rejects invalid grants", async () => {
     const scene = await Scene.open();
     await scene.expectAll([
       [grantOf({ account: 2 }), WrongLeaf],
@@ -59,7 +59,7 @@ describe("keys and owners, in Solidity and in TypeScript", () => {
     expect([1, 2, 3, 4].map((slot) => budgetOf(scene, slot))).to.deep.equal([1n, 19n, 3n, 3n]);
   });
 
-  it("takes of a key what its scope, its time and its game allow", async () => {
+  it("rejects a session key's transaction that is outside its scope, for another game or after its expiry", async () => {
     const scene = await Scene.open();
     await scene.consume(scene.gameListing(2n));
     const burn = { kind: "ItemBurn", ...KEY, item: SWORDS, amount: 1n } as const;
@@ -83,7 +83,7 @@ describe("keys and owners, in Solidity and in TypeScript", () => {
     expect(await scene.do(transferOf(KEY))).to.equal(NotAuthorized);
   });
 
-  it("lets no key withdraw, grant, give a seat or change the owner", async () => {
+  it("does not let a session key withdraw, grant keys, assign a seat to a key or change the owner", async () => {
     const scene = await Scene.open();
     await scene.start();
     await scene.apply(grantOf({ scope: 7 }));
@@ -97,7 +97,7 @@ describe("keys and owners, in Solidity and in TypeScript", () => {
     await scene.expectAll(owners.map((transaction) => [{ ...transaction, ...KEY }, NotAuthorized]));
   });
 
-  it("takes stakes of 2 and 1 from a budget of 3, then only stakes of 0, and any from the owner", async () => {
+  it("deducts wagers from a session key's budget, rejects any above it with OverBudget, and does not limit the owner", async () => {
     const scene = await Scene.open();
     await scene.expectAll([
       [grantOf({ budget: 3n }), Applied],
@@ -113,7 +113,7 @@ describe("keys and owners, in Solidity and in TypeScript", () => {
     ]);
   });
 
-  it("refills a budget neither by winnings nor by a stake that returns [ROLLUP-12]", async () => {
+  it("does not refill a session key's budget with winnings or refunded wagers [ROLLUP-12]", async () => {
     const scene = await Scene.open();
     await scene.apply(grantOf({ budget: 200n }));
     await scene.start(scripted("finish", "nothing", [10_000, 0]), KEY);
@@ -121,7 +121,7 @@ describe("keys and owners, in Solidity and in TypeScript", () => {
     expect([scene.amounts()[0], budgetOf(scene)]).to.deep.equal([FUNDS + 90n, 0n]);
   });
 
-  it("charges transfers and purchases to the budget, and spends no other asset [ROLLUP-12]", async () => {
+  it("charges transfers and purchases to a session key's budget, and does not let the key spend another asset [ROLLUP-12]", async () => {
     const scene = await Scene.open();
     const toNew = { kind: "TransferToNew", ...KEY, from: 2, to: addressOf(DORA), amount: 2n } as const;
     await scene.expectAll([
@@ -140,7 +140,7 @@ describe("keys and owners, in Solidity and in TypeScript", () => {
     ]);
   });
 
-  it("lets no key void a transaction of another key or of the owner", async () => {
+  it("does not let a session key invalidate transactions that another key or the owner has signed", async () => {
     const scene = await Scene.open();
     await scene.apply(grantOf({ scope: 7 }), grantOf({ scope: 7, slot: 2, key: addressOf(EMIL) }));
     await scene.start();
@@ -151,7 +151,7 @@ describe("keys and owners, in Solidity and in TypeScript", () => {
     expect(await scene.run(kept)).to.deep.equal([Applied, Applied, Applied]);
   });
 
-  it("takes no signature of a key again after it is granted anew, or in another slot", async () => {
+  it("rejects a session key's signature that is replayed in another key slot or after the key is granted again", async () => {
     const scene = await Scene.open();
     await scene.apply(grantOf({ scope: 7 }), grantOf({ scope: 7, slot: 2 }));
     const signed = scene.signed(transferOf(KEY));
@@ -161,7 +161,7 @@ describe("keys and owners, in Solidity and in TypeScript", () => {
     expect(await scene.run([signed])).to.deep.equal([NotAuthorized]);
   });
 
-  it("lets the owner and the key itself revoke a key, and nobody else", async () => {
+  it("lets only the owner or the session key itself revoke that key", async () => {
     const scene = await Scene.open();
     await scene.expectAll([
       [revokeOf(1), WrongTerms],
@@ -185,7 +185,7 @@ describe("keys and owners, in Solidity and in TypeScript", () => {
     expect(await scene.run([scene.signed(transferOf({ signerSlot: 2 })).fill(0, -64)])).to.deep.equal([NotAuthorized]);
   });
 
-  it("lets a key move only at seats that it took, also after its expiry, until it is revoked or replaced", async () => {
+  it("lets a session key move only at seats that it took, even after its expiry, until it is revoked or replaced", async () => {
     const scene = await Scene.open();
     await scene.apply(grantOf({ expiry: TIME + 1n }), grantOf({ slot: 2, key: addressOf(EMIL) }));
     await scene.start(NOTHING, KEY);
@@ -205,7 +205,7 @@ describe("keys and owners, in Solidity and in TypeScript", () => {
     ]);
   });
 
-  it("gives a seat to a key that could have taken it, at the expense of its budget, and takes it back", async () => {
+  it("lets the owner assign a seat to an eligible session key with GiveSeat, charging its budget, and take the seat back", async () => {
     const scene = await Scene.open();
     await scene.start();
     await scene.expectAll([
@@ -226,7 +226,7 @@ describe("keys and owners, in Solidity and in TypeScript", () => {
     expect(budgetOf(scene)).to.equal(0n);
   });
 
-  it("gives an account to another owner, with its seats and without its keys, offers and signatures", async () => {
+  it("keeps an account's seats on ChangeOwner, but invalidates its session keys, sale offers and earlier signatures", async () => {
     const scene = await Scene.open();
     const change = { kind: "ChangeOwner", account: 1, to: addressOf(EMIL) } as const;
     await scene.apply(grantOf({ scope: 7 }), grantOf({ scope: 7, slot: 2 }), offerOf());
@@ -249,7 +249,7 @@ describe("keys and owners, in Solidity and in TypeScript", () => {
     ]);
   });
 
-  it("finds no key in a missing slot, even if the next leaf of the witness looks like one", async () => {
+  it("rejects a signer in a nonexistent key slot, even if the next leaf in the witness is crafted to look like a key", async () => {
     const scene = await Scene.open();
     await scene.apply({ kind: "OpenBalance", account: 1, asset: 0 });
     const session = NEXT + 1;

@@ -29,8 +29,8 @@ const FAST = { moveSeconds: 60, lifeSeconds: 6_000 };
 const isJudged = (scene: Scene, session = NEXT): boolean =>
   hexlify(scene.leaf(session, "Session").state) !== ALICES_TURN;
 
-describe("outages and halts, in Solidity and in TypeScript", () => {
-  it("takes an acknowledged move however late, and counts its turn for the session's life until the deadline", async () => {
+describe("L2 ledger (Solidity and TypeScript): sequencer outages and halts of moves", () => {
+  it("applies a signed move that is posted 30 days late, and counts only one turn against the game's maximum duration", async () => {
     const scene = await Scene.open();
     await scene.start(ALICES_TURN);
     const move = scene.signed(moveOf());
@@ -39,7 +39,7 @@ describe("outages and halts, in Solidity and in TypeScript", () => {
     expect(scene.leaf(NEXT, "Session")).to.include({ deadline: scene.time + TURN, endsBy: scene.time + LIFE - TURN });
   });
 
-  it("lets the rules judge a time-out for 15 minutes, and after them gives the turn again without using up life", async () => {
+  it("applies a timeout up to 15 minutes after the deadline, and after that restarts the turn and extends the game's end", async () => {
     const scene = await Scene.open();
     const prompt = await scene.start(ALICES_TURN);
     const late = await scene.start(ALICES_TURN);
@@ -55,7 +55,7 @@ describe("outages and halts, in Solidity and in TypeScript", () => {
     });
   });
 
-  it("leaves time to move after an outage of sixteen minutes, two days or a month, against time-outs forced meanwhile", async () => {
+  it("gives the player time to move after an outage of 16 minutes, two days or a month, despite timeouts forced meanwhile", async () => {
     const scene = await Scene.open();
     for (const [delay, left] of [
       [960n, TURN],
@@ -77,7 +77,7 @@ describe("outages and halts, in Solidity and in TypeScript", () => {
     }
   });
 
-  it("gives a turn again three times, so that no poster can put a time-out off for ever", async () => {
+  it("restarts a turn at most three times for late timeouts, so that a poster cannot postpone a timeout forever", async () => {
     const scene = await Scene.open();
     for (const isForced of [true, false]) {
       const session = await scene.start(ALICES_TURN);
@@ -95,7 +95,7 @@ describe("outages and halts, in Solidity and in TypeScript", () => {
     expect(scene.amounts()).to.deep.equal([FUNDS - 200n, FUNDS + 180n]);
   });
 
-  it("takes a forced time-out by the time at which it was queued, whatever is queued behind it", async () => {
+  it("evaluates a forced timeout at the time when it was queued, regardless of later L1 queue entries", async () => {
     const scene = await Scene.open();
     await scene.start(ALICES_TURN, { moveSeconds: 2 * MOVE_SECONDS, lifeSeconds: 2 * LIFE_SECONDS });
     scene.time += LIFE;
@@ -107,7 +107,7 @@ describe("outages and halts, in Solidity and in TypeScript", () => {
     ]);
   });
 
-  it("takes a move that was forced in time before a time-out that was forced behind it", async () => {
+  it("applies a move that was forced before its deadline, and rejects a timeout that was queued after it", async () => {
     const scene = await Scene.open();
     await scene.start();
     scene.time = DEADLINE + TURN;
@@ -117,7 +117,7 @@ describe("outages and halts, in Solidity and in TypeScript", () => {
     ]);
   });
 
-  it("takes the poster's time-out at a fast table after a minute, and a forced one after an hour", async () => {
+  it("accepts the sequencer's timeout at a fast table after a minute, but a forced timeout only after an hour", async () => {
     const scene = await Scene.open();
     const posted = await scene.start(ALICES_TURN, FAST);
     const forced = await scene.start(ALICES_TURN, FAST);
@@ -131,7 +131,7 @@ describe("outages and halts, in Solidity and in TypeScript", () => {
     expect([isJudged(scene, posted), isJudged(scene, forced)]).to.deep.equal([true, false]);
   });
 
-  it("gives a player the rest of the turn after a halt, to the second, and the session the rest of its life", async () => {
+  it("excludes the duration of a halt from a turn's deadline and from the game's maximum duration", async () => {
     const scene = await Scene.open();
     scene.halt = { from: TIME + 10n, to: TIME + 10n + 30n * DAY, before: 500n };
     const responded = await scene.start();
@@ -145,7 +145,7 @@ describe("outages and halts, in Solidity and in TypeScript", () => {
     expect(isJudged(scene, missed)).to.equal(true);
   });
 
-  it("calls no rules during a halt, and ends no session by a time-out, even if its deadline has passed before", async () => {
+  it("rejects moves, settlements, timeouts and game starts with WrongTime during a halt, even if a deadline passed earlier", async () => {
     const scene = await Scene.open();
     await scene.start();
     await scene.apply(openOf());
@@ -159,7 +159,7 @@ describe("outages and halts, in Solidity and in TypeScript", () => {
     await scene.apply(timeOutOf(), join);
   });
 
-  it("takes a move in a halt that was forced before it, and starts the next turn at its end", async () => {
+  it("applies a move that was forced before a halt began, and starts the next turn when the halt ends", async () => {
     const scene = await Scene.open();
     await scene.start();
     scene.halt = { from: TIME + 10n, to: TIME + 10n + 3n * DAY, before: 0n };

@@ -28,8 +28,8 @@ import {
 
 const { Applied, WrongLeaf, WrongAmount, Overflow, NotAuthorized, WrongTerms, WrongTime } = RESULT;
 
-describe("sales, in Solidity and in TypeScript", () => {
-  it("offers pieces that its seller has, for a price, in the market of their item and of the seller's balance", async () => {
+describe("L2 ledger (Solidity and TypeScript): item sales", () => {
+  it("accepts a sale offer only from the owner, for a quantity held, at a nonzero price and in the matching market", async () => {
     const scene = await Scene.open();
     await scene.consume({ ...LISTING, id: 2n << 128n }, { ...LISTING, asset: 1 });
     await scene.expectAll([
@@ -43,7 +43,7 @@ describe("sales, in Solidity and in TypeScript", () => {
     ]);
   });
 
-  it("sells on the terms of the offer, to another account that can pay", async () => {
+  it("accepts a purchase only from another account with enough funds, at the offered price and within the offered quantity", async () => {
     const scene = await Scene.open();
     await scene.consume(depositOf(BOB, { asset: 1 }), depositOf(BOB, { amount: 299n }));
     await scene.expectAll([
@@ -71,14 +71,14 @@ describe("sales, in Solidity and in TypeScript", () => {
     ]);
   });
 
-  it("sells a stock of ten in ten purchases while the seller is away", async () => {
+  it("fills one offer of ten items with ten separate purchases, without further transactions from the seller", async () => {
     const scene = await Scene.open();
     await scene.apply(offerOf({ amount: 10n }), ...Array<Transaction>(10).fill(buyOf()));
     expect(scene.amounts()).to.deep.equal([FUNDS + 880n, 0n]);
     expect(scene.leaf(SWORDS, "Item")).to.deep.equal({ kind: "Item", account: 3, id: SWORD, amount: 1n });
   });
 
-  it("pays royalty and fee, rounded down, and collects them as an exit", async () => {
+  it("deducts the royalty and the fee from a sale, rounded down, and turns them into a withdrawal on CollectFees", async () => {
     const scene = await Scene.open();
     const collect = { kind: "CollectFees", leaf: MARKET } as const;
     await scene.expectAll([
@@ -94,7 +94,7 @@ describe("sales, in Solidity and in TypeScript", () => {
     expect(scene.leaf(NEXT + 1, "MarketExit")).to.include({ id: LISTING.id, asset: 0, royalties: 30n, fees: 7n });
   });
 
-  it("renews royalty and fee of a market, and sells for no higher fee than the seller has signed", async () => {
+  it("updates a market's royalty and fee, and rejects a sale if the fee is higher than the seller signed for", async () => {
     const scene = await Scene.open();
     const renewal = { ...LISTING, market: MARKET, feeBps: 251 };
     const wrong = [
@@ -111,7 +111,7 @@ describe("sales, in Solidity and in TypeScript", () => {
     expect(scene.leaf(NEXT + 1, "MarketExit")).to.include({ royalties: 5n, fees: 0n });
   });
 
-  it("sells to its named buyer alone", async () => {
+  it("rejects a purchase by any other account if the offer specifies a buyer", async () => {
     const scene = await Scene.open();
     await scene.expectAll([
       [offerOf({ buyer: addressOf(BOB) }), Applied],
@@ -120,7 +120,7 @@ describe("sales, in Solidity and in TypeScript", () => {
     ]);
   });
 
-  it("sells until the last second of the offer and of the purchase, by the batch's clock", async () => {
+  it("rejects a purchase with WrongTime once the batch's timestamp is past the offer's or the purchase's deadline", async () => {
     const scene = await Scene.open();
     await scene.expectAll([
       [offerOf({ until: TIME }), Applied],
@@ -134,7 +134,7 @@ describe("sales, in Solidity and in TypeScript", () => {
     ]);
   });
 
-  it("ends an offer with the key that made it: revoked, replaced, without the scope, or expired", async () => {
+  it("invalidates an offer when the session key that made it is revoked, is replaced, loses its scope or expires", async () => {
     const scene = await Scene.open();
     const grant = { scope: SCOPE.Items, slot: 2, expiry: TIME + 1n };
     const offer = [grantOf(grant), offerOf({ signerSlot: 2 }), buyOf()];
@@ -152,13 +152,13 @@ describe("sales, in Solidity and in TypeScript", () => {
     expect(await scene.do(buyOf())).to.equal(WrongTime);
   });
 
-  it("takes a forced offer whose sender names no context", async () => {
+  it("accepts a forced sale offer without the optional context hash that binds it to the current state", async () => {
     const scene = await Scene.open();
     expect(await scene.consume(scene.queued(forcedBytes(offerOf()), ALICE))).to.deep.equal([Applied]);
     await scene.apply(buyOf());
   });
 
-  it("ends an offer when its seller says so, or any piece leaves, and not when one arrives", async () => {
+  it("removes an offer when the seller cancels it or burns or transfers any of the items, but not when more items arrive", async () => {
     const scene = await Scene.open();
     await scene.apply(offerOf(), { kind: "ItemTransfer", item: MANY_SWORDS, to: 1, into: SWORDS, amount: 1n }, buyOf());
     for (const end of [

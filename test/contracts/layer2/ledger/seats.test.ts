@@ -35,8 +35,8 @@ const guestsOf = (...guests: readonly number[]): Uint8Array =>
 const reopen = async (scene: Scene, at: number, open = openOf()) =>
   (await scene.run([placedAt(at, scene.signed(open))]))[0];
 
-describe("seats, in Solidity and in TypeScript", () => {
-  it("opens tables of two to eight, with turns of a minute or more and a life of a hundred turns to 90 days", async () => {
+describe("L2 ledger (Solidity and TypeScript): opening, joining and leaving tables", () => {
+  it("opens a table only for 2 to 8 players, with turns of at least a minute and a max duration of 100 turns to 90 days", async () => {
     const scene = await Scene.open();
     await scene.consume(scene.gameListing(1n, 1));
     await scene.expectAll([
@@ -54,7 +54,7 @@ describe("seats, in Solidity and in TypeScript", () => {
     ]);
   });
 
-  it("seats two to eight players, who can pay and have signed, and lets them leave until the last has come", async () => {
+  it("lets players join with a valid signature and enough funds, and leave with a refund until the table is full", async () => {
     const scene = await Scene.open();
     await scene.apply(openOf({ players: 3, stake: 600n }), { kind: "OpenBalance", account: 3, asset: 1 });
     await scene.expectAll([
@@ -82,21 +82,21 @@ describe("seats, in Solidity and in TypeScript", () => {
     ]);
   });
 
-  it("takes no leave again after its player has returned", async () => {
+  it("rejects a replayed SessionLeave after the player has rejoined the table", async () => {
     const scene = await Scene.open();
     await scene.apply(openOf({ players: 3 }), joinOf());
     const leave = scene.signed(leaveOf({ balance: 4 }));
     expect(await scene.run([leave, scene.signed(joinOf()), leave])).to.deep.equal([Applied, Applied, NotAuthorized]);
   });
 
-  it("gives stakes back where the rules refuse to start", async () => {
+  it("refunds the wagers if the game rules revert when the game starts", async () => {
     const scene = await Scene.open();
     // A setup of one byte selects the behaviour of `start`: 2 reverts.
     await scene.apply(openOf({ setup: Uint8Array.of(2) }), joinOf());
     expect([scene.ledger.committedLeaf(NEXT), ...scene.amounts()]).to.deep.equal([undefined, FUNDS, FUNDS]);
   });
 
-  it("seats only the named guests, each once, and again after a leave", async () => {
+  it("lets only invited players join a private table, once per invitation, and lets them rejoin after leaving", async () => {
     const scene = await Scene.open();
     await scene.expectAll([
       [openOf({ players: 3, guests: guestsOf(BOB) }), WrongTerms],
@@ -114,7 +114,7 @@ describe("seats, in Solidity and in TypeScript", () => {
     expect([phase, seats.map(({ guest }) => guest), guests.length]).to.deep.equal([RUNNING, [0, 3, 2, 1], 0]);
   });
 
-  it("opens and joins until the last second that each player has signed, also if it was forced in time", async () => {
+  it("rejects opening or joining a table after the signed deadline, even if the transaction was forced before it", async () => {
     const scene = await Scene.open();
     await scene.expectAll([
       [openOf({ startBy: TIME - 1n }), WrongTime],
@@ -133,7 +133,7 @@ describe("seats, in Solidity and in TypeScript", () => {
     ).to.deep.equal(Array(4).fill(WrongTime));
   });
 
-  it("lets anybody return the stakes of a table that has not started in time", async () => {
+  it("lets anyone refund the wagers of a table that has not started by its deadline", async () => {
     const scene = await Scene.open();
     await scene.apply(openOf({ startBy: TIME, players: 3 }), joinOf());
     await scene.expectAll([
@@ -146,7 +146,7 @@ describe("seats, in Solidity and in TypeScript", () => {
     expect([scene.ledger.committedLeaf(NEXT), ...scene.amounts()]).to.deep.equal([undefined, FUNDS, FUNDS]);
   });
 
-  it("starts no table before a forced leave: not while entries wait, nor with a queue that is two minutes behind", async () => {
+  it("rejects the join that starts a game while L1 queue entries are pending or the queue lags by over two minutes", async () => {
     const scene = await Scene.open();
     await scene.apply(openOf(), openOf());
     const join = scene.signed(joinOf());
@@ -156,7 +156,7 @@ describe("seats, in Solidity and in TypeScript", () => {
     expect(await scene.run([scene.signed(joinOf({ session: NEXT + 1 }))], { lag: 120n })).to.deep.equal([Applied]);
   });
 
-  it("seats all but the last player, and any forced one, however far the queue is behind", async () => {
+  it("accepts forced joins, and joins that do not fill the table, however far the L1 queue lags", async () => {
     const scene = await Scene.open();
     await scene.apply(openOf({ players: 3 }));
     expect(await scene.run([scene.signed(joinOf())], { lag: 3_000n })).to.deep.equal([Applied]);
@@ -164,7 +164,7 @@ describe("seats, in Solidity and in TypeScript", () => {
     expect(await scene.run([], { entries, lag: 3_000n })).to.deep.equal([Applied, WrongPhase]);
   });
 
-  it("takes no new stakes in a retired game, and lets its tables end", async () => {
+  it("rejects opening or joining a table of a retired game with GameRetired, but still allows leaving and settling", async () => {
     const scene = await Scene.open();
     await scene.start(scripted("finish", "nothing", [10_000, 0]));
     await scene.apply(openOf());
@@ -183,7 +183,7 @@ describe("seats, in Solidity and in TypeScript", () => {
     ]);
   });
 
-  it("takes new stakes again in a game that is reopened [GAME-7]", async () => {
+  it("allows new tables again after a retired game is reopened [GAME-7]", async () => {
     const scene = await Scene.open();
     const reopen = { kind: "ReopenGame", queuedAt: TIME, game: GAME, gameId: 1n } as const;
     const wrong = [
@@ -200,7 +200,7 @@ describe("seats, in Solidity and in TypeScript", () => {
     await scene.expectAll([[openOf(), Applied]]);
   });
 
-  it("gives the rules the items that the seated players have shown, each its own", async () => {
+  it("passes to the game rules the item that each seated player brought, and rejects an item of another account", async () => {
     const scene = await Scene.open();
     await scene.expectAll([
       [openOf({ item: CAROLS_SWORDS }), WrongLeaf],
@@ -215,7 +215,7 @@ describe("seats, in Solidity and in TypeScript", () => {
     expect(hexlify(scene.leaf(NEXT, "Session").state)).to.equal(scripted("nothing", "nothing", [0, 7, 0]));
   });
 
-  it("takes a joiner's item if the opener allows items without showing one, and only then", async () => {
+  it("accepts a joining player's item at a table opened without an item only if the opener set allowsItems", async () => {
     const scene = await Scene.open();
     await scene.expectAll([
       [openOf({ allowsItems: 1, setup: Uint8Array.of(0, 0) }), Applied],
@@ -226,7 +226,7 @@ describe("seats, in Solidity and in TypeScript", () => {
     expect(hexlify(scene.leaf(NEXT, "Session").state)).to.equal(scripted("nothing", "nothing", [0, 7]));
   });
 
-  it("opens a session in the leaf of a closed one, and in none that holds anything or was never used", async () => {
+  it("reuses the state tree leaf of a finished table for a new one, and rejects an occupied or never-used leaf", async () => {
     const scene = await Scene.open();
     const session = await scene.start(scripted("finish", "nothing", [10_000, 0]));
     await scene.apply(withdrawalOf());
@@ -241,7 +241,7 @@ describe("seats, in Solidity and in TypeScript", () => {
     expect([scene.leaf(session, "Session").phase, scene.ledger.nextLeaf]).to.deep.equal([WAITING, session + 2]);
   });
 
-  it("refuses a join, forced or signed, of a session that was reopened meanwhile, even by a clock that lags", async () => {
+  it("rejects a signed or forced join that was meant for an earlier table in the same state tree leaf", async () => {
     const scene = await Scene.open();
     // Forced without a nonce, and reopened on the same terms: the opening differs all the same.
     await scene.consume(scene.forced(openOf()));
@@ -259,7 +259,7 @@ describe("seats, in Solidity and in TypeScript", () => {
     expect(scene.amounts()).to.deep.equal([0n, 0n]);
   });
 
-  it("seats a guest even if the setup looks like another seat that this guest has taken", async () => {
+  it("seats an invited player even if the table's setup bytes look like a seat that this player already has", async () => {
     const scene = await Scene.open();
     await scene.apply(
       openOf({ players: 3, guests: guestsOf(BOB, CAROL), setup: new Uint8Array(33).fill(1) }),
@@ -268,7 +268,7 @@ describe("seats, in Solidity and in TypeScript", () => {
     expect(scene.leaf(NEXT, "Session").joined).to.equal(2);
   });
 
-  it("does not mistake the zero address for a guest after the end of the list", async () => {
+  it("does not treat the zero address as an invited player of a private table", async () => {
     const scene = await Scene.open();
     await scene.apply(openOf({ guests: guestsOf(BOB) }));
     await scene.consume({ kind: "Deposit", queuedAt: TIME, to: NO_ADDRESS, balance: 0, asset: 0, amount: FUNDS });

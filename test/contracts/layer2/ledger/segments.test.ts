@@ -31,8 +31,8 @@ async function verify(scene: Scene, body: Uint8Array, indices: readonly number[]
   return { verifier, execute: () => verifier.execute(...call) };
 }
 
-describe("the end of a segment, in Solidity and in TypeScript", () => {
-  it("ends a segment at nothing, at a signature that is cut short, and at an amount of more than 128 bits", async () => {
+describe("L2 ledger (Solidity and TypeScript): where the execution of a segment stops", () => {
+  it("stops at empty data, at a truncated signature and at an amount of more than 128 bits", async () => {
     const scene = await Scene.open();
     const good = scene.signed(transferOf());
     const [after, results] = await (await verify(scene, new Uint8Array())).execute();
@@ -45,7 +45,7 @@ describe("the end of a segment, in Solidity and in TypeScript", () => {
     expect(scene.amounts()).to.deep.equal([FUNDS - 1n, FUNDS + 1n]);
   });
 
-  it("ends a segment at an amount that has an encoding with a smaller exponent", async () => {
+  it("stops at an amount that is not in canonical form because a smaller exponent could encode it", async () => {
     const scene = await Scene.open();
     const signed = scene.signed(transferOf({ from: 6, amount: 34_359_738_370n }));
     // The mantissa before it, 3,435,973,836, fits into 35 bits ten times.
@@ -55,7 +55,7 @@ describe("the end of a segment, in Solidity and in TypeScript", () => {
     expect(await scene.run([signed])).to.deep.equal([Applied]);
   });
 
-  it("ends a segment at an unknown type, at a fifth key, at a key that signs nothing, and at fields that are cut short", async () => {
+  it("stops at an unknown transaction type, an invalid signer key slot or truncated fields", async () => {
     const scene = await Scene.open();
     const good = scene.signed(transferOf());
     const unknown = [0, 22, 31, 32].map((type) => Uint8Array.of(type));
@@ -66,7 +66,7 @@ describe("the end of a segment, in Solidity and in TypeScript", () => {
     }
   });
 
-  it("ends a segment at the seventeenth transaction or entry, and at the meter", async () => {
+  it("stops after 16 transactions or L1 queue entries, or when the segment's gas meter runs out", async () => {
     const scene = await Scene.open();
     const transfers = Array.from({ length: 17 }, (_, ahead) => scene.signed(transferOf(), ALICE, BigInt(ahead)));
     expect(await scene.run(transfers)).to.deep.equal(Array(16).fill(Applied));
@@ -80,7 +80,7 @@ describe("the end of a segment, in Solidity and in TypeScript", () => {
     ]);
   });
 
-  it("meters each type of transaction at its own cost", async () => {
+  it("charges each transaction type its own cost against the segment's gas meter", async () => {
     const scene = await Scene.open();
     const maker = new Maker(new Random(1));
     // These leave so little of the meter that it ends the segment before the limit on the count does.
@@ -94,7 +94,7 @@ describe("the end of a segment, in Solidity and in TypeScript", () => {
     }
   });
 
-  it("executes a transaction that uses the last unit of the meter", async () => {
+  it("still executes a transaction that uses exactly the last unit of the segment's gas meter", async () => {
     const scene = await Scene.open();
     const transactions = [...Array.from({ length: 5 }, () => joinOf()), openOf()];
     expect(transactions.reduce((sum, { kind }) => sum + METER[kind], 0)).to.equal(SEGMENT_METER);
@@ -102,7 +102,7 @@ describe("the end of a segment, in Solidity and in TypeScript", () => {
     expect(results).to.deep.equal([...Array(5).fill(WrongLeaf), Applied]);
   });
 
-  it("reads no transaction from a part of one, whether it is posted or forced", async () => {
+  it("never executes a truncated transaction, whether it is posted or forced", async () => {
     const scene = await Scene.open();
     for (const transaction of [timeOutOf(), moveOf({ move: new Uint8Array(9) })]) {
       const bytes = encodeTransaction(transaction);
@@ -113,7 +113,7 @@ describe("the end of a segment, in Solidity and in TypeScript", () => {
     }
   });
 
-  it("ends a segment at an amount with a small mantissa and any exponent but 0", async () => {
+  it("stops at an amount that has a small mantissa and a nonzero exponent", async () => {
     const scene = await Scene.open();
     for (const exponent of [1, 2, 4, 8, 16]) {
       const bytes = Buffer.from(scene.signed(transferOf()));
@@ -132,7 +132,7 @@ describe("the end of a segment, in Solidity and in TypeScript", () => {
       .withArgs(6);
   });
 
-  it("executes over no leaf whose number is beyond those that a tree has", async () => {
+  it("reverts with LeavesNotAscending if the witness has a leaf index beyond the tree's capacity", async () => {
     const scene = await Scene.open();
     const { verifier, execute } = await verify(scene, Uint8Array.of(0), [2 ** 32]);
     await expect(execute())
@@ -140,7 +140,7 @@ describe("the end of a segment, in Solidity and in TypeScript", () => {
       .withArgs(2 ** 32);
   });
 
-  it("reverts if the witness lacks a leaf or an entry, also in the contract of sessions", async () => {
+  it("reverts with LeafMissing or L1QueueEntryMissing if the witness lacks a needed leaf or L1 queue entry", async () => {
     const scene = await Scene.open();
     for (const transaction of [transferOf({ from: NEXT }), timeOutOf(NEXT)]) {
       const { verifier, execute } = await verify(scene, Uint8Array.of(0, ...scene.signed(transaction)));

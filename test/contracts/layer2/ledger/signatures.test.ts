@@ -27,8 +27,8 @@ import {
 
 const { Applied, NotAuthorized, Malformed } = RESULT;
 
-describe("signed and forced transactions, in Solidity and in TypeScript", () => {
-  it("buys nothing where the item has become another's", async () => {
+describe("L2 ledger (Solidity and TypeScript): authorization of signed and forced transactions", () => {
+  it("rejects a signed purchase if the item has changed owner since it was signed", async () => {
     const scene = await Scene.open();
     await scene.apply(offerOf());
     const signed = scene.signed(buyOf());
@@ -36,7 +36,7 @@ describe("signed and forced transactions, in Solidity and in TypeScript", () => 
     expect(await scene.run([signed])).to.deep.equal([NotAuthorized]);
   });
 
-  it("holds for one account, though its owner has others to which an item comes", async () => {
+  it("rejects a replayed item transfer after the item has moved to another account of the same owner", async () => {
     const scene = await Scene.open();
     await scene.consume(depositOf(ALICE));
     const give = { kind: "ItemTransfer", item: SWORDS, to: 3, into: 0, amount: 3n } as const;
@@ -46,7 +46,7 @@ describe("signed and forced transactions, in Solidity and in TypeScript", () => 
     expect(await scene.run([signed])).to.deep.equal([NotAuthorized]);
   });
 
-  it("moves in no other game, for no other stake, and behind no other setup", async () => {
+  it("rejects a signed move at a table with a different game, wager or setup", async () => {
     const scene = await Scene.open();
     await scene.start();
     const signed = scene.signed(moveOf({ player: 1 }));
@@ -65,7 +65,7 @@ describe("signed and forced transactions, in Solidity and in TypeScript", () => 
     expect(await scene.run([signed])).to.deep.equal([Applied]);
   });
 
-  it("lets anybody force what an owner or a key has signed, once", async () => {
+  it("lets anyone force a transaction that the owner or a session key has signed, but only once", async () => {
     const scene = await Scene.open();
     await scene.apply(grantOf());
     await scene.start(NOTHING, { signerSlot: 1 });
@@ -82,7 +82,7 @@ describe("signed and forced transactions, in Solidity and in TypeScript", () => 
     }
   });
 
-  it("takes a transaction without a signature from its signer alone, in the context that it names", async () => {
+  it("accepts an unsigned forced transaction only if the owner sent it on L1 and its context hash, if any, matches", async () => {
     const scene = await Scene.open();
     const bare = forcedBytes(transferOf());
     const [zero, other] = [0, 1].map((byte) => forcedBytes(transferOf(), undefined, new Uint8Array(32).fill(byte)));
@@ -95,7 +95,7 @@ describe("signed and forced transactions, in Solidity and in TypeScript", () => 
     expect(await scene.consume(...entries)).to.deep.equal([NotAuthorized, NotAuthorized, Applied, Applied]);
   });
 
-  it("takes no forced join, leave, move or gift of a seat that names no context", async () => {
+  it("rejects a forced join, leave, move or GiveSeat that has no context hash to bind it to the table", async () => {
     const scene = await Scene.open();
     await scene.apply(openOf());
     const session = await scene.start();
@@ -107,7 +107,7 @@ describe("signed and forced transactions, in Solidity and in TypeScript", () => 
     }
   });
 
-  it("consumes a forced entry that is not exactly one transaction, without effect", async () => {
+  it("consumes a forced L1 queue entry as Malformed unless it holds exactly one well-formed transaction", async () => {
     const scene = await Scene.open();
     const signed = scene.signed(transferOf());
     const timeOut = Uint8Array.of(...encodeTransaction(timeOutOf()), ...signed.subarray(-64));
@@ -123,7 +123,7 @@ describe("signed and forced transactions, in Solidity and in TypeScript", () => 
     }
   });
 
-  it("counts once, with a forced transaction for the same nonce", async () => {
+  it("executes only one of a forced and a signed transaction that have the same nonce", async () => {
     const scene = await Scene.open();
     await scene.apply(transferOf());
     const signed = scene.signed(transferOf());
@@ -131,7 +131,7 @@ describe("signed and forced transactions, in Solidity and in TypeScript", () => 
     expect(await scene.run([signed], { entries })).to.deep.equal([NotAuthorized, Applied, NotAuthorized]);
   });
 
-  it("counts once, though what was signed before a forced transaction never came", async () => {
+  it("lets a forced transaction skip ahead by up to 2^32 nonces, which invalidates signed transactions with skipped nonces", async () => {
     const scene = await Scene.open();
     const signed = [0n, 1n, 2n].map((ahead) => scene.signed(transferOf(), ALICE, ahead));
     const entries = [2n ** 32n, 2n, 2n].map((nonce) => scene.forced(transferOf(), TIME, nonce));
@@ -141,7 +141,7 @@ describe("signed and forced transactions, in Solidity and in TypeScript", () => 
     expect(scene.leaf(1, "Account").nonce).to.equal(3n + 2n ** 32n);
   });
 
-  it("takes a forced move whose nonce anything else has used, but not beside the same seat's move for it", async () => {
+  it("accepts a forced move whose nonce was used elsewhere, but not a second move with that nonce at the same seat", async () => {
     const scene = await Scene.open();
     const first = await scene.start();
     const second = await scene.start();

@@ -19,15 +19,15 @@ import {
 
 const { Applied, WrongLeaf, WrongAmount, Overflow, NotAuthorized, WrongTerms } = RESULT;
 
-describe("balances, in Solidity and in TypeScript", () => {
-  it("moves an amount that the owner signed, once", async () => {
+describe("L2 ledger (Solidity and TypeScript): transfers, deposits and withdrawals", () => {
+  it("applies a transfer that the owner signed, and rejects its replay", async () => {
     const scene = await Scene.open();
     const signed = scene.signed(transferOf({ amount: 300n }));
     expect(await scene.run([signed, signed])).to.deep.equal([Applied, NotAuthorized]);
     expect(scene.amounts()).to.deep.equal([700n, 1_300n]);
   });
 
-  it("moves and withdraws neither nothing nor more than there is, nor into what would not fit", async () => {
+  it("rejects a transfer or withdrawal with a wrong leaf or signer, a zero or excessive amount, or an overflowing target", async () => {
     const scene = await Scene.open();
     const toNew = { kind: "TransferToNew", from: 2, to: addressOf(DORA), amount: 1n } as const;
     await scene.apply({ kind: "OpenBalance", account: 3, asset: 1 });
@@ -52,7 +52,7 @@ describe("balances, in Solidity and in TypeScript", () => {
     expect(scene.amounts()).to.deep.equal([0n, 0n]);
   });
 
-  it("opens an account for a receiver, and a balance for an account's owner", async () => {
+  it("creates an account for a new receiver on TransferToNew, and lets only an account's owner call OpenBalance", async () => {
     const scene = await Scene.open();
     await scene.expectAll([
       [{ kind: "TransferToNew", from: 2, to: addressOf(DORA), amount: FUNDS }, Applied],
@@ -64,7 +64,7 @@ describe("balances, in Solidity and in TypeScript", () => {
     expect(scene.leaf(NEXT + 2, "Balance")).to.include({ account: NEXT, asset: 1, amount: 0n });
   });
 
-  it("withdraws to a named receiver for a fee below the amount, and tells equal exits apart by their nonces", async () => {
+  it("requires a withdrawal to have a receiver and a fee below its amount, and distinguishes equal withdrawals by nonce", async () => {
     const scene = await Scene.open();
     const withdrawal = withdrawalOf({ amount: 10n, fee: 9n, fillDeadline: TIME });
     await scene.expectAll([
@@ -99,7 +99,7 @@ describe("balances, in Solidity and in TypeScript", () => {
     expect(await scene.consume(scene.forced(tooLate!), scene.forced(latest!))).to.deep.equal([WrongTerms, Applied]);
   });
 
-  it("credits a deposit to the named leaf if that is its receiver's, and otherwise to a new account", async () => {
+  it("credits a deposit to the specified balance if it belongs to the receiver, and otherwise to a new account", async () => {
     const scene = await Scene.open();
     const item = { kind: "ItemDeposit", queuedAt: TIME, to: addressOf(BOB), id: SWORD, amount: 1n } as const;
     expect(await scene.consume(depositOf(BOB, { balance: 4 }), depositOf(CAROL, { balance: 6 }))).to.deep.equal([

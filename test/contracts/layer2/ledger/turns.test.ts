@@ -24,8 +24,8 @@ const { Applied, WrongLeaf, WrongAmount, NotAuthorized, WrongPhase, WrongTime, R
 const WON = [FUNDS + 90n, FUNDS - 100n];
 const BACK = [FUNDS, FUNDS];
 
-describe("turns and payment, in Solidity and in TypeScript", () => {
-  it("refuses a move that the rules refuse, of a stranger, and of another player's seat", async () => {
+describe("L2 ledger (Solidity and TypeScript): moves, timeouts and payouts", () => {
+  it("rejects a move that the game rules revert on, or that is not signed by the player in that seat", async () => {
     const scene = await Scene.open();
     await scene.start();
     await scene.expectAll([
@@ -39,7 +39,7 @@ describe("turns and payment, in Solidity and in TypeScript", () => {
     ]);
   });
 
-  it("takes both stakes, and pays by the outcome less the rake, the rounding to the last", async () => {
+  it("takes both wagers and pays out the pot minus the rake by the outcome, with the rounding remainder to the last player", async () => {
     const scene = await Scene.open();
     await scene.start(scripted("finish", "nothing", [3_333, 6_667]), { stake: 101n });
     expect(scene.amounts()).to.deep.equal([899n, 899n]);
@@ -50,7 +50,7 @@ describe("turns and payment, in Solidity and in TypeScript", () => {
     expect(scene.leaf(NEXT, "FinishedSession").endsBy).to.equal(scene.time);
   });
 
-  it("settles what is over, gives stakes back where the rules fail, and collects a game's fees once", async () => {
+  it("settles only a finished game, refunds the wagers if the outcome is malformed, and collects the rake only once", async () => {
     const scene = await Scene.open();
     const running = await scene.start();
     expect(await scene.do(settleOf(running))).to.equal(RulesRejected);
@@ -65,7 +65,7 @@ describe("turns and payment, in Solidity and in TypeScript", () => {
     expect(scene.leaf(scene.ledger.nextLeaf - 1, "FeeExit")).to.include({ gameId: 1n, asset: 0, amount: 10n });
   });
 
-  it("lets the rules decide about a missed deadline, once it has passed by the queue's clock", async () => {
+  it("lets the game rules decide a timeout only once the L1 queue's timestamp is past the move deadline", async () => {
     const scene = await Scene.open();
     await scene.start(scripted("nothing", "finish", [10_000, 0]));
     scene.time = DEADLINE + 1n;
@@ -79,7 +79,7 @@ describe("turns and payment, in Solidity and in TypeScript", () => {
     expect(scene.amounts()).to.deep.equal(WON);
   });
 
-  it("ends no session by a time-out before the queue is consumed", async () => {
+  it("rejects a timeout with WrongTime while earlier L1 queue entries are not consumed yet", async () => {
     const scene = await Scene.open();
     await scene.start();
     scene.time = DEADLINE + 1n;
@@ -90,7 +90,7 @@ describe("turns and payment, in Solidity and in TypeScript", () => {
     expect(scene.amounts()).to.deep.equal([FUNDS, FUNDS + 1n]);
   });
 
-  it("pays by a time-out what is over and was not settled, however late [ROLLUP-2]", async () => {
+  it("pays out a finished but unsettled game on a timeout, however late [ROLLUP-2]", async () => {
     const scene = await Scene.open();
     for (const seconds of [MOVE_SECONDS, LIFE_SECONDS]) {
       const session = await scene.start(scripted("finish", "revert", [10_000, 0]));
@@ -101,7 +101,7 @@ describe("turns and payment, in Solidity and in TypeScript", () => {
     expect(scene.amounts()).to.deep.equal([FUNDS + 180n, FUNDS - 200n]);
   });
 
-  it("gives stakes back by a time-out where the rules fail, refuse, or change nothing", async () => {
+  it("refunds the wagers on a timeout if the game rules revert or leave the state unchanged", async () => {
     const scene = await Scene.open();
     for (const state of [
       scripted("revert", "change", [10_000, 0]),
@@ -115,7 +115,7 @@ describe("turns and payment, in Solidity and in TypeScript", () => {
     }
   });
 
-  it("begins no turn from the end of a session's life on, and then pays its outcome or gives the stakes back", async () => {
+  it("starts no new turn after a game's maximum duration, and then pays out a finished game or refunds the wagers", async () => {
     const scene = await Scene.open();
     for (const [over, expected] of [
       ["nothing", BACK],
@@ -136,7 +136,7 @@ describe("turns and payment, in Solidity and in TypeScript", () => {
     }
   });
 
-  it("lets the rules judge a move that was missed before the end of a life", async () => {
+  it("lets the game rules decide a missed turn that began before the game's maximum duration ended", async () => {
     const scene = await Scene.open();
     await scene.start(scripted("nothing", "finish", [10_000, 0]));
     scene.edit(NEXT, { endsBy: TIME + 1n });
@@ -145,7 +145,7 @@ describe("turns and payment, in Solidity and in TypeScript", () => {
     expect(scene.amounts()).to.deep.equal(WON);
   });
 
-  it("takes nothing from a session's life for the time that forced moves wait, and adds none twice", async () => {
+  it("extends a game's maximum duration by the time that forced moves waited in the L1 queue, counting that time once", async () => {
     const scene = await Scene.open();
     await scene.start();
     const entry = scene.forced(moveOf(), TIME + 10n);

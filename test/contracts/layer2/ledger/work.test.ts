@@ -71,11 +71,11 @@ async function attempt(scene: Scene, ...segment: Parameters<Scene["compare"]>) {
 
 const callGasOf = (scene: Scene): number => scene.leaf(GAME, "Game").callGas;
 
-describe("the work of changed leaves", () => {
+describe("workOfChanges", () => {
   const workAt = (...indices: readonly number[]): number =>
     workOfChanges(indices.map((index) => ({ index, before: undefined, after: Uint8Array.of(1) })));
 
-  it("charges each leaf for the levels that it does not share with the previous one, in any order", () => {
+  it("charges each changed leaf for the tree levels that it does not share with the previous leaf, in any input order", () => {
     const leaf = workAt(1);
     const level = workAt(2) - leaf;
     expect(level).to.be.above(0);
@@ -87,14 +87,14 @@ describe("the work of changed leaves", () => {
   });
 });
 
-describe("the work counter, in Solidity and in TypeScript", () => {
+describe("L2 ledger (Solidity and TypeScript): execution work counter", () => {
   it("counts nothing for a segment that executes nothing [WORK-1]", async () => {
     const scene = await Scene.open();
     const truncated = scene.signed(transferOf()).subarray(0, -1);
     expect(await scene.compare([truncated])).to.include({ work: 0, isForbidden: false });
   });
 
-  it("counts the work of its type for a transaction, even if it is rejected [WORK-1]", async () => {
+  it("counts the fixed work of a transaction's type, even if the transaction is rejected [WORK-1]", async () => {
     const scene = await Scene.open();
     const fees: Transaction = { kind: "CollectFees", leaf: NEXT };
     for (const transaction of [OVERDRAFT, moveOf(), settleOf(), timeOutOf(), fees]) {
@@ -103,7 +103,7 @@ describe("the work counter, in Solidity and in TypeScript", () => {
     }
   });
 
-  it("counts each consumed entry, and also the type of a forced transaction [WORK-1]", async () => {
+  it("counts work for each consumed L1 queue entry, plus the work of the transaction's type if it is a forced one [WORK-1]", async () => {
     const scene = await Scene.open();
     const deposit = await measure(scene, [], { entries: [depositOf(BOB)] });
     expect(deposit).to.deep.include({ changed: [NEXT, NEXT + 1], stepWork: ENTRY_WORK });
@@ -160,7 +160,7 @@ describe("the work counter, in Solidity and in TypeScript", () => {
     expect(scene.ledger.committedLeaf(NEXT)).to.equal(undefined);
   });
 
-  it("reaches the same states in a BatchReplay if several segments rewrite one leaf [WORK-1]", async () => {
+  it("reaches the same states in BatchReplay if several segments rewrite the same leaf [WORK-1]", async () => {
     const scene = await Scene.open();
     await scene.start();
     const { ledger, twins } = scene;
@@ -194,8 +194,8 @@ describe("the work counter, in Solidity and in TypeScript", () => {
   });
 });
 
-describe("the forbidden bit, in Solidity and in TypeScript", () => {
-  it("is set if any posted transaction is rejected, and the segment continues [WORK-2]", async () => {
+describe("L2 ledger (Solidity and TypeScript): the forbidden flag, which makes a state invalid", () => {
+  it("is set if any transaction that the sequencer posted is rejected, while the segment keeps executing [WORK-2]", async () => {
     const scene = await Scene.open();
     const good = scene.signed(transferOf());
     const bad = scene.signed(OVERDRAFT);
@@ -216,7 +216,7 @@ describe("the forbidden bit, in Solidity and in TypeScript", () => {
     });
   });
 
-  it("stays set in later segments, which count the same work [WORK-2]", async () => {
+  it("stays set in later segments, without changing their results or their counted work [WORK-2]", async () => {
     const scene = await Scene.open();
     await scene.apply(openOf());
     const starved = limitedTo(LIMIT_STEP, scene.signed(joinOf()));
@@ -299,9 +299,9 @@ const nameOf = (call: TracedCall): string =>
 const unanswered = (calls: readonly TracedCall[]): readonly string[] =>
   calls.filter(({ answer }) => answer === undefined).map(nameOf);
 
-describe("a gas limit, in Solidity and in TypeScript", () => {
+describe("L2 ledger (Solidity and TypeScript): a transaction's gas limit for game rules calls", () => {
   for (const { title, call, starved, prepare } of CALLERS) {
-    it(`changes only the work of ${title} if it is enough for ${call}, and forbids the state if it is one step lower [WORK-3]`, async () => {
+    it(`changes only the counted work of ${title} if it is enough for the ${call} call, and makes the state invalid if it is one step lower [WORK-3]`, async () => {
       const scene = await Scene.open();
       const transaction = await prepare(scene);
       const signed = scene.signed(transaction);
@@ -326,7 +326,7 @@ describe("a gas limit, in Solidity and in TypeScript", () => {
     });
   }
 
-  it("gives a call at most the game's callGas [WORK-3]", async () => {
+  it("is capped at the game's callGas [WORK-3]", async () => {
     const scene = await Scene.open();
     await scene.start();
     const callGas = callGasOf(scene);
@@ -336,7 +336,7 @@ describe("a gas limit, in Solidity and in TypeScript", () => {
     }
   });
 
-  it("forbids the state if the rules fail with all of their gas, but only if there is a limit [WORK-3]", async () => {
+  it("makes the state invalid if the rules call fails, whereas the same failure without an explicit limit does not [WORK-3]", async () => {
     const scene = await Scene.open();
     await scene.apply(openOf({ setup: getBytes(deed("revert")) }));
     const join = scene.signed(joinOf());
@@ -349,7 +349,7 @@ describe("a gas limit, in Solidity and in TypeScript", () => {
     expect(limited).to.deep.include({ results: [Applied], root, isForbidden: true });
   });
 
-  it("allows a refund after an expire that returns the same state, which is a result [WORK-3]", async () => {
+  it("leaves the state valid if a timeout refunds the wagers because expire returned an unchanged game state [WORK-3]", async () => {
     const scene = await Scene.open();
     await scene.start();
     scene.time = DEADLINE + 1n;
@@ -358,7 +358,7 @@ describe("a gas limit, in Solidity and in TypeScript", () => {
     expect(scene.amounts()).to.deep.equal([FUNDS, FUNDS]);
   });
 
-  it("adds no work to a transaction without calls, and does not apply to the next one [WORK-3]", async () => {
+  it("adds no work to a transaction that makes no rules call, and does not carry over to the next transaction [WORK-3]", async () => {
     const scene = await Scene.open();
     await scene.start();
     const both = await measure(scene, [limitedTo(LIMIT_STEP, scene.signed(transferOf())), scene.signed(moveOf())]);
@@ -366,7 +366,7 @@ describe("a gas limit, in Solidity and in TypeScript", () => {
     expect(both).to.deep.include({ results: [Applied, Applied], isForbidden: false, stepWork });
   });
 
-  it("ends the segment if it is zero, truncated or doubled, or if nothing follows it", async () => {
+  it("ends the segment if it is zero, truncated or given twice, or if no transaction follows it", async () => {
     const scene = await Scene.open();
     const first = scene.signed(transferOf());
     const second = scene.signed(transferOf(), ALICE, 1n);
@@ -378,7 +378,7 @@ describe("a gas limit, in Solidity and in TypeScript", () => {
     }
   });
 
-  it("may precede the leaf index of a SessionOpen, and ends the segment if it follows it", async () => {
+  it("is accepted before the leaf index prefix of a SessionOpen, but ends the segment if it comes after that prefix", async () => {
     const scene = await Scene.open();
     await scene.apply(openOf(), leaveOf());
     const open = scene.signed(openOf());
@@ -387,7 +387,7 @@ describe("a gas limit, in Solidity and in TypeScript", () => {
     expect(scene.leaf(NEXT, "Session").joined).to.equal(1);
   });
 
-  it("makes a forced transaction malformed [WORK-3]", async () => {
+  it("makes a forced transaction Malformed, because only posted transactions may have one [WORK-3]", async () => {
     const scene = await Scene.open();
     await scene.start(FINISHED);
     const entries = [moveOf(), settleOf()].map((transaction) =>

@@ -32,7 +32,7 @@ async function deployed() {
 
 describe("RollupVault: deposits", () => {
   describe("listAsset", () => {
-    it("reverts for whoever is not authorized", async () => {
+    it("reverts with AccessManagedUnauthorized for an account without the role", async () => {
       const { bank, payer } = await load(deployed);
       const caller = await payer.getAddress();
       await expect(bank.connect(payer).listAsset(ZeroAddress, MAX_CAP))
@@ -40,7 +40,7 @@ describe("RollupVault: deposits", () => {
         .withArgs(caller);
     });
 
-    it("reverts for what is no token: an account, BNB, the games' assets, a contract without balances", async () => {
+    it("reverts with NotAToken for an EOA, the zero address, the ERC-1155 item contract or another non-ERC-20 address", async () => {
       const { bank, payer, assets, rollup } = await load(deployed);
       // Its code is a single STOP: it answers each call with nothing.
       const silent = (await (await payer.sendTransaction({ data: "0x60015ff3" })).wait())!.contractAddress!;
@@ -57,7 +57,7 @@ describe("RollupVault: deposits", () => {
       }
     });
 
-    it("reverts for a token that has a number", async () => {
+    it("reverts with AssetListedAlready for a token that is already listed", async () => {
       const { bank, games } = await load(deployed);
       const gold = await games.gold.getAddress();
       await expect(bank.listAsset(gold, MAX_CAP))
@@ -65,7 +65,7 @@ describe("RollupVault: deposits", () => {
         .withArgs(gold, 1);
     });
 
-    it("numbers BNB 0, COS 1 and others as they come", async () => {
+    it("assigns asset ID 0 to BNB, 1 to COS, and the next free ID to each newly listed token", async () => {
       const { bank, games } = await load(deployed);
       expect(await bank.assetCount()).to.equal(3);
       expect(await bank.tokenOf(BNB_ASSET)).to.equal(ZeroAddress);
@@ -85,7 +85,7 @@ describe("RollupVault: deposits", () => {
       expect(await bank.depositCapOf(3)).to.equal(77);
     });
 
-    it("reverts with AccessManagedUnauthorized if another account sets a cap", async () => {
+    it("reverts with AccessManagedUnauthorized if an account without the role sets a cap", async () => {
       const { bank, payer } = await load(deployed);
       await expect(bank.connect(payer).setDepositCap(BNB_ASSET, 1))
         .to.be.revertedWithCustomError(bank, "AccessManagedUnauthorized")
@@ -121,7 +121,7 @@ describe("RollupVault: deposits", () => {
   });
 
   describe("stopDeposits and resumeDeposits", () => {
-    it("revert with AccessManagedUnauthorized if another account calls them", async () => {
+    it("revert with AccessManagedUnauthorized for an account without the role", async () => {
       const { bank, payer } = await load(deployed);
       for (const name of ["stopDeposits", "resumeDeposits"] as const) {
         await expect(bank.connect(payer)[name]())
@@ -148,7 +148,7 @@ describe("RollupVault: deposits", () => {
       expect(await bank.heldItemsOf(sword)).to.equal(2);
     });
 
-    it("still lists games and items while deposits are stopped", async () => {
+    it("do not block listGame and listItem while deposits are stopped", async () => {
       const { bank, bankOf, sword } = await load(deployed);
       await bank.stopDeposits();
       await bankOf.listGame(BNB_ASSET);
@@ -159,14 +159,14 @@ describe("RollupVault: deposits", () => {
   });
 
   describe("deposit", () => {
-    it("reverts for an asset without a number", async () => {
+    it("reverts with AssetNotListed for an unknown asset ID", async () => {
       const { bank, price } = await load(deployed);
       await expect(bank.deposit(3, 1, alice.address, 0, { value: price }))
         .to.be.revertedWithCustomError(bank, "AssetNotListed")
         .withArgs(3);
     });
 
-    it("reverts where less comes than the price of an entry and the amount", async () => {
+    it("reverts with WrongDepositPayment if msg.value does not cover the L1 queue fee plus any BNB deposited", async () => {
       const { bank, payer, price } = await load(deployed);
       const sent = bank.connect(payer);
       for (const [asset, value, required] of [
@@ -179,7 +179,7 @@ describe("RollupVault: deposits", () => {
       }
     });
 
-    it("returns what comes beyond them", async () => {
+    it("refunds any BNB sent beyond the L1 queue fee and the deposited amount", async () => {
       const { bank, rollup, payer, price } = await load(deployed);
       for (const [asset, reserved] of [
         [BNB_ASSET, 7n],
@@ -190,14 +190,14 @@ describe("RollupVault: deposits", () => {
       }
     });
 
-    it("takes the exact value from a contract that refuses BNB", async () => {
+    it("accepts an exact payment from a contract that cannot receive a BNB refund", async () => {
       const { bank, vault: contract, price } = await load(deployed);
       await contract.setRejects(true);
       const call = bank.interface.encodeFunctionData("deposit", [BNB_ASSET, 7, alice.address, 0]);
       await expect(contract.execute(bank, call, { value: price + 7n })).to.emit(bank, "Deposited");
     });
 
-    it("reverts for nothing, and for nobody", async () => {
+    it("reverts with ZeroDeposit for a zero amount, and with DepositToNobody for the zero address", async () => {
       const { bank, price } = await load(deployed);
       await expect(bank.deposit(0, 0, alice.address, 0, { value: price })).to.be.revertedWithCustomError(
         bank,
@@ -209,7 +209,7 @@ describe("RollupVault: deposits", () => {
       );
     });
 
-    it("reverts where the vault would hold 2^128 of the asset, and takes one less", async () => {
+    it("reverts with DepositCapExceeded if the vault would hold 2^128 units of the asset, and accepts one unit less", async () => {
       const { bank, bankOf, games, payer, price } = await load(deployed);
       await games.gold.mint(payer, UINT128);
       await bankOf.deposit(GOLD_ASSET, MANY, alice.address);
@@ -221,7 +221,7 @@ describe("RollupVault: deposits", () => {
       expect(await bank.heldOf(GOLD_ASSET)).to.equal(UINT128 - 1n);
     });
 
-    it("reverts where a token keeps a fee, or gives back what it took", async () => {
+    it("reverts with WrongAmountReceived for a fee-on-transfer token", async () => {
       const { bank, payer, price, games } = await load(deployed);
       await games.gold.setFee(100);
       await expect(bank.connect(payer).deposit(GOLD_ASSET, 1_000, alice.address, 0, { value: price }))
@@ -229,7 +229,7 @@ describe("RollupVault: deposits", () => {
         .withArgs(990, 1_000);
     });
 
-    it("reverts where a token answers false", async () => {
+    it("reverts with SafeERC20FailedOperation if the token's transfer returns false", async () => {
       const { bank, payer, price, games } = await load(deployed);
       await games.gold.setReturnsFalse(true);
       await expect(bank.connect(payer).deposit(GOLD_ASSET, 1, alice.address, 0, { value: price }))
@@ -237,7 +237,7 @@ describe("RollupVault: deposits", () => {
         .withArgs(await games.gold.getAddress());
     });
 
-    it("lets a token that calls back in nowhere: one amount never counts twice", async () => {
+    it("blocks a token from reentering deposit, and counts the amount only once", async () => {
       const { bank, bankOf, games } = await load(deployed);
       const { gold } = games;
       const again = bank.interface.encodeFunctionData("deposit", [BNB_ASSET, 1, alice.address, 0]);
@@ -248,7 +248,7 @@ describe("RollupVault: deposits", () => {
       expect(await bank.heldOf(GOLD_ASSET)).to.equal(5n);
     });
 
-    it("reverts for a QSC that is paused, and for a payer that is frozen", async () => {
+    it("reverts if a bridgeable token (QSC) is paused or has frozen the payer's tokens", async () => {
       const { bank, price } = await load(deployed);
       const { qsc, ...of } = await listQSC(bank);
       await qsc.connect(of.pauser).pause();
@@ -261,7 +261,7 @@ describe("RollupVault: deposits", () => {
         .withArgs(of.alice.address, 10, 0);
     });
 
-    it("reverts after a freeze", async () => {
+    it("reverts with RollupIsFrozen after the rollup is frozen", async () => {
       const { rollup, bank, bankOf, price } = await load(deployed);
       await bankOf.freeze();
       await expect(bank.deposit(BNB_ASSET, 1, alice.address, 0, { value: price + 1n })).to.be.revertedWithCustomError(
@@ -270,7 +270,7 @@ describe("RollupVault: deposits", () => {
       );
     });
 
-    it("takes BNB and tokens, queues the entry, and pays its price to the rollup", async () => {
+    it("takes BNB or tokens, adds the deposit to the L1 queue, and forwards the queue fee to the rollup", async () => {
       const { bank, rollup, games, payer, price } = await load(deployed);
       for (const [asset, value] of [
         [BNB_ASSET, price + 500n],
@@ -299,14 +299,14 @@ describe("RollupVault: deposits", () => {
       expect(await games.silver.balanceOf(bank)).to.equal(500);
     });
 
-    it("refuses BNB that just comes", async () => {
+    it("is the only way to send BNB to the vault, because a plain transfer reverts", async () => {
       const { bank, payer } = await load(deployed);
       await expect(payer.sendTransaction({ to: await bank.getAddress(), value: 1 })).to.be.revertedWithoutReason();
     });
   });
 
   describe("depositItems and depositAllowance", () => {
-    it("revert for too low a value, for nothing, and for nobody", async () => {
+    it("revert if the L1 queue fee is underpaid, the quantity is zero or the receiver is the zero address", async () => {
       const { bank, payer, price, sword } = await load(deployed);
       const sent = bank.connect(payer);
       await expect(sent.depositItems(sword, 1, alice.address, 0, { value: price - 1n }))
@@ -322,7 +322,7 @@ describe("RollupVault: deposits", () => {
       );
     });
 
-    it("revert where the vault would hold 2^64 of an item, allowances included", async () => {
+    it("revert with DepositTooLarge if the vault would hold 2^64 units of an item, including mint allowances", async () => {
       const { bank, bankOf, payer, price, sword } = await load(deployed);
       await bankOf.depositAllowance(sword, UINT64 - 2n, alice.address);
       await expect(bank.connect(payer).depositItems(sword, 2, alice.address, 0, { value: price }))
@@ -332,14 +332,14 @@ describe("RollupVault: deposits", () => {
       expect(await bank.heldItemsOf(sword)).to.equal(UINT64 - 1n);
     });
 
-    it("revert for bound items", async () => {
+    it("revert with AssetBound for soulbound items", async () => {
       const { bank, assets, payer, price, medal } = await load(deployed);
       await expect(bank.connect(payer).depositItems(medal, 1, alice.address, 0, { value: price }))
         .to.be.revertedWithCustomError(assets, "AssetBound")
         .withArgs(medal);
     });
 
-    it("revert for items that the caller does not have", async () => {
+    it("revert with ERC1155InsufficientBalance if the caller does not own the items", async () => {
       const { bank, assets, games, price, sword } = await load(deployed);
       const underfunded = games.players[6]!;
       await assets.connect(underfunded).setApprovalForAll(bank, true);
@@ -348,7 +348,7 @@ describe("RollupVault: deposits", () => {
         .withArgs(await underfunded.getAddress(), 0, 1, sword);
     });
 
-    it("take the items and queue them", async () => {
+    it("transfer the items to the vault and add an entry to the L1 queue", async () => {
       const { bank, assets, rollup, payer, price, sword, hero } = await load(deployed);
       const from = await payer.getAddress();
       for (const [kind, name, event, id] of [
@@ -368,7 +368,7 @@ describe("RollupVault: deposits", () => {
       }
     });
 
-    it("are the only ways in: items that just come are refused", async () => {
+    it("are the only way to send items to the vault, because direct transfers and mints revert with NotADeposit", async () => {
       const { bank, assets, games, payer, sword, hero } = await load(deployed);
       const from = await payer.getAddress();
       const sent = assets.connect(payer);
@@ -389,7 +389,7 @@ describe("RollupVault: deposits", () => {
         .withArgs(bankAddress);
     });
 
-    it("are said by ERC-165", async () => {
+    it("rely on the ERC-1155 receiver interface, which supportsInterface reports", async () => {
       const { bank } = await load(deployed);
       expect(await bank.supportsInterface("0x01ffc9a7")).to.equal(true);
       expect(await bank.supportsInterface("0x4e2312e0")).to.equal(true);
@@ -398,7 +398,7 @@ describe("RollupVault: deposits", () => {
   });
 
   describe("listGame", () => {
-    it("reverts for an asset without a number, another value, and a game that is unknown or retired", async () => {
+    it("reverts for an unlisted asset, an underpaid L1 queue fee, or an unknown or retired game", async () => {
       const { bank, games, payer, price } = await load(deployed);
       const sent = bank.connect(payer);
       await expect(sent.listGame(GAME, 3, { value: price }))
@@ -416,7 +416,7 @@ describe("RollupVault: deposits", () => {
         .withArgs(GAME);
     });
 
-    it("reverts where a rake would come in what the splitter does not divide", async () => {
+    it("reverts with TokenNotAllowed if the game has a rake and the revenue splitter does not accept the token", async () => {
       const { bank, games, payer, price } = await load(deployed);
       const token = await deploy<HostileERC20Mock>("HostileERC20Mock");
       await bank.listAsset(token, MAX_CAP);
@@ -427,7 +427,7 @@ describe("RollupVault: deposits", () => {
       await expect(bank.connect(payer).listGame(2, 3, { value: price })).to.emit(bank, "GameListed");
     });
 
-    it("lists a game once in each asset", async () => {
+    it("reverts with ListedAlready if the game is already listed for the same asset", async () => {
       const { bank, bankOf } = await load(deployed);
       await bankOf.listGame(BNB_ASSET);
       expect([await bank.isListed(GAME, BNB_ASSET), await bank.isListed(GAME, GOLD_ASSET)]).to.deep.equal([
@@ -440,7 +440,7 @@ describe("RollupVault: deposits", () => {
       await bankOf.listGame(GOLD_ASSET);
     });
 
-    it("admits 16 at once, and then one a second", async () => {
+    it("accepts a burst of 16 listings, then one per second, and reverts with ListingTooEarly above that rate", async () => {
       const { bank, rollup, games, payer, price } = await load(deployed);
       for (let i = 0; i < 6; i++) await games.registry.registerGame(games.rules as never, 0, 1_000_000, "", 0);
       let next = 0;
@@ -464,7 +464,7 @@ describe("RollupVault: deposits", () => {
         .withArgs(timestamp + 102);
     });
 
-    it("queues the rules and the rake that the registry has", async () => {
+    it("adds an L1 queue entry with the game's rules address and rake from the registry", async () => {
       const { bank, rollup, games, payer, price } = await load(deployed);
       const { rules } = await games.registry.gameOf(GAME);
       const gameId = GAME;
@@ -486,7 +486,7 @@ describe("RollupVault: deposits", () => {
   });
 
   describe("closeGame", () => {
-    it("reverts until the game is retired; then anyone ends new stakes in it on layer 2", async () => {
+    it("reverts with GameNotRetired for an active game, and lets anyone mark a retired game as retired on L2", async () => {
       const { bank, bankOf, games, stranger, price } = await load(deployed);
       await bankOf.listGame(BNB_ASSET);
       const close = () => bank.connect(stranger).closeGame(GAME, 1, { value: price });
@@ -501,7 +501,7 @@ describe("RollupVault: deposits", () => {
   });
 
   describe("reopenGame", () => {
-    it("reverts until the game is reinstated; then anyone allows new wagers in it on layer 2 [GAME-7]", async () => {
+    it("reverts with GameIsRetired until the game is reinstated, then lets anyone reopen it for wagers on L2 [GAME-7]", async () => {
       const { bank, bankOf, games, stranger, price } = await load(deployed);
       await bankOf.listGame(BNB_ASSET);
       await games.registry.retireUnsafe(GAME);
@@ -520,7 +520,7 @@ describe("RollupVault: deposits", () => {
   });
 
   describe("setPostingRepayment", () => {
-    it("reverts for whoever is not authorized, beyond the most, and without a receiver", async () => {
+    it("reverts for an unauthorized caller, a share above MAX_REPAYMENT_BPS or a zero receiver address", async () => {
       const { bank, payer } = await load(deployed);
       const max = await bank.MAX_REPAYMENT_BPS();
       expect(max).to.equal(2_000);
@@ -534,7 +534,7 @@ describe("RollupVault: deposits", () => {
       await expect(bank.setPostingRepayment(payer, max)).to.emit(bank, "PostingRepaymentSet");
     });
 
-    it("says who is repaid how much", async () => {
+    it("stores the receiver and the share of fees that repays batch posting costs, and emits PostingRepaymentSet", async () => {
       const { bank, payer } = await load(deployed);
       const [, before] = await bank.postingRepayment();
       expect(before).to.equal(REPAYMENT_BPS);

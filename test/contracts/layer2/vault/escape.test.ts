@@ -43,7 +43,7 @@ async function frozen() {
 }
 
 describe("RollupVault: escape", () => {
-  it("reverts before a freeze", async () => {
+  it("reverts with RollupIsNotFrozen before the rollup is frozen", async () => {
     const { rollup, bank, bankOf } = await load(posted);
     await bankOf.finalize();
     const { batch } = bankOf.layer2.latest;
@@ -51,7 +51,7 @@ describe("RollupVault: escape", () => {
     await expect(bank.escape(batch, ...proofs)).to.be.revertedWithCustomError(rollup, "RollupIsNotFrozen");
   });
 
-  it("reverts for an older final state than the frozen one", async () => {
+  it("reverts with NotTheLastFinal for a final batch that is older than the frozen state", async () => {
     const { rollup, bank, bankOf } = await load(posted);
     const older = bankOf.layer2.batches[2]!.batch;
     await bankOf.freeze();
@@ -60,7 +60,7 @@ describe("RollupVault: escape", () => {
       .withArgs(3);
   });
 
-  it("reverts for a batch that was not final when it froze", async () => {
+  it("reverts for a batch that was not final when the rollup froze, and pays from the last final batch", async () => {
     const { rollup, bank, bankOf } = await load(posted);
     const { batch } = bankOf.layer2.latest;
     // Posting has been idle for a long time. The returning poster's batch is proven false, and its parent becomes the
@@ -79,7 +79,7 @@ describe("RollupVault: escape", () => {
     await expect(bank.escape(batch, ...proofs)).to.changeEtherBalance(alice.address, 900);
   });
 
-  it("reverts for a leaf that is not in the state", async () => {
+  it("reverts with WrongLeaf for a forged balance that is not in the frozen state", async () => {
     const { bank, bankOf, batch } = await load(frozen);
     const more = bankOf.proof(2);
     const forged = { ...more, leaf: more.leaf.slice(0, -4) + "ffff" };
@@ -88,7 +88,7 @@ describe("RollupVault: escape", () => {
       .withArgs(2, rootOfPath(forged), batch.state.root);
   });
 
-  it("reverts for a leaf of another kind", async () => {
+  it("reverts with WrongLeafKind if the proven leaf is an account or a withdrawal", async () => {
     const { bank, bankOf, batch } = await load(frozen);
     for (const [index, kind] of [
       [1, 1],
@@ -100,7 +100,7 @@ describe("RollupVault: escape", () => {
     }
   });
 
-  it("reverts for another account than the one that the leaf names, true or forged", async () => {
+  it("reverts if the account proof is for another account than the balance's, or has a forged owner", async () => {
     const { bank, bankOf, batch } = await load(frozen);
     await expect(bank.escape(batch, bankOf.proof(2), bankOf.proof(3)))
       .to.be.revertedWithCustomError(bank, "LeafReferenceMismatch")
@@ -112,7 +112,7 @@ describe("RollupVault: escape", () => {
       .withArgs(1, rootOfPath(forged), batch.state.root);
   });
 
-  it("reverts the second time", async () => {
+  it("reverts with LeafClaimed if the same balance, item or mint allowance is claimed twice", async () => {
     const { bank, bankOf, batch } = await load(frozen);
     for (const index of [2, 5, 6]) {
       const proofs = [bankOf.proof(index), bankOf.proof(1)] as const;
@@ -123,7 +123,7 @@ describe("RollupVault: escape", () => {
     }
   });
 
-  it("pays a balance to its account's owner, whoever calls", async () => {
+  it("pays a BNB or token balance to the account's owner, regardless of the caller", async () => {
     const { bank, bankOf, batch, games, stranger } = await load(frozen);
     const sent = bank.connect(stranger).escape(batch, bankOf.proof(2), bankOf.proof(1));
     await expect(sent).to.emit(bank, "ExitClaimed").withArgs(2, alice.address, BNB_ASSET, 900);
@@ -132,7 +132,7 @@ describe("RollupVault: escape", () => {
     await expect(gold).to.changeTokenBalances(games.gold, [bank, bob.address], [-500, 500]);
   });
 
-  it("pays items and allowances", async () => {
+  it("pays out both items and unused mint allowances as items to the account's owner", async () => {
     const { bank, bankOf, batch, assets, sword } = await load(frozen);
     await expect(bank.escape(batch, bankOf.proof(5), bankOf.proof(1)))
       .to.emit(bank, "ItemExitClaimed")
@@ -144,7 +144,7 @@ describe("RollupVault: escape", () => {
     expect(await bank.heldItemsOf(sword)).to.equal(0);
   });
 
-  it("pays a balance of nothing nothing", async () => {
+  it("succeeds with a payout of zero for an empty balance", async () => {
     const { bank, bankOf } = await load(posted);
     await bankOf.post([alice.key, withdraw(2, 900n), 1n]);
     const batch = await bankOf.freeze();
@@ -153,7 +153,7 @@ describe("RollupVault: escape", () => {
       .withArgs(2, alice.address, BNB_ASSET, 0);
   });
 
-  it("pays nothing of an allowance that is used up, and the items that were minted of it", async () => {
+  it("pays zero for a used-up mint allowance, and pays the items that were minted from it", async () => {
     const { bank, bankOf, assets, sword } = await load(posted);
     await bankOf.post([alice.key, { kind: "ItemMint", allowance: 6, to: 1, amount: 20n }, 1n]);
     const batch = await bankOf.freeze();
@@ -168,7 +168,7 @@ describe("RollupVault: escape", () => {
     expect(await assets.balanceOf(alice.address, sword)).to.equal(20);
   });
 
-  it("leaves what has left by an exit to the exit", async () => {
+  it("reverts with WrongLeafKind for a pending withdrawal, which claimExit still pays exactly once", async () => {
     const { bank, bankOf, batch } = await load(frozen);
     const exit = bankOf.proof(7);
     await expect(bank.claimExit(batch, exit)).to.changeEtherBalance(alice.address, 100);
@@ -181,7 +181,7 @@ describe("RollupVault: escape", () => {
   });
 });
 
-describe("RollupVault: refunds", () => {
+describe("RollupVault: refund of unconsumed deposits after a freeze", () => {
   /** Entries 0 and 1 are consumed; 2 to 5 wait: BNB of alice's, swords, an allowance, a game; 6 is forced. */
   async function waiting() {
     const fixture = await loadSharedFixture(deployVault);
@@ -205,12 +205,12 @@ describe("RollupVault: refunds", () => {
     return fixture;
   }
 
-  it("revert before a freeze", async () => {
+  it("reverts with RollupIsNotFrozen before the rollup is frozen", async () => {
     const { rollup, bank, entries } = await load(waiting);
     await expect(bank.refund(2, entries[2]!)).to.be.revertedWithCustomError(rollup, "RollupIsNotFrozen");
   });
 
-  it("give back the very first entry, where no batch has consumed any", async () => {
+  it("refunds the very first L1 queue entry if no batch has consumed any entry", async () => {
     const fixture = await loadSharedFixture(deployVault);
     const bankOf = new Bank(fixture);
     await bankOf.deposit(GOLD_ASSET, 300n, alice.address);
@@ -219,7 +219,7 @@ describe("RollupVault: refunds", () => {
     await expect(sent).to.changeTokenBalance(fixture.games.gold, alice.address, 300);
   });
 
-  it("revert for an entry that is part of the frozen state", async () => {
+  it("reverts with L1QueueEntryConsumed for a deposit that the frozen state already includes", async () => {
     const { bank, entries } = await load(waitingForEver);
     for (const number of [0, 1]) {
       await expect(bank.refund(number, entries[number]!))
@@ -228,7 +228,7 @@ describe("RollupVault: refunds", () => {
     }
   });
 
-  it("revert for other bytes than the entry's, and for entries that never were", async () => {
+  it("reverts with L1QueueEntryMismatch for altered entry data or an entry number that does not exist", async () => {
     const { rollup, bank, entries } = await load(waitingForEver);
     const forged = hexlify(getBytes(entries[2]!).with(-1, 255));
     for (const [number, entry] of [
@@ -241,7 +241,7 @@ describe("RollupVault: refunds", () => {
     }
   });
 
-  it("revert for what brought nothing", async () => {
+  it("reverts with NothingToRefund for a game listing or a forced transaction", async () => {
     const { bank, entries } = await load(waitingForEver);
     for (const number of [5, 6]) {
       await expect(bank.refund(number, entries[number]!))
@@ -250,7 +250,7 @@ describe("RollupVault: refunds", () => {
     }
   });
 
-  it("revert the second time", async () => {
+  it("reverts with L1QueueEntryRefunded if the same deposit is refunded twice", async () => {
     const { bank, entries } = await load(waitingForEver);
     for (const number of [2, 3, 4]) {
       await bank.refund(number, entries[number]!);
@@ -261,7 +261,7 @@ describe("RollupVault: refunds", () => {
     }
   });
 
-  it("give back what was brought to whom it was for, whoever calls [ROLLUP-5]", async () => {
+  it("pays BNB, items and mint allowances to the deposit's receiver, regardless of the caller [ROLLUP-5]", async () => {
     const { bank, entries, assets, sword, stranger } = await load(waitingForEver);
     const sent = bank.connect(stranger).refund(2, entries[2]!);
     await expect(sent).to.emit(bank, "Refunded").withArgs(2, alice.address);
@@ -274,7 +274,7 @@ describe("RollupVault: refunds", () => {
     expect(await bank.heldOf(BNB_ASSET)).to.equal(1_000);
   });
 
-  it("give back what only a batch that was rolled back had consumed", async () => {
+  it("refunds a deposit that only a rolled-back batch had consumed", async () => {
     const { bank, bankOf, entries, rollup } = await load(waiting);
     await time.increase(PARAMS.challengeSeconds + PARAMS.openSeconds);
     await bankOf.lieAndProve();
@@ -282,7 +282,7 @@ describe("RollupVault: refunds", () => {
     await expect(bank.refund(2, entries[2]!)).to.changeEtherBalance(alice.address, 300);
   });
 
-  it("wait where the receiver refuses", async () => {
+  it("defers the payout and emits PayoutDeferred if the receiver rejects BNB", async () => {
     const { bank, bankOf } = await load(waiting);
     const contract = await deploy<OperatorMock>("OperatorMock");
     const number = await bankOf.deposit(BNB_ASSET, 5n, await contract.getAddress());

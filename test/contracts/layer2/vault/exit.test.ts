@@ -96,15 +96,15 @@ async function itemExitOf(bankOf: Bank, contract: Acting & { getAddress(): Promi
   return { batch, exit: bankOf.proof(item + 1) };
 }
 
-describe("RollupVault: exits", () => {
-  it("revert where the batch is not final [ROLLUP-4]", async () => {
+describe("RollupVault: claimExit (withdrawals)", () => {
+  it("reverts with BatchNotFinal during the batch's challenge period [ROLLUP-4]", async () => {
     const { rollup, bank, batch, bnb } = await load(withExits);
     await expect(bank.claimExit(batch, bnb))
       .to.be.revertedWithCustomError(rollup, "BatchNotFinal")
       .withArgs(3, batch.postedAt + PARAMS.challengeSeconds);
   });
 
-  it("revert where the batch was rolled back, or never was", async () => {
+  it("reverts with NotCanonical if the batch was rolled back or never posted", async () => {
     const { rollup, bank, bankOf } = await load(deployed);
     await bankOf.deposit(BNB_ASSET, 1_000n, alice.address);
     await bankOf.post();
@@ -121,7 +121,7 @@ describe("RollupVault: exits", () => {
     );
   });
 
-  it("revert for forged siblings, another index, another amount, another owner", async () => {
+  it("reverts with WrongLeaf if the Merkle proof has a forged sibling, index, amount or owner", async () => {
     const { bank, batch, bnb } = await load(withFinalExits);
     const siblings = [...bnb.siblings];
     siblings[5] = keccak256("0x05");
@@ -140,7 +140,7 @@ describe("RollupVault: exits", () => {
     }
   });
 
-  it("revert for a node in the place of a leaf, and for a path that is too long", async () => {
+  it("reverts with SiblingsLeft if an inner node is passed as the leaf, or the Merkle path is too long", async () => {
     const { bank, batch, bnb } = await load(withFinalExits);
     const [sibling, ...rest] = bnb.siblings as [string, ...string[]];
     const node = { index: bnb.index >> 1, leaf: concat([sibling, keccak256(bnb.leaf)]), siblings: rest };
@@ -150,7 +150,7 @@ describe("RollupVault: exits", () => {
       .withArgs(33, 32);
   });
 
-  it("revert for a leaf that never was, or is empty", async () => {
+  it("reverts with WrongLeaf for an empty leaf that was never used", async () => {
     const { bank, bankOf, batch } = await load(withFinalExits);
     const siblings = bankOf.ledger.prove(200).map((hash) => hexlify(hash));
     const empty = { index: 200, leaf: "0x", siblings };
@@ -159,7 +159,7 @@ describe("RollupVault: exits", () => {
       .withArgs(200, rootOfPath(empty), batch.state.root);
   });
 
-  it("revert for a leaf that is no exit", async () => {
+  it("reverts with WrongLeafKind if the proven leaf is an account, a balance or an item instead of a withdrawal", async () => {
     const { bank, bankOf, batch } = await load(withFinalExits);
     for (const [index, kind] of [
       [1, 1],
@@ -172,14 +172,14 @@ describe("RollupVault: exits", () => {
     }
   });
 
-  it("revert against a state in which the exit was not yet", async () => {
+  it("reverts with WrongLeaf against a batch from before the withdrawal was made", async () => {
     const { bank, first, bnb } = await load(withFinalExits);
     await expect(bank.claimExit(first, bnb))
       .to.be.revertedWithCustomError(bank, "WrongLeaf")
       .withArgs(7, rootOfPath(bnb), first.state.root);
   });
 
-  it("revert the second time, against the same state or a later one [ROLLUP-4]", async () => {
+  it("reverts with LeafClaimed on a second claim, against the same batch or a later one [ROLLUP-4]", async () => {
     const { bank, bankOf, batch, bnb, items } = await load(withFinalExits);
     await bank.claimExit(batch, bnb);
     await bank.claimExit(batch, items);
@@ -193,7 +193,7 @@ describe("RollupVault: exits", () => {
       .withArgs(7);
   });
 
-  it("pay BNB and tokens to the owner, whoever calls", async () => {
+  it("pays BNB and tokens to the owner, regardless of the caller", async () => {
     const { bank, games, batch, bnb, gold, stranger } = await load(withFinalExits);
     const caller = bank.connect(stranger);
     expect(await bank.isClaimed(7)).to.equal(false);
@@ -208,7 +208,7 @@ describe("RollupVault: exits", () => {
     expect(await bank.heldOf(GOLD_ASSET)).to.equal(800);
   });
 
-  it("pay the receiver that the withdrawal names, and no fee where nobody advanced", async () => {
+  it("pays the full amount to the withdrawal's receiver, without the fast withdrawal fee, if nobody filled it", async () => {
     const { bank, bankOf, assets, sword } = await load(withExits);
     const bob = somebody(1).address;
     const { batch } = await bankOf.post(
@@ -221,7 +221,7 @@ describe("RollupVault: exits", () => {
     expect(await assets.balanceOf(bob, sword)).to.equal(2);
   });
 
-  it("pay items", async () => {
+  it("transfers withdrawn items to the owner and emits ItemExitClaimed", async () => {
     const { bank, assets, batch, items, sword } = await load(withFinalExits);
     await expect(bank.claimExit(batch, items)).to.emit(bank, "ItemExitClaimed").withArgs(9, alice.address, sword, 3);
     expect(await assets.balanceOf(alice.address, sword)).to.equal(3);
@@ -229,7 +229,7 @@ describe("RollupVault: exits", () => {
     expect(await bank.heldItemsOf(sword)).to.equal(7);
   });
 
-  it("pay unique items, and what was minted on layer 2 of an allowance", async () => {
+  it("pays out unique items, and items that were minted on L2 from a mint allowance", async () => {
     const { bank, bankOf, assets, hero, sword } = await load(deployed);
     await bankOf.depositItems(hero + 2n, 1n, alice.address);
     await bankOf.depositAllowance(sword, 5n, alice.address, 1);
@@ -248,7 +248,7 @@ describe("RollupVault: exits", () => {
     expect(await bank.heldItemsOf(sword)).to.equal(1);
   });
 
-  it("are paid after a freeze, too, against the frozen state and those before it [ROLLUP-4]", async () => {
+  it("still pays after a freeze, against the frozen state or an earlier final one [ROLLUP-4]", async () => {
     const { bank, bankOf, batch, bnb, gold } = await load(withExits);
     await bankOf.finalize();
     await bankOf.post([alice.key, withdraw(2, 1n), 1n]);
@@ -260,8 +260,8 @@ describe("RollupVault: exits", () => {
       .withArgs(7);
   });
 
-  describe("of receivers that misbehave", () => {
-    it("wait where BNB is refused, and go wherever the owner says [ROLLUP-8]", async () => {
+  describe("with a hostile or failing receiver", () => {
+    it("defers a BNB payout that the receiver rejects, and lets the receiver withdraw it to another address [ROLLUP-8]", async () => {
       const { bank, bankOf, games } = await load(deployed);
       const contract = await deploy<OperatorMock>("OperatorMock");
       const { batch, exit } = await exitOf(bankOf, contract, BNB_ASSET, 500n);
@@ -286,8 +286,8 @@ describe("RollupVault: exits", () => {
       await expect(withdrawal(to)).to.be.revertedWithCustomError(bank, "NothingOwed").withArgs(ZeroAddress);
     });
 
-    describe("[gas]", () => {
-      it("are paid up to a fixed gas, which a caller cannot cut [ROLLUP-8]", async () => {
+    describe("gas for the payout [gas]", () => {
+      it("forwards a fixed amount of gas to the receiver, and reverts with NotEnoughGasToPay if the caller supplies less [ROLLUP-8]", async () => {
         const { bank, bankOf, payer } = await load(deployed);
         const burner = (await (await payer.sendTransaction({ data: BURNER })).wait())!.contractAddress!;
         await bankOf.deposit(BNB_ASSET, 500n, burner);
@@ -307,7 +307,7 @@ describe("RollupVault: exits", () => {
       });
     });
 
-    it("can be repeated by anyone with more gas, for a receiver that cannot withdraw", async () => {
+    it("lets anyone retry a deferred payout with more gas through payOwed or payOwedItems", async () => {
       const { bank, bankOf, assets, sword } = await load(deployed);
       const contract = await deploy<OperatorMock>("OperatorMock");
       const exits = [await exitOf(bankOf, contract, BNB_ASSET, 500n), await itemExitOf(bankOf, contract, sword)];
@@ -331,7 +331,7 @@ describe("RollupVault: exits", () => {
       await expect(bank.payOwedItems(contract, sword)).to.be.revertedWithCustomError(bank, "NothingOwed");
     });
 
-    it("wait where items are refused", async () => {
+    it("defers an item payout that the receiver rejects, and lets the receiver withdraw the items to another address", async () => {
       const { bank, bankOf, assets, sword, games } = await load(deployed);
       const contract = await deploy<OperatorMock>("OperatorMock");
       const { batch, exit } = await itemExitOf(bankOf, contract, sword);
@@ -349,7 +349,7 @@ describe("RollupVault: exits", () => {
       await expect(contract.execute(bank, call)).to.be.revertedWithCustomError(bank, "NothingOwed").withArgs(assets);
     });
 
-    it("gain nothing by calling back in", async () => {
+    it("blocks an item receiver from reentering claimExit, and pays only once", async () => {
       const { bank, bankOf, sword } = await load(deployed);
       const contract = await deploy<AssetReceiverMock>("AssetReceiverMock");
       const { batch, exit } = await itemExitOf(bankOf, contract, sword);
@@ -363,8 +363,8 @@ describe("RollupVault: exits", () => {
     });
   });
 
-  describe("of tokens that misbehave", () => {
-    it("wait where the token answers false, and are paid once it moves again", async () => {
+  describe("with a hostile or failing token", () => {
+    it("defers the payout if the token's transfer returns false, and lets the owner withdraw once transfers work again", async () => {
       const { bank, batch, gold, bnb, games } = await load(withFinalExits);
       await games.gold.setReturnsFalse(true);
       await expect(bank.claimExit(batch, gold))
@@ -383,13 +383,13 @@ describe("RollupVault: exits", () => {
       expect(await games.gold.balanceOf(alice.address)).to.equal(200);
     });
 
-    it("cost the owner what the token keeps, and nobody else anything", async () => {
+    it("passes a token's transfer fee on to the withdrawing owner, at no extra cost to the vault", async () => {
       const { bank, batch, gold, games } = await load(withFinalExits);
       await games.gold.setFee(100);
       await expect(bank.claimExit(batch, gold)).to.changeTokenBalances(games.gold, [bank, alice.address], [-200, 198]);
     });
 
-    it("gain nothing by calling back in, whatever they call", async () => {
+    it("blocks a token from reentering any of the vault's deposit, listing or payout functions", async () => {
       const { bank, batch, gold, bnb, games, sword, wallets } = await load(withFinalExits);
       const { interface: abi } = bank;
       const leaf = gold as never;
@@ -427,7 +427,7 @@ describe("RollupVault: exits", () => {
       }
     });
 
-    it("wait where a QSC is paused or has frozen the vault or the receiver's tokens", async () => {
+    it("defers the payout if a bridgeable token (QSC) is paused or has frozen the vault's tokens", async () => {
       const { bank, bankOf, price } = await load(deployed);
       const { qsc, ...of } = await listQSC(bank);
       await bankOf.entryOf(bank.connect(of.alice).deposit(3, 300, alice.address, 0, { value: price }));
@@ -451,7 +451,7 @@ describe("RollupVault: exits", () => {
     });
   });
 
-  it("of other accounts, assets and games do not mix", async () => {
+  it("pays a balance only to its owner after another user tries to force a withdrawal from it", async () => {
     const { bank, bankOf, games } = await load(deployed);
     const bob = somebody(1);
     await bankOf.deposit(SILVER_ASSET, MANY, alice.address);

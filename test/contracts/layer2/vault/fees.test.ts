@@ -71,8 +71,8 @@ const collectedMuch = () => collected(BNB_ASSET, 10n ** 19n);
 const collectedGold = () => collected(GOLD_ASSET);
 const settledBnb = () => settled(BNB_ASSET);
 
-describe("RollupVault: fees", () => {
-  it("revert for a leaf that is none, and the second time", async () => {
+describe("RollupVault: claimFees", () => {
+  it("reverts with WrongLeafKind for a leaf that holds no fees, and with LeafClaimed on a second claim", async () => {
     const { bank, bankOf, batch } = await load(collectedBnb);
     await expect(bank.claimFees(batch, bankOf.proof(2)))
       .to.be.revertedWithCustomError(bank, "WrongLeafKind")
@@ -86,7 +86,7 @@ describe("RollupVault: fees", () => {
       .withArgs(7, 9);
   });
 
-  it("revert where the splitter takes the asset no more, and may be claimed once it does", async () => {
+  it("reverts with TokenNotAllowed while the revenue splitter disallows the token, and succeeds once it is allowed again", async () => {
     const { bank, bankOf, batch, games } = await load(collectedGold);
     await games.splitter.setTokenAllowed(games.gold, false);
     await expect(bank.claimFees(batch, bankOf.proof(7)))
@@ -97,7 +97,7 @@ describe("RollupVault: fees", () => {
     await expect(bank.claimFees(batch, bankOf.proof(7))).to.emit(bank, "FeesClaimed");
   });
 
-  it("repay posting by their share, whatever is still unpaid, and are the game's revenue else", async () => {
+  it("pays the configured share of BNB fees toward batch posting costs, and the rest as the game's revenue", async () => {
     const { bank, bankOf, batch, games } = await load(collectedBnb);
     const sent = bank.claimFees(batch, bankOf.proof(7));
     await expect(sent).to.emit(bank, "FeesClaimed").withArgs(7, GAME, BNB_ASSET, RAKE, RESERVED);
@@ -110,7 +110,7 @@ describe("RollupVault: fees", () => {
     expect(await bank.heldOf(BNB_ASSET)).to.equal(2n * STAKE - RAKE);
   });
 
-  it("repay no more than posting has cost, and keep the rest of their share for later batches", async () => {
+  it("repays no more than batch posting has cost, and reserves the rest of the share for later batches", async () => {
     const { bank, bankOf, batch, rollup, games } = await load(collectedMuch);
     const cost = async (): Promise<bigint> => (await rollup.rateLimitState()).postingGwei * 10n ** 9n;
     const rake = 10n ** 18n;
@@ -130,13 +130,13 @@ describe("RollupVault: fees", () => {
     expect(await bank.postingRepayment()).to.deep.equal([REPAID, 500n, reserved - all, all]);
   });
 
-  it("repay nothing at a share of zero", async () => {
+  it("sends all fees to the revenue splitter if the share for posting costs is zero", async () => {
     const { bank, bankOf, batch, games } = await load(collectedBnb);
     await bank.setPostingRepayment(REPAID, 0);
     await expect(bank.claimFees(batch, bankOf.proof(7))).to.changeEtherBalances([REPAID, games.splitter], [0, RAKE]);
   });
 
-  it("repay nothing in a token", async () => {
+  it("does not repay posting costs from fees in an ERC-20 token", async () => {
     const { bank, bankOf, batch, games } = await load(collectedGold);
     const sent = bank.claimFees(batch, bankOf.proof(7));
     await expect(sent).to.emit(bank, "FeesClaimed").withArgs(7, GAME, GOLD_ASSET, RAKE, 0);
@@ -145,7 +145,7 @@ describe("RollupVault: fees", () => {
     expect(await bank.postingRepayment()).to.deep.equal([REPAID, 500n, 0n, 0n]);
   });
 
-  it("wait for a receiver of the repayment that refuses", async () => {
+  it("defers the repayment of posting costs if its receiver rejects BNB", async () => {
     const { bank, bankOf, batch, vault } = await load(collectedBnb);
     await vault.setRejects(true);
     await bank.setPostingRepayment(vault, 4);
@@ -154,7 +154,7 @@ describe("RollupVault: fees", () => {
       .withArgs(vault, ZeroAddress, 4);
   });
 
-  it("that a game has not collected leave after a freeze, and not before", async () => {
+  it("pays out a game's uncollected fees only after the rollup is frozen, and only once", async () => {
     const { bank, bankOf, rollup, games } = await load(settledBnb);
     await bankOf.finalize();
     const final = bankOf.layer2.latest.batch;
@@ -168,7 +168,7 @@ describe("RollupVault: fees", () => {
       .withArgs(5);
   });
 
-  it("that a game had in an older final state do not leave a second time after a freeze", async () => {
+  it("reverts with NotTheLastFinal for uncollected fees in a state older than the frozen one, so they are not paid twice", async () => {
     const { bank, bankOf, rollup } = await load(settledBnb);
     const older = bankOf.layer2.latest.batch;
     const leaf = bankOf.proof(5);

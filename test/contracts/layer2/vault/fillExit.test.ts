@@ -53,8 +53,8 @@ async function final(bankOf: Bank, ...transactions: Signed[]) {
   return batch;
 }
 
-describe("RollupVault: advances", () => {
-  it("pay the receiver at once, less the fee, and the payer everything once the exit is final", async () => {
+describe("RollupVault: fillExit (fast withdrawals)", () => {
+  it("pays the receiver immediately, minus the fee, and repays the filler in full once the withdrawal is final", async () => {
     const { bank, bankOf, paying, payer } = await load(funded);
     const hash = keccak256(exitOf());
     const sent = paying.fillExit(exitOf(), { value });
@@ -66,7 +66,7 @@ describe("RollupVault: advances", () => {
     expect(await bank.fillOf(hash)).to.deep.equal([await payer.getAddress(), true]);
   });
 
-  it("do so in a token, which must arrive whole", async () => {
+  it("fills a token withdrawal, and reverts with WrongAmountReceived if the token takes a transfer fee", async () => {
     const { bank, bankOf, paying, payer, games } = await load(funded);
     const exit = exitOf({ asset: GOLD_ASSET, account: 3 });
     await games.gold.setFee(5_000);
@@ -78,7 +78,7 @@ describe("RollupVault: advances", () => {
     await expect(claim).to.changeTokenBalances(games.gold, parties, [AMOUNT, 0, -AMOUNT]);
   });
 
-  it("are repaid once, also if a rollback gives the exit another leaf, and not by an equal later exit", async () => {
+  it("repays the filler once, even if a rollback moves the withdrawal to another leaf, and not from a later equal withdrawal", async () => {
     const { bank, bankOf, paying, payer } = await load(funded);
     await paying.fillExit(exitOf(), { value });
     await bankOf.lieAndProve(bankOf.body([alice.key, toBob(2), 0n]));
@@ -88,7 +88,7 @@ describe("RollupVault: advances", () => {
     await expect(bank.claimExit(batch, bankOf.proof(7))).to.changeEtherBalances([payer, bob.address], [0, AMOUNT]);
   });
 
-  it("are the payer's loss alone if the exit never becomes final", async () => {
+  it("leaves the loss with the filler alone if the withdrawal never becomes final", async () => {
     const { bank, bankOf, paying } = await load(funded);
     await expect(paying.fillExit(exitOf(), { value })).to.changeEtherBalance(bank, 0);
     await bankOf.lieAndProve(bankOf.body([alice.key, toBob(2), 0n]));
@@ -97,7 +97,7 @@ describe("RollupVault: advances", () => {
     expect(await bank.heldOf(BNB_ASSET)).to.equal(0);
   });
 
-  it("neither block nor take an exit if any of its terms differs", async () => {
+  it("does not let a fill with any altered withdrawal field block the real fill or receive its repayment", async () => {
     const { bank, bankOf, paying, payer, stranger } = await load(funded);
     const thief = bytesOf(await payer.getAddress());
     for (const [change, paid] of [
@@ -118,7 +118,7 @@ describe("RollupVault: advances", () => {
     await expect(claim).to.changeEtherBalances([payer, stranger], [0, AMOUNT]);
   });
 
-  it("revert for another value, for bytes of no exit, and for an unknown asset", async () => {
+  it("reverts for a wrong msg.value, for data that is not a withdrawal, and for an unlisted asset", async () => {
     const { bank, paying } = await load(funded);
     for (const [exit, paid, required] of [
       [exitOf(), value - 1n, value],
@@ -135,7 +135,7 @@ describe("RollupVault: advances", () => {
     await expect(paying.fillExit(exitOf({ asset: 9 }))).to.be.revertedWithCustomError(bank, "AssetNotListed");
   });
 
-  it("revert for an exit that is advanced or claimed", async () => {
+  it("reverts with ExitPaid if the withdrawal is already filled or claimed", async () => {
     const { bank, bankOf, paying } = await load(funded);
     await bank.fillExit(exitOf({ nonce: 1n }), { value });
     await bank.claimExit(await final(bankOf, [alice.key, toBob(2), 0n]), bankOf.proof(5));
@@ -146,7 +146,7 @@ describe("RollupVault: advances", () => {
     }
   });
 
-  it("are accepted until the last second of the fill deadline [ROLLUP-14]", async () => {
+  it("accepts a fill until the last second of the fill deadline, then reverts with FillDeadlinePassed [ROLLUP-14]", async () => {
     const { bank, paying } = await load(funded);
     await time.setNextBlockTimestamp(fillDeadline);
     await expect(paying.fillExit(exitOf(), { value })).to.emit(bank, "ExitFilled");
@@ -156,7 +156,7 @@ describe("RollupVault: advances", () => {
       .withArgs(fillDeadline);
   });
 
-  it("cannot take the fee just before or after finality, so the receiver gets the full amount [ROLLUP-14]", async () => {
+  it("reverts with FillDeadlinePassed just before and at finality, so that the receiver gets the full amount [ROLLUP-14]", async () => {
     const { bank, bankOf, paying, payer, rollup } = await load(funded);
     const { batch } = await bankOf.post([alice.key, toBob(2), 0n]);
     const finalAt = batch.postedAt + (await rollup.CHALLENGE_SECONDS());
@@ -167,7 +167,7 @@ describe("RollupVault: advances", () => {
     await expect(bank.claimExit(batch, bankOf.proof(5))).to.changeEtherBalances([payer, bob.address], [0, AMOUNT]);
   });
 
-  it("wait for a receiver that refuses", async () => {
+  it("holds the payment in the vault as a debt if the receiver rejects BNB", async () => {
     const { bank, paying } = await load(funded);
     const contract = await deploy<OperatorMock>("OperatorMock");
     await contract.setRejects(true);

@@ -40,8 +40,8 @@ async function sold(feeBps = 250) {
   return { ...fixture, bankOf, studio, crown };
 }
 
-describe("RollupVault: markets", () => {
-  it("open once for an item and an asset, whichever piece and leaf the caller names", async () => {
+describe("RollupVault: L2 item markets", () => {
+  it("lists one market per item type and asset, and reverts with ListedAlready for another token ID of that type", async () => {
     const { bank, bankOf, hero, price } = await load(sold);
     const sent = bank.listItem(hero + 2n, GOLD_ASSET, MARKET, { value: price });
     await expect(sent).to.emit(bank, "ItemListed").withArgs(4, hero, GOLD_ASSET, 0, 250);
@@ -53,7 +53,7 @@ describe("RollupVault: markets", () => {
       .withArgs(hero, GOLD_ASSET);
   });
 
-  it("are renewed by anyone with the present royalty and fee, and keep their earnings", async () => {
+  it("lets anyone update a market to the current royalty and fee rates, keeping its accrued royalties and fees", async () => {
     const { bankOf, studio, marketplace, crown } = await load(sold);
     await studio.setRoyalty(crown, artist, 300);
     await marketplace.setFee(100);
@@ -67,7 +67,7 @@ describe("RollupVault: markets", () => {
     });
   });
 
-  it("do not open for an unknown item or asset, or with a fee that the splitter does not divide", async () => {
+  it("reverts listItem for an unknown item or asset, or if a fee is set and the revenue splitter disallows the token", async () => {
     const { bank, bankOf, assets, games, marketplace, crown, sword, hero } = await load(sold);
     await expect(bankOf.listItem(crown + hero - sword, BNB_ASSET)).to.be.revertedWithCustomError(
       assets,
@@ -80,7 +80,7 @@ describe("RollupVault: markets", () => {
     await bankOf.listItem(crown, GOLD_ASSET);
   });
 
-  it("pay collected royalties to the item's receiver, and the fee as the game's revenue, once", async () => {
+  it("pays collected royalties to the item's royalty receiver and the market fee as the game's revenue, only once", async () => {
     const { bank, bankOf, games } = await load(sold);
     const { batch } = await bankOf.post([alice.key, { kind: "CollectFees", leaf: MARKET }, 0n]);
     await bankOf.finalize();
@@ -93,7 +93,7 @@ describe("RollupVault: markets", () => {
     await expect(bank.claimFees(batch, bankOf.proof(7))).to.be.revertedWithCustomError(bank, "LeafClaimed");
   });
 
-  it("pay what was not collected after a freeze, and not before", async () => {
+  it("pays a market's uncollected royalties and fees only after the rollup is frozen", async () => {
     const { bank, bankOf, rollup } = await load(sold);
     await bankOf.finalize();
     const claim = () => bank.claimFees(bankOf.layer2.latest.batch, bankOf.proof(MARKET));
@@ -104,7 +104,7 @@ describe("RollupVault: markets", () => {
     expect(await bank.heldOf(BNB_ASSET)).to.equal(1n + 2n * PRICE - ROYALTY - FEE);
   });
 
-  it("pay royalties once, without waiting for fees that the splitter does not take", async () => {
+  it("pays royalties once even while the revenue splitter disallows the asset, and pays the fees later", async () => {
     const { bank, bankOf, games } = await load(sold);
     const batch = await bankOf.freeze();
     const claim = () => bank.claimFees(batch, bankOf.proof(MARKET));
@@ -116,14 +116,14 @@ describe("RollupVault: markets", () => {
     await expect(claim()).to.be.revertedWithCustomError(bank, "LeafClaimed");
   });
 
-  it("are claimed for good without the splitter if they have no fee", async () => {
+  it("pays royalties and marks a market without fees as claimed, even if the revenue splitter disallows the asset", async () => {
     const { bank, bankOf, games } = await sold(0);
     await games.splitter.setTokenAllowed(ZeroAddress, false);
     await expect(bank.claimFees(await bankOf.freeze(), bankOf.proof(MARKET))).to.changeEtherBalance(artist, ROYALTY);
     expect(await bank.isClaimed(MARKET)).to.equal(true);
   });
 
-  it("pay royalties with the fee if the item has no receiver any more", async () => {
+  it("adds the royalties to the fees if the item no longer has a royalty receiver", async () => {
     const { bank, bankOf, studio, crown } = await load(sold);
     await studio.setRoyalty(crown, ZeroAddress, 0);
     await expect(bank.claimFees(await bankOf.freeze(), bankOf.proof(MARKET)))

@@ -69,8 +69,8 @@ const over = () => left(scripted("finish", "nothing", [3_333, 6_667]));
 const waiting = () => left(scripted("nothing", "nothing", [10_000, 0]), false);
 const stillRunning = () => opened(scripted("nothing", "nothing", [10_000, 0]), true);
 
-describe("RollupVault: sessions after a freeze", () => {
-  it("revert before it", async () => {
+describe("RollupVault: escapeSession, which pays out game tables after a freeze", () => {
+  it("reverts with RollupIsNotFrozen before the rollup is frozen", async () => {
     const { bankOf, rollup, bank, ...rest } = await load(stillRunning);
     await bankOf.finalize();
     const { batch } = bankOf.layer2.latest;
@@ -80,7 +80,7 @@ describe("RollupVault: sessions after a freeze", () => {
     );
   });
 
-  it("revert for leaves of other kinds", async () => {
+  it("reverts with WrongLeafKind for a balance leaf, as escape does for a table leaf", async () => {
     const { bank, bankOf, batch } = await load(running);
     const proof = (index: number) => bankOf.proof(index);
     const balances = BALANCES.map(proof);
@@ -93,7 +93,7 @@ describe("RollupVault: sessions after a freeze", () => {
       .withArgs(SESSION, 6);
   });
 
-  it("revert for another game, other balances, other accounts than are named", async () => {
+  it("reverts with LeafReferenceMismatch if the game, balance or account proofs do not belong to the table", async () => {
     const { bank, bankOf, batch } = await load(running);
     const proof = (index: number) => bankOf.proof(index);
     const session = proof(SESSION);
@@ -110,7 +110,7 @@ describe("RollupVault: sessions after a freeze", () => {
     }
   });
 
-  it("revert for more or fewer players than joined", async () => {
+  it("reverts with WrongPlayers if the proofs cover more or fewer players than have joined", async () => {
     const { bank, bankOf, batch } = await load(waiting);
     const proof = (index: number) => bankOf.proof(index);
     const session = proof(SESSION);
@@ -127,7 +127,7 @@ describe("RollupVault: sessions after a freeze", () => {
     }
   });
 
-  it("revert where the stake is inflated", async () => {
+  it("reverts with WrongLeaf if the proof has an inflated wager", async () => {
     const { bank, bankOf, batch } = await load(running);
     const proof = (index: number) => bankOf.proof(index);
     const session = proof(SESSION);
@@ -138,13 +138,13 @@ describe("RollupVault: sessions after a freeze", () => {
       .withArgs(SESSION, rootOfPath(inflated), batch.state.root);
   });
 
-  it("revert the second time", async () => {
+  it("reverts with LeafClaimed if the same table is claimed twice", async () => {
     const fixture = await load(over);
     await escape(fixture);
     await expect(escape(fixture)).to.be.revertedWithCustomError(fixture.bank, "LeafClaimed").withArgs(SESSION);
   });
 
-  it("revert where the caller brings too little gas for the rules", async () => {
+  it("reverts with NotEnoughGas if the caller supplies too little gas for the game rules call", async () => {
     const { bank, bankOf, batch } = await load(over);
     const proof = (index: number) => bankOf.proof(index);
     const balances = BALANCES.map(proof);
@@ -154,7 +154,7 @@ describe("RollupVault: sessions after a freeze", () => {
     ).to.be.revertedWithCustomError(bank, "NotEnoughGas");
   });
 
-  it("that are over are paid as their outcome says, without rake, the rounding for the last", async () => {
+  it("pays a finished game by its outcome, without rake, with the rounding remainder to the last player", async () => {
     const fixture = await load(over);
     const { bank } = fixture;
     const first = (2n * STAKE * 3_333n) / 10_000n;
@@ -169,17 +169,17 @@ describe("RollupVault: sessions after a freeze", () => {
     expect(await bank.heldOf(BNB_ASSET)).to.equal(4n * STAKE);
   });
 
-  it("that run give the stakes back", async () => {
+  it("refunds the wagers of a game that is still running", async () => {
     const fixture = await load(running);
     await expect(escape(fixture)).to.changeEtherBalances([alice.address, bob.address], [STAKE, STAKE]);
   });
 
-  it("that wait give the stake back to whoever joined", async () => {
+  it("refunds the opener's wager of a table that is still waiting for players", async () => {
     const fixture = await load(waiting);
     await expect(escape(fixture, 1)).to.changeEtherBalances([fixture.bank, alice.address], [-STAKE, STAKE]);
   });
 
-  it("that wait give the stakes back even if their setup looks like a game that the opener has won", async () => {
+  it("refunds the wagers of a table that has not started, even if its setup looks like a game that the opener has won", async () => {
     const fixture = await left(scripted("finish", "nothing", [10_000, 0]), true, 3);
     await expect(escape(fixture)).to.changeEtherBalances([alice.address, bob.address], [STAKE, STAKE]);
   });
@@ -191,18 +191,18 @@ describe("RollupVault: sessions after a freeze", () => {
     ["change", "whose outcome has a share too many"],
   ];
   for (const [deed, what] of badly) {
-    it(`${what} give the stakes back`, async () => {
+    it(`refunds the wagers of a game ${what}`, async () => {
       const fixture = await left(scripted(deed, "nothing", [10_000, 0]));
       await expect(escape(fixture)).to.changeEtherBalances([alice.address, bob.address], [STAKE, STAKE]);
     });
   }
 
-  it("whose shares are not whole give the stakes back", async () => {
+  it("refunds the wagers if the outcome's shares do not add up to 100%", async () => {
     const fixture = await left(scripted("finish", "nothing", [10_000, 1]));
     await expect(escape(fixture)).to.changeEtherBalances([alice.address, bob.address], [STAKE, STAKE]);
   });
 
-  it("leave the balances of their players to be paid for themselves", async () => {
+  it("leaves the players' remaining balances to be claimed separately with escape", async () => {
     const fixture = await load(over);
     const { bank, bankOf, batch } = fixture;
     await escape(fixture);

@@ -27,16 +27,16 @@ async function bonded() {
   return fixture;
 }
 
-describe("Delegation: bonding and leaving", () => {
+describe("Delegation: delegating and undelegating COS", () => {
   describe("delegate", () => {
-    it("reverts for an account without a pool", async () => {
+    it("reverts with UnknownPool if the target account has no delegation pool", async () => {
       const { delegation, delegate, ann, bob } = await loadFixture(deployed);
       await expect(delegate(ann, bob, 1n))
         .to.be.revertedWithCustomError(delegation, "UnknownPool")
         .withArgs(bob.address);
     });
 
-    it("reverts where slashes left nothing", async () => {
+    it("reverts with PoolFullySlashed if the validator's pool was slashed to zero", async () => {
       const { delegation, delegate, slash, ann, validator } = await loadFixture(bonded);
       await slash(validator, 10_000n);
       await expect(delegate(ann, validator, 1n))
@@ -44,12 +44,12 @@ describe("Delegation: bonding and leaving", () => {
         .withArgs(validator.address);
     });
 
-    it("reverts for nothing", async () => {
+    it("reverts with ZeroBond for an amount of zero", async () => {
       const { delegation, delegate, ann, validator } = await loadFixture(deployed);
       await expect(delegate(ann, validator, 0n)).to.be.revertedWithCustomError(delegation, "ZeroBond");
     });
 
-    it("reverts where the token was not approved", async () => {
+    it("reverts with ERC20InsufficientAllowance if the COS allowance is too low", async () => {
       const { delegation, token, address, delegate, ann, validator } = await loadFixture(deployed);
       await token.connect(ann.signer).approve(address, 4n);
       await expect(delegate(ann, validator, 5n))
@@ -58,7 +58,7 @@ describe("Delegation: bonding and leaving", () => {
       expect(await delegation.bondOf(validator.address)).to.equal(0n);
     });
 
-    it("bonds at one share for a wei, of anybody and of the validator itself", async () => {
+    it("issues one share per wei in an unslashed pool, to any delegator including the validator itself", async () => {
       const { delegation, token, address, delegate, ann, bob, validator, other } = await loadFixture(deployed);
       await expect(delegate(ann, validator, cos(100)))
         .to.emit(delegation, "Delegated")
@@ -75,14 +75,14 @@ describe("Delegation: bonding and leaving", () => {
       expect([pool.activeShares, pool.unbondingShares, pool.bond]).to.deep.equal([cos(109) + 1n, 0n, cos(109) + 1n]);
     });
 
-    it("returns the shares", async () => {
+    it("returns the number of shares issued, at the reduced share price after a slash", async () => {
       const { delegation, slash, ann, bob, validator } = await loadFixture(bonded);
       await slash(validator, 2_000n);
       expect(await delegation.connect(bob.signer).delegate.staticCall(validator.address, cos(8))).to.equal(cos(10));
       expect((await delegation.positionOf(validator.address, ann.address)).bond).to.equal(cos(80));
     });
 
-    it("cannot be made dear by whoever comes first: neither a donation nor a tiny bond moves a share's worth [BOND-2]", async () => {
+    it("resists a share inflation attack by the first delegator through a tiny delegation and a donation [BOND-2]", async () => {
       const { delegation, token, address, delegate, undelegate, ann, bob, validator } = await loadFixture(deployed);
       await delegate(ann, validator, 1n);
       await token.connect(ann.signer).transfer(address, cos(1_000_000));
@@ -109,7 +109,7 @@ describe("Delegation: bonding and leaving", () => {
       return { ...fixture, permit: await signPermit(token, ann.signer, address, cos(5)) };
     }
 
-    it("bonds the caller's COS with a permit in the same call", async () => {
+    it("delegates the caller's COS with an ERC-2612 permit, without a separate approval", async () => {
       const { delegation, token, address, ann, validator, permit } = await loadFixture(permitted);
       const { delegateWithPermit } = delegation.connect(ann.signer);
       expect(await delegateWithPermit.staticCall(validator.address, cos(5), permit)).to.equal(cos(5));
@@ -121,7 +121,7 @@ describe("Delegation: bonding and leaving", () => {
       expect((await delegation.positionOf(validator.address, ann.address)).bond).to.equal(cos(5));
     });
 
-    it("does so also if somebody used the permit before", async () => {
+    it("still delegates if another account has front-run the permit", async () => {
       const { delegation, token, address, ann, bob, validator, permit } = await loadFixture(permitted);
       const { deadline, v, r, s } = permit;
       await token.connect(bob.signer).permit(ann.address, address, cos(5), deadline, v, r, s);
@@ -129,7 +129,7 @@ describe("Delegation: bonding and leaving", () => {
       expect(await delegation.bondOf(validator.address)).to.equal(cos(5));
     });
 
-    it("reverts for anybody but the signer, and for another amount", async () => {
+    it("reverts with ERC20InsufficientAllowance if the caller is not the permit's signer or the amount differs", async () => {
       const { delegation, token, address, ann, bob, validator, permit } = await loadFixture(permitted);
       for (const [{ signer }, amount] of [
         [bob, cos(5)],
@@ -143,7 +143,7 @@ describe("Delegation: bonding and leaving", () => {
   });
 
   describe("undelegate", () => {
-    it("reverts for nothing and for more than the caller's shares", async () => {
+    it("reverts with ZeroShares for zero, and with SharesExceeded for more shares than the caller has", async () => {
       const { delegation, undelegate, ann, bob, validator, other } = await loadFixture(bonded);
       await expect(undelegate(ann, validator, 0n)).to.be.revertedWithCustomError(delegation, "ZeroShares");
       for (const [by, at_, shares, held] of [
@@ -158,7 +158,7 @@ describe("Delegation: bonding and leaving", () => {
       }
     });
 
-    it("takes shares out of the bond into an unbonding of its own", async () => {
+    it("removes the shares from the validator's bond and creates a separate unbonding entry for each call", async () => {
       const { delegation, undelegate, ann, validator } = await loadFixture(bonded);
       const first = (await now()) + 10n;
       await at(first);
@@ -195,7 +195,7 @@ describe("Delegation: bonding and leaving", () => {
       ).to.be.revertedWithCustomError(delegation, "ZeroReceiver");
     });
 
-    it("reverts for an unbonding that the caller does not have", async () => {
+    it("reverts with UnknownUnbonding if the caller has no unbonding entry with that validator and ID", async () => {
       const { delegation, withdraw, ann, bob, validator, other, readyAt } = await loadFixture(unbonding);
       await at(readyAt);
       await mine();
@@ -210,7 +210,7 @@ describe("Delegation: bonding and leaving", () => {
       }
     });
 
-    it("reverts a second before 15 days, and pays at the second, once", async () => {
+    it("reverts with StillUnbonding until exactly 15 days have passed, then pays only once", async () => {
       const { delegation, token, address, withdraw, ann, bob, validator, readyAt } = await loadFixture(unbonding);
       await at(readyAt - 1n);
       await expect(withdraw(ann, validator, 0))
@@ -227,7 +227,7 @@ describe("Delegation: bonding and leaving", () => {
       expect((await delegation.poolOf(validator.address)).unbondingShares).to.equal(0n);
     });
 
-    it("pays several unbondings in any order", async () => {
+    it("pays several unbonding entries in any order", async () => {
       const { delegation, token, undelegate, withdraw, ann, validator, readyAt } = await loadFixture(unbonding);
       await undelegate(ann, validator, cos(11));
       await undelegate(ann, validator, cos(59));
@@ -238,7 +238,7 @@ describe("Delegation: bonding and leaving", () => {
       expect((await delegation.positionOf(validator.address, ann.address)).unbondings).to.equal(3n);
     });
 
-    it("needs no role, no registry and no open pool: with the manager's targets closed everybody leaves [BOND-7]", async () => {
+    it("lets delegators exit even if the pool is closed and the AccessManager has closed the contract [BOND-7]", async () => {
       const { delegation, token, manager, address, close, claim, undelegate, withdraw, ann, validator, readyAt } =
         await loadFixture(unbonding);
       await close(validator);
@@ -255,8 +255,8 @@ describe("Delegation: bonding and leaving", () => {
     });
   });
 
-  describe("the past", () => {
-    it("cannot be asked about now or later", async () => {
+  describe("pastBondOf and pastDelegationOf", () => {
+    it("revert with LookupInFuture for the current or a future timestamp", async () => {
       const { delegation, ann, validator } = await loadFixture(bonded);
       const timestamp = await now();
       for (const timepoint of [timestamp, timestamp + 1n, 2n ** 200n]) {
@@ -269,7 +269,7 @@ describe("Delegation: bonding and leaving", () => {
       }
     });
 
-    it("has every bond at the end of each second, slashes included [BOND-8]", async () => {
+    it("return the delegated amounts at any past timestamp, including the effect of slashes [BOND-8]", async () => {
       const { delegation, delegate, undelegate, slash, ann, bob, validator } = await loadFixture(deployed);
       const start = (await now()) + 100n;
       const steps: [() => Promise<unknown>, bigint, bigint][] = [
@@ -302,7 +302,7 @@ describe("Delegation: bonding and leaving", () => {
       }
     });
 
-    it("counts only the last state of a second with several changes", async () => {
+    it("return only the final state of a block with several changes", async () => {
       const { delegation, delegate, undelegate, ann, validator } = await loadFixture(bonded);
       const before = await now();
       await network.provider.send("evm_setAutomine", [false]);

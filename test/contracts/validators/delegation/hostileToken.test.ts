@@ -42,8 +42,8 @@ async function deployed() {
   return { delegation, address, token, vault, ann, validator };
 }
 
-describe("Delegation with a token that is not COS", () => {
-  it("pays its delegators without a commission of zero being booked", async () => {
+describe("Delegation: with a hostile ERC-20 token in place of COS", () => {
+  it("credits rewards to delegators and nothing to the validator if the commission is zero", async () => {
     const { delegation, ann, validator } = await loadFixture(deployed);
     expect((await delegation.positionOf(validator.address, validator.address)).reward).to.equal(0n);
     expect((await delegation.positionOf(validator.address, ann.address)).reward).to.be.greaterThan(0n);
@@ -60,7 +60,7 @@ describe("Delegation with a token that is not COS", () => {
   };
 
   for (const [name, move] of Object.entries(moves)) {
-    it(`lets nobody re-enter ${name}`, async () => {
+    it(`blocks the token from reentering any token-moving function during ${name}`, async () => {
       const fixture = await loadFixture(deployed);
       const { delegation, address, token, validator, ann } = fixture;
       const guarded: readonly string[] = [
@@ -85,7 +85,7 @@ describe("Delegation with a token that is not COS", () => {
       }
     });
 
-    it(`reverts ${name} where the token answers false`, async () => {
+    it(`reverts ${name} with SafeERC20FailedOperation if the token's transfer returns false`, async () => {
       const fixture = await loadFixture(deployed);
       await fixture.token.setReturnsFalse(true);
       await expect(move(fixture))
@@ -94,7 +94,7 @@ describe("Delegation with a token that is not COS", () => {
     });
   }
 
-  it("streams what arrives, not what was named", async () => {
+  it("sets the reward rate from the amount actually received from a fee-on-transfer token", async () => {
     const { delegation, token, vault } = await loadFixture(deployed);
     await token.setFee(100);
     const left = await delegation.undistributed();

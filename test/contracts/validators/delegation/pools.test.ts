@@ -4,7 +4,7 @@ import { ethers } from "hardhat";
 import { ZeroAddress } from "ethers";
 import { DAY, SCALE, TERMS, actions, at, cos, deployDelegation, now } from "../../../support/contracts/delegation";
 
-describe("Delegation: pools and their terms", () => {
+describe("Delegation: validator pools and commission settings", () => {
   describe("constructor", () => {
     const build = async (change: Record<string, unknown>, authority?: string) => {
       const { manager, token, vault, treasury, community } = await loadFixture(deployDelegation);
@@ -20,7 +20,7 @@ describe("Delegation: pools and their terms", () => {
       return ethers.deployContract("Delegation", [authority ?? (await manager.getAddress()), params]);
     };
 
-    it("reverts for an authority or a token without code", async () => {
+    it("reverts with NotAContract if the AccessManager or the token has no code", async () => {
       const { delegation, vault } = await loadFixture(deployDelegation);
       for (const [change, authority] of [[{}, vault.address], [{ cos: vault.address }]] as const) {
         await expect(build(change, authority))
@@ -29,7 +29,7 @@ describe("Delegation: pools and their terms", () => {
       }
     });
 
-    it("reverts for a zero vault, treasury, community or epoch", async () => {
+    it("reverts if the vault, treasury or community address, or the reward period length, is zero", async () => {
       const { delegation } = await loadFixture(deployDelegation);
       for (const [change, error] of [
         [{ vault: ZeroAddress }, "ZeroVault"],
@@ -41,13 +41,13 @@ describe("Delegation: pools and their terms", () => {
       }
     });
 
-    it("counts rewards from its creation on", async () => {
+    it("starts reward accounting at the deployment time", async () => {
       const delegation = await build({});
       expect(await delegation.settledAt()).to.equal(await now());
       expect(await delegation.nextRewardEpoch()).to.equal((await now()) / DAY);
     });
 
-    it("keeps what it was made with", async () => {
+    it("stores its addresses and the reward period length", async () => {
       const { delegation, manager, token, vault, treasury, community } = await loadFixture(deployDelegation);
       expect(await delegation.authority()).to.equal(await manager.getAddress());
       expect(await delegation.COS()).to.equal(await token.getAddress());
@@ -68,7 +68,7 @@ describe("Delegation: pools and their terms", () => {
         .withArgs(stranger!.address, await delegation.registry());
     });
 
-    it("reverts the second time, also when the pool is closed", async () => {
+    it("reverts with PoolExists if the validator already has a pool, even a closed one", async () => {
       const fixture = await loadFixture(deployDelegation);
       const { delegation, registry, validators } = fixture;
       const again = () => delegation.connect(registry.signer).open(validators[0]!.address, 0, 0, 0);
@@ -77,7 +77,7 @@ describe("Delegation: pools and their terms", () => {
       await expect(again()).to.be.revertedWithCustomError(delegation, "PoolExists");
     });
 
-    it("reverts for terms beyond their bounds", async () => {
+    it("reverts if the max commission exceeds 30%, the max daily change exceeds 1%, or the commission exceeds its max", async () => {
       const { delegation, registry, delegators } = await loadFixture(deployDelegation);
       const open = (max: number, change: number, commission: number) =>
         delegation.connect(registry.signer).open(delegators[0]!.address, max, change, commission);
@@ -92,7 +92,7 @@ describe("Delegation: pools and their terms", () => {
         .withArgs(501, 500);
     });
 
-    it("opens a pool whose share is worth one wei, with the terms at their bounds", async () => {
+    it("opens a pool at one wei per share, and accepts the highest allowed commission settings", async () => {
       const { delegation, registry, delegators } = await loadFixture(deployDelegation);
       const { address } = delegators[0]!;
       expect((await delegation.poolOf(address)).opened).to.equal(false);
@@ -114,7 +114,7 @@ describe("Delegation: pools and their terms", () => {
         .withArgs(validators[0]!.address, await delegation.registry());
     });
 
-    it("does nothing for an account without a pool, which can be opened later", async () => {
+    it("does nothing for an account without a pool, and still allows opening one later", async () => {
       const fixture = await loadFixture(deployDelegation);
       const { delegation, registry, delegators } = fixture;
       const { address } = delegators[0]!;
@@ -123,7 +123,7 @@ describe("Delegation: pools and their terms", () => {
       expect((await delegation.poolOf(address)).closed).to.equal(false);
     });
 
-    it("ends delegating and nothing else, and does nothing the second time", async () => {
+    it("blocks new delegations but still allows undelegating, and does nothing if called again", async () => {
       const fixture = await loadFixture(deployDelegation);
       const { delegation, validators, delegators } = fixture;
       const { delegate, undelegate, close } = actions(fixture);
@@ -150,14 +150,14 @@ describe("Delegation: pools and their terms", () => {
       return { ...fixture, validator, since, set };
     };
 
-    it("reverts for an account without a pool", async () => {
+    it("reverts with UnknownPool if the caller has no delegation pool", async () => {
       const { delegation, delegators } = await loadFixture(opened);
       await expect(delegation.connect(delegators[0]!.signer).setCommission(0))
         .to.be.revertedWithCustomError(delegation, "UnknownPool")
         .withArgs(delegators[0]!.address);
     });
 
-    it("reverts beyond the maximum fixed at the opening [BOND-6]", async () => {
+    it("reverts with CommissionOutOfRange above the maximum that was set when the pool was opened [BOND-6]", async () => {
       const { delegation, since, set } = await loadFixture(opened);
       await at(since + DAY);
       await expect(set(TERMS.max + 1n))
@@ -168,7 +168,7 @@ describe("Delegation: pools and their terms", () => {
         .withArgs(TERMS.max - TERMS.commission, TERMS.change);
     });
 
-    it("reverts a second before 24 hours since the opening, and succeeds at the second", async () => {
+    it("reverts with CommissionChangeTooEarly until exactly 24 hours after the pool was opened", async () => {
       const { delegation, validator, since, set } = await loadFixture(opened);
       await at(since + DAY - 1n);
       await expect(set(1_001n))
@@ -179,7 +179,7 @@ describe("Delegation: pools and their terms", () => {
       expect((await delegation.poolOf(validator.address)).commissionBps).to.equal(1_001n);
     });
 
-    it("reverts a second before 24 hours since the last change, and succeeds at the second", async () => {
+    it("reverts with CommissionChangeTooEarly until exactly 24 hours after the last change", async () => {
       const { delegation, since, set } = await loadFixture(opened);
       await at(since + 2n * DAY);
       await set(1_001n);
@@ -191,7 +191,7 @@ describe("Delegation: pools and their terms", () => {
       await expect(set(1_002n)).to.emit(delegation, "CommissionSet");
     });
 
-    it("reverts for one basis point more than the largest change, up and down", async () => {
+    it("reverts with CommissionChangeTooLarge for an increase or decrease one basis point above the daily limit", async () => {
       const { delegation, since, set } = await loadFixture(opened);
       await at(since + DAY);
       for (const bps of [TERMS.commission + TERMS.change + 1n, TERMS.commission - TERMS.change - 1n]) {
@@ -201,7 +201,7 @@ describe("Delegation: pools and their terms", () => {
       }
     });
 
-    it("takes the largest change, up and down, one a day [BOND-6]", async () => {
+    it("accepts the maximum allowed increase or decrease once per day [BOND-6]", async () => {
       const { delegation, validator, since, set } = await loadFixture(opened);
       let bps = TERMS.commission;
       for (let day = 1n; day <= 4n; ++day) {
@@ -217,7 +217,7 @@ describe("Delegation: pools and their terms", () => {
   });
 
   describe("setTreasury and setCommunity", () => {
-    it("revert for anybody but the timelock, and for zero", async () => {
+    it("revert for any caller but the timelock, and for the zero address", async () => {
       const { delegation, registry, timelock } = await loadFixture(deployDelegation);
       for (const name of ["setTreasury", "setCommunity"] as const) {
         await expect(delegation.connect(registry.signer)[name](registry.address))
@@ -230,7 +230,7 @@ describe("Delegation: pools and their terms", () => {
       }
     });
 
-    it("change who receives", async () => {
+    it("update the treasury and community addresses, and emit TreasurySet and CommunitySet", async () => {
       const { delegation, timelock, delegators } = await loadFixture(deployDelegation);
       const { address } = delegators[0]!;
       const as = delegation.connect(timelock.signer);

@@ -60,7 +60,7 @@ describe("Delegation: rewards", () => {
         .withArgs(registry.address, vault.address);
     });
 
-    it("reverts for an end that is not after now", async () => {
+    it("reverts with EmissionEndTooEarly if the end of rewards is not in the future", async () => {
       const { delegation, fund } = await loadFixture(deployed);
       const timestamp = (await now()) + 5n;
       await at(timestamp);
@@ -69,7 +69,7 @@ describe("Delegation: rewards", () => {
         .withArgs(timestamp, timestamp + 1n);
     });
 
-    it("reverts for an end before the running one", async () => {
+    it("reverts with EmissionEndTooEarly if the new end of rewards is earlier than the current one", async () => {
       const { delegation, fund, start } = await loadFixture(funded);
       await expect(fund(cos(1), start + 100n * DAY - 1n))
         .to.be.revertedWithCustomError(delegation, "EmissionEndTooEarly")
@@ -77,12 +77,12 @@ describe("Delegation: rewards", () => {
       await fund(cos(1), start + 100n * DAY);
     });
 
-    it("reverts where nothing arrives", async () => {
+    it("reverts with ZeroFunding for an amount of zero", async () => {
       const { delegation, fund } = await loadFixture(deployed);
       await expect(fund(0n, (await now()) + DAY)).to.be.revertedWithCustomError(delegation, "ZeroFunding");
     });
 
-    it("reverts where the rate of a running stream would fall, by a wei", async () => {
+    it("reverts with RewardRateFell if the funding would lower the current reward rate by even one wei", async () => {
       const { delegation, fund, start } = await loadFixture(funded);
       await at(start + DAY);
       const end = start + 101n * DAY;
@@ -95,7 +95,7 @@ describe("Delegation: rewards", () => {
         .withArgs(RATE * DAY, RATE, end, 0);
     });
 
-    it("leaves what no rate can be made of undistributed", async () => {
+    it("counts the remainder of dividing the amount by the duration as undistributed", async () => {
       const { delegation, fund } = await loadFixture(deployed);
       const timestamp = (await now()) + 5n;
       await at(timestamp);
@@ -114,14 +114,14 @@ describe("Delegation: rewards", () => {
       ]).to.deep.equal([11n, 100n, 400n, timestamp + 40n, timestamp + 140n]);
     });
 
-    it("takes a lower rate in the second in which the stream ends", async () => {
+    it("accepts a lower reward rate in the exact second in which the previous funding runs out", async () => {
       const { delegation, fund, start } = await loadFixture(funded);
       await at(start + 100n * DAY);
       await fund(DAY, start + 101n * DAY);
       expect(await delegation.rewardRate()).to.equal(1n);
     });
 
-    it("starts anew after the end, at any rate, without paying for the gap", async () => {
+    it("restarts rewards at any rate after the previous funding ran out, without paying for the gap", async () => {
       const { delegation, fund, settle, start, epoch } = await loadFixture(funded);
       await at(start + 105n * DAY);
       await fund(10n * DAY, start + 115n * DAY);
@@ -135,12 +135,12 @@ describe("Delegation: rewards", () => {
   });
 
   describe("credit", () => {
-    it("reverts where nothing arrives", async () => {
+    it("reverts with ZeroFunding for an amount of zero", async () => {
       const { delegation, ann } = await loadFixture(deployed);
       await expect(delegation.connect(ann.signer).credit(0)).to.be.revertedWithCustomError(delegation, "ZeroFunding");
     });
 
-    it("adds what anyone gives to the epoch that is settled next, beside the stream", async () => {
+    it("adds COS from any account to the next settlement's reward, without changing the reward rate", async () => {
       const { delegation, token, address, settle, one, two, ann, bob, start, epoch } = await loadFixture(bonded);
       const given = cos(100);
       const sent = delegation.connect(ann.signer).credit(given);
@@ -162,14 +162,14 @@ describe("Delegation: rewards", () => {
   });
 
   describe("settle", () => {
-    it("reverts for anybody but the registry", async () => {
+    it("reverts with WrongCaller for an unauthorized caller", async () => {
       const { delegation, one } = await loadFixture(deployed);
       await expect(delegation.connect(one.signer).settle(1, ZeroAddress, [], []))
         .to.be.revertedWithCustomError(delegation, "WrongCaller")
         .withArgs(one.address, await delegation.registry());
     });
 
-    it("reverts a second before the epoch's end, and succeeds at the second", async () => {
+    it("reverts with RewardEpochRunning one second before the reward period ends, and succeeds when it ends", async () => {
       const { delegation, settle, start, epoch } = await loadFixture(funded);
       await at(start + DAY - 1n);
       await expect(settle(epoch, undefined, []))
@@ -182,7 +182,7 @@ describe("Delegation: rewards", () => {
       expect(await delegation.nextRewardEpoch()).to.equal(epoch + 1n);
     });
 
-    it("reverts for an epoch that is settled, or before one that is", async () => {
+    it("reverts with RewardEpochSettled for a reward period at or before the last settled one", async () => {
       const { delegation, settle, start, epoch } = await loadFixture(funded);
       await at(start + 2n * DAY);
       await settle(epoch + 1n, undefined, []);
@@ -193,7 +193,7 @@ describe("Delegation: rewards", () => {
       }
     });
 
-    it("pays for the seconds since the last settlement, whatever epochs it names", async () => {
+    it("distributes the reward accrued since the last settlement, regardless of the period number passed in", async () => {
       const { delegation, settle, start, epoch } = await loadFixture(funded);
       let last = start;
       for (const [settled, timestamp] of [
@@ -211,13 +211,13 @@ describe("Delegation: rewards", () => {
       }
     });
 
-    it("settles two epochs in one second", async () => {
+    it("settles two reward periods in the same block", async () => {
       const { delegation, settle, one, start, epoch } = await loadFixture(bonded);
       await inOneBlock(start + 2n * DAY, ...[epoch, epoch + 1n].map((each) => () => settle(each, one, [one])));
       expect(await delegation.nextRewardEpoch()).to.equal(epoch + 2n);
     });
 
-    it("pays nothing before the first funding and after the stream's end", async () => {
+    it("distributes nothing before the first funding or after the funding has run out", async () => {
       const { delegation, settle, fund, one } = await loadFixture(deployed);
       const start = await nextEpochStart();
       await at(start);
@@ -237,7 +237,7 @@ describe("Delegation: rewards", () => {
         .withArgs(start / DAY + 1n, 0, 0, 0);
     });
 
-    it("gives 4 % to the proposer's pool and the rest to those that signed, by bond [BOND-4]", async () => {
+    it("gives 4% to the elected proposer's pool, and splits the rest by bond among the validators that signed [BOND-4]", async () => {
       const { delegation, settle, delegate, one, two, three, ann, start, epoch } = await loadFixture(bonded);
       await delegate(ann, three, cos(50));
       await at(start + DAY);
@@ -259,7 +259,7 @@ describe("Delegation: rewards", () => {
       expect((await delegation.positionOf(three.address, ann.address)).reward).to.equal(0n);
     });
 
-    it("earns a delegator (r − c)·own/bond and its validator c on top", async () => {
+    it("pays the validator its commission, and splits the rest of the pool's reward among delegations pro rata", async () => {
       const { delegation, settle, one, two, ann, bob, start, epoch } = await loadFixture(bonded);
       await at(start + DAY);
       await settle(epoch, one, [one, two]);
@@ -272,7 +272,7 @@ describe("Delegation: rewards", () => {
       expect((await delegation.positionOf(two.address, two.address)).reward).to.equal(two48 / 10n);
     });
 
-    it("gives the community the part of a proposer that there is none of, or that did not sign", async () => {
+    it("gives the proposer's 4% bonus to the community pool if there is no proposer or the proposer did not sign", async () => {
       const { delegation, settle, one, two, start, epoch } = await loadFixture(bonded);
       await at(start + DAY);
       await expect(settle(epoch, undefined, [one, two]))
@@ -285,7 +285,7 @@ describe("Delegation: rewards", () => {
       expect(await delegation.unsweptCommunity()).to.equal((DAILY * 8n) / 100n);
     });
 
-    it("leaves everything to the vault where nobody that signed has a bond or a pool", async () => {
+    it("leaves the whole reward undistributed if no validator that signed has any bond", async () => {
       const { delegation, settle, three, four, ann, start, epoch } = await loadFixture(bonded);
       await at(start + DAY);
       await expect(settle(epoch, ann, [three, four, ann]))
@@ -294,7 +294,7 @@ describe("Delegation: rewards", () => {
         .and.not.to.emit(delegation, "RewardCredited");
     });
 
-    it("credits a wiped pool with nothing, as proposer either", async () => {
+    it("credits nothing to a fully slashed pool, even if its validator is the proposer", async () => {
       const { delegation, settle, slash, one, two, start, epoch } = await loadFixture(bonded);
       await slash(one, 10_000n);
       await at(start + DAY);
@@ -304,7 +304,7 @@ describe("Delegation: rewards", () => {
       expect((await delegation.positionOf(one.address, one.address)).reward).to.equal(0n);
     });
 
-    it("pays a validator without delegators its commission, and the remainder to the community", async () => {
+    it("pays a proposer without delegators only its commission, and the rest of its bonus to the community pool", async () => {
       const { delegation, settle, three, two, start, epoch } = await loadFixture(bonded);
       await at(start + DAY);
       const commission = (DAILY * 4n) / 1_000n;
@@ -314,7 +314,7 @@ describe("Delegation: rewards", () => {
       expect((await delegation.positionOf(three.address, three.address)).reward).to.equal(commission);
     });
 
-    it("divides a reward among a single share", async () => {
+    it("pays the delegators' whole reward to the only delegator of a pool with a single share", async () => {
       const { delegation, claim, delegate, settle, three, ann, start, epoch } = await loadFixture(bonded);
       await delegate(ann, three, 1n);
       await at(start + DAY);
@@ -327,7 +327,7 @@ describe("Delegation: rewards", () => {
         .withArgs(three.address, ann.address, ann.address, reward);
     });
 
-    it("gives the dust of every division to the community [BOND-4]", async () => {
+    it("gives all rounding remainders to the community pool [BOND-4]", async () => {
       const { delegation, delegate, settle, fund, validators, one, two, three, ann } = await loadFixture(deployed);
       await delegate(ann, one, cos(3));
       await delegate(ann, two, cos(3));
@@ -350,7 +350,7 @@ describe("Delegation: rewards", () => {
         .withArgs(start / DAY, DAY, dust, 0);
     });
 
-    it("counts what shares stood for until they were undelegated, at their worth after a slash", async () => {
+    it("weights shares by the time until they were undelegated, and by their value after a slash", async () => {
       const { delegation, settle, slash, undelegate, one, two, ann, bob, start, epoch } = await loadFixture(bonded);
       await inOneBlock(
         start + DAY / 2n,
@@ -367,7 +367,7 @@ describe("Delegation: rewards", () => {
     });
   });
 
-  describe("the yearly rate", () => {
+  describe("cap on the yearly reward rate", () => {
     const isDust = (amount: bigint): boolean => amount < 100n;
 
     /** 500 COS of ann with `one`, and 730 of bob with `two`, at half a year. */
@@ -378,7 +378,7 @@ describe("Delegation: rewards", () => {
       return streaming(fixture);
     }
 
-    it("gives a first comer half of its bond a year, commission included, and the vault the rest [BOND-9]", async () => {
+    it("pays a sole pool at most 50% of its bond per year, including commission, and leaves the rest undistributed [BOND-9]", async () => {
       const { delegation, settle, vault, one, two, ann, start, epoch } = await loadFixture(capped);
       await delegation.connect(vault.signer).credit(cos(62_500_000));
       const reward = cos(62_500_000) + 100n * DAILY;
@@ -391,7 +391,7 @@ describe("Delegation: rewards", () => {
       expect(await delegation.undistributed()).to.equal(reward - cos(500));
     });
 
-    it("counts a bond for its seconds, and saves nothing up for those that come later", async () => {
+    it("applies to each bond only for the time it was delegated, and does not carry unused rewards over to later periods", async () => {
       const { delegation, delegate, settle, one, two, ann, start, epoch } = await loadFixture(capped);
       await at(start + DAY - 864n);
       await delegate(ann, two, cos(73_000));
@@ -407,7 +407,7 @@ describe("Delegation: rewards", () => {
       }
     });
 
-    it("has its excess paid to the vault, once, whoever calls", async () => {
+    it("lets anyone return the rewards above the cap to the vault with sweepUndistributed, only once", async () => {
       const { delegation, token, address, settle, vault, two, ann, start, epoch } = await loadFixture(capped);
       await at(start + DAY);
       await settle(epoch, two, [two]);
@@ -419,13 +419,13 @@ describe("Delegation: rewards", () => {
     });
   });
 
-  describe("the time that was stood", () => {
+  describe("weighting by time in the active set", () => {
     /** Reward of a validator's only delegator, given the pool's part of the day as `parts` / `of`. */
     const part = (parts: bigint, of: bigint): bigint => (((((DAILY * 96n) / 100n) * parts) / of) * 9n) / 10n;
     const rewardOf = async (delegation: Delegation, validator: Account, delegator: Account): Promise<bigint> =>
       (await delegation.positionOf(validator.address, delegator.address)).reward;
 
-    it("is paid to a validator that lost its seat seconds before the settlement, and to who took it", async () => {
+    it("pays both a validator that was replaced seconds before the settlement and its successor for their active time", async () => {
       const fixture = await loadFixture(deployed);
       const { delegation, delegate, updateActiveSet, settle, one, two, three, ann, bob } = fixture;
       await updateActiveSet(three, undefined);
@@ -451,7 +451,7 @@ describe("Delegation: rewards", () => {
     });
 
     for (const reward of [1n, 10n]) {
-      it(`counts from one share for one second on, for a reward of ${reward} wei`, async () => {
+      it(`pays a reward of ${reward} wei, only once, for a single share that was delegated for a single second`, async () => {
         const { delegation, token, claim, delegate, undelegate, updateActiveSet, settle, one, two, ann } =
           await loadFixture(deployed);
         const start = await nextEpochStart();
@@ -478,7 +478,7 @@ describe("Delegation: rewards", () => {
       });
     }
 
-    it("is added up where a seat was lost and taken again, and its validator named once", async () => {
+    it("adds up the active time of a validator that leaves and returns, and lists it only once as departed", async () => {
       const { delegation, updateActiveSet, settle, one, two, ann, bob, start, epoch } = await loadFixture(bonded);
       for (const [leaving, entering, timestamp] of [
         [two, undefined, start + DAY / 4n],
@@ -495,7 +495,7 @@ describe("Delegation: rewards", () => {
       expect(await rewardOf(delegation, one, ann)).to.be.closeTo((part(2n, 3n) * 4n) / 10n, 1n);
     });
 
-    it("gives a proposer its part for as long as it had a seat, and the remainder to the community", async () => {
+    it("pays the proposer's bonus pro rata for its active time, and the remainder to the community pool", async () => {
       const { delegation, updateActiveSet, settle, one, two, start, epoch } = await loadFixture(bonded);
       await at(start + DAY / 4n);
       await updateActiveSet(two, undefined);
@@ -505,7 +505,7 @@ describe("Delegation: rewards", () => {
         .withArgs(epoch, DAILY, (((DAILY * 4n) / 100n) * 3n) / 4n, 0);
     });
 
-    it("is worth nothing where its validator was absent, also later", async () => {
+    it("forfeits the time of a period in which the validator did not sign, and does not pay it later", async () => {
       const { delegation, settle, one, two, ann, bob, start, epoch } = await loadFixture(bonded);
       await at(start + DAY);
       await settle(epoch, undefined, [one], [two]);
@@ -516,7 +516,7 @@ describe("Delegation: rewards", () => {
       expect(await rewardOf(delegation, one, ann)).to.be.closeTo(((part(1n, 1n) + part(1n, 2n)) * 4n) / 10n, 1n);
     });
 
-    it("lists 42 that lost their seat; one more is paid once it had a seat again", async () => {
+    it("tracks at most 42 departed validators, and pays any further one after it becomes active again", async () => {
       const fixture = await loadFixture(deployed);
       const { delegation, registry, delegate, updateActiveSet, settle, ann } = fixture;
       const many = Array.from({ length: 43 }, (_, index) => ({
@@ -543,7 +543,7 @@ describe("Delegation: rewards", () => {
       expect(await rewardOf(delegation, missing, ann)).to.be.closeTo((DAILY * 96n) / 100n, 1n);
     });
 
-    it("makes the average bond by which a proposer is elected", async () => {
+    it("returns from averageBondOf the bond averaged over time, counting only time in the active set", async () => {
       const { delegation, delegate, updateActiveSet, one, three, ann, start } = await loadFixture(bonded);
       expect(await delegation.averageBondOf(one.address)).to.equal(cos(100));
       await at(start + 99n);
@@ -556,7 +556,7 @@ describe("Delegation: rewards", () => {
       expect(await delegation.averageBondOf(one.address)).to.equal(cos(50));
     });
 
-    it("begins and ends by the registry alone", async () => {
+    it("reverts updateActiveSet with WrongCaller for any caller but the registry", async () => {
       const { delegation, one, two } = await loadFixture(deployed);
       await expect(delegation.connect(one.signer).updateActiveSet(two.address, one.address))
         .to.be.revertedWithCustomError(delegation, "WrongCaller")
@@ -586,7 +586,7 @@ describe("Delegation: rewards", () => {
       return { ...begun, first, commissionOf };
     };
 
-    it("counts from the next settlement on where it was raised in the last second before one [BOND-6]", async () => {
+    it("applies an increase only after the next settlement, even if it is set one second before that settlement [BOND-6]", async () => {
       const { delegation, settle, three, start, epoch, first, commissionOf } = await loadFixture(alone);
       await at(start + 2n * DAY - 1n);
       await set(delegation, three, 1_100n);
@@ -602,7 +602,7 @@ describe("Delegation: rewards", () => {
       expect(await charged(delegation, three)).to.deep.equal([1_100n, 1_100n]);
     });
 
-    it("counts at once where it was lowered, also if it was raised again before the settlement", async () => {
+    it("applies a decrease immediately, even if the commission is raised again before the settlement", async () => {
       const { delegation, settle, three, start, epoch, first, commissionOf } = await loadFixture(alone);
       await at(start + DAY + 5n);
       await set(delegation, three, 900n);
@@ -623,7 +623,7 @@ describe("Delegation: rewards", () => {
       return { ...fixture, part: (DAILY * 96n) / 100n };
     };
 
-    it("reverts for a zero receiver and where there is nothing", async () => {
+    it("reverts with ZeroReceiver for the zero address, and with NoReward if the caller has earned nothing", async () => {
       const { delegation, claim, one, two, three, ann } = await loadFixture(settled);
       await expect(delegation.connect(ann.signer).claim(one.address, ZeroAddress)).to.be.revertedWithCustomError(
         delegation,
@@ -640,7 +640,7 @@ describe("Delegation: rewards", () => {
       }
     });
 
-    it("pays what was earned, once, where the caller says", async () => {
+    it("pays the earned reward only once, to the receiver that the caller chooses", async () => {
       const { delegation, token, address, claim, one, ann, bob, part } = await loadFixture(settled);
       const amount = (part * 9n * 4n) / 100n;
       const sent = claim(ann, one, bob);
@@ -649,12 +649,12 @@ describe("Delegation: rewards", () => {
       await expect(claim(ann, one)).to.be.revertedWithCustomError(delegation, "NoReward");
     });
 
-    it("pays a validator its commission with what its own bond earned", async () => {
+    it("pays a validator its commission together with the reward on its self-delegation", async () => {
       const { token, claim, one, part } = await loadFixture(settled);
       await expect(claim(one, one)).to.changeTokenBalance(token, one.address, part / 10n + (part * 9n * 6n) / 100n);
     });
 
-    it("pays what was earned before undelegating, before more was delegated, and before a slash", async () => {
+    it("still pays rewards that were earned before undelegating and before a full slash", async () => {
       const { delegation, token, delegate, undelegate, claim, slash, settle, one, ann, start, epoch, part } =
         await loadFixture(settled);
       await undelegate(ann, one, cos(40));
@@ -667,7 +667,7 @@ describe("Delegation: rewards", () => {
       await expect(claim(ann, one)).to.changeTokenBalance(token, ann.address, amount);
     });
 
-    it("pays whoever comes later for the time since then, and nothing of what was settled before", async () => {
+    it("pays a later delegator only for the time since delegating, and nothing from earlier settlements", async () => {
       const { delegation, delegate, settle, one, ann, bob, start, epoch, part } = await loadFixture(settled);
       await inOneBlock(
         start + DAY + DAY / 2n,
@@ -686,12 +686,12 @@ describe("Delegation: rewards", () => {
   });
 
   describe("sweepCommunity", () => {
-    it("reverts for nothing", async () => {
+    it("reverts with NothingToSweep if the community pool has no rewards", async () => {
       const { delegation } = await loadFixture(bonded);
       await expect(delegation.sweepCommunity()).to.be.revertedWithCustomError(delegation, "NothingToSweep");
     });
 
-    it("pays the community's part to its account, once, whoever calls", async () => {
+    it("lets anyone send the community pool's accumulated rewards to the community address, only once", async () => {
       const { delegation, token, address, settle, community, one, ann, start, epoch } = await loadFixture(bonded);
       await at(start + DAY);
       await settle(epoch, undefined, [one]);

@@ -32,20 +32,20 @@ describe("Delegation: slashing", () => {
       .withArgs(ann.address, await delegation.registry());
   });
 
-  it("reverts for more than everything", async () => {
+  it("reverts with SlashOutOfRange for more than 10,000 basis points", async () => {
     const { delegation, slash, validator } = await loadFixture(bonded);
     await expect(slash(validator, 10_001n))
       .to.be.revertedWithCustomError(delegation, "SlashOutOfRange")
       .withArgs(10_001, 10_000);
   });
 
-  it("takes nothing where there was never a pool", async () => {
+  it("slashes nothing if the account never had a delegation pool", async () => {
     const { delegation, registry, slash, ann } = await loadFixture(bonded);
     expect(await delegation.connect(registry.signer).slash.staticCall(ann.address, 10_000n)).to.equal(0n);
     await expect(slash(ann, 10_000n)).not.to.emit(delegation, "BondSlashed");
   });
 
-  it("takes the same part of the own bond, of delegations and of what is unbonding, and of no other pool", async () => {
+  it("takes the same percentage of self-delegated, delegated and unbonding COS, and nothing from other pools", async () => {
     const { delegation, delegate, undelegate, slash, ann, bob, validator, other, registry } = await loadFixture(bonded);
     await delegate(ann, other, cos(9));
     await undelegate(bob, validator, cos(15));
@@ -62,7 +62,7 @@ describe("Delegation: slashing", () => {
     expect(await delegation.bondOf(other.address)).to.equal(cos(9));
   });
 
-  it("reaches what was undelegated in the block before [BOND-5]", async () => {
+  it("also slashes COS that was undelegated in the previous block [BOND-5]", async () => {
     const { delegation, token, undelegate, withdraw, slash, ann, validator } = await loadFixture(bonded);
     await undelegate(ann, validator, cos(30));
     const undelegatedAt = await now();
@@ -73,7 +73,7 @@ describe("Delegation: slashing", () => {
     expect((await delegation.poolOf(validator.address)).unbondingShares).to.equal(0n);
   });
 
-  it("reaches an unbonding that is ready until it is paid, and a closed pool", async () => {
+  it("slashes COS that has finished unbonding but is not withdrawn yet, even in a closed pool", async () => {
     const { token, undelegate, withdraw, slash, close, ann, validator } = await loadFixture(bonded);
     await undelegate(ann, validator, cos(10));
     await undelegate(ann, validator, cos(20));
@@ -84,7 +84,7 @@ describe("Delegation: slashing", () => {
     await expect(withdraw(ann, validator, 1)).to.changeTokenBalance(token, ann.address, cos(10));
   });
 
-  it("does not reach what comes after it [BOND-5]", async () => {
+  it("does not affect delegations that are made after the slash [BOND-5]", async () => {
     const { delegation, delegate, slash, undelegate, ann, bob, validator } = await loadFixture(bonded);
     await slash(validator, 2_000n);
     await delegate(bob, validator, cos(8));
@@ -96,7 +96,7 @@ describe("Delegation: slashing", () => {
     expect((await delegation.unbondingOf(validator.address, bob.address, 0)).amount).to.equal(cos(4));
   });
 
-  it("takes nothing with 0 basis points and one ten-thousandth with 1", async () => {
+  it("takes nothing for 0 basis points, and 0.01% for 1 basis point", async () => {
     const { delegation, slash, validator } = await loadFixture(bonded);
     await slash(validator, 0n);
     expect(await delegation.bondOf(validator.address)).to.equal(cos(100));
@@ -105,7 +105,7 @@ describe("Delegation: slashing", () => {
     expect(await delegation.unsweptSlashed()).to.equal(cos("0.01"));
   });
 
-  it("rounds what is left of a share down", async () => {
+  it("rounds the share price down after each slash", async () => {
     const { delegation, slash, validator } = await loadFixture(bonded);
     let left = 10n ** 27n;
     for (let times = 0; times < 8; ++times) {
@@ -117,7 +117,7 @@ describe("Delegation: slashing", () => {
     expect(left).to.equal(6_667n ** 8n / 10n ** 5n);
   });
 
-  it("leaves nothing with 10,000 basis points: everybody may still leave, for nothing", async () => {
+  it("takes everything at 10,000 basis points, after which delegators can still exit but receive zero", async () => {
     const { delegation, token, undelegate, withdraw, slash, ann, bob, validator } = await loadFixture(bonded);
     await undelegate(ann, validator, cos(30));
     await expect(slash(validator, 10_000n))
@@ -131,7 +131,7 @@ describe("Delegation: slashing", () => {
     await expect(slash(validator, 10_000n)).not.to.emit(delegation, "BondSlashed");
   });
 
-  it("to a billionth leaves a pool that takes new bonds and returns them whole", async () => {
+  it("still accepts new delegations and returns them in full after the share price was slashed to one billionth", async () => {
     const { delegation, token, delegate, undelegate, withdraw, slash, ann, bob, validator } = await loadFixture(bonded);
     for (const bps of TO_A_BILLIONTH) await slash(validator, bps);
     expect((await delegation.poolOf(validator.address)).index).to.equal(10n ** 18n);
@@ -145,7 +145,7 @@ describe("Delegation: slashing", () => {
     await expect(withdraw(bob, validator, 0)).to.changeTokenBalance(token, bob.address, all);
   });
 
-  it("below a billionth takes the rest", async () => {
+  it("takes the whole remaining bond if the share price would fall below one billionth", async () => {
     const { delegation, slash, validator } = await loadFixture(bonded);
     for (const bps of TO_A_BILLIONTH) await slash(validator, bps);
     await slash(validator, 1n);
@@ -153,7 +153,7 @@ describe("Delegation: slashing", () => {
     expect(await delegation.unsweptSlashed()).to.equal(cos(100));
   });
 
-  it("rounds a delegation down, in favour of the pool", async () => {
+  it("rounds the shares of a new delegation down after a slash, in favor of the pool", async () => {
     const { delegation, token, delegate, undelegate, withdraw, slash, ann, validator, other } =
       await loadFixture(bonded);
     await delegate(ann, other, 10n);
@@ -167,7 +167,7 @@ describe("Delegation: slashing", () => {
     expect(await delegation.bondOf(validator.address)).to.equal(cos(100));
   });
 
-  it("takes to the wei what the shares of a pool are worth less, a fraction included", async () => {
+  it("counts as slashed the exact drop in the pool's value, including a fractional wei rounded up", async () => {
     const { delegation, delegate, undelegate, slash, ann, other } = await loadFixture(bonded);
     await delegate(ann, other, 10n);
     await undelegate(ann, other, 3n);
@@ -179,12 +179,12 @@ describe("Delegation: slashing", () => {
   });
 
   describe("sweepSlashed", () => {
-    it("reverts for nothing", async () => {
+    it("reverts with NothingToSweep if nothing was slashed", async () => {
       const { delegation } = await loadFixture(bonded);
       await expect(delegation.sweepSlashed()).to.be.revertedWithCustomError(delegation, "NothingToSweep");
     });
 
-    it("pays all slashes to the treasury, once, whoever calls", async () => {
+    it("lets anyone send all slashed COS to the treasury, only once", async () => {
       const { delegation, token, address, slash, ann, treasury, validator } = await loadFixture(bonded);
       await slash(validator, 2_000n);
       await slash(validator, 5_000n);

@@ -16,7 +16,7 @@ import { startAnvil, startHardhatNode, type LocalNode } from "../../../../devnet
 import { attesters } from "../../../support/scenes/deployment";
 import { providerAt } from "../../../support/localAccounts";
 
-describe("deployment of two chains without a Hardhat network", () => {
+describe("deployChain: two chains over JSON-RPC", () => {
   const nodes: LocalNode[] = [];
   const providers: JsonRpcProvider[] = [];
   after(async () => {
@@ -31,7 +31,7 @@ describe("deployment of two chains without a Hardhat network", () => {
     return Promise.resolve(provider);
   }
 
-  it("brings the home chain's first epoch and both lanes to two node programs", async () => {
+  it("deploys a home chain on anvil and a remote chain on Hardhat with the same signer set and lanes in both directions", async () => {
     const home = await connect(await startAnvil({ chainId: 31_337 }));
     const business = await connect(await startHardhatNode({ chainId: 31_338 }));
     expect(await business.getCode(CREATE2_PROXY)).to.equal("0x");

@@ -15,7 +15,7 @@ import { chooseTable } from "../table";
 /** A pool in which 100 COS cost 0.01 BNB, and which is so deep that the players do not move each other's price. */
 const POOL = { cos: parseEther("2000000"), bnb: parseEther("200") };
 
-describe("A player without gas, on a site with the default limits", () => {
+describe("Web app: a player with funds on only one layer", () => {
   const people: Person[] = [];
   let browser: Browser;
   let local: Playground;
@@ -176,7 +176,7 @@ describe("A player without gas, on a site with the default limits", () => {
   }
 
   // The players act at the same time, because each of them mostly waits for a batch.
-  it("finishes each main action from the other layer, and sees a wait of seven days before confirming it", async () => {
+  it("moves funds between L1 and L2 to swap, stake, claim land or wager, and warns before a seven-day withdrawal", async () => {
     const failures = await Promise.all([
       journey(swapAndBuyAnItem, "1.18", "layer 2", "light"),
       journey(stakeCosAndANode, "1.18", "layer 2", "dark"),

@@ -33,7 +33,7 @@ async function reloadFor(wanted: Locator): Promise<Locator> {
 }
 
 /** Ada and Bob have browsers, and the other three only keys. It moves the clocks by weeks, so the signer sets expire. */
-describe("Five friends with mutual cover", () => {
+describe("Web app: mutual cover clubs", () => {
   let browser: Browser;
   let local: Playground;
   let people: readonly [Person, Person];
@@ -63,7 +63,7 @@ describe("Five friends with mutual cover", () => {
   });
   after(() => Promise.all(people.map((person) => person.leave())).finally(() => browser.close()));
 
-  it("pay a claim, and one leaves", async () => {
+  it("lets five members fund a club, vote on and pay a claim, and lets one member leave and withdraw", async () => {
     const [{ page: ada }, { page: bob }] = people;
     const [adas, bobs] = await Promise.all([useWallet(ada), useWallet(bob), local.seed("cover")]);
     const cy = await friendWithKey();

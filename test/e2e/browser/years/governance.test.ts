@@ -12,7 +12,7 @@ import { passSeconds, playgroundForTimeTravel } from "../playground";
 
 const STUDIO = Wallet.createRandom().address;
 
-describe("A holder who governs", () => {
+describe("Web app: governance", () => {
   let browser: Browser;
   let local: Playground;
   let person: Person;
@@ -26,7 +26,7 @@ describe("A holder who governs", () => {
   });
   after(() => person.leave().finally(() => browser.close()));
 
-  it("changes the market's fee against its validator's vote, and pays a grant", async () => {
+  it("lets a delegator override its validator's vote to pass a proposal that lowers the marketplace fee and pays a grant", async () => {
     const { home } = local.network;
     const { governor, games, token, delegation, parameters } = home.deployment;
     // An earlier journey may have slashed one validator: the first to register, which differs from run to run.

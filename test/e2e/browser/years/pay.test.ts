@@ -9,8 +9,8 @@ import { passSeconds, playgroundForTimeTravel } from "../playground";
 const DAY_SECONDS = 86_400;
 
 /** It moves the clocks by a day without a batch, which freezes layer 2. */
-describe("A customer", () => {
-  it("pays a shop by its link, and claims the next day; the shop sees a changed amount", async () => {
+describe("Web app: payment links and rewards", () => {
+  it("lets a customer pay a shop by link and claim rewards the next day, and shows the shop an underpayment", async () => {
     const browser = await startBrowser();
     const { webApp, network, tokens, seed } = await playgroundForTimeTravel({ stopsRelayers: true });
     try {

@@ -25,7 +25,7 @@ async function playPutt(page: Page): Promise<void> {
   }
 }
 
-describe("A single-player game", () => {
+describe("Web app: single-player games", () => {
   let browser: Browser;
   let player: Person;
   let stranger: Person;
@@ -52,7 +52,7 @@ describe("A single-player game", () => {
     await browser.close();
   });
 
-  it("is the home page's daily challenge, which a visitor plays by pointer and keyboard before signing up", async () => {
+  it("lets a visitor play the daily challenge by pointer and keyboard, and sign up afterward to save the score", async () => {
     const { page } = player;
     await page.goto("/");
     await page.getByRole("link", { name: /Daily challenge: Putt/ }).click();
@@ -79,7 +79,7 @@ describe("A single-player game", () => {
     await visitor.leave();
   });
 
-  it("is made from the template, and shows a score at once without publishing the run", async () => {
+  it("ranks a score at once in a game made from the SDK template, without yet publishing its replay", async () => {
     const { page } = player;
     await page.goto(`/play/${id}`);
     await link(page, "Play today’s challenge").click();
@@ -99,7 +99,7 @@ describe("A single-player game", () => {
     await audit(page, "leaderboard");
   });
 
-  it("is verified from the leaderboard by a second browser after the day ends", async () => {
+  it("lets another browser verify a leaderboard score by replaying it after the day ends", async () => {
     const { page } = stranger;
     await passSeconds(DAY_MS / 1_000);
     await page.reload();
@@ -113,7 +113,7 @@ describe("A single-player game", () => {
     await picture(page, "verified-run");
   });
 
-  it("is not verified if the site serves an input log that the player did not sign", async () => {
+  it("fails to verify a score if the site serves an input log that the player did not sign", async () => {
     const { page } = stranger;
     await page.route(/\/\d+\/0x[0-9a-f]{40}$/, async (route) => {
       const published = (await (await route.fetch()).json()) as { log: string };

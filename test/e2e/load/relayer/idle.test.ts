@@ -68,7 +68,7 @@ class PollClock implements Clock {
   }
 }
 
-describe("An idle process", () => {
+describe("RPC load while the network is idle", () => {
   let deployment: Deployment;
   let endpoint: InProcessEndpoint;
   let clock: PollClock;
@@ -109,7 +109,7 @@ describe("An idle process", () => {
   /** Calls in a second on BSC, where votes save two of three hints (`headReader.test.ts`), and a block costs as much. */
   const onBsc = async (): Promise<number> => ((await count(450)) - (2 * POLLS) / 3) / (0.45 * POLLS);
 
-  it("makes at most 3 calls a second as attestor and deliverer", async () => {
+  it("stays within 3 calls per second for a relayer that is attestor and deliverer", async () => {
     const lane = {
       sourceChainId: 31_337n,
       sourceGateway: addressOf("Gateway"),
@@ -150,7 +150,7 @@ describe("An idle process", () => {
     }
   });
 
-  it("makes at most 4 calls a second as sequencer, with its follower", async () => {
+  it("stays within 4 calls per second for the sequencer and its follower", async () => {
     const layer2 = await startLayer2(deployment, reading(["Rollup"], 3_600));
     try {
       expect(await onBsc()).to.be.within(1, 4);
@@ -159,7 +159,7 @@ describe("An idle process", () => {
     }
   });
 
-  it("makes at most 3 calls a second as index", async () => {
+  it("stays within 3 calls per second for the indexer", async () => {
     const chains = [
       { name: "home", deploymentFile: deployment.deploymentFile, rpcUrls: [endpoint.url], finality: "latest" },
     ];

@@ -3,8 +3,8 @@ import { onRemote, sendBurst } from "../../../support/contracts/crosschain";
 import { REMOTE_CHAIN } from "../../../support/scenes/deployment";
 import { deployMainnet, executeDelayed } from "../../../support/scenes/mainnet";
 
-describe("A lane with the mainnet values", () => {
-  it("accepts 2,048 unacknowledged messages and no more", async () => {
+describe("Gateway: lane capacity with the mainnet settings", () => {
+  it("accepts 2,048 unacknowledged messages and reverts with LaneFull for the next one", async () => {
     const scene = await deployMainnet();
     const { gateway } = scene.deployment;
     const free = gateway.interface.encodeFunctionData("setFees", [REMOTE_CHAIN, { base: 0, perGas: 0, perByte: 0 }]);

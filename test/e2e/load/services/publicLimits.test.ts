@@ -4,13 +4,13 @@ import type { Closable } from "../../../../runtime/lifecycle";
 import { sharedEndpointWarnings } from "../../../../services/supervisor/siteFindings";
 import { FLOODS, startSite, times } from "../../../support/scenes/publicSite";
 
-describe("A site's public limits under load", () => {
+describe("Site: RPC limits under load", () => {
   const closables: Closable[] = [];
   afterEach(async () => {
     for (const { close } of closables.splice(0)) await close();
   });
 
-  it("sends the calls that visitors cause only to their endpoint, within each service's share [WEB-4]", async () => {
+  it("sends visitor-triggered RPC calls only to the visitors' RPC URL, within each service's share of the rate limit [WEB-4]", async () => {
     const totalCallsPerSecond = 20;
     const began = performance.now();
     const started = await startSite(closables, { web: { totalCallsPerSecond } });
@@ -27,7 +27,7 @@ describe("A site's public limits under load", () => {
     expect(sharedEndpointWarnings(site)).to.deep.equal([]);
   });
 
-  it("keeps the total without an endpoint for visitors, and doctor warns [WEB-4]", async () => {
+  it("still limits visitor-triggered RPC calls if there is no separate RPC URL for visitors, and makes doctor warn [WEB-4]", async () => {
     const began = performance.now();
     const started = await startSite(closables, { hasVisitorUrl: false, web: { totalCallsPerSecond: 20 } });
     await Promise.all(times(200, (n) => FLOODS.indexer?.(started)(started.from(n % 40), n)));

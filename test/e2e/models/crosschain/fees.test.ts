@@ -79,8 +79,8 @@ const operation: fc.Arbitrary<Operation> = fc.oneof(
   },
 );
 
-describe("Fees against a model", () => {
-  it(`agree after each of ${OPERATIONS} operations of seed ${SEED} [MSG-10, MSG-11]`, async function () {
+describe("Gateway: message fees against a reference model", () => {
+  it(`keeps its balance and the fees owed to deliverers equal to the model's over ${OPERATIONS} random operations (seed ${SEED}) [MSG-10, MSG-11]`, async function () {
     const { gateway, remote, wallets, target } = await load(deployGateway);
     const accounts = await ethers.getSigners();
     // The third index: no payee was named.

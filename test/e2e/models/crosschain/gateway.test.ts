@@ -136,8 +136,8 @@ class Model {
   }
 }
 
-describe("Gateway model", () => {
-  it(`holds the documented invariants over ${OPERATIONS} seeded operations [MSG-1, MSG-2, MSG-3, MSG-4, MSG-5, MSG-7, MSG-8, MSG-9]`, async () => {
+describe("Gateway: random operations against a reference model", () => {
+  it(`executes each message at most once and matches the model's lane state over ${OPERATIONS} random operations [MSG-1, MSG-2, MSG-3, MSG-4, MSG-5, MSG-7, MSG-8, MSG-9]`, async () => {
     const fixture = await load(deployGatewayWithReceiver);
     const { gateway, remote, receiver, recipient, target } = fixture;
     const model = new Model(fixture, await gateway.epochValidUntil(1n));

@@ -372,8 +372,8 @@ class Run {
   }
 }
 
-describe("GameEngine as its model says", () => {
-  it(`keeps its invariants over ${OPERATIONS} operations, with hostile rules among them [GAME-3, GAME-4, GAME-5, GAME-6]`, async () => {
+describe("GameEngine: random operations against a reference model", () => {
+  it(`stays solvent and lets all players withdraw after ${OPERATIONS} random operations, even with malicious game rules [GAME-3, GAME-4, GAME-5, GAME-6]`, async () => {
     const fixture = await loadFixture(deployGames);
     const { engine, registry, developer, gold, players, admin } = fixture;
     const run = new Run(fixture, [BNB, await gold.getAddress()], generator(20_261_121));

@@ -408,8 +408,8 @@ class Run {
   }
 }
 
-describe("GameAssets model", () => {
-  it(`holds its invariants over ${OPERATIONS} random operations (seed ${SEED}) [ASSET-1, ASSET-2, ASSET-3, ASSET-4, ASSET-5]`, async () => {
+describe("GameAssets: random operations against a reference model", () => {
+  it(`matches the model's balances, supply caps and equipped items over ${OPERATIONS} random operations (seed ${SEED}) [ASSET-1, ASSET-2, ASSET-3, ASSET-4, ASSET-5]`, async () => {
     const fixture = await withItems();
     const { assets, registry, developer, alice, bob, carol, artist } = fixture;
     const signer = new Wallet(keccak("voucher signer"));

@@ -358,7 +358,7 @@ class Model {
   }
 }
 
-describe("StateChannels: model", () => {
+describe("StateChannels: random operations against a reference model", () => {
   let restore: () => Promise<void>;
 
   before(async () => {
@@ -369,7 +369,7 @@ describe("StateChannels: model", () => {
   after(() => restore());
 
   for (const run of RUNS) {
-    it(`run ${run}: holds what it owes, pays what it took, and takes nothing unlawful [GAME-3, GAME-4, GAME-5, CHANNEL-1, CHANNEL-3]`, async () => {
+    it(`stays solvent, pays out exactly the deposits and reverts on every invalid call (random run ${run}) [GAME-3, GAME-4, GAME-5, CHANNEL-1, CHANNEL-3]`, async () => {
       const fixture = await deployChannels();
       const token = await fixture.token.getAddress();
       const model = new Model(fixture, token, numbers(`channels ${run}`));

@@ -380,8 +380,8 @@ class Run {
   }
 }
 
-describe("Marketplace model", () => {
-  it(`holds its invariants over ${OPERATIONS} random operations (seed ${SEED}) [MARKET-1, MARKET-2, MARKET-3]`, async () => {
+describe("Marketplace: random operations against a reference model", () => {
+  it(`holds exactly the funds it owes and matches the model's fills over ${OPERATIONS} random operations (seed ${SEED}) [MARKET-1, MARKET-2, MARKET-3]`, async () => {
     const fixture = await deployMarket();
     const { market, assets, operator, potion, artist, gold, silver, venue } = fixture;
     const players: Player[] = [];

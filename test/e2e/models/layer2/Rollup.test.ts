@@ -422,11 +422,11 @@ class Run {
   }
 }
 
-describe("Rollup against a model", () => {
+describe("Rollup: random operations against a reference model", () => {
   const seen = new Map<string, number>();
 
   for (const seed of SEEDS) {
-    it(`does what the model does, seed ${seed} [ROLLUP-3, ROLLUP-6]`, async () => {
+    it(`matches the model's batches, bonds, L1 queue and reverts (seed ${seed}) [ROLLUP-3, ROLLUP-6]`, async () => {
       const fixture = await deployRollup();
       const { sequencer, other, admin } = fixture;
       const accounts = await Promise.all(
@@ -448,7 +448,7 @@ describe("Rollup against a model", () => {
     });
   }
 
-  it("has reached what it is for", () => {
+  it("exercises posting, fraud proofs, freezing and the main revert errors at least once across all seeds", () => {
     const reached = ["postBatch", "proveFraud", "freeze", "withdrawBond", "withdrawReward", "payBond", "force"];
     const rejected = [
       "BatchIsValid",

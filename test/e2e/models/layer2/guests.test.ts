@@ -22,7 +22,7 @@ interface Table {
   readonly guests: readonly number[];
 }
 
-describe("a hundred guests of one purse at one network address", () => {
+describe("Sequencer: default quotas with 100 players at one IP address", () => {
   let scene: SequencerScene;
 
   afterEach(() => scene.stop());
@@ -57,7 +57,7 @@ describe("a hundred guests of one purse at one network address", () => {
   }
 
   for (const [name, sponsored] of Object.entries({ sponsored: [GAME_ID], "not sponsored": [] })) {
-    it(`finish 50 games of liar's dice at once with a move in two seconds, by default, if it is ${name}`, async () => {
+    it(`lets 50 concurrent Liar's Dice games finish at one move every two seconds if the game is ${name}`, async () => {
       const config = { ...DEFAULTS, quotas: { ...DEFAULTS.quotas, sponsored: new Set(sponsored) } };
       const rollup = { chainId: DOMAIN.chainId, rollup: DOMAIN.verifyingContract };
       const options = optionsOf({ config, ...rollup, pollMs: 5 }, { ...LIVE_WORK, openSeconds: 86_400n });

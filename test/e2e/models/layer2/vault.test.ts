@@ -646,8 +646,8 @@ class Run {
   }
 }
 
-describe("RollupVault: a model", () => {
-  it("holds what it owes after each operation, and nothing when all have left [ROLLUP-1, ROLLUP-7]", async () => {
+describe("RollupVault: random operations against a reference model", () => {
+  it("holds exactly the funds it owes after each operation, and owes nothing after all users leave the frozen rollup [ROLLUP-1, ROLLUP-7]", async () => {
     const fixture = await load(deployed);
     const studio = fixture.assets.connect(fixture.games.developer);
     const royalty = { royaltyReceiver: somebody(0).address, royaltyBps: 700 };

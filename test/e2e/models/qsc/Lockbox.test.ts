@@ -234,8 +234,8 @@ class Run {
   }
 }
 
-describe("Lockbox model", () => {
-  it(`locks exactly what circulates elsewhere, over ${OPERATIONS} random operations on two chains (seed ${SEED}) [QSC-9]`, async () => {
+describe("Lockbox: random operations against a reference model", () => {
+  it(`keeps the locked amount equal to the remote supply plus tokens in transit over ${OPERATIONS} random operations (seed ${SEED}) [QSC-9]`, async () => {
     const run = new Run(await deployCOSBridge(), SEED);
     for (let count = 0; count < OPERATIONS; ++count) {
       await run.step();

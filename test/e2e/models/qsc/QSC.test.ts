@@ -402,8 +402,8 @@ class Run {
   }
 }
 
-describe("QSC model", () => {
-  it(`holds its invariants over ${OPERATIONS} random operations on two chains (seed ${SEED}) [QSC-1, QSC-2, QSC-3, QSC-4]`, async () => {
+describe("QSC token: random operations against a reference model", () => {
+  it(`conserves the supply across two chains and enforces the cap and freezes over ${OPERATIONS} random operations (seed ${SEED}) [QSC-1, QSC-2, QSC-3, QSC-4]`, async () => {
     const run = new Run(await deployEnds(), await ethers.deployContract("ReaderMock"), SEED);
     for (let count = 0; count < OPERATIONS; ++count) {
       await run.step();

@@ -117,9 +117,9 @@ class BusyTable {
   }
 }
 
-describe("ChannelClient: players that call at the same time, give up, and lose messages", () => {
+describe("ChannelClient: concurrent calls, aborted calls and lost messages", () => {
   for (const players of [2, 3]) {
-    it(`leaves none of ${TABLES} tables of ${players} standing still [CLIENT-10]`, async () => {
+    it(`closes all ${TABLES} randomized channels of ${players} players without a deadlock [CLIENT-10]`, async () => {
       const stoodStill: number[] = [];
       for (let seed = 0; seed < TABLES; seed++) {
         const rules = seed % 2 === 0 ? new SimultaneousRules() : new CountdownRules();

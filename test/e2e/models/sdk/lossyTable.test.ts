@@ -73,8 +73,8 @@ async function codeOf(work: Promise<unknown>): Promise<string> {
   return "done";
 }
 
-describe("ChannelClient: three over a network that loses messages", () => {
-  it("has a move in the agreed state when it is done, also if the state is learnt from a peer", async () => {
+describe("ChannelClient: three players on a lossy network", () => {
+  it("resolves play only once the move is in the agreed state, even if a lost signature has to be recovered from a peer", async () => {
     let lost = 0;
     let isLossy = false;
     // The second participant's signature does not reach the others, so the third learns the state by a record.
@@ -97,7 +97,7 @@ describe("ChannelClient: three over a network that loses messages", () => {
     expect([lost, heapOf(zero.state.gameState)]).to.deep.equal([1, 4]);
   });
 
-  it(`plays ${ROUNDS} rounds, of which some are given up, and never stands still [CLIENT-10]`, async () => {
+  it(`finishes ${ROUNDS} rounds and closes the channel without a deadlock, even if some calls are aborted [CLIENT-10]`, async () => {
     const random = numbers(7);
     const parties = await lossyTable(() => random(LOST_OF) === 0);
     const clients = parties.map(({ client }) => client);

@@ -198,8 +198,8 @@ class COSRun extends ModelRun<COSStaking> {
   }
 }
 
-describe("COSStaking: model", () => {
-  it("agrees with exact fractions through random operations [STAKE-2, STAKE-4, STAKE-5, STAKE-6]", async () => {
+describe("COSStaking: random operations against a reference model", () => {
+  it("matches the stakes, votes and rewards of a model that uses exact fractions [STAKE-2, STAKE-4, STAKE-5, STAKE-6]", async () => {
     const fixture = await deployCOSPool(TERMS, undefined, YEARLY_BPS);
     const { alice, bob, carol } = fixture;
     const [first, second, third] = await Promise.all(

@@ -300,8 +300,8 @@ class NodeRun extends ModelRun<NodeStaking> {
   }
 }
 
-describe("NodeStaking: model", () => {
-  it("agrees with exact fractions through random operations [STAKE-1, STAKE-2, STAKE-4, STAKE-6]", async () => {
+describe("NodeStaking: random operations against a reference model", () => {
+  it("matches the staked BNB, node counts and rewards of a model that uses exact fractions [STAKE-1, STAKE-2, STAKE-4, STAKE-6]", async () => {
     const fixture = await deployNodes({ cellularCap: CELLULAR_CAP, coreCap: CORE_CAP, minTakenBps: MIN_TAKEN_BPS });
     const of = async (account: { getAddress(): Promise<string> }): Promise<Player> => ({
       address: await account.getAddress(),

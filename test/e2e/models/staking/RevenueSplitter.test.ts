@@ -49,9 +49,9 @@ class TokenModel {
   }
 }
 
-describe("RevenueSplitter against a model", () => {
+describe("RevenueSplitter: random operations against a reference model", () => {
   for (const seed of SEEDS) {
-    it(`agrees after each of ${OPERATIONS} operations of seed ${seed} [REVENUE-1, REVENUE-2, REVENUE-3, REVENUE-4, REVENUE-5, REVENUE-6]`, async () => {
+    it(`matches the model's balances and payouts to developers, stakers and treasury over ${OPERATIONS} operations (seed ${seed}) [REVENUE-1, REVENUE-2, REVENUE-3, REVENUE-4, REVENUE-5, REVENUE-6]`, async () => {
       const fixture = await loadFixture(deploySplitterOverPools);
       const { splitter, address, creditor, gold, silver, treasury } = fixture;
       const random = generator(seed);

@@ -219,8 +219,8 @@ class Walk {
   }
 }
 
-describe("ReleaseSchedule model", function () {
-  it(`holds its invariants over ${WALKS * OPERATIONS} random operations (seed ${SEED}) [TOKEN-2, TOKEN-6, TOKEN-7]`, async function () {
+describe("ReleaseSchedule: random operations against a reference model", function () {
+  it(`never releases more COS than the exact schedule or the budget allows over ${WALKS * OPERATIONS} operations (seed ${SEED}) [TOKEN-2, TOKEN-6, TOKEN-7]`, async function () {
     const below = generator(SEED);
     const seen = new Map<string, number>();
     const fixture = await deployVault();

@@ -305,8 +305,8 @@ class Run {
   }
 }
 
-describe("MerkleAirdrop model", function () {
-  it(`holds its invariants over ${OPERATIONS} random operations (seed ${SEED}) [TOKEN-1, TOKEN-2, TOKEN-4, TOKEN-5]`, async function () {
+describe("MerkleAirdrop: random operations against a reference model", function () {
+  it(`pays each claim at most once and never more than a round's funding over ${OPERATIONS} operations (seed ${SEED}) [TOKEN-1, TOKEN-2, TOKEN-4, TOKEN-5]`, async function () {
     const fixture = await deployVault();
     const airdrop = await ethers.deployContract("MerkleAirdrop", [fixture.manager, fixture.cos, fixture.vault]);
     await restrict(fixture.manager, airdrop, ["openRound"]);

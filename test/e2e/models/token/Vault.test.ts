@@ -248,8 +248,8 @@ class Run {
   }
 }
 
-describe("Vault model", function () {
-  it(`holds its invariants over ${OPERATIONS} random operations (seed ${SEED}) [TOKEN-1, TOKEN-2]`, async function () {
+describe("Vault: random operations against a reference model", function () {
+  it(`moves tokens only as the treasurer transfers, approves or funds them over ${OPERATIONS} operations (seed ${SEED}) [TOKEN-1, TOKEN-2]`, async function () {
     const fixture = await deployVault();
     const vault = await fixture.vault.getAddress();
     const accounts = [fixture.alice, fixture.bob, fixture.carol];

@@ -30,8 +30,8 @@ function earned({ start, cliff, duration, received }: ModelWallet, now: bigint):
   return { over: received * (now - start), under: duration };
 }
 
-describe("Vesting model", function () {
-  it(`holds its invariants over ${ROUNDS * OPERATIONS} random operations (seed ${SEED}) [TOKEN-3]`, async function () {
+describe("Vesting: random operations against a reference model", function () {
+  it(`releases only vested tokens, and only to the fixed beneficiary, over ${ROUNDS * OPERATIONS} operations (seed ${SEED}) [TOKEN-3]`, async function () {
     const below = generator(SEED);
     const seen = new Map<string, number>();
     const { admin, treasurer, alice, bob, carol } = await actors();

@@ -200,7 +200,7 @@ class Model {
   }
 }
 
-describe("ValidatorRegistry against a model", () => {
+describe("ValidatorRegistry: random operations against a reference model", () => {
   /** Number of successes of each operation, over all seeds. */
   const done = new Map<string, number>();
 
@@ -208,7 +208,7 @@ describe("ValidatorRegistry against a model", () => {
     const deployModelled = (): Promise<RegistryFixture> =>
       deployRegistry({ genesis, others: OPERATORS - genesis, minSigners: MIN_SIGNERS });
 
-    it(`agrees after each of ${OPERATIONS} operations of seed ${seed}, ${genesis} at genesis [VAL-1, VAL-2, VAL-3, VAL-12, VAL-13, VAL-14, VAL-16]`, async () => {
+    it(`matches the model's active set, statuses and epochs over ${OPERATIONS} operations (seed ${seed}, ${genesis} genesis validators) [VAL-1, VAL-2, VAL-3, VAL-12, VAL-13, VAL-14, VAL-16]`, async () => {
       const { registry, gateway, nodes, delegation, admin, backer, members, others } =
         await loadFixture(deployModelled);
       const bonds = delegation.connect(backer);
@@ -492,7 +492,7 @@ describe("ValidatorRegistry against a model", () => {
     });
   }
 
-  it("has done everything", () => {
+  it("exercises each main operation, including slashing and the lane pause, at least twice across all seeds", () => {
     for (const name of [
       "register",
       "vote",

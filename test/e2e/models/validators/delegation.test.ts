@@ -171,9 +171,9 @@ const readerFixture = async () => {
   return { ...fixture, reader: await deploy<DelegationReaderMock>("DelegationReaderMock") };
 };
 
-describe("Delegation against an exact model", () => {
+describe("Delegation: random operations against a reference model", () => {
   for (const seed of SEEDS) {
-    it(`agrees after each of ${OPERATIONS} operations of seed ${seed} [BOND-1, BOND-2, BOND-3, BOND-4, BOND-5, BOND-6, BOND-9]`, async () => {
+    it(`stays solvent and matches the model's delegations, rewards and slashes over ${OPERATIONS} operations (seed ${seed}) [BOND-1, BOND-2, BOND-3, BOND-4, BOND-5, BOND-6, BOND-9]`, async () => {
       const fixture = await loadFixture(readerFixture);
       const { delegation, token, reader, address, registry, vault, treasury, community } = fixture;
       const acts = actions(fixture);

@@ -21,22 +21,22 @@ async function run(scenario: string): Promise<{ readonly code: number | null; re
   return { code: child.exitCode, output };
 }
 
-describe("A program that leaves a timer running", () => {
-  it("exits after an orderly stop", async () => {
+describe("Process exit: a program that leaves a timer running", () => {
+  it("exits with code 0 after SIGINT", async () => {
     expect(await run("returns")).to.deep.equal({ code: 0, output: "running\n" });
   });
 
-  it("exits with the error if it fails to start", async () => {
+  it("prints the error and exits with code 1 if it fails to start", async () => {
     const { code, output } = await run("throws");
     expect(output).to.include("Error: the chain did not start");
     expect(code).to.equal(1);
   });
 
-  it("ignores the errors of requests that the stop cancels", async () => {
+  it("ignores errors from requests that the shutdown cancels", async () => {
     expect(await run("cancelsRequests")).to.deep.equal({ code: 0, output: "running\n" });
   });
 
-  it("finishes its cleanup if the signal is repeated", async () => {
+  it("finishes its cleanup if SIGINT arrives twice", async () => {
     expect(await run("isSignalledTwice")).to.deep.equal({ code: 0, output: "running\ncleaned up\n" });
   });
 

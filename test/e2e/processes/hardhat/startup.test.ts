@@ -30,8 +30,8 @@ function createProject(): string {
   return folder;
 }
 
-describe("The start of a Hardhat command", () => {
-  it("lists every task and scope in the help, with the description that its module gives it", async () => {
+describe("Hardhat CLI: lazy task loading", () => {
+  it("lists every task and scope with its description in the --help output", async () => {
     // The first run may have to write the catalog. This process has loaded the whole toolbox and all tasks.
     await hardhat(["--help"], {});
     const { output } = await hardhat(["--help"], {});
@@ -40,7 +40,7 @@ describe("The start of a Hardhat command", () => {
     expect(listed).to.have.members(defined.map(({ name, description = "" }) => `${name} ${description}`));
   });
 
-  it("loads only the module of the requested task, and notices every change", async () => {
+  it("loads only the requested task's module, and refreshes its cached task list if a source changes or the cache is corrupt", async () => {
     const folder = createProject();
     const run = async (...args: string[]): Promise<string> => (await hardhat(args, {}, undefined, folder)).output;
     expect(await run("--help")).to.contain("loaded two");

@@ -30,7 +30,7 @@ describe("npx hardhat test", () => {
     expect(output).to.contain("contracts parallel").and.contain("services parallel");
   });
 
-  it("runs the contracts' tests in one process if it reports gas", async () => {
+  it("runs only the contract tests, in one process, if REPORT_GAS is set", async () => {
     const { output } = await runBare("true");
     expect(output).to.contain("contracts serial").and.contain("1 passing").and.contain("Methods");
   });
@@ -45,7 +45,7 @@ describe("npx hardhat test", () => {
 });
 
 describe("npx hardhat coverage", () => {
-  it("explains which tests can measure coverage", async () => {
+  it("fails with an explanation if --testfiles matches no test in test/contracts", async () => {
     const { code, output } = await hardhat(["coverage", "--testfiles", "test/deploy/preflight.test.ts"], {});
     expect(code, output).to.equal(1);
     expect(output).to.contain("matches no test in test/contracts");

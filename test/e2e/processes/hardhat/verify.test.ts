@@ -39,7 +39,7 @@ describe("npx hardhat verify", () => {
       ETHERSCAN_API_URL: explorer.url,
     });
 
-  it("publishes a deployed contract with the constructor arguments from the record", async () => {
+  it("submits a deployed contract to the block explorer with the constructor arguments from the deployment file", async () => {
     const { address, args } = deploymentFile.contracts.COSStaking!;
     const { code, output } = await verify([address.toLowerCase()]);
     expect(code, output).to.equal(0);
@@ -53,7 +53,7 @@ describe("npx hardhat verify", () => {
     expect(submitted?.compilerversion).to.match(/^v\d+\.\d+\.\d+\+commit\.[0-9a-f]{8}$/);
   });
 
-  it("recognizes any other contract by its code, and needs its constructor arguments", async () => {
+  it("identifies a contract outside the deployment file by its bytecode, and requires its constructor arguments", async () => {
     const address = await (await ethers.deployContract("OddTokenMock", [HOLDER, 5])).getAddress();
     const incomplete = await verify([address]);
     expect(incomplete.code, incomplete.output).to.equal(1);
@@ -67,7 +67,7 @@ describe("npx hardhat verify", () => {
     });
   });
 
-  it("names the variable if the API key is missing", async () => {
+  it("fails with an error that names ETHERSCAN_API_KEY if the key is missing", async () => {
     const { code, output } = await verify([deploymentFile.contracts.COSToken!.address], "");
     expect(code, output).to.equal(1);
     expect(output).to.contain("ETHERSCAN_API_KEY");

@@ -10,7 +10,7 @@ const PAYMENT = 300n;
 const AGE_MS = 300;
 const EXPECTED = { receiver: hexlify(player(1).address), asset: 0 };
 
-describe("a sequencer that posts by blobs, over a chain as a process", function () {
+describe("Sequencer process: posting batches as blobs", function () {
   this.timeout(4 * TIMEOUT_MS);
   let layer1: Layer1Process;
   let endpoint: FaultyEndpoint;
@@ -25,7 +25,7 @@ describe("a sequencer that posts by blobs, over a chain as a process", function 
     await endpoint?.stop();
   });
 
-  it("is read back by a node to the same state, though it was killed between signing and sending", async () => {
+  it("posts a batch that a follower can re-execute, even if the sequencer is killed before the blob transaction reaches the pool", async () => {
     const { fixture, keys, provider } = layer1;
     const { rollup } = fixture;
     const choice = {

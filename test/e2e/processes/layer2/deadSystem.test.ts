@@ -208,7 +208,7 @@ async function payEverybody(node: Anybody, client: RollupClient, payer: Signer):
   return paid;
 }
 
-describe("a layer 2 that nobody serves any more", () => {
+describe("Escape hatch: a rollup whose sequencer has stopped permanently", () => {
   let directory: string;
 
   beforeEach(() => {
@@ -216,7 +216,7 @@ describe("a layer 2 that nobody serves any more", () => {
   });
   afterEach(() => rmSync(directory, { recursive: true, force: true }));
 
-  it("is frozen by anybody, and pays everybody by proofs from chain data alone, to the last unit", async () => {
+  it("lets any account freeze the rollup and pay out all funds exactly, using only proofs built from chain data", async () => {
     const { fixture, bankOf } = await died();
     const { rollup, bank, assets, games, sword, stranger } = fixture;
     const names = { alice, bob, carol, dave, erin };
@@ -287,7 +287,7 @@ describe("a layer 2 that nobody serves any more", () => {
     expect(await ethers.provider.getBalance(bank)).to.equal(0n);
   });
 
-  it("gives the same proofs to who begins with a snapshot of another's node", async () => {
+  it("gives a follower that starts from another follower's snapshot the same withdrawal proofs", async () => {
     const { fixture } = await died();
     await time.increase(PARAMS.challengeSeconds + PARAMS.openSeconds);
     const first = await Anybody.start(fixture, fixture.stranger, directory);

@@ -86,7 +86,7 @@ describe("Sequencer failover", () => {
     await Promise.all([rollup?.stop(), database?.stop()]);
   });
 
-  it("keeps the receipts and delegations of a sequencer that was moved from files, which no longer start", async () => {
+  it("keeps receipts and quota delegations after a move from files to PostgreSQL, and refuses to start from the old files", async () => {
     expect(moveOutput.whileRunning).to.contain("MOVE_FAILED");
     expect([moveOutput.first, moveOutput.second].join()).not.to.contain("FAILED");
     const { leader } = await cluster.roles();
@@ -99,14 +99,14 @@ describe("Sequencer failover", () => {
     expect(await verdict()).to.deep.equal(ALL_KEPT);
   });
 
-  it("loses no receipt and no delegation when the leader is killed", async () => {
+  it("loses no receipt and no quota delegation when the leader is killed", async () => {
     expect(await lendAll(lenders.onPostgres, await cluster.leader())).to.equal("OK");
     await failOver(cluster, load, FAULTS.kill);
     expect(await lendAll(lenders.onPostgres, await cluster.leader())).to.equal("LOAN_REJECTED");
     expect(await verdict()).to.deep.equal(ALL_KEPT);
   });
 
-  it("lets a paused leader give no receipt and no read when it resumes, and closes its sockets", async () => {
+  it("makes a suspended former leader issue no receipts, respond with 503 and close its WebSockets when it resumes", async () => {
     const { leader } = await cluster.roles();
     const socket = new WebSocket(`${leader.url.replace("http", "ws")}/rollup/ws`);
     await once(socket, "open");
@@ -125,7 +125,7 @@ describe("Sequencer failover", () => {
     expect(await verdict()).to.deep.equal(ALL_KEPT);
   });
 
-  it("fences a leader that is partitioned from the database, and whose writes arrive late", async () => {
+  it("stops a leader that is cut off from the database from serving, and loses no receipt when its delayed writes arrive", async () => {
     let isServing: boolean | undefined;
     await failOver(cluster, load, {
       begin: FAULTS.partition.begin,
@@ -138,7 +138,7 @@ describe("Sequencer failover", () => {
     expect(await verdict()).to.deep.equal(ALL_KEPT);
   });
 
-  it("restarts the standby and then the leader, which releases its lease instead of letting it expire", async () => {
+  it("releases the leader's lease on a graceful stop, and loses no receipt during a rolling restart", async () => {
     const { standby } = await cluster.roles();
     await standby.stop();
     await standby.start();
@@ -168,7 +168,7 @@ describe("Sequencer failover", () => {
     expect([await term(), ...cluster.nodes.map((node) => node.isRunning())]).to.deep.equal([before, true, true]);
   });
 
-  it("hands over when the leader cannot read layer 1, to a standby that followed the log through pruning", async () => {
+  it("fails over when the leader cannot reach L1, even if the log was pruned while the standby was following it", async () => {
     const oldest = async () =>
       (await database.query<{ first: string }>("select min(position) as first from sequencer_frames", DATABASE))[0];
     await cluster.roles();
@@ -184,7 +184,7 @@ describe("Sequencer failover", () => {
     expect(await verdict()).to.deep.equal(ALL_KEPT);
   });
 
-  it("loses no receipt when the primary crashes and its synchronous replica is promoted", async () => {
+  it("loses no receipt when the PostgreSQL primary crashes and its synchronous replica is promoted", async () => {
     await cluster.roles();
     expect(await logDatabaseWarnings(database.urlOf(DATABASE))).to.deep.equal([]);
     const waiting = "select from pg_stat_activity where wait_event = 'SyncRep'";
@@ -200,7 +200,7 @@ describe("Sequencer failover", () => {
   });
 
   // This control shows that the judge notices a loss. It ends the load, so it comes last.
-  it("loses receipts, and reports it, when an asynchronous replica is promoted", async () => {
+  it("loses receipts and reports the loss in a metric when an asynchronous PostgreSQL replica is promoted", async () => {
     const { leader } = await cluster.roles();
     await database.makeAsynchronous();
     expect(await logDatabaseWarnings(database.urlOf(DATABASE))).to.have.lengthOf(1);

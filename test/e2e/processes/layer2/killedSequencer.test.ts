@@ -79,7 +79,7 @@ class Payments {
   }
 }
 
-describe("a sequencer process that is killed, or started twice", function () {
+describe("Sequencer process: crashes and duplicate instances", function () {
   this.timeout(4 * TIMEOUT_MS);
   let layer1: Layer1Process;
 
@@ -88,7 +88,7 @@ describe("a sequencer process that is killed, or started twice", function () {
   });
   afterEach(() => layer1?.stop());
 
-  it("has posted what it acknowledged, once, whenever it was killed", async () => {
+  it("posts every acknowledged payment exactly once after being killed before, during or after posting a batch", async () => {
     const { node, fixture, keys } = layer1;
     const { rollup } = fixture;
     const nodes = await layer1.observer();
@@ -141,7 +141,7 @@ describe("a sequencer process that is killed, or started twice", function () {
     expect(sequencer.said()).not.to.include("FOREIGN_BATCH");
   });
 
-  it("answers operators and peers while its layer 2 thread is blocked, and loses nothing when that crashes [THREAD-1, THREAD-2]", async () => {
+  it("keeps serving health and peer requests while its L2 thread is blocked, and loses no payment if that thread crashes [THREAD-1, THREAD-2]", async () => {
     const nodes = await layer1.observer();
     const payments = new Payments();
     const preload = require.resolve("../../../support/layer2/threadFaults");
@@ -222,7 +222,7 @@ describe("a sequencer process that is killed, or started twice", function () {
     });
   });
 
-  it("acknowledges nothing beside another one with its key until a takeover is confirmed, and posts on SIGTERM", async () => {
+  it("refuses to run as a second instance with the same key until a takeover is confirmed, and posts pending payments on SIGTERM", async () => {
     const { keys } = layer1;
     const nodes = await layer1.observer();
     const payments = new Payments();

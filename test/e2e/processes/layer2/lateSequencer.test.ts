@@ -3,7 +3,7 @@ import { HOUR, PARAMS } from "../../../support/layer2/rollup";
 import { LONG_WAIT, until } from "../../../support/until";
 import { Layer1Process, TIMEOUT_MS, leafOf } from "./support";
 
-describe("a sequencer that starts long after the deployment", function () {
+describe("Sequencer process: first start long after the deployment", function () {
   this.timeout(2 * TIMEOUT_MS);
   let layer1: Layer1Process;
 
@@ -12,7 +12,7 @@ describe("a sequencer that starts long after the deployment", function () {
   });
   after(() => layer1?.stop());
 
-  it("finds layer 2 alive beside a challenger, and opens it for deposits", async () => {
+  it("posts the first batch and processes a deposit, because a challenger does not freeze a rollup that has not launched", async () => {
     const { fixture, layer2, keys } = layer1;
     await layer1.pass(PARAMS.openSeconds + PARAMS.challengeSeconds + HOUR);
     const challenger = await layer1.observer(keys.other);

@@ -9,7 +9,7 @@ import { Layer1Process, TIMEOUT_MS, leafOf } from "./support";
 
 const EXPECTED = { receiver: hexlify(player(1).address), asset: 0 };
 
-describe("a sequencer with two RPC providers, on a chain with BSC's votes", function () {
+describe("Sequencer process: two RPC providers", function () {
   this.timeout(TIMEOUT_MS);
   let layer1: Layer1Process;
   let voted: BscEndpoint;

@@ -17,7 +17,7 @@ const PAID = 5n;
 const EXIT = 5;
 const MINUTE = 60n;
 
-describe("a sequencer that starves the forced queue", function () {
+describe("Rollup: a sequencer that censors a forced transaction", function () {
   this.timeout(4 * TIMEOUT_MS);
   let layer1: Layer1Process;
 
@@ -26,7 +26,7 @@ describe("a sequencer that starves the forced queue", function () {
   });
   after(() => layer1?.stop());
 
-  it("is overtaken by anybody with a bond a day after the entry, and goes on behind that batch, or not at all", async () => {
+  it("lets any bonded account post the forced transaction after a day, and makes the sequencer continue from that batch", async () => {
     const { fixture, layer2, keys } = layer1;
     const { rollup } = fixture;
     const nodes = await layer1.observer();

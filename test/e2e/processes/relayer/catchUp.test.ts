@@ -4,8 +4,8 @@ import { once } from "node:events";
 import { join } from "node:path";
 import { temporaryFolder } from "../../../support/temporaryFolder";
 
-describe("Watcher with little memory", () => {
-  it("reads a lane whose logs do not fit into its memory [CHAIN-8]", async () => {
+describe("Relayer chain watcher: catching up under a memory limit", () => {
+  it("reads all messages of a lane whose logs are too large to fit in memory at once [CHAIN-8]", async () => {
     const child = spawn(
       process.execPath,
       [

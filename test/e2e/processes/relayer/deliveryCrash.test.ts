@@ -23,7 +23,7 @@ const MAX_POINTS = 600;
 /** One of so many points is tried; `--deep` tries all of them. */
 const STRIDE = scaled(10, 1);
 
-describe("a relayer that is killed at every await of the delivery path", function () {
+describe("Relayer process: killed at successive points of a delivery", function () {
   this.timeout(1_200_000);
   const children = new Set<ChildProcess>();
   let home: RealChain;
@@ -96,7 +96,7 @@ describe("a relayer that is killed at every await of the delivery path", functio
     return report;
   }
 
-  it("executes every message exactly once and keeps its store consistent [CASSINI-2, CASSINI-5]", async () => {
+  it("delivers every message exactly once and keeps its store consistent across restarts [CASSINI-2, CASSINI-5]", async () => {
     let next = standby();
     let crashes = 0;
     let report: CrashReport | undefined;

@@ -23,7 +23,7 @@ const REPOSITORY = resolve(__dirname, "../../../..");
 const UNDONE_BLOCKS = 6;
 const GAS_LIMIT = 500_000n;
 
-describe("four relayer processes over anvil and hardhat node", () => {
+describe("Four relayer processes on two local chains", () => {
   const { signal } = new AbortController();
   let directory: string;
   let network: LocalNetwork;
@@ -132,7 +132,7 @@ describe("four relayer processes over anvil and hardhat node", () => {
     await commandValidators(node, { offline: 0 });
   }
 
-  it("lose, double and change nothing while one is killed and a reorg replaces unfinalized blocks", async () => {
+  it("deliver every message exactly once and sign only correct lane headers, despite a killed relayer and a reorg", async () => {
     const [victim, ...others] = network.relayers;
     if (victim === undefined) throw new Error("no relayer");
     // Bob learns of these only through deliveries.
@@ -208,7 +208,7 @@ describe("four relayer processes over anvil and hardhat node", () => {
     return { code: (await ended)[0], text };
   }
 
-  it("are found to be well by doctor, and described by status", async () => {
+  it("pass the doctor command, and report the correct lane counters and quorum in the status command", async () => {
     const config = network.relayers[1]?.config ?? "";
     const [doctor, status] = await Promise.all([relayerCommand("doctor", config), relayerCommand("status", config)]);
     expect(doctor.text.split("\n").filter((line) => line.startsWith("✗"))).to.deep.equal([]);

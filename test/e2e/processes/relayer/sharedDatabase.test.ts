@@ -38,7 +38,7 @@ interface Sent {
   readonly nonce: number;
 }
 
-describe("two relayers of one operator and a process that only answers, over one PostgreSQL database", function () {
+describe("Relayer high availability: two instances and an API-only process on one PostgreSQL database", function () {
   this.timeout(3 * TIMEOUT_MS);
   const { signal } = new AbortController();
   const random = new Random(1);
@@ -181,7 +181,7 @@ describe("two relayers of one operator and a process that only answers, over one
     return sent;
   }
 
-  it("sign and send everything once while either is killed, paused and left without its database [CHAIN-6]", async () => {
+  it("delivers every message exactly once while the instances are killed, suspended or cut off from the database [CHAIN-6]", async () => {
     // Bob learns of these only through deliveries.
     await send(network.home, 12);
     await until(
@@ -313,7 +313,7 @@ describe("two relayers of one operator and a process that only answers, over one
     }
   }
 
-  it("are answered for by a process that signs nothing and asks no chain", async () => {
+  it("serves the instances' lane header signatures from the API-only process, including by long polling", async () => {
     for (const source of both()) {
       const signed = await responded(source);
       expect(signed.length).to.be.greaterThan(0);
@@ -339,7 +339,7 @@ describe("two relayers of one operator and a process that only answers, over one
     await untilSettled();
   });
 
-  it("refuse a second relayer on a SQLite file, and one on a port that is in use", async () => {
+  it("refuses to start a second relayer on a locked SQLite file (STORE_LOCKED) or on a port in use (CONFIG_INVALID)", async () => {
     const config = loadConfig(network.relayers[1]?.config ?? "", {});
     const log = createLog({ operator: config.operator, level: "silent" }, process.stdout);
     const rejection = (changed: RelayerConfig): Promise<unknown> =>

@@ -55,7 +55,7 @@ const responses = async (port: number): Promise<boolean> =>
     () => false,
   );
 
-describe("a log that nothing reads", () => {
+describe("Relayer logging: when nothing reads stdout", () => {
   before(async () => {
     relayerProgram = await builtProgram("relayer");
   });
@@ -76,7 +76,7 @@ describe("a log that nothing reads", () => {
     api: { port },
   });
 
-  it("lets a server answer, and end by SIGTERM", async () => {
+  it("keeps responding to HTTP requests, and exits with code 0 on SIGTERM", async () => {
     const folder = temporaryFolder("log-unread-");
     const port = await freePort();
     const config = join(folder, "config.yaml");
@@ -91,7 +91,7 @@ describe("a log that nothing reads", () => {
     expect(errors()).to.match(/^0 lines of the log were dropped.*not read either\n$/);
   });
 
-  it("drops what does not fit, and tells how much once it is read", async () => {
+  it("drops log lines that exceed the buffer, and reports their number once stdout is read again", async () => {
     const lines = 10_000;
     const program = ["--import", "tsx", join(__dirname, "logWriter.ts"), `${lines}`];
     const child = spawn(process.execPath, program, { stdio: ["pipe", "pipe", "pipe"] });

@@ -27,7 +27,7 @@ const SENDER = 10;
 const PERIOD = 3_600n;
 const ELSEWHERE = "0x00000000000000000000000000000000000B0B00";
 
-describe("attendance that nobody shows by hand", () => {
+describe("Relayer: automatic liveness checks", () => {
   const stops: (() => Promise<void>)[] = [];
   const operators = new Map<string, Operator>();
   let url: string;
@@ -137,7 +137,7 @@ describe("attendance that nobody shows by hand", () => {
 
   const explain = (): string => [...operators.values()].join("\n");
 
-  it("opens a sample, adds who is missing, closes the period and settles its reward", async () => {
+  it("opens a liveness check, adds a late validator's signature, closes the period and settles its rewards", async () => {
     const { liveness, delegation, registry } = contracts();
     // The period of the deployment, in which no relayer ran, is closed first: there was nothing to sign.
     const period = await liveness.openPeriod();

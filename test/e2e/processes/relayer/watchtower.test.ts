@@ -29,7 +29,7 @@ const CHALLENGE_SECONDS = 600n;
 const TIMEOUT_MS = 240_000;
 const RELAYER_ACCOUNT = 5;
 
-describe("a watchtower process over anvil", function () {
+describe("Watchtower process", function () {
   this.timeout(4 * TIMEOUT_MS);
   let directory: string;
   let node: LocalNode;
@@ -131,7 +131,7 @@ describe("a watchtower process over anvil", function () {
   const disputedVersion = async (channel: Channel): Promise<bigint> =>
     (await channels.statusOf(channelId(channel, venue))).version;
 
-  it("answers a stale challenge for a player who is offline", async () => {
+  it("responds with the latest state if a channel is challenged with an old state while the player is offline", async () => {
     const channel = await fundedChannel(1n);
     expect(await post(channel, 4n)).to.equal(200);
     expect(await post(channel, 7n)).to.equal(200);
@@ -150,7 +150,7 @@ describe("a watchtower process over anvil", function () {
     );
   });
 
-  it("answers after it was killed between the submission and the challenge, and the honest player is paid", async () => {
+  it("responds after a restart to a challenge made while it was down, so that the honest player is paid", async () => {
     const channel = await fundedChannel(2n);
     expect(await post(channel, 9n)).to.equal(200);
     await relayer.kill();

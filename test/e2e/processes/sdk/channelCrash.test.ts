@@ -53,7 +53,7 @@ class ChildWitness extends Witness implements Transport {
   }
 }
 
-describe("a participant that is killed at every point of storing and sending", () => {
+describe("ChannelClient: a process killed at successive points of storing and sending", () => {
   let folder: string;
   let bundle: string;
   let child: ChildProcess | undefined;
@@ -70,7 +70,7 @@ describe("a participant that is killed at every point of storing and sending", (
     rmSync(folder, { recursive: true, force: true });
   });
 
-  it("never signs two states of one version, has stored all that anyone saw, and plays on [CLIENT-1]", async () => {
+  it("never signs two states with the same version, stores each signature before sending it, and resumes play after a restart [CLIENT-1]", async () => {
     const witness = new ChildWitness(1);
     const { seen } = witness;
     const { client } = await joinChannel(channel, 0, new Map([[1, new PeerLink(witness)]]));

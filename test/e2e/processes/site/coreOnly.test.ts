@@ -12,7 +12,7 @@ describe("A site on a deployment without optional applications", function () {
   let playground: Playground | undefined;
   after(() => playground?.stop());
 
-  it("plays a game and withdraws", async () => {
+  it("lets players finish a rollup game and withdraw", async () => {
     playground = await startPlayground({
       directory: temporaryFolder("core-only-"),
       artifacts: () => Promise.resolve(buildArtifacts()),

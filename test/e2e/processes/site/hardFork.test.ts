@@ -20,7 +20,7 @@ import { LONG_WAIT, until } from "../../../support/until";
 const EPOCH_LENGTH = 2 * LOCAL.chains.epochs.epochLength;
 const POLL_MS = 450;
 
-describe("A relayer and a site that nobody attends to", function () {
+describe("Relayer, sequencer and indexer: BSC hard forks and finality outages", function () {
   this.timeout(600_000);
   const started: RelayerProcess[] = [];
   let fork: { name: string; time: number; epochLength: number; voteInterval: number };
@@ -122,7 +122,7 @@ describe("A relayer and a site that nobody attends to", function () {
     });
   }
 
-  it("cross a fork that changes the header, the vote interval and the epoch length [CHAIN-12]", async () => {
+  it("keep processing deposits across a hard fork that changes the block header, vote interval and epoch length [CHAIN-12]", async () => {
     const latest = () => home.node.rpc<object>("eth_getBlockByNumber", ["latest", false]);
     expect(await latest()).not.to.have.property("slotNumber");
     await home.node.rpc("evm_setNextBlockTimestamp", [fork.time]);
@@ -132,7 +132,7 @@ describe("A relayer and a site that nobody attends to", function () {
     await expectSettled();
   });
 
-  it("recover from two epochs without votes, and process a deposit that was made meanwhile [CHAIN-11]", async () => {
+  it("recover after two BSC epochs without finality votes, and process a deposit made during the outage [CHAIN-11]", async () => {
     await commandValidators(home.node, { offline: 2 });
     await deposit();
     // End the pause where a new set has just started to vote. Earlier in an epoch, recovery would wait for that.

@@ -220,11 +220,11 @@ describe("A site on two machines behind a load balancer, with one site.yaml", fu
     for (const stop of stops.reverse()) await stop();
   });
 
-  it("passes doctor's checks of the machines, except that it has no shared bucket", async () => {
+  it("passes the doctor command's peer checks, except for the missing shared file bucket", async () => {
     expect(await failedChecks()).to.deep.equal(["files"]);
   });
 
-  it("matches two players on different machines for a wager, and lets them chat and move", async () => {
+  it("matches two players on different machines for a wagered game, and lets them chat and make moves", async () => {
     people = [await personAt("web1"), await personAt("web2")];
     const [one, other] = people.map(({ page }) => page) as [Page, Page];
     const enter = async (page: Page): Promise<void> => {
@@ -245,7 +245,7 @@ describe("A site on two machines behind a load balancer, with one site.yaml", fu
     }
   });
 
-  it("lets them chat, finish the game and withdraw after the leader's machine loses power", async () => {
+  it("lets two players chat, finish their game and withdraw after the leading sequencer's machine loses power", async () => {
     const [ada, bob] = players;
     // On a busy computer, the first machine may have lost its lease. SIGTERM hands the lead back.
     if (await leads(SECOND)) await ready(FIRST).then(async () => process.kill(await pidOf(SECOND, "sequencer")));
@@ -269,7 +269,7 @@ describe("A site on two machines behind a load balancer, with one site.yaml", fu
     for (const person of people.splice(0)) await person.leave();
   });
 
-  it("restarts a service that has died", async () => {
+  it("restarts a killed service and counts the restart in its metrics", async () => {
     process.kill(await pidOf(SECOND, "identity"), "SIGKILL");
     const hasRestarted = async () => (await report(SECOND)).services?.identity?.restarts === 1;
     await until("the service is restarted", hasRestarted, LONG_WAIT);

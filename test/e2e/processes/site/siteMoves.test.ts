@@ -86,7 +86,7 @@ const contentOf = (site: SiteConfig) =>
   Promise.all(DATA.map(async ([of, , select]) => JSON.stringify(await query(of(site).store, select), comparable)));
 const move = async (site: SiteConfig) => moveToPostgres(planSiteMove(site), () => undefined);
 
-describe("Moving a site to PostgreSQL", () => {
+describe("moveToPostgres: moving a site's data from files to PostgreSQL", () => {
   let server: LocalPostgres;
   let template: SiteConfig;
   /** The URLs of the services' database and of the sequencer's. */
@@ -134,7 +134,7 @@ describe("Moving a site to PostgreSQL", () => {
   });
   after(() => server.stop());
 
-  it("moves a restored or copied log only if the operator confirms a takeover [SEQ-3]", async () => {
+  it("fails with TAKEOVER_REQUIRED for a restored or copied sequencer log unless the operator confirms a takeover [SEQ-3]", async () => {
     for (const [file, text] of [
       [RESTORE_MARKER, ""],
       ["identity", "1 1"],
@@ -147,7 +147,7 @@ describe("Moving a site to PostgreSQL", () => {
     }
   });
 
-  it("copies all data, and then lets only the new configuration start", async () => {
+  it("copies all data, after which opening the old files fails with DATA_MOVED", async () => {
     const { onFiles, onPostgres, paths } = await stoppedSite();
     const isMoved = async () => (await machineFindings(onPostgres)).find(({ check }) => check.includes("moved"))?.ok;
     expect(await isMoved()).to.equal(false);
@@ -159,7 +159,7 @@ describe("Moving a site to PostgreSQL", () => {
     expect(await codeOf(readManifest(logOf(onFiles)))).to.equal("DATA_MOVED");
   });
 
-  it("can be repeated after an interruption, and changes nothing once the site has used the database", async () => {
+  it("can be rerun after an interruption, and changes nothing once the site has used the database", async () => {
     const { onPostgres, paths } = await stoppedSite();
     await move(onPostgres);
     for (const path of paths.slice(1)) rmSync(movedMarker(path));
@@ -174,7 +174,7 @@ describe("Moving a site to PostgreSQL", () => {
     expect(await query(onPostgres.nostr.store, "select number from nostr_count")).to.deep.equal([{ number: 1n }]);
   });
 
-  it("replaces no other data in a database", async () => {
+  it("fails with MOVE_FAILED instead of overwriting different data in the target database", async () => {
     const { onPostgres, paths } = await stoppedSite();
     await move(onPostgres);
     const changes = [
@@ -191,7 +191,7 @@ describe("Moving a site to PostgreSQL", () => {
     }
   });
 
-  it("marks nothing while the log is locked or a database is open, even if it is idle", async () => {
+  it("fails without marking any file as moved while the sequencer log is locked or a SQLite database is open", async () => {
     const { onFiles, onPostgres, paths } = await stoppedSite();
     const lock = lockDirectory(logOf(onFiles));
     expect(await codeOf(move(onPostgres).finally(() => lock.release()))).to.equal("LOG_LOCKED");
@@ -201,7 +201,7 @@ describe("Moving a site to PostgreSQL", () => {
     expect(paths.map(movedMarker).some(existsSync)).to.equal(false);
   });
 
-  it("leaves the files usable if a database is unreachable or is shared with the sequencer", async () => {
+  it("fails and leaves the files usable if a target database is unreachable, or is shared by the sequencer and other services", async () => {
     const { folder, onFiles } = await stoppedSite();
     const [url] = urls;
     for (const ofSequencer of [url, "postgres://sequencer@127.0.0.1:1/sequencer"]) {
@@ -210,7 +210,7 @@ describe("Moving a site to PostgreSQL", () => {
     expect(await contentOf(onFiles)).to.deep.equal(await contentOf(template));
   });
 
-  it("does not leave a table behind that it does not know", async () => {
+  it("fails with MOVE_FAILED if a SQLite database has an unknown table that would not be copied", async () => {
     const { onFiles, onPostgres } = await stoppedSite();
     const other = configured(temporaryFolder("site-"));
     await query(other.nostr.store, "create table unknown (id bigint)");
@@ -219,7 +219,7 @@ describe("Moving a site to PostgreSQL", () => {
     expect(await codeOf(move(onPostgres))).to.equal("MOVE_FAILED");
   });
 
-  it("is followed by warnings about a missing replica, a shared role, and a missing leader or standby", async () => {
+  it("warns after the move about a missing replica, a shared database role, and a missing sequencer leader or standby", async () => {
     const { folder, onPostgres } = await stoppedSite();
     await move(onPostgres);
     const { store, rollup } = onPostgres.sequencer!;

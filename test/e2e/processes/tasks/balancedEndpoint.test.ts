@@ -16,7 +16,7 @@ const CHAIN_ID = 31_337;
 const LAGS = [3, 20];
 const account = (name: string): string => new Wallet(id(name)).address;
 
-describe("a deployment through an endpoint with several nodes", () => {
+describe("deploy: through a load-balanced RPC URL", () => {
   let node: LocalNode;
   let nodes: Listening;
   let provider: JsonRpcProvider;
@@ -36,7 +36,7 @@ describe("a deployment through an endpoint with several nodes", () => {
   after(() => node.stop());
 
   for (const behind of LAGS) {
-    it(`needs one run, and pays each step once, where they are ${behind} blocks apart`, async () => {
+    it(`finishes in one run and sends each transaction once if the nodes behind the URL are ${behind} blocks apart`, async () => {
       nodes = await startBalancedNodes(node, behind);
       provider = providerAt(nodes.url);
       const deployer = new Wallet(id(`a deployer before nodes ${behind} blocks apart`), provider);

@@ -10,11 +10,11 @@ import { writeDeploymentFile } from "../../../tasks/support";
 
 const account = (name: string): string => new Wallet(id(name)).address;
 
-describe("npx hardhat", () => {
+describe("deploy task: command line", () => {
   let node: LocalNode;
   afterEach(() => node.stop());
 
-  it("deploys on a local node, does nothing twice, and reads the state back", async () => {
+  it("deploys to a local node, skips finished steps in a second run, and passes verify:state", async () => {
     node = await startAnvil({ chainId: 31_337 });
     const environment = { LOCALHOST_RPC: node.url };
     const common = ["--network", "localhost", "--deployment", await writeDeploymentFile()];
@@ -56,7 +56,7 @@ describe("npx hardhat", () => {
     expect(pending.output).to.contain("nothing is scheduled");
   });
 
-  it("asks on a live network, refuses without an answer, and deploys with --yes", async () => {
+  it("refuses to deploy to a live network without confirmation, and deploys with --yes", async () => {
     node = await startAnvil({ chainId: 5_611, blockTime: 0.1 });
     const deployer = new Wallet(id("a deployer of one's own"));
     await node.rpc("anvil_setBalance", [deployer.address, toQuantity(parseEther("10"))]);

@@ -15,7 +15,7 @@ const MIN_GAS_PRICE = parseUnits("0.1", "gwei");
 const MAX_TRANSACTION_GAS = 16_777_216n;
 const account = (name: string): string => new Wallet(id(name)).address;
 
-describe("npx hardhat on a chain with BSC's rules", () => {
+describe("deploy task: on a chain with BSC's rules", () => {
   let chain: BscNode;
   let strict: BscEndpoint;
   let explorer: ExplorerStub;
@@ -26,7 +26,7 @@ describe("npx hardhat on a chain with BSC's rules", () => {
     await Promise.all([chain.stop(), explorer.stop()]);
   });
 
-  it("deploys by a keystore, goes on after a kill, does nothing twice, and shows and publishes what is there [DEPLOY-5]", async () => {
+  it("deploys with a keystore, resumes after being killed, repeats no step, and passes verify:state, roles and verify:all [DEPLOY-5]", async () => {
     chain = await startBscNode({ blockTime: 0.1 });
     const { node, endpoint } = chain;
     // As endpoints that ask for more than the validators do, twice as much once they were asked for one price, and serve no logs.

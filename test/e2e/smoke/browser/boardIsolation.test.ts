@@ -35,7 +35,7 @@ interface Report {
 }
 
 for (const [name, start] of Object.entries({ Chromium: startChromium, Firefox: startFirefox })) {
-  describe(`A hostile board in ${name}`, () => {
+  describe(`Game board sandbox in ${name}`, () => {
     let browser: Browser;
     let page: Page;
     let site: OriginsScene;
@@ -95,7 +95,7 @@ for (const [name, start] of Object.entries({ Chromium: startChromium, Firefox: s
       await report("bot");
     });
 
-    it("reaches nothing of the site and nothing outside, and is closed if it navigates [WEBAPP-11]", async () => {
+    it("blocks a malicious board's access to the site and the network, and closes the board if it navigates away [WEBAPP-11]", async () => {
       await call("attack", [foreign, `127.0.0.1:${stun.address().port}`]);
       expect(await report("attack")).to.deep.equal([]);
       await call("leave", [`http://${foreign}/boards/${site.cid}`], ".bot");
@@ -104,7 +104,7 @@ for (const [name, start] of Object.entries({ Chromium: startChromium, Firefox: s
       expect(leaks).to.deep.equal([]);
     });
 
-    it("shows its progress if it is large, and uses its assets in the same sandbox [WEBAPP-11]", async () => {
+    it("shows download progress for a large board, resumes a failed download, and runs the board and its assets in the sandbox [WEBAPP-11]", async () => {
       const board = await engineBoard();
       const large = await startOriginsScene(await ensureBuilt("web"), board);
       // Firefox does not always report a tab's navigation to another site, so this site gets its own tab.
@@ -139,7 +139,7 @@ for (const [name, start] of Object.entries({ Chromium: startChromium, Firefox: s
       }
     });
 
-    it("stays below the site's bar in full screen, which ends with the table [WEBAPP-11]", async () => {
+    it("keeps the site's toolbar visible above a full-screen board, and exits full screen when the player leaves the table [WEBAPP-11]", async () => {
       await page.click('[aria-label="Full screen"]');
       await untilInPage(`document.querySelector('[aria-label="Full screen"][aria-pressed=true]')`);
       const isBarVisible = `{
@@ -154,7 +154,7 @@ for (const [name, start] of Object.entries({ Chromium: startChromium, Firefox: s
       await untilInPage("document.fullscreenElement === null");
     });
 
-    it("gets status 403 when it is opened as a page [WEB-11]", async () => {
+    it("responds with 403 if a board is opened as a top-level page [WEB-11]", async () => {
       // The browser has just cached this board for its frame.
       const statuses: number[] = [];
       const record = ({ url, headers }: IncomingMessage, response: ServerResponse): void => {
@@ -171,7 +171,7 @@ for (const [name, start] of Object.entries({ Chromium: startChromium, Firefox: s
       expect(statuses).to.deep.equal([403, 403]);
     });
 
-    it("captures nothing that is typed into a field, and returns with its state and secret [WEBAPP-16]", async () => {
+    it("unloads the board while the recovery phrase field is open, and then restores its game state and secret note [WEBAPP-16]", async () => {
       await call("ask", [{ type: "play", move: "0x04", note: "0x5ec7" }]);
       const position = await report("table", 2);
       expect(position).to.include({ note: "0x5ec7" });
@@ -186,7 +186,7 @@ for (const [name, start] of Object.entries({ Chromium: startChromium, Firefox: s
       expect(await report("table", 3)).to.deep.equal(position);
     });
 
-    it("loses the keyboard to a text field that is added or revealed anywhere [WEBAPP-16]", async () => {
+    it("unloads the board when any text field appears on the page, so that it cannot capture keystrokes [WEBAPP-16]", async () => {
       await page.evaluate('document.body.append(Object.assign(document.createElement("div"), { id: "added" }))');
       const fields = ['<input id="field">', '<p id="field" contenteditable>&nbsp;</p>'];
       for (const [round, html] of fields.entries()) {
@@ -204,7 +204,7 @@ for (const [name, start] of Object.entries({ Chromium: startChromium, Firefox: s
       expect(await reports("key")).to.deep.equal([]);
     });
 
-    it("cannot keep the keyboard from a dialog [WEBAPP-16]", async () => {
+    it("keeps a board that grabs the focus from capturing keys while a dialog is open [WEBAPP-16]", async () => {
       await page.click(".board");
       await call("grab");
       await report("grab");
@@ -218,7 +218,7 @@ for (const [name, start] of Object.entries({ Chromium: startChromium, Firefox: s
       expect(await reports("key")).to.deep.equal([]);
     });
 
-    it("does not freeze the page while it spins [WEBAPP-11]", async () => {
+    it("keeps the page responsive while a board runs a busy loop [WEBAPP-11]", async () => {
       await call("spin");
       await press("Sign in");
       await untilInPage('document.querySelector("dialog button")');

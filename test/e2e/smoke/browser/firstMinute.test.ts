@@ -46,7 +46,7 @@ async function beatTheBot(page: Page): Promise<void> {
   throw new Error(`The player won none of ${MAX_GAMES} games.`);
 }
 
-describe("A visitor's first minute", () => {
+describe("Web app: a new visitor's first steps", () => {
   let browser: Browser;
   let local: Playground;
   let people: Person[] = [];
@@ -67,7 +67,7 @@ describe("A visitor's first minute", () => {
   });
   after(() => browser.close());
 
-  it("leads from the home page to a first move in two taps, with no prompt and no scrolling [WEBAPP-20]", async () => {
+  it("takes a visitor from the home page to a first move in two taps, with no prompt and no scrolling [WEBAPP-20]", async () => {
     const { page, passkeys } = await visitor();
     await page.emulateMedia(ANIMATED);
     /** Taps the screen where an element is. Unlike `Locator.tap`, it never scrolls the element into view. */
@@ -92,7 +92,7 @@ describe("A visitor's first minute", () => {
     expect([await page.locator("dialog, [data-account]").count(), await passkeys()]).to.deep.equal([0, []]);
   });
 
-  it("asks for a name and a passkey in one sheet after the first win", async () => {
+  it("asks for a player name and a passkey in one dialog after the visitor's first win", async () => {
     const [{ page, passkeys }] = await Promise.all([visitor(), local.seed("people")]);
     await page.goto("/play/tic-tac-toe?bot");
     await beatTheBot(page);
@@ -116,7 +116,7 @@ describe("A visitor's first minute", () => {
     await see(page, "Looking for an opponent…");
   });
 
-  it("shows who is playing and a game to watch, and lists a player's game in the inbox", async () => {
+  it("shows player counts and a live game on the home page, and lists a player's running game in the inbox", async () => {
     const { page: ada } = await visitor();
     const { page: bob } = await visitor();
     const { page } = await visitor();
@@ -134,7 +134,7 @@ describe("A visitor's first minute", () => {
     await audit(first, "inbox");
   });
 
-  it("finds land in the marketplace through All apps, and can claim a parcel there", async () => {
+  it('lists unclaimed land in the marketplace under "All apps", and opens the review dialog to claim a parcel', async () => {
     const { page } = await visitor();
     await useWallet(page);
     await page.goto("/inbox");
@@ -153,7 +153,7 @@ describe("A visitor's first minute", () => {
     await audit(page, "market-wearables");
   });
 
-  it("follows the operator's rules for wagers, and links to the operator's terms", async () => {
+  it("enforces the operator's minimum age and ban on wagers, and links to the operator's terms", async () => {
     const { page } = await visitor();
     const links = { terms: "https://example.com/terms", contact: "mailto:help@example.com" };
     let wagers: ReadyNetwork["wagers"] = { enabled: true, minimumAge: 18 };

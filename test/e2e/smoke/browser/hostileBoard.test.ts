@@ -18,7 +18,7 @@ import { newPerson, startBrowser } from "../../browser/person";
 import { playground } from "../../browser/playground";
 import { meet, turn } from "../../browser/table";
 
-describe("A hostile board at a table with stakes", () => {
+describe("Web app: a malicious game board at a table with wagers", () => {
   let browser: Browser;
   let first: Page;
   let second: Page;
@@ -93,7 +93,7 @@ describe("A hostile board at a table with stakes", () => {
     stun.close();
   });
 
-  it("reaches nothing of the site, such as the player's passkey, and nothing outside [WEBAPP-11]", async () => {
+  it("cannot access the site's data, such as the player's passkey, or any outside server [WEBAPP-11]", async () => {
     const frame = await frameOf(first);
     expect(await frame.evaluate(attack)).to.deep.equal([]);
     const table = first.url();
@@ -103,7 +103,7 @@ describe("A hostile board at a table with stakes", () => {
     expect(leaks).to.deep.equal([]);
   });
 
-  it("has nothing signed but a legal move of its own seat [WEBAPP-11]", async () => {
+  it("cannot get anything signed except a legal move for its own player [WEBAPP-11]", async () => {
     submitted.clear();
     const ask = async (page: Page, request: object) =>
       (await frameOf(page)).evaluate(`ask(${JSON.stringify(request)})`);
@@ -117,7 +117,7 @@ describe("A hostile board at a table with stakes", () => {
     expect(submitted.size).to.equal(1);
   });
 
-  it("receives the players' names and the clock", async () => {
+  it("receives the players' names and the move clock", async () => {
     const frame = await frameOf(second);
     await until(
       "the second seat's clock runs",
@@ -130,7 +130,7 @@ describe("A hostile board at a table with stakes", () => {
     expect(clock.deadlineMs).to.be.closeTo(Date.now(), 2_000 * clock.moveSeconds);
   });
 
-  it("stays the board of its running table when the manifest changes [WEBAPP-11]", async () => {
+  it("cannot be replaced at a running table by publishing a new manifest [WEBAPP-11]", async () => {
     const before = await second.locator(".board iframe").getAttribute("src");
     writeFileSync(join(folder, "board.html"), "<p>Another board");
     await release();
@@ -138,7 +138,7 @@ describe("A hostile board at a table with stakes", () => {
     expect(await second.locator(".board iframe").getAttribute("src")).to.equal(before);
   });
 
-  it("is closed if it leaves its frame, and cannot keep its player from resigning by hanging", async () => {
+  it("is closed if it navigates away, and cannot stop its player from resigning by running an infinite loop", async () => {
     await turn(second);
     await (await frameOf(second)).evaluate(`void (location.href = "http://${foreign}/navigate")`);
     await see(second, "This game tried to navigate away and was closed.");

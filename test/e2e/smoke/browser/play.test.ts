@@ -36,7 +36,7 @@ import {
 /** Time limit for a batch to become final. */
 const FINAL_MS = 150_000;
 
-describe("Two people without a wallet", () => {
+describe("Web app: two players without a wallet", () => {
   let browser: Browser;
   let local: Playground;
   let ada: Person;
@@ -58,7 +58,7 @@ describe("Two people without a wallet", () => {
     tables.push(bob.page.url());
   }
 
-  it("play tic-tac-toe to its end before a spectator, and begin a rematch that the other one opens", async () => {
+  it("can finish tic-tac-toe while a spectator watches, and then play a rematch", async () => {
     const link = await invite(ada.page, "tic-tac-toe");
     await expectAccessible(ada.page);
     await bob.page.goto(link);
@@ -89,7 +89,7 @@ describe("Two people without a wallet", () => {
     await spectator.leave();
   });
 
-  it("play rock, paper, scissors to its end, and see each other's hand only when both have chosen", async () => {
+  it("can finish a rated game of rock, paper, scissors, and see the opponent's choice only after both have chosen", async () => {
     await meet(ada.page, bob.page, "rock-paper-scissors");
     await showHand(ada.page, "Rock");
     await see(ada.page, "Waiting for opponent");
@@ -109,7 +109,7 @@ describe("Two people without a wallet", () => {
     await see(bob.page, "They lead to this result.");
   });
 
-  it("play liar's dice to its end, and see all dice after a doubt until they go on", async () => {
+  it('can finish Liar\'s Dice, and see all dice after a player calls "Liar!"', async () => {
     const [first, second] = await meet(ada.page, bob.page, "liars-dice");
     await boardOf(first).getByRole("button", { name: /^Bid/ }).click();
     await boardOf(second).getByRole("button", { name: "Liar!" }).click();
@@ -124,7 +124,7 @@ describe("Two people without a wallet", () => {
     await button(bob.page, "Replay").waitFor();
   });
 
-  it("see a quest's progress while the sponsor is still counting, of which no event tells", async () => {
+  it("see quest progress update by polling while the sponsor service is still counting games", async () => {
     await local.stockShop();
     const page = await bob.context.newPage();
     let responses = 0;
@@ -137,7 +137,7 @@ describe("Two people without a wallet", () => {
     await page.close();
   });
 
-  it("buy an item, whose crew plays Heist in a tournament, and sell it to each other", async () => {
+  it("can buy an item, use it in a Heist tournament, and sell it to the other player", async () => {
     await local.stockShop();
     await ada.page.goto("/market");
     await act(button(ada.page, "Buy for 0.02 BNB"));
@@ -186,7 +186,7 @@ describe("Two people without a wallet", () => {
     await late.close();
   });
 
-  it("see their games again, move by move and with their ratings", async () => {
+  it("can replay their finished games move by move, and see their ratings and quest progress", async () => {
     const page = await bob.context.newPage();
     await page.goto(tables.at(-1) ?? "");
     await button(page, "Replay").click(SLOW);
@@ -216,7 +216,7 @@ describe("Two people without a wallet", () => {
     await page.close();
   });
 
-  it("are paid out on the chain: to any address, and to their own", async () => {
+  it("receive fast withdrawals on L1, to another address or to their own, which the sponsor later claims", async () => {
     const { provider, deployment } = local.network.home;
     const anywhere = Wallet.createRandom().address;
     const amounts = [await cashOut(ada.page, anywhere), await cashOut(bob.page)].map(([amount]) => amount);
@@ -251,7 +251,7 @@ describe("Two people without a wallet", () => {
     expect(await provider.getBalance(anywhere)).to.equal(received[0]);
   });
 
-  it("get a quest's reward without paying gas, and sell it on layer 1 by a signed order", async () => {
+  it("receive a quest's reward item without paying gas, and can sell it on L1 with a signed order", async () => {
     const { page } = bob;
     await page.goto("/play/heist");
     await whileWatching(page, linkTo(region(page, "Heist quests"), "Received").click(SLOW));
@@ -272,7 +272,7 @@ describe("Two people without a wallet", () => {
     await buyer.leave();
   });
 
-  it("find their key on paper, which any wallet imports", async () => {
+  it("can view a recovery phrase that derives their account's address in a standard wallet", async () => {
     const { page } = ada;
     await page.goto("/account");
     await page.getByRole("button", { name: "Show recovery phrase" }).click();
@@ -281,7 +281,7 @@ describe("Two people without a wallet", () => {
     expect(Wallet.fromPhrase(words.join(" ")).address).to.equal(await accountOf(page));
   });
 
-  it("leave without an error of the pages', nor a request to anybody else [WEBAPP-6]", async () => {
+  it("encounter no page error and send no request to a third party during all of these games [WEBAPP-6]", async () => {
     await ada.leave();
     await bob.leave();
   });

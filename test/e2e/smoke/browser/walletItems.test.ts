@@ -71,8 +71,8 @@ async function fill(page: Page, from: string, to: string, amount: string, receiv
   return button(page, `Send to ${to}`);
 }
 
-describe("An item", () => {
-  it("goes to the other chain and comes back, and is reclaimed from a receiver that refuses it", async () => {
+describe("Web app: bridging items", () => {
+  it("bridges an item to the remote chain and back, and reclaims one that the recipient contract rejected", async () => {
     const browser = await startBrowser();
     const { webApp, network } = await playground();
     try {

@@ -29,8 +29,8 @@ const amountAt = (ledger: Ledger, index: number): bigint => {
   return leaf.amount;
 };
 
-describe("Ledger", () => {
-  it("takes back what it committed, to the same state", () => {
+describe("Ledger (the rollup's L2 state)", () => {
+  it("restores the previous state hash when a committed segment is undone", () => {
     const ledger = funded();
     const before = hexlify(ledger.state().hash);
     const transaction: Transaction = { kind: "TransferToNew", from: 2, to: player(2).address, amount: 10n };
@@ -41,7 +41,7 @@ describe("Ledger", () => {
     expect([ledger.nextLeaf, ledger.leaf(6)]).to.deep.equal([5, undefined]);
   });
 
-  it("has no leaf as long as a bottom page, whose memory a store may reuse", () => {
+  it("encodes its largest possible leaf in fewer bytes than a bottom page of the state tree, whose buffer a store may reuse", () => {
     const longest = encodeLeaf({
       kind: "Session",
       game: 1,

@@ -13,7 +13,7 @@ function naiveRoot(leaves: ReadonlyMap<number, string>, depth = TREE_DEPTH, firs
 }
 
 describe("LedgerTree", () => {
-  it("has the root of its definition after every change, an emptied leaf included", () => {
+  it("matches a naive Merkle root computation after every insert, update and deletion", () => {
     const tree = new LedgerTree(crypto.keccak256);
     const leaves = new Map<number, string>();
     expect(hexlify(tree.root())).to.equal(ZeroHash);
@@ -34,7 +34,7 @@ describe("LedgerTree", () => {
     }
   });
 
-  it("proves leaves together, empty ones too, and nothing else fits the proof", () => {
+  it("builds a multiproof that covers empty leaves too, and that fails with a changed leaf or a missing or extra sibling", () => {
     const tree = new LedgerTree(crypto.keccak256);
     const hash = (index: number): Uint8Array => (index % 7 === 0 ? new Uint8Array(32) : getBytes(id(`${index}`)));
     for (let index = 1; index < 100; index++) tree.set(index, hash(index));

@@ -10,7 +10,7 @@ const HOUR_MS = 3_600_000;
 const config = { name: "bsc", chainId: 56n, maxGasPrice: 1_000_000_000n };
 const MIN = config.maxGasPrice * RESERVE_GAS;
 
-describe("The check of a sender's balance", () => {
+describe("Relayer health check: gas account balance", () => {
   let store: Store;
   beforeEach(async () => {
     store = await Store.open({ sqlite: ":memory:" });
@@ -28,7 +28,7 @@ describe("The check of a sender's balance", () => {
     return { summary, secondsLeft, metrics, problems: problems.map(({ name }) => name) };
   }
 
-  it("divides the balance by the decreases, so that a deposit does not hide the spending", () => {
+  it("estimates the time left from balance decreases only, so that a top-up does not hide the spending rate", () => {
     const hourly = (...balances: bigint[]) =>
       timeLeftMs(balances.map((balance, at) => ({ balance, at: at * HOUR_MS })));
     expect(hourly(100n, 90n, 80n)).to.equal(8 * HOUR_MS);
@@ -38,7 +38,7 @@ describe("The check of a sender's balance", () => {
     expect([hourly(), hourly(100n)]).to.deep.equal([undefined, undefined]);
   });
 
-  it("reports a balance below the minimum at once", async () => {
+  it("reports SenderBalanceLow as soon as the balance is below the minimum", async () => {
     expect((await readAt(0, MIN)).problems).to.deep.equal([]);
     const { problems, metrics } = await readAt(0, MIN - 1n);
     expect(problems).to.deep.equal(["SenderBalanceLow"]);
@@ -46,7 +46,7 @@ describe("The check of a sender's balance", () => {
     expect((await metrics.minBalance.get()).values[0]?.value).to.equal(Number(MIN));
   });
 
-  it("reports a balance that lasts less than three days, across restarts, until it is topped up", async () => {
+  it("reports SenderBalanceRunningOut if the balance will last less than three days, across restarts, until it is topped up", async () => {
     await readAt(0, parseEther("1"));
     expect(await readAt(0.5, parseEther("0.99"))).to.deep.include({ problems: [], secondsLeft: undefined });
     const draining = await readAt(1, parseEther("0.98"));
@@ -55,7 +55,7 @@ describe("The check of a sender's balance", () => {
     expect(await readAt(1, parseEther("1.44"))).to.deep.include({ problems: [], secondsLeft: 72 * 3_600 });
   });
 
-  it("forgets spending after a day, and stores at most one sample per ten minutes", async () => {
+  it("ignores spending older than a day, and stores at most one sample per ten minutes", async () => {
     await readAt(0, parseEther("9"));
     for (const hours of [1, 1.1, 24.5]) await readAt(hours, parseEther("1"));
     expect(await readAt(24.6, parseEther("1"))).to.deep.include({ problems: [], secondsLeft: Infinity });

@@ -25,7 +25,7 @@ const WARNING = "CallScheduled";
 const CRITICAL = "RecoveryAdmissionScheduled";
 const SOMEBODY = namedWallet("somebody").address;
 
-describe("The check of scheduled calls", () => {
+describe("Relayer health check: admin calls scheduled in the timelock", () => {
   let endpoint: InProcessEndpoint;
   let store: Store;
   let mainnet: Mainnet;
@@ -81,7 +81,7 @@ describe("The check of scheduled calls", () => {
   const admission = (candidate = SOMEBODY) => registry().interface.encodeFunctionData("admitByRecovery", [candidate]);
   const unpause = (chainId = 56) => mainnet.deployment.gateway.interface.encodeFunctionData("unpauseLane", [chainId]);
 
-  it("raises one warning for each routine call", async () => {
+  it("raises one warning for each routine scheduled call", async () => {
     const { gateway } = mainnet.deployment;
     const calls = manager().interface;
     expect(await read()).to.deep.equal(NOTHING);
@@ -91,7 +91,7 @@ describe("The check of scheduled calls", () => {
     expect(await read()).to.deep.equal({ problems: [WARNING], alerts: [WARNING, WARNING, WARNING] });
   });
 
-  it("is critical for an admission that is padded or nested, or that could be made without notice", async () => {
+  it("raises a critical alert for a padded or nested admitByRecovery call, and for role changes that could bypass its delay", async () => {
     const calls = manager().interface;
     const address = await registry().getAddress();
     const { selector } = registry().interface.getFunction("admitByRecovery");
@@ -108,7 +108,7 @@ describe("The check of scheduled calls", () => {
     expect(await read()).to.deep.equal({ problems: [CRITICAL], alerts: Array(6).fill(CRITICAL) });
   });
 
-  it("is critical if an ADMIN other than the multisig schedules the admission", async () => {
+  it("raises a critical alert if an ADMIN other than the multisig schedules admitByRecovery", async () => {
     const governor = await fundedAccount("governor");
     const grant = manager().interface.encodeFunctionData("grantRole", [0, governor.address, DAY]);
     await executeDelayed(mainnet, mainnet.multisig, [manager(), grant]);
@@ -125,7 +125,7 @@ describe("The check of scheduled calls", () => {
     expires: () => time.increase(23 * DAY),
   };
   for (const [ending, end] of Object.entries(endings)) {
-    it(`ends the alert if the call ${ending} [SCHEDULE-1]`, async () => {
+    it(`clears the alert if the call ${ending} [SCHEDULE-1]`, async () => {
       await schedule(registry(), admission());
       expect((await read()).alerts).to.deep.equal([CRITICAL]);
       await end();
@@ -133,7 +133,7 @@ describe("The check of scheduled calls", () => {
     });
   }
 
-  it("reports calls for distant dates after a restart, without their logs [SCHEDULE-1]", async () => {
+  it("still reports calls scheduled for the distant future after a restart, when their logs are too old to be searched [SCHEDULE-1]", async () => {
     await schedule(registry(), admission(), 2 ** 48 - 1);
     await schedule(mainnet.deployment.gateway, unpause(), (await time.latest()) + 400 * DAY);
     await mine(2_000);
@@ -151,13 +151,13 @@ describe("The check of scheduled calls", () => {
     expect(await read()).to.deep.equal({ problems: ["StateUnknown", CRITICAL], alerts: [CRITICAL] });
   });
 
-  it("reports a new call even if its state cannot be read [SCHEDULE-1]", async () => {
+  it("reports a newly scheduled call even if eth_call fails [SCHEDULE-1]", async () => {
     await schedule(registry(), admission());
     onRequest = (method) => expect(method).not.to.equal("eth_call");
     expect((await read()).alerts).to.deep.equal([CRITICAL]);
   });
 
-  it("changes the alert's label if a cancelled call is scheduled again [SCHEDULE-1]", async () => {
+  it("changes the alert's label if a canceled call is scheduled again [SCHEDULE-1]", async () => {
     const labels = async () => (await metrics.scheduledCall.get()).values.map(({ labels }) => labels.operation);
     const id = await manager().hashOperation(mainnet.multisig, registry(), admission());
     await schedule(registry(), admission());
@@ -169,7 +169,7 @@ describe("The check of scheduled calls", () => {
     expect(await labels()).to.deep.equal([`${id}/2`]);
   });
 
-  it("reports later calls after an endpoint has reported a block from the far future [SCHEDULE-1]", async () => {
+  it("still detects new calls after an RPC endpoint has reported a block number from the far future [SCHEDULE-1]", async () => {
     const key = { chainId: BigInt(mainnet.deployment.deploymentFile.chainId), manager: await manager().getAddress() };
     const future = 10n ** 12n;
     await store.schedules.save(key, { searchedTo: future, gap: { from: future / 2n, to: future - 9n }, calls: [] });
@@ -181,7 +181,7 @@ describe("The check of scheduled calls", () => {
     });
   });
 
-  it("keeps a call if an endpoint reports a block from before it as the latest [SCHEDULE-1]", async () => {
+  it("keeps the alert if an RPC endpoint reports a latest block from before the call was scheduled [SCHEDULE-1]", async () => {
     const number = toQuantity(await time.latestBlock());
     await schedule(registry(), admission());
     await read();
@@ -189,7 +189,7 @@ describe("The check of scheduled calls", () => {
     expect((await read()).alerts).to.deep.equal([CRITICAL]);
   });
 
-  it("keeps a call if only one of two endpoints reports that it has ended [SCHEDULE-1]", async () => {
+  it("keeps the alert if only one of two RPC endpoints reports that the call is no longer scheduled [SCHEDULE-1]", async () => {
     const honest = await startInProcessEndpoint();
     try {
       start([endpoint.url, honest.url]);
@@ -201,7 +201,7 @@ describe("The check of scheduled calls", () => {
     }
   });
 
-  it("is critical even if an endpoint has served the admission's ID with other calldata [SCHEDULE-1]", async () => {
+  it("raises a critical alert for admitByRecovery even if an RPC endpoint first served that operation with forged calldata [SCHEDULE-1]", async () => {
     const { selector } = registry().interface.getFunction("admitByRecovery");
     await schedule(registry(), admission());
     falsify = (_, result) => JSON.parse(JSON.stringify(result).replaceAll(selector.slice(2), "12345678")) as unknown;
@@ -210,7 +210,7 @@ describe("The check of scheduled calls", () => {
     expect((await read()).alerts).to.deep.equal([CRITICAL]);
   });
 
-  it("reports a new call within two rounds if the endpoint times out on wide ranges [SCHEDULE-2]", async () => {
+  it("reports a new call within two runs if the RPC endpoint times out on wide log ranges [SCHEDULE-2]", async () => {
     const proxy = await listen((request, response) => {
       const respond = async (): Promise<void> => {
         const body = await text(request);
@@ -249,7 +249,7 @@ describe("The check of scheduled calls", () => {
     });
   }
 
-  it("reports a new call at once, and finds an old one in rounds of bounded size [SCHEDULE-2]", async () => {
+  it("reports a new call immediately, and finds an old call over several runs that each make a bounded number of log queries [SCHEDULE-2]", async () => {
     const range = 1_000;
     await schedule(mainnet.deployment.gateway, unpause(), (await time.latest()) + 400 * DAY);
     await mine(3 * MAX_PAGES * range);
@@ -272,7 +272,7 @@ describe("The check of scheduled calls", () => {
     expect((await read()).alerts).to.deep.equal([CRITICAL, WARNING]);
   });
 
-  it("reports an admission amid a flood of other calls, and reads only some of them [SCHEDULE-2]", async () => {
+  it("reports an admitByRecovery call amid a flood of other calls, with a bounded number of eth_call requests [SCHEDULE-2]", async () => {
     const gateway = await mainnet.deployment.gateway.getAddress();
     const flood = (first: number) =>
       Array.from({ length: MAX_CHECKED_CALLS }, (_, index) =>
@@ -290,7 +290,7 @@ describe("The check of scheduled calls", () => {
     expect(calls).to.equal(MAX_CHECKED_CALLS);
   });
 
-  it("is critical throughout the delay in which ADMIN and two of five validators take a quorum", async () => {
+  it("raises critical alerts for the whole timelock delay while ADMIN and two of five validators add accomplices to gain a quorum", async () => {
     const { deployment, operators } = mainnet;
     const nodes = deployment.nodeStaking!.connect(operators[0]);
     while (!(await nodes.coreOpen())) await nodes.pledge(0, 0, { value: parseEther("1") });

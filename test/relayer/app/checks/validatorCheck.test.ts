@@ -19,8 +19,8 @@ async function problemsOf(operator: { status: bigint; signer?: string; absence?:
 
 const namesOf = async (...given: Parameters<typeof problemsOf>) => (await problemsOf(...given)).map(({ name }) => name);
 
-describe("The check of a validator's registration", () => {
-  it("reports every status except active", async () => {
+describe("Relayer health check: validator registration", () => {
+  it("reports a problem for every validator status except active", async () => {
     const found = Object.entries(OPERATOR_STATUS).map(async ([name, status]) => [name, await namesOf({ status })]);
     expect(Object.fromEntries(await Promise.all(found))).to.deep.equal({
       candidate: ["ValidatorNotActive"],
@@ -32,12 +32,12 @@ describe("The check of a validator's registration", () => {
     });
   });
 
-  it("gives a jailed validator the reason, the deadline and the command for its network", async () => {
+  it("reports the reason, the deadline and the unjail command if the validator is jailed", async () => {
     const [problem] = await problemsOf({ status: OPERATOR_STATUS.inactive, absence: 2n });
     expect(problem?.message).to.match(/liveness.*2027-01-15T08:00:00Z.*npx hardhat validator:unjail --network bsc$/);
   });
 
-  it("reports a registered key that the relayer does not hold, and ignores a spare unregistered one", async () => {
+  it("reports SignerReplaced if the relayer does not hold the registered key, and ignores a spare unregistered key", async () => {
     const status = OPERATOR_STATUS.active;
     expect(await namesOf({ status, signer: OTHER })).to.deep.equal(["SignerReplaced"]);
     expect(await namesOf({ status }, [OTHER, OWN])).to.deep.equal([]);

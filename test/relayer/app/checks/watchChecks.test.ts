@@ -37,8 +37,8 @@ function scripted(results: (Problem["name"] | Error | undefined)[], record?: () 
   };
 }
 
-describe("The checks of a running process", () => {
-  it("report a problem while it lasts, and log its start and its end once", async () => {
+describe("watchChecks: the relayer's periodic health checks", () => {
+  it("exports a problem as a metric while it lasts, and logs its start and its end once", async () => {
     const { reported, logged } = await watch(scripted([undefined, "ValidatorRemoved", "ValidatorRemoved"]), 4);
     expect(reported).to.deep.equal(["", "ValidatorRemoved", "ValidatorRemoved", ""]);
     expect(logged.map(({ problem, chain, alert }) => [problem, chain, alert])).to.deep.equal([
@@ -47,23 +47,23 @@ describe("The checks of a running process", () => {
     ]);
   });
 
-  it("log a problem again every hour", async () => {
+  it("logs a persisting problem again every hour", async () => {
     const { logged } = await watch(scripted(Array<Problem["name"]>(121).fill("ValidatorRemoved")), 121);
     expect(logged).to.have.length(3);
   });
 
-  it("keep a problem while the state cannot be read, and report that too, without the endpoint's key", async () => {
+  it("keeps reporting a problem and adds StateUnknown if a check fails, without logging the RPC URL's API key", async () => {
     const { reported, logged } = await watch(scripted(["ValidatorRemoved", new Error("https://rpc.example/k3y")]), 3);
     expect(reported).to.deep.equal(["ValidatorRemoved", "ValidatorRemoved,StateUnknown", ""]);
     expect(JSON.stringify(logged)).to.contain("rpc.example").and.not.contain("k3y");
   });
 
-  it("report a problem even if the store rejects the reading", async () => {
+  it("reports a problem even if its measurement cannot be saved to the store", async () => {
     const check = scripted(["SenderBalanceLow"], () => Promise.reject(new Error("disk full")));
     expect((await watch(check, 1)).reported).to.deep.equal(["SenderBalanceLow"]);
   });
 
-  it("measure each disk once, against the most demanding directory on it, even before that exists", async () => {
+  it("checks each disk once, against the largest free space that a directory on it needs, even if that directory does not exist yet", async () => {
     const folder = temporaryFolder("disk-");
     const small = { name: "store", path: folder, minFreeBytes: 0 };
     const large = { name: "sequencer", path: `${folder}/not/yet`, minFreeBytes: Number.MAX_SAFE_INTEGER };

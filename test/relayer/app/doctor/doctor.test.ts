@@ -13,7 +13,7 @@ import { startInProcessNode, type InProcessNode } from "../../../support/endpoin
 
 const KEY = id("an operator");
 
-describe("relayer doctor", () => {
+describe("relayer doctor command", () => {
   let left: InProcessNode;
   let right: InProcessNode;
   let directory: string;
@@ -57,7 +57,7 @@ describe("relayer doctor", () => {
     return found[0] as Finding;
   };
 
-  it("finds a node's chain id, finality, proofs, logs and clock to be right", async () => {
+  it("passes the chain ID, finality, storage proof, log and clock checks for a healthy node", async () => {
     const all = await findings(configured());
     for (const check of [/chain id/, /finalized block/, /storage/, /logs/, /clock/, /has a gateway/, /funds/]) {
       expect(of(all, "left", check)).to.include({ ok: true });
@@ -66,7 +66,7 @@ describe("relayer doctor", () => {
     expect(of(all, "signer", /opened/).detail).to.equal(new Wallet(KEY).address);
   });
 
-  it("makes no file and no folder", async () => {
+  it("creates no files or folders when it checks that they are writable", async () => {
     const files = { roles: { certifier: true }, store: { sqlite: "data/relayer.sqlite" } };
     const all = await findings(configured(files, { deployment: writeDeploymentFile(31337, { Rollup: gateway }) }));
     expect(
@@ -75,7 +75,7 @@ describe("relayer doctor", () => {
     expect(await readdir(directory)).to.deep.equal([]);
   });
 
-  it("tells a wrong chain id, and what it is", async () => {
+  it("reports both chain IDs if the node's chain ID differs from the deployment file's", async () => {
     const config = configured({}, { deployment: writeDeploymentFile(31339) });
     const found = of(await findings(config), "left", /chain id/);
     expect(found.ok).to.equal(false);
@@ -83,7 +83,7 @@ describe("relayer doctor", () => {
     expect(found.remedy).to.include("deployment");
   });
 
-  it("tells a gateway that is not there, and a lane that cannot be read", async () => {
+  it("reports a missing gateway contract and a lane that cannot be read", async () => {
     const all = await findings(configured());
     expect(of(all, "right", /has a gateway/)).to.deep.include({ ok: false });
     expect(of(all, "right", /has a gateway/).remedy).to.include("chains[right].deployment");
@@ -91,7 +91,7 @@ describe("relayer doctor", () => {
     expect(of(all, "right", /current epoch/).ok).to.equal(false);
   });
 
-  it("tells an empty sender and an endpoint that does not answer", async () => {
+  it("reports a sender account without funds and an unreachable RPC endpoint", async () => {
     const unavailable = `http://127.0.0.1:${await freePort()}`;
     const all = await findings(configured({}, { rpcUrls: [left.url, unavailable] }));
     expect(of(all, "right", /funds/).detail).to.match(/has 0\.0, less than/);
@@ -99,7 +99,7 @@ describe("relayer doctor", () => {
     expect(dead.map(({ ok }) => ok)).to.deep.equal([false]);
   });
 
-  it("names the operators whose word is taken for a live chain, and none for a local one", async () => {
+  it("lists the RPC providers that the relayer trusts for a live chain, and none for a local chain", async () => {
     const unavailable = await Promise.all(
       ["two", "one"].map(async (operator) => ({ operator, port: await freePort() })),
     );
@@ -111,7 +111,7 @@ describe("relayer doctor", () => {
     expect(trusted[0]?.detail).to.include("2 must agree").and.include("two, one");
   });
 
-  it("says nothing of a chain that no endpoint serves, but that", async () => {
+  it("reports only the chain ID mismatch, and no follow-up failures, if a chain's only RPC endpoint serves another chain", async () => {
     const all = await findings(configured({}, { rpcUrls: [right.url] }));
     const wrong = all.filter(({ subject, ok }) => subject.startsWith("left") && !ok);
     expect(wrong.map(({ detail }) => detail)).to.deep.equal([
@@ -119,7 +119,7 @@ describe("relayer doctor", () => {
     ]);
   });
 
-  it("tells a public endpoint that leads nowhere and a keystore that is missing", async () => {
+  it("reports an unreachable public URL and a missing keystore file", async () => {
     const publicUrl = `http://127.0.0.1:${await freePort()}`;
     const all = await findings(
       configured({ api: { publicUrl }, signer: { keystore: "none.json", passwordFile: "none" } }),
@@ -129,7 +129,7 @@ describe("relayer doctor", () => {
     expect(all.filter(({ check }) => check.includes("current epoch"))).to.deep.equal([]);
   });
 
-  it("renders one line per check and what to do under those that failed", () => {
+  it("prints one line per check, with a suggested fix under each failed check", () => {
     const table = renderFindings([
       { subject: "a", check: "is", ok: true, detail: "well" },
       { subject: "longer", check: "is", ok: false, detail: "ill", remedy: "cure it" },

@@ -18,7 +18,7 @@ const OPERATOR = `0x${"0a".repeat(20)}`;
 const REGISTRY = `0x${"be".repeat(20)}`;
 const PUBLIC_URL = "https://relayer.example.org";
 
-describe("relayer doctor about a registration", () => {
+describe("relayer doctor command: validator registration", () => {
   const signal = new AbortController().signal;
 
   async function findings(
@@ -43,7 +43,7 @@ describe("relayer doctor about a registration", () => {
     ["active", OPERATOR_STATUS.active],
     ["on standby", OPERATOR_STATUS.standby],
   ] as const) {
-    it(`finds an operator that is ${word} to be right, and its endpoint`, async () => {
+    it(`passes for a validator that is ${word} and has registered the configured public URL`, async () => {
       const [registered, announced] = await findings({ status });
       expect(registered).to.include({ ok: true, detail: `${OPERATOR} is ${word}` });
       expect(announced).to.include({ ok: true, detail: PUBLIC_URL });
@@ -56,21 +56,21 @@ describe("relayer doctor about a registration", () => {
     ["is closed", OPERATOR_STATUS.closed],
     ["was slashed", OPERATOR_STATUS.slashed],
   ] as const) {
-    it(`tells one that may not sign, and what to do: ${word}`, async () => {
+    it(`fails for a validator that is not allowed to sign, with a message that contains "${word}"`, async () => {
       const [registered] = await findings({ status });
       expect(registered.ok).to.equal(false);
       expect(registered.detail).to.include(word);
     });
   }
 
-  it("tells a key that is nobody's", async () => {
+  it("fails and suggests validator:register if no validator has registered the signing key", async () => {
     const [registered, announced] = await findings({ status: OPERATOR_STATUS.active, signer: OTHER });
     expect(registered).to.include({ ok: false, detail: `no operator signs with ${SIGNER}` });
     expect(registered.remedy).to.include("validator:register");
     expect(announced.ok).to.equal(false);
   });
 
-  it("tells another endpoint than the announced one, and none", async () => {
+  it("fails if api.publicUrl differs from the URL in the registry, ignoring a trailing slash", async () => {
     const status = OPERATOR_STATUS.active;
     const [, wrong] = await findings({ status, publicUrl: "https://old.example.org" });
     expect(wrong).to.include({
@@ -82,7 +82,7 @@ describe("relayer doctor about a registration", () => {
   });
 });
 
-describe("relayer doctor about peers and disks", () => {
+describe("relayer doctor command: peers and disk space", () => {
   const signal = new AbortController().signal;
   let peer: Listening;
   let directory: string;
@@ -106,20 +106,20 @@ describe("relayer doctor about peers and disks", () => {
     return peersFinding(config, new Map([[31_337n, access]]), [SIGNER], signal);
   }
 
-  it("finds as many peers as make a quorum with this operator to be enough", async () => {
+  it("passes if the reachable peers and this validator together form a quorum", async () => {
     const found = await peersOf([SIGNER, OTHER, OPERATOR].slice(0, 2));
     expect(found.ok).to.equal(true);
     expect(found.detail).to.match(/^1 of 2 responded, 1 needed; unreachable: http:\/\/127\.0\.0\.1:\d+$/);
   });
 
-  it("tells that too few answer for a quorum", async () => {
+  it("fails if too few peers respond to form a quorum", async () => {
     const found = await peersOf([SIGNER, OTHER, OPERATOR, REGISTRY]);
     expect(found.ok).to.equal(false);
     expect(found.detail).to.match(/^1 of 2 responded, 2 needed/);
     expect(found.remedy).to.include("peers.static");
   });
 
-  it("counts the room of each disk that is written: the store's, and a sequencer's for its checkpoints", async () => {
+  it("checks the free space of every data directory, and fails if the sequencer's has no room for its checkpoints", async () => {
     const rollup = { snapshots: "snapshots" };
     const roles = { roles: { sequencer: true }, send: true, sender: { privateKey: `0x${"11".repeat(32)}` } };
     const sequencer = { directory: "log", checkpointBytes: 2 ** 40 };

@@ -28,7 +28,7 @@ async function posted() {
   return { ...fixture, layer2 };
 }
 
-describe("relayer doctor about a rollup", () => {
+describe("relayer doctor command: rollup checks", () => {
   let endpoint: InProcessEndpoint;
   let directory: string;
   before(async () => {
@@ -71,7 +71,7 @@ describe("relayer doctor about a rollup", () => {
     };
   }
 
-  it("finds all right with a sequencer that is admitted and bonded", async () => {
+  it("passes for a sequencer that is admitted and has paid its bond", async () => {
     const fixture = await loadFixture(posted);
     const { rollup, layer2 } = fixture;
     const of = await findings(fixture);
@@ -88,7 +88,7 @@ describe("relayer doctor about a rollup", () => {
     expect(of("was deployed in the configured block").ok).to.equal(true);
   });
 
-  it("says that a rollup without a batch waits for its sequencer, however long", async () => {
+  it("does not report a rollup as overdue before its first batch, however much time has passed", async () => {
     const fixture = await loadFixture(deployRollup);
     await time.increase(9n * DAY);
     const { ok, detail } = (await findings(fixture))("is neither overdue nor frozen");
@@ -96,7 +96,7 @@ describe("relayer doctor about a rollup", () => {
     expect(detail).to.contain("waits for its sequencer");
   });
 
-  it("fails on a rollup that is overdue, and on one that is frozen", async () => {
+  it("fails if the rollup's next batch is overdue or the rollup is frozen", async () => {
     const fixture = await loadFixture(posted);
     const served = async () => (await findings(fixture))("is neither overdue nor frozen");
     expect((await served()).ok).to.equal(true);
@@ -110,7 +110,7 @@ describe("relayer doctor about a rollup", () => {
     expect(await served()).to.include({ ok: false, detail: "FROZEN at batch 2" });
   });
 
-  it("tells an address that is another contract's", async () => {
+  it("fails if the configured rollup address belongs to another contract", async () => {
     const fixture = await loadFixture(posted);
     const of = await findings(fixture, { record: { address: await fixture.gateway.getAddress() } });
     expect(of("is a rollup of this chain"))
@@ -119,7 +119,7 @@ describe("relayer doctor about a rollup", () => {
       .contains("chains[home].deployment");
   });
 
-  it("tells a start block in which it did not begin", async () => {
+  it("fails if the rollup was not deployed in the configured block", async () => {
     const fixture = await loadFixture(posted);
     const of = await findings(fixture, { record: { block: Number(fixture.beginning.blockNumber) + 1 } });
     expect(of("was deployed in the configured block"))
@@ -129,7 +129,7 @@ describe("relayer doctor about a rollup", () => {
     expect(of("is a rollup of this chain").ok).to.equal(true);
   });
 
-  it("tells an endpoint whose blocks do not hold the latest batch", async () => {
+  it("fails if the RPC endpoint's blocks lack the transaction that posted the latest batch", async () => {
     const pruned = await startInProcessEndpoint((method, result) =>
       method === "eth_getBlockByNumber" ? { ...(result as object), transactions: [] } : result,
     );
@@ -144,7 +144,7 @@ describe("relayer doctor about a rollup", () => {
     }
   });
 
-  it("tells a sender that is bonded and not admitted, and one that is neither", async () => {
+  it("reports separately whether the sequencer's account is admitted and whether it has paid its bond", async () => {
     const fixture = await loadFixture(posted);
     const bonded = await findings(fixture, { account: OTHER });
     expect(bonded("admits the sender").ok).to.equal(false);
@@ -155,7 +155,7 @@ describe("relayer doctor about a rollup", () => {
     expect(neither("has the sender's bond")).to.include({ ok: false, detail: "0.0 of 1.0 BNB" });
   });
 
-  it("tells a sender that has announced to leave", async () => {
+  it("fails the bond check if the sequencer has called announceLeaving", async () => {
     const fixture = await loadFixture(posted);
     await fixture.rollup.connect(fixture.sequencer).announceLeaving();
     const of = await findings(fixture);
@@ -183,13 +183,13 @@ describe("relayer doctor about a rollup", () => {
 
   const BLOBS = "supports the configured posting mode";
   const SERVED = "serves the blobs of batches";
-  it("finds blobs on a chain whose blocks have them", async () => {
+  it('passes the posting modes "blobs" and "cheapest" on a chain that supports blobs', async () => {
     for (const mode of ["blobs", "cheapest"]) {
       expect((await withBlobs("0x0", mode))(BLOBS)).to.include({ ok: true, detail: "the chain supports blobs" });
     }
   });
 
-  it("tells a chain without blobs where nothing but blobs is to be posted, and says what happens where either may be", async () => {
+  it('fails the posting mode "blobs" on a chain without blobs, and notes that "cheapest" falls back to calldata', async () => {
     const remedy = "Set rollup.sequencer.mode to calldata or cheapest.";
     expect((await withBlobs(null, "blobs"))(BLOBS)).to.include({ ok: false, remedy });
     expect((await withBlobs(null, "cheapest"))(BLOBS)).to.include({
@@ -198,18 +198,18 @@ describe("relayer doctor about a rollup", () => {
     });
   });
 
-  it("tells an account that posts blobs and sends other transactions, too", async () => {
+  it("fails if the account that posts blobs also sends transactions for another role", async () => {
     const check = "posts blobs from an account that sends nothing else";
     expect((await withBlobs("0x0", "blobs"))(check).ok).to.equal(true);
     expect((await withBlobs("0x0", "cheapest", { challenger: true }))(check).ok).to.equal(false);
   });
 
-  it("does not speak of blobs where all goes out by calldata, and nobody else's batches are checked", async () => {
+  it("skips the blob checks if the sequencer posts calldata and the relayer verifies no other batches", async () => {
     const of = await findings(await loadFixture(posted));
     for (const check of [BLOBS, SERVED]) expect(() => of(check)).to.throw();
   });
 
-  it("asks for blobs for a challenger or a certifier, whatever its own sequencer posts: any poster may choose them", async () => {
+  it("requires an RPC endpoint that serves blobs for the challenger role, unless the chain does not support blobs", async () => {
     const fixture = await loadFixture(posted);
     const roles = { challenger: true };
     // Hardhat's chain has blobs in its blocks, and no method to read them.
@@ -227,7 +227,7 @@ describe("relayer doctor about a rollup", () => {
     }
   });
 
-  it("tells folders that cannot be written", async () => {
+  it("fails if the sequencer's log folder or the snapshot folder is not writable", async () => {
     await writeFile(join(directory, "file"), "");
     const folders = { snapshots: "file/snapshots", sequencer: { directory: "file/log" } };
     const of = await findings(await loadFixture(posted), { rollup: folders });

@@ -12,15 +12,15 @@ function warns(chainId: bigint, ...given: readonly GivenEndpoint[]): boolean {
   return providerWarnings([{ name: "chain", chainId, endpoints, quorum: majorityOf(endpoints), ...votes }]).length > 0;
 }
 
-describe("The warning about RPC providers", () => {
-  it("appears for one provider, however many URLs it has", () => {
+describe("providerWarnings: too few independent RPC providers", () => {
+  it("warns if all of a chain's RPC URLs belong to one provider", () => {
     const named = [ONE, TWO].map((url) => ({ url, operator: "one", own: false }));
     expect([warns(56n, ONE), warns(56n, ONE, "https://one.test/b"), warns(56n, ...named)]).not.to.include(false);
   });
 
-  it("appears for two providers only if both must agree", () => {
+  it("warns about two providers only if both must agree for the quorum", () => {
     expect([warns(56n, ONE, TWO), warns(1n, ONE, TWO), warns(1n, ONE, TWO, THREE)]).to.deep.equal([false, true, false]);
   });
 
-  it("does not appear for a local chain", () => expect(warns(31_337n, ONE)).to.equal(false));
+  it("does not warn for a local chain", () => expect(warns(31_337n, ONE)).to.equal(false));
 });

@@ -20,7 +20,7 @@ function needing(share: number): MeasureMachine {
   return async () => ({ share, cores: 2, hasNativeRecovery: true });
 }
 
-describe("relayer doctor about the machine's speed", () => {
+describe("relayer doctor command: whether the machine can re-execute batches fast enough", () => {
   let endpoint: InProcessEndpoint;
   let fixture: Awaited<ReturnType<typeof deployRollup>>;
   let local: RelayerConfig;
@@ -48,7 +48,7 @@ describe("relayer doctor about the machine's speed", () => {
 
   const markOf = (findings: readonly Finding[]): string => renderFindings(findings).charAt(0);
 
-  it("measures against the rates on chain", async () => {
+  it("benchmarks the machine against the work rates stored in the Rollup contract", async () => {
     const onChain = await fixture.rollup.workRates();
     const measure: MeasureMachine = async (rates) => {
       expect(rates.gasPerMicro).to.equal(onChain.gasPerMicro);
@@ -58,24 +58,24 @@ describe("relayer doctor about the machine's speed", () => {
     expect(markOf(await speedFindings(configOn(56n), measure, signal))).to.equal("✓");
   });
 
-  it("warns without failing if the machine needs 68% of its time", async () => {
+  it("warns without failing if keeping up with the rollup would take 68% of the machine's time", async () => {
     const findings = await speedFindings(configOn(56n), needing(0.68), signal);
     expect(findings.map(({ ok }) => ok)).to.deep.equal([true]);
     expect(markOf(findings)).to.equal("!");
   });
 
-  it("fails on the mainnet and warns on the testnet if the machine needs 90% of its time", async () => {
+  it("fails on mainnet and warns on testnet if keeping up with the rollup would take 90% of the machine's time", async () => {
     expect(markOf(await speedFindings(configOn(56n), needing(0.9), signal))).to.equal("✗");
     expect(markOf(await speedFindings(configOn(97n), needing(0.9), signal))).to.equal("!");
   });
 
-  it("fails if it cannot read the rates", async () => {
+  it("fails if it cannot read the work rates from the Rollup contract", async () => {
     const config = configOn(56n);
     const rollup = { ...config.rollup!, address: accountOf(1).address };
     expect(markOf(await speedFindings({ ...config, rollup }, needing(0.4), signal))).to.equal("✗");
   });
 
-  it("measures nothing on a local chain, or if the relayer does not follow the rollup", async () => {
+  it("skips the benchmark on a local chain, or if the relayer does not follow the rollup", async () => {
     const roles = { ...local.roles, certifier: false, challenger: false, sequencer: false };
     expect(await speedFindings(local, unmeasured, signal)).to.deep.equal([]);
     expect(await speedFindings({ ...configOn(56n), roles }, unmeasured, signal)).to.deep.equal([]);

@@ -30,7 +30,7 @@ async function posted() {
   return { ...fixture, layer2 };
 }
 
-describe("relayer status about a rollup", () => {
+describe("relayer status command: rollup", () => {
   let endpoint: InProcessEndpoint;
   let store: Store;
   let own: Server;
@@ -77,7 +77,7 @@ describe("relayer status about a rollup", () => {
 
   const needs = (all: readonly string[]): readonly string[] => all.filter((line) => line.startsWith("! "));
 
-  it("shows batches, the queue, and how far the own process has come", async () => {
+  it("shows the latest batch, the L1 queue, the local re-execution progress and the sequencer bond", async () => {
     const fixture = await loadFixture(posted);
     const { batch } = fixture.layer2.latest;
     responses["/rollup/progress"] = { latest: "1", executed: "1", final: "0" };
@@ -93,7 +93,7 @@ describe("relayer status about a rollup", () => {
     expect(all).to.include(`home: sequencer ${accountOf(SEQUENCER).address}: admitted, bond 1.0 of 1.0 BNB`);
   });
 
-  it("shows what this operator certified, and has to withdraw", async () => {
+  it("shows the last batch that this validator certified and the challenger rewards that it can withdraw", async () => {
     const fixture = await loadFixture(posted);
     const target = { chainId: 31_337n, rollup: (await fixture.rollup.getAddress()).toLowerCase() };
     const signer = new KeySigner(accountOf(STRANGER).privateKey);
@@ -107,7 +107,7 @@ describe("relayer status about a rollup", () => {
     expect(all).to.include(`  challenger ${accountOf(SEQUENCER).address}: 0.0 BNB of rewards to withdraw`);
   });
 
-  it("says that a sequencer without admission and bond needs the operator, and that a batch is false", async () => {
+  it("flags an invalid batch, and a sequencer that is neither admitted nor bonded", async () => {
     const fixture = await loadFixture(posted);
     responses["/rollup/progress"] = { latest: "1", executed: "0", final: "0", invalidBatch: "1" };
     const all = await lines(fixture, { sender: STRANGER, roles: { sequencer: true } });
@@ -119,7 +119,7 @@ describe("relayer status about a rollup", () => {
     expect(needs(all).filter((line) => line.endsWith(PAY_BOND))).to.have.length(1);
   });
 
-  it("says that a sequencer which has announced leaving needs the operator", async () => {
+  it("flags a sequencer that has called announceLeaving", async () => {
     const fixture = await loadFixture(posted);
     const ofSequencer = async () =>
       needs(await lines(fixture, { roles: { sequencer: true } })).filter((line) => line.includes("sequencer"));
@@ -128,20 +128,20 @@ describe("relayer status about a rollup", () => {
     expect(await ofSequencer()).to.have.length(1);
   });
 
-  it("says that a frozen rollup needs the operator", async () => {
+  it("flags a frozen rollup with RollupFrozen", async () => {
     const fixture = await loadFixture(posted);
     await time.increase(30n * DAY);
     await fixture.rollup.freeze(fixture.layer2.latest.batch, fixture.beginning);
     expect(needs(await lines(fixture)).filter((line) => line.includes("RollupFrozen"))).to.have.length(1);
   });
 
-  it("says why the own process is not ready", async () => {
+  it("shows why the running relayer is not ready", async () => {
     const fixture = await loadFixture(posted);
     responses["/ready"] = { ready: false, reasons: ["store: no disk"] };
     expect(needs(await lines(fixture))).to.include("! the relayer is not ready: store: no disk");
   });
 
-  it("has nothing about layer 2 for who follows none", async () => {
+  it("prints nothing about the rollup if the deployment has none", async () => {
     const all = await lines(await loadFixture(posted), { follows: false });
     expect(all.join("\n")).not.to.match(/rollup|sequencer|certif/);
   });

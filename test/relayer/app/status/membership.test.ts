@@ -22,7 +22,7 @@ import { namedWallet } from "../../../support/namedWallet";
 import { REMOTE_CHAIN, REMOTE_GATEWAY, attesters, deployRunningHome, parts } from "../../../support/scenes/deployment";
 import { temporaryFolder } from "../../../support/temporaryFolder";
 
-describe("relayer status about its own validator", () => {
+describe("relayer status command: the operator's own validator", () => {
   let endpoint: InProcessEndpoint;
   let store: Store;
   before(async () => {
@@ -60,7 +60,7 @@ describe("relayer status about its own validator", () => {
     return { line, lines, problems, metrics: (await metrics.registry.metrics()).split("\n") };
   }
 
-  it("reports an inactive validator as a problem, with its deadline, while its key is still in the set", async () => {
+  it("reports an inactive validator with its deadline to rejoin, even while its key is still in the signer set", async () => {
     const deployment = await loadFixture(deployRunningHome);
     const operator = (await parts()).operators[0]!;
     const registry = deployment.validatorRegistry!.connect(operator);
@@ -84,7 +84,7 @@ describe("relayer status about its own validator", () => {
     );
   });
 
-  it("reports open evidence against its own validator as a problem", async () => {
+  it("reports slashing evidence against the validator until the case is closed", async () => {
     const deployment = await loadFixture(deployRunningHome);
     const validator = await (await parts()).operators[0]!.getAddress();
     const evidence = { validator, offense: "false_rotation", statements: [], excerpt: undefined };

@@ -7,14 +7,14 @@ import { twoChains } from "../twoChains";
 
 const SENDER = `0x${"5e".repeat(20)}`;
 
-describe("relayer status where nothing answers", () => {
+describe("relayer status command: unavailable or stalled chains", () => {
   let store: Store;
   before(async () => {
     store = await Store.open({ sqlite: ":memory:" });
   });
   after(() => store.close());
 
-  it("needs the operator for each state that is unknown, and says what it has itself, and that the process does not answer", async () => {
+  it("flags every state that it cannot read, a stuck transaction and the unresponsive relayer process", async () => {
     const port = await freePort();
     const unavailable = await freePort();
     const config = twoChains(() => ({ rpcUrls: [`http://127.0.0.1:${unavailable}`] }), { api: { port }, send: true });
@@ -43,7 +43,7 @@ describe("relayer status where nothing answers", () => {
     expect(lines.join("\n")).not.to.include("rollup");
   });
 
-  it("says that a chain stands still whose final block is old", async () => {
+  it("flags a chain whose finalized block is older than finalWithinSeconds", async () => {
     const timestamp = 1_700_000_000;
     const endpoint = await startCannedEndpoint({
       eth_getBlockByNumber: { number: "0x7", timestamp: `0x${timestamp.toString(16)}` },

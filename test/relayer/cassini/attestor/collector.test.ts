@@ -7,7 +7,7 @@ import type { AttestationPeer } from "../../../../runtime/ports";
 import { Operator, attestationSigner, epochOf, realClock } from "../../../support/scenes/operators";
 import { FakeChain, THERE } from "../support/fakeChain";
 
-describe("Collector", () => {
+describe("Collector: fetching attestations from peer relayers", () => {
   let alice: Operator;
 
   beforeEach(() => {

@@ -45,7 +45,7 @@ describe("HttpPeer", () => {
     await store.close();
   });
 
-  it("brings attestations as they were signed, also when it has to wait for one", async () => {
+  it("fetches a peer's attestations unchanged, and long-polls until a new one is signed", async () => {
     const waiting = peer.attestations(QUERY, signal);
     const signed = await store.attestations.sign(LANE, headerAt(10n, 3n, id("acc")), signer);
     expect(await waiting).to.deep.equal([signed]);
@@ -53,14 +53,14 @@ describe("HttpPeer", () => {
     expect(await peer.attestations({ ...QUERY, after: 10n, waitMs: 0 }, signal)).to.deep.equal([]);
   });
 
-  it("brings rotations as they were signed", async () => {
+  it("fetches a peer's signed signer set rotations unchanged", async () => {
     const target = { chainId: LANE.targetChainId, gateway: LANE.targetGateway.toLowerCase() };
     const rotation = { epoch: 2n, validUntil: 99n, signers: [signer.address] };
     const signed = await store.attestations.signRotation(target, rotation, signer);
     expect(await peer.rotations({ target: target.chainId, afterEpoch: 1n }, signal)).to.deep.equal([signed]);
   });
 
-  it("says which peer did not answer", async () => {
+  it("throws ENDPOINT_UNAVAILABLE with the peer's URL if the peer is unreachable", async () => {
     await api.close();
     const error = await rejected(peer.attestations(QUERY, signal));
     expect(error).to.be.instanceOf(RelayerError);
@@ -68,7 +68,7 @@ describe("HttpPeer", () => {
     expect((error as RelayerError).context.peer).to.equal(peer.publicUrl);
   });
 
-  it("ends with the signal's reason", async () => {
+  it("rejects with the abort signal's reason when a request is aborted", async () => {
     const controller = new AbortController();
     const reason = new Error("enough");
     const waiting = rejected(peer.attestations(QUERY, controller.signal));
@@ -83,7 +83,7 @@ describe("HttpPeer", () => {
     ["is longer than any page", `{"attestations":[],"more":"${"x".repeat(1_100_000)}"}`],
   ];
   for (const [what, body] of responses) {
-    it(`refuses an answer that ${what}`, async () => {
+    it(`rejects a response that ${what}`, async () => {
       const liar = await listen((_request, response) => response.end(body));
       await rejected(new HttpPeer(liar.url).attestations(QUERY, signal)).finally(liar.stop);
     });

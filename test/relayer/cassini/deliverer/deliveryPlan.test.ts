@@ -71,7 +71,7 @@ const shapes = (waiting: Waiting) => batches(waiting).map(({ messages, results }
 describe("provenHeaders", () => {
   const target = { inSeq: 5n, ackSeq: 2n };
 
-  it("are those with a quorum, newest first", () => {
+  it("returns only the lane headers that a quorum has signed, newest first", () => {
     const candidates = [attested(3n, 6n, 4, 2n), attested(8n, 9n, 2, 2n), attested(4n, 7n, 3, 2n)];
     const proven = provenHeaders(target, candidates, SETS);
     expect(proven.map(({ header, quorum }) => [header.sourceBlock, quorum])).to.deep.equal([
@@ -80,47 +80,47 @@ describe("provenHeaders", () => {
     ]);
   });
 
-  it("takes exactly a quorum of the signatures", () => {
+  it("includes exactly a quorum of signatures, even if more are available", () => {
     const [chosen] = provenHeaders(target, [attested(4n, 7n, 4, 2n)], SETS);
     expect(dataLength(chosen?.proof.signatures ?? "0x")).to.equal(3 * 64);
   });
 
-  it("ignores headers of an epoch that the target does not accept", () => {
+  it("ignores lane headers of an epoch that the target gateway does not accept", () => {
     expect(provenHeaders(target, [attested(4n, 7n, 4, 2n, 2n)], SETS)).to.deep.equal([]);
   });
 
-  it("ignores headers that bring the target nowhere or back", () => {
+  it("ignores lane headers that would not advance the target gateway's state", () => {
     const stale = [attested(4n, 5n, 4, 2n), attested(5n, 4n, 4, 9n), attested(6n, 9n, 4, 1n)];
     expect(stale.map(({ header }) => bringsForward(target, header))).to.deep.equal([false, false, false]);
     expect(provenHeaders(target, stale, SETS)).to.deep.equal([]);
   });
 
-  it("takes a header that only acknowledges", () => {
+  it("accepts a lane header that has new acknowledgments but no new messages", () => {
     expect(provenHeaders(target, [attested(4n, 5n, 4, 3n)], SETS)).to.have.length(1);
   });
 });
 
-describe("batchesOf", () => {
-  it("take up to 256 messages and 64 results", () => {
+describe("batchesOf: planning message deliveries", () => {
+  it("puts at most 256 messages and 64 acknowledgments into one delivery", () => {
     expect(shapes({ messages: 300, results: 80, othersGas: 5_000n })[0]).to.deep.equal([256, 64]);
   });
 
-  it("are none where nothing waits", () => {
+  it("returns no delivery if nothing is pending", () => {
     expect(batches({})).to.deep.equal([]);
   });
 
-  it("stay within the target's gas per transaction", () => {
+  it("keeps a delivery within the target chain's gas limit per transaction", () => {
     const [batch] = batches({ messages: 256, othersGas: 200_000n });
     expect(batch?.messages).to.be.greaterThan(60).and.lessThan(84);
     expect((batch?.gas ?? 0n) <= DEFAULT_LIMITS.maxGas).to.equal(true);
   });
 
-  it("count each message at the target's minimum gas or more", () => {
+  it("budgets at least the target gateway's min gas for each message", () => {
     const [batch] = batchesOf(backlog({ messages: 256 }), DEFAULT_LIMITS, { minGas: 1_000_000n, failures: 0 });
     expect(batch?.messages).to.equal(15);
   });
 
-  it("get twice the gas per message after each failed transaction, up to the limit for one message [CASSINI-8]", () => {
+  it("doubles the gas per message after each failed transaction, until a single message gets the max gas [CASSINI-8]", () => {
     const after = (failures: number, waiting: Waiting) =>
       batchesOf(backlog(waiting), DEFAULT_LIMITS, { minGas: 0n, failures })[0]!;
     expect(after(2, { messages: 3 }).gas).to.equal(4n * after(0, { messages: 3 }).gas);
@@ -132,19 +132,19 @@ describe("batchesOf", () => {
     }
   });
 
-  it("leave the results to the next transaction where a message needs all of the gas, and the other way round", () => {
+  it("delivers only the older of a message and the pending acknowledgments if the message needs all the gas", () => {
     const waiting = { messages: 1, results: 64, gasLimit: 16_220_000n };
     expect(shapes(waiting)[0]).to.deep.equal([1, 0]);
     expect(shapes({ ...waiting, resultsOlder: true })[0]).to.deep.equal([0, 64]);
   });
 
-  it("begin with the kind that waits longer where the leaves of both do not fit", () => {
+  it("starts with messages or acknowledgments, whichever are older, if the hashes of both do not fit in one transaction", () => {
     const waiting = { messages: 2_048, results: 2_048 };
     expect(shapes(waiting)[0]).to.deep.equal([256, 0]);
     expect(shapes({ ...waiting, resultsOlder: true })[0]).to.deep.equal([0, 64]);
   });
 
-  it("go on after a refusal with another one each time, down to one message and one result", () => {
+  it("returns progressively smaller fallback deliveries, down to a single message or acknowledgment", () => {
     expect(shapes({ messages: 300, results: 80, othersGas: 5_000n })).to.deep.equal([
       [256, 64],
       [256, 0],
@@ -160,7 +160,7 @@ describe("batchesOf", () => {
   const maxGas = (payloadBytes: number): bigint =>
     ((16_777_216n - 2_500_000n - 64n * BigInt(payloadBytes)) * 63n) / 64n;
 
-  it("are never empty and never beyond a limit, whatever waits in a lane that the gateway admits [MSG-13, CASSINI-8]", () => {
+  it("always returns a non-empty delivery within the gas and size limits, for any backlog that the gateway allows [MSG-13, CASSINI-8]", () => {
     const count = fc.oneof(fc.constantFrom(0, 1, 64, 65, 256, 257, 2_047, 2_048), fc.integer({ min: 0, max: 2_048 }));
     const waiting = fc.record({
       messages: count,
@@ -200,24 +200,24 @@ describe("batchesOf", () => {
   });
 });
 
-describe("turnOf", () => {
+describe("turnOf: the order in which validators submit a delivery", () => {
   const turns = (inSeq: bigint): readonly number[] =>
     SET.map((operator) => turnOf("0x0102030405060708", { inSeq, ackSeq: 0n }, SET, operator));
 
-  it("gives every operator another place", () => {
+  it("gives each validator a different position", () => {
     for (let inSeq = 0n; inSeq < 20n; inSeq++) expect([...turns(inSeq)].sort()).to.deep.equal([0, 1, 2, 3]);
   });
 
-  it("lets everybody be first now and then", () => {
+  it("varies the order with the lane's state, so that every validator is sometimes first", () => {
     const first = new Set(Array.from({ length: 60 }, (_, inSeq) => turns(BigInt(inSeq)).indexOf(0)));
     expect(first.size).to.equal(SET.length);
   });
 
-  it("puts strangers last", () => {
+  it("puts an account outside the signer set last", () => {
     expect(turnOf("0x0102030405060708", { inSeq: 0n, ackSeq: 0n }, SET, RECIPIENT)).to.equal(SET.length);
   });
 
-  it("gives a validator with two keys the turn of the key that is in the set", () => {
+  it("gives a validator with two keys the position of the key that is in the signer set", () => {
     const target = { inSeq: 3n, ackSeq: 0n };
     expect(SET.map((key) => turnOf("0x0102030405060708", target, SET, [RECIPIENT, key]))).to.deep.equal(
       SET.map((key) => turnOf("0x0102030405060708", target, SET, key)),

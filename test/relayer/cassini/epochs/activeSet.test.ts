@@ -29,7 +29,7 @@ async function deployContested(): Promise<RegistryFixture & { readonly first: Me
   return { ...fixture, first, second };
 }
 
-describe("seats that a relayer gives at the registry", () => {
+describe("EpochPublisher: updating the active set in ValidatorRegistry", () => {
   const operators: Operator[] = [];
   let clock: HandClock;
   let events: CassiniEvent[];
@@ -84,7 +84,7 @@ describe("seats that a relayer gives at the registry", () => {
     return (await registry.operatorOf(address)).status;
   }
 
-  it("go to the greatest bonds on standby, from the weakest incumbents, before the set is published", async () => {
+  it("replaces the active validators with the least delegation by standby validators with more, then publishes the epoch", async () => {
     const fixture = await loadFixture(deployContested);
     const { registry, gateway, members, first, second } = fixture;
     await setBond(fixture, first, 85n);
@@ -103,7 +103,7 @@ describe("seats that a relayer gives at the registry", () => {
     for (const member of members.slice(19)) expect(await statusOf(fixture, member)).to.equal(STATUS.standby);
   });
 
-  it("stay with the incumbents where nobody outranks them", async () => {
+  it("leaves the active set unchanged if no standby validator has more delegation than an active one", async () => {
     const fixture = await loadFixture(deployContested);
     const { registry, gateway, members, first, second } = fixture;
     await setBond(fixture, first, 80n);
@@ -115,7 +115,7 @@ describe("seats that a relayer gives at the registry", () => {
     expect(await registry.nextActiveSetCandidate()).to.equal(ZeroAddress);
   });
 
-  it("are taken where they are free, by the greater bond first", async () => {
+  it("fills a vacancy in the active set with the standby validator that has the most delegation", async () => {
     const fixture = await loadFixture(deployContested);
     const { registry, gateway, members, first, second } = fixture;
     await setBond(fixture, first, 1n);

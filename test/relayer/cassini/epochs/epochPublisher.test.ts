@@ -12,7 +12,7 @@ const GATEWAY_ADDRESS = "0x00000000000000000000000000000000000a11ce";
 const REGISTRY_ADDRESS = "0x00000000000000000000000000000000000011fe";
 const [FIRST, SECOND] = [`0x${"11".repeat(20)}`, `0x${"22".repeat(20)}`].map(getAddress) as [string, string];
 
-describe("seats before an epoch is published", () => {
+describe("EpochPublisher: promoting standby validators before an epoch is published", () => {
   let home: FakeHome;
   let clock: HandClock;
   let operators: Operator[];
@@ -57,13 +57,13 @@ describe("seats before an epoch is published", () => {
   const publishers = (): Promise<EpochPublisher[]> => Promise.all(NAMES.map(publisherOf));
   const calls = (): readonly unknown[] => home.sent.map(({ name, args }) => [name, ...args]);
 
-  it("gives no seat while nothing is to be published", async () => {
+  it("does not call enterActiveSet while no new epoch can be published", async () => {
     home.standby = [FIRST];
     await turns(await publishers());
     expect(calls()).to.deep.equal([]);
   });
 
-  it("gives every seat that is due, once, then publishes, once", async () => {
+  it("calls enterActiveSet once for each eligible validator, then publishEpoch once, with four relayers running", async () => {
     home.publishableFrom = 0n;
     home.standby = [FIRST, SECOND];
     home.apply = ({ name }) => {
@@ -83,7 +83,7 @@ describe("seats before an epoch is published", () => {
     ]);
   });
 
-  it("starts the line anew after each seat: whoever is first goes on alone", async () => {
+  it("restarts the relayers' turn order after each promotion, so that the first relayer sends all the transactions", async () => {
     for (const reversed of [false, true]) {
       home = new FakeHome(epochOf(7n, NAMES));
       home.publishableFrom = 0n;
@@ -100,7 +100,7 @@ describe("seats before an epoch is published", () => {
     }
   });
 
-  it("publishes without an operator whose seat it tried in vain", async () => {
+  it("still publishes the epoch if an enterActiveSet transaction reverts", async () => {
     home.publishableFrom = 0n;
     home.standby = [FIRST];
     home.apply = ({ name }) => name !== "enterActiveSet";

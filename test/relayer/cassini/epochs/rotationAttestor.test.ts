@@ -16,7 +16,7 @@ const TARGETS: readonly Target[] = [
 ];
 const signersOf = (names: readonly string[]): readonly string[] => epochOf(0n, names).signers;
 
-describe("rotations that an operator signs", () => {
+describe("RotationAttestor", () => {
   let home: FakeHome;
   let operator: Operator;
   let events: CassiniEvent[];
@@ -48,7 +48,7 @@ describe("rotations that an operator signs", () => {
     return own.map(({ rotation }) => rotation);
   }
 
-  it("are of the epoch that is the present one when it starts, for every other gateway", async () => {
+  it("signs a rotation to the current epoch for every remote gateway at startup", async () => {
     await step(await attestor());
     for (const target of TARGETS) {
       const [own] = await operator.store.attestations.rotations(target, 0n, { own: true, limit: 100 });
@@ -60,7 +60,7 @@ describe("rotations that an operator signs", () => {
     expect(events).to.deep.equal(TARGETS.map((target) => ({ kind: "rotation_signed", target, rotation: home.epoch })));
   });
 
-  it("are of each later epoch as soon as it is the present one [CASSINI-6]", async () => {
+  it("signs a rotation to each new epoch as soon as it becomes current [CASSINI-6]", async () => {
     const started = await attestor();
     await step(started);
     const first = home.epoch;
@@ -70,21 +70,21 @@ describe("rotations that an operator signs", () => {
     for (const target of TARGETS) expect(await signed(target)).to.deep.equal([first, home.epoch]);
   });
 
-  it("are none of a restored epoch", async () => {
+  it("signs no rotation to an epoch that an administrator restored on the gateway", async () => {
     const restored = { ...home.epoch, restored: true };
     home.epoch = restored;
     await step(await attestor());
     for (const target of TARGETS) expect(await signed(target)).to.deep.equal([]);
   });
 
-  it("are signed once, after a restart as well [CASSINI-6]", async () => {
+  it("signs each rotation only once, even after a restart [CASSINI-6]", async () => {
     const started = await attestor();
     for (const again of [started, started, await attestor()]) await step(again);
     for (const target of TARGETS) expect(await signed(target)).to.have.length(1);
     expect(events).to.have.length(TARGETS.length);
   });
 
-  it("are signed again for a gateway that took another one's place, and counted for none but their own", async () => {
+  it("signs the rotation again for a replacement gateway, and stores each gateway's signature separately", async () => {
     const [replaced] = TARGETS as readonly [Target, Target];
     const anew = { ...replaced, gateway: "0x00000000000000000000000000000000000B0B03" };
     await step(await attestor([replaced]));
@@ -98,14 +98,14 @@ describe("rotations that an operator signs", () => {
     }
   });
 
-  it("are none of an epoch before which it was in no set, whether or not it is in this one", async () => {
+  it("signs no rotation if its key was in no earlier signer set, even if it is in the new one", async () => {
     home.earlier.set(6n, signersOf(["bob", "carol", "dave"]));
     await step(await attestor());
     for (const target of TARGETS) expect(await signed(target)).to.deep.equal([]);
     expect(events).to.deep.equal([]);
   });
 
-  it("count as far back as a gateway may stand, and no further", async () => {
+  it("signs a rotation only if its key was in one of the last EPOCHS_BACK signer sets", async () => {
     const away = ["bob", "carol", "dave", "erin"];
     home.epoch = epochOf(100n, away);
     home.earlier.set(100n - EPOCHS_BACK - 1n, signersOf(NAMES));

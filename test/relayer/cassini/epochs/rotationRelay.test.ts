@@ -62,7 +62,7 @@ describe("RotationRelay", () => {
     expect(chain.transactions).to.equal(0);
   });
 
-  it("rotates the gateway within ten minutes, for however long endpoints said that it takes no rotation", async () => {
+  it("retries the rotation within ten minutes, even if an RPC endpoint returned RotationTooEarly with a far-future time", async () => {
     const estimateGas = chain.estimateGas.bind(chain);
     chain.estimateGas = async () => {
       throw new ContractRevert(GATEWAY.dynamic.encodeErrorResult("RotationTooEarly", [0n, 2n ** 60n]), "too early");

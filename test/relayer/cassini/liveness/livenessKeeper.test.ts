@@ -36,7 +36,7 @@ const headerOf = (sourceBlock: bigint, epoch = 7n): Header => ({
 const bitsOf = (names: readonly string[]): bigint =>
   names.reduce((bits, name) => bits | (1n << BigInt(EPOCH.signers.indexOf(walletOf(name).address))), 0n);
 
-describe("the relayer's part in liveness", () => {
+describe("LivenessKeeper", () => {
   let home: FakeHome;
   let clock: HandClock;
   let operators: Map<string, Operator>;
@@ -108,7 +108,7 @@ describe("the relayer's part in liveness", () => {
 
   const names = (): readonly string[] => home.sent.map(({ name }) => name);
 
-  describe("opening a sample", () => {
+  describe("opening a liveness check", () => {
     const rejected: readonly (readonly [string, Header, readonly string[]])[] = [
       ["that less than a quorum signed", headerOf(990n), ["alice", "bob"]],
       ["that is too old to be sure of", headerOf(808n), NAMES],
@@ -116,7 +116,7 @@ describe("the relayer's part in liveness", () => {
       ["of an epoch before the current one", headerOf(990n, 6n), NAMES],
     ];
     for (const [what, header, signers] of rejected) {
-      it(`never takes a header ${what}`, async () => {
+      it(`does not use a lane header ${what}`, async () => {
         home.lastCheckedBlock = what.includes("last sample") ? 900n : 0n;
         await know("alice", header, signers);
         await turns(await keepers(["alice"]));
@@ -124,7 +124,7 @@ describe("the relayer's part in liveness", () => {
       });
     }
 
-    it("takes the header that most signed, with all their signatures, the newest of equals", async () => {
+    it("uses the lane header with the most signatures, prefers the newest in a tie, and submits all its signatures", async () => {
       await know("alice", headerOf(809n), NAMES);
       await know("alice", headerOf(900n), NAMES);
       await know("alice", headerOf(990n), ["alice", "bob", "carol"]);
@@ -136,7 +136,7 @@ describe("the relayer's part in liveness", () => {
       expect(events.map(({ kind }) => kind)).to.deep.equal(["liveness_called"]);
     });
 
-    it("sends nothing while the epoch has a slashed key, and opens the check in the next epoch", async () => {
+    it("sends nothing while the current epoch has a slashed key, and opens the check in the next epoch", async () => {
       home.rejection = VALIDATOR_REGISTRY.dynamic.encodeErrorResult("EpochNotAccountable", [7n]);
       await know("alice", headerOf(990n), NAMES);
       const all = await keepers(["alice"]);
@@ -152,14 +152,14 @@ describe("the relayer's part in liveness", () => {
       expect(home.sent.map(({ name, args }) => [name, (args[1] as Header).epoch])).to.deep.equal([["openCheck", 8n]]);
     });
 
-    it("is done by one of them, whoever has its turn", async () => {
+    it("sends openCheck from only one of four relayers, in turn order", async () => {
       opens();
       for (const name of NAMES) await know(name, headerOf(990n), NAMES);
       await turns(await keepers());
       expect(names()).to.deep.equal(["openCheck"]);
     });
 
-    it("falls to the next in line where the one before does not", async () => {
+    it("passes the turn to the next relayer if the previous relayer's transaction has not opened the check", async () => {
       for (const name of NAMES) await know(name, headerOf(990n), NAMES);
       const all = await keepers();
       for (let turn = 1; turn <= NAMES.length; turn++) {
@@ -170,7 +170,7 @@ describe("the relayer's part in liveness", () => {
       expect(home.sent).to.have.length(NAMES.length);
     });
 
-    it("waits one turn longer for a signature that is missing", async () => {
+    it("waits one extra turn if a validator's signature is still missing", async () => {
       for (const name of NAMES) await know(name, headerOf(990n), ["alice", "bob", "carol"]);
       const all = await keepers();
       const step = async (): Promise<void> => {
@@ -183,7 +183,7 @@ describe("the relayer's part in liveness", () => {
       expect(home.sent.map(({ args }) => args[2])).to.deep.equal([bitsOf(["alice", "bob", "carol"])]);
     });
 
-    it("is done even where each slot ends before a turn comes", async () => {
+    it("opens a check even if every time slot ends before the relayer's turn comes", async () => {
       opens();
       await know("alice", headerOf(990n), ["alice", "bob", "carol"]);
       const keeper = await keeperOf("alice");
@@ -195,7 +195,7 @@ describe("the relayer's part in liveness", () => {
       expect(names()).to.deep.equal(["openCheck"]);
     });
 
-    it("is tried again after a restart only where the chain does not show it", async () => {
+    it("does not send openCheck again after a restart if the check is already on chain", async () => {
       await know("alice", headerOf(990n), NAMES);
       await turns(await keepers(["alice"]));
       checked(headerOf(990n), NAMES);
@@ -204,8 +204,8 @@ describe("the relayer's part in liveness", () => {
     });
   });
 
-  describe("adding a signature", () => {
-    it("adds nothing for one whose signature is shown, or that did not sign, or has no seat", async () => {
+  describe("adding signatures to a liveness check", () => {
+    it("sends nothing if its signature is already recorded, if it did not sign, or if it is not in the signer set", async () => {
       checked(headerOf(990n), ["alice", "bob", "carol"]);
       await know("alice", headerOf(990n), NAMES);
       await know("dave", headerOf(990n), ["alice", "bob", "carol"]);
@@ -214,7 +214,7 @@ describe("the relayer's part in liveness", () => {
       expect(names()).to.deep.equal([]);
     });
 
-    it("adds its own, whatever endpoints said at first of how many slots there are", async () => {
+    it("adds its own signature, and bounds its reads, even if an RPC endpoint first reported a huge number of time slots", async () => {
       checked(headerOf(990n), ["alice", "bob"]);
       await know("dave", headerOf(990n), NAMES);
       const keeper = await keeperOf("dave");
@@ -238,7 +238,7 @@ describe("the relayer's part in liveness", () => {
       expect(names()).to.deep.equal(["addSignatures"]);
     });
 
-    it("adds its own with all others that are missing, once", async () => {
+    it("adds its own signature and all other missing ones in one transaction", async () => {
       checked(headerOf(990n), ["alice", "bob"]);
       await know("dave", headerOf(990n), NAMES);
       await turns(await keepers(["dave"]));
@@ -252,7 +252,7 @@ describe("the relayer's part in liveness", () => {
       ["dave", "dave's next key"],
       ["dave's old key", "dave"],
     ]) {
-      it(`adds the signature of the key that is in the check's epoch: ${keys.join(", ")}`, async () => {
+      it(`adds the signature of the key that is in the check's epoch when it holds two keys (${keys.join(", ")})`, async () => {
         checked(headerOf(990n), ["alice", "bob", "carol"]);
         await know("dave", headerOf(990n), NAMES);
         await turns([await keeperOf("dave", keys)]);
@@ -260,7 +260,7 @@ describe("the relayer's part in liveness", () => {
       });
     }
 
-    it("leaves it where another added it before its turn", async () => {
+    it("sends nothing if another relayer has added its signature before its turn", async () => {
       checked(headerOf(990n), ["alice", "bob"]);
       home.apply = () => {
         checked(headerOf(990n), NAMES);
@@ -271,7 +271,7 @@ describe("the relayer's part in liveness", () => {
       expect(names()).to.deep.equal(["addSignatures"]);
     });
 
-    it("adds to an earlier slot of the open period, never to one of a closed period", async () => {
+    it("adds a signature to an earlier check of the open period, but not to a check of a closed period", async () => {
       for (const slot of [11n, 12n]) {
         const digest = headerDigest(headerOf(980n + slot), TARGET);
         home.checks.set(slot, { digest, epoch: 7n, signed: bitsOf(["alice", "bob", "carol"]) });
@@ -282,14 +282,14 @@ describe("the relayer's part in liveness", () => {
     });
   });
 
-  describe("adding a signature to a slot that is over", () => {
+  describe("adding a signature to the liveness check of a past time slot", () => {
     const HEADER = headerOf(992n);
     const hidden: readonly (readonly [string, readonly string[] | undefined])[] = [
       ["that it has no sample", undefined],
       ["that its signature is there", NAMES],
     ];
     for (const [what, told] of hidden) {
-      it(`comes late, and not never, where an endpoint said ${what}`, async () => {
+      it(`rereads the slot later and adds the signature if an RPC endpoint wrongly reported ${what}`, async () => {
         const digest = headerDigest(HEADER, TARGET);
         if (told !== undefined) home.checks.set(12n, { digest, epoch: 7n, signed: bitsOf(told) });
         await know("dave", HEADER, ["dave"]);
@@ -304,14 +304,14 @@ describe("the relayer's part in liveness", () => {
     }
   });
 
-  describe("closing a period", () => {
-    it("waits for its time", async () => {
+  describe("closing a liveness period", () => {
+    it("sends nothing before the period can be closed", async () => {
       await turns(await keepers());
       expect(names()).to.deep.equal([]);
     });
 
     for (const by of ["its own clock", "the chain's"]) {
-      it(`is done by one of them, by ${by}`, async () => {
+      it(`sends closePeriod from only one relayer once the period is over (time source: ${by})`, async () => {
         home.closableAt = by === "the chain's" ? 2_000n : 1_000n;
         home.timestamp = by === "the chain's" ? 2_000n : 0n;
         home.apply = () => {
@@ -326,7 +326,7 @@ describe("the relayer's part in liveness", () => {
       });
     }
 
-    it("sends nothing and says nothing where it would come too late or too early", async () => {
+    it("sends and reports nothing if closePeriod would revert with PeriodStillOpen or PeriodAlreadyClosed", async () => {
       home.closableAt = 0n;
       for (const [error, args] of [
         ["PeriodStillOpen", [2n, 1n, 2n]],
@@ -338,7 +338,7 @@ describe("the relayer's part in liveness", () => {
       expect([names(), events]).to.deep.equal([[], []]);
     });
 
-    it("says once why it is refused", async () => {
+    it("reports the revert reason once if closePeriod would revert with an unexpected error", async () => {
       home.closableAt = 0n;
       home.rejection = "0x12345678";
       await turns(await keepers(["alice"]));
@@ -346,7 +346,7 @@ describe("the relayer's part in liveness", () => {
       expect(events[0]).to.include({ kind: "liveness_rejected", call: "closePeriod", reason: "0x12345678" });
     });
 
-    it("spends at most four transactions in a slot, none of them twice, whatever fails", async () => {
+    it("sends at most four transactions per time slot, even if some of them revert", async () => {
       home.closableAt = 0n;
       home.apply = () => {
         home.period += 1n;
@@ -360,7 +360,7 @@ describe("the relayer's part in liveness", () => {
       expect(names()).to.deep.equal(Array(8).fill("closePeriod"));
     });
 
-    it("does not send again what failed in this slot", async () => {
+    it("does not resend a reverted transaction within the same time slot", async () => {
       home.closableAt = 0n;
       home.apply = () => false;
       const all = await keepers(["alice"]);

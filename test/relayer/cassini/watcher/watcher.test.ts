@@ -17,7 +17,7 @@ const SHAPE = { blocks: 10_000n, every: 150n, messages: 2, payloadBytes: 8 };
 
 type Place = Parameters<SharedLogs["page"]>[0];
 
-describe("Watcher of a lane that is far behind", () => {
+describe("Watcher: catching up on a lane's logs", () => {
   let lane: LongLane;
   let store: Store;
   let asked: Place[];
@@ -77,12 +77,13 @@ describe("Watcher of a lane that is far behind", () => {
     expect(asked.length - rejected).to.equal(100);
   }
 
-  it("goes on behind the last page where every seventh question is refused", () =>
+  it("resumes after the last fetched page of logs when every seventh RPC request fails", () =>
     expectOnePageLostForEachRejection(false));
 
-  it("goes on there in a new process after each refusal [CASSINI-9]", () => expectOnePageLostForEachRejection(true));
+  it("resumes after the last fetched page of logs when the process restarts after each failed request [CASSINI-9]", () =>
+    expectOnePageLostForEachRejection(true));
 
-  it("records and signs nothing of what it has read before that is proven [CASSINI-9]", async () => {
+  it("stores no messages or lane headers from fetched logs until they are verified against the chain's state [CASSINI-9]", async () => {
     respond = (logs, { from }) => {
       if (from > 9_000n) throw new Error("HTTP status 429");
       return logs;
@@ -98,7 +99,7 @@ describe("Watcher of a lane that is far behind", () => {
     expect(await store.lanes.cursor(LANE)).to.equal(undefined);
   });
 
-  it("records page by page, and goes on there where it is stopped in between", async () => {
+  it("commits verified logs page by page, and resumes after a crash without fetching them again", async () => {
     const whole = store;
     let pages = 0;
     const transaction: Store["transaction"] = (step) => {
@@ -118,7 +119,7 @@ describe("Watcher of a lane that is far behind", () => {
     expect(asked.length).to.equal(before);
   });
 
-  it("goes on where another process recorded what a killed one had only kept", async () => {
+  it("catches up when a killed process has left unverified log pages in the shared store", async () => {
     // The pages that the killed process keeps must contain messages.
     lane = new LongLane(LANE, SHAPE);
     let head = 40n;
@@ -166,7 +167,7 @@ describe("Watcher of a lane that is far behind", () => {
     ],
   ];
   for (const [what, lie] of lies) {
-    it(`finds the truth at another endpoint where the first one ${what}, though that one refuses at times`, async () => {
+    it(`gets the correct logs from another, intermittently failing RPC endpoint if the first one ${what}`, async () => {
       respond = (logs, { attempt }) => {
         if (attempt % 3 !== 0 && asked.length % 11 === 0) throw new Error("HTTP status 429");
         return attempt % 3 === 0 ? lie(logs) : logs;
@@ -179,7 +180,7 @@ describe("Watcher of a lane that is far behind", () => {
     });
   }
 
-  it("is there after a question for each range of blocks, and one for each refusal", async () => {
+  it("catches up with one request per block range, plus one retry for each rejected request", async () => {
     const blocks = scaled(600_000n, 2_000_000n);
     const shape = { blocks, every: 10_000n, messages: 1, payloadBytes: 32 };
     const rejection = { milliseconds: 300, everyMs: 10_000 };
@@ -195,7 +196,7 @@ describe("Watcher of a lane that is far behind", () => {
   });
 });
 
-describe("Watcher of a chain that makes several headers final at once", () => {
+describe("Watcher: deriving lane headers from finalized blocks", () => {
   let store: Store;
   let chain: FakeChain;
   beforeEach(async () => {
@@ -205,7 +206,7 @@ describe("Watcher of a chain that makes several headers final at once", () => {
   });
   afterEach(() => store.close());
 
-  it("goes on while the header interval changes, whichever block is final", async () => {
+  it("derives the correct headers while the header interval changes, whichever block is the latest final one", async () => {
     const logs = new SharedLogs(LANE.sourceGateway, chain);
     const deps = { reader: chain, logs, store, emit: () => undefined, startBlock: 0n, logAttempts: 1 };
     const watcher = new Watcher(LANE, deps);
@@ -226,7 +227,7 @@ describe("Watcher of a chain that makes several headers final at once", () => {
     expect(headers.at(-1)?.header.toSeq).to.equal(8n);
   });
 
-  it("records nothing from a single page of logs that lacks the last proven message [CASSINI-1]", async () => {
+  it("throws LOGS_INCOMPLETE and stores nothing if a page of logs lacks the last message that the storage proof shows [CASSINI-1]", async () => {
     const logs = new SharedLogs(LANE.sourceGateway, chain);
     const deps = { reader: chain, logs, store, emit: () => undefined, startBlock: 0n, logAttempts: 1 };
     const watcher = new Watcher(LANE, deps);
@@ -247,7 +248,7 @@ describe("Watcher of a chain that makes several headers final at once", () => {
     ["earlier", -4n],
     ["later", 4n],
   ] as const) {
-    it(`puts no message into the header of another block where an endpoint moves its log to an ${where} one`, async () => {
+    it(`assigns a message to the correct lane header if an RPC endpoint reports a wrong (${where}) block for its log`, async () => {
       const logs = new SharedLogs(LANE.sourceGateway, chain);
       const deps = { reader: chain, logs, store, emit: () => undefined, startBlock: 0n, logAttempts: 4 };
       const watcher = new Watcher(LANE, deps);
@@ -268,7 +269,7 @@ describe("Watcher of a chain that makes several headers final at once", () => {
 });
 
 describe("SharedLogs", () => {
-  it("asks once for lanes that are equally far, and for each of two that are not", async () => {
+  it("shares one log request among lanes that read the same range at the same time, but not with a later reader", async () => {
     const asked: bigint[] = [];
     const logs = new SharedLogs(LANE.sourceGateway, {
       logs: async ({ from, to }) => {
@@ -287,7 +288,7 @@ describe("SharedLogs", () => {
     expect(asked).to.have.length(20);
   });
 
-  it("asks anew at another attempt", async () => {
+  it("sends a new request instead of reusing the cached page when the attempt number changes", async () => {
     let count = 0;
     const logs = new SharedLogs(LANE.sourceGateway, {
       logs: async ({ to }) => {

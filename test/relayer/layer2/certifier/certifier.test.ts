@@ -9,8 +9,8 @@ import { messagesEvidence } from "../../../support/contracts/validators";
 import { ChallengerRig } from "../../../support/layer2/adversary";
 import { deployMainnetRollup } from "../../../support/scenes/mainnetRollup";
 
-describe("A certifier", () => {
-  it("sends nothing while the epoch has a slashed key, and certifies the batch in the next epoch", async () => {
+describe("Certifier", () => {
+  it("submits no certificate while the current epoch has a slashed key, and certifies the batch in the next epoch", async () => {
     const fixture = await loadFixture(deployMainnetRollup);
     const { rollup, gateway, deployment, attesters } = fixture;
     const { node, reader, txManager, store, signal } = await ChallengerRig.start(fixture);

@@ -100,7 +100,7 @@ describe("BatchReader", () => {
   const prover = { commit: async (blob: Uint8Array) => blob.slice(0, 48), verify: async () => true };
   const toTheFirst = ({ number }: BatchPlace): boolean => number === 0n;
 
-  it("goes on where its way back was interrupted, however little data it keeps", async () => {
+  it("resumes its walk back through parent batches after a failed request, even with a minimal cache", async () => {
     const chain = new Chain((number) => number);
     chain.fails = true;
     const batches = new BatchReader(CONTRACT, { reader: chain, crypto, prover }, 1);
@@ -111,7 +111,7 @@ describe("BatchReader", () => {
     expect(chain.asked.length - Math.floor(chain.asked.length / 5)).to.equal(Number(BATCHES));
   });
 
-  it("asks for a block once, however many batches it has, and however little data is kept", async () => {
+  it("fetches each block once, even if it holds many batches and the cache is minimal", async () => {
     const chain = new Chain((number) => (number + 9n) / 10n);
     const batches = new BatchReader(CONTRACT, { reader: chain, crypto, prover }, 1);
     const { places } = await batches.pathTo(chain.latest, toTheFirst, signal);
@@ -123,7 +123,7 @@ describe("BatchReader", () => {
     expect(chain.asked).to.deep.equal([4n, 3n, 2n, 1n]);
   });
 
-  it("asks for eight blocks at a time on a long way back where there are logs, and for none twice", async () => {
+  it("fetches eight blocks in parallel, and none twice, when logs show which blocks hold batches", async () => {
     const chain = new Chain((number) => 100n * number);
     chain.hasLogs = true;
     const batches = new BatchReader(CONTRACT, { reader: chain, crypto, prover });
@@ -133,7 +133,7 @@ describe("BatchReader", () => {
     expect(new Set(chain.asked).size).to.equal(chain.asked.length);
   });
 
-  it("checks a blob by its proof, and computes the commitment only where an endpoint gives none [FOLLOWER-1]", async () => {
+  it("verifies a blob by its KZG proof, and computes the commitment only if the RPC endpoint provides none [FOLLOWER-1]", async () => {
     const claimed = new Uint8Array(32).fill(7);
     const [blob] = encodeBlobs([{ body: Uint8Array.of(1, 2, 3), claimed }]) as [Uint8Array];
     const commitment = blob.slice(0, 48);

@@ -31,7 +31,7 @@ describe("CodeCache", () => {
     return cache;
   }
 
-  it("returns every contract although only some fit in memory, and leaves no file behind", () => {
+  it("returns every contract's code although only some fit in memory, and leaves no file behind", () => {
     const cache = filled(directory);
     for (const address of [0, 1, 2, 3, 4, 2, 0, 4, 1, 3]) {
       expectImage(cache.get(`${address}`), IMAGES[address]!);
@@ -39,14 +39,14 @@ describe("CodeCache", () => {
     expect([cache.get("unknown"), readdirSync(directory)]).to.deep.equal([undefined, []]);
   });
 
-  it("drops the overflow if it has no directory, or cannot write to it", () => {
+  it("drops the entries that do not fit in memory if it has no writable directory", () => {
     for (const cache of [filled(), filled(join(directory, "missing"))]) {
       expect(cache.get("0")).to.equal(undefined);
       expectImage(cache.get("4"), IMAGES[4]!);
     }
   });
 
-  it("runs each contract from memory or from the file after the EVM has reused its slot", async () => {
+  it("returns runnable code from memory or disk after the EVM has reused that code's memory slot", async () => {
     const evm = await WasmEvm.create();
     const cache = new CodeCache(directory, 8);
     const numbers = Array.from({ length: 45 }, (_, number) => number);

@@ -14,8 +14,8 @@ import { until } from "../../../support/until";
 const CHAIN_ID = 31_337n;
 const POLL_MS = 10;
 
-describe("a running follower whose signature thread fails", () => {
-  it("reports each failure, and applies the batch only after the thread has verified it [WORK-5]", async () => {
+describe("Follower: signature verification thread", () => {
+  it("reports each thread failure, and applies the batch only after its signatures have been verified [WORK-5]", async () => {
     const { fixture, layer2 } = await openScene();
     const failure = new Error("the thread has ended");
     let failuresLeft = 2;

@@ -10,8 +10,8 @@ const COUNT = 20;
 /** Batches whose window is open at a time. */
 const OPEN = 3;
 
-describe("a node that follows a rollup from its first batch", () => {
-  it("makes batches final as it goes, so that it never keeps more than a window of them [FOLLOWER-8]", async () => {
+describe("Follower: syncing from the rollup's first batch", () => {
+  it("finalizes batches while it syncs, so that it never holds more than one challenge period of them [FOLLOWER-8]", async () => {
     const { signal } = new AbortController();
     const batches = await ScriptedBatches.of(5, COUNT);
     const journal = new MemoryJournal(batches.first);

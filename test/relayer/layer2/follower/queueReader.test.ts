@@ -23,7 +23,7 @@ function logOf(number: bigint, data: string, logIndex: number): ChainLog {
 
 const emitted = (entry: string): string => ROLLUP.dynamic.encodeEventLog("L1QueueEntryAdded", [0n, entry]).data;
 
-describe("queue reader", () => {
+describe("QueueReader: reading the rollup's L1 queue", () => {
   let store: Store;
   beforeEach(async () => {
     store = await Store.open({ sqlite: ":memory:" });
@@ -48,7 +48,7 @@ describe("queue reader", () => {
     ["nothing", "0x"],
     ["bytes that are cut off", emitted(ENTRY).slice(0, 2 + 64 * 2)],
   ] as const) {
-    it(`passes over a log that the contract cannot have emitted: ${what}`, async () => {
+    it(`skips a log whose data is malformed: ${what}`, async () => {
       const reader = readerOf([logOf(0n, emitted(ENTRY), 0), logOf(1n, data, 1)]);
       await reader.sync(BLOCK, signal);
       const kept = await store.rollup.entries(TARGET, 0n, 2n);
@@ -84,7 +84,7 @@ describe("queue reader", () => {
   };
   const FORCED = concat([toBeHex(5, 8), toBeHex(3, 1), FORCER, "0xabcd"]);
 
-  it("finds an entry that one endpoint leaves out of the block, as long as another one shows it", async () => {
+  it("finds an entry in a block body if any RPC endpoint includes it, and throws DATA_UNAVAILABLE otherwise", async () => {
     const block = { number: 5n, timestamp: 5n };
     const bodies = [
       { ...block, calls: [] },
@@ -99,7 +99,7 @@ describe("queue reader", () => {
     expect(rejected).to.have.property("code", "DATA_UNAVAILABLE");
   });
 
-  it("finds the deposits within the data of a wallet that is a contract", async () => {
+  it("finds deposits and other vault calls nested in the calldata of a contract wallet", async () => {
     const place = { queuedAt: 5n, to: getBytes(FORCER) };
     const vault = RollupVault__factory.createInterface();
     for (const [data, entry] of [
@@ -130,14 +130,14 @@ describe("queue reader", () => {
     }
   });
 
-  it("finds an entry behind a stranger's transaction that repeats a selector as often as it can", async () => {
+  it("finds an entry that follows an attacker's transaction that repeats the function selector 32,000 times", async () => {
     const selector = forcing("0x").input.slice(2, 10);
     const stranger = { ...forcing("0x"), input: `0x${selector.repeat(32_000)}` };
     const body = { number: 5n, timestamp: 5n, calls: [stranger, forcing("0xabcd")] };
     expect(await withoutLogs([body], FORCED).entries(0n, 1n, BLOCK, signal)).to.have.length(1);
   });
 
-  it("verifies any number of entries by two reads, and finds a wrong and a missing one by a few more [FOLLOWER-1]", async () => {
+  it("verifies 256 entries with two contract reads, and repairs a corrupt and a missing entry with a few more [FOLLOWER-1]", async () => {
     const entries = Array.from({ length: 257 }, (_, i) => getBytes(toBeHex(i, 2)));
     let hash = EMPTY_QUEUE_HASH;
     const hashes = entries.map((entry) => {

@@ -49,8 +49,8 @@ class Source {
   }
 }
 
-describe("batches read ahead of their execution", () => {
-  it("come in order, each with its entries and halt, and a clock is asked about once", async () => {
+describe("readAhead: prefetching rollup batches", () => {
+  it("yields batches in order with their L1 queue entries and move halt period, and queries the halt once per timestamp", async () => {
     const source = new Source();
     const found = [];
     for await (const { posted, inputs } of source.from(20)) found.push([posted.batch.number, inputs]);
@@ -70,14 +70,14 @@ describe("batches read ahead of their execution", () => {
     expect(source.entriesAsked).to.have.length(20);
   });
 
-  it("come with no more entries than their segments can read, whatever they claim", async () => {
+  it("fetches no more L1 queue entries than a batch's segments can consume, even if the batch claims more", async () => {
     const source = new Source();
     source.claimed = 1_000_000n;
     await source.from(1).next();
     expect(source.entriesAsked).to.deep.equal([[QUEUE, QUEUE + 17n]]);
   });
 
-  it("are eight while one is executed", async () => {
+  it("fetches at most eight batches while the first one is being executed", async () => {
     const source = new Source();
     const batches = source.from(20);
     await batches.next();
@@ -86,7 +86,7 @@ describe("batches read ahead of their execution", () => {
     expect(source.read).to.have.length(8);
   });
 
-  it("end at one that cannot be read, behind all before it: one of them may be false", async () => {
+  it("yields all earlier batches before it throws for an unreadable one, because an earlier one may be invalid", async () => {
     const source = new Source();
     source.missing = 3n;
     const found: bigint[] = [];

@@ -22,21 +22,21 @@ function countingRules(): SharedExecutors {
 
 const ofRun = (run: number): unknown => ({ state: Uint8Array.of(run) });
 
-describe("the answers that a sequencer shares with its follower", () => {
-  it("spare the follower a heavy call, also with the bytes of another copy", async () => {
+describe("sharedExecutors: game rules results cached between the sequencer and its follower", () => {
+  it("serves the follower an expensive call's result from the cache, comparing the input bytes by value", async () => {
     const { ofSequencer, ofFollower } = countingRules();
     await ofSequencer.execute(MOVE);
     expect(await ofFollower.execute({ ...MOVE, state: Buffer.from(MOVE.state) })).to.deep.equal(ofRun(1));
   });
 
-  it("are used for a call with a lower gas limit only if it covers the gas used [WORK-3]", async () => {
+  it("reuses a result for a call with a lower gas limit only if that limit covers the gas used [WORK-3]", async () => {
     const { ofSequencer, ofFollower } = countingRules();
     await ofSequencer.execute(MOVE);
     expect(await ofFollower.execute({ ...MOVE, callGas: GAS_USED })).to.deep.equal(ofRun(1));
     expect(await ofFollower.execute({ ...MOVE, callGas: GAS_USED - 1 })).to.deep.equal(ofRun(2));
   });
 
-  it("are not used for a call that differs in any other field", async () => {
+  it("does not reuse a result for a call that differs in any field other than the gas limit", async () => {
     const { ofSequencer, ofFollower } = countingRules();
     await ofSequencer.execute(MOVE);
     await ofSequencer.execute(START);
@@ -51,14 +51,14 @@ describe("the answers that a sequencer shares with its follower", () => {
     for (const [i, call] of others.entries()) expect(await ofFollower.execute(call)).to.deep.equal(ofRun(3 + i));
   });
 
-  it("never hide gas from a meter, so that a repeated move costs its sender as much as the first", async () => {
+  it("charges the gas meter for a cached result, so that a repeated move costs its sender as much as the first", async () => {
     const { ofSequencer, ofFollower } = countingRules();
     const meter = { used: 0n };
     for (const rules of [ofSequencer, ofSequencer, ofFollower]) await rules.execute(MOVE, meter);
     expect(meter.used).to.equal(3 * GAS_USED);
   });
 
-  it("are not pushed out by refused or light moves, and are forgotten after 2,048 others", async () => {
+  it("evicts a result after 2,048 other expensive calls, but not after rejected or cheap ones", async () => {
     const { ofSequencer, ofFollower } = countingRules();
     const submit = async (changed: Partial<RulesCall>): Promise<void> => {
       for (let player = 1; player <= 2_048; player++) {

@@ -16,7 +16,7 @@ const libraries: readonly (readonly [string, BlobKzg])[] = [
 
 for (const [library, kzg] of libraries) {
   describe(`KZG with ${library}`, () => {
-    it("has the commitments and proofs of EIP-4844's test vectors", () => {
+    it("computes the commitments and proofs of the EIP-4844 test vectors", () => {
       const twos = blobOf(() => 2n);
       const commitmentOfTwos =
         "0xa572cbea904d67468808c8eb50a9450c9721db309128012543902d0ac358a62ae28f75bb8f1c7c42c39a8c5529bf0f4e";
@@ -32,7 +32,7 @@ for (const [library, kzg] of libraries) {
       );
     });
 
-    it("accepts a blob by its proof, and no other blob, commitment or proof", () => {
+    it("accepts a blob with its proof, and rejects a changed blob, commitment or proof", () => {
       const blob = powers();
       const commitment = getBytes(COMMITMENT);
       const proof = getBytes(PROOF);
@@ -44,7 +44,7 @@ for (const [library, kzg] of libraries) {
       expect(kzg.verifyBlobKzgProof(blob, commitment, commitment)).to.equal(false);
     });
 
-    it("refuses what is no blob, commitment or proof", () => {
+    it("rejects a malformed blob, commitment or proof", () => {
       const blob = new Uint8Array(BLOB_BYTES);
       const infinity = getBytes(INFINITY);
       expect(kzg.verifyBlobKzgProof(blob, infinity, infinity)).to.equal(true);
@@ -57,13 +57,13 @@ for (const [library, kzg] of libraries) {
   });
 }
 
-describe("The check of a blob that browsers make", () => {
+describe("isBlobOf: KZG blob verification for browsers", () => {
   const [, kzg] = libraries.at(-1)!;
   const commitment = getBytes(COMMITMENT);
   const proof = getBytes(PROOF);
   const infinity = getBytes(INFINITY);
 
-  it("has the point of the trusted setup, and the versioned hash", () => {
+  it("uses the trusted setup's G2 point, and computes the known versioned hash of an empty blob", () => {
     expect(SECRET_IN_G2).to.equal(trustedSetup.g2_monomial[1]);
     // The commitment of an all-zero blob is the point at infinity.
     expect(versionedHash(getBytes(`0xc0${"00".repeat(47)}`))).to.equal(
@@ -78,7 +78,7 @@ describe("The check of a blob that browsers make", () => {
     expect(isBlobOf(new Uint8Array(BLOB_BYTES), infinity, infinity)).to.equal(true);
   });
 
-  it("refuses another commitment, proof or length", () => {
+  it("rejects a wrong commitment, a wrong proof or a wrong blob length", () => {
     for (const other of [infinity, new Uint8Array(48), proof.subarray(1)]) {
       expect(isBlobOf(powers(), commitment, other)).to.equal(false);
       expect(isBlobOf(powers(), other, proof)).to.equal(false);
@@ -91,7 +91,7 @@ describe("The check of a blob that browsers make", () => {
     ["another element", 1n],
     ["an element plus the modulus", MODULUS],
   ] as const) {
-    it(`refuses ${forgery}, also with a true opening at the forged blob's challenge`, () => {
+    it(`rejects a blob that was changed to contain ${forgery}, even with a valid opening of the original at the new challenge point`, () => {
       const forged = powers();
       forged.set(getBytes(toBeHex(BigInt(hexlify(forged.subarray(0, 32))) + added, 32)));
       expect(isBlobOf(forged, commitment, kzg.prove(powers(), challengeOf(forged, commitment)).proof)).to.equal(false);

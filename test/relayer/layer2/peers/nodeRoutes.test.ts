@@ -21,7 +21,7 @@ const ROLLUP = { chainId: 31_337n, rollup: `0x${"ab".repeat(20)}` };
 const ELSEWHERE = { ...ROLLUP, rollup: `0x${"cd".repeat(20)}` };
 const QUEUED = NODE_PAGE + 2;
 
-describe("what a rollup's node tells others", () => {
+describe("Rollup follower's HTTP routes for peers", () => {
   const signal = new AbortController().signal;
   const signer = new KeySigner(id("a certifier"));
   const stranger = new KeySigner(id("another certifier"));
@@ -67,7 +67,7 @@ describe("what a rollup's node tells others", () => {
 
   const get = (url: string) => app.inject({ method: "GET", url });
 
-  it("are its own certificates behind a number, lowest first, and nobody else's", async () => {
+  it("serves only its own certificates after a given batch number, in ascending order", async () => {
     const all = await peer.certificates({ after: 0n }, signal);
     expect(all.map(({ number }) => number)).to.deep.equal([1n, 2n, 3n]);
     expect(new Set(all.map((each) => each.signer.toLowerCase()))).to.deep.equal(
@@ -80,7 +80,7 @@ describe("what a rollup's node tells others", () => {
     expect(await peer.certificates({ after: 3n }, signal)).to.deep.equal([]);
   });
 
-  it("are entries of the queue as they are kept, a page at a time, of this rollup alone", async () => {
+  it("serves the stored L1 queue entries of its own rollup, one page at a time", async () => {
     const first = await peer.entries({ from: 0n, limit: NODE_PAGE }, signal);
     expect(first.size).to.equal(NODE_PAGE);
     const rest = await peer.entries({ from: BigInt(NODE_PAGE), limit: NODE_PAGE }, signal);
@@ -92,7 +92,7 @@ describe("what a rollup's node tells others", () => {
     expect((await peer.entries({ from: 2n ** 63n - 1n, limit: 1 }, signal)).size).to.equal(0);
   });
 
-  it("is its newest snapshot, byte by byte, and a refusal where it has none", async () => {
+  it("serves its newest snapshot byte for byte, and responds with 404 NO_SNAPSHOT if it has none", async () => {
     const none = await get("/rollup/snapshot");
     expect([none.statusCode, none.json<{ error: string }>().error]).to.deep.equal([404, "NO_SNAPSHOT"]);
     const failure = await peer.snapshot(signal).catch((error: unknown) => error);
@@ -107,7 +107,7 @@ describe("what a rollup's node tells others", () => {
     expect(Buffer.concat(chunks).equals(newest)).to.equal(true);
   });
 
-  it("keeps no snapshot's file open for who does not read it", async () => {
+  it("opens a snapshot file only when a client starts to read it", async () => {
     const path = join(directory, `12-${id("twelve")}.snapshot`);
     await writeFile(path, Uint8Array.of(1));
     const newest = (await new SnapshotFiles(directory, 3_600n).newest()) as AsyncIterable<Uint8Array>;
@@ -120,7 +120,7 @@ describe("what a rollup's node tells others", () => {
     expect((await app.inject({ method: "HEAD", url: "/rollup/snapshot" })).statusCode).to.equal(404);
   });
 
-  it("is a snapshot for eight readers of one address at a time", async () => {
+  it("responds with TOO_MANY_REQUESTS to a ninth concurrent snapshot download from one IP address", async () => {
     // More than the buffers at both ends hold.
     await writeFile(join(directory, `13-${id("thirteen")}.snapshot`), new Uint8Array(32 * 1_048_576));
     const given = await Promise.all(Array.from({ length: 8 }, () => peer.snapshot(signal)));
@@ -144,12 +144,12 @@ describe("what a rollup's node tells others", () => {
     [`/rollup/certificates?after=${1n << 64n}`, "behind a number that is none"],
     ["/rollup/certificates?after=1&own=false", "of others"],
   ] as const) {
-    it(`are not told ${why}`, async () => {
+    it(`responds with 400 to an invalid query: ${why}`, async () => {
       expect((await get(url)).statusCode).to.equal(400);
     });
   }
 
-  it("is how far it has come, once it has looked, and only what it knows", async () => {
+  it("serves its latest, executed, final and invalid batch numbers, and NOT_FOLLOWED before its first sync", async () => {
     expect((await get("/rollup/progress")).json<{ error: string }>().error).to.equal("NOT_FOLLOWED");
     progress = { latest: 9n, executed: 7n, final: 3n, invalidBatch: undefined };
     expect((await get("/rollup/progress")).json()).to.deep.equal({ latest: "9", executed: "7", final: "3" });

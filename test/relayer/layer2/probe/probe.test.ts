@@ -9,7 +9,7 @@ import { Tokens } from "../../../../runtime/http/tokens";
 import { createLog } from "../../../../runtime/log/log";
 import { Metrics } from "../../../../runtime/metrics/metrics";
 
-describe("the sequencer's probe", () => {
+describe("Sequencer reachability probe (ping)", () => {
   const key = newProbeKey();
   const tokens = new Tokens("secret");
   const { signal } = new AbortController();
@@ -34,7 +34,7 @@ describe("the sequencer's probe", () => {
       );
   }
 
-  it("uses a new connection each time, and fails once nothing listens", async () => {
+  it("opens a new connection for each probe, and fails once the server stops listening", async () => {
     const subjects = [] as unknown[];
     const sockets = new Set<unknown>();
     app.addHook("onRequest", async ({ headers, socket }) => {
@@ -49,7 +49,7 @@ describe("the sequencer's probe", () => {
     expect(await succeeds()).to.equal(false);
   });
 
-  it("fails on a cached response", async () => {
+  it("fails if a proxy replays a cached response", async () => {
     let cached: unknown;
     app.addHook("onSend", async ({ headers }, _reply, body) => {
       if (!headers.authorization) return body;
@@ -80,15 +80,15 @@ describe("the sequencer's probe", () => {
     "an echo of its request": () => app.get("/*", async ({ query }) => query),
     "a connection that is closed": () => app.get("/*", ({ socket }) => void socket.destroy()),
   })) {
-    it(`fails on ${name}`, async () => {
+    it(`fails if the result is ${name}`, async () => {
       route();
       expect(await (await serve())()).to.equal(false);
     });
   }
 });
 
-describe("the outage monitor", () => {
-  it("counts the seconds of each outage, and logs a long one once, but not the time as a standby", async () => {
+describe("OutageMonitor", () => {
+  it("counts the sequencer's outage seconds by cause, excluding time as a standby, and logs a long outage once", async () => {
     const metrics = new Metrics();
     const lines = [] as { readonly level: string }[];
     const end = new AbortController();

@@ -5,10 +5,10 @@ import { Metrics } from "../../../../runtime/metrics/metrics";
 
 const LEADER = { role: "leader", term: 3, holdsLease: true, isReady: true, lagSeconds: 0 } as const;
 
-describe("the monitor of a sequencer's role", () => {
+describe("RoleMonitor: sequencer leadership", () => {
   const log = createLog({ operator: "test", level: "silent" }, process.stdout);
 
-  it("publishes the role as metrics, and reports each loss of the leadership once", async () => {
+  it("exports the leader or standby role as metrics, and reports each loss of leadership once", async () => {
     const metrics = new Metrics();
     const stepDowns = new Array<boolean>();
     const clock = { now: () => 0, monotonic: () => 0, sleep: async () => undefined };
@@ -30,7 +30,7 @@ describe("the monitor of a sequencer's role", () => {
     expect([await gauges(), stepDowns, monitor.status.lostFrames]).to.deep.equal([[0, 0, 1, 2], [false], 1]);
   });
 
-  it("lets a recovering process send fraud proofs only while it holds the log's lease", () => {
+  it("lets a recovering process send fraud proofs only while it holds the lease on the shared log", () => {
     const clock = { now: () => 0, monotonic: () => 0, sleep: async () => undefined };
     const monitor = new RoleMonitor({ log, metrics: new Metrics(), clock }, () => undefined);
     for (const holdsLease of [true, false]) {
@@ -39,7 +39,7 @@ describe("the monitor of a sequencer's role", () => {
     }
   });
 
-  it("gives up the leadership when the layer 2 thread has not reported for longer than a lease", async () => {
+  it("gives up leadership if the L2 worker thread has not reported for longer than the lease duration", async () => {
     let now = 0;
     const end = new AbortController();
     const clock = {

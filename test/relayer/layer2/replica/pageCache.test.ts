@@ -67,7 +67,7 @@ describe("PageCache", () => {
     for (let number = 0; number < count; number++) cache.open(0).put(number, new Uint8Array(BOTTOM_PAGE_BYTES).fill(1));
   }
 
-  it("returns and saves the same pages as a map, whatever is written, resized, deleted or evicted", async () => {
+  it("returns and saves the same pages as a plain Map under random writes, resizes, deletions and evictions", async () => {
     const random = new Random(5);
     const expected = new Map<string, string>();
     for (let step = 1; step <= 1_500; step++) {

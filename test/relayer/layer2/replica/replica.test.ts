@@ -13,8 +13,8 @@ import { codeOf, errorOf } from "../../../support/expectError";
 const NO_STATE = new Uint8Array(32);
 const rules = { execute: () => Promise.reject(new Error("nobody plays here")) };
 
-describe("a replica", () => {
-  it("finds no true batch false because its own leaves are damaged [FOLLOWER-7]", async () => {
+describe("Replica: re-executing rollup batches", () => {
+  it("throws STATE_DAMAGED instead of reporting a valid batch as invalid if its local state is corrupt [FOLLOWER-7]", async () => {
     const batches = await ScriptedBatches.of(9, 6);
     const leaves = new MemoryPages();
     const ledger = new Ledger(batches.crypto, (set) => (set === 0 ? leaves : new MemoryPages()));
@@ -28,7 +28,7 @@ describe("a replica", () => {
     expect(await codeOf(batches.follow(replica, 6n))).to.equal("STATE_DAMAGED");
   });
 
-  it("lets other work of the thread go on while it executes a batch", async () => {
+  it("yields to the event loop while it executes a batch", async () => {
     const batches = await ScriptedBatches.of(11, 1);
     const { crypto, first, made } = batches;
     // A signature takes longer than a turn.
@@ -48,7 +48,7 @@ describe("a replica", () => {
     expect(hadTurn).to.equal(true);
   });
 
-  it("proves the first invalid segment against the state before it", async () => {
+  it("builds a fraud proof for the first invalid segment, from the state before that segment", async () => {
     const { crypto, first, made } = await ScriptedBatches.of(12, 1);
     const [batch] = made as [ScriptedBatch];
     for (const invalid of batch.segments.keys()) {
@@ -63,7 +63,7 @@ describe("a replica", () => {
     }
   });
 
-  it("adopts a batch that was executed elsewhere only if its leaves give the batch's root", async () => {
+  it("adopts the result of a batch executed elsewhere only if the supplied leaves produce the batch's state root", async () => {
     const { crypto, first, made } = await ScriptedBatches.of(13, 1);
     const [batch] = made as [ScriptedBatch];
     const create = () => new Replica({ ledger: new Ledger(crypto), crypto, digests, rules }, new MemoryJournal(first));
@@ -85,7 +85,7 @@ describe("a replica", () => {
     expect(replica.ledger.state()).to.deep.equal(before);
   });
 
-  describe("that verifies signatures in another thread", () => {
+  describe("with signature verification in a worker thread", () => {
     let batches: ScriptedBatches;
     /** Batch 1. Its first segment has only deposits, and the other two have transfers. */
     let batch: ScriptedBatch;
@@ -120,7 +120,7 @@ describe("a replica", () => {
       expect(replica.ledger.state().hash).to.deep.equal(stateHash(batches.crypto, batches.first.batch.state));
     }
 
-    it("applies valid batches without recovering a signer in its own thread", async () => {
+    it("applies valid batches without recovering any signer in the main thread", async () => {
       const crypto = { ...batches.crypto, recover: () => expect.fail("a signer was recovered in this thread") };
       const deps = { ledger: new Ledger(crypto), crypto, digests, rules, recovery: workers };
       const replica = new Replica(deps, new MemoryJournal(batches.first));
@@ -128,7 +128,7 @@ describe("a replica", () => {
       expect(replica.ledger.state().root).to.deep.equal(batches.at(3n).batch.state.root);
     });
 
-    it("proves the segment with a forged signature, and leaves the ledger unchanged [WORK-5]", async () => {
+    it("builds a fraud proof for the segment with a forged signature, and leaves the L2 state unchanged [WORK-5]", async () => {
       for (const segment of [1, 2]) {
         const replica = replicaWith(workers);
         const proof = proofOf(await replica.apply(forgedAt(segment), batch.inputs));
@@ -139,7 +139,7 @@ describe("a replica", () => {
       }
     });
 
-    it("proves the segment with a forged signature if a later segment claims a wrong state [WORK-5]", async () => {
+    it("builds the fraud proof for the segment with a forged signature even if a later segment also claims a wrong state [WORK-5]", async () => {
       const segments = forgedAt(1).segments.map((each, at) => (at === 2 ? { ...each, claimed: NO_STATE } : each));
       const replica = replicaWith(workers);
       const proof = proofOf(await replica.apply({ ...batch, segments }, batch.inputs));
@@ -148,7 +148,7 @@ describe("a replica", () => {
       expectNothingApplied(replica);
     });
 
-    it("proves a wrong claim without a second execution if all signatures are valid", async () => {
+    it("builds a fraud proof for a wrong claimed state without executing the batch twice if all signatures are valid", async () => {
       const segments = batch.segments.map((each, at) => (at === 2 ? { ...each, claimed: NO_STATE } : each));
       const crypto = { ...batches.crypto, recover: () => expect.fail("a signer was recovered in this thread") };
       const deps = { ledger: new Ledger(crypto), crypto, digests, rules, recovery: workers };
@@ -170,7 +170,7 @@ describe("a replica", () => {
       expect(latest).to.deep.equal([batches.first.hash]);
     });
 
-    it("rejects and applies nothing if the thread has ended [WORK-5]", async () => {
+    it("throws and applies nothing if the worker thread has exited [WORK-5]", async () => {
       const ended = new SignatureWorkers(1);
       await ended.close();
       const replica = replicaWith(ended);
@@ -178,7 +178,7 @@ describe("a replica", () => {
       expectNothingApplied(replica);
     });
 
-    it("does not find a valid batch invalid if the thread returns wrong signers", async () => {
+    it("still applies a valid batch if the worker thread returns wrong signers", async () => {
       const replica = replicaWith({ recover: async (items) => items.map(() => new Uint8Array(20).fill(7)) });
       expect((await replica.apply(batch, batch.inputs)).kind).to.equal("applied");
     });

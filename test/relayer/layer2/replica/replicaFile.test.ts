@@ -37,7 +37,7 @@ function codeOf(work: () => unknown): string {
 const leavesOf = (ledger: Ledger): string =>
   Array.from({ length: ledger.nextLeaf }, (_, index) => hexlify(ledger.bytes(index) ?? "0x")).join();
 
-describe("the state of a follower in a file", () => {
+describe("ReplicaFile: the follower's L2 state on disk", () => {
   let batches: ScriptedBatches;
   let directory: string;
   const opened: ReplicaFile[] = [];
@@ -99,7 +99,7 @@ describe("the state of a follower in a file", () => {
     expect(leavesOf(replica.ledger)).to.equal(leavesOf(expected.ledger));
   }
 
-  it("has the roots, proofs and leaves of a ledger in memory, with room for three pages", () => {
+  it("produces the same roots, proofs and leaves as an in-memory ledger, with a cache of only three pages", () => {
     const random = new Random(3);
     const { ledger } = fileOf().clear();
     const expected = new Ledger(batches.crypto);
@@ -131,7 +131,7 @@ describe("the state of a follower in a file", () => {
     }
   });
 
-  it("continues after a restart where it was saved, and proves the final state", async () => {
+  it("resumes from the last save after a restart, with Merkle proofs for both the latest and the final state", async () => {
     const file = fileOf();
     const replica = begin(file);
     await batches.follow(replica, 12n);
@@ -142,14 +142,14 @@ describe("the state of a follower in a file", () => {
     await expectSame(reopened(fileOf()), 12n, 5n);
   });
 
-  it("goes on after a client asked for a batch whose number SQLite cannot hold", async () => {
+  it("keeps working after a lookup of a batch number that is too large for SQLite", async () => {
     const replica = begin(fileOf());
     expect(replica.batch(2n ** 63n)).to.equal(undefined);
     await batches.follow(replica, 1n);
     expect(replica.batch(1n)?.hash).to.equal(replica.at.hash);
   });
 
-  it("rolls several batches back after a restart, and goes on", async () => {
+  it("rolls back several non-final batches after a restart, and then applies new ones", async () => {
     const file = fileOf();
     const replica = begin(file);
     await batches.follow(replica, 14n);
@@ -166,7 +166,7 @@ describe("the state of a follower in a file", () => {
     await expectSame(again, 20n, 20n);
   });
 
-  it("is whole after a kill at any moment, and comes to the same state [FOLLOWER-7]", async () => {
+  it("stays consistent after a SIGKILL at a random moment, and reaches the same state as an in-memory replica [FOLLOWER-7]", async () => {
     const random = new Random(11);
     const program = ["--require", require.resolve("tsx/cjs"), join(__dirname, "replicaVictim.ts"), directory];
     let reached = 0n;
@@ -190,7 +190,7 @@ describe("the state of a follower in a file", () => {
     await expectSame(replica, BATCHES, replica.final.batch.number);
   });
 
-  it("takes no more memory, however many batches are not final [FOLLOWER-8]", async () => {
+  it("keeps its page cache within the limit, no matter how many batches are not yet final [FOLLOWER-8]", async () => {
     const file = fileOf();
     const replica = begin(file);
     for (let number = 1n; number <= BATCHES; number++) {
@@ -201,7 +201,7 @@ describe("the state of a follower in a file", () => {
     expect(replica.newest(3).map(({ batch }) => batch.number)).to.deep.equal([BATCHES - 2n, BATCHES - 1n, BATCHES]);
   });
 
-  it("replaces its write-ahead log at each save, instead of adding to it", async () => {
+  it("keeps its write-ahead log from growing with each save", async () => {
     const file = fileOf();
     const replica = begin(file);
     const sizes: number[] = [];
@@ -215,7 +215,7 @@ describe("the state of a follower in a file", () => {
     expect(Math.max(...sizes)).to.be.at.most(statSync(join(directory, "state.sqlite")).size * 2);
   });
 
-  it("gets the final state from the journal where it is wanted later, and drops it where it is not", async () => {
+  it("rebuilds the final state from the journal when provesFinal is turned on, and drops it when provesFinal is turned off", async () => {
     const without = fileOf({ provesFinal: false });
     const replica = begin(without);
     await batches.follow(replica, 9n);
@@ -232,7 +232,7 @@ describe("the state of a follower in a file", () => {
     expect(reopened(fileOf({ provesFinal: false })).settled).to.equal(undefined);
   });
 
-  it("keeps what was saved until something else is", async () => {
+  it("keeps the saved state when it is cleared, until the next save", async () => {
     const file = fileOf();
     const replica = begin(file);
     await batches.follow(replica, 6n);
@@ -241,7 +241,7 @@ describe("the state of a follower in a file", () => {
     await expectSame(reopened(file), 6n, 0n);
   });
 
-  it("writes nothing after a failure, and continues from what was saved", async () => {
+  it("throws FILE_UNUSABLE on save after a write error, and reopens at the last saved state", async () => {
     const file = fileOf();
     const replica = begin(file);
     await batches.follow(replica, 3n);
@@ -256,7 +256,7 @@ describe("the state of a follower in a file", () => {
     await expectSame(reopened(file), 3n, 0n);
   });
 
-  it("takes nothing more once it is closed, whoever still executes", async () => {
+  it("throws on any use after it is closed, and keeps the last saved state", async () => {
     const file = fileOf();
     const replica = begin(file);
     await batches.follow(replica, 3n);
@@ -272,7 +272,7 @@ describe("the state of a follower in a file", () => {
     await expectSame(reopened(fileOf()), 3n, 0n);
   });
 
-  describe("is refused", () => {
+  describe("opening an unusable database", () => {
     const path = (): string => join(directory, "state.sqlite");
 
     async function savedAndClosed(): Promise<void> {
@@ -283,12 +283,12 @@ describe("the state of a follower in a file", () => {
       await close(file);
     }
 
-    it("where another process uses it", () => {
+    it("throws STORE_LOCKED if the database is already open", () => {
       fileOf();
       expect(codeOf(() => fileOf())).to.equal("STORE_LOCKED");
     });
 
-    it("where it is of another rollup, another chain, or another program, and stays as it is", async () => {
+    it("throws STORE_INCOMPATIBLE for a database of another rollup, chain or program, and leaves it unchanged", async () => {
       await savedAndClosed();
       const before = readFileSync(path());
       for (const rollup of [
@@ -305,7 +305,7 @@ describe("the state of a follower in a file", () => {
       expect(codeOf(() => fileOf())).to.equal("STORE_INCOMPATIBLE");
     });
 
-    it("where a newer version has migrated it, and stays as it is", async () => {
+    it("throws DATA_TOO_NEW if a newer version has migrated the database, and leaves it unchanged", async () => {
       await savedAndClosed();
       const database = new LibsqlDatabase(path());
       database.exec("insert into replica_schema_version values (1000, 'later'); drop table state");
@@ -316,7 +316,7 @@ describe("the state of a follower in a file", () => {
       expect(readFileSync(path()).equals(before)).to.equal(true);
     });
 
-    it("where an earlier version has written it, and stays as it is", async () => {
+    it("throws if the database belongs to an earlier version of the rollup, and leaves it unchanged", async () => {
       await savedAndClosed();
       const database = new LibsqlDatabase(path());
       database.exec("update replica_schema_version set name = '1.0'");
@@ -327,12 +327,12 @@ describe("the state of a follower in a file", () => {
       expect(readFileSync(path()).equals(before)).to.equal(true);
     });
 
-    it("where it is no database", () => {
+    it("throws STATE_DAMAGED if the file is not a database", () => {
       writeFileSync(path(), "damaged".repeat(2_000));
       expect(codeOf(() => fileOf())).to.equal("STATE_DAMAGED");
     });
 
-    it("where a page has changed by itself", async () => {
+    it("throws STATE_DAMAGED if the stored state pages are corrupt", async () => {
       await savedAndClosed();
       const database = new LibsqlDatabase(path());
       database.exec("update pages set bytes = zeroblob(length(bytes))");
@@ -340,7 +340,7 @@ describe("the state of a follower in a file", () => {
       expect(codeOf(() => reopened(fileOf()))).to.equal("STATE_DAMAGED");
     });
 
-    it("where its pages are of another time than its batches", async () => {
+    it("throws STATE_DAMAGED if the stored state does not match the latest stored batch", async () => {
       await savedAndClosed();
       const database = new LibsqlDatabase(path());
       database.exec("delete from batches where number = 4");

@@ -40,7 +40,7 @@ describeOnBothLogs("sequencer", () => {
 
   afterEach(() => running.stop());
 
-  it("acknowledges a transfer, seals it and posts it on the batch before", async () => {
+  it("acknowledges a transfer, seals it into a batch and posts that batch to L1", async () => {
     await funded();
     const transfer = { kind: "Transfer", from: balanceOf(0), to: balanceOf(1), amount: 300n } as const;
     const [result] = await running.sequencer.intake.submit(SOURCE, [signed(transfer, 0, 0n)]);
@@ -74,7 +74,7 @@ describeOnBothLogs("sequencer", () => {
     expect(running.sequencer.state?.engine.open?.header.number).to.equal(2n);
   });
 
-  describe("while layer 1's endpoints do not answer", () => {
+  describe("while L1's RPC endpoints are unresponsive", () => {
     const transfer = { kind: "Transfer", from: balanceOf(0), to: balanceOf(1), amount: 1n } as const;
     const submit = (nonce: bigint): Promise<unknown> =>
       running.sequencer.intake.submit(SOURCE, [signed(transfer, 0, nonce)]);
@@ -92,14 +92,14 @@ describeOnBothLogs("sequencer", () => {
       });
     }
 
-    it("opens a batch with the header that it has read ahead", async () => {
+    it("opens a new batch with the batch header that it prefetched", async () => {
       await funded({ limits: { ...OPTIONS.limits, ageMs: 0 }, clock: stoppedClock() });
       await until("the open batch is sealed", () => running.sequencer.state?.engine.open === undefined);
       await holdQueue();
       expect(await submit(0n)).to.have.nested.property("[0].receipt.place.batch", 2n);
     });
 
-    it("goes on from a full batch to the next one", async () => {
+    it("opens the next batch when the current one is full", async () => {
       await funded({ limits: { ...OPTIONS.limits, transactions: 1 }, clock: stoppedClock() });
       expect(await submit(0n)).to.have.nested.property("[0].receipt.place.batch", 2n);
       await holdQueue();
@@ -107,7 +107,7 @@ describeOnBothLogs("sequencer", () => {
     });
   });
 
-  it("fills one batch while two wait for layer 1, and posts it when it is its turn", async () => {
+  it("collects transactions in one open batch while two batches wait to be posted, and posts it afterward", async () => {
     await funded({ limits: { ...OPTIONS.limits, ageMs: 1, ageBehindMs: 600_000 } });
     await until(
       "the three deposits are posted",
@@ -132,14 +132,14 @@ describeOnBothLogs("sequencer", () => {
     expect(sizes()).to.deep.equal([1, 1, 3]);
   });
 
-  it("says that it takes nothing once it has ended, as before it has begun", async () => {
+  it("throws from requireTaking after it has stopped, because it no longer accepts transactions", async () => {
     await funded();
     expect(() => running.sequencer.requireTaking()).not.to.throw();
     await running.stop();
     expect(() => running.sequencer.requireTaking()).to.throw(Error);
   });
 
-  it("takes several transactions of one account at once, in the order of their nonces", async () => {
+  it("accepts several transactions from one account in one request, in nonce order", async () => {
     await funded();
     const transfers = [1n, 2n, 3n].map((amount, nonce) =>
       signed({ kind: "Transfer", from: balanceOf(0), to: balanceOf(1), amount }, 0, BigInt(nonce)),
@@ -148,7 +148,7 @@ describeOnBothLogs("sequencer", () => {
     expect(results.map((result) => "receipt" in result && result.receipt.nonce)).to.deep.equal([0n, 1n, 2n]);
   });
 
-  it("rejects invalid transactions in the intake, by code [SEQ-2]", async () => {
+  it("rejects each kind of invalid transaction with its error code, such as MALFORMED, FORGED or UNDERFUNDED [SEQ-2]", async () => {
     await funded();
     const { intake } = running.sequencer;
     const transfer = (amount: bigint, to = balanceOf(1)) =>
@@ -176,7 +176,7 @@ describeOnBothLogs("sequencer", () => {
     expect(replayed).to.have.nested.property("rejected.nonce", 1n);
   });
 
-  it("looks for the nonce that was signed of few wrong signatures, and takes good ones all the while", async () => {
+  it("stops diagnosing wrong nonces for a client that floods it with bad signatures, but still accepts its valid transactions", async () => {
     await funded({ clock: stoppedClock() });
     const { intake } = running.sequencer;
     const transfer = { kind: "Transfer", from: balanceOf(0), to: balanceOf(1), amount: 1n } as const;
@@ -191,7 +191,7 @@ describeOnBothLogs("sequencer", () => {
     expect(good).to.have.property("receipt");
   });
 
-  it("limits signature recovery for a source that sends unexpected nonces, and for no other", async () => {
+  it("rate-limits signature recovery for a client that floods it with forged transactions, but not for other clients", async () => {
     await funded({ clock: stoppedClock() });
     const { intake } = running.sequencer;
     const transfer = { kind: "Transfer", from: balanceOf(0), to: balanceOf(1), amount: 1n } as const;
@@ -207,7 +207,7 @@ describeOnBothLogs("sequencer", () => {
     expect(second).to.have.property("receipt");
   });
 
-  it("answers a transaction that is sent again with its receipt", async () => {
+  it("returns the original receipt for a resubmitted transaction, without executing it again", async () => {
     await funded();
     const bytes = signed({ kind: "Transfer", from: balanceOf(0), to: balanceOf(1), amount: 5n }, 0, 0n);
     const [first] = await running.sequencer.intake.submit(SOURCE, [bytes]);
@@ -216,7 +216,7 @@ describeOnBothLogs("sequencer", () => {
     expect(balance(running, 1)).to.equal(1_000_005n);
   });
 
-  it("answers a resubmission with its receipt even while it accepts nothing new [SEQ-11]", async () => {
+  it("returns the receipt for a resubmitted transaction even while it rejects new ones with BUSY [SEQ-11]", async () => {
     await funded({ maxUnposted: 2, send: false });
     const { sequencer } = running;
     const transfer = { kind: "Transfer", from: balanceOf(0), to: balanceOf(1), amount: 5n } as const;
@@ -228,7 +228,7 @@ describeOnBothLogs("sequencer", () => {
     expect(next).to.have.nested.property("rejected.code", "BUSY");
   });
 
-  it("lets a session key do what it was granted for, until it expires", async () => {
+  it("accepts a session key's transactions only within its budget and scope, and until it expires", async () => {
     await funded();
     const { intake } = running.sequencer;
     const key = player(7).address;

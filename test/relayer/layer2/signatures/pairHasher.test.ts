@@ -19,7 +19,7 @@ describe("PairHasher", () => {
     return pairs.map((_, i) => hexlify(hasher.output.subarray(32 * i, 32 * (i + 1))));
   }
 
-  it("returns the hashes of ethers for odd and even counts up to its capacity", () => {
+  it("returns the same keccak256 hashes as ethers for odd and even numbers of pairs, up to its capacity", () => {
     const random = new Random(1);
     for (const count of [hasher.capacity, hasher.capacity - 1, 0, 1, 2, 3]) {
       const pairs = Array.from({ length: count }, () => random.bytes(64));
@@ -27,7 +27,7 @@ describe("PairHasher", () => {
     }
   });
 
-  it("returns zero for a pair of zeros in either lane, and a hash if any one byte is set", () => {
+  it("returns zero for an all-zero pair at an even or odd position, and a hash if any byte is set", () => {
     const zeros = new Uint8Array(64);
     expect(parentsOf([zeros, zeros, zeros])).to.deep.equal([ZeroHash, ZeroHash, ZeroHash]);
     for (let at = 0; at < 64; at++) {
@@ -41,7 +41,7 @@ describe("PairHasher", () => {
     }
   });
 
-  it("gives a tree the root of ethers if more leaves change than it has capacity for", () => {
+  it("computes the same Merkle root as ethers if more leaves change than its capacity holds", () => {
     const random = new Random(2);
     const tree = new LedgerTree(hash, undefined, hasher);
     const indices = Array.from({ length: 2 * hasher.capacity + 3 }, (_, i) => i + 1);

@@ -46,9 +46,9 @@ function broken(): readonly SignatureItem[] {
 const readable = (addresses: readonly (Uint8Array | undefined)[]): (string | undefined)[] =>
   addresses.map((address) => address && hexlify(address));
 
-describe("signatures of the ledger", () => {
+describe("L2 signature recovery", () => {
   for (const native of [true, false]) {
-    it(`recovers what ethers recovers, ${native ? "natively" : "in JavaScript"}`, async () => {
+    it(`recovers the same signers as ethers from valid and malformed signatures, ${native ? "natively" : "in JavaScript"}`, async () => {
       const { recover } = await createLedgerCrypto(native);
       const items = [...Array.from({ length: 12 }, (_, number) => itemOf(number)), ...broken()];
       const expected = items.map(({ digest, signature }) => slow.recover(digest, signature));
@@ -63,7 +63,7 @@ describe("signatures of the ledger", () => {
     });
   }
 
-  it("recovers for a follower only what its sequencer has not, and reuses no answer for another signature", async () => {
+  it("reuses the sequencer's recovered signers for its follower, but never for a different signature", async () => {
     const crypto = await createLedgerCrypto();
     const asked: SignatureItem[] = [];
     const recover: SignatureRecovery["recover"] = async (items) => {
@@ -108,7 +108,7 @@ describe("signatures of the ledger", () => {
       return assumed;
     }
 
-    it("resolves to true if every signature is its assumed signer's", async () => {
+    it("resolves to true if every signature belongs to its assumed signer", async () => {
       for (const count of [0, 1, 32, 33, COUNT]) {
         expect(await assuming(items.slice(0, count)).areValid(), `${count}`).to.equal(true);
       }
@@ -135,7 +135,7 @@ describe("signatures of the ledger", () => {
     });
   });
 
-  it("logs a warning only if the native library is missing", () => {
+  it("logs a warning only if the native secp256k1 library is missing", () => {
     const lines: string[] = [];
     const log = createLog({ operator: "test", level: "warn" }, { write: (line: string) => void lines.push(line) });
     warnOfSlowRecovery(log, true);
@@ -145,7 +145,7 @@ describe("signatures of the ledger", () => {
     expect(lines[0]).to.contain("secp256k1");
   });
 
-  it("hashes what ethers hashes", async () => {
+  it("computes the same keccak256 hashes as ethers", async () => {
     const { keccak256: fast } = await createLedgerCrypto();
     for (const length of [0, 1, 64, 135, 136, 137, 1_000]) {
       const bytes = Uint8Array.from({ length }, (_, i) => i & 255);
@@ -153,7 +153,7 @@ describe("signatures of the ledger", () => {
     }
   });
 
-  it("recovers in threads, in the order of what was asked, the malformed among it", async () => {
+  it("returns signers from worker threads in request order, with undefined for a malformed signature", async () => {
     const workers = SignatureWorkers.start(2);
     try {
       const items = Array.from({ length: 400 }, (_, number) => (number % 50 === 7 ? broken()[6]! : itemOf(number)));
@@ -167,7 +167,7 @@ describe("signatures of the ledger", () => {
     }
   });
 
-  it("rejects what is asked of threads that have ended", async () => {
+  it("rejects pending and new requests once the worker threads are closed", async () => {
     const workers = SignatureWorkers.start(1);
     const asked = workers.recover([itemOf(1)]).then(
       () => "answered",
@@ -182,7 +182,7 @@ describe("signatures of the ledger", () => {
     expect(again).to.equal("rejected");
   });
 
-  it("answers from what is known once, and recovers itself where the signature is another", () => {
+  it("uses each cached signer once, and recovers the signer itself if the signature differs or was evicted", () => {
     let asked = 0;
     const counting: LedgerCrypto = {
       ...slow,

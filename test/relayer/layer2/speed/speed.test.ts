@@ -13,29 +13,29 @@ const UNSAFE: readonly Machine[] = [
   { ...FAST, hasNativeRecovery: false },
 ];
 
-describe("judgeMachine", () => {
-  it("passes up to a share of 50%, and warns up to 80%", () => {
+describe("judgeMachine: whether a machine can keep up with the rollup", () => {
+  it("passes a machine that needs up to 50% of its time to re-execute batches, and warns up to 80%", () => {
     for (const chainId of [MAINNET, TESTNET]) {
       const kinds = [0.01, 0.5, 0.51, 0.8].map((share) => judgeMachine({ ...FAST, share }, chainId).kind);
       expect(kinds).to.deep.equal(["passed", "passed", "warning", "warning"]);
     }
   });
 
-  it("fails on the mainnet above 80%, with one core, or without native signature recovery", () => {
+  it("fails on mainnet if the machine needs over 80% of its time, has one core, or lacks native signature recovery", () => {
     for (const machine of UNSAFE) expect(judgeMachine(machine, MAINNET).kind).to.equal("failure");
   });
 
-  it("only warns about the same machines on another chain", () => {
+  it("only warns on testnet about machines that would fail on mainnet", () => {
     for (const machine of UNSAFE) expect(judgeMachine(machine, TESTNET).kind).to.equal("warning");
   });
 
-  it("reports the share and the time to catch up if it warns", () => {
+  it("includes the share of the machine's time and the time to catch up in its warning", () => {
     expect(judgeMachine({ ...FAST, share: 0.68 }, MAINNET).detail).to.match(/68%.* 2\.1 hours/);
   });
 });
 
 describe("measureMachine", () => {
-  it("applies every transfer and returns a finite share if it samples each load once", async () => {
+  it("returns a positive, finite share of the machine's time from a single run of each benchmark", async () => {
     const { share } = await measureMachine(WORK_RATES, 0);
     expect(share).to.be.greaterThan(0).and.lessThan(Infinity);
   });

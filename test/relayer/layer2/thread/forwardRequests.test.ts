@@ -12,7 +12,7 @@ const LOOPBACK = "127.0.0.1";
 const CLIENT = "203.0.113.9";
 const log = { error: () => undefined };
 
-describe("Requests for layer 2's thread", () => {
+describe("forwardRequests: passing HTTP requests to the L2 worker thread", () => {
   let front: FastifyInstance;
   let port: number;
   let asked: ForwardedRequest[];
@@ -47,13 +47,13 @@ describe("Requests for layer 2's thread", () => {
     [[], LOOPBACK],
     [[LOOPBACK], CLIENT],
   ] as const) {
-    it(`name their client as ${seen} behind ${proxies.length} trusted proxies [THREAD-4]`, async () => {
+    it(`reports the client's IP address as ${seen} with ${proxies.length} trusted proxies [THREAD-4]`, async () => {
       await start(proxies);
       expect(await (await get("/rollup?a=1")).json()).to.deep.equal({ ip: seen, query: { a: "1" } });
     });
   }
 
-  it("have a limit and the thread's errors, and leave the routes of peers to the main thread", async () => {
+  it("enforces the body size limit, passes on the thread's errors, and serves peer routes in the main thread", async () => {
     await start([]);
     expect(await (await post(JSON.stringify("a".repeat(MAX_REQUEST_BYTES - 2)))).text()).to.have.length(
       MAX_REQUEST_BYTES,
@@ -63,7 +63,7 @@ describe("Requests for layer 2's thread", () => {
     expect(await (await get("/rollup/entries")).text()).to.equal("own");
   });
 
-  it("carry no second request, whatever their headers are", async () => {
+  it("does not let a request with over 1,000 headers smuggle a second request in its body", async () => {
     await start([]);
     const inner = `GET /rollup?inner HTTP/1.1\r\nHost: a\r\nX-Forwarded-For: ${CLIENT}\r\n\r\n`;
     const headers = `Host: a\r\nConnection: close\r\nTrailer: x\r\n${"a:b\r\n".repeat(1_100)}`;
@@ -73,7 +73,7 @@ describe("Requests for layer 2's thread", () => {
     expect(asked.map(({ url, sender }) => [url, sender.ip])).to.deep.equal([["/rollup", LOOPBACK]]);
   });
 
-  it("name the client that a proxy appends behind a thousand other headers", async () => {
+  it("uses the client IP address that the proxy appends, even after 1,100 other headers", async () => {
     await start([LOOPBACK]);
     const chosen = `X-Forwarded-For: 198.51.100.1\r\n${"a:b\r\n".repeat(1_100)}`;
     const socket = connect(port, LOOPBACK);
@@ -81,7 +81,7 @@ describe("Requests for layer 2's thread", () => {
     expect(await text(socket)).to.contain(`"ip":"${CLIENT}"`);
   });
 
-  it("are bounded for each address while the thread is busy, also those of a client that left", async () => {
+  it("responds with 429 once an IP address has 1,024 pending requests, including those of a disconnected client", async () => {
     await start([LOOPBACK]);
     let release = (): void => undefined;
     const busy = new Promise<void>((resolve) => {
@@ -102,7 +102,7 @@ describe("Requests for layer 2's thread", () => {
     await until("the address is served again", async () => (await get("/rollup")).ok);
   });
 
-  it("are answered with BUSY, also to browsers, if the thread ends", async () => {
+  it("responds with 503 BUSY and CORS headers if the worker thread has exited", async () => {
     await start([]);
     thread = () => Promise.reject(new Error("the thread has ended"));
     const response = await post("a");

@@ -2,7 +2,7 @@ import { setImmediate } from "node:timers/promises";
 import { expect } from "chai";
 import { PublicQueue } from "../../../../relayer/layer2/thread/publicQueue";
 
-describe("The queue of public messages", () => {
+describe("PublicQueue: client messages waiting for the L2 worker thread", () => {
   let catchUp: () => void;
   let queue: PublicQueue;
   let sent: string[];
@@ -29,14 +29,14 @@ describe("The queue of public messages", () => {
     return sent;
   }
 
-  it("passes on at most 16 messages, or one large one, until the thread has read them [SEAT-2]", async () => {
+  it("forwards at most 16 messages, or one large one, until the thread has read them [SEAT-2]", async () => {
     add("small", "a", 32);
     expect([sent.length, (await round()).length]).to.deep.equal([16, 16]);
     add("large", "a", 3, 200_000);
     expect(await round()).to.deep.equal(["large"]);
   });
 
-  it("serves addresses in turn, and the clients of each address in turn", async () => {
+  it("serves IP addresses round-robin, and the clients at each address round-robin", async () => {
     add("flood", "school", 100);
     add("pupil", "school", 1);
     add("visitor", "elsewhere", 1);

@@ -9,7 +9,7 @@ const { signal } = new AbortController();
 /** Longer than any answer takes: no second endpoint is asked because the first one is slow. */
 const HEDGE_MS = 60_000;
 
-describe("an answer of any endpoint", () => {
+describe("EndpointPool: requests that need only one response", () => {
   /** The outcome of a request to endpoints of these operators, each of which reverts or answers. */
   async function told(responses: readonly (readonly [operator: string, response: string | ContractRevert])[]) {
     const endpoints = responses.map(([operator], index) => ({ url: `http://127.0.0.1:${index + 1}`, operator }));
@@ -26,7 +26,7 @@ describe("an answer of any endpoint", () => {
 
   const revert = new ContractRevert("0xdeadbeef", "reverted");
 
-  it("is no revert that one operator alone tells", async () => {
+  it("ignores a revert that only one RPC provider reports if another provider returns a result", async () => {
     expect(
       await told([
         ["one", revert],
@@ -39,7 +39,7 @@ describe("an answer of any endpoint", () => {
     });
   });
 
-  it("is a revert that two operators tell, or the only one there is", async () => {
+  it("throws a revert that two RPC providers report, or that the only configured provider reports", async () => {
     expect(
       await told([
         ["one", revert],
@@ -53,7 +53,7 @@ describe("an answer of any endpoint", () => {
     expect((await told([["one", revert]])).result).to.equal(revert);
   });
 
-  it("comes from each of them by turns", async () => {
+  it("spreads repeated calls over all RPC endpoints", async () => {
     const responses = ["0x01", "0x02"];
     const endpoints = await Promise.all(
       responses.map((response) => startCannedEndpoint({ eth_chainId: "0x38", eth_call: response })),
@@ -70,7 +70,7 @@ describe("an answer of any endpoint", () => {
   });
 });
 
-describe("endpoints that all fail", () => {
+describe("EndpointPool: when all RPC endpoints fail", () => {
   const endpoints = ["http://127.0.0.1:1", "http://127.0.0.1:2"];
   const pool = new EndpointPool({ chainId: CHAIN_ID, endpoints, hedgeMs: HEDGE_MS });
   const fail = (): Promise<never> => Promise.reject(new Error("closed"));
@@ -80,7 +80,7 @@ describe("endpoints that all fail", () => {
     ["asked alone", () => pool.only(fail, signal, 1)],
     ["asked all at once", () => pool.survey(fail, signal)],
   ] as const) {
-    it(`stop nobody for good when ${way}`, async () => {
+    it(`throws a retriable error that includes the cause when endpoints are ${way}`, async () => {
       const error = await ask().catch((failure: unknown) => failure);
       expect(isRetriable(error)).to.equal(true);
       expect(error).to.have.property("message").that.includes("127.0.0.1:2#2: closed");

@@ -30,19 +30,19 @@ describe("RpcClient", () => {
     expect(await new RpcClient(proxy.url, 60_000).request("eth_chainId", [], signal)).to.equal("0x7b10");
   });
 
-  it("carries the code and the message of an endpoint's own error", async () => {
+  it("throws an RpcError with the code and message of the endpoint's JSON-RPC error", async () => {
     proxy.set({ kind: "error", method: "eth_chainId", code: -32005, message: "slow down" });
     const error = await thrown(proxy.url);
     expect(error).to.be.instanceOf(RpcError);
     expect(error).to.include({ code: -32005, message: "slow down", method: "eth_chainId" });
   });
 
-  it("tells a rate limit by its HTTP status, whatever code the provider gives", async () => {
+  it("reports code 429 for HTTP status 429, regardless of the provider's JSON-RPC error code", async () => {
     proxy.set({ kind: "error", method: "eth_chainId", code: -32_000, message: "Monthly capacity", status: 429 });
     expect(await thrown(proxy.url)).to.include({ code: 429, message: "Monthly capacity" });
   });
 
-  it("calls an endpoint unavailable that hangs, fails, answers nonsense or is not there", async () => {
+  it("throws ENDPOINT_UNAVAILABLE if the endpoint hangs, responds with 500, returns garbage or is unreachable", async () => {
     const faults = [{ kind: "hang" }, { kind: "status", status: 500 }, { kind: "garbage" }] as const;
     for (const fault of faults) {
       proxy.set(fault);
@@ -53,7 +53,7 @@ describe("RpcClient", () => {
     expect(await thrown(`http://127.0.0.1:${await freePort()}`)).to.have.property("code", "ENDPOINT_UNAVAILABLE");
   });
 
-  it("passes on an endpoint's own words, without the key in its URL", async () => {
+  it("includes the endpoint's error text in the error, truncated and without the API key from the URL", async () => {
     const key = "d41d8cd98f00b204";
     const body = { plain: `Monthly capacity limit of ${key} exceeded`, text: `{"error":"key ${key} is exceeded"}` };
     for (const [status, said] of [401, 403, 429].flatMap((each) =>
@@ -71,7 +71,7 @@ describe("RpcClient", () => {
       .that.includes("rate limited");
   });
 
-  it("holds 4 MB of an answer, and more only of what strangers can make longer", async () => {
+  it("limits a response to 4 MB, but allows more for a receipt, which any account can inflate", async () => {
     const result = `0x${"0".repeat(5 * 1024 * 1024)}`;
     const methods = ["eth_chainId", "eth_getTransactionReceipt"];
     proxy.set(...methods.map((method) => ({ kind: "says", method, result }) as const));
@@ -81,7 +81,7 @@ describe("RpcClient", () => {
     expect(await client.request("eth_getTransactionReceipt", [], signal)).to.have.length(result.length);
   });
 
-  it("refuses the answer to another question", async () => {
+  it("throws ENDPOINT_UNAVAILABLE if the response ID does not match the request", async () => {
     proxy.set({ kind: "otherId" });
     expect(await thrown(proxy.url)).to.include({ code: "ENDPOINT_UNAVAILABLE", retriable: true });
   });
@@ -104,7 +104,7 @@ describe("RpcClient", () => {
     }
   });
 
-  it("refuses what is not an HTTP URL", () => {
+  it("throws CONFIG_INVALID for a URL that is not HTTP", () => {
     for (const url of ["", "localhost:8545", "ws://127.0.0.1:8545"]) {
       expect(() => new RpcClient(url, 1))
         .to.throw(RelayerError)

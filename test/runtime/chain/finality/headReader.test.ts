@@ -12,7 +12,7 @@ const CONTRACT = `0x${"c0".repeat(20)}`;
 const { signal } = new AbortController();
 const thrown = (error: unknown): unknown => error;
 
-describe("The reader of heads", () => {
+describe("HeadReader", () => {
   let endpoints: FaultyEndpoint[];
   let poll: number;
   /** Blocks with a log of the contract. */
@@ -78,12 +78,12 @@ describe("The reader of heads", () => {
     ["votes", true, 13],
     ["a quorum", false, 38],
   ] as const) {
-    it(`reads a block that is final by ${kind} once a period without news, and asks for ${expected} hints in 40 polls`, async () => {
+    it(`reads an idle chain's finalized block only every 20 polls (finality by ${kind}), with ${expected} log checks in 40 polls`, async () => {
       await run(reader(isVoted), 2 * PERIOD_POLLS);
       expect([reads, hints()]).to.deep.equal([[0, PERIOD_POLLS], expected]);
     });
 
-    it(`has a log's block, and the next three, as soon as they are final by ${kind}`, async () => {
+    it(`returns a block with a watched log, and the next three, as soon as they are finalized by ${kind}`, async () => {
       behind = isVoted ? 2 : 0;
       // Each phase of hints and periods.
       for (let at = 1; at <= PERIOD_POLLS + 1; at++) {
@@ -95,7 +95,7 @@ describe("The reader of heads", () => {
     });
   }
 
-  it("is quiet again after the news", async () => {
+  it("stops reading the finalized block on every poll a few blocks after the last watched log", async () => {
     logged = [103];
     const heads = reader();
     await run(heads, 5);
@@ -104,14 +104,14 @@ describe("The reader of heads", () => {
     expect([reads.at(-1), heads.isQuiet]).to.deep.equal([11, true]);
   });
 
-  it("hears of a log from the second endpoint if the first withholds it", async () => {
+  it("detects a log through the second RPC endpoint if the first withholds it", async () => {
     endpoints[0]?.set({ kind: "scripted", script: async (method) => (method === "eth_chainId" ? "0x1" : []) });
     logged = [101];
     await run(reader(false), 3);
     expect(reads).to.deep.equal([0, 2]);
   });
 
-  it("reads the final block within ten seconds, or a shorter limit, if all endpoints withhold logs [CHAIN-10]", async () => {
+  it("reads the finalized block every ten seconds, or every maxPeriodMs, even if no RPC endpoint reports a log [CHAIN-10]", async () => {
     await run(reader(true, { pollMs: 10 * POLL_MS }), 41);
     expect(reads.splice(0)).to.deep.equal([0, 20, 40]);
     poll = 0;
@@ -119,12 +119,12 @@ describe("The reader of heads", () => {
     expect(reads).to.deep.equal([0, 8, 16]);
   });
 
-  it("reads the final block in each poll if no endpoint serves logs", async () => {
+  it("reads the finalized block on every poll if no RPC endpoint serves logs", async () => {
     for (const endpoint of endpoints) endpoint.set({ kind: "error", code: -32_005, message: "limit exceeded" });
     expect(await run(reader(), 10)).to.deep.equal(Array.from({ length: 10 }, (_, at) => 98 + at));
   });
 
-  it("reads again at once if a period's header has no votes", async () => {
+  it("reads again on the next poll if the periodic read finds that finality has not advanced", async () => {
     const heads = reader();
     await run(heads, PERIOD_POLLS);
     behind += PERIOD_POLLS;
@@ -133,14 +133,14 @@ describe("The reader of heads", () => {
     expect(await run(heads, 1)).to.deep.equal([119]);
   });
 
-  it("hides no failure behind an earlier block", async () => {
+  it("keeps throwing while reads fail, instead of returning an earlier block", async () => {
     const heads = reader();
     await run(heads, PERIOD_POLLS);
     failure = new Error("no quorum");
     for (; poll < PERIOD_POLLS + 3; poll++) expect(await heads.newest(signal).catch(thrown)).to.equal(failure);
   });
 
-  it("serves the other loops if one gives up", async () => {
+  it("still serves other callers if one caller aborts a shared read", async () => {
     const heads = reader();
     const noSleepClock = new AbortController();
     const given = heads.newest(noSleepClock.signal);
@@ -149,7 +149,7 @@ describe("The reader of heads", () => {
     expect((await heads.newest(signal)).number).to.equal(98n);
   });
 
-  it("asks a call again after news, after a failure, and of the next endpoint after three periods", async () => {
+  it("repeats a cached call after a failure or a new log, and on the next RPC endpoint after three refresh periods", async () => {
     const heads = reader(false);
     const asked: [poll: number, period: number][] = [];
     logged = [105];

@@ -8,7 +8,7 @@ export function shouldRehashBlocks(
   start: (options: NodeOptions) => Promise<Pick<LocalNode, "rpc" | "stop">>,
 ): void {
   for (const hardfork of ["london", "cancun", "prague", "osaka"]) {
-    it(`rehashes blocks of ${program} under ${hardfork}`, async () => {
+    it(`recomputes the block hashes of ${program} under the ${hardfork} hard fork`, async () => {
       const node = await start({ chainId: 31_503, hardfork });
       try {
         const [account] = await node.rpc<string[]>("eth_accounts");

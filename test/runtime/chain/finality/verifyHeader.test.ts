@@ -18,13 +18,13 @@ function rejection(header: Header): unknown {
 }
 
 describe("verifyHeader", () => {
-  it("rehashes a block of Ethereum's mainnet", () => {
+  it("recomputes the hash of an Ethereum mainnet block", () => {
     const block = verifyHeader(mainnet);
     expect(block).to.include({ number: 23_535_880n, hash: mainnet.hash, stateRoot: mainnet.stateRoot });
     expect(headerHash(mainnet)).to.equal(mainnet.hash);
   });
 
-  it("rehashes a block of geth under the Amsterdam rules, and covers both new fields [CHAIN-12]", () => {
+  it("recomputes the hash of a geth block under the Amsterdam fork, including slotNumber and blockAccessListHash [CHAIN-12]", () => {
     expect(headerHash(geth.block)).to.equal(verifyHeader(geth.block).hash);
     for (const change of [{ slotNumber: "0x99" }, { blockAccessListHash: mainnet.hash }]) {
       const error = rejection({ ...geth.block, ...change });
@@ -33,7 +33,7 @@ describe("verifyHeader", () => {
     }
   });
 
-  it("advises an update only if a header both fails to hash and has unknown fields, which it prints safely", () => {
+  it("suggests a software update only if the hash mismatches and the header has unknown fields, whose names it sanitizes", () => {
     const unknown = { ...mainnet, [`future\nRoot${"x".repeat(1_000)}`]: "0x1" };
     expect(verifyHeader(unknown).hash).to.equal(mainnet.hash);
     const error = rejection({ ...unknown, gasUsed: "0x1" });
@@ -43,7 +43,7 @@ describe("verifyHeader", () => {
       .that.matches(/\(future\?Rootx{29}\).*update this program/);
   });
 
-  it("refuses a header with any field changed [CHAIN-1]", () => {
+  it("throws HEADER_HASH_MISMATCH if any header field is changed [CHAIN-1]", () => {
     for (const [name, value] of Object.entries(mainnet)) {
       const last = value.endsWith("1") ? "2" : "1";
       const error = rejection({ ...mainnet, [name]: value.slice(0, -1) + last });
@@ -52,14 +52,14 @@ describe("verifyHeader", () => {
     }
   });
 
-  it("refuses a header with a field missing", () => {
+  it("rejects a header with a missing field", () => {
     for (const name of ["parentBeaconBlockRoot", "requestsHash", "baseFeePerGas"]) {
       expect(rejection({ ...mainnet, [name]: null }), name).to.have.property("code", "HEADER_HASH_MISMATCH");
     }
     expect(rejection({ ...mainnet, stateRoot: undefined })).to.have.property("code", "ENDPOINT_UNAVAILABLE");
   });
 
-  it("tolerates fields that the block's hardfork does not hash", () => {
+  it("ignores fields that are not part of the block hash, such as size", () => {
     expect(verifyHeader({ ...mainnet, size: "0x1", totalDifficulty: null }).hash).to.equal(mainnet.hash);
   });
 

@@ -31,7 +31,7 @@ const CURIOUS_CODE = "0x465f5242602052436040523360605232608052" + "3a60a0524760c
 
 const word = (value: bigint | number): string => AbiCoder.defaultAbiCoder().encode(["uint256"], [value]);
 
-describe("Final blocks by the votes of BSC's validators", () => {
+describe("EndpointQuorum: finality from BSC validator votes", () => {
   let node: InProcessNode;
   let endpoint: BscEndpoint;
   let proxies: FaultyEndpoint[];
@@ -108,7 +108,7 @@ describe("Final blocks by the votes of BSC's validators", () => {
 
   const setAll = (...faults: Fault[]): void => proxies.forEach((proxy) => proxy.set(...faults));
 
-  it("takes the block for final that the latest header's votes make final", async () => {
+  it("returns the block that the votes in the latest header finalize", async () => {
     await mine(10);
     const chain = await reader();
     const { number, hash } = await chain.finalized(signal);
@@ -116,7 +116,7 @@ describe("Final blocks by the votes of BSC's validators", () => {
     expect((await chain.block(3n, signal)).hash).to.equal(await hashOf(3));
   });
 
-  it("follows epochs and proves every block where votes come late, and starts at any header", async () => {
+  it("proves every block across BSC epochs when votes arrive late, whichever block it starts at", async () => {
     await mine(EPOCH_LENGTH);
     const chain = await reader();
     const running: bigint[] = [];
@@ -135,7 +135,7 @@ describe("Final blocks by the votes of BSC's validators", () => {
     }
   });
 
-  it("asks one endpoint while its blocks are recent, and all once it withholds newer ones", async () => {
+  it("queries one RPC endpoint while its blocks are recent, and the others once it falls behind", async () => {
     await mine(10);
     const asked = (): number[] => proxies.map((proxy) => proxy.count("eth_getBlockByNumber"));
     // Slow endpoints would be hedged, and a slow machine would make blocks old.
@@ -165,7 +165,7 @@ describe("Final blocks by the votes of BSC's validators", () => {
     expect((await reaches(12n, sparing)).number).to.equal(12n);
   });
 
-  it("refuses a block that all endpoints invent together, which a quorum of them would make final without votes [CHAIN-1]", async () => {
+  it("rejects a block that all RPC endpoints forge, which an RPC quorum without vote checks would accept [CHAIN-1]", async () => {
     await mine(10);
     const checked = await reader();
     const believing = await reader(0, { votes: undefined });
@@ -174,7 +174,7 @@ describe("Final blocks by the votes of BSC's validators", () => {
     expect(await codeOf(checked.finalized(signal))).to.equal("ENDPOINT_UNAVAILABLE");
   });
 
-  it("is held up no longer than all endpoints lie together, in whatever it asks them", async () => {
+  it("serves timestamps and logs again as soon as the RPC endpoints stop forging headers", async () => {
     await mine(10);
     const chain = await reader();
     const header = { address: CONTRACT, topics: [], attempt: 0 } as const;
@@ -189,7 +189,7 @@ describe("Final blocks by the votes of BSC's validators", () => {
   });
 
   for (const down of [0, 1]) {
-    it(`serves a sequencer's reads while provider ${down + 1} of two is down, although the quorum is two`, async () => {
+    it(`serves calls, timestamps and logs while RPC provider ${down + 1} of two is down, although the quorum is two`, async () => {
       await mine(10);
       const chain = await reader(0, { endpoints: proxies.slice(0, 2).map(({ url }) => url) });
       await chain.finalized(signal);
@@ -204,12 +204,12 @@ describe("Final blocks by the votes of BSC's validators", () => {
     });
   }
 
-  it("names missing votes as the reason that it has no final block", async () => {
+  it("reports missing votes as the cause if no block is finalized yet", async () => {
     const error = await (await reader()).finalized(signal).catch((thrown: unknown) => thrown);
     expect(error).to.have.nested.property("context.statements[0].said").that.contains("votes");
   });
 
-  it("needs one honest endpoint of three", async () => {
+  it("follows the chain with only one honest RPC endpoint out of three", async () => {
     await mine(10);
     const chain = await reader();
     for (const fault of [{ kind: "forgedHeader" }, { kind: "hang" }, { kind: "lag", blocks: 6 }] satisfies Fault[]) {
@@ -221,7 +221,7 @@ describe("Final blocks by the votes of BSC's validators", () => {
     }
   });
 
-  it("follows the validators over many epochs, and goes on after a restart from the one that it remembers", async () => {
+  it("follows the validator set over many BSC epochs, and resumes from the saved epoch after a restart", async () => {
     const lastEpoch = scaled(16, 50) * EPOCH_LENGTH;
     const final = BigInt(lastEpoch + 3);
     const followed = BigInt(lastEpoch - EPOCH_LENGTH);
@@ -237,7 +237,7 @@ describe("Final blocks by the votes of BSC's validators", () => {
     expect(asked() - before).to.be.at.most(30);
   });
 
-  it("remembers an epoch by the hash that the votes prove, whatever hash endpoints write beside its header", async () => {
+  it("saves a BSC epoch under the block hash that the votes prove, even if RPC endpoints report another hash", async () => {
     await mine(3 * EPOCH_LENGTH + 5);
     const trusted = await hashOf(0);
     for (const fault of [{ kind: "shorterHash" }, { kind: "wrongBlockHash" }] satisfies Fault[]) {
@@ -251,7 +251,7 @@ describe("Final blocks by the votes of BSC's validators", () => {
     }
   });
 
-  it("gives a block the hash that the votes prove", async () => {
+  it("returns the block hash that the votes prove, even if RPC endpoints report a truncated hash", async () => {
     await mine(10);
     const chain = await reader();
     await chain.finalized(signal);
@@ -259,13 +259,13 @@ describe("Final blocks by the votes of BSC's validators", () => {
     expect((await chain.block(5n, signal)).hash).to.equal(await hashOf(5));
   });
 
-  it("begins anew where the operator trusts another block", async () => {
+  it("ignores the saved BSC epoch if the operator configures a different trusted block", async () => {
     await mine(3 * EPOCH_LENGTH);
     remembered = { trustedBlock: id("another"), number: 20n, hash: id("invented"), keys: [] };
     expect((await (await reader(EPOCH_LENGTH)).finalized(signal)).number).to.equal(58n);
   });
 
-  it("refuses a trusted block that is older than five days, and says what to do", async () => {
+  it("throws TRUST_EXPIRED, naming the setting to update, if the trusted block is over five days old", async () => {
     await mine(10);
     clockAhead = 6 * DAY_MS;
     const chain = await reader();
@@ -275,7 +275,7 @@ describe("Final blocks by the votes of BSC's validators", () => {
     expect(error).to.have.property("message").that.includes("votes.trustedBlock");
   });
 
-  it("refuses votes of an epoch that is older than five days by now, until the clock is right again", async () => {
+  it("throws TRUST_EXPIRED while the local clock makes the current BSC epoch over five days old, then recovers", async () => {
     await mine(10);
     const chain = await reader(0, { endpoints: [endpoint.url], quorum: 1 });
     await chain.finalized(signal);
@@ -287,7 +287,7 @@ describe("Final blocks by the votes of BSC's validators", () => {
     expect((await chain.finalized(signal)).number).to.equal(13n);
   });
 
-  it("reads logs by hash and old times as soon as endpoints stop naming other blocks", async () => {
+  it("reads logs by block hash and past timestamps again once RPC endpoints stop forging headers", async () => {
     await mine(10);
     const chain = await reader();
     await chain.finalized(signal);
@@ -303,7 +303,7 @@ describe("Final blocks by the votes of BSC's validators", () => {
     expect(await chain.timestampOf(12n, signal)).to.equal((await chain.block(12n, signal)).timestamp);
   });
 
-  it("proves what a contract answers, so that no endpoint is asked for its word [CHAIN-3]", async () => {
+  it("computes a call's result from state proofs without eth_call, and throws PROOF_INVALID for a bad proof [CHAIN-3]", async () => {
     await mine(10);
     const chain = await reader();
     const block = await chain.finalized(signal);
@@ -318,7 +318,7 @@ describe("Final blocks by the votes of BSC's validators", () => {
     expect(await codeOf(chain.callAt(CONTRACT, word(9), block, signal))).to.equal("PROOF_INVALID");
   });
 
-  describe("a call that is repeated in a later block", () => {
+  describe("callAt: repeating a contract call at a later block", () => {
     const OTHER = "0x00000000000000000000000000000000000007e4";
     /** Returns the word that these instructions leave on the stack. */
     const returning = (instructions: string): string => `0x${instructions}5f5260205ff3`;
@@ -333,7 +333,7 @@ describe("Final blocks by the votes of BSC's validators", () => {
     };
 
     for (const [changed, [code, method, params]] of Object.entries(CHANGES)) {
-      it(`sees that ${changed} has changed`, async () => {
+      it(`returns a fresh result if the contract reads ${changed} and that value has changed`, async () => {
         await node.rpc("hardhat_setCode", [CONTRACT, code]);
         await mine(10);
         const chain = await reader();
@@ -349,7 +349,7 @@ describe("Final blocks by the votes of BSC's validators", () => {
       });
     }
 
-    it("has no answer without a true proof", async () => {
+    it("throws PROOF_INVALID instead of reusing the earlier result if the new proof is invalid", async () => {
       await node.rpc("hardhat_setCode", [CONTRACT, returning("600754")]);
       await mine(10);
       const chain = await reader();
@@ -362,7 +362,7 @@ describe("Final blocks by the votes of BSC's validators", () => {
     });
   });
 
-  it("answers from the newest state where nodes have forgotten the old one, whatever a lying endpoint proves of that", async () => {
+  it("runs a call on the newest finalized state if nodes have pruned the requested one, ignoring one endpoint's bogus proof", async () => {
     await mine(10);
     const chain = await reader();
     const block = await chain.finalized(signal);
@@ -372,7 +372,7 @@ describe("Final blocks by the votes of BSC's validators", () => {
     expect(BigInt(await chain.callAt(CONTRACT, word(7), block, signal))).to.equal(1_000n + number);
   });
 
-  it("reads zero from a slot that was set to zero, which anvil keeps", async () => {
+  it("reads zero from a storage slot that was explicitly set to zero, which anvil keeps in its trie", async () => {
     await node.rpc("hardhat_setStorageAt", [CONTRACT, word(7), word(0)]);
     await mine(10);
     const chain = await reader();
@@ -380,7 +380,7 @@ describe("Final blocks by the votes of BSC's validators", () => {
     expect(BigInt(await chain.callAt(CONTRACT, word(7), block, signal))).to.equal(block.number);
   });
 
-  it("shows a contract the chain, the block and the caller that a node shows it", async () => {
+  it("gives a locally executed call the same chain ID, block, caller and balance as eth_call", async () => {
     await mine(10);
     const chain = await reader();
     const block = await chain.finalized(signal);
@@ -405,7 +405,7 @@ describe("Final blocks by the votes of BSC's validators", () => {
     }
     const single = (): Promise<EndpointQuorum> => reader(0, { endpoints: [proxies[0]?.url as string], quorum: 1 });
 
-    it("recovers while it runs, and after a restart during or after the pause [CHAIN-11]", async () => {
+    it("recovers both while running and after a restart during or after the pause [CHAIN-11]", async () => {
       await mine(EPOCH_LENGTH + 5);
       const running = await reader();
       await running.finalized(signal);
@@ -424,7 +424,7 @@ describe("Final blocks by the votes of BSC's validators", () => {
       expect(await running.timestampOf(45n, signal)).to.equal(BigInt(timestamp));
     });
 
-    it("recovers if the pause covered only the change of the set", async () => {
+    it("recovers if the pause covered only the validator set change", async () => {
       await mine(EPOCH_LENGTH - 4);
       await commandValidators(node, { offline: 2 });
       await mine(14);
@@ -433,7 +433,7 @@ describe("Final blocks by the votes of BSC's validators", () => {
       expect((await (await single()).finalized(signal)).number).to.equal(BigInt(EPOCH_LENGTH + 14));
     });
 
-    it("accepts a changed set with a key that it saw only before a restart", async () => {
+    it("accepts a changed validator set with a key that it last saw before a restart", async () => {
       await commandValidators(node, { first: 1 });
       await mine(3 * EPOCH_LENGTH + 5);
       await (await single()).finalized(signal);
@@ -441,7 +441,7 @@ describe("Final blocks by the votes of BSC's validators", () => {
       expect((await (await single()).finalized(signal)).number).to.equal(113n);
     });
 
-    it("stops with an alert if half of the set has changed, until the operator trusts a new block", async () => {
+    it("raises a TRUST_EXPIRED alert if half of the validator set changed, until the operator configures a new trusted block", async () => {
       await mine(5);
       await pause(2);
       const error = await (await reader()).finalized(signal).catch((thrown: unknown) => thrown);
@@ -450,7 +450,7 @@ describe("Final blocks by the votes of BSC's validators", () => {
       expect((await (await reader(2 * EPOCH_LENGTH)).finalized(signal)).number).to.equal(53n);
     });
 
-    it("skips no epoch if endpoints only pretend that voting paused and another one has the votes", async () => {
+    it("skips no BSC epoch if some RPC endpoints fake a pause and another one serves the votes", async () => {
       await mine(3 * EPOCH_LENGTH + 10);
       const withholding: Script = async (method, [block], truth) =>
         method === "eth_getBlockByNumber" && Number(block) > EPOCH_LENGTH && Number(block) < 2 * EPOCH_LENGTH
@@ -464,7 +464,7 @@ describe("Final blocks by the votes of BSC's validators", () => {
       expect((await chain.block(30n, signal)).hash).to.equal(await hashOf(30));
     });
 
-    it("does not recover after the trusting period", async () => {
+    it("throws TRUST_EXPIRED instead of recovering if the trusted block is over five days old", async () => {
       await mine(5);
       await pause();
       clockAhead = 6 * DAY_MS;
@@ -520,7 +520,7 @@ describe("Final blocks by the votes of BSC's validators", () => {
       expect((await outdated.finalized(signal)).number).to.equal(37n);
     });
 
-    it("says to update the program if headers have unknown fields, with votes and with an RPC quorum", async () => {
+    it("suggests a software update if headers have unknown fields, both with vote checks and with an RPC quorum", async () => {
       await mine(10);
       const started = await reader();
       await started.finalized(signal);
@@ -533,7 +533,7 @@ describe("Final blocks by the votes of BSC's validators", () => {
       }
     });
 
-    it("is not stopped by endpoints that invent header fields while an honest one remains", async () => {
+    it("keeps working if some RPC endpoints invent header fields while enough honest ones remain", async () => {
       await mine(10);
       proxies[0]?.set(unknownField);
       expect((await (await reader(0, { votes: undefined })).finalized(signal)).hash).to.equal(await hashOf(9));
@@ -542,7 +542,7 @@ describe("Final blocks by the votes of BSC's validators", () => {
     });
   });
 
-  it("proves no block older than the trusted one, and takes its time from a quorum of endpoints", async () => {
+  it("throws FINALITY_UNPROVEN for a block older than the trusted block, but reads its timestamp from an RPC quorum", async () => {
     await mine(3 * EPOCH_LENGTH);
     const chain = await reader(2 * EPOCH_LENGTH);
     expect(await codeOf(chain.block(5n, signal))).to.equal("FINALITY_UNPROVEN");

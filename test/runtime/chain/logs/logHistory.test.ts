@@ -61,7 +61,7 @@ describe("LogHistory", () => {
     });
   }
 
-  it("keeps to a window if the node behind a load balancer lacks the latest block", async () => {
+  it("finds the start block of a time window even if a load-balanced node lacks the latest blocks", async () => {
     const chain = new LimitedChain(HEAD, 10);
     const lagging: Ask = async (method, params) => (Number(params[0]) > HEAD - 3 ? null : chain.ask(method, params));
     expect(Number(await new LogHistory(lagging, 0).blockBefore(500n, 7n))).to.be.within(2_400, 2_500);
@@ -74,14 +74,14 @@ describe("LogHistory", () => {
   });
 
   for (const results of [100, 256, 1_000]) {
-    it(`notices that an endpoint silently returns only ${results} logs`, async () => {
+    it(`reads all logs if an endpoint truncates responses to ${results} logs without an error`, async () => {
       const chain = new LimitedChain(HEAD, 2, { results });
       chain.error = undefined;
       expectDeepEqual((await search(chain.ask)).logs, chain.logs(1, HEAD));
     });
   }
 
-  it("notices that a pruned node returns empty lists, and does not request the pruned blocks", async () => {
+  it("detects that a pruned node returns empty lists, and does not request the pruned blocks", async () => {
     const chain = new LimitedChain(10_000_000, 1, { history: 9_999_950 });
     chain.error = undefined;
     const { logs, from, failure } = await search(chain.ask);
@@ -100,7 +100,7 @@ describe("LogHistory", () => {
     expect(chain.requests).to.be.lessThan(40);
   });
 
-  it("reads a block that someone filled with logs from its receipts, and goes on", async () => {
+  it("falls back to receipts for a block with too many logs for eth_getLogs, and continues the search", async () => {
     const chain = new LimitedChain(HEAD, 10);
     const ask: Ask = async (method, params) => {
       const block = { fromBlock: "0x7d0", toBlock: "0x7d0" };
@@ -114,13 +114,13 @@ describe("LogHistory", () => {
     expectDeepEqual(await search(ask), { from: 1n, to: BigInt(HEAD), logs: chain.logs(1, HEAD) });
   });
 
-  it("stops as soon as the caller has found enough", async () => {
+  it("stops searching as soon as the caller's until callback returns true", async () => {
     const chain = new LimitedChain(10_000_000, 1_000, { blocks: 5_000 });
     const { from, failure } = await new LogHistory(chain.ask, 0).search(FILTER, { from: 1n, until: () => true });
     expect([from > 9_995_000n, failure]).to.deep.equal([true, undefined]);
   });
 
-  it("finds a block by its time, and errs on the early side if headers are pruned", async () => {
+  it("finds a block by its timestamp, and returns an earlier bound if headers are pruned", async () => {
     const chain = new LimitedChain(HEAD, 10);
     expect(await new LogHistory(chain.ask, 0).blockBefore(500n, 7n)).to.equal(2_500n);
     expect(await new LogHistory(chain.ask, 0).blockBefore(5_000n, 7n)).to.equal(7n);

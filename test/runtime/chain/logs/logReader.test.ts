@@ -60,7 +60,7 @@ describe("LogReader", () => {
     { code: -32602, message: "block range too large" },
   ];
   for (const rejection of tooLarge) {
-    it(`asks for half the blocks where it is refused by ${JSON.stringify(rejection)}, and for more again later`, async () => {
+    it(`halves the block range after the error ${JSON.stringify(rejection)}, and widens it again later`, async () => {
       const reader = await start({
         rejection: ({ from, to }) => (to - from >= 100n && to < 5_000n ? rejection : undefined),
       });
@@ -73,7 +73,7 @@ describe("LogReader", () => {
     });
   }
 
-  it("asks for half the blocks where no answer comes in time", async () => {
+  it("halves the block range after a timeout", async () => {
     const reader = await start({
       timeoutMs: 2_000,
       rejection: ({ from, to }) => (to - from >= 500n ? "silence" : undefined),
@@ -86,7 +86,7 @@ describe("LogReader", () => {
     ]);
   });
 
-  it("asks for the same blocks again where an endpoint is asked too often", async () => {
+  it("retries the same block range after a rate limit error", async () => {
     for (const rejection of [{ status: 429 }, { code: -32005, message: "too many requests" }]) {
       const reader = await start({ rejection: ({ count }) => (count % 7 === 0 ? rejection : undefined) });
       expect(await readTo(reader, 20_000n)).to.have.length(20);
@@ -95,14 +95,14 @@ describe("LogReader", () => {
     }
   });
 
-  it("names the cause of a refusal", async () => {
+  it("includes the HTTP status of a rejected request in the error's cause", async () => {
     const reader = await start({ rejection: () => ({ status: 429 }) });
     const query = { address: ADDRESS, topics: [TOPIC], from: 1n, to: 9n, attempt: 0 };
     const error = await reader.page(query, signal).catch((thrown: unknown) => thrown);
     expect((error as NoResponseError).errors[0]).to.have.nested.property("cause.context.status", 429);
   });
 
-  it("reads no more than a bounded part of an answer, whatever strangers wrote [CHAIN-8]", async () => {
+  it("keeps each page under 4 MB and stops reading oversized responses if an attacker emits huge logs [CHAIN-8]", async () => {
     const bytes = 500_000;
     const reader = await start({ bytes });
     const ends = await readTo(reader, 40n);

@@ -7,7 +7,7 @@ import { FILTER, LimitedChain } from "./limitedChain";
 
 const { signal } = new AbortController();
 
-describe("Reading logs from a provider with limits", () => {
+describe("LogReader and LogPager: RPC provider limits", () => {
   const servers: Listening[] = [];
   afterEach(() => Promise.all(servers.splice(0).map((server) => server.stop())));
 
@@ -24,14 +24,14 @@ describe("Reading logs from a provider with limits", () => {
     return () => pager.page(FILTER, { from: 1n, to: 5_000n }, "oldest first", signal);
   }
 
-  it("divides the addresses of a hint as it has learned to divide those of a page", async () => {
+  it("applies the address limit learned from paged queries to queries for the latest logs", async () => {
     const chain = new LimitedChain(200, 1, { addresses: 10 });
     const reader = await readerOf(chain);
     await reader.page({ ...FILTER, from: 1n, to: 200n, attempt: 0 }, signal);
     expect(await reader.latest(FILTER, 150n, 1_000_000, signal)).to.deep.equal(chain.logs(150, 200));
   });
 
-  it("takes old logs from another endpoint if the first has silently pruned them", async () => {
+  it("reads old logs from another endpoint if the first has pruned them and returns empty lists", async () => {
     const pruned = new LimitedChain(500_000, 1, { history: 400_000 });
     const full = new LimitedChain(500_000, 1);
     pruned.error = undefined;
@@ -44,7 +44,7 @@ describe("Reading logs from a provider with limits", () => {
     );
   });
 
-  it("counts logs without data toward the size of a page that an endpoint has forced it to split", async () => {
+  it("counts logs without data toward a page's size limit when the page is split into several requests", async () => {
     const chain = new LimitedChain(5_000, 7, { addresses: 10 });
     const allowed = [] as number[];
     const ask: LogSource["ask"] = (method, params, _, maxBytes = 0) => {
@@ -55,7 +55,7 @@ describe("Reading logs from a provider with limits", () => {
     expect(allowed[0]! - allowed.at(-1)!).to.be.greaterThan(200);
   });
 
-  it("sends one request per page during an outage, and full requests right after it", async () => {
+  it("sends one request per page during an outage, and full-size ranges right after it", async () => {
     const chain = new LimitedChain(5_000, 7, { blocks: 0 });
     const page = pagesOf(chain);
     await page().catch(() => undefined);

@@ -23,7 +23,7 @@ const RECEIPTS = Array.from({ length: 6 }, (_, at) => ({
   })),
 }));
 
-describe("A block with more logs than an endpoint returns", () => {
+describe("LogReader: a block with too many logs for eth_getLogs", () => {
   let app: FastifyInstance;
   afterEach(() => app.close());
 
@@ -54,7 +54,7 @@ describe("A block with more logs than an endpoint returns", () => {
   }
 
   for (const rejection of [TOO_MANY, 413, 504]) {
-    it(`is read from its receipts after ${JSON.stringify(rejection)}`, async () => {
+    it(`reads the logs from the block's receipts after the error ${JSON.stringify(rejection)}`, async () => {
       const responses: Record<string, object | number> = {
         eth_getLogs: rejection,
         eth_getTransactionReceipt: NO_METHOD,
@@ -63,7 +63,7 @@ describe("A block with more logs than an endpoint returns", () => {
     });
   }
 
-  it("is read receipt by receipt if need be, and goes on where a rate limit stopped it", async () => {
+  it("fetches receipts one by one if eth_getBlockReceipts is unsupported, and resumes after a rate limit", async () => {
     let asked = 0;
     const found = await positions((method) => {
       if (method === "eth_getBlockReceipts") return NO_METHOD;
@@ -72,7 +72,7 @@ describe("A block with more logs than an endpoint returns", () => {
     expect([found, asked]).to.deep.equal([[0, 2, 4, 6, 8, 10], 7]);
   });
 
-  it("is not read from an endpoint that lacks a receipt", async () => {
+  it("fails instead of returning partial logs if the endpoint lacks a receipt", async () => {
     const pruned: Record<string, object> = {
       eth_getBlockReceipts: { result: [] },
       eth_getTransactionReceipt: { result: null },

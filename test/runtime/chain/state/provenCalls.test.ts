@@ -29,8 +29,8 @@ class CountingProofs extends StateProofs {
   }
 }
 
-describe("a proven call", () => {
-  it("is executed again only in a block where what it reads has changed", async () => {
+describe("ProvenCalls", () => {
+  it("re-executes a call in a later block only if the storage that it reads has changed", async () => {
     const proofs = new CountingProofs();
     const calls = new ProvenCalls(CHAIN_ID, proofs);
     const found: (readonly [response: bigint, isExecuted: boolean])[] = [];

@@ -32,7 +32,7 @@ describe("EndpointQuorum.currentEpoch", () => {
     await node.stop();
   });
 
-  it("finds no epoch where there is none", async () => {
+  it("returns epoch 0 and no signers if the gateway has no signer set", async () => {
     expect(await reader.currentEpoch(GATEWAY, await latest(), signal)).to.deep.equal({
       epoch: 0n,
       validUntil: 0n,
@@ -40,7 +40,7 @@ describe("EndpointQuorum.currentEpoch", () => {
     });
   });
 
-  it("proves the current epoch and its set", async () => {
+  it("returns the gateway's current epoch, expiry and signer set from state proofs", async () => {
     const previous = 1n << 64n;
     const elected = 7n << 192n;
     await node.rpc("hardhat_setStorageAt", [GATEWAY, QUORUM_SLOT, toBeHex(elected | previous | 7n, 32)]);
@@ -53,12 +53,12 @@ describe("EndpointQuorum.currentEpoch", () => {
     });
   });
 
-  it("proves that the current epoch was restored", async () => {
+  it("reports the epoch as restored if its number is above the last elected epoch", async () => {
     await node.rpc("hardhat_setStorageAt", [GATEWAY, QUORUM_SLOT, toBeHex((6n << 192n) | 7n, 32)]);
     expect(await reader.currentEpoch(GATEWAY, await latest(), signal)).to.include({ epoch: 7n, restored: true });
   });
 
-  it("refuses a set that the block's state does not hold", async () => {
+  it("throws PROOF_INVALID if the signer set does not match the block's state", async () => {
     const block = await latest();
     await node.rpc("hardhat_setCode", [SET, concat(["0x00", ...SIGNERS.slice(1)])]);
     const error = (await reader.currentEpoch(GATEWAY, block, signal).catch((reason: unknown) => reason)) as unknown;

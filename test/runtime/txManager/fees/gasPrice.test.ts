@@ -13,8 +13,8 @@ const policy = { maxGasPrice: 1_000n, minGasPrice: 50n };
 const free = { maxGasPrice: 1_000n };
 const prices = (baseFee: bigint, gasPrice: bigint, priorityFee: bigint) => ({ baseFee, gasPrice, priorityFee });
 
-describe("fees", () => {
-  it("are a legacy gas price, at least the minimum, where the base fee is zero", () => {
+describe("marketFees and bumpedFees", () => {
+  it("uses a legacy gas price of at least minGasPrice if the base fee is zero", () => {
     expect(marketFees(prices(0n, 10n, 0n), policy)).to.deep.equal({
       legacy: true,
       maxFeePerGas: 50n,
@@ -22,18 +22,18 @@ describe("fees", () => {
     });
   });
 
-  it("are EIP-1559 fees of twice the base fee elsewhere, with the minimum as their least tip", () => {
+  it("uses EIP-1559 fees of twice the base fee plus a tip of at least minGasPrice if there is a base fee", () => {
     const fees = { legacy: false, maxFeePerGas: 203n, maxPriorityFeePerGas: 3n };
     expect(marketFees(prices(100n, 103n, 3n), free)).to.deep.equal(fees);
     expect(marketFees(prices(100n, 103n, 3n), policy)).to.include({ maxFeePerGas: 250n, maxPriorityFeePerGas: 50n });
   });
 
-  it("never exceed the cap", () => {
+  it("never exceeds the gas price cap", () => {
     expect(marketFees(prices(9_000n, 9_001n, 1n), policy).maxFeePerGas).to.equal(priceCap(policy, "call"));
     expect(marketFees(prices(0n, 9_000n, 0n), policy).maxFeePerGas).to.equal(priceCap(policy, "call"));
   });
 
-  it("rise by 12.5 % at least, rounded up, or to the market", () => {
+  it("bumps fees by at least 12.5%, rounded up, or to the market price if that is higher", () => {
     const market = marketFees(prices(100n, 103n, 3n), free);
     const bumped = bumpedFees({ maxFeePerGas: 201n, maxPriorityFeePerGas: 3n }, market, policy, "call");
     expect(bumped).to.deep.equal({ legacy: false, maxFeePerGas: 227n, maxPriorityFeePerGas: 4n });
@@ -41,7 +41,7 @@ describe("fees", () => {
     expect(cheap).to.deep.equal({ legacy: false, maxFeePerGas: 203n, maxPriorityFeePerGas: 3n });
   });
 
-  it("leave a no-op two bumps above the dearest call", () => {
+  it("leaves room above the price cap for calls to bump a canceling no-op transaction twice", () => {
     const market = marketFees(prices(0n, 9_000n, 0n), policy);
     expect(bumpedFees(market, market, policy, "call")).to.equal(undefined);
     const first = bumpedFees(market, market, policy, "noop");
@@ -51,11 +51,11 @@ describe("fees", () => {
   });
 });
 
-describe("fees after a refusal as underpriced", () => {
+describe("raisedFees: after a node rejects a transaction as underpriced", () => {
   const offered = { maxFeePerGas: 100n, maxPriorityFeePerGas: 100n };
   const legacy = marketFees(prices(0n, 100n, 0n), free);
 
-  it("are what a pool names, else twice as much, never more than the cap", () => {
+  it("raises the price to the minimum that the node reports, or else doubles it, up to the cap", () => {
     expect(raisedFees(offered, legacy, free, "call", 300n)?.maxFeePerGas).to.equal(300n);
     expect(raisedFees(offered, legacy, free, "call")?.maxFeePerGas).to.equal(200n);
     expect(raisedFees(offered, legacy, free, "call", 100n)?.maxFeePerGas).to.equal(200n);
@@ -65,14 +65,14 @@ describe("fees after a refusal as underpriced", () => {
     expect(raisedFees(highest, legacy, free, "call", 9_000n)).to.equal(undefined);
   });
 
-  it("leave room for the base fee where there is one", () => {
+  it("adds twice the base fee to the required tip on an EIP-1559 chain", () => {
     const market = marketFees(prices(100n, 103n, 3n), free);
     const previous = { maxFeePerGas: 203n, maxPriorityFeePerGas: 3n };
     const expected = { legacy: false, maxFeePerGas: 240n, maxPriorityFeePerGas: 40n };
     expect(raisedFees(previous, market, free, "call", 40n)).to.deep.equal(expected);
   });
 
-  it("have the tip that pools ask for, though the base fee has reached the cap", () => {
+  it("raises the tip to the required minimum even if maxFeePerGas is already at the cap", () => {
     const market = marketFees(prices(600n, 603n, 3n), free);
     const cap = priceCap(free, "call");
     expect(market).to.deep.equal({ legacy: false, maxFeePerGas: cap, maxPriorityFeePerGas: 3n });
@@ -82,7 +82,7 @@ describe("fees after a refusal as underpriced", () => {
     expect(raisedFees(highest, market, free, "call", 9_000n)).to.equal(undefined);
   });
 
-  it("double all three of a transaction with blobs", () => {
+  it("doubles the max fee, the tip and the blob fee of a blob transaction", () => {
     const blobs = { maxGasPrice: 1_000n, maxBlobGasPrice: 4_000n };
     const market = marketBlobFees(prices(0n, 10n, 0n), 3n, blobs);
     const expected = { legacy: true, maxFeePerGas: 20n, maxPriorityFeePerGas: 20n, maxFeePerBlobGas: 96n };
@@ -90,10 +90,10 @@ describe("fees after a refusal as underpriced", () => {
   });
 });
 
-describe("fees of a transaction with blobs", () => {
+describe("marketBlobFees and bumpedFees: blob transactions", () => {
   const blobs = { maxGasPrice: 1_000n, maxBlobGasPrice: 4_000n };
 
-  it("offer sixteen times the blob base fee, up to a quarter of the maximum [CHAIN-7]", () => {
+  it("offers 16 times the blob base fee, up to a quarter of maxBlobGasPrice [CHAIN-7]", () => {
     const fees = { legacy: true, maxFeePerGas: 10n, maxPriorityFeePerGas: 10n, maxFeePerBlobGas: 48n };
     expect(marketBlobFees(prices(0n, 10n, 0n), 3n, blobs)).to.deep.equal(fees);
     expect(marketBlobFees(prices(0n, 10n, 0n), 500n, blobs).maxFeePerBlobGas).to.equal(1_000n);
@@ -102,7 +102,7 @@ describe("fees of a transaction with blobs", () => {
     expect(blobPriceCap(policy, "noop")).to.equal(0n);
   });
 
-  it("double, all three, or rise to the market", () => {
+  it("doubles the max fee, the tip and the blob fee on a bump, or raises them to the market price", () => {
     const market = marketBlobFees(prices(100n, 103n, 3n), 50n, blobs);
     expect(market).to.include({ maxFeePerGas: 203n, maxPriorityFeePerGas: 3n, maxFeePerBlobGas: 800n });
     const previous = { maxFeePerGas: 120n, maxPriorityFeePerGas: 3n, maxFeePerBlobGas: 90n };
@@ -117,7 +117,7 @@ describe("fees of a transaction with blobs", () => {
     expect(free?.maxPriorityFeePerGas).to.equal(1n);
   });
 
-  it("are none where one of them would exceed its cap, and leave a no-op two bumps [CHAIN-7]", () => {
+  it("returns no bump if any fee would exceed its cap, and leaves room to bump a canceling no-op twice [CHAIN-7]", () => {
     const market = marketBlobFees(prices(0n, 10n, 0n), 50n, blobs);
     const expensive = { maxFeePerGas: 10n, maxPriorityFeePerGas: 10n, maxFeePerBlobGas: 501n };
     expect(bumpedFees(expensive, market, blobs, "call")).to.equal(undefined);
@@ -131,7 +131,7 @@ describe("fees of a transaction with blobs", () => {
   });
 });
 
-describe("a pool's refusal", () => {
+describe("classifyRejection and minPriceOf: transaction pool errors", () => {
   /** Error messages by program; BSC shares most of geth's. */
   const words: readonly (readonly [string, string])[] = [
     // BSC 1.7.3
@@ -209,17 +209,17 @@ describe("a pool's refusal", () => {
     ["request timed out", "busy"],
   ];
   for (const [message, kind] of words) {
-    it(`is understood: "${message}"`, () => expect(classifyRejection(new Error(message))).to.equal(kind));
+    it(`classifies the node error "${message}"`, () => expect(classifyRejection(new Error(message))).to.equal(kind));
   }
 
-  it("is permanent if Besu reports it with a code that providers use for rate limits", () => {
+  it("treats Besu's permanent errors as permanent, although providers use the same codes for rate limits", () => {
     const kindOf = (code: number, message: string) => classifyRejection({ code, message });
     expect(kindOf(-32_005, "Transaction gas limit exceeds block gas limit")).to.equal("other");
     expect(kindOf(-32_007, "Sender account not authorized to send transactions")).to.equal("other");
     expect(kindOf(-32_005, "limit exceeded")).to.equal("busy");
   });
 
-  it("names the least price, or none", () => {
+  it("extracts the minimum gas price from an underpriced error, or returns undefined if it has none", () => {
     const named = "transaction gas price below minimum: gas tip cap 50000000, minimum needed 100000000";
     expect(minPriceOf(new Error(named))).to.equal(100_000_000n);
     expect(minPriceOf(new Error("transaction underpriced"))).to.equal(undefined);

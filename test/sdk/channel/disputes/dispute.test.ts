@@ -66,7 +66,7 @@ async function kindOf(step: Promise<DisputeStep>): Promise<string> {
 }
 
 describe("Dispute", () => {
-  it("plays on on chain where a player does not go on, and expires who is late", async () => {
+  it("continues a stalled channel game on chain, and awards the wager if the opponent misses the move deadline", async () => {
     const it = await scene();
     const [first, second] = it.seats;
     await play(it, FIRST_WINS.slice(0, 2));
@@ -87,7 +87,7 @@ describe("Dispute", () => {
     expect(await it.contract.payouts()).to.deep.equal([DEPOSIT + STAKE, DEPOSIT - STAKE]);
   });
 
-  it("has a first move expire that nobody plays after the window", async () => {
+  it("awards the wager to the opponent if the first on-chain move after the challenge period is not played in time", async () => {
     const it = await scene();
     const [first, second] = it.seats;
     await play(it, FIRST_WINS.slice(0, 2));
@@ -101,7 +101,7 @@ describe("Dispute", () => {
     expect(first.client.state.version).to.equal(3n);
   });
 
-  it("closes over an older disputed state with what both signed before they saw the dispute", async () => {
+  it("responds to a challenge with an old state, then submits the cooperative close that both players signed", async () => {
     const it = await scene();
     const [first, second] = it.seats;
     await play(it, FIRST_WINS);
@@ -120,7 +120,7 @@ describe("Dispute", () => {
     expect(await it.contract.payouts()).to.deep.equal([DEPOSIT + STAKE, DEPOSIT - STAKE]);
   });
 
-  it("guards a channel until it is closed", async () => {
+  it("responds to a challenge with an old state and concludes the channel automatically while guard runs", async () => {
     const it = await scene();
     const [first, second] = it.seats;
     await play(it, FIRST_WINS);
@@ -140,7 +140,7 @@ describe("Dispute", () => {
     expect(errors).to.deep.equal([]);
   });
 
-  it("names what the contract refuses", async () => {
+  it("reports the contract's custom error, such as WrongChannelPhase or NothingOwed, when a call reverts", async () => {
     const it = await scene();
     const [first] = it.seats;
     expect(await failureOf(it.contract.deposit(first.account, 0))).to.equal("WrongChannelPhase");

@@ -42,26 +42,26 @@ async function stepAt(moment: Moment, rules: Rules = new CountdownRules()): Prom
 }
 
 describe("disputeStep", () => {
-  it("has nothing to do where nothing is disputed", async () => {
+  it("returns no action for a channel that is not in dispute", async () => {
     for (const phase of ["none", "funding", "open", "cancelled"] as const) {
       expect(await stepAt({ phase, time: 1n, agreed: 9n }), phase).to.equal("none");
     }
     expect(await stepAt({ phase: "closed", time: 1n, agreed: 9n })).to.equal("closed");
   });
 
-  it("answers an older state to the window's last second, and no longer", async () => {
+  it("responds to a challenge with an old state until the last second of the challenge period, but not later", async () => {
     expect(await stepAt({ time: DEADLINE, agreed: 6n })).to.deep.equal(["respond", DEADLINE]);
     expect(await stepAt({ time: DEADLINE + 1n, agreed: 6n })).to.deep.equal(["move", DEADLINE + WINDOW]);
     expect(await stepAt({ phase: "playing", time: DEADLINE, agreed: 6n })).to.deep.equal(["move", DEADLINE]);
   });
 
-  it("waits while newer states count, and there is none", async () => {
+  it("waits during the challenge period if it has no newer signed state", async () => {
     expect(await stepAt({ time: DEADLINE })).to.deep.equal(["wait", DEADLINE + 1n]);
     expect(await stepAt({ time: DEADLINE, agreed: 4n })).to.deep.equal(["wait", DEADLINE + 1n]);
     expect(await stepAt({ time: 1n, state: OVER })).to.deep.equal(["wait", DEADLINE + 1n]);
   });
 
-  it("moves when it is its turn or anyone's, to the last second", async () => {
+  it("returns a move step until the move deadline if it is this player's turn or anyone may move", async () => {
     const last = DEADLINE + WINDOW;
     expect(await stepAt({ time: last })).to.deep.equal(["move", last]);
     expect(await stepAt({ time: last, me: 0 })).to.deep.equal(["wait", last + 1n]);
@@ -69,21 +69,21 @@ describe("disputeStep", () => {
     expect(await stepAt({ phase: "playing", time: DEADLINE, me: 0 })).to.deep.equal(["wait", DEADLINE + 1n]);
   });
 
-  it("has a missed move expired from the second after, whosever it was", async () => {
+  it("returns an expire step one second after a missed move deadline, for either player", async () => {
     for (const me of [0, 1]) {
       expect(await stepAt({ time: DEADLINE + WINDOW + 1n, me })).to.equal("expire");
       expect(await stepAt({ phase: "playing", time: DEADLINE + 1n, me })).to.equal("expire");
     }
   });
 
-  it("concludes what is over, what has no round, and everything after the channel's life", async () => {
+  it("returns a conclude step if the round is over, no round is running or the channel's lifetime has ended", async () => {
     expect(await stepAt({ time: DEADLINE + 1n, state: OVER })).to.equal("conclude");
     expect(await stepAt({ time: DEADLINE + 1n, state: IDLE })).to.equal("conclude");
     expect(await stepAt({ phase: "playing", time: END + 1n })).to.equal("conclude");
     expect(await stepAt({ phase: "playing", time: END })).to.equal("expire");
   });
 
-  it("concludes a signed state without a lawful outcome, as the contract does", async () => {
+  it("returns a conclude step for a signed state for which the rules give no valid outcome, as the contract does", async () => {
     const broken = Object.assign(new CountdownRules(), { outcome: async () => undefined });
     expect(await stepAt({ time: DEADLINE + 1n }, broken)).to.equal("conclude");
     // After a move on chain the contract pays such a state at once, so here the rules have failed in this process alone.

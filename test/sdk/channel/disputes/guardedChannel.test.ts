@@ -232,7 +232,7 @@ class Scene {
   }
 }
 
-describe("ChannelClient with its guard", () => {
+describe("ChannelClient: automatic dispute handling", () => {
   let scene: Scene;
 
   afterEach(async () => {
@@ -243,7 +243,7 @@ describe("ChannelClient with its guard", () => {
   });
 
   for (const [title, hostile] of Object.entries(HOSTILE)) {
-    it(`takes back a win from a peer with an old state, beside an endpoint that ${title} [CLIENT-8]`, async () => {
+    it(`defeats a peer's challenge with an old state, although one of two RPC endpoints ${title} [CLIENT-8]`, async () => {
       scene = await Scene.open(hostile);
       await scene.deposit();
       await scene.aliceWins();
@@ -254,7 +254,7 @@ describe("ChannelClient with its guard", () => {
     });
   }
 
-  it("signs nothing before all have paid, nor where a peer has challenged right after the last deposit [CLIENT-7]", async () => {
+  it("starts no round before both deposits arrive, or if the peer challenges right after the last deposit [CLIENT-7]", async () => {
     scene = await Scene.open({ call: fails });
     const { alice, contract, accounts } = scene;
     await contract.deposit(accounts[0], 0);
@@ -273,7 +273,7 @@ describe("ChannelClient with its guard", () => {
     expect(await scene.payouts()).to.deep.equal([DEPOSIT, DEPOSIT]);
   });
 
-  it("answers while a peer's message keeps it busy for ever [CLIENT-8]", async () => {
+  it("responds to a challenge even while processing a peer's message hangs forever [CLIENT-8]", async () => {
     scene = await Scene.open();
     await scene.deposit();
     await scene.aliceWins();
@@ -291,7 +291,7 @@ describe("ChannelClient with its guard", () => {
     expect(await scene.payouts()).to.deep.equal([2n * DEPOSIT, 0n]);
   });
 
-  it("wins a round on chain whose beginning a peer has withheld, and signs no closing that undoes it", async () => {
+  it("wins a round on chain after the peer withheld its signature on the first state, and declines a close that undoes it", async () => {
     scene = await Scene.open();
     await scene.withholdBegin();
     await scene.contract.challenge(scene.accounts[1], scene.mallory.agreed);
@@ -303,7 +303,7 @@ describe("ChannelClient with its guard", () => {
     expect(await scene.contract.payouts()).to.deep.equal([2n * DEPOSIT, 0n]);
   });
 
-  it("submits a closing itself, and resolves `close` when the chain has paid [CLIENT-11]", async () => {
+  it("submits the cooperative close itself, and resolves close() once the contract has settled the payouts [CLIENT-11]", async () => {
     scene = await Scene.open();
     await scene.deposit();
     await scene.aliceWins();
@@ -313,7 +313,7 @@ describe("ChannelClient with its guard", () => {
     await scene.alice.leaveChannel();
   });
 
-  it("neither resolves `close` nor leaves while a withheld round overtakes a complete closing [CLIENT-11]", async () => {
+  it("keeps close() and leaveChannel() pending while a peer's challenge with a withheld state preempts the signed close [CLIENT-11]", async () => {
     scene = await Scene.open();
     const { accounts, alice, contract, mallory } = scene;
     await scene.withholdBegin();
@@ -336,7 +336,7 @@ describe("ChannelClient with its guard", () => {
     expect(await contract.payouts()).to.deep.equal([2n * DEPOSIT, 0n]);
   });
 
-  it("guards on when one endpoint says that the channel is closed, and when the caller stops waiting", async () => {
+  it("still responds to a challenge after one RPC endpoint falsely reports the channel closed and leaveChannel is aborted", async () => {
     scene = await Scene.open({ call: tells("closed") });
     await scene.deposit();
     await scene.aliceWins();
@@ -350,7 +350,7 @@ describe("ChannelClient with its guard", () => {
     expect(await left).to.equal("NOT_CLOSED");
   });
 
-  it("leaves a channel that was cancelled", async () => {
+  it("resolves leaveChannel if the channel was canceled by withdrawing the deposit", async () => {
     scene = await Scene.open();
     await scene.contract.deposit(scene.accounts[0], 0);
     await scene.contract.withdrawDeposit(scene.accounts[0], 0);

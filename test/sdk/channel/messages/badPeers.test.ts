@@ -101,7 +101,7 @@ async function running(setup = "0x09"): Promise<Scene> {
 const NEXT = { version: 2n, gameState: "0x06010200" };
 const MOVE = { kind: "move", player: 0, move: take(3) };
 
-describe("ChannelClient: bad peers", () => {
+describe("ChannelClient: malicious peers", () => {
   for (const [title, body] of [
     ["no object", 7],
     ["an unknown type", { type: "pay" }],
@@ -116,25 +116,25 @@ describe("ChannelClient: bad peers", () => {
     ["a signature of 65 bytes", { type: "signed", version: "1", signature: `0x${"00".repeat(65)}` }],
     ["a code that is none", { type: "refuse", of: "", version: "0", code: "toString", signature: null }],
   ] as const) {
-    it(`answers ${title} with GARBAGE`, async () => {
+    it(`rejects a malformed message (${title}) with GARBAGE`, async () => {
       const { rejectedWith } = await scene();
       expect(await rejectedWith(body)).to.equal("GARBAGE");
     });
   }
 
-  it("refuses an illegal move", async () => {
+  it("rejects a proposed illegal move with ILLEGAL_MOVE", async () => {
     const { rejectedWith, client } = await running();
     const state = { ...client.state, version: 2n, gameState: "0x05010200" };
     expect(await rejectedWith(await proposal(0, { ...MOVE, move: take(4) }, state))).to.equal("ILLEGAL_MOVE");
   });
 
-  it("voids a move that it did not make [CLIENT-4]", async () => {
+  it("voids a proposed move that the peer falsely attributes to this client, instead of signing it [CLIENT-4]", async () => {
     const { voids, client } = await running("0x0901");
     const state = { ...client.state, version: 2n, gameState: "0x06ff0200" };
     await voids(await proposal(0, { ...MOVE, player: 1 }, state));
   });
 
-  it("refuses other balances than the round's [CLIENT-2]", async () => {
+  it("rejects a proposed move that changes the balances with WRONG_BALANCES [CLIENT-2]", async () => {
     const { rejectedWith, client } = await running();
     const state = { ...client.state, ...NEXT, balances: [DEPOSIT + 1n, DEPOSIT - 1n] };
     expect(await rejectedWith(await proposal(0, MOVE, state))).to.equal("WRONG_BALANCES");
@@ -142,26 +142,26 @@ describe("ChannelClient: bad peers", () => {
     expect(await rejectedWith(await proposal(0, MOVE, many))).to.equal("WRONG_BALANCES");
   });
 
-  it("refuses another stake than the round's", async () => {
+  it("rejects a proposed move that changes the round's wager with WRONG_STAKE", async () => {
     const { rejectedWith, client } = await running();
     expect(await rejectedWith(await proposal(0, MOVE, { ...client.state, ...NEXT, stake: 0n }))).to.equal(
       "WRONG_STAKE",
     );
   });
 
-  it("refuses another game state than the rules give [CLIENT-2]", async () => {
+  it("rejects a proposed game state that differs from the rules' result with WRONG_GAME_STATE [CLIENT-2]", async () => {
     const { rejectedWith, client } = await running();
     const state = { ...client.state, ...NEXT, gameState: "0x06000200" };
     expect(await rejectedWith(await proposal(0, MOVE, state))).to.equal("WRONG_GAME_STATE");
   });
 
-  it("refuses a state of another channel", async () => {
+  it("rejects a state of another channel with UNKNOWN_CHANNEL", async () => {
     const { rejectedWith, client } = await running();
     const state = { ...client.state, ...NEXT, channelId: channelId(channelOf(2, 2n), VENUE) };
     expect(await rejectedWith(await proposal(0, MOVE, state))).to.equal("UNKNOWN_CHANNEL");
   });
 
-  it("refuses an old version, and shows the newest state", async () => {
+  it("rejects a proposal for an old state version with OLD_VERSION, and sends the peer the latest state", async () => {
     const { rejectedWith, client, peer } = await running();
     peer.heard.length = 0;
     const state = { ...client.state, balances: [DEPOSIT + 1n, DEPOSIT - 1n] };
@@ -169,7 +169,7 @@ describe("ChannelClient: bad peers", () => {
     expect((await peer.next("hello")).agreed).to.deep.equal(toWire(client.agreed));
   });
 
-  it("refuses wrong signatures", async () => {
+  it("rejects a proposal with an invalid signature with BAD_SIGNATURE", async () => {
     const { rejectedWith, client } = await running();
     const state = { ...client.state, ...NEXT };
     const honest = (await proposal(0, MOVE, state)) as object;
@@ -184,7 +184,7 @@ describe("ChannelClient: bad peers", () => {
     }
   });
 
-  it("refuses a second state of a version that it has signed, even with everything right", async () => {
+  it("rejects a second, otherwise valid state for a version that it has already signed with OLD_VERSION", async () => {
     const { client, peer, rejectedWith } = await running();
     const state = { ...client.state, ...NEXT };
     peer.say(await proposal(0, MOVE, state));
@@ -193,14 +193,14 @@ describe("ChannelClient: bad peers", () => {
     expect(await rejectedWith(await proposal(0, { ...MOVE, move: take(2) }, other))).to.equal("OLD_VERSION");
   });
 
-  it("signs no state once it is stopped for a dispute, even with everything right [CLIENT-3]", async () => {
+  it("rejects a valid proposal with STOPPED once it has been stopped for a dispute [CLIENT-3]", async () => {
     const { rejectedWith, client } = await running();
     const next = await proposal(0, MOVE, { ...client.state, ...NEXT });
     await client.stop();
     expect(await rejectedWith(next)).to.equal("STOPPED");
   });
 
-  it("begins no round that it has accepted once it has signed to close", async () => {
+  it("rejects the start of an accepted round with CLOSING once it has signed a cooperative close", async () => {
     const { peer, rejectedWith, client } = await scene();
     peer.say(await message(0, { type: "invite", version: 0n, stake: STAKE, setup: "0x09" }));
     await peer.next("accept");
@@ -211,7 +211,7 @@ describe("ChannelClient: bad peers", () => {
     expect(await rejectedWith(begin)).to.equal("CLOSING");
   });
 
-  it("refuses proposals of whoever may not propose", async () => {
+  it("rejects a proposal with NOT_THE_PROPOSER if its proposer is not entitled to propose the next state", async () => {
     const { client, rejectedWith } = await running();
     const state = { ...client.state, ...NEXT };
     expect(await rejectedWith(await proposal(1, MOVE, state))).to.equal("NOT_THE_PROPOSER");
@@ -223,7 +223,7 @@ describe("ChannelClient: bad peers", () => {
     ).to.equal("NOT_THE_PROPOSER");
   });
 
-  it("refuses to settle what is not over", async () => {
+  it("rejects the settlement of an unfinished round with NOT_OVER", async () => {
     const { client, rejectedWith } = await running();
     const state = {
       ...client.state,
@@ -235,7 +235,7 @@ describe("ChannelClient: bad peers", () => {
     expect(await rejectedWith(await proposal(0, { kind: "settle" }, state))).to.equal("NOT_OVER");
   });
 
-  it("begins no round on terms that it has not accepted", async () => {
+  it("voids a proposal to start a round on terms that it has not accepted", async () => {
     const { voids, peer } = await scene();
     const begun = { ...initialState(channel, VENUE), version: 1n, stake: STAKE, gameState: "0x09000200" };
     const step = { kind: "begin", stake: STAKE, setup: "0x09" };
@@ -245,7 +245,7 @@ describe("ChannelClient: bad peers", () => {
     await voids(await proposal(0, step, { ...begun, version: 3n }));
   });
 
-  it("refuses invitations that nobody can accept, and those of strangers", async () => {
+  it("rejects an invitation with a wrong signature, too high a wager or an invalid setup, or that conflicts with another", async () => {
     const { rejectedWith, peer } = await scene();
     const invitation = { type: "invite", version: 0n, stake: STAKE, setup: "0x09" } as const;
     expect(await rejectedWith(await message(1, invitation))).to.equal("BAD_SIGNATURE");
@@ -256,13 +256,13 @@ describe("ChannelClient: bad peers", () => {
     expect(await rejectedWith(await message(0, { ...invitation, stake: STAKE + 1n }))).to.equal("SUPERSEDED");
   });
 
-  it("asks nobody but the first participant to propose", async () => {
+  it("rejects a request to propose a move with NOT_THE_PROPOSER if it is not the first participant", async () => {
     const { rejectedWith } = await running("0x0901");
     const request = { type: "request", version: 1n, step: MOVE } as UnsignedMessage;
     expect(await rejectedWith(await message(0, request))).to.equal("NOT_THE_PROPOSER");
   });
 
-  it("adopts no state that it has not signed itself", async () => {
+  it("rejects a newer state from the peer with BAD_SIGNATURE if its own signature is missing", async () => {
     const { client, rejectedWith } = await running();
     const state = { ...client.state, version: 9n, balances: [2n * DEPOSIT, 0n], stake: 0n };
     for (const signatures of [
@@ -276,7 +276,7 @@ describe("ChannelClient: bad peers", () => {
     }
   });
 
-  it("closes with nothing but the agreed balances, and not during a round", async () => {
+  it("rejects a cooperative close with wrong balances, with a wrong signature or during a round", async () => {
     const idle = await scene();
     const close = async (balances: readonly bigint[], by = 0, version = 0n): Promise<unknown> => {
       const signature = await keyOf(by).sign(closeDigest(channelId(channel, VENUE), version, balances, DOMAIN));
@@ -289,7 +289,7 @@ describe("ChannelClient: bad peers", () => {
     expect(await rejectedWith(await close([DEPOSIT, DEPOSIT], 0, 1n))).to.equal("NOT_CLOSABLE");
   });
 
-  it("goes on with an honest move after all of it [CLIENT-5]", async () => {
+  it("still accepts and plays valid moves after rejecting invalid messages [CLIENT-5]", async () => {
     const { client, peer, rejectedWith } = await running();
     const state = { ...client.state, ...NEXT };
     await rejectedWith("garbage");
@@ -317,7 +317,7 @@ async function proposing(): Promise<Pick<Scene, "client" | "peer">> {
   return { client, peer };
 }
 
-describe("ChannelClient: bad peers of who proposes", () => {
+describe("ChannelClient: malicious peers, when this client proposes states", () => {
   const terms = { stake: STAKE, setup: "0x09ff" };
 
   async function accept(peer: Stranger, accepted: { stake: bigint; setup: string }): Promise<void> {
@@ -329,7 +329,7 @@ describe("ChannelClient: bad peers of who proposes", () => {
     peer.say(toWire({ type: "signed", version: state.version, signature: await signed(1, state) }));
   }
 
-  it("begins no round on other terms than both have accepted", async () => {
+  it("proposes a round only after the peer accepts exactly the invited terms", async () => {
     const { client, peer } = await proposing();
     void client.begin(terms);
     await peer.next("invite");
@@ -342,7 +342,7 @@ describe("ChannelClient: bad peers of who proposes", () => {
     expect((await peer.next("propose")).step).to.deep.equal(toWire({ kind: "begin", ...terms }));
   });
 
-  it("lets nobody void a move that it has made", async () => {
+  it("rejects the peer's attempt to void this client's pending move with CONFLICT", async () => {
     const it = await proposing();
     const { client, peer } = it;
     const begun = client.begin({ ...terms, setup: "0x09" });
@@ -359,7 +359,7 @@ describe("ChannelClient: bad peers of who proposes", () => {
     await atVersion([client], 2n);
   });
 
-  it("refuses a request for a round, and for another player's move", async () => {
+  it("rejects a peer's request to start an unaccepted round or to play another player's move", async () => {
     const { peer } = await proposing();
     peer.say(await message(1, { type: "request", version: 0n, step: { kind: "begin", ...terms } }));
     expect((await peer.next("refuse")).code).to.equal("NOT_ACCEPTED");
@@ -367,7 +367,7 @@ describe("ChannelClient: bad peers of who proposes", () => {
     expect((await peer.next("refuse")).code).to.equal("NOT_MY_MOVE");
   });
 
-  it("proposes once what it was asked for twice", async () => {
+  it("proposes a requested move only once if the peer repeats the request", async () => {
     const it = await proposing();
     const { client, peer } = it;
     const begun = client.begin(terms);

@@ -63,7 +63,7 @@ class ServingTransport extends WebSocketTransport {
   }
 }
 
-describe("ChannelClient: a connection that breaks", () => {
+describe("ChannelClient: dropped WebSocket connections", () => {
   let server: PeerServer;
   let stopped: AbortController;
 
@@ -105,7 +105,7 @@ describe("ChannelClient: a connection that breaks", () => {
 
   for (const [participant, types] of MESSAGES.entries()) {
     for (const type of types) {
-      it(`loses nothing where it breaks in the place of participant ${participant}'s ${type}`, async () => {
+      it(`completes two rounds and closes if the connection drops just as participant ${participant} sends its ${type} message`, async () => {
         const cutter = new Cutter(type);
         const cutting: Wrap = (socket) => cutter.wrap(socket);
         const [parties] = (await seated(participant === 0 ? [cutting, asItIs] : [asItIs, cutting])) as [Party[]];
@@ -116,7 +116,7 @@ describe("ChannelClient: a connection that breaks", () => {
     }
   }
 
-  it("carries two channels over one connection, and both go on after it broke", async () => {
+  it("resumes two channels that share one connection after it drops", async () => {
     let broken: WebSocket | undefined;
     const breaking: Wrap = (socket) => {
       broken = socket;

@@ -22,8 +22,8 @@ class SlowRules extends CountdownRules {
   }
 }
 
-describe("ChannelClient: a flood of messages", () => {
-  it("lets timers run between them", async () => {
+describe("ChannelClient: message floods", () => {
+  it("lets timers run between a peer's expensive messages instead of blocking the event loop", async () => {
     const channel = channelOf(2);
     const id = channelId(channel, VENUE);
     const [one, two] = memoryTransports();

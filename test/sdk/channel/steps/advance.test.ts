@@ -31,8 +31,8 @@ async function after(state: ChannelState, step: Step, rules: Rules = new Countdo
   return next.state;
 }
 
-describe("advance", () => {
-  it("begins a round between rounds, for what everyone has, with a setup that the rules know", async () => {
+describe("advance: state channel transitions", () => {
+  it("starts a round only if none is running, every balance covers the wager and the rules accept the setup", async () => {
     expect(await codeOf(RUNNING, BEGIN)).to.equal("ROUND_RUNS");
     expect(await codeOf(OVER, BEGIN)).to.equal("ROUND_RUNS");
     expect(await codeOf(IDLE, { ...BEGIN, stake: DEPOSIT + 1n })).to.equal("STAKE_TOO_HIGH");
@@ -48,14 +48,14 @@ describe("advance", () => {
     expect((await after(IDLE, { ...BEGIN, stake: DEPOSIT })).stake).to.equal(DEPOSIT);
   });
 
-  it("moves as the rules say, and touches neither stake nor balances", async () => {
+  it("applies a legal move without changing the wager or balances, and rejects an illegal one", async () => {
     expect(await codeOf(IDLE, MOVE)).to.equal("NO_ROUND");
     expect(await codeOf(RUNNING, { ...MOVE, player: 0 })).to.equal("ILLEGAL_MOVE");
     expect(await codeOf(RUNNING, { ...MOVE, move: "0x" })).to.equal("ILLEGAL_MOVE");
     expect(await after(RUNNING, MOVE)).to.deep.equal({ ...RUNNING, version: 8n, gameState: "0x01020300" });
   });
 
-  it("settles what is over, by the rules' shares; the last gets what division leaves", async () => {
+  it("settles only a finished round, by the rules' payout shares, and gives the rounding remainder to the last player", async () => {
     expect(await codeOf(IDLE, SETTLE)).to.equal("NO_ROUND");
     expect(await codeOf(RUNNING, SETTLE)).to.equal("NOT_OVER");
     const paid = { ...IDLE, version: 8n };
@@ -66,17 +66,17 @@ describe("advance", () => {
     expect(await after(OVER, SETTLE, thirds)).to.deep.equal({ ...paid, balances: shared });
   });
 
-  it("gives each its stake back where the rules have no lawful outcome", async () => {
+  it("refunds all wagers, and allows no further move, if the rules return no valid outcome", async () => {
     expect(await after(RUNNING, SETTLE, endingWith(undefined))).to.deep.equal({ ...IDLE, version: 8n });
     expect(await codeOf(RUNNING, MOVE, endingWith(undefined)), "nobody plays on").to.equal("ROUND_OVER");
   });
 
-  it("changes nothing but the version by a void step, which skips the version of the state that it voids", async () => {
+  it("changes only the version on a void step, skipping the version of the voided state", async () => {
     for (const state of [IDLE, RUNNING]) expect(await after(state, VOID)).to.deep.equal({ ...state, version: 9n });
   });
 });
 
-describe("steps", () => {
+describe("isSameStep and isSameTerms", () => {
   const different: readonly Step[] = [
     BEGIN,
     { ...BEGIN, stake: STAKE + 1n },
@@ -88,7 +88,7 @@ describe("steps", () => {
     VOID,
   ];
 
-  it("are the same where all that they say is", () => {
+  it("treats two channel steps, or two sets of round terms, as equal only if all their fields match", () => {
     for (const [at, one] of different.entries()) {
       for (const [index, other] of different.entries()) expect(isSameStep(one, { ...other })).to.equal(at === index);
     }

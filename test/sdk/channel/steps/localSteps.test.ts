@@ -37,7 +37,7 @@ function withInbox(end: Transport) {
   };
 }
 
-describe("ChannelClient: a call that is aborted while the answer to it waits in the queue", () => {
+describe("ChannelClient: aborting a call whose rejection is already queued", () => {
   let inbox: ReturnType<typeof withInbox>;
   let first: ChannelClient;
   let second: ChannelClient;
@@ -60,7 +60,7 @@ describe("ChannelClient: a call that is aborted while the answer to it waits in 
     { step: "an early settlement", code: "NOT_OVER", call: (signal: AbortSignal) => second.settle(signal) },
   ];
   for (const { step, code, call } of rejected) {
-    it(`throws ${code} for ${step}, although a later state is agreed before the call ends`, async () => {
+    it(`throws ${code} for ${step}, even if the peer's next move is agreed before the call returns`, async () => {
       const abort = new AbortController();
       const outcome = call(abort.signal).catch((error: unknown) => error);
       await until("the step is rejected", () => inbox.holds("refuse"));

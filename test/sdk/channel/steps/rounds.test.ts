@@ -32,7 +32,7 @@ function agreedBy(parties: readonly Party[]): SignedState {
 }
 
 describe("ChannelClient: rounds", () => {
-  it("plays a second round in the same channel for another stake", async () => {
+  it("plays a second round in the same channel with a different wager", async () => {
     const parties = await table(2);
     const [one, two] = clientsOf(parties);
     await two.begin({ stake: 100n, setup: "0x03" });
@@ -49,7 +49,7 @@ describe("ChannelClient: rounds", () => {
     expect(agreedBy(parties).state.balances).to.deep.equal([2n * DEPOSIT, 0n]);
   });
 
-  it("plays with four, in turn", async () => {
+  it("plays and settles a round with four players who move in turn", async () => {
     const parties = await table(4);
     await parties[2]?.client.begin({ stake: 10n, setup: "0x09" });
     await all(parties, 1n);
@@ -67,7 +67,7 @@ describe("ChannelClient: rounds", () => {
     ]);
   });
 
-  it("orders the moves of a game in which anyone may move, when all move at once", async () => {
+  it("orders simultaneous moves in a game in which any player may move", async () => {
     const parties = await table(3);
     await parties[0]?.client.begin({ stake: 10n, setup: ANYONE_SETUP });
     await all(parties, 1n);
@@ -81,7 +81,7 @@ describe("ChannelClient: rounds", () => {
     expect([...balances].sort()).to.deep.equal([DEPOSIT + 20n, DEPOSIT - 10n, DEPOSIT - 10n]);
   });
 
-  it("refuses an own move that the rules refuse, and signs nothing", async () => {
+  it("rejects its own illegal move, out-of-turn move or early settlement without advancing the state", async () => {
     const parties = await table(2);
     const [one, two] = clientsOf(parties);
     await one.begin({ stake: 1n, setup: SETUP });
@@ -94,7 +94,7 @@ describe("ChannelClient: rounds", () => {
     await all(parties, 2n);
   });
 
-  it("tells who asks the first participant for an illegal move, and lets it move otherwise", async () => {
+  it("throws ILLEGAL_MOVE if the proposer rejects a requested move, and accepts the player's later legal moves", async () => {
     const parties = await table(2);
     const [one, two] = clientsOf(parties);
     await one.begin({ stake: 1n, setup: ANYONE_SETUP });
@@ -106,7 +106,7 @@ describe("ChannelClient: rounds", () => {
     expect(heapOf(agreedBy(parties).state.gameState)).to.equal(2);
   });
 
-  it("refuses to begin what cannot begin", async () => {
+  it("rejects too high a wager, an invalid setup, a move without a round, and a start or close during a round", async () => {
     const parties = await table(2);
     const [one] = clientsOf(parties);
     expect(await codeOf(one.play(take(1)))).to.equal("NO_ROUND");
@@ -117,7 +117,7 @@ describe("ChannelClient: rounds", () => {
     expect(await codeOf(one.close())).to.equal("NOT_CLOSABLE");
   });
 
-  it("begins no round that one of them declines, and then one that all accept", async () => {
+  it("throws TERMS_DECLINED if one of three players declines a round, and then starts a round that all accept", async () => {
     const parties = await table(3, (me) => ({ acceptTerms: ({ stake }) => me !== 2 || stake < 50n }));
     expect(await codeOf(parties[1]?.client.begin({ stake: 50n, setup: SETUP }) as Promise<void>)).to.equal(
       "TERMS_DECLINED",
@@ -131,14 +131,14 @@ describe("ChannelClient: rounds", () => {
     expect(agreedBy(parties).state.stake).to.equal(49n);
   });
 
-  it("accepts no round where the program does not say so", async () => {
+  it("declines every invitation if no acceptTerms callback is configured", async () => {
     const parties = await table(2, () => ({ acceptTerms: undefined }));
     expect(await codeOf(parties[0]?.client.begin({ stake: 1n, setup: SETUP }) as Promise<void>)).to.equal(
       "TERMS_DECLINED",
     );
   });
 
-  it("signs to close between rounds, with what the contract takes, and nothing afterwards", async () => {
+  it("signs a cooperative close between rounds, and then rejects new rounds with CLOSING", async () => {
     const parties = await table(3);
     const [one, two] = clientsOf(parties);
     await Promise.all([one.close(), two.close()]);
@@ -149,7 +149,7 @@ describe("ChannelClient: rounds", () => {
     expect(one.isEnding).to.equal(true);
   });
 
-  it("signs nothing once it is stopped for a dispute, not even to close", async () => {
+  it("signs no new round and no cooperative close once it has been stopped for a dispute", async () => {
     const parties = await table(2);
     const [one, two] = clientsOf(parties);
     await one.stop();
@@ -166,7 +166,7 @@ describe("ChannelClient: rounds", () => {
     expect(two.signedClose).to.equal(undefined);
   });
 
-  it("gives up waiting when the caller does, and is done once the peer answers", async () => {
+  it("throws PEER_TIMEOUT if the caller aborts while the peer is offline, and can start a round once the peer connects", async () => {
     const channel = channelOf(2);
     const [links0, links1] = mesh(2) as [Parameters<typeof join>[2], Parameters<typeof join>[2]];
     const one = await join(channel, 0, links0);

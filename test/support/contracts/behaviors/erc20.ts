@@ -34,7 +34,7 @@ export function shouldBehaveLikeERC20(deploy: () => Promise<ERC20Subject>): void
   });
 
   describe("totalSupply and balanceOf", function () {
-    it("sums the balances", async function () {
+    it("report the initial holder's balance as the total supply, and zero for another account", async function () {
       const { token, holder, recipient, supply } = await setUp();
       expect(await token.totalSupply()).to.equal(supply);
       expect(await token.balanceOf(holder)).to.equal(supply);
@@ -43,14 +43,14 @@ export function shouldBehaveLikeERC20(deploy: () => Promise<ERC20Subject>): void
   });
 
   describe("transfer", function () {
-    it("reverts to the zero address", async function () {
+    it("reverts with ERC20InvalidReceiver if the recipient is the zero address", async function () {
       const { token } = await setUp();
       await expect(token.transfer(ZeroAddress, 1n))
         .to.be.revertedWithCustomError({ interface: erc6093 }, "ERC20InvalidReceiver")
         .withArgs(ZeroAddress);
     });
 
-    it("reverts above the balance", async function () {
+    it("reverts with ERC20InsufficientBalance if the amount exceeds the balance", async function () {
       const { token, holder, recipient, supply } = await setUp();
       await expect(token.transfer(recipient, supply + 1n))
         .to.be.revertedWithCustomError({ interface: erc6093 }, "ERC20InsufficientBalance")
@@ -66,7 +66,7 @@ export function shouldBehaveLikeERC20(deploy: () => Promise<ERC20Subject>): void
       ["a part", 3n],
       ["all", 1n],
     ] as const) {
-      it(`moves ${what} of the balance`, async function () {
+      it(`transfers ${what} of the balance and emits Transfer`, async function () {
         const { token, holder, recipient, supply } = await setUp();
         const amount = supply / part;
         const transfer = token.transfer(recipient, amount);
@@ -76,14 +76,14 @@ export function shouldBehaveLikeERC20(deploy: () => Promise<ERC20Subject>): void
       });
     }
 
-    it("moves zero, also from an empty account", async function () {
+    it("allows a zero-amount transfer, even from an account without tokens", async function () {
       const { token, holder, recipient } = await setUp();
       const transfer = token.connect(recipient).transfer(holder, 0n);
       await expect(transfer).to.emit(token, "Transfer").withArgs(recipient, holder, 0n);
       await expect(transfer).to.changeTokenBalances(token, [holder, recipient], [0n, 0n]);
     });
 
-    it("leaves the balance as it is when one transfers to oneself", async function () {
+    it("leaves the balance unchanged on a transfer to the sender itself", async function () {
       const { token, holder, supply } = await setUp();
       const transfer = token.transfer(holder, supply);
       await expect(transfer).to.emit(token, "Transfer").withArgs(holder, holder, supply);
@@ -92,7 +92,7 @@ export function shouldBehaveLikeERC20(deploy: () => Promise<ERC20Subject>): void
   });
 
   describe("approve", function () {
-    it("reverts for the zero address", async function () {
+    it("reverts with ERC20InvalidSpender if the spender is the zero address", async function () {
       const { token } = await setUp();
       await expect(token.approve(ZeroAddress, 1n))
         .to.be.revertedWithCustomError({ interface: erc6093 }, "ERC20InvalidSpender")
@@ -104,7 +104,7 @@ export function shouldBehaveLikeERC20(deploy: () => Promise<ERC20Subject>): void
       expect(await token.approve.staticCall(spender, 1n)).to.equal(true);
     });
 
-    it("sets an allowance above the balance, and replaces it", async function () {
+    it("allows an allowance above the balance, and overwrites the previous allowance", async function () {
       const { token, holder, spender, supply } = await setUp();
       await expect(token.approve(spender, supply + 1n))
         .to.emit(token, "Approval")
@@ -116,7 +116,7 @@ export function shouldBehaveLikeERC20(deploy: () => Promise<ERC20Subject>): void
       expect(await token.allowance(holder, spender)).to.equal(0n);
     });
 
-    it("holds for one owner and one spender only", async function () {
+    it("sets the allowance only for the given owner and spender", async function () {
       const { token, holder, recipient, spender } = await setUp();
       await token.approve(spender, 7n);
       expect(await token.allowance(spender, holder)).to.equal(0n);
@@ -126,7 +126,7 @@ export function shouldBehaveLikeERC20(deploy: () => Promise<ERC20Subject>): void
   });
 
   describe("transferFrom", function () {
-    it("reverts above the allowance", async function () {
+    it("reverts with ERC20InsufficientAllowance if the amount exceeds the allowance", async function () {
       const { token, holder, recipient, spender } = await setUp();
       await token.approve(spender, 9n);
       await expect(token.connect(spender).transferFrom(holder, recipient, 10n))
@@ -134,14 +134,14 @@ export function shouldBehaveLikeERC20(deploy: () => Promise<ERC20Subject>): void
         .withArgs(spender, 9n, 10n);
     });
 
-    it("reverts for the owner without an allowance for itself", async function () {
+    it("reverts with ERC20InsufficientAllowance if the owner calls it without having approved itself", async function () {
       const { token, holder, recipient } = await setUp();
       await expect(token.transferFrom(holder, recipient, 1n))
         .to.be.revertedWithCustomError({ interface: erc6093 }, "ERC20InsufficientAllowance")
         .withArgs(holder, 0n, 1n);
     });
 
-    it("reverts to the zero address", async function () {
+    it("reverts with ERC20InvalidReceiver if the recipient is the zero address", async function () {
       const { token, holder, spender } = await setUp();
       await token.approve(spender, 1n);
       await expect(token.connect(spender).transferFrom(holder, ZeroAddress, 1n))
@@ -149,14 +149,14 @@ export function shouldBehaveLikeERC20(deploy: () => Promise<ERC20Subject>): void
         .withArgs(ZeroAddress);
     });
 
-    it("reverts from the zero address", async function () {
+    it("reverts with ERC20InvalidApprover if the owner is the zero address", async function () {
       const { token, recipient, spender } = await setUp();
       await expect(token.connect(spender).transferFrom(ZeroAddress, recipient, 0n))
         .to.be.revertedWithCustomError({ interface: erc6093 }, "ERC20InvalidApprover")
         .withArgs(ZeroAddress);
     });
 
-    it("reverts above the balance, and keeps the allowance", async function () {
+    it("reverts with ERC20InsufficientBalance if the amount exceeds the balance, and leaves the allowance unchanged", async function () {
       const { token, holder, recipient, spender, supply } = await setUp();
       await token.approve(spender, supply + 1n);
       await expect(token.connect(spender).transferFrom(holder, recipient, supply + 1n))
@@ -165,7 +165,7 @@ export function shouldBehaveLikeERC20(deploy: () => Promise<ERC20Subject>): void
       expect(await token.allowance(holder, spender)).to.equal(supply + 1n);
     });
 
-    it("moves tokens and uses up the allowance", async function () {
+    it("transfers the tokens and reduces the allowance by the amount", async function () {
       const { token, holder, recipient, spender, supply } = await setUp();
       await token.approve(spender, supply);
       expect(await token.connect(spender).transferFrom.staticCall(holder, recipient, 1n)).to.equal(true);
@@ -177,7 +177,7 @@ export function shouldBehaveLikeERC20(deploy: () => Promise<ERC20Subject>): void
       expect(await token.allowance(holder, spender)).to.equal(1n);
     });
 
-    it("keeps an unlimited allowance", async function () {
+    it("does not reduce an unlimited allowance", async function () {
       const { token, holder, recipient, spender } = await setUp();
       await token.approve(spender, MaxUint256);
       await expect(token.connect(spender).transferFrom(holder, recipient, 2n)).to.changeTokenBalance(
@@ -188,7 +188,7 @@ export function shouldBehaveLikeERC20(deploy: () => Promise<ERC20Subject>): void
       expect(await token.allowance(holder, spender)).to.equal(MaxUint256);
     });
 
-    it("moves zero without an allowance", async function () {
+    it("allows a zero-amount transfer without an allowance", async function () {
       const { token, holder, recipient, spender } = await setUp();
       await expect(token.connect(spender).transferFrom(holder, recipient, 0n))
         .to.emit(token, "Transfer")

@@ -82,7 +82,7 @@ export function shouldBehaveLikeERC2612(deploy: () => Promise<ERC20Subject>): vo
   }
 
   describe("permit", function () {
-    it("separates its signatures by name, version, chain and address", async function () {
+    it("uses an EIP-712 domain with the token's name, version, chain ID and address", async function () {
       const { token, name, address } = await setUp();
       const { chainId } = await ethers.provider.getNetwork();
       const domain = await domainOf(token);
@@ -90,7 +90,7 @@ export function shouldBehaveLikeERC2612(deploy: () => Promise<ERC20Subject>): vo
       expect(await token.DOMAIN_SEPARATOR()).to.equal(ethers.TypedDataEncoder.hashDomain(domain));
     });
 
-    it("reverts after the deadline", async function () {
+    it("reverts with ERC2612ExpiredSignature after the deadline", async function () {
       const { token, sign } = await setUp();
       const deadline = BigInt(await time.latest());
       await expect(token.permit(...(await sign({ deadline }))))
@@ -98,7 +98,7 @@ export function shouldBehaveLikeERC2612(deploy: () => Promise<ERC20Subject>): vo
         .withArgs(deadline);
     });
 
-    it("reverts for another owner", async function () {
+    it("reverts with ERC2612InvalidSigner if the owner is not the signer", async function () {
       const { token, sign, recipient, holder } = await setUp();
       const [, ...rest] = await sign();
       const owner = recipient.address;
@@ -107,7 +107,7 @@ export function shouldBehaveLikeERC2612(deploy: () => Promise<ERC20Subject>): vo
         .withArgs((signer: string) => signer !== owner && signer !== holder.address, owner);
     });
 
-    it("reverts for another nonce or chain", async function () {
+    it("reverts with ERC2612InvalidSigner if the permit was signed with the wrong nonce or chain ID", async function () {
       const { token, sign } = await setUp();
       await expect(token.permit(...(await sign({ nonce: 1n })))).to.be.revertedWithCustomError(
         { interface: errors },
@@ -119,7 +119,7 @@ export function shouldBehaveLikeERC2612(deploy: () => Promise<ERC20Subject>): vo
       );
     });
 
-    it("sets the allowance and uses the nonce, once", async function () {
+    it("sets the allowance, increments the nonce, and reverts if the permit is replayed", async function () {
       const { token, sign, holder, spender } = await setUp();
       const permit = await sign();
       await expect(token.permit(...permit))

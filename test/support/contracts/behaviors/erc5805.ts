@@ -37,7 +37,7 @@ export function shouldBehaveLikeERC5805(deploy: () => Promise<ERC20Subject>): vo
   }
 
   describe("clock", function () {
-    it("is the block's timestamp", async function () {
+    it("returns the block timestamp, and CLOCK_MODE reports timestamp mode", async function () {
       const { token } = await setUp();
       expect(await token.clock()).to.equal(await time.latest());
       expect(await token.CLOCK_MODE()).to.equal("mode=timestamp");
@@ -45,13 +45,13 @@ export function shouldBehaveLikeERC5805(deploy: () => Promise<ERC20Subject>): vo
   });
 
   describe("delegate", function () {
-    it("gives no votes before it", async function () {
+    it("gives a holder no votes until the holder delegates", async function () {
       const { token, holder } = await setUp();
       expect(await token.getVotes(holder)).to.equal(0n);
       expect(await token.delegates(holder)).to.equal(ZeroAddress);
     });
 
-    it("gives the balance as votes, and moves them on", async function () {
+    it("gives the delegate the holder's balance as votes, and moves the votes when the delegate changes", async function () {
       const { token, holder, spender, supply } = await setUp();
       const first = token.delegate(holder);
       await expect(first).to.emit(token, "DelegateChanged").withArgs(holder, ZeroAddress, holder);
@@ -64,7 +64,7 @@ export function shouldBehaveLikeERC5805(deploy: () => Promise<ERC20Subject>): vo
       expect((await token.checkpoints(spender, 0n))._value).to.equal(supply);
     });
 
-    it("lets votes follow transfers", async function () {
+    it("moves votes between delegates when tokens are transferred", async function () {
       const { token, holder, recipient, spender, supply } = await setUp();
       await token.delegate(holder);
       await token.connect(recipient).delegate(spender);
@@ -75,7 +75,7 @@ export function shouldBehaveLikeERC5805(deploy: () => Promise<ERC20Subject>): vo
   });
 
   describe("delegateBySig", function () {
-    it("reverts after the expiry", async function () {
+    it("reverts with VotesExpiredSignature after the signature expires", async function () {
       const { token, sign } = await setUp();
       const expiry = BigInt(await time.latest());
       await expect(token.delegateBySig(...(await sign(0n, expiry))))
@@ -83,14 +83,14 @@ export function shouldBehaveLikeERC5805(deploy: () => Promise<ERC20Subject>): vo
         .withArgs(expiry);
     });
 
-    it("reverts with another nonce", async function () {
+    it("reverts with InvalidAccountNonce if the nonce is wrong", async function () {
       const { token, sign, holder } = await setUp();
       await expect(token.delegateBySig(...(await sign(1n, MaxUint256))))
         .to.be.revertedWithCustomError({ interface: errors }, "InvalidAccountNonce")
         .withArgs(holder, 0n);
     });
 
-    it("delegates for the signer, once", async function () {
+    it("delegates the signer's votes, and reverts if the signature is replayed", async function () {
       const { token, sign, holder, recipient, spender, supply } = await setUp();
       const delegation = await sign(0n, MaxUint256);
       await token.connect(recipient).delegateBySig(...delegation);
@@ -103,7 +103,7 @@ export function shouldBehaveLikeERC5805(deploy: () => Promise<ERC20Subject>): vo
   });
 
   describe("getPastVotes and getPastTotalSupply", function () {
-    it("revert for the present", async function () {
+    it("revert with ERC5805FutureLookup for the current timestamp", async function () {
       const { token, holder } = await setUp();
       const now = await token.clock();
       await expect(token.getPastVotes(holder, now))
@@ -114,7 +114,7 @@ export function shouldBehaveLikeERC5805(deploy: () => Promise<ERC20Subject>): vo
         .withArgs(now, now);
     });
 
-    it("remember every second", async function () {
+    it("return the historical values at a past timestamp, accurate to the second", async function () {
       const { token, holder, recipient, supply } = await setUp();
       const before = await token.clock();
       await time.increase(10);

@@ -60,7 +60,7 @@ function* chunks<Item>(items: readonly Item[], size: number): Generator<readonly
 
 describe("TicTacToe", () => {
   /** These calls use billions of gas. Hardhat's node traces every instruction, and would take minutes for them. */
-  describe("in every state", () => {
+  describe("exhaustive check of all game states", () => {
     let node: LocalNode;
     let provider: JsonRpcProvider;
     let survey: TicTacToeSurveyMock;
@@ -85,7 +85,7 @@ describe("TicTacToe", () => {
       await node.stop();
     });
 
-    it("says what the model says, of all turns, ends, moves of both players and delays", async () => {
+    it("matches the reference model on turn, game end, payouts, timeouts and moves in every reachable state", async () => {
       const positions = [...reachable()];
       expect(positions.filter(([, { late }]) => late === undefined)).to.have.length(5_478);
       for (const some of chunks(positions, 100)) {
@@ -94,7 +94,7 @@ describe("TicTacToe", () => {
       }
     });
 
-    it("refuses every other state of disjoint cells, with nobody late and with somebody", async () => {
+    it("accepts every reachable board and rejects every unreachable one, with and without a timed-out player", async () => {
       const known = reachable();
       const states: string[] = [];
       for (let board = 0; board < 3 ** 9; ++board) {
@@ -114,7 +114,7 @@ describe("TicTacToe", () => {
       }
     });
 
-    it("refuses cells of both players, and the bits beyond", async () => {
+    it("rejects states in which both players mark the same cell or unused bits are set", async () => {
       const states: string[] = [];
       for (let first = 1; first < 512; ++first) {
         for (const second of [first, first & -first, 511]) states.push(toBeHex(first + second * 512, 3));

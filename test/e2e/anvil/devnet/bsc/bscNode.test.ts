@@ -1,14 +1,14 @@
 import { expect } from "chai";
 import { startBscNode, type BscNode } from "../../../../../devnet/bsc/bscNode";
 
-describe("a chain with the rules of BSC's testnet", () => {
+describe("startBscNode: local chain with the rules of BSC's testnet", () => {
   let chain: BscNode;
   before(async () => {
     chain = await startBscNode({ blockTime: 60 });
   });
   after(() => chain.stop());
 
-  it("finalizes as soon as a validator's vote would come", async () => {
+  it("reports the finalized block as two blocks behind the latest block", async () => {
     const { node } = chain;
     await node.rpc("anvil_mine", ["0x64"]);
     const numberOf = async (tag: string): Promise<number> =>

@@ -18,7 +18,7 @@ interface RpcResponse {
 }
 
 /** Expected answers were recorded from a BSC node; only addresses, amounts and nonces are replaced. */
-describe("the local BSC endpoint", () => {
+describe("BscEndpoint on anvil: blob transactions", () => {
   let node: LocalNode;
   let endpoint: BscEndpoint;
   beforeEach(async () => {
@@ -44,7 +44,7 @@ describe("the local BSC endpoint", () => {
     return wallet.signTransaction({ ...usual, ...change });
   };
 
-  it("puts transactions with blobs into every fifth block only, and has them wait in its pool until then", async () => {
+  it("holds blob transactions in its pool and includes them only in every fifth block", async () => {
     const blobs = { to: payee, value: 1n, type: 3, gasPrice: null, maxFeePerGas: fee, maxPriorityFeePerGas: fee };
     const withBlob = async (change: TransactionLike): Promise<string> => {
       const blobVersionedHashes = [versionedHash(EMPTY_BLOB.commitment)];

@@ -6,7 +6,7 @@ import { nodeRpc, startAnvil, type LocalNode } from "../../../../../devnet/nodes
 import type { RpcHeader } from "../../../../../protocol/proofs/blockHeader";
 import { RULES, expectProvenHeaders } from "../../../../devnet/bsc/votedHeaders";
 
-describe("headers of the local BSC endpoint", () => {
+describe("BscEndpoint on anvil: emulated block headers", () => {
   let node: LocalNode;
   let endpoint: BscEndpoint;
   beforeEach(async () => {
@@ -21,7 +21,7 @@ describe("headers of the local BSC endpoint", () => {
   const header = (at: number | string): Promise<RpcHeader> =>
     nodeRpc(endpoint.url, "eth_getBlockByNumber", [typeof at === "string" ? at : toQuantity(at), false]);
 
-  it("carry the same where the node is anvil, also after it replaces blocks", async () => {
+  it("serves headers with valid finality votes, even after anvil reorganizes blocks", async () => {
     await node.rpc("anvil_mine", [25]);
     await commandValidators(node, { first: 1, count: 3 });
     await node.rpc("anvil_mine", [5]);
@@ -35,7 +35,7 @@ describe("headers of the local BSC endpoint", () => {
     expect(Number((await header("finalized")).number)).to.equal(54);
   });
 
-  it("are named by their hashes in the receipts of a block, which Hardhat's node does not serve", async () => {
+  it("uses the emulated block hash in the parameter and result of eth_getBlockReceipts", async () => {
     const [from] = await node.rpc<string[]>("eth_accounts");
     await node.rpc("eth_sendTransactionSync", [{ from, to: from }]);
     const { hash } = await header(1);

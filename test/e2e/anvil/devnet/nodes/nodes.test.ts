@@ -4,8 +4,8 @@ import { ZeroAddress, toQuantity } from "ethers";
 import { startAnvil } from "../../../../../devnet/nodes/nodes";
 import { temporaryFolder } from "../../../../support/temporaryFolder";
 
-describe("Anvil", () => {
-  it("forgets the states that nobody needs, and leaves no file behind", async () => {
+describe("startAnvil", () => {
+  it("prunes historical states beyond retainedStates, and leaves no files behind after it stops", async () => {
     const folder = temporaryFolder("user-");
     const environment = process.env;
     const user = { HOME: environment.HOME, TMPDIR: environment.TMPDIR };

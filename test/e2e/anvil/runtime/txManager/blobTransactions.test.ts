@@ -18,7 +18,7 @@ const GWEI = 10n ** 9n;
 /** anvil loads its trusted setup for the first blob, which took 15 seconds on a busy machine. */
 const GIVE_UP_MS = 60_000;
 
-describe("a transaction with blobs", function () {
+describe("SimpleTxManager: blob transactions", function () {
   this.timeout(120_000);
   let node: LocalNode;
   let endpoint: FaultyEndpoint;
@@ -81,7 +81,7 @@ describe("a transaction with blobs", function () {
   const stored = () => store.find({ chainId: BigInt(CHAIN_ID), sender: wallet.address, key: "a" });
   const executed = () => executedOn(node, wallet);
 
-  it("is mined with its blobs, which the store forgets then", async () => {
+  it("gets a transaction mined with its blobs, and then deletes the blobs from the store", async () => {
     const outcome = await txManager().submit(request("a"), signal);
     expect(outcome.succeeded).to.equal(true);
     const [mined, ...others] = await executed();
@@ -95,7 +95,7 @@ describe("a transaction with blobs", function () {
     expect(row?.attempts[0]?.raw.length).to.be.below(1_000);
   });
 
-  it("is sent with its blobs after a crash between signing and sending", async () => {
+  it("resends the transaction with its blobs after a crash between signing and broadcasting", async () => {
     endpoint.set({ kind: "swallowTransactions" });
     const dying = new AbortController();
     const first = txManager().submit(request("a"), dying.signal);
@@ -113,7 +113,7 @@ describe("a transaction with blobs", function () {
     expect(again.hash).to.equal(mined!.hash);
   });
 
-  it("is replaced by one that pays twice as much of everything, and then by a no-op with an empty blob", async () => {
+  it("doubles all fees to replace a stuck transaction, and finally cancels it with a no-op that has an empty blob", async () => {
     await node.rpc("evm_setAutomine", [false]);
     const given = txManager({ maxBumps: 1, stuckMs: QUICK.stuckMs })
       .submit(request("a"), signal)
@@ -150,7 +150,7 @@ describe("a transaction with blobs", function () {
     expect(await carriedBy(outcome.hash)).to.deep.equal([hexlify(written.blob)]);
   });
 
-  it("waits where a pool has other transactions of the account, and gives up nothing", async () => {
+  it('keeps retrying without canceling while the pool responds with "address already reserved"', async () => {
     const message = "address already reserved";
     endpoint.set({ kind: "error", method: "eth_sendRawTransaction", code: -32_000, message });
     // The rejections last longer than `stuckMs`. The clock then stops at the next broadcast, while anvil is mining.

@@ -41,7 +41,7 @@ async function legal({ gateway }: GatewayFixture, maxGas: number, maxBytes: numb
 }
 
 // For the normal build only: instrumented for coverage, the contracts need more gas than any chain offers.
-describe("Limits of a lane [gas]", () => {
+describe("Gateway: lane limits under the transaction gas cap [gas]", () => {
   let node: LocalNode;
   let provider: InstanceType<typeof ethers.JsonRpcProvider>;
   let owner: Signer;
@@ -72,7 +72,7 @@ describe("Limits of a lane [gas]", () => {
     ["uses all of its gas and accepts", PAYLOAD.consumeGas, 0n],
     ["burns all of its gas", PAYLOAD.burnGas, 1n],
   ] as const) {
-    it(`let one transaction deliver the worst message alone, to a recipient that ${behaviour}`, async () => {
+    it(`delivers the largest allowed message from a full lane in one transaction, to a recipient that ${behaviour}`, async () => {
       for (const { maxBytes, maxGas } of extremes) {
         const { gateway, remote, wallets } = await deployGatewayFrom(owner, 21);
         const receiver = await deploy<ReceiverMock>("ReceiverMock", [], owner);
@@ -99,7 +99,7 @@ describe("Limits of a lane [gas]", () => {
     });
   }
 
-  it("are the caps of the chain: one unit of gas more is refused before it executes", async () => {
+  it("runs on a chain that accepts a delivery at the 16,777,216 gas cap and rejects one with a higher gas limit", async () => {
     const { gateway, remote, wallets } = await deployGatewayFrom(owner, 4);
     const receiver = await deploy<ReceiverMock>("ReceiverMock", [], owner);
     remote.send({ recipient: receiver.target as string });
@@ -114,7 +114,7 @@ describe("Limits of a lane [gas]", () => {
     await (await gateway.deliver(packed, { gasLimit: TX_GAS })).wait();
   });
 
-  it("let one transaction begin to acknowledge a lane that is full, had each message a record of its own", async () => {
+  it("processes the first acknowledgment of a full lane in one transaction, even if each message was delivered separately", async () => {
     const { gateway, remote, wallets } = await deployGatewayFrom(owner, 21);
     const burst = await ethers.deployContract("BurstSenderMock", [], owner);
     await burst.waitForDeployment();

@@ -8,7 +8,7 @@ import { DAY, LOCK, MINIMUM, deployCOSPool, stream } from "../../../../support/c
 const TWO_YEARS = 4;
 
 describe("COSStaking under load", () => {
-  it("ends a hundred positions of different voters and weeks within one transaction of BSC", async () => {
+  it("settles 100 expired positions of different owners and weeks within BSC's transaction gas cap", async () => {
     const fixture = await deployCOSPool();
     const { pool, cos, vault } = fixture;
     await stream(fixture, pool);

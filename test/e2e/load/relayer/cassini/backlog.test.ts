@@ -2,7 +2,7 @@ import { expect } from "chai";
 import { BacklogScene } from "../../../../relayer/cassini/support/backlogScene";
 import { until } from "../../../../support/until";
 
-describe("a deliverer with a full lane", () => {
+describe("Deliverer: a full lane", () => {
   let scene: BacklogScene;
 
   beforeEach(() => {
@@ -11,7 +11,7 @@ describe("a deliverer with a full lane", () => {
 
   afterEach(() => scene.operator.close());
 
-  it("moves both directions on, though their leaves do not fit into one transaction", async () => {
+  it("delivers 2,048 messages and 500 acknowledgments even though their hashes do not fit into one transaction", async () => {
     const { here, there, offered } = scene;
     for (let index = 0; index < 500; index++) there.send();
     there.settle();

@@ -20,8 +20,8 @@ const MAX_GAS = 10_186_000;
 /** A gateway with the most signers, and so the most signatures. */
 const largest = (): Promise<GatewayFixture> => deployGateway(21);
 
-describe("Deliveries as the relayer plans them, on the contract [gas]", () => {
-  it("empty a lane that is full in both directions, from its longest and dearest message on [MSG-13]", async () => {
+describe("Relayer delivery planning against the Gateway contract [gas]", () => {
+  it("drains a lane that is full in both directions and starts with a message of maximum size and gas [MSG-13]", async () => {
     const fixture = await load(largest);
     const { gateway, remote } = fixture;
     await gateway.setLimits(REMOTE_CHAIN, { ...LIMITS, maxBytes: MAX_BYTES, maxGas: MAX_GAS });

@@ -7,7 +7,7 @@ import { gameOf, startGameFilesSite, type GameFilesSite } from "../../../../supp
 import { temporaryFolder } from "../../../../support/temporaryFolder";
 import { until } from "../../../../support/until";
 
-describe("The files of games, through a site under load", () => {
+describe("File server: game files under load", () => {
   let site: GameFilesSite;
 
   before(async () => {
@@ -16,7 +16,7 @@ describe("The files of games, through a site under load", () => {
   });
   after(() => site.stop());
 
-  it("serves a board of 64 MB by block while its unread downloads are at their limit", async () => {
+  it("still serves IPFS blocks of a 64 MB game board after a client's stalled downloads reach their limit", async () => {
     const { origin, publish } = site;
     const game = gameOf(64_000_000, "abcdefg");
     expect(await publish(1, game)).to.deep.equal([200, 200, 200]);

@@ -234,8 +234,8 @@ class Run {
   }
 }
 
-describe("Mutual, beside a model of two clubs in one token", () => {
-  it("has what it owes, keeps each member within its cap, and is empty when all have left [COVER-1, COVER-2]", async () => {
+describe("Mutual: random operations against a reference model", () => {
+  it("holds exactly the members' balances, never charges a member above the club's cap, and is empty after all members withdraw [COVER-1, COVER-2]", async () => {
     const f = await deployMutual(PEOPLE);
     for (let index = 0; index < PEOPLE; index++) await f.fund(index, 1_000_000n);
     const run = new Run(f, await time.latest());

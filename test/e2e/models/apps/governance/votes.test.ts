@@ -81,8 +81,8 @@ class Locks {
   }
 }
 
-describe("The votes of a governor, beside a model of pledges, bonds and slashes", () => {
-  it("count each locked COS once at most, for the voter that is nearest to it [GOV-2]", async () => {
+describe("StakeGovernor: random staking, delegation and voting against a reference model", () => {
+  it("counts each locked COS at most once, and lets a delegator's vote override its validator's [GOV-2]", async () => {
     const f = await deployGovernor();
     const random = new Random(1);
     const locks = new Locks(f, random);

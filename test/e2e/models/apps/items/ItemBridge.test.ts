@@ -169,8 +169,8 @@ class Run {
   }
 }
 
-describe("ItemBridge against a model", () => {
-  it("locks exactly what is minted or under way, item by item [ITEM-1]", async () => {
+describe("ItemBridge: random operations against a reference model", () => {
+  it("keeps each item's locked amount equal to the amount minted on the remote chain plus the amount in transit [ITEM-1]", async () => {
     const run = new Run(await deployItemBridge(), BigInt(await time.latest()));
     for (let done = 0; done < OPERATIONS; done++) await run.step();
     for (const item of run.items) for (const side of Object.values(OTHER)) await run.compare(item, side);

@@ -100,8 +100,8 @@ const tokensOwed = ({ unmined, reserve, accounts }: Model): bigint =>
 const cosOwed = ({ stream, accounts }: Model): bigint =>
   stream + sum(accounts.map(({ points, earned, accrued }) => points + earned + accrued / SCALE));
 
-describe("ConsumptionMining against a model", () => {
-  it("agrees to the wei in two programmes, and never owes more than it has [MINING-1]", async () => {
+describe("ConsumptionMining: random operations against a reference model", () => {
+  it("matches the model's rewards to the wei in two campaigns, and never owes more tokens than it holds [MINING-1]", async () => {
     const { mining, cos, token: first, other, everybody, operator } = await deployMining();
     for (const token of [first, other]) await mining.create(token, operator, DAILY, CEILING);
     const random = new Random(20_261_228);

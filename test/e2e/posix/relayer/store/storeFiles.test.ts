@@ -27,15 +27,15 @@ async function start(sqlite: string, blocks = "unlimited"): Promise<Ending> {
   return JSON.parse(stdout) as Ending;
 }
 
-describe("the files of a SQLite store", () => {
-  it("fail its check on a disk that takes no more", async () => {
+describe("Relayer store: SQLite file errors", () => {
+  it("fails its health check when the disk is full", async () => {
     const sqlite = join(temporaryFolder("store-full-"), "relayer.sqlite");
     await (await Store.open({ sqlite })).close();
     const { checks } = await start(sqlite, "1200");
     expect(checks).to.be.greaterThan(0).and.lessThan(900);
   });
 
-  it("stop a relayer from starting, by name and owner, where another user made them", async () => {
+  it("fails to start with FILE_UNUSABLE, naming the path and its owner, if the database files are not writable", async () => {
     const folder = temporaryFolder("store-owner-");
     const sqlite = join(folder, "relayer.sqlite");
     const store = await Store.open({ sqlite });

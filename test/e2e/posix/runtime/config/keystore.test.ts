@@ -5,8 +5,8 @@ import { id } from "ethers";
 import { loadPrivateKey, writeKeystore } from "../../../../../runtime/config/keystore";
 import { temporaryFolder } from "../../../../support/temporaryFolder";
 
-describe("relayer keystore", () => {
-  it("warns of files that others may read", async () => {
+describe("loadPrivateKey", () => {
+  it("warns if other users can read the keystore or its password file", async () => {
     const directory = temporaryFolder("relayer-keys-");
     const keystore = join(directory, "signer.json");
     const passwordFile = join(directory, "password");

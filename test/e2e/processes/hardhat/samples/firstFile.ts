@@ -5,12 +5,12 @@ import { expect } from "chai";
 
 const YEAR_SECONDS = 365 * 86_400;
 
-describe("The first file", () => {
-  it("moves the chain's clock far ahead", () => time.increase(50 * YEAR_SECONDS));
+describe("Fixture for testTask.test.ts: first file", () => {
+  it("moves the chain's clock 50 years ahead", () => time.increase(50 * YEAR_SECONDS));
 });
 
-describe("Another suite of the first file", () => {
-  it("has the same chain", async () => {
+describe("Fixture for testTask.test.ts: second suite of the first file", () => {
+  it("still sees the clock change that the file's first suite made", async () => {
     expect(await time.latest()).to.be.above(Date.now() / 1_000 + 49 * YEAR_SECONDS);
   });
 });

@@ -4,8 +4,8 @@ import { deployUnfinishedHome } from "../../../../support/scenes/deployment";
 
 // Run by `gasReport.test.ts`, which expects each of these calls under its contract in the gas table.
 
-describe("Known calls", () => {
-  it("go to contracts that the CREATE2 proxy has deployed, and whose functions other contracts have too", async () => {
+describe("Fixture for gasReport.test.ts", () => {
+  it("calls contracts that were deployed with CREATE2 and share function names with other contracts", async () => {
     const { contracts } = (await deployUnfinishedHome()).deploymentFile;
     const cos = await ethers.getContractAt("COSToken", contracts.COSToken!.address);
     const cosStaking = await ethers.getContractAt("COSStaking", contracts.COSStaking!.address);
@@ -18,7 +18,7 @@ describe("Known calls", () => {
     await nodeStaking.poke(1);
   });
 
-  it("go to two contracts that have the same address, one after the other", async () => {
+  it("calls two different contracts that are deployed at the same address, one after the other", async () => {
     const snapshot = await takeSnapshot();
     const hostile = await ethers.deployContract("HostileERC20Mock");
     await hostile.approve(hostile, 1);
@@ -27,13 +27,13 @@ describe("Known calls", () => {
     await hooked.approve(hooked, 1);
   });
 
-  it("go to a contract that is not part of the build", async () => {
+  it("calls a contract whose bytecode is not part of the build", async () => {
     const address = `0x${"77".repeat(20)}`;
     await setCode(address, "0x00");
     await (await ethers.getContractAt("COSToken", address)).transfer(address, 1);
   });
 
-  it("deploy a factory, which contains the code of another contract", async () => {
+  it("deploys a factory whose bytecode contains another contract's bytecode", async () => {
     await ethers.deployContract("VestingFactory");
   });
 });

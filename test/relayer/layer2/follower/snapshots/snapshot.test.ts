@@ -55,7 +55,7 @@ async function* pieces(bytes: Uint8Array): AsyncGenerator<Uint8Array> {
   for (let at = 0; at < bytes.length; at += 1_000) yield bytes.subarray(at, at + 1_000);
 }
 
-describe("a snapshot of a rollup's state", () => {
+describe("Rollup state snapshots", () => {
   let directory: string;
   let path: string;
   const { ledger, batch, entries } = sample();
@@ -68,14 +68,14 @@ describe("a snapshot of a rollup's state", () => {
     await writeSnapshot(path, { ...ROLLUP, batch, hash, queueBlock: 77n }, ledger, entries);
   });
 
-  it("leaves no file behind if it cannot be written to its end", async () => {
+  it("leaves no partial file behind if writing fails", async () => {
     const tooLong = new Uint8Array(65_536);
     const writing = writeSnapshot(`${path}-2`, { ...ROLLUP, batch, hash, queueBlock: 77n }, ledger, [tooLong]);
     expect(await writing.catch((error: unknown) => error)).to.be.instanceOf(RangeError);
     expect(readdirSync(directory).filter((name) => /partial|-2/.test(name))).to.deep.equal([]);
   });
 
-  it("is read into any number of ledgers with the same state, and brings the queue behind it", async () => {
+  it("restores the same state into several ledgers at once, and returns the pending L1 queue entries", async () => {
     const ledgers = [new Ledger(crypto), new Ledger(crypto)];
     const snapshot = await readSnapshot(createReadStream(path), ledgers, trusts);
     expect(snapshot.batch).to.deep.equal(batch);
@@ -92,7 +92,7 @@ describe("a snapshot of a rollup's state", () => {
     }
   });
 
-  it("is refused before its leaves are read where its batch is not trusted [FOLLOWER-6]", async () => {
+  it("throws SNAPSHOT_REJECTED before reading any state if the snapshot's batch is not trusted [FOLLOWER-6]", async () => {
     const read = new Ledger(crypto);
     const reading = readSnapshot(createReadStream(path), [read], () => Promise.resolve(false));
     expect(await codeOf(reading)).to.equal("SNAPSHOT_REJECTED");
@@ -107,20 +107,20 @@ describe("a snapshot of a rollup's state", () => {
     "has another checksum": (bytes) => bytes.fill(0, bytes.length - 1),
     "has a header that is malformed": (bytes) => bytes.fill(0x7b, 13, 40),
   })) {
-    it(`is refused where it ${what}`, async () => {
+    it(`throws SNAPSHOT_REJECTED for a file that ${what}`, async () => {
       const bytes = spoil(Buffer.from(readFileSync(path)));
       expect(await codeOf(readSnapshot(pieces(bytes), [new Ledger(crypto)], trusts))).to.equal("SNAPSHOT_REJECTED");
     });
   }
 
-  it("is rejected as newer if its format is, whatever follows the version", async () => {
+  it("throws DATA_TOO_NEW for a newer format version, whatever the rest of the file contains", async () => {
     for (const start of ["COSL2/2\n", "COSL2/10\n"]) {
       const bytes = Buffer.from(start.padEnd(64, "?"));
       expect(await codeOf(readSnapshot(pieces(bytes), [], trusts))).to.equal("DATA_TOO_NEW");
     }
   });
 
-  it("is refused at the first leaf, and at the first entry, that is longer than any can be", async () => {
+  it("throws SNAPSHOT_REJECTED without reading further if a state leaf or queue entry declares an oversized length", async () => {
     const bytes = readFileSync(path);
     const lastEntry = bytes.length - 32 - 302;
     const firstLeaf = 12 + bytes.readUInt32BE(8);

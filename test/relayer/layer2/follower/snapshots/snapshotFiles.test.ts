@@ -27,8 +27,8 @@ function keep(files: SnapshotFiles, number: bigint): Promise<void> {
   return files.keep(ROLLUP, { node, queue: emptyQueue as QueueReader, emit: () => undefined }, signal);
 }
 
-describe("a directory of snapshots", () => {
-  it("serves the whole newest snapshot after a power loss at any point [FOLLOWER-6]", () =>
+describe("SnapshotFiles", () => {
+  it("serves the newest complete snapshot after a power loss at any point [FOLLOWER-6]", () =>
     expectToSurvivePowerLoss<bigint | undefined>({
       initial: undefined,
       async run(disk) {

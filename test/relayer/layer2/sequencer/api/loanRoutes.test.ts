@@ -9,7 +9,7 @@ import { DOMAIN, player } from "../../../../support/layer2/ledger";
 
 const LOAN: Loan = { borrower: `0x${"ab".repeat(20)}`, gameId: 0n, shareBps: 2_000, until: 100n };
 
-describe("the route for loans", () => {
+describe("Sequencer API: quota delegation (POST /rollup/loans)", () => {
   const wallet = new Wallet(player(0).key);
   const lender = wallet.address.toLowerCase();
   let api: FastifyInstance;
@@ -31,7 +31,7 @@ describe("the route for loans", () => {
     return api.inject({ method: "POST", url: "/rollup/loans", payload });
   }
 
-  it("lends for the signer of these terms on this rollup alone", async () => {
+  it("recovers the delegator from the signature, which is bound to the terms and to this rollup's chain ID", async () => {
     expect((await post()).json()).to.deep.equal({ lender });
     expect(lent).to.deep.equal([[lender, LOAN]]);
     for (const response of [await post({ shareBps: 2_001 }), await post({}, { ...DOMAIN, chainId: 1n })]) {
@@ -39,7 +39,7 @@ describe("the route for loans", () => {
     }
   });
 
-  it("answers malformed loans with 400", async () => {
+  it("responds with 400 to a malformed delegation", async () => {
     for (const change of [
       { borrower: LOAN.borrower.slice(2) },
       { borrower: ZeroAddress },
@@ -53,7 +53,7 @@ describe("the route for loans", () => {
     expect(lent).to.deep.equal([]);
   });
 
-  it("takes eight at once from an address", async () => {
+  it("responds with 429 after a burst of eight requests from one IP address", async () => {
     for (let i = 0; i < 8; i++) await post();
     expect([lent.length, (await post()).statusCode]).to.deep.equal([8, 429]);
   });

@@ -22,8 +22,8 @@ function replicaAt([first, ...others]: readonly KnownBatch[]): Replica {
   return new Replica({ ledger: new Ledger(crypto), crypto, digests, rules }, journal);
 }
 
-describe("what a node tells of batches", () => {
-  it("finds a certificate some batches back, and asks about few batches at a time where there is none", async () => {
+describe("ReplicaArchive: certification progress", () => {
+  it("finds the latest certified batch 20 batches back, with only a few contract reads per poll", async () => {
     const { signal } = new AbortController();
     const batches = Array.from({ length: 500 }, (_, i) => ({ batch: { number: BigInt(i) }, hash: id(`batch ${i}`) }));
     const runner = {
@@ -52,7 +52,7 @@ const SEGMENTS = [{ body: Uint8Array.of(1), claimed: new Uint8Array(32) }];
 /** Batches that are read at once after a pause. */
 const BURST = 4;
 
-describe("batches of layer 1 that a node shows", () => {
+describe("ReplicaArchive: serving the segments of posted batches", () => {
   const { signal } = new AbortController();
   let read: bigint[];
   let isReachable: boolean;
@@ -79,7 +79,7 @@ describe("batches of layer 1 that a node shows", () => {
   const rejection = (asked: Promise<unknown>): Promise<unknown> =>
     asked.catch((error: unknown) => (error instanceof HttpError ? error.code : "failed"));
 
-  it("are read once, however many ask, and only for their segments", async () => {
+  it("reads a batch from L1 only when its segments are requested, and only once for concurrent requests", async () => {
     expect(archive.batch(5n)?.hash).to.equal(id("5"));
     expect([archive.batch(0n), archive.batch(9n)]).to.deep.equal([undefined, undefined]);
     expect(read).to.deep.equal([]);
@@ -90,14 +90,14 @@ describe("batches of layer 1 that a node shows", () => {
     expect(await archive.segments(9n, signal)).to.equal(undefined);
   });
 
-  it("are read again where that failed", async () => {
+  it("reads a batch again after a failed read", async () => {
     isReachable = false;
     expect(await rejection(archive.segments(5n, signal))).to.equal("failed");
     isReachable = true;
     expect(await archive.segments(5n, signal)).to.equal(SEGMENTS);
   });
 
-  it("are read so many in a time", async () => {
+  it("throws RATE_LIMITED after a burst of four L1 reads, but still serves cached batches", async () => {
     for (let number = 1; number <= BURST; number++) await archive.segments(BigInt(number), signal);
     expect(await rejection(archive.segments(8n, signal))).to.equal("RATE_LIMITED");
     expect(await archive.segments(1n, signal)).to.equal(SEGMENTS);

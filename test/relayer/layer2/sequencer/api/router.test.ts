@@ -3,7 +3,7 @@ import { Router, type ForwardedRequest } from "../../../../../relayer/layer2/seq
 import { anonymousClient } from "../../../../../runtime/http/client";
 import { HttpError } from "../../../../../runtime/http/httpError";
 
-describe("The sequencer's router", () => {
+describe("Sequencer API: Router", () => {
   const MAX_BYTES = 16;
   let logged: unknown[];
   let router: Router;
@@ -44,13 +44,13 @@ describe("The sequencer's router", () => {
     expect(await ask("POST", "/echo", "text/html", "1")).to.include({ status: 415, error: "BAD_REQUEST" });
   });
 
-  it("finds no route for an unknown path, another method or a malformed URL", async () => {
+  it("responds with 404 to an unknown path, a wrong method or a malformed URL", async () => {
     for (const url of ["/unknown", "/echo", "/leaves/%zz", `/leaves/${"1".repeat(200)}`]) {
       expect(await ask("GET", url)).to.include({ status: 404, error: "NOT_FOUND" });
     }
   });
 
-  it("sends the details of an HTTP error, and only logs those of any other error", async () => {
+  it("returns the details of an HttpError, but only logs those of any other error and responds with 500", async () => {
     expect(await ask("GET", "/late")).to.deep.equal({ status: 400, error: "WRONG_TIME", message: "Too late.", now: 7 });
     const response = await ask("GET", "/broken");
     expect(response).to.include({ status: 500, error: "INTERNAL" });

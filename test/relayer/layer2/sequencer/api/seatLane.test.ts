@@ -35,10 +35,10 @@ async function connect({ origin }: SeatScene, token = "") {
   return { socket, received, ask };
 }
 
-describe("A move that is not in the log yet", () => {
+describe("Sequencer API: a move that is executed but not yet written to the log", () => {
   for (const isStored of [true, false]) {
     it(
-      `is ${isStored ? "shown once the write succeeds" : "not shown if the lease lapses"} [SEQ-1]`,
+      `is withheld from readers, and is ${isStored ? "shown once the write succeeds" : "not shown if the lease lapses"} [SEQ-1]`,
       withSeats(async (seats) => {
         const { sequencer } = seats.scene;
         const { index } = seats.session;
@@ -100,7 +100,7 @@ describe("A move that is not in the log yet", () => {
   );
 });
 
-describe("A move that a client submits with a gas limit", () => {
+describe("Sequencer API: a move submitted with a client-chosen gas limit", () => {
   it(
     "is rejected on every route, and is then accepted without the limit [WORK-4]",
     withSeats(async (seats) => {
@@ -127,9 +127,9 @@ describe("A move that a client submits with a gas limit", () => {
   );
 });
 
-describe("The seat lane", () => {
+describe("Sequencer API: seat tokens (priority access for players at a table)", () => {
   it(
-    "issues a token only for a current request that a seat's key signed for this table and rollup [SEAT-1]",
+    "issues a token only for an unexpired request that a seated player signed for this table and rollup [SEAT-1]",
     withSeats(async (seats) => {
       const second = Math.floor(Date.now() / 1_000);
       const responses = [
@@ -150,7 +150,7 @@ describe("The seat lane", () => {
   );
 
   it(
-    "serves a token for its own table and moves, and for nothing else [SEAT-1]",
+    "authorizes a token only for its own table and its own player's moves, and rejects other requests with 403 or WRONG_SEAT [SEAT-1]",
     withSeats(async (seats) => {
       const token = await seats.tokenOf(0);
       const other = await seats.open();
@@ -185,7 +185,7 @@ describe("The seat lane", () => {
   );
 
   it(
-    "does not serve a token for another table at the same leaf, or after its key has left the seat [SEAT-1]",
+    "rejects a token of an earlier table at the same index, and a token whose player has left the table [SEAT-1]",
     withSeats(async (seats) => {
       const { index, opening } = seats.session;
       const earlier = seats.tokens.issue(seatSubject(index, opening + 1n, getBytes(walletOf(0).address)), 60);
@@ -206,7 +206,7 @@ describe("The seat lane", () => {
   );
 
   it(
-    "closes a WebSocket whose token has no seat or has expired [SEAT-2]",
+    "closes a WebSocket whose token matches no seat or has expired [SEAT-2]",
     withSeats(async (seats) => {
       const { index, opening } = seats.session;
       const past = seats.tokens.issue(seatSubject(index, opening + 1n, getBytes(walletOf(0).address)), 60);
@@ -223,7 +223,7 @@ describe("The seat lane", () => {
   );
 
   it(
-    "lets the probe call only its own route",
+    "allows the health probe's token to call only /rollup/ping",
     withSeats(async (seats) => {
       const probe = seats.tokens.issue("seat:probe", 60);
       for (const path of ["/rollup", `/rollup/sessions/${seats.session.index}`, "/rollup/sessions/NaN"]) {
@@ -237,7 +237,7 @@ describe("The seat lane", () => {
   );
 
   it(
-    "takes a move while the same address and the opponent use up every limit that they can reach [SEAT-2]",
+    "accepts a player's move while the opponent and other clients at the same IP address exhaust their rate limits [SEAT-2]",
     withSeats(async (seats) => {
       const victim = await seats.tokenOf(0);
       const opponent = await seats.tokenOf(1);
@@ -270,7 +270,7 @@ describe("The seat lane", () => {
   );
 
   it(
-    "has room for the largest move, and for no larger body than the proxy allows",
+    "accepts the largest possible move, and responds with 413 to a body above the size limit",
     withSeats(async (seats) => {
       const token = await seats.tokenOf(0);
       const largest = { transactions: [await moveOf(seats, 0, new Uint8Array(MAX_MOVE_BYTES))] };
@@ -281,7 +281,7 @@ describe("The seat lane", () => {
   );
 
   it(
-    "responds to preflights in the main thread, and lets browsers cache them",
+    "responds to CORS preflight requests in the main thread, and lets browsers cache them",
     withSeats(async (seats) => {
       const { status, headers } = await fetch(`${seats.origin}/rollup/games`, { method: "OPTIONS" });
       expect([status, seats.forwarded, headers.get("access-control-max-age")]).to.deep.equal([204, 0, "7200"]);

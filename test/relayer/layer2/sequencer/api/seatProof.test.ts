@@ -35,9 +35,9 @@ const whileUnposted = (test: (seats: SeatScene) => Promise<void>) =>
     await test(seats).finally(resume);
   });
 
-describe("The receipt for taking a seat", () => {
+describe("Sequencer API: issuing a seat token with the receipt for joining a table", () => {
   it(
-    "has the session and a token for the key that has signed the proof, also after a lost response",
+    "includes the session and a token for the key that signed the seat proof, also when the request is retried",
     whileUnposted(async (seats) => {
       const { session, signed, proofBy } = await signedJoin(seats);
       const subject = seatSubject(session.index, session.opening, Buffer.from(walletOf(1).address.slice(2), "hex"));
@@ -50,7 +50,7 @@ describe("The receipt for taking a seat", () => {
   );
 
   it(
-    "has no token for someone who is first to submit another player's transaction [SEAT-1]",
+    "includes no token if an attacker front-runs another player's join transaction [SEAT-1]",
     whileUnposted(async (seats) => {
       const { signed, proofBy } = await signedJoin(seats);
       const forOtherTransaction = await signTextAs(1, seatProofText(keccak256("0x")));
@@ -62,7 +62,7 @@ describe("The receipt for taking a seat", () => {
   );
 
   it(
-    "has no token once the transaction is posted, so that a leaked proof is useless at a later table",
+    "includes no token once the transaction is posted to L1, so that a leaked seat proof is useless at a later table",
     withSeats(async (seats) => {
       const { signed, proofBy } = await signedJoin(seats);
       const { batch } = await submit(seats.origin, signed);
@@ -72,7 +72,7 @@ describe("The receipt for taking a seat", () => {
   );
 
   it(
-    "is sent without a token if issuing one fails",
+    "still returns the receipt, without a token, if issuing the token fails",
     whileUnposted(async (seats) => {
       const { signed, proofBy } = await signedJoin(seats);
       seats.tokens.issue = () => expect.fail("no token can be issued");
@@ -81,7 +81,7 @@ describe("The receipt for taking a seat", () => {
   );
 
   it(
-    "has no token at a site whose web server forwards the request, because that site has no seat lane",
+    "includes no token if a site's web server forwards the request, because such a site does not support seat tokens",
     whileUnposted(async (seats) => {
       const { signed, proofBy } = await signedJoin(seats);
       const web = await startPlaySite(seats.scene, { sequencer: seats.origin, ownsSequencer: true });
@@ -98,7 +98,7 @@ describe("The receipt for taking a seat", () => {
   );
 
   it(
-    "is not issued if the proof is malformed, and the seat is not taken",
+    "responds with BAD_REQUEST and does not execute the join if the seat proof is malformed",
     withSeats(async (seats) => {
       const { session, signed } = await signedJoin(seats);
       const body = JSON.stringify({ transactions: [hexlify(signed)] });

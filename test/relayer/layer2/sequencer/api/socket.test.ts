@@ -16,7 +16,7 @@ type Served = SocketDeps["sequencer"];
 /** Transactions that an address may send. */
 const BURST = 50_000;
 
-describe("socket of layer 2", () => {
+describe("Sequencer API: WebSocket", () => {
   let server: Server;
   let sockets: SocketServer;
   let handler: Layer2Socket;
@@ -88,7 +88,7 @@ describe("socket of layer 2", () => {
     return JSON.parse(String(response));
   }
 
-  it("reads no more from a client while its handler is busy, and loses none of its messages", async () => {
+  it("stops reading from a client while the handler is busy, and loses none of the client's messages", async () => {
     let take = (): void => undefined;
     taken = new Promise((resolve) => {
       take = resolve;
@@ -108,7 +108,7 @@ describe("socket of layer 2", () => {
     }
   });
 
-  it("passes one message of a client at a time, and answers no ping of one that does not read", async () => {
+  it("handles one message per client at a time, and does not buffer pongs for a client that is not reading", async () => {
     let take = (): void => undefined;
     taken = new Promise((resolve) => {
       take = resolve;
@@ -131,7 +131,7 @@ describe("socket of layer 2", () => {
     for await (const _ of on(socket, "message")) if (passed === 100) break;
   });
 
-  it("charges each message by its length before it parses it, also an empty one", async () => {
+  it("charges each message against the rate limit by its length before parsing it, even an empty one", async () => {
     const socket = await open(SOCKET.path, { "x-forwarded-for": "192.0.2.1" });
     const errorOf = async (text: string): Promise<unknown> => {
       socket.send(text);
@@ -144,7 +144,7 @@ describe("socket of layer 2", () => {
     socket.terminate();
   });
 
-  it("tells its clients to connect again if its handler is lost", async () => {
+  it("closes connections with code 1012 (service restart) if the handler's thread has exited", async () => {
     const [idle, sending] = await Promise.all([open(SOCKET.path), open(SOCKET.path)]);
     taken = Promise.reject(new Error("the thread has ended"));
     taken.catch(() => undefined);
@@ -154,14 +154,14 @@ describe("socket of layer 2", () => {
     expect((await once(idle, "close"))[0]).to.equal(1_012);
   });
 
-  it("closes a connection to another path, and to what is none, and goes on", async () => {
+  it("closes an upgrade request to a wrong or malformed path, and keeps serving other clients", async () => {
     for (const target of ["//", "//[", "/rollup", "*"]) await upgradeAt(target);
     const socket = await open(`${SOCKET.path}?a=b`);
     expect(await ask(socket, { id: 1, subscribe: { batches: true } })).to.deep.equal({ id: 1, subscribed: 0 });
     socket.terminate();
   });
 
-  it("says with one number each how far batches have come, also after a start, and from where on they are gone", async () => {
+  it("sends one event with the highest batch number for each batch status, and a rolledBack event after a rollback", async () => {
     const socket = await open(SOCKET.path);
     await ask(socket, { id: 1, subscribe: { batches: true } });
     /** Messages that arrive before the answer to a later request. */
@@ -192,7 +192,7 @@ describe("socket of layer 2", () => {
     socket.terminate();
   });
 
-  it("encodes a receipt once, for those alone who subscribed to it", async () => {
+  it("encodes a receipt once and sends it only to its subscribers", async () => {
     const [first, second, idle] = await Promise.all([open(SOCKET.path), open(SOCKET.path), open(SOCKET.path)]);
     const asked = randomBytes(32);
     const other = randomBytes(32);
@@ -221,7 +221,7 @@ describe("socket of layer 2", () => {
     for (const socket of [first, second, idle]) socket.terminate();
   });
 
-  it("serves 64 connections of an IPv6 /56, and others behind the same proxy", async () => {
+  it("limits an IPv6 /56 to 64 connections, and still serves other clients behind the same proxy", async () => {
     const behind = (client: string) => open(SOCKET.path, { "x-forwarded-for": `192.0.2.1, 2001:db8:0:${client}` });
     const served = await Promise.all(Array.from({ length: 64 }, (_, i) => behind(`${i}::1`)));
     const rejected = await behind("64::1");
@@ -232,7 +232,7 @@ describe("socket of layer 2", () => {
     for (const socket of [...served, other]) socket.terminate();
   });
 
-  it("goes on when a connection that is one too many sends what is no frame", async () => {
+  it("keeps running if a client over the connection limit sends an invalid WebSocket frame", async () => {
     const served = await Promise.all(Array.from({ length: 64 }, () => open(SOCKET.path)));
     const rejected = connect(port, "127.0.0.1");
     rejected.write(
@@ -248,7 +248,7 @@ describe("socket of layer 2", () => {
     for (const socket of served) socket.terminate();
   });
 
-  it("keeps the topics that a client already had when it rejects a subscription", async () => {
+  it("keeps a client's existing subscriptions when it rejects a request with TOO_MANY_TOPICS", async () => {
     const socket = await open(SOCKET.path);
     for (let id = 0; id < 4; id++) {
       await ask(socket, { id, subscribe: { sessions: Array.from({ length: 1_000 }, (_, i) => 1 + 1_000 * id + i) } });
@@ -258,7 +258,7 @@ describe("socket of layer 2", () => {
     socket.terminate();
   });
 
-  it("keeps no topic of a subscription that is one too many", async () => {
+  it("adds none of a request's topics if the request would exceed the topic limit", async () => {
     const socket = await open(SOCKET.path);
     const owners = (from: number, count: number): readonly string[] =>
       Array.from({ length: count }, (_, i) => toBeHex(from + i, 20));

@@ -15,7 +15,7 @@ const GIFTS = 1_000;
 const VICTIM = player(0).address;
 const OWNER = hexlify(VICTIM);
 
-describe("what the sequencer shows of its state", () => {
+describe("Sequencer API: state queries", () => {
   /** Leaves by index; the first is empty, as in the ledger. */
   let leaves: (Leaf | undefined)[];
   let index: OwnerIndex;
@@ -74,7 +74,7 @@ describe("what the sequencer shows of its state", () => {
 
   const get = async (url: string): Promise<Record<string, unknown>> => (await api.inject({ url })).json();
 
-  it("decodes as many leaves of an owner as it returns, from any cursor on", async () => {
+  it("decodes only the owner's state leaves that it returns in a page, from any cursor", async () => {
     const { leaves: first, next } = (await get(`/rollup/owners/${OWNER}?limit=2`)) as {
       leaves: object[];
       next: number;
@@ -86,7 +86,7 @@ describe("what the sequencer shows of its state", () => {
     expect(decoded).to.equal(3);
   });
 
-  it("returns sessions of an account in pages, each session once", async () => {
+  it("returns an account's game sessions in pages, each session once", async () => {
     const sessions = [playIn(own.balance), playIn(own.balance), playIn(own.balance)];
     index.update(sessions.map((at) => ({ index: at, before: undefined, after: leaves[at] })));
     decoded = 0;
@@ -98,7 +98,7 @@ describe("what the sequencer shows of its state", () => {
     expect(await get(url)).to.deep.equal({ sessions: sessions.slice(1) });
   });
 
-  it("counts each person at a running table once, and never an excluded bot or a waiting player", async () => {
+  it("counts each player at a running table once, and skips excluded bots and waiting players", async () => {
     const seatOf = (who: number) => {
       const account = append({ kind: "Account", owner: player(who).address, nonce: 0n, keys: [] });
       return { ...FREE_SEAT, balance: append({ kind: "Balance", account, asset: 0, amount: 0n }) };
@@ -141,7 +141,7 @@ describe("what the sequencer shows of its state", () => {
     expect((await api.inject(`${ACTIVITY_PATH}?exclude=bot`)).statusCode).to.equal(400);
   });
 
-  it("lists an account first, and under its key, while it has one", () => {
+  it("lists an account first among its owner's accounts, and under its session key, only while that key is granted", () => {
     const key = player(5).address;
     const last = own.account - 2;
     const granted = { address: key, expiry: 9n, scope: 1, gameId: 0n, asset: 0, budget: 0n, nonce: 0n };
@@ -152,7 +152,7 @@ describe("what the sequencer shows of its state", () => {
     expect(lists()).to.deep.equal([[own.account, 1], []]);
   });
 
-  it("lists the richest account as its coins come and go, and under its new owner alone", () => {
+  it("tracks an owner's account with the highest balance as balances change, and lists it only under its new owner after a transfer", () => {
     const newOwner = player(1).address;
     const lists = () => [VICTIM, newOwner].map((owner) => index.mainAccountsOf(owner, 1));
     change(own.balance - 2, { amount: 1_000n });
@@ -163,14 +163,14 @@ describe("what the sequencer shows of its state", () => {
     expect(lists()).to.deep.equal([[1], [own.account - 2]]);
   });
 
-  it("answers an address without 0x with 400", async () => {
+  it("responds with 400 to an address without the 0x prefix", async () => {
     for (const path of ["owners/*", "owners/*/accounts", "owners/*/exits", "keys/*"]) {
       const { statusCode } = await api.inject({ url: `/rollup/${path.replace("*", OWNER.slice(2))}` });
       expect(statusCode, path).to.equal(400);
     }
   });
 
-  it("lets a player find accounts, coins and withdrawals in one request each, whatever strangers gave it", async () => {
+  it("lets a player find their account, balance and withdrawals in one request each, despite 2,000 spam accounts and items", async () => {
     let requests = 0;
     const sequencer = new SequencerApi("http://sequencer", async (url) => {
       requests += 1;

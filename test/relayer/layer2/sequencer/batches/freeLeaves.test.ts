@@ -19,8 +19,8 @@ const OPEN: Transaction = {
   startBy: now() + 86_400n,
 };
 
-describe("the leaf of a new session", () => {
-  it("is the sequencer's choice, and stays with its receipt when the log is executed again, unless it is taken", async () => {
+describe("Sequencer: reusing freed state leaves for new game sessions", () => {
+  it("rejects a client-chosen leaf, and keeps its own choice when it replays the log unless that leaf is occupied", async () => {
     const chain = new MemoryChain();
     const directory = newDirectory();
     fund(chain, 1);

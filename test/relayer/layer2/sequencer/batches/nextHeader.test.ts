@@ -5,7 +5,7 @@ import { MemoryChain, fund } from "../../../../support/layer2/sequencer";
 const PARENT: Parent = { number: 4n, time: 1_000n, queue: 1n };
 const MAX = 128;
 
-describe("the header that a sequencer reads ahead", () => {
+describe("NextHeader: the sequencer's prefetched batch header", () => {
   let next: NextHeader;
   let monotonic: number;
 
@@ -17,21 +17,21 @@ describe("the header that a sequencer reads ahead", () => {
     await next.read(PARENT, MAX, new AbortController().signal);
   });
 
-  it("has the entries behind its parent's", () => {
+  it("includes the L1 queue entries that the parent batch has not consumed", () => {
     expect(next.known(PARENT, MAX)).to.nested.include({ number: 5n, "entries.length": 2 });
   });
 
-  it("follows no parent with another number, clock or place in the queue", () => {
+  it("is not used for a parent batch with a different number, timestamp or L1 queue position", () => {
     for (const other of [{ number: 5n }, { time: 1_001n }, { queue: 2n }]) {
       expect(next.known({ ...PARENT, ...other }, MAX)).to.equal(undefined);
     }
   });
 
-  it("is not used with more entries than the work clock has time for by now", () => {
+  it("is not used if it has more L1 queue entries than the batch rate limit currently allows", () => {
     expect([2, 1].map((max) => next.known(PARENT, max)?.number)).to.deep.equal([5n, undefined]);
   });
 
-  it("is used for three seconds", () => {
+  it("expires after three seconds", () => {
     monotonic = FRESH_MS - 1;
     expect(next.known(PARENT, MAX)?.number).to.equal(5n);
     monotonic = FRESH_MS;

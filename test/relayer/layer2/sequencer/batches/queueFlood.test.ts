@@ -9,7 +9,7 @@ import { until } from "../../../../support/until";
 /** The `callGas` with which a forced settlement costs 50 ms. */
 const CALL_GAS = 50_000 * Number(WORK_RATES.gasPerMicro) - ENTRY_WORK - workOfTransaction("SessionSettle");
 
-describe("a sequencer whose queue is flooded", () => {
+describe("Sequencer: flood of forced transactions in the L1 queue", () => {
   let scene: SequencerScene;
 
   afterEach(() => scene.stop());
@@ -40,7 +40,7 @@ describe("a sequencer whose queue is flooded", () => {
     return session;
   }
 
-  it("seals four batches a second while entries wait", async () => {
+  it("seals four batches per second while queue entries are pending", async () => {
     await flooded(400, false);
     for (let batches = 2; batches <= 3; batches++) {
       await scene.pass(0.25);
@@ -48,7 +48,7 @@ describe("a sequencer whose queue is flooded", () => {
     }
   });
 
-  it("keeps tables moving when the clock is used up, and gives the queue half of it", async () => {
+  it("keeps accepting game moves when the batch rate limit is exhausted, and gives the L1 queue about half the capacity", async () => {
     const session = await flooded(2_000, true);
     const seconds = 90;
     const stakers = await scene.table(1, 1);

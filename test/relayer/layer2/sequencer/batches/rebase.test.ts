@@ -35,7 +35,7 @@ function funded(): MemoryChain {
 }
 
 describeOnBothLogs("sequencer and what layer 1 makes of its batches", () => {
-  it("goes on from its log, with receipts, at the same root [SEQ-4]", async () => {
+  it("restores the same state root and receipts from its log after a restart, and posts the batches [SEQ-4]", async () => {
     const chain = funded();
     const directory = newDirectory();
     const first = await begin(directory, chain, { send: false });
@@ -58,7 +58,7 @@ describeOnBothLogs("sequencer and what layer 1 makes of its batches", () => {
     await second.stop();
   });
 
-  it("waits, and goes on taking transactions, where layer 1's clock is behind a batch's", async () => {
+  it("keeps accepting transactions and retries if posting reverts with BatchTimeOutOfRange", async () => {
     const chain = funded();
     const running = await begin(newDirectory(), chain);
     await until(
@@ -74,7 +74,7 @@ describeOnBothLogs("sequencer and what layer 1 makes of its batches", () => {
     await running.stop();
   });
 
-  it("polls again at its next turn, not at once, where an endpoint is behind", async () => {
+  it("waits for the next poll instead of retrying at once if posting reverts with NotOnTheLatest or a rate limit error", async () => {
     const chain = funded();
     const batcher = new Batcher(chain, () => undefined, 0n, new WorkBudget(chain.terms, await chain.work()));
     const header = {
@@ -92,7 +92,7 @@ describeOnBothLogs("sequencer and what layer 1 makes of its batches", () => {
     }
   });
 
-  it("executes its batches anew where layer 1 finds that they know too little, and moves their receipts", async () => {
+  it("still posts an accepted transfer after posting reverts with QueueTimeTooEarly", async () => {
     const chain = funded();
     const running = await begin(newDirectory(), chain);
     await until(
@@ -107,7 +107,7 @@ describeOnBothLogs("sequencer and what layer 1 makes of its batches", () => {
     await running.stop();
   });
 
-  it("answers everybody whose transaction it had taken when its batches are executed anew", async () => {
+  it("responds to every submitted transaction, with a receipt or BUSY, when a rejected posting forces it to rebuild its batches", async () => {
     const chain = funded();
     const running = await begin(newDirectory(), chain, { limits: { ...OPTIONS.limits, transactions: 2 } });
     const { sequencer, events } = running;
@@ -141,7 +141,7 @@ describeOnBothLogs("sequencer and what layer 1 makes of its batches", () => {
     await running.stop();
   });
 
-  it("tells in its receipt that a transaction does not apply any more on another clock [SEQ-2]", async () => {
+  it("marks a receipt as dropped if the transaction's session key has expired by the time its batch is rebuilt [SEQ-2]", async () => {
     const chain = funded();
     const directory = newDirectory();
     const first = await begin(directory, chain, { send: false });
@@ -174,12 +174,12 @@ describeOnBothLogs("sequencer and what layer 1 makes of its batches", () => {
     await third.stop();
   });
 
-  describe("drops a transaction whose leaf has become another one meanwhile:", () => {
+  describe("when rebuilt batches give a state leaf to another owner", () => {
     /** Signature of a transaction over the present leaves. */
     const signedNow = ({ sequencer }: Running, ...[transaction, who, nonce]: Parameters<typeof signed>): Uint8Array =>
       signed(transaction, who, nonce, { committedLeaf: (index) => sequencer.state?.leaf(index) });
 
-    it("a payment, where another's balance came between", async () => {
+    it("drops a signed transfer whose recipient balance now belongs to someone else", async () => {
       const chain = funded();
       const directory = newDirectory();
       const first = await begin(directory, chain, { send: false });
@@ -198,7 +198,7 @@ describeOnBothLogs("sequencer and what layer 1 makes of its batches", () => {
       await second.stop();
     });
 
-    it("a payment that waits in the intake, whose signature is being verified", async () => {
+    it("rejects such a transfer with FORGED if its signature was still being verified during the rebuild", async () => {
       const chain = funded();
       let isVerifying = false;
       let callRules = (): void => undefined;
@@ -237,7 +237,7 @@ describeOnBothLogs("sequencer and what layer 1 makes of its batches", () => {
     });
 
     for (const stake of [1n, 1_000_000n]) {
-      it(`a player who joins, where another's session for ${stake} came between`, async () => {
+      it(`drops a signed join whose leaf now holds another player's table with a wager of ${stake}`, async () => {
         const chain = funded();
         const directory = newDirectory();
         const game = 7;
@@ -273,7 +273,7 @@ describeOnBothLogs("sequencer and what layer 1 makes of its batches", () => {
     }
   });
 
-  it("posts again what layer 1 has rolled back", async () => {
+  it("reposts a batch that L1 has rolled back", async () => {
     const chain = funded();
     const running = await begin(newDirectory(), chain);
     await running.sequencer.intake.submit(SOURCE, [signed(transfer(7n), 0, 0n)]);
@@ -287,7 +287,7 @@ describeOnBothLogs("sequencer and what layer 1 makes of its batches", () => {
     await running.stop();
   });
 
-  it("recovers and posts again if layer 1 rolls back to the final batch after several checkpoints [SEQ-4]", async () => {
+  it("recovers and reposts its batches if L1 rolls back to the last final batch after several checkpoints [SEQ-4]", async () => {
     const chain = funded();
     const directory = newDirectory();
     const first = await begin(directory, chain, { checkpointBytes: 1 });
@@ -317,7 +317,7 @@ describeOnBothLogs("sequencer and what layer 1 makes of its batches", () => {
     await second.stop();
   });
 
-  it("goes on where another's batch in the place of its own is undone before it is final", async () => {
+  it("waits while another poster's batch has replaced its own, and resumes if that batch is rolled back before it is final", async () => {
     const chain = funded();
     const elsewhere = funded();
     fund(elsewhere, 1);
@@ -357,7 +357,7 @@ describeOnBothLogs("sequencer and what layer 1 makes of its batches", () => {
     await second.stop();
   });
 
-  it("stops for good where its batch was proven false", async () => {
+  it("stops permanently with POSTING_REJECTED if its batch is proven invalid", async () => {
     const chain = funded();
     const running = await begin(newDirectory(), chain);
     await until("the first batch is posted", () => running.sequencer.progress.posted >= 1n);

@@ -57,7 +57,7 @@ class StoppedChain extends MemoryChain {
   }
 }
 
-describe("The sequencer under layer 1's clocks", () => {
+describe("Sequencer: the Rollup contract's rate limits on work and state growth", () => {
   let chain: StoppedChain;
   let directory: string;
   let running: Running;
@@ -145,7 +145,7 @@ describe("The sequencer under layer 1's clocks", () => {
     );
   });
 
-  it("accepts a minute of work ahead, also across a restart, and posts it unchanged when its time has come [SEQ-7]", async () => {
+  it("accepts up to a minute of work beyond the rate limit, also across a restart, and posts it unchanged once the limit allows [SEQ-7]", async () => {
     await drained();
     const before = chain.latest.batch;
     expect(await pay(FREE)).to.equal("BUSY");
@@ -165,7 +165,7 @@ describe("The sequencer under layer 1's clocks", () => {
     expect(await pay(FREE)).to.equal("taken");
   });
 
-  it("refuses new leaves alone while they are used up, and keeps the first minute of them for stakers", async () => {
+  it("rejects only transactions that add state leaves while the growth limit is exhausted, and serves stakers first as it refills", async () => {
     await drained();
     expect([await withdraw(STAKER), await pay(STAKER)]).to.deep.equal(["BUSY", "taken"]);
     await pass(1n);
@@ -180,7 +180,7 @@ describe("The sequencer under layer 1's clocks", () => {
     await postAll();
   });
 
-  it("takes no more entries than it must while the work clock is used up, and more once it has time", async () => {
+  it("includes only the required 128 L1 queue entries per batch while the rate limit is exhausted, and more once it refills", async () => {
     await drained({ rates: { ...TERMS.rates, gasPerMicro: 20n }, challengeSeconds: 604_800n });
     const sizes = async (): Promise<readonly (number | undefined)[]> => {
       const { length } = chain.batches;
@@ -194,7 +194,7 @@ describe("The sequencer under layer 1's clocks", () => {
     expect(await sizes()).to.deep.equal([150]);
   });
 
-  it("executes a forced exit behind minutes of forced work, with both clocks used up [ROLLUP-10]", async () => {
+  it("executes a forced withdrawal queued after 2,000 forced settlements, with both rate limits exhausted [ROLLUP-10]", async () => {
     await drained({ ...TERMS, rates: { ...TERMS.rates, gasPerMicro: 20n, leafMillis: 1_000_000n } });
     const before = chain.latest.batch.state;
     for (let i = 0; i < 2_000; i++) force({ kind: "SessionSettle", session: SESSION });

@@ -31,7 +31,7 @@ const rules: RulesPort = {
   },
 };
 
-describe("the sequencer's engine", () => {
+describe("Sequencer Engine: work (execution cost) accounting", () => {
   let engine: Engine;
 
   function sign(who: number, transaction: Transaction): PostedTransaction {
@@ -59,13 +59,13 @@ describe("the sequencer's engine", () => {
     );
   });
 
-  it("reports at least the work that a segment with L1 queue entries has once it is sealed", () => {
+  it("never underestimates the work of a segment with L1 queue entries before the segment is sealed", () => {
     const { work } = engine;
     const { state } = engine.seal();
     expect(state.work).to.be.within(PLAYERS * ENTRY_WORK, work);
   });
 
-  it("reports at least the work that any segment adds, and exactly that of a single transaction", async () => {
+  it("never underestimates a segment's work, and is exact for a segment with a single transaction", async () => {
     const random = new Random(1);
     const next = (): PostedTransaction => {
       const who = random.below(PLAYERS);
@@ -92,7 +92,7 @@ describe("the sequencer's engine", () => {
     }
   });
 
-  it("rejects a logged transaction whose gas limit is too low, and leaves the state unchanged [WORK-4]", async () => {
+  it("rejects a replayed transaction whose gas limit is too low, and charges no work for it [WORK-4]", async () => {
     await engine.execute(sign(2, { kind: "SessionOpen", ...OPEN_TABLE, balance: balanceOf(2), game: GAME, ...TERMS }));
     const session = SESSION + 1;
     // A join is applied even if `start` has no result.

@@ -22,7 +22,7 @@ const gasFor = (micros: number): number => micros * Number(WORK_RATES.gasPerMicr
 const HEAVY = gasFor(83_000);
 const SPONSORED = { ...DEFAULTS.quotas, sponsored: new Set([GAME_ID]) };
 
-describe("charging at the sequencer's intake", () => {
+describe("Sequencer: charging transactions against quotas", () => {
   let scene: SequencerScene;
 
   afterEach(() => scene.stop());
@@ -34,7 +34,7 @@ describe("charging at the sequencer's intake", () => {
     await scene.posted();
   }
 
-  it("executes few heavy moves of each free client, and a paid transfer before the second one", async () => {
+  it("rate-limits expensive moves from free clients, and executes a staker's transfer before their second moves", async () => {
     const attackers = 6;
     const staked = 6;
     const order: string[] = [];
@@ -65,7 +65,7 @@ describe("charging at the sequencer's intake", () => {
     expect(order.indexOf("after")).to.be.within(0, attackers);
   });
 
-  it("charges a transfer for its signature and for the three leaves that it changes", async () => {
+  it("charges a transfer for its signature and for the three state leaves that it changes", async () => {
     const quotas = { ...DEFAULTS.quotas, signerPercent: 0.2 };
     scene = await SequencerScene.open(2, { quotas });
     const leaves = [accountOf(0), balanceOf(0), balanceOf(1)];
@@ -78,7 +78,7 @@ describe("charging at the sequencer's intake", () => {
     expect(tally(codes)).to.deep.equal({ taken: affordable, RATE_LIMITED: 1 });
   });
 
-  it("charges a move for its posted gas limit, and not for the gas that its game names", async () => {
+  it("charges a move for its posted gas limit, not for the game's max callGas", async () => {
     const callRules: typeof burning = (call, meter) => burning({ ...call, callGas: gasFor(28_000) }, meter);
     scene = await SequencerScene.open(2, { callRules }, HEAVY);
     const session = await scene.table(0, 1);
@@ -88,7 +88,7 @@ describe("charging at the sequencer's intake", () => {
     expect(tally(codes)).to.deep.equal({ taken: 1 + 5, RATE_LIMITED: 3 });
   });
 
-  it("charges the sender of a rejected move for the gas that the rules have used", async () => {
+  it("charges the sender of a rejected move for the gas that the game's rules used", async () => {
     scene = await SequencerScene.open(2, { callRules: burning }, HEAVY);
     const session = await scene.table(0, 1);
     const codes: string[] = [];
@@ -97,7 +97,7 @@ describe("charging at the sequencer's intake", () => {
     expect(codes.indexOf("RATE_LIMITED")).to.equal(3);
   });
 
-  it("charges all gas that a game names if it posts no gas limits, however little the calls use", async () => {
+  it("charges the game's full callGas if gas limits are disabled, however little gas a call uses", async () => {
     scene = await SequencerScene.open(2, { limits: { ...SCENE_LIMITS, gasMargin: false } }, HEAVY);
     const session = await scene.table(0, 1);
     const codes: string[] = [];
@@ -105,7 +105,7 @@ describe("charging at the sequencer's intake", () => {
     expect(tally(codes)).to.deep.equal({ taken: 1 + 3, RATE_LIMITED: 3 });
   });
 
-  it("gives other work of the process a turn after each heavy move", async () => {
+  it("yields to the event loop after each expensive move", async () => {
     let turn = 0;
     const turns: number[] = [];
     const callRules: typeof burning = (call, meter) => {
@@ -123,19 +123,19 @@ describe("charging at the sequencer's intake", () => {
     expect([tally(codes), new Set(turns).size]).to.deep.equal([{ taken: 10 }, 10]);
   });
 
-  it("keeps an account's transactions in order, whoever pays for each", async () => {
+  it("keeps an account's transactions in order even if different quotas pay for them", async () => {
     scene = await SequencerScene.open(1, { quotas: SPONSORED });
     const free: Transaction = { kind: "OpenBalance", account: accountOf(0), asset: 1 };
     const mixed = Array.from({ length: 8 }, (_, i) => scene.sign(0, i % 2 === 0 ? free : scene.opening(0), i));
     expect(tally(await scene.submitAll(mixed, "client"))).to.deep.equal({ taken: 8 });
   });
 
-  it("takes all that a small staker sends at once", async () => {
+  it("accepts a burst of five transfers from an account with a tiny stake", async () => {
     scene = await SequencerScene.open(2, { stakes: stakesOf({ 0: 1e-9 }) });
     expect(tally(await scene.repeat(0, scene.paying(0), 5))).to.deep.equal({ taken: 5 });
   });
 
-  it("serves stakers, borrowers and a staking developer's players alone once posting has used its daily gas", async () => {
+  it("serves only stakers, their quota delegates and players of a staking developer once the daily L1 gas budget is spent", async () => {
     const free = 0;
     const staker = 1;
     const borrower = 2;
@@ -157,7 +157,7 @@ describe("charging at the sequencer's intake", () => {
     expect([await scene.pay(borrower), await scene.send(free, scene.opening(free))]).to.deep.equal(["taken", "taken"]);
   });
 
-  it("leaves a sponsor's quota to players, whatever strangers send without a signature [SEQ-5]", async () => {
+  it("does not charge unsigned transactions from anyone to a sponsored game's quota, so its players can still move [SEQ-5]", async () => {
     scene = await SequencerScene.open(2, { quotas: SPONSORED });
     const session = await scene.table(0, 1);
     await exceedDailyGas();
@@ -166,7 +166,7 @@ describe("charging at the sequencer's intake", () => {
     expect(tally(await scene.repeat(0, scene.moving(session), 10))).to.deep.equal({ taken: 10 });
   });
 
-  it("takes a seat's move in each half turn, whatever others send [SEQ-5]", async () => {
+  it("accepts one move from a seated player every half turn, even while attackers flood the sequencer [SEQ-5]", async () => {
     const victim = 0;
     const thieves = [1, 2, 3];
     // The free half is used up after a few moves, and twenty transactions fill the memory.
@@ -204,7 +204,7 @@ describe("charging at the sequencer's intake", () => {
     expect([...seen]).to.include.members(["taken", "RATE_LIMITED", "FORGED"]);
   });
 
-  it("keeps a seat's move if it was too busy for it, and across a restart", async () => {
+  it("does not use up a player's reserved move if it responds with BUSY, and keeps the reservation across a restart", async () => {
     let isBroken = false;
     const callRules: typeof counting = (call) => {
       if (isBroken) throw new Error("the code cannot be fetched");

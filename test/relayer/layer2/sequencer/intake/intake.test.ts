@@ -38,8 +38,8 @@ function intakeOf(account: () => LeafOf<"Account">, recover: IntakeDeps["recover
   return { intake, mempool };
 }
 
-describe("intake", () => {
-  it("knows an account's next nonce while a transaction is executed, but not reported yet", async () => {
+describe("Sequencer Intake: transaction admission", () => {
+  it("computes an account's next nonce correctly while a transaction is executed but its result is not yet reported", async () => {
     let account: LeafOf<"Account"> = { kind: "Account", owner: player(0).address, nonce: 0n, keys: [] };
     const { intake, mempool } = intakeOf(
       () => account,
@@ -70,7 +70,7 @@ describe("intake", () => {
     expect(intake.nextNonce("1/0", account.nonce)).to.equal(1n);
   });
 
-  it("admits a seat's transaction while the signature workers are busy with its neighbor's [SEAT-2]", () => {
+  it("admits a seated player's transaction while the signature workers are busy with another client at the same IP address [SEAT-2]", () => {
     const account: LeafOf<"Account"> = { kind: "Account", owner: player(0).address, nonce: 0n, keys: [] };
     const { intake, mempool } = intakeOf(
       () => account,

@@ -30,8 +30,8 @@ function take(pool: Mempool<Item>, count: number, extra: (item: Item) => number 
   return taken;
 }
 
-describe("mempool", () => {
-  it("serves lines by turns, each in its own order", () => {
+describe("Sequencer Mempool", () => {
+  it("serves the senders' queues round-robin, each in FIFO order", () => {
     const pool = new Mempool<Item>(LIMITS);
     for (const each of [...many("flood", 50), ...many("a", 2), ...many("b", 2)]) pool.add(each);
     const taken = names(take(pool, 12));
@@ -40,7 +40,7 @@ describe("mempool", () => {
     expect(pool.length).to.equal(42);
   });
 
-  it("serves the seat lane first, and drops from it last [SEAT-2]", () => {
+  it("serves seated players' transactions first, and evicts other transactions to make room for them [SEAT-2]", () => {
     const pool = new Mempool<Item>(LIMITS);
     for (let line = 0; line < 100; line++) pool.add(item(`paid${line}`, `paid${line}`, { favoured: true }));
     const dropped = many("seat", 2, { favoured: true, isSeated: true }).flatMap((each) => pool.add(each));
@@ -50,14 +50,14 @@ describe("mempool", () => {
     ]);
   });
 
-  it("leaves a quarter of the time to others, however expensive the seat lane's items are", () => {
+  it("leaves a quarter of the execution time to other senders, however expensive seated players' transactions are", () => {
     const pool = new Mempool<Item>({ transactions: 1_000, bytes: 1_000_000 });
     for (const each of [...many("seat", 50, { isSeated: true }), ...many("other", 900)]) pool.add(each);
     const taken = take(pool, 303, ({ isSeated }) => (isSeated === true ? 299 : 0));
     expect(taken.filter(({ isSeated }) => isSeated === true)).to.have.lengthOf(4);
   });
 
-  it("gives those who pay every other turn, however many do not", () => {
+  it("gives senders with a paid quota every other turn, no matter how many free senders are waiting", () => {
     const pool = new Mempool<Item>(LIMITS);
     for (let line = 0; line < 60; line++) pool.add(item(`free${line}`, `free${line}`));
     for (const each of many("staked", 10, { favoured: true })) pool.add(each);
@@ -65,7 +65,7 @@ describe("mempool", () => {
     expect(taken.filter((name) => name.startsWith("staked"))).to.have.length(10);
   });
 
-  it("lets those who pay go first until they have had as much time as a heavy move that nobody paid for", () => {
+  it("serves senders with a paid quota first until they have had as much time as an expensive free move took", () => {
     const pool = new Mempool<Item>(LIMITS);
     for (let line = 0; line < 12; line++) pool.add(item(`heavy${line}`, `heavy${line}`));
     take(pool, 1, () => 476);
@@ -73,14 +73,14 @@ describe("mempool", () => {
     expect(names(take(pool, 50))).to.deep.equal(names(many("staked", 50)));
   });
 
-  it("serves a line whose items cost more than was known after all others", () => {
+  it("deprioritizes a sender whose transactions cost more than estimated", () => {
     const pool = new Mempool<Item>(LIMITS);
     for (const each of [...many("heavy", 20), ...many("light", 20)]) pool.add(each);
     const taken = names(take(pool, 22, ({ line }) => (line === "heavy" ? 476 : 0)));
     expect(taken.filter((name) => name.startsWith("heavy"))).to.deep.equal(["heavy0", "heavy1"]);
   });
 
-  it("drops the last one of the longest line that nobody paid for when it is full", () => {
+  it("evicts the newest transaction of the free sender with the longest queue when it is full", () => {
     const pool = new Mempool<Item>({ transactions: 6, bytes: 100_000 });
     for (const each of [...many("staked", 3, { favoured: true }), ...many("flood", 3)]) pool.add(each);
     expect(names(pool.add(item("late", "late0")))).to.deep.equal(["flood2"]);
@@ -88,7 +88,7 @@ describe("mempool", () => {
     expect(pool.length).to.equal(6);
   });
 
-  it("holds no more bytes than it may [SEQ-6]", () => {
+  it("evicts a transaction to stay within its byte limit [SEQ-6]", () => {
     const pool = new Mempool<Item>({ transactions: 100, bytes: 25 });
     pool.add(item("a", "a0"));
     pool.add(item("a", "a1"));

@@ -10,8 +10,8 @@ import { type StartOptions } from "../../../../support/layer2/sequencer";
 import { SequencerScene, gameLeaf, runningSession } from "../../../../support/layer2/sequencerScene";
 import { until } from "../../../../support/until";
 
-describe("the probe's results", () => {
-  it("count as reachable after three successes in a row, until one fails or is missing", () => {
+describe("Sequencer Reachability", () => {
+  it("reports reachable after three successful probes in a row, until a probe fails or is overdue", () => {
     let now = 0;
     const reachability = new Reachability({ monotonic: () => now });
     const after = (hasSucceeded: boolean, milliseconds = 1_000): boolean => {
@@ -26,7 +26,7 @@ describe("the probe's results", () => {
   });
 });
 
-describe("the grace period", () => {
+describe("Sequencer: grace period for move timeouts after an outage", () => {
   /** Returns the second in which a player who never moves is timed out, if that happens within a day. */
   async function timedOutAt(moveSeconds: number, each: (second: number, timeouts: Timeouts) => boolean) {
     let second = 0;
@@ -50,20 +50,20 @@ describe("the grace period", () => {
     return at;
   }
 
-  it("ends although the proxy is down for 12 seconds in every 37 [SEQ-8]", async () => {
+  it("eventually times out an idle player even if the proxy is down for 12 of every 37 seconds [SEQ-8]", async () => {
     // The sequencer is available for 22 seconds of each period, so a minute takes until the third period.
     expect(await timedOutAt(60, (second) => second % 37 >= 12)).to.be.within(60 + 2 * 37, 60 + 3 * 37);
   });
 
-  it("ends at a protected table although the proxy is down once in every grace period [SEQ-8]", async () => {
+  it("eventually times out an idle player at a protected table even if the proxy is down once in every grace period [SEQ-8]", async () => {
     expect(await timedOutAt(3_600, (second) => second % 900 >= 12)).to.be.within(3_600 + 960, 3_600 + 1_020);
   });
 
-  it("follows an outage of one second [SEQ-8]", async () => {
+  it("delays a timeout by a full turn after an outage of only one second [SEQ-8]", async () => {
     expect(await timedOutAt(60, (second) => second !== 59)).to.be.above(120);
   });
 
-  it("does not pass while a table's moves are rejected, and ends if that happens only now and then", async () => {
+  it("does not elapse while a table's moves are being rejected, but does if they are rejected only occasionally", async () => {
     const rejecting = (isNow: (second: number) => boolean) =>
       timedOutAt(60, (second, timeouts) => {
         isNow(second) && timeouts.rejected(1);
@@ -74,7 +74,7 @@ describe("the grace period", () => {
   });
 });
 
-describe("a table with turns of a minute", () => {
+describe("Sequencer: outages at a table with one-minute turns", () => {
   let scene: SequencerScene;
   let session: number;
 
@@ -106,20 +106,20 @@ describe("a table with turns of a minute", () => {
     await scene.reaches(session, { kind: "FinishedSession" });
   }
 
-  it("is timed out promptly while the probe succeeds", async () => {
+  it("times out an idle player promptly while the reachability probe succeeds", async () => {
     await begin({ isProbed: true });
     await probe(66, true);
     await scene.reaches(session, { kind: "FinishedSession" });
   });
 
-  it("is not timed out by anyone while the proxy is down for 70 seconds [SEQ-8]", async () => {
+  it("rejects timeouts with WRONG_TIME while the proxy is down for 70 seconds, and grants another turn afterward [SEQ-8]", async () => {
     await begin({ isProbed: true });
     await probe(70, false);
     expect([scene.running.sequencer.probed(false), await timeOut()]).to.deep.equal(["unreachable", "WRONG_TIME"]);
     await expectGrace();
   });
 
-  it("takes no timeout from the opponent after a single failed probe [SEQ-8]", async () => {
+  it("rejects a timeout and still accepts the late move after a brief probe failure [SEQ-8]", async () => {
     await begin({ isProbed: true });
     await probe(58, true);
     await probe(4, false);
@@ -127,13 +127,13 @@ describe("a table with turns of a minute", () => {
     expect(await scene.move(0, session)).to.equal("taken");
   });
 
-  it("is not timed out when the results of the probe stop arriving [SEQ-8]", async () => {
+  it("rejects a timeout if the reachability probe's results stop arriving [SEQ-8]", async () => {
     await begin({ isProbed: true });
     await scene.pass(70);
     expect(await timeOut()).to.equal("WRONG_TIME");
   });
 
-  it("is not timed out after the log has stalled for 64 seconds [SEQ-8]", async () => {
+  it("rejects a timeout after writes to its log have stalled for 64 seconds [SEQ-8]", async () => {
     await begin({ stallMs: STALL_MS });
     const stall = stallLog(
       scene.running.sequencer,
@@ -153,7 +153,7 @@ describe("a table with turns of a minute", () => {
     expect(await timeOut()).to.equal("WRONG_TIME");
   });
 
-  it("gets L1_UNAVAILABLE for a move while layer 1 cannot be read, and no timeout [SEQ-8]", async () => {
+  it("rejects moves with L1_UNAVAILABLE while L1 cannot be read, and grants another turn afterward [SEQ-8]", async () => {
     await begin();
     await scene.posted();
     const { chain, running } = scene;
@@ -170,7 +170,7 @@ describe("a table with turns of a minute", () => {
     await expectGrace();
   });
 
-  it("is not timed out after a reserved move was dropped from the full mempool [SEQ-8]", async () => {
+  it("grants another turn after a player's reserved move was dropped from the full mempool [SEQ-8]", async () => {
     const mempool = { transactions: 16, bytes: 4_096 };
     await begin({ mempool });
     await probe(58, true);

@@ -7,7 +7,7 @@ import { SequencerScene } from "../../../../support/layer2/sequencerScene";
 /** The gas that the rate limit charges as 83 ms. */
 const CALL_GAS = 83_000 * Number(WORK_RATES.gasPerMicro);
 
-describe("a sequencer's conditions for a seat", () => {
+describe("Sequencer: policy for opening and joining tables", () => {
   let scene: SequencerScene;
 
   beforeEach(async () => {
@@ -17,7 +17,7 @@ describe("a sequencer's conditions for a seat", () => {
 
   const open = (terms: Parameters<SequencerScene["opening"]>[1]) => scene.send(0, scene.opening(0, terms));
 
-  it("limit the stake of a fast table, also of one that was forced, and not of a protected one", async () => {
+  it("rejects a wager above the cap at a fast table with STAKE_TOO_HIGH, even if opened through L1, but not at a protected table", async () => {
     const high = { moveSeconds: 3_599, stake: 101n };
     const session = scene.game + 1;
     scene.chain.enqueue({ kind: "Forced", sender: player(0).address, body: encodeTransaction(scene.opening(0, high)) });
@@ -27,7 +27,7 @@ describe("a sequencer's conditions for a seat", () => {
     expect(codes).to.deep.equal(["STAKE_TOO_HIGH", "taken", "taken"]);
   });
 
-  it("allow only free tables if wagers are off, however the table was opened", async () => {
+  it("rejects tables with a wager with WAGERS_DISABLED if wagers are off, even those opened through L1", async () => {
     await scene.stop();
     scene = await SequencerScene.open(2, { wagers: false }, 1_000_000);
     const wagered = { moveSeconds: 3_600, stake: 1n };
@@ -40,12 +40,12 @@ describe("a sequencer's conditions for a seat", () => {
     expect([joined, ...opened]).to.deep.equal(["WAGERS_DISABLED", "WAGERS_DISABLED", "WAGERS_DISABLED", "taken"]);
   });
 
-  it("let a table wait for 25 hours at most", async () => {
+  it("rejects a table with WRONG_TERMS if its start deadline is more than 25 hours away", async () => {
     const startBy = scene.chain.time + 25n * 3_600n;
     expect([await open({ startBy: startBy + 1n }), await open({ startBy })]).to.deep.equal(["WRONG_TERMS", "taken"]);
   });
 
-  it("refuse a table whose moves cannot be reserved, until another one has ended", async () => {
+  it("rejects a table with TABLES_FULL if no capacity can be reserved for its moves, until another table ends", async () => {
     // Such a table reserves 2.3% of the capacity, and a client without a stake may reserve 3.1%.
     const large = { players: 8, moveSeconds: 60 };
     const session = await scene.created(0, scene.opening(0, large));

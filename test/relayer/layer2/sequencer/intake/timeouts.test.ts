@@ -50,8 +50,8 @@ async function round(
 
 const ending = (session: number): readonly string[] => [`SessionTimeout ${session}`, `SessionSettle ${session}`];
 
-describe("the sequencer's own time-outs", () => {
-  it("come after the deadline, and once for each player where the rules never end", async () => {
+describe("Sequencer Timeouts: automatically timing out idle players", () => {
+  it("submits a timeout only after the deadline, and at most once per player if the game never ends", async () => {
     const timeouts = await overdue(10_000);
     expect(await round(timeouts, DEADLINE)).to.deep.equal([]);
     for (const expected of [ending(1), ending(1), []]) {
@@ -59,14 +59,14 @@ describe("the sequencer's own time-outs", () => {
     }
   });
 
-  it("serve cheap games first, and one of the heaviest in a round", async () => {
+  it("times out cheap games first, and only one of the most expensive games per round", async () => {
     expect(await round(await overdue(1_000_000, 1_000_000, 10_000), DEADLINE + 1n)).to.deep.equal([
       ...ending(3),
       ...ending(1),
     ]);
   });
 
-  it("repeat a settlement for which the sequencer was too busy", async () => {
+  it("retries a settlement that was rejected with BUSY", async () => {
     const timeouts = await overdue(10_000);
     await round(timeouts, DEADLINE + 1n, "BUSY");
     expect(await round(timeouts, DEADLINE)).to.deep.equal(["SessionSettle 1"]);
@@ -77,7 +77,7 @@ describe("the sequencer's own time-outs", () => {
   const isHeldFrom = (timeouts: Timeouts, time: bigint): boolean =>
     !timeouts.allows(1, headerAt(time + 60n)) && timeouts.allows(1, headerAt(time + 61n));
 
-  it("wait for a turn after an outage that began within a round [SEQ-8]", async () => {
+  it("waits an extra turn after an outage that began in the middle of a round of timeouts [SEQ-8]", async () => {
     const timeouts = await overdue(10_000);
     await round(timeouts, DEADLINE + 1n, "RULES_REJECTED", () => {
       clock = { now: 2_000_000, monotonic: 11_000 };
@@ -85,14 +85,14 @@ describe("the sequencer's own time-outs", () => {
     expect(isHeldFrom(timeouts, 2_000n)).to.equal(true);
   });
 
-  it("wait for a turn after the machine was suspended", async () => {
+  it("waits an extra turn after the machine was suspended", async () => {
     const timeouts = await overdue(10_000);
     clock.now = 2_000_000;
     expect(await round(timeouts, 2_000n)).to.deep.equal([]);
     expect(isHeldFrom(timeouts, 2_000n)).to.equal(true);
   });
 
-  it("wait for a turn at a table whose reserved move was refused, and at no other [SEQ-8]", async () => {
+  it("waits an extra turn only at the table where a player's reserved move was rejected [SEQ-8]", async () => {
     const timeouts = await overdue(10_000, 10_000);
     await round(timeouts, DEADLINE);
     timeouts.rejected(1);
@@ -108,7 +108,7 @@ describeOnBothLogs("tables at a sequencer", () => {
 
   const timeOut = (session: number): Transaction => ({ kind: "SessionTimeout", session });
 
-  it("are not timed out until the header of the open batch is past the deadline, however far layer 1 is", async () => {
+  it("does not time out a table until the open batch's timestamp is past the deadline, even if L1's time is far ahead", async () => {
     scene = await SequencerScene.open(2, { send: false });
     const session = await scene.table(0, 1);
     scene.chain.ahead = 10_000n;
@@ -120,7 +120,7 @@ describeOnBothLogs("tables at a sequencer", () => {
   });
 
   for (const [name, seconds] of Object.entries({ "76 minutes": 76 * 60, "two days": 2 * 86_400 })) {
-    it(`keep an acknowledged move through an outage of ${name}, in which the opponent forced time-outs`, async () => {
+    it(`keeps an acknowledged move through an outage of ${name} in which the opponent forced timeouts through L1`, async () => {
       scene = await SequencerScene.open(2);
       const session = await scene.table(0, 1, { stake: 500n });
       await scene.posted();
@@ -140,7 +140,7 @@ describeOnBothLogs("tables at a sequencer", () => {
     });
   }
 
-  it("keep an acknowledged table through an outage in which more was forced than a batch takes", async () => {
+  it("keeps an acknowledged table and its move through an outage in which more transactions were forced than fit in one batch", async () => {
     scene = await SequencerScene.open(2);
     await scene.posted();
     const session = await scene.table(0, 1, { stake: 500n });
@@ -164,7 +164,7 @@ describeOnBothLogs("tables at a sequencer", () => {
     { name: "protected", moveSeconds: 3_600, grace: 960, then: { extensions: 1 }, isRestarted: true },
   ]) {
     const outage = isRestarted ? "a restart" : "a pause";
-    it(`that are ${name} get no time-out from anyone for ${grace} seconds after ${outage} of two minutes`, async () => {
+    it(`rejects timeouts at a ${name} table for ${grace} seconds after ${outage} of two minutes`, async () => {
       scene = await SequencerScene.open(2, { limits: { ...OPTIONS.limits, ageMs: 20, emptyAgeMs: 1 } });
       const session = await scene.table(0, 1, { moveSeconds });
       await scene.posted();
@@ -185,7 +185,7 @@ describeOnBothLogs("tables at a sequencer", () => {
     });
   }
 
-  it("return their stakes if they have not started in time", async () => {
+  it("refunds the wager if a table does not start before its deadline", async () => {
     scene = await SequencerScene.open(1);
     const session = await scene.created(0, scene.opening(0, { stake: 500n, startBy: scene.chain.time + 10n }));
     await scene.pass(10);

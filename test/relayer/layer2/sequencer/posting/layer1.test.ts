@@ -46,8 +46,8 @@ async function sealFirst(rig: Layer1Rig): Promise<SealedBatch> {
   return rig.seal(await rig.header(), [PAY, 0n]);
 }
 
-describe("the layer 1 of a sequencer, over the contract", () => {
-  it("reads the head that the contract has, and the hash of its batch", async () => {
+describe("Sequencer's L1 client against the Rollup contract", () => {
+  it("reads the latest batch's number, hash and timestamps from the contract", async () => {
     const { layer1, signal, fixture, rollup } = await begin();
     const { batch: first } = fixture.first!;
     const head = await layer1.head(signal);
@@ -71,7 +71,7 @@ describe("the layer 1 of a sequencer, over the contract", () => {
     expect(hexlify(next.hash)).to.equal(await rollup.batchHashOf(2));
   });
 
-  it("sees no contradiction in a batch that becomes final while it reads the head", async () => {
+  it("returns the new batch without an error if a batch is posted and finalized while it reads the latest one", async () => {
     const { layer1, signal, fixture, rig } = await begin();
     const finalized = rig.reader.finalized.bind(rig.reader);
     rig.reader.finalized = async () => {
@@ -81,7 +81,7 @@ describe("the layer 1 of a sequencer, over the contract", () => {
     expect((await layer1.head(signal)).number).to.equal(2n);
   });
 
-  it("reads the queue in its order, as many entries as are asked for, at final blocks alone", async () => {
+  it("reads L1 queue entries in order, up to the requested count, and only from finalized blocks", async () => {
     const { layer1, signal, fixture, rig } = await begin();
     const layer2 = new Layer2(fixture);
     await layer2.deposit(2, 5n);
@@ -103,7 +103,7 @@ describe("the layer 1 of a sequencer, over the contract", () => {
     expect(knownUntil).to.equal((await rig.reader.finalized()).timestamp);
   });
 
-  it("does not read the same entries again at the next poll", async () => {
+  it("does not fetch the same L1 queue entries again at the next poll", async () => {
     const { layer1, signal, rig } = await begin();
     const { entries } = await layer1.queue(0n, 9, signal);
     await mine();
@@ -113,7 +113,7 @@ describe("the layer 1 of a sequencer, over the contract", () => {
     expect(rig.reader.finalCalls).to.equal(calls);
   });
 
-  it("reads of which halt of moves a clock is", async () => {
+  it("reads the move halt period that applies to a given timestamp", async () => {
     const { layer1, signal, rollup } = await begin();
     const now = BigInt(await time.latest());
     const from = now + PARAMS.challengeSeconds + 2n * DAY;
@@ -122,7 +122,7 @@ describe("the layer 1 of a sequencer, over the contract", () => {
     expect(await layer1.movesHaltAt(from, signal)).to.deep.equal({ from, to: from + DAY, before: 0n });
   });
 
-  it("posts what was sealed, batch upon batch, and finds each again; a node that re-executes them agrees", async () => {
+  it("posts consecutive batches and recognizes each on chain, and a challenger that re-executes them finds them valid", async () => {
     const { rig, layer1, signal, fixture, rollup } = await begin();
     const first = await sealFirst(rig);
     const outcome = await rig.post(first);
@@ -153,7 +153,7 @@ describe("the layer 1 of a sequencer, over the contract", () => {
     expect(hexlify(node.node.replica.ledger.state().hash)).to.equal(hexlify(second.state.hash));
   });
 
-  it("does not post twice, whatever a process that ended has left", async () => {
+  it("does not post a batch twice after a restart", async () => {
     const fixture = await loadFixture(deposited);
     const store = await Store.open({ sqlite: ":memory:" });
     const before = await Layer1Rig.start(fixture, fixture.sequencer, store);
@@ -170,7 +170,7 @@ describe("the layer 1 of a sequencer, over the contract", () => {
     expect((await fixture.rollup.head()).number).to.equal(2n);
   });
 
-  it("tells a batch of somebody else from its own of the same number", async () => {
+  it("distinguishes another poster's batch from its own batch with the same number", async () => {
     const { rig, layer1, signal, fixture } = await begin();
     const sealed = await sealFirst(rig);
     const { batch: first } = fixture.first!;
@@ -178,7 +178,7 @@ describe("the layer 1 of a sequencer, over the contract", () => {
     expect(await layer1.isPosted(sealed, await layer1.head(signal), signal)).to.equal(false);
   });
 
-  it("knows what it has posted without reading its block, and takes no other batch in that place for it", async () => {
+  it("recognizes its own posted batch without reading the block, but not a different batch that replaces it after a reorg", async () => {
     const { rig, layer1, signal, fixture } = await begin();
     const sealed = await sealFirst(rig);
     const before = await takeSnapshot();
@@ -194,7 +194,7 @@ describe("the layer 1 of a sequencer, over the contract", () => {
     expect([head.number, await layer1.isPosted(sealed, head, signal)]).to.deep.equal([2n, false]);
   });
 
-  it("waits where the block of its batch is undone while it is read, and alerts where that is final", async () => {
+  it("throws a retriable error if a batch is missing from a non-final block, and alerts with DATA_UNAVAILABLE if the block is final", async () => {
     const { rig, layer1, signal, fixture } = await begin();
     const sealed = await sealFirst(rig);
     await (await Layer1Rig.start(fixture)).post(sealed);
@@ -206,14 +206,14 @@ describe("the layer 1 of a sequencer, over the contract", () => {
     expect(await failure()).to.include({ code: "ENDPOINT_UNAVAILABLE", retriable: true, alert: false });
   });
 
-  it("takes for an endpoint's failure what is no answer of the contract", async () => {
+  it("throws a retriable ENDPOINT_UNAVAILABLE if an RPC endpoint returns empty call data", async () => {
     const { rig, layer1, signal } = await begin();
     rig.reader.lie = () => "0x";
     const failure = await layer1.head(signal).catch((error: unknown) => error);
     expect(failure).to.include({ code: "ENDPOINT_UNAVAILABLE", retriable: true });
   });
 
-  it("tells how far batches are final on its chain", async () => {
+  it("reports the latest batch and the rate limit state as of the last finalized block", async () => {
     const { rig, layer1, signal } = await begin();
     const { work } = await layer1.work(signal);
     await rig.post(await sealFirst(rig));
@@ -227,7 +227,7 @@ describe("the layer 1 of a sequencer, over the contract", () => {
     expect((await layer1.head(signal)).number).to.equal(2n);
   });
 
-  it("believes no single endpoint a head that a quorum has otherwise, nor a proof against its own batch", async () => {
+  it("rejects one RPC endpoint's latest batch or fraud proof claim if the quorum of endpoints contradicts it", async () => {
     const { rig, layer1, signal, rollup } = await begin();
     await rig.post(await sealFirst(rig));
     await mine(2);
@@ -255,7 +255,7 @@ describe("the layer 1 of a sequencer, over the contract", () => {
     expect(await layer1.isProvenInvalid(hash, signal)).to.equal(false);
   });
 
-  it("goes back with the contract where a batch is proven false, and says which was", async () => {
+  it("returns to the parent batch after a fraud proof, and reports the removed batch as proven invalid", async () => {
     const { layer1, signal, fixture, rollup } = await begin();
     const layer2 = new Layer2(fixture);
     const { batch: first } = fixture.first!;
@@ -271,7 +271,7 @@ describe("the layer 1 of a sequencer, over the contract", () => {
     expect([head.number, hexlify(head.hash)]).to.deep.equal([1n, hashOf(first)]);
   });
 
-  describe("is refused, by the name of the contract's error,", () => {
+  describe("reports the contract's error name if posting reverts", () => {
     type Rejected = (scene: Awaited<ReturnType<typeof begin>>) => Promise<unknown>;
     const cases: Readonly<Record<string, readonly [error: string, post: Rejected]>> = {
       "a batch on another than the latest": [

@@ -98,8 +98,8 @@ class Bench {
   }
 }
 
-describe("a batch on its way to layer 1", () => {
-  it("goes by blobs with all of its segments, and with a gas limit that no estimate gave", async () => {
+describe("Poster: posting batches to L1", () => {
+  it("posts all segments in blobs, with a fixed gas limit instead of an estimate", async () => {
     const bench = new Bench("blobs");
     const segments = Array.from({ length: 65 }, (_, i) => segment(i));
     const outcome = await bench.post(sealed(...segments));
@@ -111,7 +111,7 @@ describe("a batch on its way to layer 1", () => {
     expect([parsed.name, parsed.args[1]]).to.deep.equal(["postBlobs", 65n]);
   });
 
-  it("has its blobs proven once, ahead of its turn and for each time that it is sent", async () => {
+  it("computes a batch's KZG proofs once, ahead of time, and reuses them if the batch is sent again", async () => {
     const bench = new Bench("blobs");
     const batch = sealed(segment(10), segment(20));
     bench.prepare(batch);
@@ -122,7 +122,7 @@ describe("a batch on its way to layer 1", () => {
     expect(new Set(bench.sent.map(({ key }) => key)).size).to.equal(1);
   });
 
-  it("is not sent where the contract would refuse it for anything but its blobs", async () => {
+  it("does not send a batch whose simulation reverts for any reason other than the missing blobs", async () => {
     for (const route of ["blobs", "calldata", "cheapest"] as const) {
       const bench = new Bench(route, { gas: 1n, blobGas: 1n, maxBlobGas: 1n });
       bench.rejection = "QueueSkipped";
@@ -134,7 +134,7 @@ describe("a batch on its way to layer 1", () => {
     }
   });
 
-  it("goes the way that it fits where its log is from before the mode was changed", async () => {
+  it("switches between blobs and calldata if a batch that was sealed before a mode change does not fit the configured mode", async () => {
     const toBlobs = new Bench("blobs");
     const toCalldata = new Bench("calldata");
     await toBlobs.post(sealed(segment(MAX_BLOB_BODY)));
@@ -147,7 +147,7 @@ describe("a batch on its way to layer 1", () => {
     expect(toCalldata.way).to.equal("blobs");
   });
 
-  it("goes the cheaper way, at the chain's prices and up to what is allowed", async () => {
+  it("chooses the cheaper of blobs and calldata, and calldata if the blob gas price is above the max or blobs are unsupported", async () => {
     // One blob: 68,000 gas and 131,072 blob gas against 100,000 gas.
     const highestPrice = (32_000n * 1_000n) / 131_072n;
     const wayAt = async (blobGas: bigint | undefined, maxBlobGas = 1_000n): Promise<string> => {
@@ -161,7 +161,7 @@ describe("a batch on its way to layer 1", () => {
     expect(await wayAt(undefined)).to.equal("calldata");
   });
 
-  it("goes by calldata where more than two wait behind it, though blobs are cheaper, until they do not wait", async () => {
+  it("uses calldata while more than two other batches are waiting, even though blobs are cheaper", async () => {
     const bench = new Bench("cheapest", { gas: 1_000n, blobGas: 1n, maxBlobGas: 1_000n });
     const batches = [7n, 8n, 9n, 10n, 11n].map((number) => numbered(number, segment(10)));
     for (const batch of batches) bench.prepare(batch);
@@ -173,7 +173,7 @@ describe("a batch on its way to layer 1", () => {
     expect(ways).to.deep.equal(["calldata", "calldata", "blobs", "blobs", "blobs"]);
   });
 
-  it("has its blobs proven ahead where the one before it went by blobs as the cheaper way", async () => {
+  it('precomputes a batch\'s KZG proofs in "cheapest" mode only after the previous batch was posted in blobs', async () => {
     const bench = new Bench("cheapest", { gas: 1_000n, blobGas: 1n, maxBlobGas: 1_000n });
     const first = numbered(7n, segment(10));
     const second = numbered(8n, segment(10));
@@ -186,7 +186,7 @@ describe("a batch on its way to layer 1", () => {
     expect(bench.proven).to.equal(2);
   });
 
-  it("is estimated once where the cheaper way is looked for", async () => {
+  it("estimates gas only once when it compares the cost of blobs and calldata", async () => {
     for (const [blobGas, way] of [
       [1n, "blobs"],
       [1_000_000n, "calldata"],
@@ -198,8 +198,8 @@ describe("a batch on its way to layer 1", () => {
   });
 });
 
-describe("limits of a batch", () => {
-  it("admit what fits both ways where either may be the cheaper one", () => {
+describe("hardLimits: batch size limits", () => {
+  it('uses the stricter of the blob and calldata limits in "cheapest" mode', () => {
     const [calldata, blobs, either] = (["calldata", "blobs", "cheapest"] as const).map((route) => hardLimits(route, 3));
     for (const limit of ["bytes", "segments", "segmentBytes"] as const) {
       expect(either![limit]).to.equal(Math.min(calldata![limit], blobs![limit]));
@@ -218,7 +218,7 @@ describe("limits of a batch", () => {
     ).to.equal(false);
   });
 
-  it("leave a segment for transactions behind the most entries, however heavy each is", () => {
+  it("leaves one segment for transactions after the max number of worst-case L1 queue entries", () => {
     for (const route of ["calldata", "blobs", "cheapest"] as const) {
       const { entries, segments } = hardLimits(route, 1);
       // A segment's meter allows three of the heaviest entries, time-outs.

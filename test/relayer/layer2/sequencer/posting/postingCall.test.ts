@@ -15,11 +15,11 @@ const CLAIM = {
   queueTime: 6n,
 };
 
-describe("calls that post a batch", () => {
+describe("Encoding and decoding postBatch calldata", () => {
   const segments = encodeSegments([{ body: Uint8Array.of(0), claimed: new Uint8Array(32) }]);
   const call = ROLLUP.encodeFunctionData("postBatch", [CLAIM, segments]);
 
-  it("are read where their last word is not filled up, as the contract takes them", () => {
+  it("decodes calldata with missing padding or trailing bytes, which the contract also accepts", () => {
     const padding = 2 * (32 - segments.length);
     const short = call.slice(0, -padding);
     for (const input of [call, short, `${call}ff`]) {
@@ -30,7 +30,7 @@ describe("calls that post a batch", () => {
     }
   });
 
-  it("are written as ethers does, however long their segments are", () => {
+  it("encodes the same bytes as ethers for segments of any length", () => {
     const hash = new Uint8Array(32).fill(0x22);
     const header = { number: 1n, time: 5n, queueTime: 6n, movesHalt: NO_HALT, entries: [] };
     const state = { root: hash, nextLeaf: 3, queue: 4n, work: 9n, hash };
@@ -44,7 +44,7 @@ describe("calls that post a batch", () => {
     }
   });
 
-  it("are none where their segments would reach beyond the call, as the contract refuses them", () => {
+  it("returns undefined if the segments' offset or length points beyond the calldata, as the contract would revert", () => {
     const at = 10 + 8 * 64;
     const withWord = (from: number, word: bigint): string =>
       call.slice(0, from) + word.toString(16).padStart(64, "0") + call.slice(from + 64);
@@ -56,7 +56,7 @@ describe("calls that post a batch", () => {
     }
   });
 
-  it("are none where words are missing, or another function is called", () => {
+  it("returns undefined for truncated calldata or a call to another function", () => {
     expect(decodePosting(call.slice(0, 10 + 64))).to.equal(undefined);
     expect(decodePosting(ROLLUP.encodeFunctionData("commitProof", [CLAIM.parent]))).to.equal(undefined);
   });

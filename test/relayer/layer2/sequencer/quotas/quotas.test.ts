@@ -9,7 +9,7 @@ const COST = 10_000;
 const SPONSORED = { id: 7n, quotas: [] };
 const SEAT = { key: "seat", everyMs: 30_000 };
 
-describe("quotas", () => {
+describe("Sequencer Quotas", () => {
   let time: number;
   let quotas: Quotas;
   let strangers: number;
@@ -39,7 +39,7 @@ describe("quotas", () => {
   const paidBy = (count: number, payer: () => Payer, isApplied = true): Record<string, number> =>
     tally(Array.from({ length: count }, () => pay(payer(), isApplied)));
 
-  it("are free up to 2 % of the clock for a signer, 25 % for an address, and half for all", () => {
+  it("limits free transactions to 2% of capacity per signer, 25% per IP address and 50% in total", () => {
     const one = stranger();
     expect(paidBy(30, () => one)).to.deep.equal({ free: 20, nobody: 10 });
     expect(paidBy(300, () => stranger({ source: "one place", client: `client:${strangers}` }))).to.deep.equal({
@@ -52,7 +52,7 @@ describe("quotas", () => {
     expect(paidBy(300, stranger)).to.deep.equal({ free: 48, nobody: 252 });
   });
 
-  it("give 1 % of the stake 1 % of the staked half of the clock, while nothing is free", () => {
+  it("gives a staker with 1% of the stake 1% of the stakers' capacity, even when the free quota is exhausted", () => {
     const small = stranger({ own: [stake(1)] });
     const large = stranger({ own: [stake(99)] });
     /** Two seconds in which all send more than they may. */
@@ -69,7 +69,7 @@ describe("quotas", () => {
     for (let i = 0; i < 10; i++) expect(flood()).to.deep.equal(expected);
   });
 
-  it("let a game's stake and then its sponsor pay for its players, within their own limits", () => {
+  it("charges a player's transactions to the game's staked quota and then to its sponsorship, each within its limit", () => {
     paidBy(500, stranger);
     const one = stranger({ game: SPONSORED });
     expect(paidBy(30, () => one)).to.deep.equal({ game: 20, nobody: 10 });
@@ -79,7 +79,7 @@ describe("quotas", () => {
     expect(pay(stranger({ game: { id: 9n, quotas: [] } }))).to.equal("nobody");
   });
 
-  it("charge a refused transaction to its signer and its address, and to nothing that is shared [SEQ-5]", () => {
+  it("charges a rejected transaction to its signer and IP address, but not to any shared quota [SEQ-5]", () => {
     const game = { id: 7n, quotas: [stake(1)] };
     for (const more of [{}, { game }, { own: [stake(2)] }]) paidBy(1_000, () => stranger(more), false);
     const one = stranger({ game });
@@ -90,7 +90,7 @@ describe("quotas", () => {
     expect(paidBy(200, () => stranger({ game, own: [stake(2)] }))).to.include({ stake: 10, game: 5 + 125 });
   });
 
-  it("are not free while posting has used more than its daily gas", () => {
+  it("suspends free transactions while batch posting has exceeded its daily L1 gas budget", () => {
     quotas.posted(BigInt(DEFAULTS.quotas.dailyGas));
     expect(pay(stranger())).to.equal("free");
     quotas.posted(BigInt(DEFAULTS.quotas.dailyGas / 100));
@@ -102,7 +102,7 @@ describe("quotas", () => {
     expect(pay(stranger())).to.equal("free");
   });
 
-  it("take nothing more until what a transaction has cost is paid off", () => {
+  it("rejects a signer's transactions until the extra cost of an expensive one is paid off", () => {
     const one = stranger();
     pay(one, true, 290_000);
     time = 5_000;
@@ -116,7 +116,7 @@ describe("quotas", () => {
     ["a developer's small stake", { game: { id: 9n, quotas: [stake(0.001)] } }, "game"],
     ["nobody", {}, "free"],
   ] as const) {
-    it(`find the next payer for waiting transactions that ${name} was to pay, as long as there is one`, () => {
+    it(`moves waiting transactions to the next available quota, while one remains, if their original payer was ${name}`, () => {
       const waiting = Array.from({ length: 600 }, () => stranger(more)).map((payer) => ({
         payer,
         taken: quotas.take(payer, COST)!,
@@ -130,13 +130,13 @@ describe("quotas", () => {
     });
   }
 
-  it("leave half of an address's quota to the neighbors of a client, and a separate one to its seats [SEAT-2]", () => {
+  it("limits a client to half of its IP address's quota, and gives each seated player a separate quota [SEAT-2]", () => {
     const rejectedFrom = (client?: string) => paidBy(200, () => stranger({ source: "school", client }), false).free;
     expect([undefined, "client:a", "client:b"].map(rejectedFrom)).to.deep.equal([125, 125, undefined]);
     expect(["seat:1/a", "seat:1/b"].map(rejectedFrom)).to.deep.equal([20, 20]);
   });
 
-  it("give a seat its move each half turn, whatever anyone sends, also from its address and its account", () => {
+  it("guarantees a seated player one move every half turn, despite any other traffic from the same IP address or account", () => {
     const mine = { source: "here", signer: "me", game: SPONSORED };
     for (let seed = 0; seed < 20; seed++) {
       const random = new Random(seed);
@@ -158,7 +158,7 @@ describe("quotas", () => {
     }
   });
 
-  it("count a transaction by the time that it takes the executing thread", () => {
+  it("measures a transaction's cost by its execution time, in multiples of a transfer", () => {
     expect(unitsOf("Transfer")).to.equal(1);
     expect(unitsOf("SessionMove")).to.be.closeTo(2.32, 0.01);
     // A transfer takes 110 µs, and 20 million gas take a second.

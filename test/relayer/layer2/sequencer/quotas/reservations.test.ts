@@ -13,7 +13,7 @@ const CALL_MICROS = 37_500 - chargeOf(WORK_RATES, "SessionMove", HEAVIEST_MOVE_W
 /** A game's leaf is its gas. Two moves of 37.5 ms in each half minute are 0.25 % of the clock. */
 const TABLE = runningSession(Math.floor(CALL_MICROS * Number(WORK_RATES.gasPerMicro)));
 
-describe("reservations", () => {
+describe("Sequencer Reservations: capacity reserved for tables' moves", () => {
   let reservations: Reservations;
   let tables: number;
 
@@ -31,12 +31,12 @@ describe("reservations", () => {
     }
   }
 
-  it("end at 3.1 % of the clock for an anonymous address, 25 % for anyone, 40 % for sponsored games, and half for stakers", () => {
+  it("caps reservations at 3.1% of capacity per anonymous IP address, 25% in total, 40% with sponsored games and 50% with stakers", () => {
     expect([fill({ source: "one" }), fill(), fill({ isSponsored: true })]).to.deep.equal([12, 88, 60]);
     expect([fill({ stakes: [["1 %", 5_000]] }), fill({ stakes: [["99 %", 495_000]] })]).to.deep.equal([2, 38]);
   });
 
-  it("give each client three tables, also after its anonymous neighbors have taken theirs", () => {
+  it("gives each identified client three tables, even after anonymous users have used up their shared IP address's allowance", () => {
     const source = "school";
     expect([fill({ source }), fill({ source, client: "client:a" })]).to.deep.equal([12, 3]);
     reservations.update([{ index: tables, after: undefined }]);
@@ -44,7 +44,7 @@ describe("reservations", () => {
     expect(fill({ source: "home", client: "client:b" })).to.equal(15);
   });
 
-  it("have room for a table for each of thirty clients at one address, and end at a quarter for that address", () => {
+  it("lets 40 clients at one IP address reserve a table each, and then rejects more from that address", () => {
     const booked = Array.from({ length: 50 }, (_, i) => {
       const offer = reservations.offer(TABLE, {
         source: "school",
@@ -59,12 +59,12 @@ describe("reservations", () => {
     expect([booked.indexOf(false), fill({ source: "school", isSponsored: true })]).to.deep.equal([40, 0]);
   });
 
-  it("end at a quarter for a whole IPv6 /48", () => {
+  it("caps a whole IPv6 /48 at a quarter of the capacity that anyone may reserve", () => {
     const booked = [1, 2, 3, 4].map((network) => fill({ source: clientIp(`2001:db8:1:${network}00::1`) }));
     expect(booked).to.deep.equal([12, 12, 1, 0]);
   });
 
-  it("count a slow table as one with turns of four minutes, so that its moves cannot all come at once", () => {
+  it("counts a slow table as if its turns were four minutes long, to bound the load if all moves arrive at once", () => {
     const applicant = { source: "one", isSponsored: false, stakes: [] };
     const loads = [60, 240, 77_760].map(
       (moveSeconds) => reservations.offer({ ...TABLE, moveSeconds }, applicant)?.load,
@@ -72,7 +72,7 @@ describe("reservations", () => {
     expect(loads).to.deep.equal([2_500, 625, 625]);
   });
 
-  it("are released when a table ends, and not before", () => {
+  it("releases a reservation when its table ends, and not before", () => {
     fill({ source: "one" });
     const finished = { ...TABLE, kind: "FinishedSession" } as const;
     reservations.update([undefined, finished, TABLE].map((after, i) => ({ index: i + 1, after })));
@@ -80,13 +80,13 @@ describe("reservations", () => {
     expect(fill({ source: "one" })).to.equal(2);
   });
 
-  it("do not grow by lending a stake again", () => {
+  it("does not grant more capacity if the same stake's quota is delegated a second time", () => {
     fill();
     const whole: Quota = ["stake", 5_000];
     expect(["one loan", "the next"].map((loan) => fill({ stakes: [[loan, 5_000, whole]] }))).to.deep.equal([2, 0]);
   });
 
-  it("are restored for running tables first, then for those that wait for a day at most, and leave the stakers their part", () => {
+  it("restores running tables first, then tables that must start within a day, and keeps the stakers' share free", () => {
     const waiting: SessionLeaf = { ...TABLE, phase: WAITING, startBy: 86_400n };
     const restored = (running: number): readonly boolean[] => {
       const sessions = [waiting, { ...waiting, startBy: 100_000n }, ...Array<SessionLeaf>(running).fill(TABLE)];

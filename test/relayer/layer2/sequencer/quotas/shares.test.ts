@@ -17,7 +17,7 @@ const BORROWER = staker(0);
 const DEVELOPER = staker(2);
 const rates = (quotas: readonly Quota[]): readonly number[] => quotas.map(([, perSecond]) => Math.round(perSecond));
 
-describe("shares of stakers", () => {
+describe("Sequencer Shares: delegating a staker's transaction quota", () => {
   let seconds: number;
   let directory: string;
   let shares: Shares;
@@ -49,7 +49,7 @@ describe("shares of stakers", () => {
 
   const all = () => [shares.ofOwner(LENDER), shares.ofOwner(BORROWER), shares.ofGame(7n)].map(rates);
 
-  it("are lent to an owner or a game until the loan's end, once for each statement, also across a restart", async () => {
+  it("delegates quota to an account or a game until the expiry, ignores a duplicate, and keeps delegations across a restart", async () => {
     expect(all()).to.deep.equal([[5_000], [], [1_000]]);
     const toGame = { borrower: ZeroAddress, gameId: 7n, shareBps: 5_000, until: 200n };
     expect(await Promise.all([lend(), lend(), lend(toGame)])).to.deep.equal(["taken", "taken", "taken"]);
@@ -63,7 +63,7 @@ describe("shares of stakers", () => {
     expect(readdirSync(directory)).to.have.length(2);
   });
 
-  it("are not lent to a game that does not exist, or while the game cannot be looked up", async () => {
+  it("rejects a delegation to an unknown game with LOAN_REJECTED, and with RPC_UNAVAILABLE if the game lookup fails", async () => {
     expect(await lend({ borrower: ZeroAddress, gameId: 8n })).to.equal("LOAN_REJECTED");
     hasGame = () => Promise.reject(new Error("refused"));
     expect(await lend({ borrower: ZeroAddress, gameId: 7n })).to.equal("RPC_UNAVAILABLE");
@@ -71,7 +71,7 @@ describe("shares of stakers", () => {
     expect(await lend()).to.equal("taken");
   });
 
-  it("are listed as given and as received until the delegation expires", async () => {
+  it("lists a delegation as given and as received until it expires", async () => {
     const toOwner = { lender: LENDER, borrower: BORROWER, gameId: 0n, shareBps: 2_000, until: 100n };
     const toGame = { lender: LENDER, borrower: ZeroAddress, gameId: 7n, shareBps: 5_000, until: 200n };
     await lend(toOwner);
@@ -83,7 +83,7 @@ describe("shares of stakers", () => {
     expect(shares.loansOf(BORROWER).received).to.deep.equal([]);
   });
 
-  it("are not lent without a stake, into the past, beyond a year, or more than once", async () => {
+  it("rejects a delegation without a stake, with an expiry in the past or over a year away, or above 100% in total", async () => {
     const rejections = [
       await lend({}, BORROWER),
       await lend({ until: 0n }),
@@ -95,7 +95,7 @@ describe("shares of stakers", () => {
     expect(all()[0]).to.deep.equal([]);
   });
 
-  it("are lent in 16 loans at most, and a borrower keeps its 16 largest", async () => {
+  it("limits a staker to 16 delegations, and keeps only a recipient's 16 largest", async () => {
     for (let shareBps = 101; shareBps <= 116; shareBps++) await lend({ shareBps });
     expect(await lend({ borrower: DEVELOPER, shareBps: 1 })).to.equal("LOAN_REJECTED");
     expect([await lend({ shareBps: 1 }, DEVELOPER), await lend({}, DEVELOPER)]).to.deep.equal([
@@ -109,7 +109,7 @@ describe("shares of stakers", () => {
     expect(Math.min(...shares.ofOwner(BORROWER).map(([, perSecond]) => perSecond))).to.equal(51);
   });
 
-  it("do not grow by a new loan each second", async () => {
+  it("does not grant extra quota if a new delegation is made every second", async () => {
     const quotas = new Quotas(DEFAULTS.quotas, { monotonic: () => 1_000 * seconds });
     let used = 0;
     for (; seconds <= 20; seconds++) {

@@ -1,8 +1,8 @@
 import { expect } from "chai";
 import { SourceLimit } from "../../../../../relayer/layer2/sequencer/quotas/source";
 
-describe("A limit by source", () => {
-  it("follows the client up to its address's ceiling and a total, none of which a seat depends on [SEAT-2]", () => {
+describe("SourceLimit: the sequencer's rate limit per client", () => {
+  it("limits each client, each IP address and the total, but gives seated players independent limits [SEAT-2]", () => {
     const rates = { perSecond: 1, burst: 4, clientsPerAddress: 2 };
     const limit = new SourceLimit(rates, { monotonic: () => 0 }, { perSecond: 1, burst: 10 });
     const allowed = (id: string, address: string): number =>

@@ -81,8 +81,8 @@ function begin() {
   return { chain, stakes: chain.stakes };
 }
 
-describe("the stakes that a sequencer knows", () => {
-  it("are read once for all who ask at a time", async () => {
+describe("ChainStakes: the sequencer's cache of COS stakes", () => {
+  it("shares one RPC read among concurrent requests for an account's stake", async () => {
     const { chain, stakes } = begin();
     await chain.shareAfter(0, OTHER);
     const shares = [stakes.shareOf(OWNER), await stakes.readShare(OWNER), stakes.shareOf(OWNER)];
@@ -90,7 +90,7 @@ describe("the stakes that a sequencer knows", () => {
     expect(chain.reads).to.equal(2);
   });
 
-  it("are read only twice while 1,000 players stay for an hour and other owners stake", async () => {
+  it("reads each of 1,000 players' stakes only twice in an hour, even while another account keeps staking", async () => {
     const { chain } = begin();
     const players = Array.from({ length: 1_000 }, (_, number) => toBeHex(100 + number, 20));
     for (let minute = 0; minute < 60; minute++) {
@@ -101,7 +101,7 @@ describe("the stakes that a sequencer knows", () => {
     expect(chain.reads).to.equal(2 * players.length);
   });
 
-  it("follow a new stake and a withdrawal, and only the changed ones are read again", async () => {
+  it("picks up a new stake and a withdrawal from events, and rereads only the changed accounts", async () => {
     const { chain } = begin();
     const newcomer = toBeHex(4, 20);
     const sharesAfter = async (pauseMs: number) => [
@@ -122,7 +122,7 @@ describe("the stakes that a sequencer knows", () => {
     ["all RPC endpoints omit its event", Infinity, 0n, 4],
     ["the sequencer was idle for a day", 0, 200_000n, 4],
   ] as const) {
-    it(`follow a new stake although ${condition}`, async () => {
+    it(`picks up a new stake even if ${condition}`, async () => {
       const { chain } = begin();
       await chain.shareAfter(0);
       await chain.shareAfter(0, OTHER);
@@ -135,7 +135,7 @@ describe("the stakes that a sequencer knows", () => {
   }
 
   for (const [name, failure] of Object.entries({ fail: new Error("refused"), "answer nonsense": "0x" })) {
-    it(`stay while endpoints ${name}`, async () => {
+    it(`keeps the cached stake while RPC endpoints ${name}`, async () => {
       const { chain } = begin();
       await chain.shareAfter(0);
       chain.response = failure;
@@ -146,7 +146,7 @@ describe("the stakes that a sequencer knows", () => {
     });
   }
 
-  it("are corrected after a minute if the first response was wrong", async () => {
+  it("corrects a stake after a minute if the first RPC response was wrong", async () => {
     const { chain } = begin();
     chain.response = toBeHex(50, 32);
     expect(await chain.shareAfter(0)).to.equal(0.5);
@@ -154,7 +154,7 @@ describe("the stakes that a sequencer knows", () => {
     expect(await chain.shareAfter(60_000)).to.equal(0.07);
   });
 
-  it("are none if the first read fails, which is repeated after five seconds", async () => {
+  it("treats a stake as zero if the first read fails, and retries after five seconds", async () => {
     const { chain } = begin();
     chain.response = new Error("refused");
     expect(await chain.shareAfter(0)).to.equal(0);
@@ -162,7 +162,7 @@ describe("the stakes that a sequencer knows", () => {
     expect([await chain.shareAfter(4_999), await chain.shareAfter(1)]).to.deep.equal([0, 0.07]);
   });
 
-  it("include a game as soon as it is registered, and need no further read for it", async () => {
+  it("finds a game as soon as it is registered, and does not read it again", async () => {
     const { chain, stakes } = begin();
     chain.response = toBeHex(7, 32);
     expect(await stakes.hasGame(8n)).to.equal(false);
@@ -172,7 +172,7 @@ describe("the stakes that a sequencer knows", () => {
     expect(await stakes.hasGame(8n)).to.equal(true);
   });
 
-  it("include a game's developer, from the registry behind the rollup's vault", async () => {
+  it("looks up a game's developer in the GameRegistry, which it finds through the rollup's vault", async () => {
     const developer = `0x${"ab".repeat(20)}`;
     const coder = AbiCoder.defaultAbiCoder();
     const { outputs } = GAME_REGISTRY.getFunction("gameOf")!;

@@ -7,8 +7,8 @@ import { ChainStates } from "../../../../../relayer/layer2/sequencer/recovery/ch
 import { Mutex } from "../../../../../sdk/mutex";
 import { crypto } from "../../../../support/layer2/ledger";
 
-describe("the state that a sequencer takes from its follower", () => {
-  it("is that of one batch and names earlier posters, though the follower has further ones to execute", async () => {
+describe("ChainStates: copying the follower's L2 state for the sequencer", () => {
+  it("returns a consistent copy of one batch's state and the earlier posters, even while the follower keeps executing batches", async () => {
     const ledger = new Ledger(crypto);
     const balance = { kind: "Balance", account: 1, asset: 0, amount: 0n } as const;
     const index = ledger.append(balance);

@@ -79,7 +79,7 @@ async function becomes(running: Running, role: RoleReport["role"]): Promise<void
   ]);
 }
 
-describe("sequencers that share a log", () => {
+describe("Sequencer: leader failover with a shared log", () => {
   const database = withLogDatabase();
   let chain: MemoryChain;
   let scope: string;
@@ -159,7 +159,7 @@ describe("sequencers that share a log", () => {
       return meanwhile();
     });
 
-  it("lets a standby take over with every receipt, index and delegation, and post the open batch [SEQ-9]", async () => {
+  it("lets a standby take over with all receipts, account indexes and quota delegations, and post the open batch [SEQ-9]", async () => {
     const leader = await nodeAs("leader", SLOW);
     const standby = await nodeAs("standby");
     const toNew = { kind: "TransferToNew", from: balanceOf(0), to: player(77).address, amount: 10n } as const;
@@ -175,7 +175,7 @@ describe("sequencers that share a log", () => {
     await until("both payments are posted", () => chain.batches.some(({ sealed }) => sealed?.transactions === 2));
   });
 
-  it("does not visit the accounts when it takes over [SEQ-10]", async () => {
+  it("takes over without rereading any account from the L2 state [SEQ-10]", async () => {
     const leader = await nodeAs("leader");
     const standby = await nodeAs("standby");
     const { hash } = await receiptOf(leader, payment(0n));
@@ -193,7 +193,7 @@ describe("sequencers that share a log", () => {
     expect(visited.has(standby.sequencer.state!.engine.ledger)).to.equal(false);
   });
 
-  it("gives a double spend at a deposed leader status 503, and makes that leader a standby [SEQ-3]", async () => {
+  it("responds with 503 to a double spend sent to a deposed leader, which then becomes a standby [SEQ-3]", async () => {
     const leader = await nodeAs("leader", SLOW);
     const standby = await nodeAs("standby");
     await depose(leader, standby);
@@ -207,7 +207,7 @@ describe("sequencers that share a log", () => {
     expect(balance(leader, 0)).to.equal(400_000n);
   });
 
-  it("serves nothing from a standby, or from a leader whose lease has lapsed [SEQ-11]", async () => {
+  it("responds with 503 on a standby, and on a leader whose lease has expired [SEQ-11]", async () => {
     const leader = await nodeAs("leader");
     const standby = await nodeAs("standby");
     const { hash } = await receiptOf(leader, payment(0n));
@@ -247,7 +247,7 @@ describe("sequencers that share a log", () => {
     expect([await statuses(leader), leader.sequencer.probed(true)]).to.deep.equal([[503, "closed"], "lease"]);
   });
 
-  it("answers a request in flight with 503 when the lease lapses, and resumes if nobody took over [SEQ-11]", async () => {
+  it("responds with 503 to an in-flight request when the lease expires, and resumes if no standby took over [SEQ-11]", async () => {
     const leader = await nodeAs("leader", SLOW);
     await whileStalled(async () => {
       const submitting = statusOf(leader.sequencer.intake.submit(SOURCE, [payment(0n)]));
@@ -260,7 +260,7 @@ describe("sequencers that share a log", () => {
     expect([balance(leader, 1), reasonsOf(leader), reportsOf(leader).at(-1)?.term]).to.deep.equal([1_000_001n, [], 1]);
   });
 
-  it("undoes batches that are too old when it takes over, and another standby follows the rewritten log", async () => {
+  it("rebuilds unposted batches that are too old when it takes over, and another standby follows the rewritten log", async () => {
     const leader = await nodeAs("leader", { send: false });
     const next = await nodeAs("standby");
     const last = await nodeAs("standby");
@@ -286,7 +286,7 @@ describe("sequencers that share a log", () => {
     expect(last.events.map(({ kind }) => kind)).not.to.include("frames_lost");
   });
 
-  it("hands over after 15 seconds without layer 1, but only to a standby that can read it", async () => {
+  it("hands over leadership after 15 seconds without L1 access, but only to a standby that can read L1", async () => {
     const leader = await nodeAs("leader");
     const standby = await nodeAs("standby");
     for (const each of [leader, standby]) each.outage.isOn = true;
@@ -304,7 +304,7 @@ describe("sequencers that share a log", () => {
   });
 
   for (const method of ["queue", "movesHaltAt"]) {
-    it(`hands over after 15 seconds in which only ${method} fails`, async () => {
+    it(`hands over leadership after 15 seconds in which only the L1 read "${method}" fails`, async () => {
       const leader = await nodeAs("leader");
       const standby = await nodeAs("standby");
       leader.failing.add(method);
@@ -317,7 +317,7 @@ describe("sequencers that share a log", () => {
     });
   }
 
-  it("hands over from a recovery that keeps failing, but not from one that is slow", async () => {
+  it("hands over leadership if its recovery keeps failing, but not if the recovery is merely slow", async () => {
     const leader = await nodeAs("leader");
     const stuck = await nodeAs("standby");
     const work = chain.work.bind(chain);
@@ -343,7 +343,7 @@ describe("sequencers that share a log", () => {
     await becomes(standby, "leader");
   });
 
-  it("replays again if layer 1 has rolled back a batch that the standby no longer has", async () => {
+  it("restarts its takeover and reposts if L1 has rolled back batches that the standby no longer has in memory", async () => {
     const leader = await nodeAs("leader");
     const standby = await nodeAs("standby");
     chain.unsettled = 0;
@@ -366,7 +366,7 @@ describe("sequencers that share a log", () => {
     await until("the payment's batch is posted", () => chain.latest.batch.number >= place.batch);
   });
 
-  it("leaves a free lease alone while the standby cannot read layer 1", async () => {
+  it("does not acquire a free lease while the standby cannot read L1", async () => {
     const leader = await nodeAs("leader");
     const standby = await nodeAs("standby");
     standby.outage.isOn = true;
@@ -382,7 +382,7 @@ describe("sequencers that share a log", () => {
     await becomes(standby, "leader");
   });
 
-  it("does not ask for the lease if its replay gives another state hash, unless the operator confirms [SEQ-10]", async () => {
+  it("stops with LOG_DIVERGED if replaying the log gives a different state hash, unless the operator confirms a takeover [SEQ-10]", async () => {
     const leader = await nodeAs("leader", SLOW);
     const { place } = await receiptOf(leader, payment(0n));
     await leader.stop();
@@ -407,7 +407,7 @@ describe("sequencers that share a log", () => {
     expect(balance(await nodeAs("leader", { takeOver: true }), 1)).to.equal(1_000_001n);
   });
 
-  it("keeps leading and posting when the database restarts during a posting", async () => {
+  it("stays the leader and keeps posting if the database restarts while a batch is being posted", async () => {
     const leader = await nodeAs("leader");
     const store = await Store.open({ postgres: database.url });
     const post = chain.post.bind(chain);
@@ -435,7 +435,7 @@ describe("sequencers that share a log", () => {
     expect([new Set(codes), reasonsOf(leader)]).to.deep.equal([new Set(["STORE_UNAVAILABLE"]), []]);
   });
 
-  it("hands its open batch to a ready standby when it is drained", async () => {
+  it("hands its open batch to a ready standby on graceful shutdown", async () => {
     const leader = await nodeAs("leader", SLOW);
     const standby = await nodeAs("standby", SLOW);
     const { place } = await receiptOf(leader, payment(0n));
@@ -447,7 +447,7 @@ describe("sequencers that share a log", () => {
     expect(standby.sequencer.state?.engine.open).to.nested.include({ "header.number": place.batch, transactions: 1 });
   });
 
-  it("posts its open batch if the standby is told to stop just after it", async () => {
+  it("posts its open batch on graceful shutdown if the standby shuts down right afterward", async () => {
     const leader = await nodeAs("leader", SLOW);
     const standby = await nodeAs("standby", SLOW);
     await receiptOf(leader, payment(0n));
@@ -460,7 +460,7 @@ describe("sequencers that share a log", () => {
     expect(chain.latest.sealed?.transactions).to.equal(1);
   });
 
-  it("reports the lease while an invalid batch blocks its recovery, until the lease lapses", async () => {
+  it("reports that it holds the lease while an invalid batch blocks its recovery, until the lease expires", async () => {
     let now = 0;
     const leaseClock = new PausableClock().pause();
     leaseClock.monotonic = () => now;
@@ -476,7 +476,7 @@ describe("sequencers that share a log", () => {
     }
   });
 
-  it("posts its predecessor's open batch if it is told to stop while it takes over", async () => {
+  it("posts the previous leader's open batch if it is shut down during a takeover", async () => {
     const leader = await nodeAs("leader", SLOW);
     const standby = await nodeAs("standby", SLOW);
     await receiptOf(leader, payment(0n));
@@ -500,7 +500,7 @@ describe("sequencers that share a log", () => {
       return running;
     };
 
-    it(`seals and posts its open batch when it is drained without a standby, with a log in ${log}`, async () => {
+    it(`seals and posts its open batch on graceful shutdown without a standby (log in ${log})`, async () => {
       const running = await alone();
       await receiptOf(running, payment(0n));
       await running.sequencer.drain(NEVER);
@@ -508,7 +508,7 @@ describe("sequencers that share a log", () => {
       expect(chain.latest.sealed?.transactions).to.equal(1);
     });
 
-    it(`stops serving while it drains, and gives up if posting takes too long, with a log in ${log}`, async () => {
+    it(`stops serving during a graceful shutdown, and exits if posting takes too long (log in ${log})`, async () => {
       const running = await alone();
       const late = new AbortController();
       const { place } = await receiptOf(running, payment(0n));
@@ -522,7 +522,7 @@ describe("sequencers that share a log", () => {
     });
   }
 
-  it("answers with 503 if a write to files fails, and leaves no resubmission waiting [SEQ-11]", async () => {
+  it("responds with 503 to a transaction and to its resubmission if a write to the file log fails [SEQ-11]", async () => {
     const running = await launch(chain, newDirectory(), SLOW);
     started.push(running);
     await until("the first batch is posted", () => running.sequencer.progress.posted > 0n);
@@ -533,7 +533,7 @@ describe("sequencers that share a log", () => {
     expect(await statusOf(submit())).to.equal(503);
   });
 
-  it("answers with 503 if it begins to drain while a signature is being verified [SEQ-11]", async () => {
+  it("responds with 503 if a graceful shutdown begins while the transaction's signature is being verified [SEQ-11]", async () => {
     let verifying = Promise.resolve();
     let verified = (): void => undefined;
     const leader = await nodeAs("leader", { ...SLOW, verifying: () => verifying });
@@ -550,7 +550,7 @@ describe("sequencers that share a log", () => {
     await draining;
   });
 
-  describe("with a table whose turns last a minute", () => {
+  describe("at a table with one-minute turns", () => {
     let scene: SequencerScene;
     let session: number;
     let leaseClock: PausableClock;
@@ -566,7 +566,7 @@ describe("sequencers that share a log", () => {
       session = await scene.table(0, 1, { moveSeconds: 60, lifeSeconds: 6_000 });
     }
 
-    it("gives the player another turn after a lapse of the lease, however short [SEQ-8]", async () => {
+    it("gives the player another turn before a timeout after the leader's lease has expired, however briefly [SEQ-8]", async () => {
       await begin();
       await scene.pass(58);
       const reports = reportsOf(scene.running).length;
@@ -583,7 +583,7 @@ describe("sequencers that share a log", () => {
       await scene.reaches(session, { kind: "FinishedSession" });
     });
 
-    it("times nobody out after a commit has taken 64 seconds [SEQ-8]", async () => {
+    it("rejects a timeout after a database commit has stalled for 64 seconds [SEQ-8]", async () => {
       await begin({ stallMs: STALL_MS });
       const { moved } = await whileStalled(async () => {
         const moving = scene.move(0, session);

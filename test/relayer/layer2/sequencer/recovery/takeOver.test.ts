@@ -81,7 +81,7 @@ async function overtaken(poster?: Uint8Array) {
 }
 
 describeOnBothLogs("a sequencer that layer 1 has moved past", () => {
-  it("follows another account's batch by itself, and keeps what it acknowledged [SEQ-4]", async () => {
+  it("adopts another account's batch automatically, and reapplies its own acknowledged transactions on top [SEQ-4]", async () => {
     const { one, hash } = await overtaken(player(98).address);
     const { sequencer, events } = one;
     await Promise.race([
@@ -98,14 +98,14 @@ describeOnBothLogs("a sequencer that layer 1 has moved past", () => {
     await one.stop();
   });
 
-  it("stops if its own account has posted the batch, and does not start again [SEQ-3]", async () => {
+  it("stops with FOREIGN_BATCH, also after a restart, if another process posted a batch from the sequencer's own account [SEQ-3]", async () => {
     const { chain, directory, states, one } = await overtaken();
     expect(await one.ended.catch((error: unknown) => error)).to.have.property("code", "FOREIGN_BATCH");
     const again = await start(chain, directory, { states }).catch((error: unknown) => error);
     expect(again).to.have.property("code", "FOREIGN_BATCH");
   });
 
-  it("takes over from what another one has posted, and keeps what it acknowledged itself", async () => {
+  it("continues from another sequencer's batch after a confirmed takeover, and keeps its own acknowledged transactions", async () => {
     const { chain, directory, states, one, hash } = await overtaken();
     await one.ended.catch(() => undefined);
     const { number } = chain.latest.batch;
@@ -117,7 +117,7 @@ describeOnBothLogs("a sequencer that layer 1 has moved past", () => {
     await again.stop();
   });
 
-  it("calls no transaction lost that layer 1 had from it before another one posted", async () => {
+  it("does not mark a transaction as dropped if it was posted to L1 before another sequencer took over", async () => {
     const chain = new MemoryChain();
     fund(chain, 3);
     const directory = newDirectory();
@@ -142,7 +142,7 @@ describeOnBothLogs("a sequencer that layer 1 has moved past", () => {
     await again.stop();
   });
 
-  it("acknowledges nothing with an empty log once its key has posted, unless a takeover is confirmed [SEQ-3]", async () => {
+  it("throws TAKEOVER_REQUIRED if its log is empty but its key has already posted batches, unless a takeover is confirmed [SEQ-3]", async () => {
     const chain = new MemoryChain();
     const directory = newDirectory();
     fund(chain, 3);
@@ -168,7 +168,7 @@ describeOnBothLogs("a sequencer that layer 1 has moved past", () => {
     await (await start(chain, directory, { states: later })).stop();
   });
 
-  it("needs no confirmation for an empty log if only other accounts have posted", async () => {
+  it("starts with an empty log and no takeover confirmation if only other accounts have posted batches", async () => {
     const chain = new MemoryChain();
     fund(chain, 3);
     const first = await begin(newDirectory(), chain);
@@ -187,7 +187,7 @@ describeOnBothLogs("a sequencer that layer 1 has moved past", () => {
     await running.stop();
   });
 
-  it("begins again from a checkpoint, at the same root", async () => {
+  it("restarts from a checkpoint with the same state root, without replaying the whole log", async () => {
     const chain = new MemoryChain();
     fund(chain, 3);
     const directory = newDirectory();
@@ -211,7 +211,7 @@ describeOnBothLogs("a sequencer that layer 1 has moved past", () => {
   });
 });
 
-describe("a sequencer whose directory is a copy", () => {
+describe("Sequencer: starting from a copied data directory", () => {
   const COPIES: Record<string, (original: string) => Promise<string>> = {
     "restored from a backup": async (original) => {
       const config = join(original, "relayer.yaml");
@@ -240,14 +240,14 @@ describe("a sequencer whose directory is a copy", () => {
   }
 
   for (const [how, copyOf] of Object.entries(COPIES)) {
-    it(`acknowledges nothing if it was ${how}, although layer 1 agrees with its log [SEQ-3]`, async () => {
+    it(`throws TAKEOVER_REQUIRED if the directory was ${how}, even though L1 agrees with its log [SEQ-3]`, async () => {
       const { chain, directory, running } = await original();
       const copy = await copyOf(directory);
       for (let starts = 0; starts < 2; starts++) expect(await codeOf(start(chain, copy))).to.equal("TAKEOVER_REQUIRED");
       await running.stop();
     });
 
-    it(`continues after one confirmation if it was ${how}, and repeats no transfer`, async () => {
+    it(`starts after one takeover confirmation if the directory was ${how}, and applies no transfer twice`, async () => {
       const { chain, directory, running } = await original();
       const copy = await copyOf(directory);
       await post(running, 0, 5n, 1n);

@@ -21,8 +21,8 @@ function backUpLog(directory: string): Promise<string> {
   return backUp({ program: "relayer", config, items: sequencerData(directory), notes: [] });
 }
 
-describe("A sequencer's directory", () => {
-  it("is backed up without a gap while records and checkpoints are written", async () => {
+describe("Sequencer log files: backups and format versions", () => {
+  it("backs up a log without gaps while records and checkpoints are being written", async () => {
     const directory = newDirectory();
     const log = await newLog(directory);
     let durable = 0;
@@ -77,7 +77,7 @@ describe("A sequencer's directory", () => {
       return directory;
     }
 
-    it(`is rejected as newer and left unchanged if its ${prefix} file is newer`, async () => {
+    it(`throws DATA_TOO_NEW and changes nothing if the ${prefix} file has a newer format version`, async () => {
       const directory = await changed(true);
       const before = filesIn(directory);
       expect(await codeOf(WriteAheadLog.open(directory, SCOPE))).to.equal("DATA_TOO_NEW");
@@ -85,7 +85,7 @@ describe("A sequencer's directory", () => {
       expect(filesIn(directory)).to.deep.equal(before);
     });
 
-    it(`is rejected as corrupt if its ${prefix} file only looks newer`, async () => {
+    it(`throws LOG_CORRUPT if the ${prefix} file shows a newer format version but is damaged`, async () => {
       const reading = WriteAheadLog.open(await changed(false), SCOPE).then(async (log) => {
         await log!.close();
         await decodeState("first", await log!.readCheckpoint(log!.checkpoints[0]!), crypto);
@@ -94,7 +94,7 @@ describe("A sequencer's directory", () => {
     });
   }
 
-  it("opens with a manifest that has no version", async () => {
+  it("opens a log whose manifest has no version field", async () => {
     const directory = newDirectory();
     await (await newLog(directory)).close();
     const path = join(directory, "manifest.json");

@@ -42,7 +42,7 @@ describeOnBothLogs("a store of the sequencer's log", () => {
     );
   }
 
-  it("keeps records in order, whether their writes overlap or are left to the close", async () => {
+  it("keeps records in order, whether they are written concurrently or flushed only on close", async () => {
     const texts = Array.from({ length: 600 }, (_, at) => `${at}`);
     await Promise.all(texts.slice(0, 300).map((text) => write(log, text)));
     for (const text of texts.slice(300)) await write(log, text);
@@ -68,7 +68,7 @@ describeOnBothLogs("a store of the sequencer's log", () => {
     expect(log.tailBytes).to.be.below(200);
   });
 
-  it("forgets what precedes the oldest checkpoint that is needed", async () => {
+  it("deletes the records and checkpoints before the oldest checkpoint that is still needed", async () => {
     for (const [text, batch, oldest] of [
       ["a", 5n, 0n],
       ["b", 9n, 5n],
@@ -81,7 +81,7 @@ describeOnBothLogs("a store of the sequencer's log", () => {
     expect(log.checkpoints.map(({ batch }) => batch)).to.deep.equal([5n, 9n]);
   });
 
-  it("rewrites its end together with the checkpoints in it", async () => {
+  it("rewrites the tail of the log, and drops the checkpoints in that tail", async () => {
     await write(log, "a");
     await checkpoint(5n, 0n);
     await write(log, "b", "c");
@@ -94,7 +94,7 @@ describeOnBothLogs("a store of the sequencer's log", () => {
     expect(log.checkpoints.map(({ batch }) => batch)).to.deep.equal([0n, 5n]);
   });
 
-  it("replaces the log only when the new one is finished", async () => {
+  it("replaces the log only when the new log is complete", async () => {
     await write(log, "a");
     await restart();
     await session.create(7n, bytesOf("abandoned"));
@@ -110,7 +110,7 @@ describeOnBothLogs("a store of the sequencer's log", () => {
     ]);
   });
 
-  it("keeps quota delegations", async () => {
+  it("keeps quota delegations across a restart", async () => {
     const loan = (name: string) => ({
       name: `${name}.json`,
       lender: "0x1",

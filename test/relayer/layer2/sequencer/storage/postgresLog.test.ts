@@ -29,7 +29,7 @@ import { until } from "../../../../support/until";
 const LOAN = { name: "one.json", lender: "0x1", to: "0x2", shareBps: 1, until: 2, size: 0.5 };
 const reasonOf = async (failing: Promise<unknown>): Promise<string> => (await errorOf(failing, SessionEnded)).reason;
 
-describe("the sequencer's log in PostgreSQL", () => {
+describe("PostgresLogStore: the sequencer's shared log", () => {
   const database = withLogDatabase();
   let scope: string;
   let cleanups: (() => unknown)[];
@@ -70,7 +70,7 @@ describe("the sequencer's log in PostgreSQL", () => {
     return { session, log, texts: await textsOf(log) };
   }
 
-  it("gives the lease to one session, and to the next one in a new term once it is released [SEQ-3]", async () => {
+  it("grants the leader lease to one process at a time, and to the next in a new term once it is released [SEQ-3]", async () => {
     const first = await begin(new PostgresLogStore(database.url, scope, systemClock));
     const second = await begin();
     expect([await first.session.acquire(), await first.session.hasStandby()]).to.deep.equal([true, false]);
@@ -80,7 +80,7 @@ describe("the sequencer's log in PostgreSQL", () => {
     expect([first.session.isCurrent, first.session.term, second.session.term]).to.deep.equal([false, 1, 2]);
   });
 
-  it("frees a lease whose expiry is far ahead, because the database's clock was set back", async () => {
+  it("frees a lease whose expiry is far in the future because the database's clock was set back", async () => {
     await lead();
     await query("update sequencer_leases set expires_at = now() + interval '1 hour' where scope = $1");
     expect(await (await begin()).session.acquire()).to.equal(true);
@@ -109,7 +109,7 @@ describe("the sequencer's log in PostgreSQL", () => {
     });
   }
 
-  it("confirms no frame that a new leader has missed, although the takeover overlaps the write [SEQ-9]", async () => {
+  it("acknowledges a write that overlaps a takeover only if the new leader sees it [SEQ-9]", async () => {
     const old = await lead();
     const standby = await begin();
     await expire(database.url, scope);
@@ -138,7 +138,7 @@ describe("the sequencer's log in PostgreSQL", () => {
     expect(seen).to.deep.equal(isConfirmed ? ["a"] : []);
   });
 
-  it("repeats a write whose response was lost, and stores it once [SEQ-9]", async () => {
+  it("retries a write whose response was lost, and stores it once [SEQ-9]", async () => {
     const url = new URL(database.url);
     const port = Number(url.port);
     const losses = { left: 0 };
@@ -239,7 +239,7 @@ describe("the sequencer's log in PostgreSQL", () => {
     expect(commits).to.have.deep.members(Object.keys(changes).map((name) => ({ name, setting: "on" })));
   });
 
-  it("keeps later frames if an abandoned copy of a rewrite is executed after them [SEQ-9]", async () => {
+  it("keeps later records if a delayed duplicate of an earlier log rewrite is executed after them [SEQ-9]", async () => {
     await lead("a", "b");
     const { log } = await takeOver();
     const position = log.checkpoints[0]!.next;
@@ -262,7 +262,7 @@ describe("the sequencer's log in PostgreSQL", () => {
 
   const LAST = "scope = $1 and position = (select max(position) from sequencer_frames where scope = $1)";
 
-  it("reports a confirmed frame that the database has lost, in the leader and in a standby", async () => {
+  it("detects, in both the leader and a standby, that the database has lost an acknowledged write", async () => {
     const leader = await lead("a", "b");
     const standby = await begin();
     const lose = async (): Promise<boolean> => {
@@ -274,7 +274,7 @@ describe("the sequencer's log in PostgreSQL", () => {
     for (const { store } of [leader, standby]) expect((await begin(store)).lost).to.have.lengthOf(1);
   });
 
-  it("rejects a log with a missing or damaged frame", async () => {
+  it("throws LOG_CORRUPT if a log frame is missing or damaged", async () => {
     await lead("a", "b", "c");
     const read = async () => codeOf(textsOf(await openLog((await begin()).session)));
     await query(`update sequencer_frames set bytes = set_byte(bytes, 24, 0) where ${LAST}`);
@@ -302,7 +302,7 @@ describe("the sequencer's log in PostgreSQL", () => {
     },
   };
   for (const [how, change] of Object.entries(CHANGES)) {
-    it(`makes a standby start again, and reports no loss, if the frames that it has read are ${how}`, async () => {
+    it(`restarts a standby's replay, without reporting data loss, if the log frames that it has read are ${how}`, async () => {
       const leader = await lead("a");
       const standby = await begin();
       const follows = async (): Promise<boolean> => {
@@ -315,7 +315,7 @@ describe("the sequencer's log in PostgreSQL", () => {
     });
   }
 
-  it("lets a standby continue if only frames that it has passed are pruned", async () => {
+  it("lets a standby continue if only log frames that it has already replayed are pruned", async () => {
     const { log } = await lead("a", "b");
     const standby = await begin();
     const following = await openLog(standby.session);
@@ -344,7 +344,7 @@ describe("the sequencer's log in PostgreSQL", () => {
     expect(`${await log.readCheckpoint(log.checkpoints[0]!)}`).to.equal("state 0");
   });
 
-  it("rejects a frame or a schema from a newer version as too new", async () => {
+  it("throws DATA_TOO_NEW for a log frame or a database schema from a newer version", async () => {
     await lead("a");
     await query(`update sequencer_frames set format = format + 1, bytes = 'unreadable' where ${LAST}`);
     expect(await codeOf(textsOf(await openLog((await begin()).session)))).to.equal("DATA_TOO_NEW");
@@ -353,7 +353,7 @@ describe("the sequencer's log in PostgreSQL", () => {
     expect(await codeOf(begin())).to.equal("DATA_TOO_NEW");
   });
 
-  it("imports a log in files once, with its checkpoints and delegations", async () => {
+  it("imports a file-based log only once, with its checkpoints and quota delegations", async () => {
     const directory = newDirectory();
     const texts = ["a", "b".repeat(300_000), "c"];
     const files = new FileLogStore(directory, scope);

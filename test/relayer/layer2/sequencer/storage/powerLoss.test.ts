@@ -45,7 +45,7 @@ async function inSession(root: string, fs: FileSystem, use: (session: LogSession
   }
 }
 
-describe("the sequencer's directory after a power loss", () => {
+describe("Sequencer data directory: power loss", () => {
   const logScenario: PowerLossScenario<Content> = {
     initial: {},
     ignored: LOCK_FILES,
@@ -68,10 +68,10 @@ describe("the sequencer's directory after a power loss", () => {
     },
   };
 
-  it("has every acknowledged record and checkpoint, whenever the power fails [SEQ-1]", () =>
+  it("keeps every acknowledged record and checkpoint, whenever the power fails [SEQ-1]", () =>
     expectToSurvivePowerLoss(logScenario));
 
-  it("has every record that was replayed after a crash of the process [SEQ-1]", () =>
+  it("keeps every record that was replayed after a process crash [SEQ-1]", () =>
     expectToSurvivePowerLossAfterCrash(logScenario, (disk) =>
       inSession(disk.root, disk, async (session) => {
         const log = await session.open();
@@ -80,7 +80,7 @@ describe("the sequencer's directory after a power loss", () => {
       }),
     ));
 
-  it("has a record that was acknowledged to a caller who arrived during a flush [SEQ-1]", () =>
+  it("keeps a record that was acknowledged to a caller that arrived during a flush [SEQ-1]", () =>
     expectToSurvivePowerLoss<readonly string[]>({
       initial: [],
       ignored: LOCK_FILES,
@@ -104,7 +104,7 @@ describe("the sequencer's directory after a power loss", () => {
       },
     }));
 
-  it("has every quota delegation that was stored, and none that was removed", () => {
+  it("keeps every stored quota delegation, and restores none that was removed", () => {
     const loan: Lent = { name: "loan.json", lender: "0x1", to: "0x2", shareBps: 1, until: 2, size: 0.5 };
     return expectToSurvivePowerLoss<readonly Lent[]>({
       initial: [],
@@ -119,7 +119,7 @@ describe("the sequencer's directory after a power loss", () => {
     });
   });
 
-  it("counts as imported from an import until it is adopted again [SEQ-3]", () =>
+  it("keeps the marker that the log was imported into PostgreSQL until the directory is taken into use again [SEQ-3]", () =>
     expectToSurvivePowerLoss({
       initial: false,
       async run(disk) {
@@ -129,7 +129,7 @@ describe("the sequencer's directory after a power loss", () => {
       recover: isImportedDirectory,
     }));
 
-  it("has its whole identity once it is adopted, and never a part of it [SEQ-3]", () => {
+  it("writes the directory's identity file completely or not at all [SEQ-3]", () => {
     // The recovery runs on copies, which have other inode numbers, so it compares the file's content instead.
     let identity = "";
     return expectToSurvivePowerLoss({

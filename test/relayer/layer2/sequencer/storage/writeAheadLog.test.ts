@@ -53,15 +53,15 @@ async function kept(directory: string): Promise<readonly string[]> {
 const tailOf = (directory: string): string =>
   join(directory, readdirSync(directory).find((name) => name.endsWith(".wal")) as string);
 
-describe("write-ahead log", () => {
-  it("finds nothing where there is none, and refuses another rollup's", async () => {
+describe("Sequencer WriteAheadLog", () => {
+  it("returns undefined for an empty directory, and throws LOG_CORRUPT for another rollup's log", async () => {
     const directory = newDirectory();
     expect(await WriteAheadLog.open(directory, SCOPE)).to.equal(undefined);
     await (await logWith(directory)).close();
     expect(await codeOf(WriteAheadLog.open(directory, "2:0x"))).to.equal("LOG_CORRUPT");
   });
 
-  it("has everything in order after it was closed, over several files", async () => {
+  it("returns all records in order after it is reopened, across several files", async () => {
     const directory = newDirectory();
     const log = await logWith(directory, ["a", "b"], ["c"]);
     await log.checkpoint(5n, 0n, STATE);
@@ -106,7 +106,7 @@ describe("write-ahead log", () => {
     await log.close();
   });
 
-  it("cuts an end that was torn at any byte, and keeps all before", async () => {
+  it("truncates a torn write at the end of the log, and keeps all earlier records", async () => {
     const directory = newDirectory();
     const log = await logWith(directory, ["first"], ["second"]);
     const durable = log.tailBytes;
@@ -126,7 +126,7 @@ describe("write-ahead log", () => {
     await log.close();
   });
 
-  it("refuses a log in which something that was durable is damaged", async () => {
+  it("throws LOG_CORRUPT if a flushed record in the middle of the log is damaged", async () => {
     const directory = newDirectory();
     await (await logWith(directory, ["first"], ["second"], ["third"])).close();
     const file = tailOf(directory);
@@ -136,7 +136,7 @@ describe("write-ahead log", () => {
     expect(await codeOf(WriteAheadLog.open(directory, SCOPE))).to.equal("LOG_CORRUPT");
   });
 
-  it("takes a frame of another file for none", async () => {
+  it("ignores a leftover frame that belongs to another log file", async () => {
     const one = newDirectory();
     const other = newDirectory();
     await (await logWith(one, ["a"])).close();
@@ -147,7 +147,7 @@ describe("write-ahead log", () => {
     expect(await kept(one)).to.deep.equal([]);
   });
 
-  it("replaces its end at once, and drops what was behind", async () => {
+  it("rewrites the log from a given position, and drops the old records after it", async () => {
     const directory = newDirectory();
     const log = await logWith(directory, ["a", "b"]);
     const first = (log.checkpoints[0] as Checkpoint).next;
@@ -159,7 +159,7 @@ describe("write-ahead log", () => {
     expect(await kept(directory)).to.deep.equal(["a", "x", "y"]);
   });
 
-  it("begins from checkpoints, and forgets what lies before the oldest that is needed", async () => {
+  it("reads from any retained checkpoint, and deletes everything before the oldest checkpoint that is still needed", async () => {
     const directory = newDirectory();
     const log = await logWith(directory, ["a"]);
     await log.checkpoint(5n, 0n, STATE);
@@ -174,7 +174,7 @@ describe("write-ahead log", () => {
     await again.close();
   });
 
-  it("removes what a crash left before the manifest named it, and nothing else", async () => {
+  it("deletes log and state files that a crash left out of the manifest, and no other files", async () => {
     const directory = newDirectory();
     const log = await logWith(directory, ["a"]);
     await log.checkpoint(5n, 0n, STATE);
@@ -185,7 +185,7 @@ describe("write-ahead log", () => {
     expect(readdirSync(directory)).to.have.members([...named, "notes.txt"]);
   });
 
-  it("is one process's at a time [SEQ-3]", () => {
+  it("throws LOG_LOCKED while another process holds the directory's lock [SEQ-3]", () => {
     const directory = newDirectory();
     const lock = lockDirectory(directory);
     expect(() => lockDirectory(directory))

@@ -5,8 +5,8 @@ import { createJavaScriptKzg, createKzg } from "../../../../../../relayer/layer2
 import { blobOf } from "../../../../../support/layer2/kzgVectors";
 import { Random } from "../../../../../support/random";
 
-describe("KZG with either library", () => {
-  it("has the same answers for a random blob", () => {
+describe("createKzg and createJavaScriptKzg", () => {
+  it("return the same commitment and proofs for a random blob", () => {
     const random = new Random(4844);
     const blob = blobOf(() => BigInt(hexlify(random.bytes(31))));
     const responses = [createJavaScriptKzg(), createKzg()].map((kzg) => {

@@ -5,7 +5,7 @@ import { KzgThreads } from "../../../../../../relayer/layer2/kzg/kzgThreads";
 
 const outcomeOf = (asked: Promise<unknown>): Promise<unknown> => asked.catch((error: Error) => error.name);
 
-describe("KZG in threads", () => {
+describe("KzgThreads", () => {
   const threads = new KzgThreads(1);
   const [blob] = encodeBlobs([{ body: Uint8Array.of(1, 2, 3), claimed: new Uint8Array(32).fill(4) }]) as [Uint8Array];
   let kzg: BlobKzg;
@@ -15,13 +15,13 @@ describe("KZG in threads", () => {
   });
   after(() => threads.close());
 
-  it("goes on after bytes that are no blob", async () => {
+  it("rejects an invalid blob and still commits to a valid one afterward", async () => {
     const noElements = new Uint8Array(BLOB_BYTES).fill(255);
     expect(await outcomeOf(threads.commit(noElements))).to.be.a("string");
     expect(await threads.commit(blob)).to.deep.equal(kzg.blobToKzgCommitment(blob));
   });
 
-  it("shows a segment as it is shown without them", async () => {
+  it("returns the same opening proof for a blob segment as the single-threaded code", async () => {
     expect(await threads.open([blob], 0)).to.deep.equal(openBlobSegment(kzg, [blob], 0));
   });
 });
