@@ -7,7 +7,7 @@ import { headerOf } from "./lock";
 import { RelayError } from "./relayError";
 import { relayInfo } from "./relayInfo";
 import { RESPONSE_TIMEOUT_MS, RelayLink, type Delivery, type LinkHandlers } from "./relayLink";
-import { Sight, type Visitor } from "./sight";
+import { VisitorTracker, type Visitor } from "./visitorTracker";
 
 /** The number of attempts to send a request to a key server while the connection is down or rate-limited. */
 const ATTEMPTS = 20;
@@ -45,7 +45,7 @@ const pause = (milliseconds: number) => new Promise((resolve) => setTimeout(reso
 export class Visit {
   readonly key: string;
   private readonly link: RelayLink;
-  private readonly sight: Sight;
+  private readonly tracker: VisitorTracker;
   /** The sequence number of the last chat message from each visitor, by key. */
   private readonly heard = new Map<string, number>();
   /** The callbacks of pending key requests, keyed by the key server's public key and the request's event ID. */
@@ -64,12 +64,12 @@ export class Visit {
     private readonly origin: string,
     private readonly handlers: VisitHandlers,
   ) {
-    this.sight = new Sight((visitors) => handlers.onNear(visitors));
+    this.tracker = new VisitorTracker((visitors) => handlers.onNear(visitors));
     this.link = new RelayLink(origin, generateSecretKey(), {
       connect: handlers.connect,
       server: handlers.server,
       onState: (isConnected) => this.changeState(isConnected),
-      onNear: (frame) => this.sight.update(frame),
+      onNear: (frame) => this.tracker.update(frame),
       wants: (event) => this.wants(event),
       onEvent: (event, text) => this.take(event, text),
     });
@@ -102,7 +102,7 @@ export class Visit {
   async say(text: string): Promise<number> {
     if (text.length === 0 || text.length > MAX_CHAT_LENGTH) throw new RelayError("BAD_TEXT");
     const line = ["n", `${++this.lines}`];
-    const receivers = this.sight.keys();
+    const receivers = this.tracker.keys();
     const deliveries: Promise<Delivery>[] = [];
     this.saying = this.saying.then(async () => {
       for (const key of receivers) {
@@ -154,7 +154,7 @@ export class Visit {
     this.isClosed = true;
     clearTimeout(this.throttle);
     this.link.close();
-    this.sight.clear();
+    this.tracker.clear();
     for (const settle of this.questions.values()) settle(undefined);
   }
 
@@ -162,7 +162,7 @@ export class Visit {
     this.sentPose = undefined;
     this.sentCard = "null";
     if (isConnected) this.sendChanges();
-    else this.sight.update(["NEAR", [], []]);
+    else this.tracker.update(["NEAR", [], []]);
     this.handlers.onState(isConnected);
   }
 
@@ -188,7 +188,7 @@ export class Visit {
     const { kind, pubkey } = event;
     if (kind === KINDS.response) return this.questions.has(pubkey + tagOf(event, "e"));
     const last = this.heard.get(pubkey) ?? (this.heard.size < MAX_HEARD ? 0 : Infinity);
-    return kind === KINDS.chat && this.sight.keys().includes(pubkey) && Number(tagOf(event, "n")) > last;
+    return kind === KINDS.chat && this.tracker.keys().includes(pubkey) && Number(tagOf(event, "n")) > last;
   }
 
   private take(event: NostrEvent, text: string): void {

@@ -6,7 +6,7 @@ const INDEX_BITS = 12;
 const STEPS = 256;
 
 /** The avatar of one connection in the world, with its position and what its client has already been sent. */
-export class Figure {
+export class Avatar {
   x = 0;
   z = 0;
   /** This avatar's `pose` and `introduction`, serialized as JSON for the `NEAR` frames that other visitors receive. */
@@ -31,27 +31,27 @@ export class Figure {
  */
 export class Presence {
   /** Avatars by public key. If a key has several connections, the one that moved last is shown. */
-  private readonly figures = new Map<string, Figure>();
+  private readonly avatars = new Map<string, Avatar>();
   private timer: NodeJS.Timeout | undefined;
   /** Earliest time of the next tick. */
   private tickAt = 0;
 
   /** Updates an avatar's pose. The caller must not add more than 4,096 avatars, which is what a rank can hold. */
-  move(figure: Figure, pose: Pose): void {
-    [figure.x, , figure.z] = pose;
-    figure.pose = `[${figure.number},[${pose.map((part) => Math.round(100 * part) / 100).join()}]]`;
-    this.figures.set(figure.key, figure);
+  move(avatar: Avatar, pose: Pose): void {
+    [avatar.x, , avatar.z] = pose;
+    avatar.pose = `[${avatar.number},[${pose.map((part) => Math.round(100 * part) / 100).join()}]]`;
+    this.avatars.set(avatar.key, avatar);
     this.schedule();
   }
 
-  show(figure: Figure, card: Card | null): void {
-    figure.introduction = JSON.stringify([figure.number, figure.key, card]);
+  show(avatar: Avatar, card: Card | null): void {
+    avatar.introduction = JSON.stringify([avatar.number, avatar.key, card]);
     this.schedule();
   }
 
-  leave(figure: Figure): void {
-    if (this.figures.get(figure.key) !== figure) return;
-    this.figures.delete(figure.key);
+  leave(avatar: Avatar): void {
+    if (this.avatars.get(avatar.key) !== avatar) return;
+    this.avatars.delete(avatar.key);
     this.schedule();
   }
 
@@ -62,7 +62,7 @@ export class Presence {
   private tick(): void {
     this.timer = undefined;
     this.tickAt = performance.now() + SIGHT.tickMs;
-    const all = [...this.figures.values()];
+    const all = [...this.avatars.values()];
     const ranks = new Uint32Array(all.length);
     for (const viewer of all) {
       const near = nearest(viewer, all, ranks);
@@ -81,12 +81,12 @@ export class Presence {
  * Returns the nearest avatars within a viewer's range of sight, in the order of `all`. It sorts packed integers,
  * because they sort several times faster than objects.
  */
-function nearest(viewer: Figure, all: readonly Figure[], ranks: Uint32Array): readonly Figure[] {
+function nearest(viewer: Avatar, all: readonly Avatar[], ranks: Uint32Array): readonly Avatar[] {
   let count = 0;
   all.forEach((other, index) => {
     const squared = (other.x - viewer.x) ** 2 + (other.z - viewer.z) ** 2;
     if (other !== viewer && squared <= SIGHT.metres ** 2) ranks[count++] = ((squared * STEPS) << INDEX_BITS) | index;
   });
   const chosen = ranks.subarray(0, count).sort().subarray(0, SIGHT.visitors);
-  return Array.from(chosen.map((rank) => rank % 2 ** INDEX_BITS).sort(), (index) => all[index] as Figure);
+  return Array.from(chosen.map((rank) => rank % 2 ** INDEX_BITS).sort(), (index) => all[index] as Avatar);
 }

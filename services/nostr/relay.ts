@@ -22,7 +22,7 @@ import type { Clock } from "../../runtime/ports";
 import { STORED_KINDS, type EventStorage, type Reader } from "./storage/eventStorage";
 import { FILTER_LIMITS, areSmall, matcherOf } from "./filters";
 import type { NostrConfig } from "./nostrConfig";
-import { Figure, Presence } from "./presence";
+import { Avatar, Presence } from "./presence";
 
 export const MAX_SUBSCRIPTIONS = 4;
 /** The ceiling on an IP address's connections, as a multiple of one client's limit. */
@@ -90,7 +90,7 @@ interface Client extends Peer {
   /** The authentication challenge. It is cleared on first use, because a connection gets only one attempt. */
   challenge: string | undefined;
   /** The client's avatar. Undefined until the client has authenticated. */
-  figure?: Figure;
+  avatar?: Avatar;
   reader?: Reader;
   /** Frees the client's place in the world. Undefined until its first pose. */
   leaveWorld?: (() => void) | undefined;
@@ -138,17 +138,17 @@ export class NostrRelay {
   accept(peer: Peer): { receive(text: string): void | Promise<void>; close(): void } {
     const challenge = randomBytes(16).toString("hex");
     const client: Client = { ...peer, number: this.count++, subscriptions: new Map(), owed: new Map(), challenge };
-    const timer = setTimeout(() => client.figure ?? peer.drop(), AUTH_MS).unref();
+    const timer = setTimeout(() => client.avatar ?? peer.drop(), AUTH_MS).unref();
     tell(client, "AUTH", challenge);
     return {
       receive: (text) => (client.isDropped ? undefined : this.receive(client, text)),
       close: () => {
         clearTimeout(timer);
-        if (client.figure === undefined) return;
-        const { key } = client.figure;
+        if (client.avatar === undefined) return;
+        const { key } = client.avatar;
         this.storage?.leave(client.reader as Reader);
         client.leaveWorld?.();
-        this.presence.leave(client.figure);
+        this.presence.leave(client.avatar);
         this.clientsOf.get(key)?.delete(client);
         if (this.clientsOf.get(key)?.size === 0) this.clientsOf.delete(key);
       },
@@ -179,10 +179,10 @@ export class NostrRelay {
     }
     if (frame[0] === "REQ") return subscribe(client, frame[1], frame.slice(2) as Filter[], storage);
     if (frame[0] === "CLOSE") return void client.subscriptions.delete(frame[1]);
-    if (client.figure === undefined) return tell(client, "NOTICE", UNPROVED);
+    if (client.avatar === undefined) return tell(client, "NOTICE", UNPROVED);
     if (frame[0] === "POSE") {
       client.leaveWorld ??= this.places.acquire(client.source, () => drop(client));
-      return client.leaveWorld === undefined ? drop(client) : this.presence.move(client.figure, frame[1]);
+      return client.leaveWorld === undefined ? drop(client) : this.presence.move(client.avatar, frame[1]);
     }
     if (frame[0] === "FRIENDS") {
       this.limits.frames.charge(`${client.number}`, 9);
@@ -190,7 +190,7 @@ export class NostrRelay {
     }
     // A new card is charged extra, because every viewer has to verify its signature.
     this.limits.frames.charge(`${client.number}`, 19);
-    this.presence.show(client.figure, frame[1]);
+    this.presence.show(client.avatar, frame[1]);
   }
 
   private lacksToken({ source }: Client, { kind }: NostrEvent): boolean {
@@ -218,7 +218,7 @@ export class NostrRelay {
       return "rate-limited: too many connections with this key, close one first";
     }
     if (!verifyEvent(event)) return "invalid: the signature is wrong";
-    client.figure = new Figure(client.number, event.pubkey, client.send);
+    client.avatar = new Avatar(client.number, event.pubkey, client.send);
     this.clientsOf.set(event.pubkey, (this.clientsOf.get(event.pubkey) ?? new Set<Client>()).add(client));
     client.reader = {
       key: event.pubkey,
@@ -235,8 +235,8 @@ export class NostrRelay {
    * because the connection is authenticated as the author and the recipient verifies it.
    */
   private deliver(client: Client, event: NostrEvent, isReply: boolean): string | undefined {
-    if (client.figure === undefined) return UNPROVED;
-    if (event.pubkey !== client.figure.key) {
+    if (client.avatar === undefined) return UNPROVED;
+    if (event.pubkey !== client.avatar.key) {
       return "restricted: events must be signed by this connection's authenticated key";
     }
     if (event.kind < 20_000 || event.kind >= 30_000 || event.kind === KINDS.auth) {

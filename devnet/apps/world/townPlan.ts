@@ -39,13 +39,13 @@ export const TREASURE = drawGlb(({ drum, ball, box }) => {
   }
 });
 
-type Piece = readonly [KitName, x: number, z: number, turn?: number];
-type Plot = readonly [x: number, y: number, name: string, pieces: readonly Piece[]];
+type Placement = readonly [KitName, x: number, z: number, turn?: number];
+type Plot = readonly [x: number, y: number, name: string, pieces: readonly Placement[]];
 
 const EAST = 90;
 const NORTH = 180;
 const WEST = 270;
-const garden = (house: KitName, turn: number, one: KitName, other: KitName): readonly Piece[] => [
+const garden = (house: KitName, turn: number, one: KitName, other: KitName): readonly Placement[] => [
   ...([
     [house, 0, -1, turn],
     [one, -5.8, 5.5],
@@ -62,7 +62,7 @@ const PLOTS: readonly Plot[] = [
   [-1, 0, "The Games Pavilion", [["pavilion", 0, 0], ["cherry", -5.8, -5.8], ["cherry", 5.8, -5.8, 90], ["cherry", -5.8, 5.8, 180], ["lamp", 7, 7]]],
   [1, 0, "The Treasury", [
     ["wall", -4, 6], ["wall", 4, 6], ["wall", -4, -6], ["wall", 0, -6], ["wall", 4, -6], ["lamp", -2.4, 7.2], ["lamp", 2.4, 7.2],
-    ...[-6, 6].flatMap((x) => [-4, 0, 4].map((z): Piece => ["wall", x, z, EAST])),
+    ...[-6, 6].flatMap((x) => [-4, 0, 4].map((z): Placement => ["wall", x, z, EAST])),
   ]],
   [-1, -1, "The Windmill", [["windmill", 0, -1, 45], ["oak", -5.8, 5.5], ["pine", -6, -6], ["stall", 5, 5.5]]],
   [1, -1, "The Pagoda", [["pagoda", 1, -2], ["cherry", -5.6, 5.4], ["pond", 3.5, 4.8], ["cherry", -5.8, -5, 120]]],
@@ -96,8 +96,8 @@ export function townPlan(games: readonly number[], treasure: Model): readonly Pl
     spots.flatMap(([x, z], at) =>
       games.slice(from + at, from + at + 1).map((game) => ({ game, at: [x, z] as [number, number] })),
     );
-  return PLOTS.map(([x, y, name, pieces]) => {
-    const models = pieces.map(([kit, east, south, turn = 0]): Scene["models"][number] => ({
+  return PLOTS.map(([x, y, name, placements]) => {
+    const models = placements.map(([kit, east, south, turn = 0]): Scene["models"][number] => ({
       ...fileIdOf(KIT[kit]),
       at: [east, 0, south],
       turn,
@@ -114,6 +114,6 @@ export function townPlan(games: readonly number[], treasure: Model): readonly Pl
         ),
         "The Treasury": tablesAt([[0, 3]], 0),
       }[name] ?? [];
-    return { x, y, scene: { name, models, tables }, files: [...new Set(pieces.map(([kit]) => KIT[kit]))] };
+    return { x, y, scene: { name, models, tables }, files: [...new Set(placements.map(([kit]) => KIT[kit]))] };
   });
 }

@@ -18,9 +18,9 @@ import { WorldView } from "./WorldView";
 const REFRESH_MS = 1_000;
 
 // Code that signs transactions is loaded lazily, on first use.
-const deeds = () => import("./deeds/parcel");
-const builder = async () => (await import("./deeds/Builder")).Builder;
-const seat = async () => (await import("./deeds/Seat")).Seat;
+const parcelActions = () => import("./actions/parcel");
+const builder = async () => (await import("./actions/Builder")).Builder;
+const seat = async () => (await import("./actions/Seat")).Seat;
 const table = async () => (await import("../play/table/TablePage")).TablePage;
 
 /**
@@ -56,7 +56,7 @@ function Visit({ contract }: { readonly contract: string | undefined }) {
     };
     // Also subscribe to the account, because a parcel sale emits no `World` event but does mention the buyer and
     // seller.
-    const ends = [contract, account].map(
+    const cleanups = [contract, account].map(
       (topic) =>
         topic &&
         onChange(topic, () => {
@@ -65,10 +65,10 @@ function Visit({ contract }: { readonly contract: string | undefined }) {
     );
     return () => {
       clearTimeout(timer);
-      for (const end of ends) if (end) end();
+      for (const cleanup of cleanups) if (cleanup) cleanup();
     };
   }, [account]);
-  const menu = <ActionForm label={t("More")} action={async () => (await import("./deeds/menu")).showMenu(world)} />;
+  const menu = <ActionForm label={t("More")} action={async () => (await import("./actions/menu")).showMenu(world)} />;
   return (
     <>
       <div hidden={Boolean(sit)}>
@@ -141,14 +141,14 @@ function Actions({ world }: { readonly world: World }) {
         <ActionForm
           key={keyOf(here)}
           label={t("Claim this parcel")}
-          action={async () => (await deeds()).claim(world.land.here.value)}
+          action={async () => (await parcelActions()).claim(world.land.here.value)}
         />
       )}
       {parcel?.isForSale && !isOwn && (
         <ActionForm
           key={parcel.id}
           label={t("Buy this parcel")}
-          action={async () => (await deeds()).buyParcel(world.land.here.value)}
+          action={async () => (await parcelActions()).buyParcel(world.land.here.value)}
         />
       )}
       {isOwn && world.town.value && (

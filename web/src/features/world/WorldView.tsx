@@ -31,7 +31,7 @@ export function WorldView({ world, menu, children }: WorldViewProps) {
   }, [world]);
   const here = world.land.here.value;
   const problem = world.content.value?.problem;
-  const talk = world.talk.value;
+  const presence = world.presence.value;
   const isBuilding = world.draft.value !== undefined;
   return (
     <div class="world" data-at={keyOf(here)}>
@@ -68,7 +68,7 @@ export function WorldView({ world, menu, children }: WorldViewProps) {
         />
       )}
       <div class="world-foot">
-        {!isBuilding && talk && <talk.Log />}
+        {!isBuilding && presence && <presence.Log />}
         {world.land.isUnavailable.value && (
           <p role="alert">{t("No server is responding. The town will reload automatically.")}</p>
         )}
@@ -81,7 +81,7 @@ export function WorldView({ world, menu, children }: WorldViewProps) {
           </p>
         )}
         <div class="world-actions">{children}</div>
-        {!isBuilding && <div class="world-say">{talk && <talk.Say />}</div>}
+        {!isBuilding && <div class="world-chat-input">{presence && <presence.Input />}</div>}
       </div>
     </div>
   );
@@ -101,27 +101,27 @@ function open(world: World, canvas: HTMLCanvasElement): () => void {
   try {
     town = new Town(canvas, isNight(), { onMove, gameName, onOverload: (cell) => world.setHidden(cell, true) });
     town.arriveAt(land.here.value);
-    town.people({ key: "" }, []);
+    town.updateAvatars({ key: "" }, []);
   } catch {
     // If the 3D view cannot be created, the map is shown instead.
   }
   world.town.value = town;
-  const ends = [() => land.close(), () => town?.close()];
+  const cleanups = [() => land.close(), () => town?.close()];
   let isShown = false;
   let isBusy = false;
   // Load game names first, because table signs need them. Load the chat code only after the first parcel.
   const complete = async (): Promise<void> => {
     if (!world.hasGames) await world.readGames();
-    if (isOpen && !isShown) ends.push(effect(() => town?.show(world.contents.value)));
+    if (isOpen && !isShown) cleanups.push(effect(() => town?.show(world.contents.value)));
     isShown = true;
     await land.firstLoaded;
-    if (world.talk.peek()) return;
-    const { Talk, relayAmong } = await import("./talk/talk");
+    if (world.presence.peek()) return;
+    const { Presence, relayAmong } = await import("./talk/presence");
     const relay = await relayAmong(land.origins);
     if (!isOpen) return;
-    const talk = new Talk(world, relay, world.server);
-    world.talk.value = talk;
-    ends.push(() => talk.close());
+    const presence = new Presence(world, relay, world.server);
+    world.presence.value = presence;
+    cleanups.push(() => presence.close());
   };
   const attempt = (): void => {
     if (land.isUnavailable.peek()) void land.refresh();
@@ -138,7 +138,7 @@ function open(world: World, canvas: HTMLCanvasElement): () => void {
   return () => {
     isOpen = false;
     clearInterval(timer);
-    for (const end of ends.reverse()) end();
+    for (const cleanup of cleanups.reverse()) cleanup();
   };
 }
 

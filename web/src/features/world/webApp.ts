@@ -9,7 +9,7 @@ export const WORLD_APP: WebApp = {
   pages: {
     "/world": async () => (await import("./WorldPage")).WorldPage,
     "/world/creations": async () => (await creations()).CreationsPage,
-    "/market/land": async () => (await import("./deeds/LandPage")).LandPage,
+    "/market/land": async () => (await import("./actions/LandPage")).LandPage,
     "/market/wearables": async () => (await creations()).WearablesPage,
     "/world/publish": async () => (await import("./creations/PublishPage")).PublishPage,
     "/files": async () => (await import("./files/FilesPage")).FilesPage,

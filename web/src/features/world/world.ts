@@ -8,7 +8,7 @@ import { i18n, t } from "../../ui/language";
 import { ARRIVAL, askFileServers, cellAt, isPlaza, keyOf, type Cell } from "./land/grid";
 import { Land, type Content } from "./land/land";
 import { ContentError } from "./models/contentError";
-import type { Talk } from "./talk/talk";
+import type { Presence } from "./talk/presence";
 import type { Town } from "./view/town";
 
 const PLAZA: Cell = { x: 0, y: 0 };
@@ -52,12 +52,12 @@ export class World {
   readonly town = signal<Town | undefined>(undefined);
   readonly pose = signal<Pose>([0, 0, 0, 0]);
   /** Chat and presence. Undefined until their code has been loaded. */
-  readonly talk = signal<Talk | undefined>(undefined);
+  readonly presence = signal<Presence | undefined>(undefined);
   /** The draft of the parcel that the visitor is editing. It is displayed instead of the parcel's published content. */
   readonly draft = signal<Content | undefined>(undefined);
   /** Keys of the parcels that are hidden because this device was too slow to render them. */
   private readonly slow = signal<ReadonlySet<string>>(new Set());
-  private readonly stand = new WeakMap<Content, Content>();
+  private readonly placeholders = new WeakMap<Content, Content>();
 
   private readonly plaza = computed((): Content => {
     const ids = [...this.games.value.keys()].slice(0, PLAZA_TABLES.length);
@@ -71,8 +71,8 @@ export class World {
     for (const own of [this.plaza.value, this.draft.value]) if (own) all.set(keyOf(own.cell), own);
     for (const [key, content] of all) {
       if (!this.slow.value.has(key)) continue;
-      const hidden = this.stand.get(content) ?? { ...content, parts: [], problem: new ContentError("SLOW") };
-      this.stand.set(content, hidden);
+      const hidden = this.placeholders.get(content) ?? { ...content, parts: [], problem: new ContentError("SLOW") };
+      this.placeholders.set(content, hidden);
       all.set(key, hidden);
     }
     return all;

@@ -17,7 +17,7 @@ import type { World } from "../world";
 import { assetsOf, buyCreation } from "../contracts";
 
 /** Maximum number of key requests. Right after a purchase, the key server's RPC node may be a block behind. */
-const ASKINGS = 8;
+const MAX_ATTEMPTS = 8;
 /** The delay between key requests. */
 const PAUSE_MS = 2_000;
 
@@ -76,14 +76,14 @@ export async function modelOf(
   const user = await requireAccount();
   return withVisit(given, async (visit) => {
     await vouch(visit, user);
-    for (let asked = 1; ; asked++) {
+    for (let attempt = 1; ; attempt++) {
       try {
         return await unlockFile(file, await visit.keyOf(lock, file));
       } catch (error) {
-        if (asked === ASKINGS || (error as RelayError).code !== "NOT_HELD") throw error;
+        if (attempt === MAX_ATTEMPTS || (error as RelayError).code !== "NOT_HELD") throw error;
         // Check the on-chain balance, because the key server may not have seen an earlier purchase yet.
         if (
-          asked === 1 &&
+          attempt === 1 &&
           buy &&
           (await assetsOf(user.site).read("balanceOf", [user.address, BigInt(lock.item)])) === 0n
         ) {
@@ -100,13 +100,15 @@ export async function modelOf(
  * Decrypts the models on the current parcel that are locked with a ticket, buying the ticket first if the account does
  * not hold one.
  */
-export async function enter({ land, content, talk }: World, { item }: Lock): Promise<string> {
+export async function enter({ land, content, presence }: World, { item }: Lock): Promise<string> {
   const cell = land.here.value;
   const models = content.value?.locked?.filter(({ lock }) => lock?.item === item) ?? [];
   const buy = async (user: ConnectedAccount): Promise<void> =>
     buyCreation(user, BigInt(item), (await readCreation(user.site, item))?.creation.name ?? t("Ticket"));
   for (const model of models) {
-    if (!land.given.has(fileKey(model))) land.given.set(fileKey(model), await modelOf(talk.value?.visit, model, buy));
+    if (!land.given.has(fileKey(model))) {
+      land.given.set(fileKey(model), await modelOf(presence.value?.visit, model, buy));
+    }
   }
   land.reload(cell);
   return t("The door is open");

@@ -4,10 +4,10 @@ import { parseFile, sceneSchema, type Model } from "../../../../../protocol/file
 import { fetchFile } from "../../../../../sdk/files/fetchFile";
 import { ContentError, asContentError } from "../models/contentError";
 import { around, distance, keyOf, readGrid, type Cell, type Grid } from "./grid";
-import { fileKey, readScene, type Built } from "./readScene";
+import { fileKey, readScene, type LoadedScene } from "./readScene";
 
 /** View distance in parcels. Parcels further from the visitor are not loaded. */
-const SIGHT = 2;
+const VIEW_DISTANCE = 2;
 /**
  * Maximum number of parcels that load concurrently. With more, downloads on a slow connection would time out on every
  * file server.
@@ -20,7 +20,7 @@ const AT_ONCE = 3;
 const RETRY_MS = [1_000, 2_000, 4_000, 8_000, 30_000, 60_000];
 
 /** A parcel's content, or the reason why it is empty. */
-export interface Content extends Partial<Built> {
+export interface Content extends Partial<LoadedScene> {
   readonly cell: Cell;
   readonly problem?: ContentError;
 }
@@ -74,7 +74,7 @@ export class Land {
   moveTo(cell: Cell): void {
     const steps = distance(cell, this.here.peek());
     if (steps === 0) return;
-    if (steps >= SIGHT) this.grid.value = undefined;
+    if (steps >= VIEW_DISTANCE) this.grid.value = undefined;
     this.here.value = cell;
     void this.refresh();
   }
@@ -83,7 +83,7 @@ export class Land {
   async refresh(): Promise<void> {
     const here = this.here.peek();
     const reading = ++this.readings;
-    const grid = await readGrid(this.origins, here, SIGHT);
+    const grid = await readGrid(this.origins, here, VIEW_DISTANCE);
     if (reading < this.applied || here !== this.here.peek() || this.ended.signal.aborted) return;
     this.applied = reading;
     this.isUnavailable.value = grid === undefined;
@@ -91,7 +91,7 @@ export class Land {
     const before = new Map(this.wanted);
     const contents = new Map<string, Content>();
     this.wanted.clear();
-    for (const cell of around(here, SIGHT).sort((one, other) => distance(one, here) - distance(other, here))) {
+    for (const cell of around(here, VIEW_DISTANCE).sort((one, other) => distance(one, here) - distance(other, here))) {
       const key = keyOf(cell);
       const { scene: file, isBlocked } = grid.get(key) ?? {};
       const known = before.get(key);

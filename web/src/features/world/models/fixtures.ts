@@ -50,7 +50,7 @@ export const PADLOCK = drawGlb(({ box, drum }) => {
 export const HEAD_TOP = 1.8;
 
 /** Returns the GLB model of a visitor's avatar in the given color, facing north. */
-export const figureIn = (paint: number): Uint8Array =>
+export const avatarModel = (paint: number): Uint8Array =>
   drawGlb(({ drum, ball, box }) => {
     drum(paint, [0.22, 0.38, 0.95], [0, 0.22, 0]);
     ball(CREAM, 0.33, [0, HEAD_TOP - 0.33, 0]);

@@ -127,7 +127,7 @@ class Reader {
     this.spend("NODES", 1);
     // Skip points, lines and strips. Only triangle lists (mode 4) are supported.
     if (mode !== 4) return;
-    const { part, tint } = this.lookOf(glb, material);
+    const { part, tint } = this.materialOf(glb, material);
     const count = Math.floor(natural(entry(glb.json.accessors, indices ?? attributes.POSITION).count) / 3);
     this.spend("TRIANGLES", count);
     const [index, normals, colors, uvs] = [indices, attributes.NORMAL, attributes.COLOR_0, attributes.TEXCOORD_0].map(
@@ -161,7 +161,7 @@ class Reader {
     }
   }
 
-  private lookOf(glb: Glb, index: number | undefined): { part: Part<number[]>; tint: readonly number[] } {
+  private materialOf(glb: Glb, index: number | undefined): { part: Part<number[]>; tint: readonly number[] } {
     const material = index === undefined ? {} : entry(glb.json.materials, index);
     const { baseColorFactor = [1, 1, 1, 1], baseColorTexture } = material.pbrMetallicRoughness ?? {};
     // Ignore emission if there is an emissive texture, because only parts of such a material should glow.

@@ -39,13 +39,13 @@ export function ControlsHint() {
   );
 }
 
-export const ChatLog = ({ talk }: { readonly talk: Conversation }) => (
+export const ChatLog = ({ chat }: { readonly chat: Conversation }) => (
   <ul class="world-log" aria-live="polite" aria-label={t("Chat")}>
-    {talk.lines.value.map((line) => (
+    {chat.lines.value.map((line) => (
       <li key={line}>
         <strong translate={false}>{line.name}</strong>{" "}
-        {line.key !== talk.visit.key && (
-          <button class="plain" onClick={() => talk.mute(line.key)}>
+        {line.key !== chat.visit.key && (
+          <button class="plain" onClick={() => chat.mute(line.key)}>
             {t("Mute")}
           </button>
         )}{" "}
@@ -55,14 +55,14 @@ export const ChatLog = ({ talk }: { readonly talk: Conversation }) => (
   </ul>
 );
 
-export function ChatForm({ talk }: { readonly talk: Conversation }) {
+export function ChatForm({ chat }: { readonly chat: Conversation }) {
   const typed = useSignal("");
-  const count = useComputed(() => talk.others.value.length).value;
-  const isConnected = talk.isConnected.value;
+  const count = useComputed(() => chat.others.value.length).value;
+  const isConnected = chat.isConnected.value;
   const submit = (event: Event): void => {
     event.preventDefault();
     if (typed.value.trim() === "" || !isConnected) return;
-    void talk.say(typed.value.trim());
+    void chat.say(typed.value.trim());
     typed.value = "";
     // Release focus, so that the keyboard controls the avatar again.
     (document.activeElement as HTMLElement | null)?.blur();

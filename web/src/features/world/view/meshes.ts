@@ -37,18 +37,25 @@ export function meshesOf(parts: readonly Part[], onImage: () => void = () => und
     const transparent = alphaMode === "BLEND";
     // Blended parts also skip their clear pixels. Exporters often mark leaves as blended, and they would hide each other.
     const alphaTest = alphaMode ? opacity * (transparent ? 0.1 : 0.5) : 0;
-    const look = { vertexColors: true, side: DoubleSide, transparent, opacity, alphaTest, depthWrite: opacity === 1 };
-    const material = new (glows ? MeshBasicMaterial : MeshLambertMaterial)(look);
+    const materialOptions = {
+      vertexColors: true,
+      side: DoubleSide,
+      transparent,
+      opacity,
+      alphaTest,
+      depthWrite: opacity === 1,
+    };
+    const material = new (glows ? MeshBasicMaterial : MeshLambertMaterial)(materialOptions);
     group.add(Object.assign(new Mesh(geometry, material), { castShadow: opacity === 1, receiveShadow: true }));
     if (image === undefined) continue;
-    let isFreed = false;
+    let isDisposed = false;
     material.addEventListener("dispose", () => {
-      isFreed = true;
+      isDisposed = true;
     });
     const texture = textures.get(image) ?? textureOf(image).catch(() => undefined);
     textures.set(image, texture);
     void texture.then((map) => {
-      if (isFreed) (map?.image as ImageBitmap | undefined)?.close();
+      if (isDisposed) (map?.image as ImageBitmap | undefined)?.close();
       else if (map) Object.assign(material, { map, needsUpdate: true });
       onImage();
     });
@@ -97,7 +104,7 @@ export function label(words: string, height: number, fill = "#fffdf7", ink = "#1
 }
 
 /** Removes an object from the scene and releases its GPU memory. */
-export function free(object: Object3D | undefined): void {
+export function dispose(object: Object3D | undefined): void {
   object?.removeFromParent().traverse((each) => {
     if (!(each instanceof Mesh || each instanceof Sprite)) return;
     const material = each.material as MeshBasicMaterial;

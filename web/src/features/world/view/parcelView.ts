@@ -23,17 +23,17 @@ export class ParcelView extends Group {
     const models = isPlaza(cell) ? fixture(PLAZA) : meshesOf(parts, onChange);
     this.solids = [...models.children];
     this.add(models);
-    const put = (bytes: Uint8Array, x: number, z: number, words: string, fill: string): void =>
+    const put = (bytes: Uint8Array, x: number, z: number, text: string, fill: string): void =>
       void this.add(
         fixture(bytes)
-          .add(label(words, bytes === TABLE ? 2 : 3, fill, "#fff"))
+          .add(label(text, bytes === TABLE ? 2 : 3, fill, "#fff"))
           .translateX(x)
           .translateZ(z),
       );
     for (const { game, at } of scene?.tables ?? []) put(TABLE, ...at, gameName(game), "#b53c0c");
     // Show one padlock per ticket and at most four, because each needs its own label.
-    const doors = new Map(locked.map(({ lock, at }) => [lock?.item, at]));
-    for (const [x, , z] of [...doors.values()].slice(0, 4)) put(PADLOCK, x, z, t("Ticket required"), "#0f4c46");
+    const padlocks = new Map(locked.map(({ lock, at }) => [lock?.item, at]));
+    for (const [x, , z] of [...padlocks.values()].slice(0, 4)) put(PADLOCK, x, z, t("Ticket required"), "#0f4c46");
     if (problem) this.add(label(problem.message, 2));
     this.position.set(cell.x * PITCH_METRES, 0, cell.y * PITCH_METRES);
     this.updateMatrixWorld();

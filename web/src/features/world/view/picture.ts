@@ -1,6 +1,6 @@
 import { DirectionalLight, HemisphereLight, PerspectiveCamera, Scene, Sphere, Vector3, WebGLRenderer } from "three";
 import { boundsOf, type Part } from "../models/readModels";
-import { free, meshesOf } from "./meshes";
+import { dispose, meshesOf } from "./meshes";
 
 const WIDTH = 360;
 const HEIGHT = 240;
@@ -33,6 +33,6 @@ export async function pictureOf(parts: readonly Part[]): Promise<string | undefi
   } catch {
     return undefined;
   } finally {
-    free(scene);
+    dispose(scene);
   }
 }

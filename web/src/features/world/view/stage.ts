@@ -16,7 +16,7 @@ import {
 } from "three";
 import { PARCEL_METRES, PITCH_METRES } from "../../../../../protocol/files/scene";
 import type { Cell } from "../land/grid";
-import { free, painted } from "./meshes";
+import { dispose, painted } from "./meshes";
 
 const DAY = {
   zenith: "#4f9fd0",
@@ -83,7 +83,7 @@ export class Stage {
 
   close(): void {
     void this.renderer.xr.getSession()?.end();
-    free(this.scene);
+    dispose(this.scene);
     this.renderer.dispose();
     // Release the WebGL context now. Browsers allow only a few, and otherwise free one only on garbage collection.
     this.renderer.forceContextLoss();

@@ -4,8 +4,8 @@ import { PITCH_METRES } from "../../../../../protocol/files/scene";
 import { cellAt, isPlaza, keyOf, type Cell } from "../land/grid";
 import type { Content } from "../land/land";
 import { Controls } from "./controls";
-import { Figure, type Looks } from "./figure";
-import { free } from "./meshes";
+import { Avatar, type Appearance } from "./avatar";
+import { dispose } from "./meshes";
 import { ParcelView } from "./parcelView";
 import { Stage } from "./stage";
 import { UP, Walker } from "./walker";
@@ -31,7 +31,7 @@ export interface TownEvents {
 }
 
 /** A parcel that is being edited. The camera orbits it, and taps go to the editor instead of moving the avatar. */
-export interface Workshop {
+export interface EditTarget {
   readonly cell: Cell;
   /** Called with the tapped position, in metres east and south of the parcel's center. */
   onTap(x: number, z: number): void;
@@ -42,16 +42,16 @@ export class Town {
   private readonly stage: Stage;
   private readonly controls: Controls;
   private readonly parcels = new Map<string, ParcelView>();
-  private readonly others = new Map<string, Figure>();
+  private readonly others = new Map<string, Avatar>();
   private readonly walker = new Walker((point) => this.parcels.get(keyOf(cellAt(point)))?.solids ?? []);
-  private readonly me = new Figure(() => this.redraw());
+  private readonly me = new Avatar(() => this.redraw());
   private readonly watchdog = new Watchdog();
   private readonly ended = new AbortController();
-  private workshop: Workshop | undefined;
+  private editTarget: EditTarget | undefined;
   private goal: Vector3 | undefined;
   private isStale = false;
   /** Number of frames left until the animation loop stops. It is 0 while the loop is stopped. */
-  private awake = 0;
+  private framesLeft = 0;
   private lastFrame = 0;
 
   /** Throws if the browser has no WebGL 2. */
@@ -79,7 +79,7 @@ export class Town {
     this.stage.renderer.xr.addEventListener("sessionend", resize);
     document.addEventListener("visibilitychange", () => this.watchdog.reset(), { signal });
     // Ignore context loss in a hidden tab, because phones also reclaim the WebGL contexts of background tabs.
-    canvas.addEventListener("webglcontextlost", () => document.hidden || this.blame(), { signal });
+    canvas.addEventListener("webglcontextlost", () => document.hidden || this.reportOverload(), { signal });
     canvas.addEventListener("webglcontextrestored", () => this.recentre(), { signal });
   }
 
@@ -101,38 +101,38 @@ export class Town {
       this.parcels.set(key, view);
       this.stage.scene.add(view);
     }
-    for (const [, view] of gone) free(view);
+    for (const [, view] of gone) dispose(view);
     if (gone.length + added.length > 0) this.recentre();
   }
 
   /** Updates the avatars of the local visitor and of the other visitors. */
-  people(own: Looks, others: readonly (Looks & { readonly pose: Pose })[]): void {
-    this.me.dress(own);
-    for (const [key, figure] of this.others) {
+  updateAvatars(own: Appearance, others: readonly (Appearance & { readonly pose: Pose })[]): void {
+    this.me.applyAppearance(own);
+    for (const [key, avatar] of this.others) {
       if (others.some((each) => each.key === key)) continue;
       this.others.delete(key);
-      free(figure);
+      dispose(avatar);
       this.redraw();
     }
     for (const {
       pose: [x, y, z, heading],
-      ...looks
+      ...appearance
     } of others) {
-      const figure = this.others.get(looks.key) ?? new Figure(() => this.redraw());
-      if (figure.parent === null) this.stage.scene.add(figure.translateX(x).translateZ(z));
-      this.others.set(looks.key, figure);
-      figure.dress(looks);
-      if (figure.goal.equals(new Vector3(x, y, z)) && figure.rotation.y === heading) continue;
-      figure.goal.set(x, y, z);
-      figure.rotation.y = heading;
+      const avatar = this.others.get(appearance.key) ?? new Avatar(() => this.redraw());
+      if (avatar.parent === null) this.stage.scene.add(avatar.translateX(x).translateZ(z));
+      this.others.set(appearance.key, avatar);
+      avatar.applyAppearance(appearance);
+      if (avatar.goal.equals(new Vector3(x, y, z)) && avatar.rotation.y === heading) continue;
+      avatar.goal.set(x, y, z);
+      avatar.rotation.y = heading;
       this.redraw();
     }
   }
 
-  build(workshop: Workshop | undefined): void {
-    const cell = (workshop ?? this.workshop)?.cell;
-    this.workshop = workshop;
-    this.controls.pitch = workshop ? 0.75 : 0.16;
+  setEditTarget(editTarget: EditTarget | undefined): void {
+    const cell = (editTarget ?? this.editTarget)?.cell;
+    this.editTarget = editTarget;
+    this.controls.pitch = editTarget ? 0.75 : 0.16;
     // Move the avatar to the street, because a new wall could be placed at its position.
     if (cell) this.arriveAt(cell);
   }
@@ -151,12 +151,12 @@ export class Town {
 
   private redraw(): void {
     if (this.ended.signal.aborted) return;
-    if (this.awake === 0) {
+    if (this.framesLeft === 0) {
       this.lastFrame = performance.now();
       this.stage.renderer.setAnimationLoop(() => this.frame(performance.now()));
     }
     this.isStale = true;
-    this.awake = TRAILING_FRAMES;
+    this.framesLeft = TRAILING_FRAMES;
   }
 
   private recentre(): void {
@@ -168,16 +168,16 @@ export class Town {
     const { renderer, scene, camera } = this.stage;
     const seconds = Math.min(0.25, (now - this.lastFrame) / 1_000);
     this.lastFrame = now;
-    if (this.watchdog.barks(now)) this.blame();
+    if (this.watchdog.detectOverload(now)) this.reportOverload();
     this.walk(seconds);
-    for (const figure of this.others.values()) if (figure.follow(seconds)) this.redraw();
+    for (const avatar of this.others.values()) if (avatar.follow(seconds)) this.redraw();
     if (this.controls.isPressed || renderer.xr.isPresenting) this.redraw();
     // The canvas is hidden while a table is open.
     if (this.isStale && (renderer.domElement.clientWidth > 0 || renderer.xr.isPresenting)) {
-      this.aim();
+      this.positionCamera();
       renderer.render(scene, camera);
-      this.watchdog.drew(now);
-    } else if (--this.awake === 0) renderer.setAnimationLoop(null);
+      this.watchdog.recordFrame(now);
+    } else if (--this.framesLeft === 0) renderer.setAnimationLoop(null);
     this.isStale = false;
   }
 
@@ -186,7 +186,7 @@ export class Town {
     const direction = this.controls.read(seconds, renderer.xr.getSession());
     const metres = METRES_PER_SECOND * seconds;
     if (direction.length() > 0) this.goal = undefined;
-    if (this.workshop || (direction.length() === 0 && this.goal === undefined)) return;
+    if (this.editTarget || (direction.length() === 0 && this.goal === undefined)) return;
     const ahead = camera.getWorldDirection(new Vector3());
     const yaw = renderer.xr.isPresenting ? Math.atan2(-ahead.x, -ahead.z) : this.controls.yaw;
     const step =
@@ -210,10 +210,10 @@ export class Town {
   }
 
   /** Positions the camera behind the avatar, moving it closer if a wall is in the way. */
-  private aim(): void {
+  private positionCamera(): void {
     const { rig, camera, renderer } = this.stage;
     const { yaw, pitch } = this.controls;
-    const cell = this.workshop?.cell;
+    const cell = this.editTarget?.cell;
     rig.position.copy(cell ? new Vector3(cell.x, 0, cell.y).multiplyScalar(PITCH_METRES) : this.walker.position);
     rig.rotation.y = yaw;
     this.me.visible = !renderer.xr.isPresenting;
@@ -238,9 +238,9 @@ export class Town {
     const target =
       caster.ray.intersectPlane(new Plane(UP, -position.y), new Vector3()) ??
       caster.ray.at(2 * PITCH_METRES, new Vector3());
-    const { workshop } = this;
-    if (workshop) {
-      return workshop.onTap(target.x - workshop.cell.x * PITCH_METRES, target.z - workshop.cell.y * PITCH_METRES);
+    const { editTarget } = this;
+    if (editTarget) {
+      return editTarget.onTap(target.x - editTarget.cell.x * PITCH_METRES, target.z - editTarget.cell.y * PITCH_METRES);
     }
     this.goal = target
       .sub(position)
@@ -249,7 +249,7 @@ export class Town {
     this.redraw();
   }
 
-  private blame(): void {
+  private reportOverload(): void {
     const camera = this.stage.camera.getWorldPosition(new Vector3());
     const [nearest] = [...this.parcels.values()]
       .filter(({ content, solids }) => solids.length > 0 && !isPlaza(content.cell))

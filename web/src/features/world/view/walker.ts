@@ -5,7 +5,7 @@ import { ARRIVAL, type Cell } from "../land/grid";
 export const UP = new Vector3(0, 1, 0);
 const DOWN = new Vector3(0, -1, 0);
 /** The maximum step height, in metres. */
-const KNEE = 0.5;
+const MAX_STEP_HEIGHT = 0.5;
 /** The distance that an avatar keeps from walls, in metres. */
 const RADIUS = 0.4;
 const BORDER = (EDGE + 0.5) * PITCH_METRES;
@@ -30,7 +30,7 @@ export class Walker {
    * Moves by a horizontal step, sliding along a wall if one is in the way. Returns false if no movement is possible.
    */
   step(wanted: Vector3): boolean {
-    const knee = this.position.clone().addScaledVector(UP, KNEE);
+    const knee = this.position.clone().addScaledVector(UP, MAX_STEP_HEIGHT);
     const isOpen = (way: Vector3): boolean => {
       const length = way.length();
       const end = knee.clone().add(way);

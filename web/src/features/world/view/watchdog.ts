@@ -10,7 +10,7 @@ export class Watchdog {
   private slow = 0;
 
   /** Records that a frame was rendered at the time `now`, in milliseconds. */
-  drew(now: number): void {
+  recordFrame(now: number): void {
     this.drawnAt = now;
   }
 
@@ -24,7 +24,7 @@ export class Watchdog {
   }
 
   /** Call this at the start of each animation frame. Returns true if the last two rendered frames were both slow. */
-  barks(now: number): boolean {
+  detectOverload(now: number): boolean {
     if (this.drawnAt === undefined) return false;
     this.slow = now - this.drawnAt > SLOW_MS ? this.slow + 1 : 0;
     this.drawnAt = undefined;

@@ -23,7 +23,7 @@ import type { World } from "../world";
 import { parcelOn, worldOf } from "../contracts";
 import { upload } from "../upload";
 
-export type Placing = Scene["models"][number];
+export type Placement = Scene["models"][number];
 
 /**
  * A draft's file that may not have been uploaded yet. `stored` is what file servers receive, and `plain` is what is
@@ -54,7 +54,7 @@ export const tableAt = (x: number, z: number): [number, number] => [
 /**
  * Positions a model on the ground and inside the parcel, with its center as close as possible to the point (`x`, `z`).
  */
-export function fit(model: Placing, bytes: Uint8Array | undefined, x?: number, z?: number): Placing {
+export function fit(model: Placement, bytes: Uint8Array | undefined, x?: number, z?: number): Placement {
   if (bytes === undefined) {
     return {
       ...model,
@@ -134,7 +134,7 @@ export class Draft {
     const angle = 2.4 * models.length;
     const metres = models.length === 0 ? 0 : 6;
     if (creation) this.world.land.given.set(fileKey(creation), bytes);
-    const model: Placing = {
+    const model: Placement = {
       ...(creation ?? this.add({ stored: bytes, plain: bytes })),
       at: [0, 0, 0],
       turn: 0,

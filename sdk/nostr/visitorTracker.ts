@@ -34,7 +34,7 @@ interface Seen {
  * Tracks the nearby visitors that a Nostr relay reports. A visitor's account is exposed only after its voucher, the
  * account's signature for the visitor's key, has been verified.
  */
-export class Sight {
+export class VisitorTracker {
   private seen = new Map<number, Seen>();
   private readonly verdicts = new Map<string, boolean>();
   private readonly mayCheck = allowance(MAX_CHECKS);

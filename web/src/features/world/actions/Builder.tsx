@@ -10,7 +10,7 @@ import { asContentError } from "../models/contentError";
 import { useOwnCreations, type ListedCreation } from "../creations/creations";
 import type { World } from "../world";
 import { lockWith } from "../creations/tokenGate";
-import { Draft, fit, tableAt, type Placing } from "./draft";
+import { Draft, fit, tableAt, type Placement } from "./draft";
 import { Palette } from "./Palette";
 
 interface BuilderProps {
@@ -65,8 +65,8 @@ function Tools({ world, draft, onEnd }: BuilderProps & { readonly draft: Draft }
   const name = useSignal(draft.scene.value.name);
   useEffect(() => {
     const onTap = (x: number, z: number): void => run(() => move(world, draft, chosen.value, x, z));
-    world.town.value?.build({ cell: draft.cell, onTap });
-    return () => world.town.value?.build(undefined);
+    world.town.value?.setEditTarget({ cell: draft.cell, onTap });
+    return () => world.town.value?.setEditTarget(undefined);
   }, []);
   const onModel = (read: () => Promise<Uint8Array>, creation?: Model): void =>
     run(async () => {
@@ -137,11 +137,12 @@ function SelectedObject({ world, draft, chosen, tickets, run }: SelectedObjectPr
   const at = chosen.value;
   if (models.length + tables.length === 0) return <p>{t("Choose an object, then tap the parcel to move it.")}</p>;
   const model = models[at ?? -1];
-  const edit = (change: (model: Placing, bytes: Uint8Array | undefined) => Placing | Promise<Placing>) => (): void =>
-    run(async () => {
-      const bytes = await world.land.load(model as Placing);
-      await draft.change({ models: models.with(at as number, fit(await change(model as Placing, bytes), bytes)) });
-    });
+  const edit =
+    (change: (model: Placement, bytes: Uint8Array | undefined) => Placement | Promise<Placement>) => (): void =>
+      run(async () => {
+        const bytes = await world.land.load(model as Placement);
+        await draft.change({ models: models.with(at as number, fit(await change(model as Placement, bytes), bytes)) });
+      });
   const scaled = (factor: number) =>
     edit((each) => ({ ...each, scale: Number(((each.scale ?? 1) * factor).toPrecision(3)) }));
   const lock = ({ id }: ListedCreation) =>

@@ -11,7 +11,7 @@ import { showSheet } from "../../../ui/Sheet";
 import { isSameAddress } from "../../../ui/text";
 import { ActionForm } from "../../../chain/useAction";
 import { keyOf, type Cell } from "../land/grid";
-import type { Talk } from "../talk/talk";
+import type { Presence } from "../talk/presence";
 import { readWearable } from "../talk/wearable";
 import { heldItems } from "../creations/creations";
 import type { World } from "../world";
@@ -33,7 +33,7 @@ export const showMenu = (world: World): Promise<void> =>
 
 function Menu({ world, done }: { readonly world: World; readonly done: () => void }) {
   const cell = world.land.here.value;
-  const talk = world.talk.value;
+  const presence = world.presence.value;
   const user = connectedAccount.value;
   const parcel = world.land.grid.value?.get(keyOf(cell));
   const pages = {
@@ -51,7 +51,7 @@ function Menu({ world, done }: { readonly world: World; readonly done: () => voi
         </p>
       )}
       {user && isSameAddress(parcel?.holder, user.address) && <Sale user={user} cell={cell} done={done} />}
-      {talk && <Looks talk={talk} user={user} done={done} />}
+      {presence && <AvatarSettings presence={presence} user={user} done={done} />}
       <p class="row">
         {Object.entries(pages).map(([href, name]) => (
           <a key={href} href={href} onClick={done}>
@@ -91,12 +91,12 @@ function Sale({
   return <ActionForm label={label} action={() => cancel(user, order, label).then(done)} />;
 }
 
-function Looks({
-  talk,
+function AvatarSettings({
+  presence,
   user,
   done,
 }: {
-  readonly talk: Talk;
+  readonly presence: Presence;
   readonly user: ConnectedAccount | undefined;
   readonly done: () => void;
 }) {
@@ -113,15 +113,15 @@ function Looks({
     return (await Promise.all(found)).flat();
   };
   const wearables = useCachedQuery(`wearables ${user?.address}`, read).value ?? [];
-  const { account, wears } = talk.shown.value;
+  const { account, wears } = presence.profile.value;
   const show = (id?: string) => async (): Promise<void> => {
     const signer = await requireAccount();
-    await vouch(talk.visit, signer);
-    talk.shown.value = { account: signer.address.toLowerCase(), ...(id && { wears: id }) };
+    await vouch(presence.visit, signer);
+    presence.profile.value = { account: signer.address.toLowerCase(), ...(id && { wears: id }) };
     done();
   };
   const hide = async (): Promise<void> => {
-    talk.shown.value = {};
+    presence.profile.value = {};
     done();
   };
   return (

@@ -3,7 +3,7 @@ import { PITCH_METRES } from "../../../../../protocol/files/scene";
 import { bytesToHex } from "../../../../../protocol/hex";
 import type { Pose } from "../../../../../protocol/nostr/nostr";
 import { relayInfo, wornUri } from "../../../../../sdk/nostr/relayInfo";
-import type { Visitor } from "../../../../../sdk/nostr/sight";
+import type { Visitor } from "../../../../../sdk/nostr/visitorTracker";
 import { joinRelay, type Visit } from "../../../../../sdk/nostr/visit";
 import type { Server } from "../../../../../sdk/site/server";
 import { t } from "../../../ui/language";
@@ -26,7 +26,7 @@ const LOOK_UP_MS = 15_000;
  * Maximum number of cached wearables. The cache has one entry per visitor, so a visitor who keeps changing wearables
  * cannot fill it.
  */
-const MAX_WORN = 64;
+const MAX_CACHED_WEARABLES = 64;
 
 /** Time after arriving at a parcel during which a visitor makes room for those who are already there. */
 const ARRIVING_MS = 5_000;
@@ -42,14 +42,14 @@ const nameOf = ({ key, account, alias = key.slice(0, 4) }: Omit<Visitor, "pose">
   account ? accountText(account) : t("Visitor {key}", { key: alias });
 
 /** The parts of the world's state that chat and presence depend on. */
-interface Surroundings {
+interface WorldState {
   readonly land: Land;
   readonly pose: ReadonlySignal<Pose>;
   readonly town: ReadonlySignal<Town | undefined>;
 }
 
 /** The account that a visitor reveals to others, and the item that their avatar wears. */
-export type Shown = Pick<Visitor, "account" | "wears">;
+export type PublicProfile = Pick<Visitor, "account" | "wears">;
 
 /**
  * Returns the first origin that runs a Nostr relay. If none responds, returns the first origin, in case it comes back
@@ -63,20 +63,20 @@ export async function relayAmong(origins: readonly string[]): Promise<string> {
 }
 
 /** Manages presence and chat in the world: the nearby visitors, their avatars and their messages. */
-export class Talk {
+export class Presence {
   readonly visit: Visit;
   readonly others = signal<readonly Visitor[]>([]);
   readonly lines = signal<readonly Line[]>([]);
   readonly isConnected = signal(false);
-  readonly shown = signal<Shown>({});
+  readonly profile = signal<PublicProfile>({});
   private readonly muted = new Set<string>();
   /** Each visitor's cached wearable. `loading` stays true until another lookup is allowed for that visitor. */
-  private readonly worn = new Map<
+  private readonly wearables = new Map<
     string,
     { readonly wears: string; parts?: readonly Part[] | undefined; loading: boolean }
   >();
-  private readonly dressed = signal(0);
-  private readonly ends: (() => void)[];
+  private readonly wearablesVersion = signal(0);
+  private readonly cleanups: (() => void)[];
 
   private readonly alias = ownAlias();
   /** The time at which the visitor last connected or arrived at a parcel. It is zero once they have walked. */
@@ -85,13 +85,13 @@ export class Talk {
   readonly Log = () => (
     <>
       <ControlsHint />
-      <ChatLog talk={this} />
+      <ChatLog chat={this} />
     </>
   );
-  readonly Say = () => <ChatForm talk={this} />;
+  readonly Input = () => <ChatForm chat={this} />;
 
   constructor(
-    private readonly world: Surroundings,
+    private readonly world: WorldState,
     private readonly relay: string,
     server?: Server,
   ) {
@@ -102,13 +102,13 @@ export class Talk {
         this.others.value = visitors;
         this.makeRoom(visitors);
       },
-      onChat: (key, text) => this.hear(this.others.peek().find((each) => each.key === key) ?? { key }, text),
+      onChat: (key, text) => this.addLine(this.others.peek().find((each) => each.key === key) ?? { key }, text),
       onState: (isConnected) => {
         this.isConnected.value = isConnected;
       },
     });
-    const { visit, shown, others, dressed } = this;
-    this.ends = [
+    const { visit, profile, others, wearablesVersion } = this;
+    this.cleanups = [
       effect(() => {
         const [, height, south, heading] = world.pose.value;
         const hasArrived =
@@ -116,21 +116,24 @@ export class Talk {
         this.arrivedAt = hasArrived && this.isConnected.value ? Date.now() : 0;
         visit.move(world.pose.value);
       }),
-      effect(() => visit.show(shown.value.account ? { wears: shown.value.wears } : undefined)),
+      effect(() => visit.show(profile.value.account ? { wears: profile.value.wears } : undefined)),
       effect(() => {
-        void dressed.value;
-        const people = others.value.map((visitor) => ({ ...this.looksOf(visitor), pose: visitor.pose }));
-        world.town.value?.people(this.looksOf({ key: visit.key, alias: this.alias, ...shown.value }), people);
+        void wearablesVersion.value;
+        const avatars = others.value.map((visitor) => ({ ...this.appearanceOf(visitor), pose: visitor.pose }));
+        world.town.value?.updateAvatars(
+          this.appearanceOf({ key: visit.key, alias: this.alias, ...profile.value }),
+          avatars,
+        );
       }),
       () => visit.close(),
     ];
   }
 
   async say(text: string): Promise<void> {
-    this.hear({ key: this.visit.key }, text);
+    this.addLine({ key: this.visit.key }, text);
     const near = this.others.peek().length;
     if ((await this.visit.say(text)) < near) {
-      this.hear({ key: this.visit.key }, t("(Some people did not receive that. Wait a moment.)"));
+      this.addLine({ key: this.visit.key }, t("(Some people did not receive that. Wait a moment.)"));
     }
   }
 
@@ -144,7 +147,7 @@ export class Talk {
   }
 
   close(): void {
-    for (const end of this.ends) end();
+    for (const cleanup of this.cleanups) cleanup();
   }
 
   /** Moves a visitor who has just arrived to a free place, if someone else is standing at theirs. */
@@ -158,7 +161,7 @@ export class Talk {
     if (east !== undefined) town.peek()?.arriveAt(land.here.peek(), east);
   }
 
-  private hear(speaker: Omit<Visitor, "pose">, text: string): void {
+  private addLine(speaker: Omit<Visitor, "pose">, text: string): void {
     const { key, account } = speaker;
     if (this.muted.has(key) || this.muted.has(account ?? key)) return;
     const name = key === this.visit.key ? t("Me") : nameOf(speaker);
@@ -169,12 +172,12 @@ export class Talk {
     }, LINE_MS);
   }
 
-  private looksOf(visitor: Omit<Visitor, "pose">) {
+  private appearanceOf(visitor: Omit<Visitor, "pose">) {
     const { key, account, wears, alias = key.slice(0, 4) } = visitor;
-    const words = this.lines.value.findLast((line) => line.key === key)?.text;
+    const chatText = this.lines.value.findLast((line) => line.key === key)?.text;
     return {
       key,
-      words,
+      chatText,
       alias,
       name: account || key !== this.visit.key ? nameOf(visitor) : undefined,
       wearable: account && wears ? this.wearableOf(key, account, wears) : undefined,
@@ -182,15 +185,17 @@ export class Talk {
   }
 
   private wearableOf(key: string, account: string, wears: string): readonly Part[] | undefined {
-    const known = this.worn.get(key);
+    const known = this.wearables.get(key);
     if (known?.wears === wears || known?.loading) return known.parts;
-    if (this.worn.size >= MAX_WORN) this.worn.delete(this.worn.keys().next().value as string);
+    if (this.wearables.size >= MAX_CACHED_WEARABLES) {
+      this.wearables.delete(this.wearables.keys().next().value as string);
+    }
     const entry: NonNullable<typeof known> = { wears, loading: true };
-    this.worn.set(key, entry);
+    this.wearables.set(key, entry);
     const isOwn = key === this.visit.key;
     const settle = (found: Partial<typeof entry>): void => {
       Object.assign(entry, found);
-      this.dressed.value++;
+      this.wearablesVersion.value++;
     };
     void wornUri(this.relay, account, wears)
       .then(async (uri = "") => settle({ parts: (await readWearable(this.world.land, uri))?.parts }))

@@ -79,7 +79,7 @@ export function Palette({ world, creations, onModel, onTable }: PaletteProps) {
         {creations.map(
           ({ id, creation: { name, model } }) =>
             model && (
-              <button key={id} onClick={() => onModel(() => modelOf(world.talk.value?.visit, model), model)}>
+              <button key={id} onClick={() => onModel(() => modelOf(world.presence.value?.visit, model), model)}>
                 <span aria-hidden>★</span>
                 <bdi>{name}</bdi>
               </button>
