@@ -108,7 +108,11 @@ export const CORE_CONTRACTS = {
   COSStaking: {
     source: "contracts/staking/COSStaking.sol",
     type: typechain<Typechain.COSStaking>(),
-    ...withParameters("pledges", ({ COSToken, EcosystemVault }, pledges) => [COSToken, EcosystemVault, pledges]),
+    ...withParameters("cosStaking", ({ COSToken, EcosystemVault }, cosStaking) => [
+      COSToken,
+      EcosystemVault,
+      cosStaking,
+    ]),
   },
   Delegation: {
     source: "contracts/validators/Delegation.sol",

@@ -52,7 +52,7 @@ export async function registerOperator(
   }
   const { operator, attester, publicUrl, commission = DEFAULT_COMMISSION } = registration;
   const account = await operator.getAddress();
-  const position = registration.position ?? (await pledgeCoreNode(nodeStaking, operator));
+  const position = registration.position ?? (await stakeCoreNode(nodeStaking, operator));
   const terms = {
     position,
     signer: attester.address,
@@ -71,7 +71,7 @@ export async function consentOf(registry: Registry, account: string, attester: B
   return new SigningKey(attester.privateKey).sign(digest).compactSerialized;
 }
 
-async function pledgeCoreNode(nodes: ContractTypes["NodeStaking"], operator: Signer): Promise<bigint> {
+async function stakeCoreNode(nodes: ContractTypes["NodeStaking"], operator: Signer): Promise<bigint> {
   const value = await nodes.priceOf(CORE_NODE);
   const { pledge } = nodes.connect(operator);
   const gasLimit = withGasMargin(await pledge.estimateGas(CORE_NODE, 0n, { value }));

@@ -9,7 +9,7 @@ import type { CoreParameters } from "./parameters/coreParameters";
 import { LOCAL_GAMES, readGames } from "./parameters/games";
 import { LANE_FEES, LANE_LIMITS, LOCAL_LANE_LIMITS, NO_FEES, readLanes, type LaneParameters } from "./parameters/lanes";
 import { localRollup, readRollup, type RollupParameters } from "./parameters/layer2";
-import { LOCAL_PLEDGES, MAX_YEARLY_BPS, localRevenue, readPledges, readRevenue } from "./parameters/staking";
+import { LOCAL_COS_STAKING, MAX_YEARLY_BPS, localRevenue, readCosStaking, readRevenue } from "./parameters/staking";
 import { DAY, HOUR, MINUTE } from "./parameters/time";
 import { LOCAL_START, localToken, readToken } from "./parameters/token";
 import {
@@ -96,7 +96,7 @@ export function localParameters(choice: LocalChoice): DeploymentParameters {
     salt: choice.salt ?? LOCAL.salt,
     registry: home ? { ...LOCAL_REGISTRY, treasury: multisig, genesisOperators: genesis.operators } : undefined,
     token: home ? localToken(multisig, choice.start ?? LOCAL_START) : undefined,
-    pledges: home ? LOCAL_PLEDGES : undefined,
+    cosStaking: home ? LOCAL_COS_STAKING : undefined,
     delegation: home
       ? { treasury: multisig, community: multisig, epochSeconds: LOCAL_REWARD_EPOCH, maxYearlyBps: MAX_YEARLY_BPS }
       : undefined,
@@ -131,7 +131,7 @@ export function liveParameters(network: string, chainId: bigint, environment: En
     minSigners: read.integer("MIN_SIGNERS", LIVE.minSigners),
     registry,
     token: home ? readToken(read) : undefined,
-    pledges: home ? readPledges(read) : undefined,
+    cosStaking: home ? readCosStaking(read) : undefined,
     delegation: home ? readDelegation(read, multisig) : undefined,
     revenue: home ? readRevenue(read, multisig) : undefined,
     games: home ? readGames(read) : undefined,

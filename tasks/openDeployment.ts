@@ -59,7 +59,7 @@ export async function openCOS(session: Session): Promise<TokenContracts> {
 }
 
 /** Connects to the COS staking pool and the COS token. Throws unless connected to the home chain. */
-export async function openPledges(
+export async function openCosStaking(
   session: Session,
 ): Promise<{ readonly pool: COSStakingClient; readonly cos: ContractTypes["COSToken"] }> {
   const { cosStaking, token, deploymentFile } = await openDeployment(session);

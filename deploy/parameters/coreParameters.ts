@@ -2,7 +2,7 @@ import type { Rotation } from "../../protocol/crosschain/header";
 import type { GameParameters } from "./games";
 import type { LaneParameters } from "./lanes";
 import type { RollupParameters } from "./layer2";
-import type { PledgeParameters, RevenueParameters } from "./staking";
+import type { CosStakingParameters, RevenueParameters } from "./staking";
 import type { TokenParameters } from "./token";
 import type { DelegationParameters, RegistryParameters } from "./validators";
 
@@ -41,7 +41,7 @@ export interface CoreParameters {
   /** The parameters of the COS token's vesting and release schedule. Set only on the home chain. */
   readonly token: TokenParameters | undefined;
   /** The parameters of COS staking. Set only on the home chain. */
-  readonly pledges: PledgeParameters | undefined;
+  readonly cosStaking: CosStakingParameters | undefined;
   /** The parameters for delegating COS to validators. Set only on the home chain. */
   readonly delegation: DelegationParameters | undefined;
   /** The parameters for sharing revenue with stakers. Set only on the home chain. */

@@ -5,7 +5,7 @@ import { readAccount } from "./accounts";
 import { DAY, HOUR, MINUTE } from "./time";
 
 /** The parameters of COS staking on the home chain. The contracts call a staking position a pledge. */
-export interface PledgeParameters {
+export interface CosStakingParameters {
   /** The minimum amount of a staking position, in wei of COS. */
   readonly minimum: bigint;
   /** The time between leaving a flexible staking position and being able to withdraw it, in seconds. */
@@ -35,7 +35,7 @@ export const MAX_YEARLY_BPS = 5_000n;
  * The COS staking parameters for a local network. They have the live network's minimum and lock periods, plus a
  * one-hour lock period, and a cooldown that is short enough to wait for.
  */
-export const LOCAL_PLEDGES: PledgeParameters = {
+export const LOCAL_COS_STAKING: CosStakingParameters = {
   minimum: parseEther("100"),
   cooldownSeconds: 10n * MINUTE,
   termSeconds: [0n, HOUR, 90n * DAY, 180n * DAY, 365n * DAY, 730n * DAY],
@@ -47,15 +47,15 @@ export const LOCAL_PLEDGES: PledgeParameters = {
  * costs. The one-week cooldown, like the validators' two weeks, prevents stakers from withdrawing at a day's notice.
  * The lock periods come from the white paper.
  */
-const LIVE_PLEDGES: PledgeParameters = {
+const LIVE_COS_STAKING: CosStakingParameters = {
   minimum: parseEther("100"),
   cooldownSeconds: 7n * DAY,
   termSeconds: [0n, 90n * DAY, 180n * DAY, 365n * DAY, 730n * DAY],
   maxYearlyBps: MAX_YEARLY_BPS,
 };
 
-export function readPledges(read: EnvironmentReader): PledgeParameters {
-  return { ...LIVE_PLEDGES, maxYearlyBps: readYearlyBps(read) };
+export function readCosStaking(read: EnvironmentReader): CosStakingParameters {
+  return { ...LIVE_COS_STAKING, maxYearlyBps: readYearlyBps(read) };
 }
 
 /** Reads the maximum yearly reward rate for COS staking and delegation. Throws if it is zero or above 100%. */

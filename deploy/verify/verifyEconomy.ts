@@ -48,10 +48,10 @@ export async function verifyToken(deployment: Deployment): Promise<readonly Find
   return findings;
 }
 
-export async function verifyPledges(deployment: Deployment): Promise<readonly Finding[]> {
+export async function verifyCosStaking(deployment: Deployment): Promise<readonly Finding[]> {
   const { cosStaking, parameters, deploymentFile } = deployment;
-  if (cosStaking === undefined || parameters.pledges === undefined) return [];
-  const { minimum, cooldownSeconds, termSeconds, maxYearlyBps } = parameters.pledges;
+  if (cosStaking === undefined || parameters.cosStaking === undefined) return [];
+  const { minimum, cooldownSeconds, termSeconds, maxYearlyBps } = parameters.cosStaking;
   const count = Number(await cosStaking.termCount());
   const terms = await Promise.all(Array.from({ length: count }, (_, index) => cosStaking.termOf(index)));
   return [

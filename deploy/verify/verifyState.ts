@@ -11,7 +11,7 @@ import { verifyExternal } from "../deploymentFile/external";
 import type { DeploymentFile } from "../deploymentFile/deploymentFile";
 import { verifyApplications } from "./verifyApplications";
 import { verifyCode } from "./verifyCode";
-import { verifyToken, verifyRevenue, verifyDelegation, verifyPledges } from "./verifyEconomy";
+import { verifyToken, verifyRevenue, verifyDelegation, verifyCosStaking } from "./verifyEconomy";
 import { verifyGames } from "./verifyGames";
 import { verifyLanes } from "./verifyLanes";
 import { managerFindings, verifyCouncil, verifyFunctions, verifyMembers } from "./verifyRoles";
@@ -54,7 +54,7 @@ export async function verifyState(options: VerifyOptions): Promise<readonly Find
     verifyApplications(deployment, provider, artifacts),
     verifyLayer2(deployment, provider),
     verifyDelegation(deployment),
-    verifyPledges(deployment),
+    verifyCosStaking(deployment),
     verifyFunctions(deployment, artifacts),
     managerFindings(deployment),
     verifyCouncil(deployment, provider),

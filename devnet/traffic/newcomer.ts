@@ -6,7 +6,7 @@ import { delegation } from "../../web/src/features/earn/delegations";
 import type { TextStore } from "../../web/src/chain/journal";
 import { keyWallet } from "../../web/src/chain/keyWallet";
 import { askFaucet, passDays } from "../../web/src/chain/localNetwork";
-import { readPledges } from "../../web/src/features/earn/pledgeView";
+import { readStaking } from "../../web/src/features/earn/stakingView";
 import { NO_REVIEW } from "../../web/src/ui/review";
 import { Site } from "../../web/src/chain/site";
 import { balanceOf, spend } from "../../web/src/chain/spend";
@@ -44,14 +44,14 @@ export async function holdAsNewcomer(origin: string, mayPassTime: Promise<unknow
   const user = await newcomer({ origin, fetcher: fetch });
   const { site, address } = user;
   const funds = () => Promise.all([getNativeBalance(site.home, address), balanceOf(site.cos, address)]);
-  const positions = async () => (await readPledges(site, address)).positions.rows;
+  const positions = async () => (await readStaking(site, address)).positions.rows;
   const nodeCount = async () => (await positions()).filter(({ key }) => key.startsWith("node")).length;
   const [nativeBalance, cos] = await funds();
 
-  const view = await readPledges(site, address);
+  const view = await readStaking(site, address);
   for (const { action } of view.nodes.slice(0, 1)) await transact(user, action);
   await spend(user, delegation(site, view.delegation.validators[0]?.address ?? "", AMOUNT));
-  const pledged = await nodeCount();
+  const staked = await nodeCount();
   let bridged = await sendCos(user, (from) => from === site.home);
   for (const { option } of await positions()) if (option !== undefined) await transact(user, option);
 
@@ -69,7 +69,7 @@ export async function holdAsNewcomer(origin: string, mayPassTime: Promise<unknow
       `the newcomer began with ${nativeBalance} wei and ${cos} of COS, and ends with ${nativeBalanceAfter} and ${cosAfter}`,
     );
   }
-  return { pledged, bridged, withdrawn: pledged - (await nodeCount()) };
+  return { pledged: staked, bridged, withdrawn: staked - (await nodeCount()) };
 }
 
 async function newcomer(server: Server): Promise<ConnectedAccount> {

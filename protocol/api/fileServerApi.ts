@@ -25,7 +25,7 @@ export const uploadMs = (size: number): number => 30_000 + Math.ceil(size / 100)
 export const spaceOf = (size: number): number => Math.max(size, 4_096);
 
 /** Returns the storage quota, in bytes, that file servers grant for a COS stake in wei. It is 1 MiB for each COS. */
-export const spaceFor = (pledge: bigint): number => Number((pledge * BigInt(BLOCK_BYTES)) / 10n ** 18n);
+export const spaceFor = (stake: bigint): number => Number((stake * BigInt(BLOCK_BYTES)) / 10n ** 18n);
 
 /** A file server's response to `GET /files/:cid/servers`. */
 export interface FileAvailability {

@@ -155,17 +155,17 @@ export class GovernanceClient {
       return amount === 0n ? [] : [{ validator, amount, choice: (await ballotOf(validator)).choice }];
     };
     const others = [...operators].filter((validator) => validator.toLowerCase() !== account.toLowerCase());
-    const [pledges, wholePool, { choice, overridden }, found] = await Promise.all([
+    const [stake, wholePool, { choice, overridden }, found] = await Promise.all([
       this.staking.read("getPastVotes", [account, time]),
       this.delegation.read("pastBondOf", [account, time]),
       ballotOf(account),
       Promise.all(others.map(bondWith)),
     ]);
-    if (isRemoved) return { pledges: 0n, pool: 0n, bonds: [], choice, total: 0n, isRemoved };
+    if (isRemoved) return { stake: 0n, pool: 0n, bonds: [], choice, total: 0n, isRemoved };
     const pool = wholePool - overridden;
     const bonds = found.flat();
-    const total = bonds.reduce((sum, { amount }) => sum + amount, pledges + pool);
-    return { pledges, pool, bonds, choice, total, isRemoved };
+    const total = bonds.reduce((sum, { amount }) => sum + amount, stake + pool);
+    return { stake, pool, bonds, choice, total, isRemoved };
   }
 
   /** Returns the account that votes with `account`'s staked COS, or the zero address if it has never staked or chosen one. */
@@ -196,7 +196,7 @@ export class GovernanceClient {
   }
 
   /**
-   * Prepares a call that creates a proposal. The proposer's `pledges` and `pool` together must reach the threshold,
+   * Prepares a call that creates a proposal. The proposer's `stake` and `pool` together must reach the threshold,
    * both now and just before the latest multiple of the voting delay in Unix time. It must have no other live proposal.
    *
    * @param proposer The account that will send the call. It is added to the description, so nobody else can send it.

@@ -40,10 +40,10 @@ export interface ProposalStatus {
 
 /** An account's voting power and where it comes from. Amounts are in wei of COS. */
 export interface VotingPower {
-  /** The sum of `pledges`, `pool` and `bonds`. */
+  /** The sum of `stake`, `pool` and `bonds`. */
   readonly total: bigint;
   /** The staked COS that the account votes with: its own, and that of stakers who chose it as their voting delegate. */
-  readonly pledges: bigint;
+  readonly stake: bigint;
   /** If the account is a validator, the COS delegated to it, less that of delegators who have voted themselves. */
   readonly pool: bigint;
   /** The account's delegations to other validators. Each validator votes with the amount unless the account votes. */

@@ -5,14 +5,14 @@ import { permitPayment } from "../transactions/allowance";
 import { openedPosition } from "../transactions/claimReward";
 import { formatTime } from "../explain";
 import { TaskError } from "../taskError";
-import { openPledges } from "../openDeployment";
+import { openCosStaking } from "../openDeployment";
 import { openSession } from "../session";
 import { parseTime, parseAmount } from "../parseValues";
 import { withCommonParams, type CommonArgs } from "../taskParams";
 import { submit } from "../transactions/submit";
 import { parseTerm, formatLockPeriod } from "./term";
 
-interface PledgeArgs extends CommonArgs {
+interface StakeArgs extends CommonArgs {
   readonly amount: string;
   readonly term: string;
   readonly rewardsUntil?: string;
@@ -23,7 +23,7 @@ const DECIMALS = 18;
 /**
  * The result of `cos:pledge`: the new staking position's ID, its end time, and its initial daily reward in wei of COS.
  */
-export interface PledgeResult {
+export interface StakeResult {
   readonly position: bigint;
   readonly end: bigint;
   readonly daily: bigint;
@@ -39,9 +39,9 @@ withCommonParams(task("cos:pledge", "Stakes COS for a lock period to earn COS re
     "rewardsUntil",
     "Stake only if rewards are funded until this time: Unix seconds, or a time such as 2027-01-31T12:00:00Z",
   )
-  .setAction(async (args: PledgeArgs, hre): Promise<PledgeResult> => {
+  .setAction(async (args: StakeArgs, hre): Promise<StakeResult> => {
     const session = await openSession(hre, args);
-    const { pool, cos } = await openPledges(session);
+    const { pool, cos } = await openCosStaking(session);
     const amount = parseAmount("amount", args.amount, DECIMALS);
     const period = parseTerm(await pool.lockPeriods(), args.term);
     const { seconds: length, multiplierBps: multiplier, minimum } = period;

@@ -1,6 +1,6 @@
 import { task } from "hardhat/config";
 import { showCOS } from "../currency";
-import { openNodes, openPledges } from "../openDeployment";
+import { openNodes, openCosStaking } from "../openDeployment";
 import { openSession } from "../session";
 import { withCommonParams, type CommonArgs } from "../taskParams";
 import { submitAll, type PlannedCall } from "../transactions/submit";
@@ -13,7 +13,7 @@ withCommonParams(
   const { delegation, cos } = await openBonds(session);
   const pools = {
     nodes: (await openNodes(session)).pool,
-    pledges: (await openPledges(session)).pool,
+    pledges: (await openCosStaking(session)).pool,
     bonds: delegation,
   };
   const calls: PlannedCall[] = [];

@@ -5,7 +5,7 @@ import { NEVER } from "../../sdk/staking/stakePoolClient";
 import { ownPosition, type PositionArgs } from "../transactions/claimReward";
 import { formatTime } from "../explain";
 import { TaskError } from "../taskError";
-import { openPledges } from "../openDeployment";
+import { openCosStaking } from "../openDeployment";
 import { openSession, type Session } from "../session";
 import { withCommonParams, type CommonArgs } from "../taskParams";
 import { submit } from "../transactions/submit";
@@ -26,7 +26,7 @@ withCommonParams(
   .addOptionalParam("to", "Recipient of the COS (default: the sender)")
   .setAction(async (args: CommonArgs & PositionArgs, hre): Promise<WithdrawResult> => {
     const session = await openSession(hre, args);
-    const { pool } = await openPledges(session);
+    const { pool } = await openCosStaking(session);
     const { id: position, principal: amount, withdrawableAt } = await ownPosition(session, pool, args.position);
     if (amount === 0n) throw new TaskError(`Position ${position} has already been withdrawn.`);
     if (withdrawableAt === NEVER) return leave(session, pool, position, amount);

@@ -3,7 +3,7 @@ import type { NodeStakingClient } from "../../sdk/staking/nodeStakingClient";
 import { openNodes } from "../openDeployment";
 import { withExplainedErrors, type Session } from "../session";
 import { TaskError } from "../taskError";
-import { pledgeNode } from "./pledge";
+import { stakeNode } from "./pledge";
 
 /**
  * How many of the newest positions to search for an account's core node. Each takes one call, because public RPC
@@ -36,7 +36,7 @@ export async function coreNodeOf(session: Session): Promise<bigint> {
         "stake, plus some BNB for gas.",
     );
   }
-  return (await pledgeNode(session, nodes, "core")).position;
+  return (await stakeNode(session, nodes, "core")).position;
 }
 
 /**

@@ -11,7 +11,7 @@ import { withCommonParams, type CommonArgs } from "../taskParams";
 import { openedPosition } from "../transactions/claimReward";
 import { submit } from "../transactions/submit";
 
-interface PledgeArgs extends CommonArgs {
+interface StakeArgs extends CommonArgs {
   readonly kind: string;
   readonly rewardsUntil?: string;
 }
@@ -28,7 +28,7 @@ withCommonParams(task("node:pledge", "Stakes BNB in a node for two years to earn
     "rewardsUntil",
     "Stake only if rewards are funded until this time (Unix seconds, or a date and time with a time zone)",
   )
-  .setAction(async (args: PledgeArgs, hre): Promise<NodeResult> => {
+  .setAction(async (args: StakeArgs, hre): Promise<NodeResult> => {
     const session = await openSession(hre, args);
     const { pool } = await openNodes(session);
     const kind = NODE_KINDS.find((each) => each === args.kind);
@@ -36,14 +36,14 @@ withCommonParams(task("node:pledge", "Stakes BNB in a node for two years to earn
       throw new TaskError(`Invalid --kind ${args.kind}. Expected one of: ${NODE_KINDS.join(", ")}.`);
     }
     const rewardsUntil = args.rewardsUntil === undefined ? 0n : parseTime("rewards-until", args.rewardsUntil);
-    return pledgeNode(session, pool, kind, rewardsUntil);
+    return stakeNode(session, pool, kind, rewardsUntil);
   });
 
 /**
  * Stakes BNB in a node from the sender's account.
  * @param rewardsUntil Stake only if rewards are funded until this time, in Unix seconds.
  */
-export async function pledgeNode(
+export async function stakeNode(
   session: Session,
   pool: NodeStakingClient,
   kind: NodeKind,

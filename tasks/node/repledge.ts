@@ -10,7 +10,7 @@ import { withCommonParams, type CommonArgs } from "../taskParams";
 import { submit } from "../transactions/submit";
 import type { NodeResult } from "./pledge";
 
-interface RepledgeArgs extends CommonArgs {
+interface RenewArgs extends CommonArgs {
   readonly position: string;
   readonly rewardsUntil?: string;
 }
@@ -21,7 +21,7 @@ withCommonParams(task("node:repledge", "Renews a node stake whose lock period ha
     "rewardsUntil",
     "Renew only if rewards are funded until this time (Unix seconds, or a date and time with a time zone)",
   )
-  .setAction(async (args: RepledgeArgs, hre): Promise<NodeResult> => {
+  .setAction(async (args: RenewArgs, hre): Promise<NodeResult> => {
     const session = await openSession(hre, args);
     const { pool } = await openNodes(session);
     const { id: position, principal: amount, end } = await ownPosition(session, pool, args.position);

@@ -33,7 +33,7 @@ export class FileServerScene {
   creations: CreationRow[] = [];
   listings: Lists["listings"][number][] = [];
   blocked: string[] = [];
-  readonly pledges = new Map<string, bigint>();
+  readonly stakes = new Map<string, bigint>();
   isIndexerDead = false;
   now = 1;
   private readonly closers: (() => unknown)[] = [];
@@ -49,7 +49,7 @@ export class FileServerScene {
 
   list(account: string, file: Uint8Array, cos = 1_000): void {
     this.listings.push({ account, ...fileIdOf(file) });
-    this.pledges.set(account, parseEther(`${cos}`));
+    this.stakes.set(account, parseEther(`${cos}`));
   }
 
   async serve(listener: RequestListener): Promise<string> {
@@ -105,7 +105,7 @@ export class FileServerScene {
         holds: async (account, id) => this.parcels.some((parcel) => parcel.id === id && parcel.holder === account),
         creationOf: async (id) => this.creations.find((creation) => creation.id === id),
         listingOf: async (account, cid) => this.listings.find((each) => each.account === account && each.cid === cid),
-        pledgeOf: async (account) => this.pledges.get(account) ?? 0n,
+        stakeOf: async (account) => this.stakes.get(account) ?? 0n,
       },
     };
   }

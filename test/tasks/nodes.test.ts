@@ -57,16 +57,16 @@ describe("node:* tasks (BNB staking)", () => {
 
   it("reject an unknown --kind, a core node before those are open, and a --rewards-until beyond the funded period", async () => {
     const { file } = await loadFixture(funded);
-    const pledge = (args: Readonly<Record<string, string>>): Promise<unknown> =>
+    const stake = (args: Readonly<Record<string, string>>): Promise<unknown> =>
       run(file, "node:pledge", { from: "9", ...args });
-    expect(await errorMessageOf(pledge({ kind: "big" }))).to.equal(
+    expect(await errorMessageOf(stake({ kind: "big" }))).to.equal(
       "Invalid --kind big. Expected one of: cellular, core.",
     );
-    expect(await errorMessageOf(pledge({ kind: "core" }))).to.contain(
+    expect(await errorMessageOf(stake({ kind: "core" }))).to.contain(
       "they open once that many cellular nodes have been staked",
     );
     const rewardsUntil = `${BigInt(await time.latest()) + 1_001n * DAY}`;
-    expect(await errorMessageOf(pledge({ kind: "cellular", rewardsUntil }))).to.contain(
+    expect(await errorMessageOf(stake({ kind: "cellular", rewardsUntil }))).to.contain(
       "the rewards are not funded for long enough",
     );
   });

@@ -17,8 +17,8 @@ import { assetsOnLayer2 } from "../../web/src/features/wallet/layer2Assets";
 import { cancellable } from "../../web/src/features/wallet/funding/cancellable";
 import { moveAll } from "../../web/src/features/wallet/moveAll";
 import { owedOn } from "../../web/src/features/wallet/owed";
-import { readPledges } from "../../web/src/features/earn/pledgeView";
-import { cosPledge, dailyReward } from "../../web/src/features/earn/pools";
+import { readStaking } from "../../web/src/features/earn/stakingView";
+import { cosStake, dailyReward } from "../../web/src/features/earn/pools";
 import { askedOf } from "../../web/src/chain/outcome";
 import { parseReceiver } from "../../web/src/chain/receiver";
 import { RpcError } from "../../web/src/chain/rpc";
@@ -50,7 +50,7 @@ describe("Web app: connected account", () => {
     user = scene.user;
   });
 
-  const view = () => readPledges(scene.site, user.address);
+  const view = () => readStaking(scene.site, user.address);
   const position = async (key: string) => (await view()).positions.rows.find((each) => each.key.startsWith(key));
   const node = async (kind = 0): Promise<Action> => (await view()).nodes[kind]?.action as Action;
   const next = async (key: string, which: "action" | "option" = "action") =>
@@ -104,7 +104,7 @@ describe("Web app: connected account", () => {
     const { cos: offer } = await view();
     const daily = dailyReward(offer.pool, { amount: THOUSAND, weight: 4n * THOUSAND });
     expect(daily).to.be.closeTo(THOUSAND / 730n, DAY);
-    await spend(user, cosPledge(scene.site, offer, offer.terms.at(-1) as LockPeriod, THOUSAND));
+    await spend(user, cosStake(scene.site, offer, offer.terms.at(-1) as LockPeriod, THOUSAND));
     await time.increase(365 * DAY + 1);
     expect((await position("cos"))?.state).to.match(/about 500(\.000\d)? COS/);
   });
@@ -123,7 +123,7 @@ describe("Web app: connected account", () => {
   it("stakes COS with one permit and one transaction, unstakes, and withdraws after the cooldown", async () => {
     const { cos: offer } = await view();
     const before = await cos();
-    await spend(user, cosPledge(scene.site, offer, offer.terms[0] as LockPeriod, THOUSAND));
+    await spend(user, cosStake(scene.site, offer, offer.terms[0] as LockPeriod, THOUSAND));
     expect(scene.prompts).to.deep.equal([SIGN, SEND]);
     await next("cos", "option");
     await next("cos");

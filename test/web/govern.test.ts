@@ -38,7 +38,7 @@ const DELAY = 61;
 const VOTE = 300;
 const { signal } = new AbortController();
 
-/** The parameters are handed over. The holder pledges 2,000 COS and bonds 9,000 with a validator, which has 3,000. */
+/** The parameters are handed over. The holder stakes 2,000 COS and bonds 9,000 with a validator, which has 3,000. */
 async function start() {
   const home = await loadFixture(deployForWebApp);
   const { multisig, operators } = await parts();
@@ -182,7 +182,7 @@ describe("Web app: governance (with indexer and keeper)", () => {
     await scene.indexer.until<DueVotes>("one vote is due", `/voters/${user.address}`, (votes) => votes.due === 1);
     const bonds = [{ validator: await validator.getAddress(), amount: cos(9_000), choice: "against" }];
     expect(await weightOf(site, user.address, await read())).to.deep.include({
-      pledges: cos(2_000),
+      stake: cos(2_000),
       total: cos(11_000),
       bonds,
     });

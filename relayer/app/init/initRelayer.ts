@@ -34,7 +34,7 @@ export async function initRelayer(
       `npx hardhat validator:register ${taskOptions(options)} --public-url ${publicUrl} --keystore ${shown(signer.keystore)}`,
       ...(signer.passwordFile === undefined ? [] : [`--password-file ${shown(signer.passwordFile)}`]),
     ];
-    const pledge = price + access.config.maxGasPrice * REGISTRATION_GAS;
+    const stakeAndGas = price + access.config.maxGasPrice * REGISTRATION_GAS;
     return {
       settings: {
         operator: "operator",
@@ -49,7 +49,7 @@ export async function initRelayer(
         peers: { fromRegistry: true },
       },
       funds: [
-        { key: owner, wei: pledge, use: `a stake of ${formatEther(price)} BNB, locked for two years, plus gas` },
+        { key: owner, wei: stakeAndGas, use: `a stake of ${formatEther(price)} BNB, locked for two years, plus gas` },
         { key: sender, wei: gasMoney(access), use: "gas" },
       ],
       steps: [

@@ -16,7 +16,7 @@ const VERSION = 1;
  */
 const LAG_MS = 60_000;
 /** Time for which an account's COS stake is cached. An upload always reads the stake again. */
-const PLEDGE_MS = 3_600_000;
+const STAKE_REFRESH_MS = 3_600_000;
 
 interface State extends Lists {
   readonly version?: number;
@@ -40,7 +40,7 @@ export class Catalog {
   creations = new Map<string, CreationRow>();
   /** Sizes of listed files by account and CID, in the order in which the files were listed. */
   listings = new Map<string, Map<string, number>>();
-  readonly pledges = new Map<string, { readonly wei: bigint; readonly at: number }>();
+  readonly stakes = new Map<string, { readonly wei: bigint; readonly at: number }>();
   /** False until the indexer has responded at least once, either to this process or to an earlier one. */
   isKnown = false;
   private blocked: readonly string[] = [];
@@ -62,7 +62,7 @@ export class Catalog {
     const text = await this.stored();
     try {
       const state = JSON.parse(text) as State;
-      for (const [account, wei] of state.pledges) this.pledges.set(account, { wei: BigInt(wei), at: -Infinity });
+      for (const [account, wei] of state.pledges) this.stakes.set(account, { wei: BigInt(wei), at: -Infinity });
       this.blocked = state.blocked;
       this.bans.block(state.blocked);
       this.take(state);
@@ -82,18 +82,18 @@ export class Catalog {
   /** Reads all lists from the indexer, and then refreshes expired cached stakes from the chain. */
   async read(signal: AbortSignal): Promise<void> {
     const began = this.clock.monotonic();
-    const pledges = new Map([...this.pledges].map(([account, { wei }]) => [account, wei]));
-    const lists = await this.ports.indexer.lists(signal, pledges);
+    const stakes = new Map([...this.stakes].map(([account, { wei }]) => [account, wei]));
+    const lists = await this.ports.indexer.lists(signal, stakes);
     const before = this.text();
     for (const [key, { at }] of this.patches) if (began - at >= LAG_MS) this.patches.delete(key);
     const wasKnown = this.isKnown;
     this.take(lists);
     if (!wasKnown || this.text() !== before) this.changed();
-    for (const account of this.pledges.keys()) if (!this.listings.has(account)) this.pledges.delete(account);
-    const isDue = (account: string): boolean => began - (this.pledges.get(account)?.at ?? -Infinity) >= PLEDGE_MS;
+    for (const account of this.stakes.keys()) if (!this.listings.has(account)) this.stakes.delete(account);
+    const isDue = (account: string): boolean => began - (this.stakes.get(account)?.at ?? -Infinity) >= STAKE_REFRESH_MS;
     // If the chain is unavailable, the cached stakes remain and the next call continues from here.
     for (const account of [...this.listings.keys()].filter(isDue)) {
-      if (signal.aborted || (await this.confirmPledge(account).catch(() => undefined)) === undefined) return;
+      if (signal.aborted || (await this.confirmStake(account).catch(() => undefined)) === undefined) return;
     }
   }
 
@@ -137,7 +137,7 @@ export class Catalog {
   async confirmListing(account: string, cid: string): Promise<FileId | undefined> {
     const file = await this.ports.chain.listingOf(account, cid);
     if (file?.cid !== cid) return undefined;
-    await this.confirmPledge(account);
+    await this.confirmStake(account);
     if (this.listings.get(account)?.get(cid) !== file.size) this.patch(account + cid, () => this.list(account, file));
     return file;
   }
@@ -149,10 +149,10 @@ export class Catalog {
     return text;
   }
 
-  private async confirmPledge(account: string): Promise<bigint> {
-    const wei = await this.ports.chain.pledgeOf(account);
-    const before = this.pledges.get(account)?.wei;
-    this.pledges.set(account, { wei, at: this.clock.monotonic() });
+  private async confirmStake(account: string): Promise<bigint> {
+    const wei = await this.ports.chain.stakeOf(account);
+    const before = this.stakes.get(account)?.wei;
+    this.stakes.set(account, { wei, at: this.clock.monotonic() });
     if (wei !== before) this.changed();
     return wei;
   }
@@ -185,7 +185,7 @@ export class Catalog {
       creations: [...this.creations.values()],
       blocked: this.blocked,
       listings: [...this.listings].flatMap(([account, all]) => [...all].map(([cid, size]) => ({ account, cid, size }))),
-      pledges: [...this.pledges].map(([account, { wei }]) => [account, `${wei}`] as const),
+      pledges: [...this.stakes].map(([account, { wei }]) => [account, `${wei}`] as const),
     } satisfies State);
   }
 }

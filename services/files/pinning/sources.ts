@@ -52,10 +52,10 @@ export interface Lists {
 export interface IndexerPort {
   /**
    * Reads all parcels, creations and file listings.
-   * @param pledges COS stake in wei of each account whose listings the server already knows. These accounts get their
+   * @param stakes COS stake in wei of each account whose listings the server already knows. These accounts get their
    * own share of pages, so that listings from other accounts cannot crowd theirs out.
    */
-  lists(signal: AbortSignal, pledges: ReadonlyMap<string, bigint>): Promise<Lists>;
+  lists(signal: AbortSignal, stakes: ReadonlyMap<string, bigint>): Promise<Lists>;
   /** Returns the currently blocked subjects (item IDs and file digests), each as 32 bytes in hex. */
   blocked(signal: AbortSignal): Promise<readonly string[]>;
   grid(square: Square): Promise<readonly GridParcel[]>;
@@ -74,7 +74,7 @@ export interface ChainPort {
   creationOf(id: string): Promise<CreationRow | undefined>;
   /** Returns the file that an account lists under the digest of a CID, or undefined if there is none. */
   listingOf(account: string, cid: string): Promise<FileId | undefined>;
-  pledgeOf(account: string): Promise<bigint>;
+  stakeOf(account: string): Promise<bigint>;
 }
 
 const account = z.string().regex(/^0x[0-9a-f]{40}$/);
@@ -120,8 +120,8 @@ type Share = readonly [account: string, pages: number];
  * Divides a budget of pages among the accounts with the largest stakes, in proportion to their stake. Each of these
  * accounts gets at least one page.
  */
-function sharesOf(pledges: ReadonlyMap<string, bigint>, pages: number): Share[] {
-  const largest = [...pledges].filter(([, wei]) => wei > 0n).sort(([, one], [, other]) => Number(other - one));
+function sharesOf(stakes: ReadonlyMap<string, bigint>, pages: number): Share[] {
+  const largest = [...stakes].filter(([, wei]) => wei > 0n).sort(([, one], [, other]) => Number(other - one));
   const sum = largest.reduce((all, [, wei]) => all + wei, 0n);
   return largest.slice(0, pages).map(([account, wei]) => [account, 1 + Number((BigInt(pages) * wei) / sum)]);
 }
@@ -154,10 +154,10 @@ export function indexerAt(origin: string, owner: string | undefined, maxPages = 
     return parts.flat();
   }
   return {
-    lists: async (signal, pledges) => ({
+    lists: async (signal, stakes) => ({
       parcels: await all("/land", parcel, signal),
       creations: await withShares("/creations", creation, signal, "creator"),
-      listings: await withShares("/files", listing, signal, "account", [...own, ...sharesOf(pledges, maxPages)]),
+      listings: await withShares("/files", listing, signal, "account", [...own, ...sharesOf(stakes, maxPages)]),
     }),
     blocked: async (signal) => (await all("/blocked", block, signal)).map(({ subject }) => subject),
     grid: (square) => gridAt(`${origin}/api/parcels`, square),
@@ -223,6 +223,6 @@ export function chainAt(endpoint: Endpoint, log: Pick<Log, "warn">): ChainPort {
       const size = await view("Files", FILES, "sizeOf", lister, digestOf(cid));
       return named(digestOf(cid), size);
     },
-    pledgeOf: (pledger) => view("COSStaking", COS_STAKING, "stakedOf", pledger),
+    stakeOf: (staker) => view("COSStaking", COS_STAKING, "stakedOf", staker),
   };
 }

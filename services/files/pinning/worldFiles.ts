@@ -126,7 +126,7 @@ export class WorldFiles {
    * the fraction of the quota that is used up to and including each file.
    */
   private ofAccount(account: string): readonly Want[] {
-    const space = spaceFor(this.catalog.pledges.get(account)?.wei ?? 0n);
+    const space = spaceFor(this.catalog.stakes.get(account)?.wei ?? 0n);
     const isOwn = this.isOwner(account);
     let bytes = 0;
     return [...(this.catalog.listings.get(account) ?? [])].flatMap(([cid, size]) => {

@@ -117,10 +117,10 @@ describe("GameRevenue", () => {
 describe("Game wagers and revenue, end to end", () => {
   it("pays two players' wagers to the winner, and the rake to the developer, the treasury, BNB stakers and COS stakers", async () => {
     const fixture = await loaded();
-    const { engine, splitter, nodes, pledges, developer, treasury, alice, bob, players, gold } = fixture;
+    const { engine, splitter, nodes, cosPool, developer, treasury, alice, bob, players, gold } = fixture;
     // One staker in each pool, before and after.
     const node = await begin(nodes, players[5]!);
-    const pledge = await begin(pledges, players[6]!);
+    const position = await begin(cosPool, players[6]!);
     const stake = STAKE * 1_000_000n;
     const epoch = (await now()) / EPOCH;
     const sessionId = await play(fixture, { token: gold, stake });
@@ -142,7 +142,7 @@ describe("Game wagers and revenue, end to end", () => {
     await at(startOf(epoch + 2n));
     const claims = [
       [POOL.node, node, players[5]!, (rake * 12n) / 100n],
-      [POOL.cos, pledge, players[6]!, (rake * 8n) / 100n],
+      [POOL.cos, position, players[6]!, (rake * 8n) / 100n],
     ] as const;
     for (const [pool, position, owner, due] of claims) {
       const had = await gold.balanceOf(owner);

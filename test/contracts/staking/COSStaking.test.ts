@@ -19,7 +19,7 @@ import {
   deployCOSPool,
   fund,
   now,
-  pledgeCOS,
+  stakeCOS,
   stream,
   type COSFixture,
 } from "../../support/contracts/staking";
@@ -32,7 +32,7 @@ const QUARTER = 1;
 const HALF = 2;
 const TWO_YEARS = 4;
 
-/** A pool without pledges; 1 COS a second streams for 1,000 days. */
+/** A pool without stakes; 1 COS a second streams for 1,000 days. */
 async function funded(): Promise<COSFixture & { readonly start: bigint }> {
   const fixture = await loadFixture(deployCOSPool);
   const start = (await now()) + 10n;
@@ -41,18 +41,18 @@ async function funded(): Promise<COSFixture & { readonly start: bigint }> {
   return { ...fixture, start };
 }
 
-/** A pledge of Alice for 90 days, since `from`. */
-async function pledged() {
+/** A stake of Alice for 90 days, since `from`. */
+async function staked() {
   const fixture = await loadFixture(funded);
-  const position = await pledgeCOS(fixture.pool, fixture.alice, QUARTER, AMOUNT);
+  const position = await stakeCOS(fixture.pool, fixture.alice, QUARTER, AMOUNT);
   const from = await now();
   return { ...fixture, position, from, end: from + 90n * DAY };
 }
 
-/** An open-ended pledge of Alice, since `from`. */
+/** An open-ended stake of Alice, since `from`. */
 async function openEnded() {
   const fixture = await loadFixture(funded);
-  const position = await pledgeCOS(fixture.pool, fixture.alice, OPEN, AMOUNT);
+  const position = await stakeCOS(fixture.pool, fixture.alice, OPEN, AMOUNT);
   return { ...fixture, position, from: await now() };
 }
 
@@ -66,7 +66,7 @@ describe("COSStaking", () => {
       const factory = await ethers.getContractFactory("COSStaking");
       return factory.deploy(cos, ecosystem, USUAL);
     },
-    pledge: (pool, owner) => pledgeCOS(pool, owner, TWO_YEARS, AMOUNT),
+    stake: (pool, owner) => stakeCOS(pool, owner, TWO_YEARS, AMOUNT),
     weight: 4n * AMOUNT,
   });
 
@@ -247,9 +247,9 @@ describe("COSStaking", () => {
     it("splits rewards in proportion to each position's amount times its lock period multiplier", async () => {
       const { pool, alice, bob, start } = await loadFixture(funded);
       await at(start + 100n);
-      await pledgeCOS(pool, alice, OPEN, AMOUNT);
+      await stakeCOS(pool, alice, OPEN, AMOUNT);
       await at(start + 200n);
-      await pledgeCOS(pool, bob, TWO_YEARS, 2n * AMOUNT);
+      await stakeCOS(pool, bob, TWO_YEARS, 2n * AMOUNT);
       await at(start + 1_100n);
       await pool.sync();
       // 1 : 8 for 900 seconds, after 100 alone.
@@ -284,8 +284,8 @@ describe("COSStaking", () => {
     });
 
     it("keeps the pool's balance exactly equal to the staked COS plus the unpaid rewards [STAKE-2]", async () => {
-      const { pool, cos, alice, bob, position, end } = await loadFixture(pledged);
-      await pledgeCOS(pool, bob, TWO_YEARS, AMOUNT);
+      const { pool, cos, alice, bob, position, end } = await loadFixture(staked);
+      await stakeCOS(pool, bob, TWO_YEARS, AMOUNT);
       await time.increaseTo(end);
       await pool.connect(alice).claim(position, NOBODY);
       await pool.sync();
@@ -309,7 +309,7 @@ describe("COSStaking", () => {
 
     it("pays a sole staker at most 50% a year regardless of the multiplier, and leaves the rest undistributed [STAKE-11]", async () => {
       const { pool, cos, alice, start } = await loadFixture(capped);
-      await pledgeCOS(pool, alice, TWO_YEARS, parseEther("500"));
+      await stakeCOS(pool, alice, TWO_YEARS, parseEther("500"));
       await at(await pool.endOf(1));
       await pool.connect(alice).claim(1, NOBODY);
       const reward = await cos.balanceOf(NOBODY);
@@ -325,7 +325,7 @@ describe("COSStaking", () => {
         [3n, carol, QUARTER],
       ] as const) {
         await at(start + second);
-        await pledgeCOS(pool, owner, term, AMOUNT);
+        await stakeCOS(pool, owner, term, AMOUNT);
       }
       expect(await pool.paidRate()).to.equal(half(3n * AMOUNT));
       await at(start + 100n * DAY);
@@ -333,7 +333,7 @@ describe("COSStaking", () => {
       await at(start + 200n * DAY);
       await pool.connect(bob).leave(2);
       expect([await pool.totalEarning(), await pool.paidRate()]).to.deep.equal([0n, 0n]);
-      // Bob's seconds with one, two and no other pledge.
+      // Bob's seconds with one, two and no other stake.
       const one = 3n;
       const two = 90n * DAY - 2n;
       const none = 110n * DAY - 3n;
@@ -344,7 +344,7 @@ describe("COSStaking", () => {
     it("pays the full emission rate if it is below the cap", async () => {
       const { pool, cos, vault, alice } = await loadFixture(capped);
       await vault.transfer(cos, alice, 3n * RATE * YEAR);
-      await pledgeCOS(pool, alice, OPEN, 3n * RATE * YEAR);
+      await stakeCOS(pool, alice, OPEN, 3n * RATE * YEAR);
       expect(await pool.paidRate()).to.equal(RATE);
     });
   });
@@ -352,11 +352,11 @@ describe("COSStaking", () => {
   describe("expiry of positions", () => {
     it("settles expired positions in order of expiry across all lock periods, each at its exact end time [STAKE-5]", async () => {
       const { pool, alice, start } = await loadFixture(funded);
-      const pledges: [term: number, from: bigint, end: bigint][] = [];
+      const positions: [term: number, from: bigint, end: bigint][] = [];
       const add = async (term: number, from: bigint): Promise<void> => {
         await at(from);
-        await pledgeCOS(pool, alice, term, AMOUNT);
-        pledges.push([term, from, from + TERMS[term]!]);
+        await stakeCOS(pool, alice, term, AMOUNT);
+        positions.push([term, from, from + TERMS[term]!]);
       };
       await add(3, start + 1_000n);
       await add(HALF, start + 100n * DAY);
@@ -365,11 +365,11 @@ describe("COSStaking", () => {
       await add(HALF, start + 190n * DAY + 2n);
       await time.increaseTo(start + 600n * DAY);
       const order: bigint[] = [];
-      for (let index = 0; index < pledges.length; index++) {
+      for (let index = 0; index < positions.length; index++) {
         await pool.poke(1);
         const ended = await pool.queryFilter(pool.filters.EarningPeriodEnded(), "latest");
         order.push(...ended.map(({ args }) => args.position));
-        expect(ended[0]!.args.endedAt).to.equal(pledges[Number(ended[0]!.args.position) - 1]![2]);
+        expect(ended[0]!.args.endedAt).to.equal(positions[Number(ended[0]!.args.position) - 1]![2]);
       }
       expect(order).to.deep.equal([3n, 2n, 4n, 1n, 5n]);
       expect(await pool.totalWeight()).to.equal(0);
@@ -377,7 +377,7 @@ describe("COSStaking", () => {
 
     it("expires positions of the first lock period if the pool offers no flexible staking", async () => {
       const { pool, alice } = await deployCOSPool([90n * DAY, 180n * DAY]);
-      for (const term of [0, 1]) await pledgeCOS(pool, alice, term, AMOUNT);
+      for (const term of [0, 1]) await stakeCOS(pool, alice, term, AMOUNT);
       await time.increaseTo(await pool.endOf(1));
       await pool.sync();
       expect((await pool.earningPeriodOf(1)).to).to.equal(await pool.endOf(1));
@@ -387,9 +387,9 @@ describe("COSStaking", () => {
     it("settles the position with the shorter lock period first if two expire in the same second", async () => {
       const { pool, alice, start } = await loadFixture(funded);
       await at(start + 100n);
-      await pledgeCOS(pool, alice, HALF, AMOUNT);
+      await stakeCOS(pool, alice, HALF, AMOUNT);
       await at(start + 100n + 90n * DAY);
-      await pledgeCOS(pool, alice, QUARTER, AMOUNT);
+      await stakeCOS(pool, alice, QUARTER, AMOUNT);
       await time.increaseTo(start + 100n + 180n * DAY);
       await pool.poke(1);
       expect((await pool.earningPeriodOf(2)).to).to.equal(start + 100n + 180n * DAY);
@@ -401,7 +401,7 @@ describe("COSStaking", () => {
     it("settles up to 100 expired positions in one sync, and reverts with PokeFirst if there are more", async () => {
       const { pool, alice, bob } = await loadFixture(funded);
       for (let index = 0; index < 101; index++) {
-        await pledgeCOS(pool, alice, 1 + (index % 2), MINIMUM);
+        await stakeCOS(pool, alice, 1 + (index % 2), MINIMUM);
       }
       await time.increase(200n * DAY);
       await expect(pool.sync()).to.be.revertedWithCustomError(pool, "PokeFirst");
@@ -438,7 +438,7 @@ describe("COSStaking", () => {
     });
 
     it("reverts with NoEarlyExit for a position with a lock period", async () => {
-      const { pool, alice, position, end } = await loadFixture(pledged);
+      const { pool, alice, position, end } = await loadFixture(staked);
       await expect(pool.connect(alice).leave(position))
         .to.be.revertedWithCustomError(pool, "NoEarlyExit")
         .withArgs(position, end);
@@ -446,7 +446,7 @@ describe("COSStaking", () => {
 
     it("stops a flexible position's rewards immediately, starts the cooldown, and reverts with AlreadyLeft on a second call", async () => {
       const { pool, alice, bob, position, from } = await loadFixture(openEnded);
-      await pledgeCOS(pool, bob, OPEN, AMOUNT);
+      await stakeCOS(pool, bob, OPEN, AMOUNT);
       await at(from + DAY);
       const left = await pool.connect(alice).leave(position);
       await expect(left)
@@ -467,7 +467,7 @@ describe("COSStaking", () => {
 
   describe("withdraw", () => {
     it("reverts for an unknown position, a caller other than the owner, or a zero receiver address", async () => {
-      const { pool, alice, bob, position, end } = await loadFixture(pledged);
+      const { pool, alice, bob, position, end } = await loadFixture(staked);
       await expect(pool.withdraw(9, NOBODY)).to.be.revertedWithCustomError(pool, "UnknownPosition").withArgs(9);
       await expect(pool.principalOf(9)).to.be.revertedWithCustomError(pool, "UnknownPosition").withArgs(9);
       await at(end);
@@ -481,8 +481,8 @@ describe("COSStaking", () => {
     });
 
     it("reverts with PledgeLocked until the lock period ends, then returns the stake once, even with the reward unclaimed", async () => {
-      const { pool, cos, alice, bob, position, from, end } = await loadFixture(pledged);
-      await pledgeCOS(pool, bob, TWO_YEARS, AMOUNT);
+      const { pool, cos, alice, bob, position, from, end } = await loadFixture(staked);
+      await stakeCOS(pool, bob, TWO_YEARS, AMOUNT);
       await at(end - 1n);
       await expect(pool.connect(alice).withdraw(position, NOBODY))
         .to.be.revertedWithCustomError(pool, "PledgeLocked")
@@ -523,7 +523,7 @@ describe("COSStaking", () => {
     it("returns the stake even if the pool has no rewards left [STAKE-7]", async () => {
       const fixture = await loadFixture(deployCOSPool);
       const { pool, cos, alice } = fixture;
-      const position = await pledgeCOS(pool, alice, QUARTER, AMOUNT);
+      const position = await stakeCOS(pool, alice, QUARTER, AMOUNT);
       await time.increase(90n * DAY);
       await expect(pool.connect(alice).withdraw(position, NOBODY)).to.changeTokenBalance(cos, NOBODY, AMOUNT);
       expect(await cos.balanceOf(pool)).to.equal(0);
@@ -534,7 +534,7 @@ describe("COSStaking", () => {
     it("goes to a delegate that the staker chose before staking", async () => {
       const { pool, alice, carol } = await loadFixture(funded);
       await pool.connect(alice).delegate(carol);
-      await pledgeCOS(pool, alice, QUARTER, AMOUNT);
+      await stakeCOS(pool, alice, QUARTER, AMOUNT);
       expect(await pool.getVotes(carol)).to.equal(AMOUNT);
       expect(await pool.getVotes(alice)).to.equal(0);
     });
@@ -553,7 +553,7 @@ describe("COSStaking", () => {
 
     it("is removed once, at the moment of leave, and is not restored by changing the delegate [STAKE-10]", async () => {
       const { pool, alice, bob, position } = await loadFixture(openEnded);
-      await pledgeCOS(pool, alice, TWO_YEARS, MINIMUM);
+      await stakeCOS(pool, alice, TWO_YEARS, MINIMUM);
       await pool.connect(alice).leave(position);
       const left = await now();
       await pool.connect(alice).delegate(bob);
@@ -568,8 +568,8 @@ describe("COSStaking", () => {
 
     for (const first of ["sync", "withdraw"] as const) {
       it(`is removed exactly once after the lock period ends, if ${first} is called first`, async () => {
-        const { pool, alice, bob, position, end } = await loadFixture(pledged);
-        await pledgeCOS(pool, alice, TWO_YEARS, MINIMUM);
+        const { pool, alice, bob, position, end } = await loadFixture(staked);
+        await stakeCOS(pool, alice, TWO_YEARS, MINIMUM);
         const calls = [() => pool.connect(bob).sync(), () => pool.connect(alice).withdraw(position, alice)];
         await at(end);
         for (const call of first === "sync" ? calls : calls.reverse()) {
@@ -589,7 +589,7 @@ describe("COSStaking", () => {
   });
 
   it("accumulates the reward integral as elapsed seconds divided by the total stake weight, up to rounding", async () => {
-    const { pool, position, from } = await loadFixture(pledged);
+    const { pool, position, from } = await loadFixture(staked);
     await at(from + LOCK / 100n);
     await pool.sync();
     const { weight } = await pool.earningPeriodOf(position);

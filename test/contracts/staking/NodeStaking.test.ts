@@ -4,7 +4,7 @@ import { ethers, network } from "hardhat";
 import { MaxUint256, ZeroAddress, parseEther } from "ethers";
 import type { HostileERC20Mock, OperatorMock } from "../../../typechain-types";
 import { deploy } from "../../support/contracts/crosschain";
-import { bound, fillCellular, funded, pledged } from "./nodes";
+import { bound, fillCellular, funded, staked } from "./nodes";
 import { shouldBehaveLikeStakePool } from "./stakePool";
 import {
   BOND,
@@ -21,7 +21,7 @@ import {
   deployNodes,
   fund,
   now,
-  pledgeNode,
+  stakeNode,
   stream,
 } from "../../support/contracts/staking";
 import { createOtherChain } from "../../support/contracts/otherChain";
@@ -48,7 +48,7 @@ describe("NodeStaking", () => {
       const factory = await ethers.getContractFactory("NodeStaking");
       return factory.deploy(manager, cos, ecosystem, USUAL);
     },
-    pledge: (pool, owner) => pledgeNode(pool, owner, KIND.cellular),
+    stake: (pool, owner) => stakeNode(pool, owner, KIND.cellular),
     weight: PRICE[0],
   });
 
@@ -110,8 +110,8 @@ describe("NodeStaking", () => {
       await expect(pool.pledge(KIND.cellular, 0, { value: PRICE[0] }))
         .to.be.revertedWithCustomError(pool, "WrongPledge")
         .withArgs(PRICE[0], 7);
-      await pledgeNode(pool, alice, KIND.cellular);
-      await pledgeNode(pool, operators[0]!, KIND.core);
+      await stakeNode(pool, alice, KIND.cellular);
+      await stakeNode(pool, operators[0]!, KIND.core);
       expect([await pool.totalPrincipal(), await pool.totalWeight()]).to.deep.equal([707n, parseEther("101")]);
       await time.increase(LOCK);
       await expect(pool.connect(operators[0]!).withdraw(2, NOBODY)).to.changeEtherBalance(NOBODY, 700n);
@@ -141,9 +141,9 @@ describe("NodeStaking", () => {
     it("splits rewards in proportion to the staked BNB, starting at the second of each stake", async () => {
       const { pool, alice, operators, start } = await loadFixture(funded);
       await at(start + 100n);
-      const cellular = await pledgeNode(pool, alice, KIND.cellular);
+      const cellular = await stakeNode(pool, alice, KIND.cellular);
       await at(start + 200n);
-      const core = await pledgeNode(pool, operators[0]!, KIND.core);
+      const core = await stakeNode(pool, operators[0]!, KIND.core);
       await at(start + 301n);
       await pool.sync();
       // 100 seconds alone, then 101 by 1 : 100.
@@ -159,10 +159,10 @@ describe("NodeStaking", () => {
       expect(await pool.FLOOR_WEIGHT()).to.equal(parseEther("100"));
       const start = await stream(fixture, pool);
       await at(start + 100n);
-      const first = await pledgeNode(pool, alice, KIND.cellular);
+      const first = await stakeNode(pool, alice, KIND.cellular);
       expect(await pool.paidRate()).to.equal(RATE / 100n);
       await at(start + 1_100n);
-      await pledgeNode(pool, operators[0]!, KIND.core);
+      await stakeNode(pool, operators[0]!, KIND.core);
       expect(await pool.rewardOf(first)).to.equal(10n * RATE);
       await at(start + 1_201n);
       await pool.sync();
@@ -223,7 +223,7 @@ describe("NodeStaking", () => {
 
     it("reverts with CoreNotOpen for a core node (100 BNB) until enough cellular nodes (1 BNB) are staked", async () => {
       const { pool, alice } = await loadFixture(funded);
-      await pledgeNode(pool, alice, KIND.cellular);
+      await stakeNode(pool, alice, KIND.cellular);
       await expect(pool.connect(alice).pledge(KIND.core, 0, { value: PRICE[1] }))
         .to.be.revertedWithCustomError(pool, "CoreNotOpen")
         .withArgs(1, 3);
@@ -232,36 +232,36 @@ describe("NodeStaking", () => {
     it("enables core nodes (100 BNB) permanently once the required number of cellular nodes (1 BNB) is reached [STAKE-8]", async () => {
       const fixture = await loadFixture(funded);
       const { pool, alice, bob } = fixture;
-      await pledgeNode(pool, alice, KIND.cellular);
-      await pledgeNode(pool, alice, KIND.cellular);
+      await stakeNode(pool, alice, KIND.cellular);
+      await stakeNode(pool, alice, KIND.cellular);
       await expect(pool.connect(alice).pledge(KIND.cellular, 0, { value: PRICE[0] })).to.emit(pool, "CoreOpened");
       expect(await pool.coreOpen()).to.equal(true);
       await time.increase(LOCK);
       await pool.connect(alice).withdraw(1, NOBODY);
       expect(await pool.nodeCount(KIND.cellular)).to.equal(2);
-      await pledgeNode(pool, bob, KIND.core);
+      await stakeNode(pool, bob, KIND.core);
       await expect(pool.connect(bob).pledge(KIND.cellular, 0, { value: PRICE[0] })).to.not.emit(pool, "CoreOpened");
     });
 
     it("counts withdrawn cellular nodes, but not renewals, toward the threshold that enables core nodes", async () => {
       const { pool, alice, bob, carol } = await deployNodes({ cellularCap: 4, coreOpensAt: 3 });
-      for (const owner of [alice, bob]) await pledgeNode(pool, owner, KIND.cellular);
+      for (const owner of [alice, bob]) await stakeNode(pool, owner, KIND.cellular);
       await time.increase(LOCK);
       await pool.connect(alice).withdraw(1, NOBODY);
       await pool.connect(bob).repledge(2, 0);
-      await expect(pledgeNode(pool, carol, KIND.core))
+      await expect(stakeNode(pool, carol, KIND.core))
         .to.be.revertedWithCustomError(pool, "CoreNotOpen")
         .withArgs(2, 3);
       await expect(pool.connect(alice).pledge(KIND.cellular, 0, { value: PRICE[0] })).to.emit(pool, "CoreOpened");
-      for (const owner of [alice, bob]) await pledgeNode(pool, owner, KIND.cellular);
-      await pledgeNode(pool, carol, KIND.core);
+      for (const owner of [alice, bob]) await stakeNode(pool, owner, KIND.cellular);
+      await stakeNode(pool, carol, KIND.core);
       expect([await pool.nodeCount(KIND.cellular), await pool.nodeCount(KIND.core)]).to.deep.equal([4n, 1n]);
     });
 
     it("reverts the second of two stakes in one block that compete for the last node under the cap, and takes no BNB from it", async () => {
       const { pool, alice, bob } = await loadFixture(funded);
-      await pledgeNode(pool, alice, KIND.cellular);
-      await pledgeNode(pool, alice, KIND.cellular);
+      await stakeNode(pool, alice, KIND.cellular);
+      await stakeNode(pool, alice, KIND.cellular);
       await network.provider.send("evm_setAutomine", [false]);
       const options = { value: PRICE[0], gasLimit: 400_000 };
       const first = await pool.connect(alice).pledge(KIND.cellular, 0, { ...options, gasPrice: 10n ** 11n });
@@ -283,20 +283,20 @@ describe("NodeStaking", () => {
     it("reserves one core node for each genesis operator, who can stake it before core nodes are enabled for others [STAKE-8]", async () => {
       const fixture = await loadFixture(funded);
       const { pool, alice, bob, operators } = fixture;
-      await pledgeNode(pool, operators[0]!, KIND.core);
+      await stakeNode(pool, operators[0]!, KIND.core);
       expect(await pool.reservedCoreNodes()).to.equal(3);
       await expect(pool.connect(operators[0]!).pledge(KIND.core, 0, { value: PRICE[1] }))
         .to.be.revertedWithCustomError(pool, "CoreNotOpen")
         .withArgs(0, 3);
       await fillCellular(fixture);
-      await pledgeNode(pool, alice, KIND.core);
-      await pledgeNode(pool, bob, KIND.core);
+      await stakeNode(pool, alice, KIND.core);
+      await stakeNode(pool, bob, KIND.core);
       for (const account of [alice, operators[0]!]) {
         await expect(pool.connect(account).pledge(KIND.core, 0, { value: PRICE[1] }))
           .to.be.revertedWithCustomError(pool, "NodeCapReached")
           .withArgs(KIND.core, 6);
       }
-      for (const operator of operators.slice(1)) await pledgeNode(pool, operator, KIND.core);
+      for (const operator of operators.slice(1)) await stakeNode(pool, operator, KIND.core);
       expect(await pool.nodeCount(KIND.core)).to.equal(6);
       expect(await pool.reservedCoreNodes()).to.equal(0);
     });
@@ -320,12 +320,12 @@ describe("NodeStaking", () => {
 
   describe("withdraw", () => {
     it("reverts for an unknown position", async () => {
-      const { pool } = await loadFixture(pledged);
+      const { pool } = await loadFixture(staked);
       await expect(pool.withdraw(9, NOBODY)).to.be.revertedWithCustomError(pool, "UnknownPosition").withArgs(9);
     });
 
     it("reverts with NotPositionOwner for any caller but the owner, and with ZeroReceiver for the zero address", async () => {
-      const { pool, alice, bob, position, end } = await loadFixture(pledged);
+      const { pool, alice, bob, position, end } = await loadFixture(staked);
       await at(end);
       await expect(pool.connect(bob).withdraw(position, NOBODY))
         .to.be.revertedWithCustomError(pool, "NotPositionOwner")
@@ -337,7 +337,7 @@ describe("NodeStaking", () => {
     });
 
     it("reverts with NodeLocked one second before the lock period ends, and returns the BNB when it ends", async () => {
-      const { pool, alice, position, end } = await loadFixture(pledged);
+      const { pool, alice, position, end } = await loadFixture(staked);
       await at(end - 1n);
       await expect(pool.connect(alice).withdraw(position, NOBODY))
         .to.be.revertedWithCustomError(pool, "NodeLocked")
@@ -353,8 +353,8 @@ describe("NodeStaking", () => {
     });
 
     it("reverts with PrincipalGone if the same position is withdrawn twice", async () => {
-      const { pool, alice, bob, position, end } = await loadFixture(pledged);
-      await pledgeNode(pool, bob, KIND.cellular);
+      const { pool, alice, bob, position, end } = await loadFixture(staked);
+      await stakeNode(pool, bob, KIND.cellular);
       await at(end);
       await pool.connect(alice).withdraw(position, NOBODY);
       await expect(pool.connect(alice).withdraw(position, NOBODY))
@@ -369,7 +369,7 @@ describe("NodeStaking", () => {
       await hostile.mint(fixture.vault, RATE * DAY);
       await asVault(fixture, async (vault) => {
         await hostile.connect(vault).approve(pool, MaxUint256);
-        await pledgeNode(pool, alice, KIND.cellular);
+        await stakeNode(pool, alice, KIND.cellular);
         await pool.connect(vault).fund(RATE * DAY, (await now()) + DAY + 1n);
       });
       await hostile.setReturnsFalse(true);
@@ -384,7 +384,7 @@ describe("NodeStaking", () => {
     });
 
     it("reverts if the receiver rejects BNB, and lets the owner withdraw to another address", async () => {
-      const { pool, alice, position, end } = await loadFixture(pledged);
+      const { pool, alice, position, end } = await loadFixture(staked);
       const receiver = await deploy<OperatorMock>("OperatorMock");
       await receiver.setRejects(true);
       await at(end);
@@ -402,7 +402,7 @@ describe("NodeStaking", () => {
       const receiver = await deploy<OperatorMock>("OperatorMock");
       const call = pool.interface.encodeFunctionData("pledge", [KIND.cellular, 0]);
       await receiver.execute(pool, call, { value: PRICE[0] });
-      await pledgeNode(pool, bob, KIND.cellular);
+      await stakeNode(pool, bob, KIND.cellular);
       await time.increase(LOCK);
       const withdrawal = pool.interface.encodeFunctionData("withdraw", [1, await receiver.getAddress()]);
       for (const reaction of [withdrawal, pool.interface.encodeFunctionData("claim", [1, NOBODY])]) {
@@ -418,7 +418,7 @@ describe("NodeStaking", () => {
     });
 
     it("pays only the staked amount even if extra BNB was forced into the pool, which rejects plain transfers [STAKE-1]", async () => {
-      const { pool, alice, position, end } = await loadFixture(pledged);
+      const { pool, alice, position, end } = await loadFixture(staked);
       await setBalance(await pool.getAddress(), PRICE[0] + 12_345n);
       expect(await pool.totalPrincipal()).to.equal(PRICE[0]);
       await expect(alice.sendTransaction({ to: pool, value: 1 })).to.be.reverted;
@@ -431,7 +431,7 @@ describe("NodeStaking", () => {
 
   describe("repledge (renew a stake)", () => {
     it("reverts with UnknownPosition for an unknown position, and with NotPositionOwner for any caller but the owner", async () => {
-      const { pool, bob, alice, position, end } = await loadFixture(pledged);
+      const { pool, bob, alice, position, end } = await loadFixture(staked);
       await expect(pool.repledge(9, 0)).to.be.revertedWithCustomError(pool, "UnknownPosition").withArgs(9);
       await at(end);
       await expect(pool.connect(bob).repledge(position, 0))
@@ -440,7 +440,7 @@ describe("NodeStaking", () => {
     });
 
     it("reverts with NotEnded one second before the lock period ends, and renews the stake when it ends", async () => {
-      const { pool, alice, position, end } = await loadFixture(pledged);
+      const { pool, alice, position, end } = await loadFixture(staked);
       await at(end - 1n);
       await expect(pool.connect(alice).repledge(position, 0))
         .to.be.revertedWithCustomError(pool, "NotEnded")
@@ -452,9 +452,9 @@ describe("NodeStaking", () => {
     });
 
     it("reverts with WrongNodeState for a position that was already renewed, withdrawn or released", async () => {
-      const { pool, alice, position } = await loadFixture(pledged);
-      const renewed = await pledgeNode(pool, alice, KIND.cellular);
-      const released = await pledgeNode(pool, alice, KIND.cellular);
+      const { pool, alice, position } = await loadFixture(staked);
+      const renewed = await stakeNode(pool, alice, KIND.cellular);
+      const released = await stakeNode(pool, alice, KIND.cellular);
       await time.increaseTo((await pool.endOf(released)) + IDLE);
       await pool.connect(alice).withdraw(position, NOBODY);
       await pool.connect(alice).repledge(renewed, 0);
@@ -474,7 +474,7 @@ describe("NodeStaking", () => {
     });
 
     it("reverts with EmissionEndsTooEarly if rewards end before the time that the staker requires", async () => {
-      const { pool, alice, position, end } = await loadFixture(pledged);
+      const { pool, alice, position, end } = await loadFixture(staked);
       const last = await pool.emissionEnd();
       await at(end);
       await expect(pool.connect(alice).repledge(position, last + 1n))
@@ -483,7 +483,7 @@ describe("NodeStaking", () => {
     });
 
     it("renews a stake even when the node cap is reached, and makes each lock period's reward claimable at its own end", async () => {
-      const fixture = await loadFixture(pledged);
+      const fixture = await loadFixture(staked);
       const { pool, cos, alice, bob, position, from, end } = fixture;
       await fillCellular(fixture);
       await at(end);
@@ -513,12 +513,12 @@ describe("NodeStaking", () => {
 
   describe("release (free an expired stake's place under the node cap)", () => {
     it("reverts for an unknown position", async () => {
-      const { pool } = await loadFixture(pledged);
+      const { pool } = await loadFixture(staked);
       await expect(pool.release(9)).to.be.revertedWithCustomError(pool, "UnknownPosition").withArgs(9);
     });
 
     it("reverts with WrongNodeState for a position that was already withdrawn", async () => {
-      const { pool, alice, position, end } = await loadFixture(pledged);
+      const { pool, alice, position, end } = await loadFixture(staked);
       await at(end);
       await pool.connect(alice).withdraw(position, NOBODY);
       await time.increase(IDLE);
@@ -528,7 +528,7 @@ describe("NodeStaking", () => {
     });
 
     it("reverts with NotIdle until 30 days after expiry, then lets another account stake while the owner can still withdraw", async () => {
-      const fixture = await loadFixture(pledged);
+      const fixture = await loadFixture(staked);
       const { pool, alice, bob, position, end } = fixture;
       await fillCellular(fixture);
       await at(end + IDLE - 1n);
@@ -537,7 +537,7 @@ describe("NodeStaking", () => {
         .withArgs(end + IDLE - 1n, end + IDLE);
       await at(end + IDLE);
       await expect(pool.connect(bob).release(position)).to.emit(pool, "NodeReleased").withArgs(position, KIND.cellular);
-      await pledgeNode(pool, bob, KIND.cellular);
+      await stakeNode(pool, bob, KIND.cellular);
       expect(await pool.stateOf(position)).to.equal(STATE.released);
       await pool.connect(alice).claim(position, NOBODY);
       await expect(pool.connect(alice).withdraw(position, NOBODY)).to.changeEtherBalance(NOBODY, PRICE[0]);

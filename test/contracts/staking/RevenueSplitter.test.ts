@@ -10,7 +10,7 @@ import {
   MAX_OUTSTANDING,
   NODES_PER_SECOND,
   NODE_SHARE,
-  PLEDGES_PER_SECOND,
+  COS_POOL_PER_SECOND,
   POOL,
   STAKERS_ONLY,
   STREAM,
@@ -55,17 +55,17 @@ describe("RevenueSplitter", () => {
       change: Partial<{
         authority: string;
         nodes: string;
-        pledges: string;
+        cosPool: string;
         treasury: string;
         nodeShareBps: bigint;
         tokens: string[];
       }>,
     ): Promise<RevenueSplitter> => {
-      const { manager, nodes, pledges, treasury } = await loadFixture(deploySplitter);
+      const { manager, nodes, cosPool, treasury } = await loadFixture(deploySplitter);
       return deploy<RevenueSplitter>("RevenueSplitter", [
         change.authority ?? (await manager.getAddress()),
         change.nodes ?? (await nodes.getAddress()),
-        change.pledges ?? (await pledges.getAddress()),
+        change.cosPool ?? (await cosPool.getAddress()),
         {
           treasury: change.treasury ?? treasury,
           nodeShareBps: change.nodeShareBps ?? NODE_SHARE,
@@ -75,7 +75,7 @@ describe("RevenueSplitter", () => {
     };
 
     for (const part of ["authority", "nodes", "pledges"] as const) {
-      it(`reverts with NotAContract if the address given for the ${part} has no code`, async () => {
+      it(`reverts with NotAContract if the "${part}" parameter is an address without code`, async () => {
         const { splitter } = await loadFixture(deploySplitter);
         await expect(make({ [part]: NOBODY }))
           .to.be.revertedWithCustomError(splitter, "NotAContract")
@@ -104,10 +104,10 @@ describe("RevenueSplitter", () => {
     });
 
     it("stores its staking pools, treasury, node share and allowed tokens", async () => {
-      const { splitter, manager, nodes, pledges, gold, treasury, first } = await loadFixture(deploySplitter);
+      const { splitter, manager, nodes, cosPool, gold, treasury, first } = await loadFixture(deploySplitter);
       expect(await splitter.authority()).to.equal(await manager.getAddress());
       expect(await splitter.NODE_POOL()).to.equal(await nodes.getAddress());
-      expect(await splitter.COS_POOL()).to.equal(await pledges.getAddress());
+      expect(await splitter.COS_POOL()).to.equal(await cosPool.getAddress());
       expect(await splitter.treasury()).to.equal(treasury);
       expect(await splitter.nodeShareBps(first)).to.equal(NODE_SHARE);
       expect(await splitter.isTokenAllowed(BNB)).to.equal(true);
@@ -349,12 +349,12 @@ describe("RevenueSplitter", () => {
       const payment = splitter.connect(alice).claim(POOL.node, late, gold, RECEIVER);
       await expect(payment).to.changeTokenBalance(gold, RECEIVER, idle);
       await splitter.connect(alice).claim(POOL.node, position, gold, RECEIVER);
-      // There was never a pledge of COS: the whole part is still here.
+      // There was never a stake of COS: the whole part is still here.
       await time.increase(20n * EPOCH);
       await splitter.closeEpoch(POOL.cos, gold, 100n);
       const open = await splitter.openEpoch(POOL.cos, gold);
-      expect(await splitter.streamOf(POOL.cos, gold, open)).to.equal(PLEDGES_PER_SECOND * EPOCH);
-      expect(await splitter.outstanding(gold)).to.equal(PLEDGES_PER_SECOND * EPOCH);
+      expect(await splitter.streamOf(POOL.cos, gold, open)).to.equal(COS_POOL_PER_SECOND * EPOCH);
+      expect(await splitter.outstanding(gold)).to.equal(COS_POOL_PER_SECOND * EPOCH);
     });
 
     it("adds carried-over revenue, rounded down, to the revenue already scheduled for the next period", async () => {
@@ -427,9 +427,9 @@ describe("RevenueSplitter", () => {
     });
 
     it("reverts with UnknownPosition if the position exists only in the other staking pool", async () => {
-      const { splitter, pledges, alice, gold, position } = await loadFixture(withStream);
+      const { splitter, cosPool, alice, gold, position } = await loadFixture(withStream);
       await expect(splitter.connect(alice).claim(POOL.cos, position, gold, RECEIVER))
-        .to.be.revertedWithCustomError(pledges, "UnknownPosition")
+        .to.be.revertedWithCustomError(cosPool, "UnknownPosition")
         .withArgs(position);
     });
 
@@ -509,12 +509,12 @@ describe("RevenueSplitter", () => {
 
     it("does not lose one-wei amounts in the treasury's share, in carried-over revenue or in a staker's payout", async () => {
       const fixture = await loadFixture(deploySplitter);
-      const { splitter, pledges, alice, gold, first } = fixture;
+      const { splitter, cosPool, alice, gold, first } = fixture;
       await credit(fixture, gold, 10n, await usual(fixture));
       expect(await splitter.treasuryDue(gold)).to.equal(1n);
-      // The pledges' wei rolls over an idle epoch. Alice earns three quarters of it, and a quarter of the next epoch's.
+      // The COS pool's wei rolls over an idle epoch. Alice earns three quarters of it, and a quarter of the next epoch's.
       await at(startOf(first + 2n) + EPOCH / 4n);
-      const position = await begin(pledges, alice);
+      const position = await begin(cosPool, alice);
       await credit(fixture, gold, 1n);
       await at(startOf(first + 3n) + EPOCH / 4n);
       await splitter.connect(alice).claim(POOL.cos, position, gold, RECEIVER);
@@ -561,7 +561,7 @@ describe("RevenueSplitter", () => {
       expect(await gold.balanceOf(RECEIVER)).to.equal((NODES_PER_SECOND * 3_000n) / 2n);
       await splitter.connect(alice).claim(POOL.node, position, gold, RECEIVER);
       expect(await gold.balanceOf(RECEIVER)).to.equal(NODES_PER_SECOND * EPOCH);
-      expect(await splitter.outstanding(gold)).to.equal(PLEDGES_PER_SECOND * EPOCH);
+      expect(await splitter.outstanding(gold)).to.equal(COS_POOL_PER_SECOND * EPOCH);
     });
 
     it("reverts with NothingOwed for a position that starts and ends in the same second", async () => {
@@ -625,16 +625,16 @@ describe("RevenueSplitter", () => {
 
     it("accounts separately for each token, including BNB, and for each staking pool", async () => {
       const fixture = await loadFixture(withStream);
-      const { splitter, pledges, alice, gold, silver, first, position } = fixture;
-      const pledge = await begin(pledges, alice, 2n * WEIGHT);
+      const { splitter, cosPool, alice, gold, silver, first, position } = fixture;
+      const cosPosition = await begin(cosPool, alice, 2n * WEIGHT);
       await credit(fixture, silver, 2n * STREAM);
       await credit(fixture, BNB, 3n * STREAM);
       await time.increaseTo(startOf(first + 2n));
       const as = splitter.connect(alice);
-      const whole = [NODES_PER_SECOND * EPOCH, PLEDGES_PER_SECOND * EPOCH] as const;
+      const whole = [NODES_PER_SECOND * EPOCH, COS_POOL_PER_SECOND * EPOCH] as const;
       await expect(as.claim(POOL.node, position, BNB, RECEIVER)).to.changeEtherBalance(RECEIVER, 3n * whole[0]);
-      await expect(as.claim(POOL.cos, pledge, BNB, RECEIVER)).to.changeEtherBalance(RECEIVER, 3n * whole[1]);
-      await expect(as.claim(POOL.cos, pledge, gold, RECEIVER)).to.changeTokenBalance(gold, RECEIVER, whole[1]);
+      await expect(as.claim(POOL.cos, cosPosition, BNB, RECEIVER)).to.changeEtherBalance(RECEIVER, 3n * whole[1]);
+      await expect(as.claim(POOL.cos, cosPosition, gold, RECEIVER)).to.changeTokenBalance(gold, RECEIVER, whole[1]);
       await expect(as.claim(POOL.node, position, gold, RECEIVER)).to.changeTokenBalance(gold, RECEIVER, whole[0]);
       await expect(as.claim(POOL.node, position, silver, RECEIVER)).to.changeTokenBalance(
         silver,

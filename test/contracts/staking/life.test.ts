@@ -18,17 +18,17 @@ describe("NodeStaking: full lifecycle", () => {
     await at(start);
     await fund(nodes, pool, COS_PER_SECOND * funded, start + funded);
 
-    // Alice pledges first, and requires rewards for at least two years. For a day she earns all of them.
+    // Alice stakes first, and requires rewards for at least two years. For a day she earns all of them.
     await at(start + DAY);
     await pool.connect(alice).pledge(KIND.cellular, start + LOCK, { value: PRICE[0] });
     const alices = await pool.lastPosition();
 
-    // Bob pledges a day later and takes the last place: from now on anyone may pledge a core node.
+    // Bob stakes a day later and takes the last place: from now on anyone may stake a core node.
     await at(start + 2n * DAY);
     await expect(pool.connect(bob).pledge(KIND.cellular, 0, { value: PRICE[0] })).to.emit(pool, "CoreOpened");
     const bobs = await pool.lastPosition();
 
-    // The stream of the day before their pledges had no receiver: it belongs to the vault.
+    // The stream of the day before their stakes had no receiver: it belongs to the vault.
     expect(await pool.undistributed()).to.equal(COS_PER_SECOND * DAY);
 
     // Two years later, not a second earlier, Alice can claim her reward: a full day, then half until her end.

@@ -18,7 +18,7 @@ import {
   at,
   deployNodes,
   now,
-  pledgeNode,
+  stakeNode,
 } from "../../support/contracts/staking";
 
 const NOBODY = "0x000000000000000000000000000000000000dEaD";
@@ -38,13 +38,13 @@ describe("NodeStaking: validator collateral", () => {
 
     it("revert binding a position that is unknown, owned by another account, not a core node or already withdrawn", async () => {
       const { byRegistry, pool, alice, operators, position } = await loadFixture(bound);
-      const cellular = await pledgeNode(pool, alice, KIND.cellular);
+      const cellular = await stakeNode(pool, alice, KIND.cellular);
       await expect(byRegistry.bind(alice, 9)).to.be.revertedWithCustomError(pool, "UnknownPosition").withArgs(9);
       await expect(byRegistry.bind(alice, position))
         .to.be.revertedWithCustomError(pool, "NotPositionOwner")
         .withArgs(await alice.getAddress(), await operators[0]!.getAddress());
       await expect(byRegistry.bind(alice, cellular)).to.be.revertedWithCustomError(pool, "NotCore").withArgs(cellular);
-      const core = await pledgeNode(pool, operators[1]!, KIND.core);
+      const core = await stakeNode(pool, operators[1]!, KIND.core);
       await time.increase(LOCK);
       await pool.connect(operators[1]!).withdraw(core, NOBODY);
       await expect(byRegistry.bind(operators[1]!, core))
@@ -56,7 +56,7 @@ describe("NodeStaking: validator collateral", () => {
       const fixture = await loadFixture(bound);
       const { byRegistry, pool, operator, position } = fixture;
       await fillCellular(fixture);
-      const other = await pledgeNode(pool, operator, KIND.core);
+      const other = await stakeNode(pool, operator, KIND.core);
       for (const id of [position, other]) {
         await expect(byRegistry.bind(operator, id))
           .to.be.revertedWithCustomError(pool, "NodeStillBound")
@@ -125,7 +125,7 @@ describe("NodeStaking: validator collateral", () => {
     it("do not lock the operator's other staking positions", async () => {
       const fixture = await loadFixture(bound);
       const { pool, operator } = fixture;
-      const cellular = await pledgeNode(pool, operator, KIND.cellular);
+      const cellular = await stakeNode(pool, operator, KIND.cellular);
       await time.increase(LOCK);
       await expect(pool.connect(operator).withdraw(cellular, NOBODY)).to.changeEtherBalance(NOBODY, PRICE[0]);
     });
@@ -145,7 +145,7 @@ describe("NodeStaking: validator collateral", () => {
 
     it("keep the binding unchanged when the operator renews a different node", async () => {
       const { pool, operator, position, end } = await loadFixture(bound);
-      const cellular = await pledgeNode(pool, operator, KIND.cellular);
+      const cellular = await stakeNode(pool, operator, KIND.cellular);
       await time.increaseTo(end + DAY);
       await pool.connect(operator).repledge(cellular, 0);
       expect(await pool.boundPosition(operator)).to.equal(position);
@@ -168,7 +168,7 @@ describe("NodeStaking: validator collateral", () => {
       const { byRegistry, pool, cos, alice, operator, position, from, end } = await loadFixture(bound);
       const since = from + 1_000n;
       await at(since);
-      const other = await pledgeNode(pool, alice, KIND.cellular);
+      const other = await stakeNode(pool, alice, KIND.cellular);
       await at(since + 1_010n);
       const slash = await byRegistry.slash(operator);
       const reward = RATE * (since - from) + RATE * 1_000n;
@@ -250,7 +250,7 @@ describe("NodeStaking: validator collateral", () => {
     it("accumulates the BNB from several slashes until sweepSlashed is called", async () => {
       const { byRegistry, pool, operator, operators, treasury } = await loadFixture(bound);
       const other = operators[1]!;
-      await byRegistry.bind(other, await pledgeNode(pool, other, KIND.core));
+      await byRegistry.bind(other, await stakeNode(pool, other, KIND.core));
       await byRegistry.slash(operator);
       await byRegistry.slash(other);
       expect(await pool.unswept()).to.equal(2n * PRICE[1]);

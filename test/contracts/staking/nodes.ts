@@ -1,15 +1,15 @@
-import { KIND, LOCK, deployNodes, now, pledgeNode, stream, type NodeFixture } from "../../support/contracts/staking";
+import { KIND, LOCK, deployNodes, now, stakeNode, stream, type NodeFixture } from "../../support/contracts/staking";
 
-/** A pool without pledges; 1 COS a second streams. */
+/** A pool without stakes; 1 COS a second streams. */
 export async function funded(): Promise<NodeFixture & { readonly start: bigint }> {
   const fixture = await deployNodes();
   return { ...fixture, start: await stream(fixture, fixture.pool) };
 }
 
 /** A cellular node of Alice, since `from`. */
-export async function pledged() {
+export async function staked() {
   const fixture = await funded();
-  const position = await pledgeNode(fixture.pool, fixture.alice, KIND.cellular);
+  const position = await stakeNode(fixture.pool, fixture.alice, KIND.cellular);
   const from = await now();
   return { ...fixture, position, from, end: from + LOCK };
 }
@@ -18,7 +18,7 @@ export async function pledged() {
 export async function bound() {
   const fixture = await funded();
   const operator = fixture.operators[0]!;
-  const position = await pledgeNode(fixture.pool, operator, KIND.core);
+  const position = await stakeNode(fixture.pool, operator, KIND.core);
   const from = await now();
   const pool = fixture.pool;
   await pool.connect(fixture.registry).bind(operator, position);
@@ -28,6 +28,6 @@ export async function bound() {
 /** Bob takes all remaining cellular places. */
 export async function fillCellular({ pool, bob }: NodeFixture): Promise<void> {
   for (let left = (await pool.CELLULAR_CAP()) - (await pool.nodeCount(KIND.cellular)); left > 0n; left--) {
-    await pledgeNode(pool, bob, KIND.cellular);
+    await stakeNode(pool, bob, KIND.cellular);
   }
 }

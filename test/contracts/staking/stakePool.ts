@@ -23,32 +23,32 @@ const NOBODY = "0x000000000000000000000000000000000000dEaD";
 
 type Pool = NodeStaking | COSStaking;
 
-/** A kind of pool with identical pledges: of one weight, for `LOCK`. */
+/** A kind of pool with identical stakes: of one weight, for `LOCK`. */
 export interface PoolSubject<Kind extends Pool> {
-  /** Deploys a pool without pledges and funding, for up to 102 pledges. `cos` replaces the fixture's token. */
+  /** Deploys a pool without stakes and funding, for up to 102 stakes. `cos` replaces the fixture's token. */
   deploy(cos?: string): Promise<PoolFixture & { readonly pool: Kind }>;
   /** Deploys with valid parameters. */
   construct(cos: string, ecosystem: string): Promise<unknown>;
-  /** Pledges and returns the position. */
-  pledge(pool: Kind, owner: Signer): Promise<bigint>;
+  /** Stakes and returns the position. */
+  stake(pool: Kind, owner: Signer): Promise<bigint>;
   readonly weight: bigint;
 }
 
 /** Tests of `StakePool` for any kind of stake: the stream, its division, the queue of endings, the weeks. */
 export function shouldBehaveLikeStakePool<Kind extends Pool>(subject: PoolSubject<Kind>): void {
-  const { construct, pledge, weight } = subject;
+  const { construct, stake, weight } = subject;
   const deploy = (cos?: string) => subject.deploy(cos);
 
-  /** A pool without pledges; 1 COS a second streams. */
+  /** A pool without stakes; 1 COS a second streams. */
   async function funded() {
     const fixture = await loadFixture(deploy);
     return { ...fixture, start: await stream(fixture, fixture.pool) };
   }
 
-  /** A pledge of Alice at `from`. */
-  async function pledged() {
+  /** A stake of Alice at `from`. */
+  async function staked() {
     const fixture = await loadFixture(funded);
-    const position = await pledge(fixture.pool, fixture.alice);
+    const position = await stake(fixture.pool, fixture.alice);
     const from = await now();
     return { ...fixture, position, from, end: from + LOCK };
   }
@@ -112,7 +112,7 @@ export function shouldBehaveLikeStakePool<Kind extends Pool>(subject: PoolSubjec
       const { pool, start } = fixture;
       const end = await pool.emissionEnd();
       const later = start + 100n * DAY;
-      await pledge(pool, fixture.alice);
+      await stake(pool, fixture.alice);
       await at(later);
       // The undistributed amount does not count. One wei less than needed for another day of 1 COS a second is too little.
       const undistributed = await pool.undistributed();
@@ -139,7 +139,7 @@ export function shouldBehaveLikeStakePool<Kind extends Pool>(subject: PoolSubjec
 
     it("accepts and pays a reward rate of exactly one wei per second", async () => {
       const fixture = await loadFixture(deploy);
-      await pledge(fixture.pool, fixture.alice);
+      await stake(fixture.pool, fixture.alice);
       await fund(fixture, fixture.pool, DAY, (await now()) + DAY);
       expect(await fixture.pool.paidRate()).to.equal(1);
     });
@@ -147,7 +147,7 @@ export function shouldBehaveLikeStakePool<Kind extends Pool>(subject: PoolSubjec
     it("accepts a lower reward rate once the previous funding has run out", async () => {
       const fixture = await loadFixture(deploy);
       const { pool } = fixture;
-      await pledge(pool, fixture.alice);
+      await stake(pool, fixture.alice);
       const start = await stream(fixture, pool, DAY);
       await at(start + 2n * DAY);
       await fund(fixture, pool, 2n * DAY, start + 3n * DAY);
@@ -208,7 +208,7 @@ export function shouldBehaveLikeStakePool<Kind extends Pool>(subject: PoolSubjec
     it("counts rewards as undistributed while nobody is staked", async () => {
       const { pool, alice, start } = await loadFixture(funded);
       await at(start + 500n);
-      const position = await pledge(pool, alice);
+      const position = await stake(pool, alice);
       expect(await pool.undistributed()).to.equal(500n * RATE);
       expect(await pool.emitted()).to.equal(0);
       await at(start + 800n);
@@ -223,7 +223,7 @@ export function shouldBehaveLikeStakePool<Kind extends Pool>(subject: PoolSubjec
       const { pool, alice } = fixture;
       const start = await stream(fixture, pool, 100n * DAY);
       await at(start + DAY);
-      const position = await pledge(pool, alice);
+      const position = await stake(pool, alice);
       const end = (await now()) + LOCK;
       await at(start + 100n * DAY);
       await pool.sync();
@@ -238,9 +238,9 @@ export function shouldBehaveLikeStakePool<Kind extends Pool>(subject: PoolSubjec
     });
 
     it("pays a position the rate times its weight times the growth of the reward integral, up to rounding", async () => {
-      const { pool, alice, bob, position, from } = await loadFixture(pledged);
+      const { pool, alice, bob, position, from } = await loadFixture(staked);
       await at(from + 1_000n);
-      await pledge(pool, bob);
+      await stake(pool, bob);
       await at(from + 5_000n);
       await pool.sync();
       const period = await pool.earningPeriodOf(position);
@@ -278,7 +278,7 @@ export function shouldBehaveLikeStakePool<Kind extends Pool>(subject: PoolSubjec
       const from = (await now()) + 10n;
       for (let index = 0n; index < 101n; index++) {
         await at(from + index);
-        await pledge(fixture.pool, fixture.alice);
+        await stake(fixture.pool, fixture.alice);
       }
       return { ...fixture, from };
     }
@@ -339,7 +339,7 @@ export function shouldBehaveLikeStakePool<Kind extends Pool>(subject: PoolSubjec
     });
 
     it("do not count rewards twice if sync is called twice in one block", async () => {
-      const { pool } = await loadFixture(pledged);
+      const { pool } = await loadFixture(staked);
       await pool.sync();
       const before = [await pool.integral(), await pool.emitted(), await pool.syncedAt()];
       await network.provider.send("evm_setAutomine", [false]);
@@ -356,7 +356,7 @@ export function shouldBehaveLikeStakePool<Kind extends Pool>(subject: PoolSubjec
 
   describe("claim", () => {
     it("reverts for an unknown position", async () => {
-      const { pool, alice } = await loadFixture(pledged);
+      const { pool, alice } = await loadFixture(staked);
       for (const position of [0, 2]) {
         await expect(pool.connect(alice).claim(position, NOBODY))
           .to.be.revertedWithCustomError(pool, "UnknownPosition")
@@ -366,7 +366,7 @@ export function shouldBehaveLikeStakePool<Kind extends Pool>(subject: PoolSubjec
     });
 
     it("reverts with NotPositionOwner for any caller but the position's owner", async () => {
-      const { pool, alice, bob, position, end } = await loadFixture(pledged);
+      const { pool, alice, bob, position, end } = await loadFixture(staked);
       await at(end);
       await expect(pool.connect(bob).claim(position, NOBODY))
         .to.be.revertedWithCustomError(pool, "NotPositionOwner")
@@ -374,7 +374,7 @@ export function shouldBehaveLikeStakePool<Kind extends Pool>(subject: PoolSubjec
     });
 
     it("reverts with ZeroReceiver if the receiver is the zero address", async () => {
-      const { pool, alice, position, end } = await loadFixture(pledged);
+      const { pool, alice, position, end } = await loadFixture(staked);
       await at(end);
       await expect(pool.connect(alice).claim(position, ZeroAddress)).to.be.revertedWithCustomError(
         pool,
@@ -383,7 +383,7 @@ export function shouldBehaveLikeStakePool<Kind extends Pool>(subject: PoolSubjec
     });
 
     it("reverts with NotEnded one second before the lock period ends, and pays the reward when it ends", async () => {
-      const { pool, cos, alice, position, from, end } = await loadFixture(pledged);
+      const { pool, cos, alice, position, from, end } = await loadFixture(staked);
       await at(end - 1n);
       await expect(pool.connect(alice).claim(position, NOBODY))
         .to.be.revertedWithCustomError(pool, "NotEnded")
@@ -399,21 +399,21 @@ export function shouldBehaveLikeStakePool<Kind extends Pool>(subject: PoolSubjec
     });
 
     it("pays no reward for the time after the lock period, however late the claim is", async () => {
-      const { pool, cos, alice, position, from, end } = await loadFixture(pledged);
+      const { pool, cos, alice, position, from, end } = await loadFixture(staked);
       await at(end + 100n * DAY);
       await pool.connect(alice).claim(position, NOBODY);
       expect(await cos.balanceOf(NOBODY)).to.equal(RATE * (end - from));
     });
 
     it("reverts with NothingToClaim on a second claim, or if the position earned nothing", async () => {
-      const { pool, alice, position, end } = await loadFixture(pledged);
+      const { pool, alice, position, end } = await loadFixture(staked);
       await at(end);
       await pool.connect(alice).claim(position, NOBODY);
       await expect(pool.connect(alice).claim(position, NOBODY))
         .to.be.revertedWithCustomError(pool, "NothingToClaim")
         .withArgs(position);
       const dry = await deploy();
-      await pledge(dry.pool, dry.alice);
+      await stake(dry.pool, dry.alice);
       await time.increase(LOCK);
       await expect(dry.pool.connect(dry.alice).claim(1, NOBODY))
         .to.be.revertedWithCustomError(dry.pool, "NothingToClaim")
@@ -424,9 +424,9 @@ export function shouldBehaveLikeStakePool<Kind extends Pool>(subject: PoolSubjec
       const fixture = await loadFixture(deploy);
       const { pool, alice, bob } = fixture;
       await stream(fixture, fixture.pool);
-      await pledge(pool, alice);
+      await stake(pool, alice);
       const end = (await now()) + LOCK;
-      for (let index = 0; index < 101; index++) await pledge(pool, bob);
+      for (let index = 0; index < 101; index++) await stake(pool, bob);
       await at(end);
       await pool.sync();
       await time.increase(DAY);
@@ -445,7 +445,7 @@ export function shouldBehaveLikeStakePool<Kind extends Pool>(subject: PoolSubjec
       return { ...fixture, week, start: week * WEEK };
     }
 
-    const integralOver = (seconds: bigint, pledges: bigint): bigint => (SCALE * seconds) / (pledges * weight);
+    const integralOver = (seconds: bigint, positions: bigint): bigint => (SCALE * seconds) / (positions * weight);
 
     it("revert with WeekNotReached for a week that began after the last sync", async () => {
       const { pool, week, start } = await loadFixture(atWeek);
@@ -476,7 +476,7 @@ export function shouldBehaveLikeStakePool<Kind extends Pool>(subject: PoolSubjec
       const { pool, alice, week, start } = await loadFixture(atWeek);
       const created = (await ethers.provider.getBlock((await pool.deploymentTransaction()!.wait())!.blockNumber))!;
       await at(start + 1_000n);
-      await pledge(pool, alice);
+      await stake(pool, alice);
       expect(await pool.idleAt(week, CHEAP)).to.equal(start - BigInt(created.timestamp));
       await at(start + WEEK + 5n);
       await pool.sync();
@@ -489,16 +489,16 @@ export function shouldBehaveLikeStakePool<Kind extends Pool>(subject: PoolSubjec
     it("return the correct value for the start of every week, even after years without a sync", async () => {
       const { pool, alice, bob, week, start } = await loadFixture(atWeek);
       await at(start + 1_000n);
-      await pledge(pool, alice);
+      await stake(pool, alice);
       await at(start + 3n * WEEK + 1_000n);
-      await pledge(pool, bob);
+      await stake(pool, bob);
       await at(start + 3n * WEEK + 2_000n);
-      await pledge(pool, bob);
+      await stake(pool, bob);
       await at(start + 300n * WEEK);
       await pool.sync();
       const endOfFirst = start + 1_000n + LOCK;
       const endOfAll = endOfFirst + 3n * WEEK + 1_000n;
-      // The integral computed from the pledges' times, period by period of constant weight.
+      // The integral computed from the stakes' times, period by period of constant weight.
       const expected = (time: bigint): bigint => {
         const within = (from: bigint, to: bigint): bigint => (time <= from ? 0n : (time < to ? time : to) - from);
         const secondFrom = start + 3n * WEEK + 1_000n;
@@ -509,7 +509,7 @@ export function shouldBehaveLikeStakePool<Kind extends Pool>(subject: PoolSubjec
           [endOfFirst, endOfFirst + 3n * WEEK, 2n],
           [endOfFirst + 3n * WEEK, endOfAll, 1n],
         ];
-        return weighted.reduce((total, [from, to, pledges]) => total + integralOver(within(from, to), pledges), 0n);
+        return weighted.reduce((total, [from, to, positions]) => total + integralOver(within(from, to), positions), 0n);
       };
       let previous = 0n;
       for (let index = 0n; index <= 300n; index++) {
@@ -527,7 +527,7 @@ export function shouldBehaveLikeStakePool<Kind extends Pool>(subject: PoolSubjec
     it("never attribute more than one week of seconds to a week, regardless of when sync is called", async () => {
       const { pool, alice, week, start } = await loadFixture(atWeek);
       await at(start - 1n);
-      for (let count = 0n; count < 7n; count++) await pledge(pool, alice);
+      for (let count = 0n; count < 7n; count++) await stake(pool, alice);
       for (const seconds of [13n, WEEK + 17n, 2n * WEEK + 4_000n, 5n * WEEK + 1n, 9n * WEEK + 3n, 30n * WEEK]) {
         await at(start + seconds);
         await pool.sync();
@@ -544,7 +544,7 @@ export function shouldBehaveLikeStakePool<Kind extends Pool>(subject: PoolSubjec
     it("interpolate the correct value for weeks between irregularly spaced syncs", async () => {
       const { pool, alice, week, start } = await loadFixture(atWeek);
       await at(start - 100n);
-      await pledge(pool, alice);
+      await stake(pool, alice);
       // Syncs leave gaps of 0, 1, 2, … weeks, then none: each week has one value, at any later time.
       let elapsed = 0n;
       for (const gap of [1n, 1n, 2n, 5n, 1n, 3n, 1n, 1n, 8n, 1n]) {

@@ -325,7 +325,7 @@ describe("verifyState: comparing deployed contracts with the deployment paramete
 
   it("reports a COSStaking minimum, cooldown, reward cap and lock periods that differ from the parameters", async () => {
     const { core: deployment } = await loadFixture(deployChains);
-    const changed = { pledges: { minimum: 1n, cooldownSeconds: 2n, termSeconds: [0n, 3n], maxYearlyBps: 4n } };
+    const changed = { cosStaking: { minimum: 1n, cooldownSeconds: 2n, termSeconds: [0n, 3n], maxYearlyBps: 4n } };
     const found = await differences(deployment, { parameters: changed });
     expect(found.map(({ subject }) => subject)).to.deep.equal([
       "COSStaking arguments",

@@ -43,7 +43,7 @@ const TRANSLATE = `for (const parent of document.querySelectorAll("body :not(opt
 
 const mined = async (sent: Promise<ContractTransactionResponse>): Promise<unknown> => (await sent).wait();
 
-/** Its tests pledge three of the four cellular nodes that open the core nodes. */
+/** Its tests stake three of the four cellular nodes that open the core nodes. */
 describe("Web app: with a browser extension wallet", () => {
   let browser: Browser;
   let local: Playground;

@@ -43,7 +43,7 @@ describe("GovernanceClient", () => {
     await sendCall(signer, vote);
     const { votes, deadline } = await governance.status(proposal.id);
     expect([vote.weight, votes.for, votes.against]).to.deep.equal([STAKED + DELEGATED, STAKED + DELEGATED, 0n]);
-    expect(await governance.votingPower(signer.address, proposal.id)).to.include({ pledges: STAKED, choice: "for" });
+    expect(await governance.votingPower(signer.address, proposal.id)).to.include({ stake: STAKED, choice: "for" });
 
     await time.increaseTo(deadline + 1n);
     await sendCall(signer, governance.prepareStep("queue", found[0] ?? proposal));

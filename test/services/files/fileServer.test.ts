@@ -93,11 +93,11 @@ describe("File server", () => {
   });
 
   it("divides a full disk among accounts by their COS stake, and splitting a stake across accounts gains nothing [FILES-6]", async () => {
-    const shares = async (pledges: readonly (readonly [string, number])[]): Promise<number[]> => {
+    const shares = async (stakes: readonly (readonly [string, number])[]): Promise<number[]> => {
       town.listings = [];
       const { put, holds } = await town.start({ maxBytes: 100_000 });
-      const owned = pledges.map(([account]) => Array.from({ length: 10 }, (_, each) => fileOf(`${account}${each}`)));
-      for (const [place, [account, cos]] of pledges.entries()) {
+      const owned = stakes.map(([account]) => Array.from({ length: 10 }, (_, each) => fileOf(`${account}${each}`)));
+      for (const [place, [account, cos]] of stakes.entries()) {
         for (const file of owned[place]!) {
           town.list(account, file, cos);
           await put([file], { account });
@@ -140,7 +140,7 @@ describe("File server", () => {
       "OK",
       "OVER_PLEDGE",
     ]);
-    town.pledges.clear();
+    town.stakes.clear();
     town.now += 3_600_000;
     await first.refresh();
     const { refresh, holds } = await town.start({}, { bucket });

@@ -17,8 +17,8 @@ describe("File server: reading file listings from the indexer", () => {
       const to = from + Number(searchParams.get("limit"));
       response.end(JSON.stringify({ rows: all.slice(from, to), next: to < all.length ? `${to}` : undefined }));
     });
-    const pledges = new Map(Object.entries({ [CAROL]: 1n, [BOB]: 9n }));
-    const { listings } = await indexerAt(indexer.url, ALICE, 2).lists(signal, pledges).finally(indexer.stop);
+    const stakes = new Map(Object.entries({ [CAROL]: 1n, [BOB]: 9n }));
+    const { listings } = await indexerAt(indexer.url, ALICE, 2).lists(signal, stakes).finally(indexer.stop);
     const known = (holder: string) =>
       new Set(listings.flatMap(({ account, cid }) => (account === holder ? [cid] : [])));
     expect([ALICE, BOB, CAROL].map((holder) => known(holder).size)).to.deep.equal([1, 150, 200]);

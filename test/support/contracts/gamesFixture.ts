@@ -53,7 +53,7 @@ export interface GamesFixture {
   readonly engine: GameEngine;
   readonly splitter: RevenueSplitter;
   readonly nodes: RevenuePoolMock;
-  readonly pledges: RevenuePoolMock;
+  readonly cosPool: RevenuePoolMock;
   /** Scripted rules of game 1, which has a rake of 5 %. */
   readonly rules: ScriptedGameMock;
   readonly gold: HostileERC20Mock;
@@ -69,7 +69,7 @@ export interface GamesFixture {
 
 /** Registry, revenue and engine over a splitter, and one game of scripted rules. */
 export async function deployGames(): Promise<GamesFixture> {
-  const { manager, splitter, nodes, pledges, gold, silver, admin, treasury } = await deploySplitter();
+  const { manager, splitter, nodes, cosPool, gold, silver, admin, treasury } = await deploySplitter();
   const authority = await manager.getAddress();
   const registry = await deploy<GameRegistry>("GameRegistry", [
     authority,
@@ -111,7 +111,7 @@ export async function deployGames(): Promise<GamesFixture> {
     engine,
     splitter,
     nodes,
-    pledges,
+    cosPool,
     rules,
     gold,
     silver,

@@ -18,8 +18,8 @@ export async function deployGovernor() {
   const fixture = await deployDelegation();
   const { manager, token, delegation, timelock: guardian } = fixture;
   const terms = { minimum: cos(1), cooldownSeconds: 7n * DAY, termSeconds: [0, 90n * DAY], maxYearlyBps: UNCAPPED_BPS };
-  const pledges = await ethers.deployContract("COSStaking", [token, manager, terms]);
-  const parts = [manager, pledges, delegation, await ethers.deployContract("VestingFactory")] as const;
+  const cosPool = await ethers.deployContract("COSStaking", [token, manager, terms]);
+  const parts = [manager, cosPool, delegation, await ethers.deployContract("VestingFactory")] as const;
   const governor = await ethers.deployContract("StakeGovernor", [...parts, GOVERNANCE]);
   const { selector } = delegation.interface.getFunction("setTreasury");
   await manager.setTargetFunctionRole(delegation, [selector], PARAMETERS_ROLE);
@@ -27,9 +27,9 @@ export async function deployGovernor() {
   await manager.grantRole(GUARDIAN_ROLE, guardian.address, 0);
   await manager.grantRole(PARAMETERS_ROLE, governor, 2n * DAY);
   for (const { signer } of [...fixture.validators, ...fixture.delegators]) {
-    await token.connect(signer).approve(pledges, MaxUint256);
+    await token.connect(signer).approve(cosPool, MaxUint256);
   }
-  return { ...fixture, guardian, pledges, parts, governor };
+  return { ...fixture, guardian, cosPool, parts, governor };
 }
 
 export const callTo = ({ target, interface: abi }: BaseContract, method: string, ...args: unknown[]): ProposalCall => ({

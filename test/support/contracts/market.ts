@@ -22,7 +22,7 @@ const PARAMETERS_ROLE = 3n;
 
 export interface MarketFixture extends AssetFixture, Items {
   readonly splitter: RevenueSplitter;
-  readonly pools: Pick<RevenueFixture, "nodes" | "pledges">;
+  readonly pools: Pick<RevenueFixture, "nodes" | "cosPool">;
   readonly revenue: GameRevenue;
   readonly market: Marketplace;
   readonly venue: MarketVenue;

@@ -40,13 +40,13 @@ export interface Shares {
   readonly treasuryBps: bigint;
 }
 
-/** Gives everything to the stakers: 6,000 of 10,000 to the nodes, the rest to the pledges. */
+/** Gives everything to the stakers: 6,000 of 10,000 to the nodes, the rest to the COS pool. */
 export const STAKERS_ONLY: Shares = { developer: ZeroAddress, developerBps: 0n, stakersBps: 10_000n, treasuryBps: 0n };
-/** A credit of this amount per second streams 6,000 a second to the nodes and 4,000 to the pledges. */
+/** A credit of this amount per second streams 6,000 a second to the nodes and 4,000 to the COS pool. */
 const PER_SECOND = 10_000n;
 export const STREAM = PER_SECOND * EPOCH;
 export const NODES_PER_SECOND = (PER_SECOND * NODE_SHARE) / 10_000n;
-export const PLEDGES_PER_SECOND = PER_SECOND - NODES_PER_SECOND;
+export const COS_POOL_PER_SECOND = PER_SECOND - NODES_PER_SECOND;
 
 export interface SplitterFixture {
   readonly manager: AccessManager;
@@ -68,22 +68,22 @@ export interface SplitterFixture {
 /** A splitter over mock pools, whose positions begin and end by calls. */
 export interface RevenueFixture extends SplitterFixture {
   readonly nodes: RevenuePoolMock;
-  readonly pledges: RevenuePoolMock;
+  readonly cosPool: RevenuePoolMock;
 }
 
 /** A splitter over the real pools. */
 export interface PoolsFixture extends SplitterFixture {
   readonly nodes: NodeStaking;
-  readonly pledges: COSStaking;
-  /** Accounts with BNB and COS, approved for the pledges' pool. */
+  readonly cosPool: COSStaking;
+  /** Accounts with BNB and COS, approved for the COS pool. */
   readonly owners: readonly Signer[];
 }
 
 export async function deploySplitter(): Promise<RevenueFixture> {
   const manager = await deployManager();
   const nodes = await deploy<RevenuePoolMock>("RevenuePoolMock");
-  const pledges = await deploy<RevenuePoolMock>("RevenuePoolMock");
-  return { ...(await deployOver(manager, await nodes.getAddress(), await pledges.getAddress())), nodes, pledges };
+  const cosPool = await deploy<RevenuePoolMock>("RevenuePoolMock");
+  return { ...(await deployOver(manager, await nodes.getAddress(), await cosPool.getAddress())), nodes, cosPool };
 }
 
 export async function deploySplitterOverPools(): Promise<PoolsFixture> {
@@ -109,7 +109,7 @@ export async function deploySplitterOverPools(): Promise<PoolsFixture> {
   ]);
   // The deployer binds and slashes nodes.
   await nodes.setRegistry((await ethers.getSigners())[0]!);
-  const pledges = await deploy<COSStaking>("COSStaking", [
+  const cosPool = await deploy<COSStaking>("COSStaking", [
     await cos.getAddress(),
     authority,
     {
@@ -121,13 +121,13 @@ export async function deploySplitterOverPools(): Promise<PoolsFixture> {
   ]);
   for (const owner of owners) {
     await cos.transfer(owner, parseEther("200000000"));
-    await cos.connect(owner).approve(pledges, ethers.MaxUint256);
+    await cos.connect(owner).approve(cosPool, ethers.MaxUint256);
     await setBalance(await owner.getAddress(), parseEther("1000000"));
   }
   return {
-    ...(await deployOver(manager, await nodes.getAddress(), await pledges.getAddress())),
+    ...(await deployOver(manager, await nodes.getAddress(), await cosPool.getAddress())),
     nodes,
-    pledges,
+    cosPool,
     owners,
   };
 }
@@ -139,7 +139,7 @@ async function deployManager(): Promise<AccessManager> {
   return deploy<AccessManager>("AccessManager", [await admin!.getAddress()]);
 }
 
-async function deployOver(manager: AccessManager, nodes: string, pledges: string): Promise<SplitterFixture> {
+async function deployOver(manager: AccessManager, nodes: string, cosPool: string): Promise<SplitterFixture> {
   const [admin, creditor, developer, alice, bob] = await ethers.getSigners();
   // Other tests pay the same account.
   await setBalance(TREASURY, 0n);
@@ -149,7 +149,7 @@ async function deployOver(manager: AccessManager, nodes: string, pledges: string
   const splitter = await deploy<RevenueSplitter>("RevenueSplitter", [
     await manager.getAddress(),
     nodes,
-    pledges,
+    cosPool,
     { treasury: TREASURY, nodeShareBps: NODE_SHARE, tokens: [BNB, await gold.getAddress(), await silver.getAddress()] },
   ]);
   const address = await splitter.getAddress();

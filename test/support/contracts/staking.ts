@@ -74,7 +74,7 @@ async function deployParts(): Promise<PoolFixture> {
   return { manager, cos, vault, admin, registry, timelock, treasury, alice, bob, carol, operators };
 }
 
-/** A node pool with small capacities, without pledges and funding. */
+/** A node pool with small capacities, without stakes and funding. */
 export async function deployNodes({
   cellularPrice = PRICE[0],
   minTakenBps = 0,
@@ -105,7 +105,7 @@ export async function deployNodes({
   return { ...parts, pool };
 }
 
-/** A COS pool without pledges and funding; three accounts have 1,000,000 COS each, approved. */
+/** A COS pool without stakes and funding; three accounts have 1,000,000 COS each, approved. */
 export async function deployCOSPool(
   terms: readonly bigint[] = TERMS,
   cos?: string,
@@ -165,13 +165,13 @@ export async function now(): Promise<bigint> {
   return BigInt(await time.latest());
 }
 
-/** Pledges a node of the given kind for `owner`; returns its number. */
-export async function pledgeNode(pool: NodeStaking, owner: Signer, kind: 0n | 1n): Promise<bigint> {
+/** Stakes a node of the given kind for `owner`; returns its number. */
+export async function stakeNode(pool: NodeStaking, owner: Signer, kind: 0n | 1n): Promise<bigint> {
   await pool.connect(owner).pledge(kind, 0, { value: await pool.priceOf(kind) });
   return pool.lastPosition();
 }
 
-export async function pledgeCOS(pool: COSStaking, owner: Signer, term: number, amount: bigint): Promise<bigint> {
+export async function stakeCOS(pool: COSStaking, owner: Signer, term: number, amount: bigint): Promise<bigint> {
   await pool.connect(owner).pledge(term, amount, 0);
   return pool.lastPosition();
 }

@@ -28,7 +28,7 @@ import {
   signDigest,
   signerWallets,
 } from "./crosschain";
-import { KIND, PRICE, pledgeNode } from "./staking";
+import { KIND, PRICE, stakeNode } from "./staking";
 import { UNCAPPED_BPS, deployCOS } from "./token";
 import { namedWallet } from "../namedWallet";
 
@@ -184,7 +184,7 @@ export async function deployRegistry(choice: RegistryChoice = {}): Promise<Regis
 
 type StakeParts = Pick<RegistryFixture, "manager" | "cos" | "vault" | "admin">;
 
-/** The nodes, with a core node of each member, pledged in the order of their positions. */
+/** The nodes, with a core node of each member, staked in the order of their positions. */
 async function deployNodes(
   { manager, cos, vault, admin }: StakeParts,
   members: readonly Member[],
@@ -205,9 +205,9 @@ async function deployNodes(
       genesisOperators: members.map(({ address }) => address),
     },
   ]);
-  for (const { account } of members) await pledgeNode(nodes, account, KIND.core);
-  await pledgeNode(nodes, admin, KIND.cellular);
-  for (const { account } of others) await pledgeNode(nodes, account, KIND.core);
+  for (const { account } of members) await stakeNode(nodes, account, KIND.core);
+  await stakeNode(nodes, admin, KIND.cellular);
+  for (const { account } of others) await stakeNode(nodes, account, KIND.core);
   return nodes;
 }
 

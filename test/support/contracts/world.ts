@@ -17,8 +17,8 @@ export async function deployWorld() {
   const manager = await ethers.getContractAt("AccessManager", await market.authority());
   const cos = await deployCOS(admin.address);
   await splitter.connect(admin).setTokenAllowed(cos, true);
-  const pledges = { minimum: MINIMUM, cooldownSeconds: COOLDOWN, termSeconds: TERMS, maxYearlyBps: 5_000 };
-  const staking = await ethers.deployContract("COSStaking", [cos, manager, pledges]);
+  const stakingTerms = { minimum: MINIMUM, cooldownSeconds: COOLDOWN, termSeconds: TERMS, maxYearlyBps: 5_000 };
+  const staking = await ethers.deployContract("COSStaking", [cos, manager, stakingTerms]);
   const world = await ethers.deployContract("World", [cos, market, LAND_PRICE, URI]);
   const files = await ethers.deployContract("Files", [manager, cos, staking, splitter, COMPLAINT_FEE]);
   await manager.setTargetFunctionRole(files, [files.interface.getFunction("rule").selector], ARBITER_ROLE);

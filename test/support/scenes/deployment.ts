@@ -80,7 +80,7 @@ export async function businessParameters(change: Partial<DeploymentParameters> =
   return homeParameters({
     registry: undefined,
     token: undefined,
-    pledges: undefined,
+    cosStaking: undefined,
     delegation: undefined,
     revenue: undefined,
     games: undefined,

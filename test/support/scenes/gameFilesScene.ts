@@ -53,7 +53,7 @@ export async function startGameFilesSite(
     rulesOf: async () => ({ code: "0x00", callGas: 10_000 }),
   };
   const world = { sceneAt: ignore, holds: async () => false, creationOf: ignore, listingOf: ignore };
-  const chain = { ...registry, ...world, pledgeOf: async () => 0n };
+  const chain = { ...registry, ...world, stakeOf: async () => 0n };
   const indexer = {
     lists: async () => ({ parcels: [], creations: [], listings: [] }),
     blocked: async () => [],

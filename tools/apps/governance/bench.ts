@@ -13,13 +13,13 @@ const DESCRIPTION = "x".repeat(300);
  * which is the most expensive case.
  */
 async function governanceGas(): Promise<GasReport> {
-  const { governor, delegation, pledges, validators, delegators } = await deployGovernor();
+  const { governor, delegation, cosPool, validators, delegators } = await deployGovernor();
   const [validator] = validators as [Account];
   const [voter] = delegators as [Account];
   const three = validators.slice(1);
   for (const { address } of three) await delegation.connect(voter.signer).delegate(address, millions(2));
   await delegation.connect(validator.signer).delegate(validator.address, millions(6));
-  for (const { signer } of [validator, voter]) await pledges.connect(signer).pledge(0, millions(4), 0);
+  for (const { signer } of [validator, voter]) await cosPool.connect(signer).pledge(0, millions(4), 0);
   await time.increase(await governor.votingDelay());
   const make = (treasury: number, proposer: Account) =>
     propose(

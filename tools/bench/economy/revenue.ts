@@ -21,7 +21,7 @@ const STREAM = parseEther("1000");
  */
 export async function revenueGas(): Promise<GasReport> {
   const fixture = await deploySplitterOverPools();
-  const { splitter, pledges, gold, owners, developer, creditor } = fixture;
+  const { splitter, cosPool, gold, owners, developer, creditor } = fixture;
   const [probe, crowd] = owners;
   if (probe === undefined || crowd === undefined) throw new Error("too few accounts");
   const shares: Shares = { developer, developerBps: 7_000n, stakersBps: 2_000n, treasuryBps: 1_000n };
@@ -29,7 +29,7 @@ export async function revenueGas(): Promise<GasReport> {
   const claim = (): Promise<number> => gasOf(splitter.connect(probe).claim(POOL.cos, 1, gold, probe));
   const close = (): Promise<number> => gasOf(splitter.closeEpoch(POOL.cos, gold, 100));
 
-  await pledges.connect(probe).pledge(0, parseEther("100"), 0);
+  await cosPool.connect(probe).pledge(0, parseEther("100"), 0);
   const gas: Record<string, number | Record<string, number>> = {};
   gas.revenueCreditFirstEver = await gasOf(credit(fixture, gold, STREAM, shares));
   await nextEpoch();
@@ -53,7 +53,7 @@ export async function revenueGas(): Promise<GasReport> {
   const byStakers: Record<string, number> = {};
   let joined = 1;
   for (const size of CURVE) {
-    for (; joined < size; ++joined) await pledges.connect(crowd).pledge(0, parseEther("100"), 0);
+    for (; joined < size; ++joined) await cosPool.connect(crowd).pledge(0, parseEther("100"), 0);
     await credit(fixture, gold, STREAM, shares);
     await nextEpoch();
     await close();

@@ -41,14 +41,14 @@ async function streaming<Fixture extends NodeFixture | COSFixture>(fixture: Fixt
  */
 async function nodeGas(): Promise<GasReport> {
   const { pool, alice, bob } = await streaming(await deployNodes({ cellularCap: 10, minTakenBps: 1_000 }));
-  const pledge = (): Promise<number> => gasOf(pool.connect(alice).pledge(KIND.cellular, 0, { value: PRICE[0] }));
+  const stake = (): Promise<number> => gasOf(pool.connect(alice).pledge(KIND.cellular, 0, { value: PRICE[0] }));
   await pool.connect(bob).pledge(KIND.cellular, 0, { value: PRICE[0] });
   await freshWeek();
   await pool.sync();
   await freshWeek();
-  const nodePledgeFirstOfWeek = await pledge();
-  const nodePledge = await pledge();
-  await pledge();
+  const nodePledgeFirstOfWeek = await stake();
+  const nodePledge = await stake();
+  await stake();
   await time.increase(LOCK);
   await freshWeek();
   const nodeClaimThatEndsFour = await gasOf(pool.connect(alice).claim(2, receiver()));
@@ -118,11 +118,11 @@ async function walkGas(): Promise<GasReport> {
 /** Measures the gas of COS staking, for an account that already has positions in a pool with other stakers. */
 async function cosGas(): Promise<GasReport> {
   const { pool, alice, bob } = await streaming(await deployCOSPool(TERMS, undefined, MAX_YEARLY_BPS));
-  const pledge = (): Promise<number> => gasOf(pool.connect(alice).pledge(1, MINIMUM, 0));
+  const stake = (): Promise<number> => gasOf(pool.connect(alice).pledge(1, MINIMUM, 0));
   for (const account of [alice, bob]) await pool.connect(account).pledge(1, MINIMUM, 0);
   await freshWeek();
-  const cosPledgeFirstOfWeek = await pledge();
-  const cosPledge = await pledge();
+  const cosPledgeFirstOfWeek = await stake();
+  const cosPledge = await stake();
   await time.increase(TERMS[1]!);
   await pool.sync();
   await pool.connect(bob).claim(2, receiver());

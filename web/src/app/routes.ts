@@ -17,7 +17,7 @@ const CORE_PAGES: Readonly<Record<string, LoadPage>> = {
   "/inbox": async () => (await import("../features/inbox/InboxPage")).InboxPage,
   "/market": market,
   "/market/:id": market,
-  "/earn": async () => (await earn()).PledgePage,
+  "/earn": async () => (await earn()).CosStakingPage,
   "/earn/nodes": async () => (await earn()).NodesPage,
   "/earn/validators": async () => (await earn()).DelegatePage,
   "/wallet": async () => (await import("../features/wallet/WalletPage")).WalletPage,

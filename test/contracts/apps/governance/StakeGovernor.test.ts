@@ -13,10 +13,10 @@ const FOR = 1;
 const ABSTAIN = 2;
 const WEEK = 7n * DAY;
 
-/** Pool A has 5 M of its own, 3 M of Dan's and 2 M of Eve's; pool B 5 M of its own and 1 M of Dan's. Pia pledges 4 M. */
+/** Pool A has 5 M of its own, 3 M of Dan's and 2 M of Eve's; pool B 5 M of its own and 1 M of Dan's. Pia stakes 4 M. */
 async function locked() {
   const fixture = await deployGovernor();
-  const { delegation, pledges, validators, delegators } = fixture;
+  const { delegation, cosPool, validators, delegators } = fixture;
   const [a, b] = validators as [Account, Account];
   const [dan, eve, pia, zoe] = delegators as [Account, Account, Account, Account];
   const bonds = [
@@ -27,7 +27,7 @@ async function locked() {
     [dan, b, 1],
   ] as const;
   for (const [from, to, amount] of bonds) await delegation.connect(from.signer).delegate(to.address, millions(amount));
-  await pledges.connect(pia.signer).pledge(0, millions(4), 0);
+  await cosPool.connect(pia.signer).pledge(0, millions(4), 0);
   await time.increase(DAY);
   return { ...fixture, a, b, dan, eve, pia, zoe };
 }
@@ -108,7 +108,7 @@ describe("StakeGovernor", () => {
     });
 
     it("reverts with GovernorInsufficientProposerVotes if the proposer is below the proposal threshold", async () => {
-      await f.pledges.connect(f.zoe.signer).pledge(0, millions(1) - 1n, 0);
+      await f.cosPool.connect(f.zoe.signer).pledge(0, millions(1) - 1n, 0);
       await expect(propose(f.governor, f.zoe.signer, [setting()]))
         .to.be.revertedWithCustomError(f.governor, "GovernorInsufficientProposerVotes")
         .withArgs(f.zoe.address, millions(1) - 1n, millions(1));
@@ -117,7 +117,7 @@ describe("StakeGovernor", () => {
 
   describe("voting power", () => {
     it("sums the stake delegated to the voter, its own validator pool, and its delegations to the validators that it lists", async () => {
-      await f.pledges.connect(f.pia.signer).delegate(f.a.address);
+      await f.cosPool.connect(f.pia.signer).delegate(f.a.address);
       await f.delegation.connect(f.a.signer).delegate(f.b.address, millions(1));
       const moment = await now();
       const both = voteParams([f.a.address, f.b.address, toBeHex(1, 20)]);
@@ -131,7 +131,7 @@ describe("StakeGovernor", () => {
 
     it("reverts with NoVotes if the voter's COS is unstaked or was staked after the snapshot [GOV-1]", async () => {
       const proposal = await opened();
-      await f.pledges.connect(f.zoe.signer).pledge(0, millions(5), 0);
+      await f.cosPool.connect(f.zoe.signer).pledge(0, millions(5), 0);
       await f.delegation.connect(f.zoe.signer).delegate(f.a.address, millions(5));
       await expect(proposal.vote(f.zoe, FOR, f.a))
         .to.be.revertedWithCustomError(f.governor, "NoVotes")
@@ -139,7 +139,7 @@ describe("StakeGovernor", () => {
     });
 
     it("does not count COS that was unstaked or undelegated before the snapshot [GOV-1]", async () => {
-      await f.pledges.connect(f.pia.signer).leave(1);
+      await f.cosPool.connect(f.pia.signer).leave(1);
       await f.delegation.connect(f.eve.signer).undelegate(f.a.address, millions(2));
       const proposal = await opened();
       for (const voter of [f.pia, f.eve]) {
@@ -204,13 +204,13 @@ describe("StakeGovernor", () => {
   });
 
   describe("proposal outcome", () => {
-    /** Lets a pledge of each amount vote against, for and abstain. */
+    /** Lets a stake of each amount vote against, for and abstain. */
     async function outcomeOf(...amounts: bigint[]) {
       const voters = (await ethers.getSigners()).slice(16);
       for (const [index, amount] of amounts.entries()) {
         await f.token.connect(f.vault.signer).transfer(voters[index]!, amount);
-        await f.token.connect(voters[index]).approve(f.pledges, amount);
-        await f.pledges.connect(voters[index]).pledge(0, amount, 0);
+        await f.token.connect(voters[index]).approve(f.cosPool, amount);
+        await f.cosPool.connect(voters[index]).pledge(0, amount, 0);
       }
       const proposal = await opened();
       for (const support of amounts.keys()) await proposal.vote({ signer: voters[support]! }, support);
@@ -218,10 +218,20 @@ describe("StakeGovernor", () => {
       return stateOf(proposal);
     }
     const CASES = [
-      ["passes with the quorum of votes for and abstentions", [1, 2, 8], 0n, "succeeded"],
-      ["fails one wei below the quorum, whatever votes against", [1, 2, 8], -1n, "defeated"],
-      ["fails in a tie", [10, 10, 1], 0n, "defeated"],
-      ["passes with one wei more than a tie", [10, 10, 1], 1n, "succeeded"],
+      [
+        "passes a proposal if the votes in favor plus the abstentions exactly reach the quorum",
+        [1, 2, 8],
+        0n,
+        "succeeded",
+      ],
+      [
+        "defeats a proposal that is one wei below the quorum, because votes against do not count toward it",
+        [1, 2, 8],
+        -1n,
+        "defeated",
+      ],
+      ["defeats a proposal if the votes in favor equal the votes against", [10, 10, 1], 0n, "defeated"],
+      ["passes a proposal if the votes in favor exceed the votes against by one wei", [10, 10, 1], 1n, "succeeded"],
     ] as const;
     for (const [title, [against, inFavour, abstain], more, state] of CASES) {
       it(title, async () => {
@@ -379,7 +389,7 @@ describe("StakeGovernor", () => {
     it("reverts with ProposerVotesTooRecent if the votes belonged to another account at the latest daily checkpoint [GOV-7]", async () => {
       const checkpoint = await nextEpochStart();
       await time.increaseTo(checkpoint - 1n);
-      await f.pledges.connect(f.pia.signer).delegate(f.zoe.address);
+      await f.cosPool.connect(f.pia.signer).delegate(f.zoe.address);
       await expect(proposing(f.zoe))
         .to.be.revertedWithCustomError(f.governor, "ProposerVotesTooRecent")
         .withArgs(f.zoe.address, checkpoint + DAY);
@@ -393,13 +403,13 @@ describe("StakeGovernor", () => {
       const checkpoint = await nextEpochStart();
       const threshold = await f.governor.proposalThreshold();
       await at(checkpoint - 1n);
-      await f.pledges.connect(f.zoe.signer).pledge(0, threshold, 0);
+      await f.cosPool.connect(f.zoe.signer).pledge(0, threshold, 0);
       const { id } = await proposing(f.zoe);
       expect(await f.governor.liveProposalOf(f.zoe.address)).to.equal(id);
     });
 
     it("does not count COS that is delegated to a validator or being withdrawn toward the proposal threshold [GOV-7]", async () => {
-      await f.pledges.connect(f.pia.signer).leave(1);
+      await f.cosPool.connect(f.pia.signer).leave(1);
       await f.delegation.connect(f.dan.signer).undelegate(f.b.address, millions(1));
       await f.delegation.connect(f.b.signer).undelegate(f.b.address, millions(5));
       for (const account of [f.eve, f.pia, f.b]) {
@@ -416,7 +426,7 @@ describe("StakeGovernor", () => {
     }
 
     for (const [steps, state] of ["pending", "active", "succeeded", "queued"].entries()) {
-      it(`lets anyone cancel the proposal while it is ${state} [GOV-8]`, async () => {
+      it(`lets anyone cancel the proposal in the ${state} state [GOV-8]`, async () => {
         await f.delegation.connect(f.dan.signer).undelegate(f.b.address, millions(1));
         const proposal = await propose(f.governor, f.b.signer, [setting()]);
         const voting = () => proposal.open().then(() => proposal.vote(f.a, FOR));
@@ -437,7 +447,7 @@ describe("StakeGovernor", () => {
 
     it("reverts with GovernorUnableToCancel if the proposal is already defeated", async () => {
       const proposal = await propose(f.governor, f.pia.signer, [setting()]);
-      await f.pledges.connect(f.pia.signer).leave(1);
+      await f.cosPool.connect(f.pia.signer).leave(1);
       await proposal.close();
       await expect(f.governor.connect(f.zoe.signer).cancel(...proposal.args)).to.be.revertedWithCustomError(
         f.governor,
@@ -450,7 +460,7 @@ describe("StakeGovernor", () => {
     const remove = () => f.delegation.connect(f.registry.signer).close(f.a.address);
 
     it("has no voting power, even at a snapshot before its removal, while its delegators can still vote [GOV-9]", async () => {
-      await f.pledges.connect(f.pia.signer).delegate(f.a.address);
+      await f.cosPool.connect(f.pia.signer).delegate(f.a.address);
       await f.delegation.connect(f.a.signer).delegate(f.b.address, millions(1));
       const proposal = await opened();
       await proposal.vote(f.eve, AGAINST, f.a);

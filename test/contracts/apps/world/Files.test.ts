@@ -1,7 +1,7 @@
 import { loadFixture, time } from "@nomicfoundation/hardhat-network-helpers";
 import { expect } from "chai";
 import { ZeroAddress, ZeroHash, id } from "ethers";
-import { DAY, MINIMUM, pledgeCOS } from "../../../support/contracts/staking";
+import { DAY, MINIMUM, stakeCOS } from "../../../support/contracts/staking";
 import { COMPLAINT_FEE as FEE, deployWorld } from "../../../support/contracts/world";
 
 const DIGEST = id("file");
@@ -9,11 +9,11 @@ const MAX = 64 * 2 ** 20;
 const UNTIL = 2n ** 40n;
 const TEXT = "x".repeat(2_000);
 
-/** Alice has pledged and listed a file, and Bob has complained about it. */
+/** Alice has staked and listed a file, and Bob has complained about it. */
 async function complained() {
   const fixture = await deployWorld();
   const { files, staking, alice, bob } = fixture;
-  await pledgeCOS(staking, alice, 0, MINIMUM);
+  await stakeCOS(staking, alice, 0, MINIMUM);
   await files.connect(alice).pin(DIGEST, 5);
   await files.connect(bob).complain(DIGEST, "It is mine.");
   return { ...fixture, openedAt: BigInt(await time.latest()) };

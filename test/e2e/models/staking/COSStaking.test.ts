@@ -9,25 +9,25 @@ import { repeatOperations } from "../../../support/operationCount";
 const OPERATIONS = 3_400;
 const SEED = 20_261_122;
 const UNIT = parseEther("10000");
-/** Maximum per account and pledge; small numbers of units keep the exact denominators short. */
+/** Maximum per account and stake; small numbers of units keep the exact denominators short. */
 const MAX_UNITS = 4;
 const MAX_HELD = 24;
 /** The run's streams are sometimes above this rate, and sometimes below. */
 const YEARLY_BPS = 2_500n;
 
-interface Pledge {
+interface Position {
   readonly id: number;
   readonly owner: Player;
   readonly term: number;
   readonly amount: bigint;
-  /** Undefined for an open-ended pledge before `leave`. */
+  /** Undefined for an open-ended stake before `leave`. */
   end: bigint | undefined;
   withdrawn: boolean;
   claimed: boolean;
 }
 
 class COSRun extends ModelRun<COSStaking> {
-  readonly pledges: Pledge[] = [];
+  readonly positions: Position[] = [];
   readonly multipliers = TERMS.map((term) => 10_000n + (30_000n * term) / (730n * 86_400n));
   readonly delegates = new Map<Player, Player>();
   private receivers = 0;
@@ -35,15 +35,15 @@ class COSRun extends ModelRun<COSStaking> {
   async step(): Promise<void> {
     this.pass();
     const operations = [
-      () => this.pledge(),
-      () => this.pledge(),
-      () => this.pledge(),
-      () => this.onPledge((pledge) => this.leave(pledge)),
-      () => this.onPledge((pledge) => this.claim(pledge)),
-      () => this.onPledge((pledge) => this.claim(pledge)),
-      () => this.onPledge((pledge) => this.withdraw(pledge)),
-      () => this.onPledge((pledge) => this.withdraw(pledge)),
-      () => this.onPledge((pledge) => this.withdraw(pledge)),
+      () => this.stake(),
+      () => this.stake(),
+      () => this.stake(),
+      () => this.onPosition((position) => this.leave(position)),
+      () => this.onPosition((position) => this.claim(position)),
+      () => this.onPosition((position) => this.claim(position)),
+      () => this.onPosition((position) => this.withdraw(position)),
+      () => this.onPosition((position) => this.withdraw(position)),
+      () => this.onPosition((position) => this.withdraw(position)),
       () => this.delegate(),
       () => this.sync(),
       () => this.fund(),
@@ -52,11 +52,11 @@ class COSRun extends ModelRun<COSStaking> {
     await operations[this.below(operations.length)]!();
   }
 
-  /** Checks the module's invariants of pledges, and those of every pool. */
+  /** Checks the module's invariants of stakes, and those of every pool. */
   async verify(): Promise<void> {
     const ids = this.inspected();
-    const held = this.pledges.filter(({ withdrawn }) => !withdrawn);
-    const sum = (pledges: readonly Pledge[]): bigint => pledges.reduce((total, { amount }) => total + amount, 0n);
+    const held = this.positions.filter(({ withdrawn }) => !withdrawn);
+    const sum = (positions: readonly Position[]): bigint => positions.reduce((total, { amount }) => total + amount, 0n);
     const staked = sum(held);
     const values = await this.check(
       ids,
@@ -89,7 +89,7 @@ class COSRun extends ModelRun<COSStaking> {
   }
 
   protected openIds(): readonly number[] {
-    return this.pledges.filter(({ withdrawn, claimed }) => !withdrawn || !claimed).map(({ id }) => id);
+    return this.positions.filter(({ withdrawn, claimed }) => !withdrawn || !claimed).map(({ id }) => id);
   }
 
   protected isClaimed(id: number): boolean {
@@ -97,37 +97,37 @@ class COSRun extends ModelRun<COSStaking> {
   }
 
   protected deadlines(): readonly bigint[] {
-    const held = this.pledges.filter(({ withdrawn }) => !withdrawn);
-    return held.flatMap((pledge) => [pledge.end ?? 0n, this.freeAt(pledge)]);
+    const held = this.positions.filter(({ withdrawn }) => !withdrawn);
+    return held.flatMap((position) => [position.end ?? 0n, this.freeAt(position)]);
   }
 
-  private of(id: number): Pledge {
-    return this.pledges[id - 1]!;
+  private of(id: number): Position {
+    return this.positions[id - 1]!;
   }
 
-  private freeAt({ term, end }: Pledge): bigint {
+  private freeAt({ term, end }: Position): bigint {
     if (end === undefined) return FOREVER;
     return term === 0 ? end + COOLDOWN : end;
   }
 
-  private async onPledge(operation: (pledge: Pledge) => Promise<void>): Promise<void> {
-    if (this.pledges.length === 0) return this.pledge();
+  private async onPosition(operation: (position: Position) => Promise<void>): Promise<void> {
+    if (this.positions.length === 0) return this.stake();
     const open = this.openIds();
     const ended = open.filter((id) => (this.of(id).end ?? FOREVER) <= this.clock);
     const from = this.below(10);
     const id =
       from < 6 && ended.length > 0 ? this.one(ended) : from < 9 && open.length > 0 ? this.one(open) : undefined;
-    return operation(id === undefined ? this.one(this.pledges) : this.of(id));
+    return operation(id === undefined ? this.one(this.positions) : this.of(id));
   }
 
-  private ownerOr(pledge: Pledge): Player {
-    return this.below(15) === 0 ? this.one(this.players) : pledge.owner;
+  private ownerOr(position: Position): Player {
+    return this.below(15) === 0 ? this.one(this.players) : position.owner;
   }
 
-  private async pledge(): Promise<void> {
+  private async stake(): Promise<void> {
     const owner = this.one(this.players);
     const term = this.below(30) === 0 ? TERMS.length : this.below(TERMS.length);
-    const many = this.pledges.filter(({ withdrawn }) => !withdrawn).length >= MAX_HELD;
+    const many = this.positions.filter(({ withdrawn }) => !withdrawn).length >= MAX_HELD;
     const usual = UNIT * BigInt(1 + this.below(MAX_UNITS));
     const amount = many || this.below(20) === 0 ? MINIMUM - 1n : usual;
     const minEnd = this.below(8) === 0 ? this.exact.emissionEnd + BigInt(this.below(2)) : 0n;
@@ -137,58 +137,58 @@ class COSRun extends ModelRun<COSStaking> {
     else if (this.exact.emissionEnd < minEnd) expected = "EmissionEndsTooEarly";
     if (!(await this.operate("pledge", owner, [term, amount, minEnd], expected))) return;
     this.advance();
-    const id = this.pledges.length + 1;
+    const id = this.positions.length + 1;
     const end = term === 0 ? undefined : this.clock + TERMS[term]!;
-    this.pledges.push({ id, owner, term, amount, end, withdrawn: false, claimed: false });
+    this.positions.push({ id, owner, term, amount, end, withdrawn: false, claimed: false });
     this.exact.open(id, (amount * this.multipliers[term]!) / 10_000n, end, term, amount);
     if (!this.delegates.has(owner)) this.delegates.set(owner, owner);
   }
 
-  private async leave(pledge: Pledge): Promise<void> {
-    const caller = this.ownerOr(pledge);
+  private async leave(position: Position): Promise<void> {
+    const caller = this.ownerOr(position);
     let expected: string | undefined;
-    if (caller !== pledge.owner) expected = "NotPositionOwner";
-    else if (pledge.term !== 0) expected = "NoEarlyExit";
-    else if (pledge.end !== undefined) expected = "AlreadyLeft";
-    if (!(await this.operate("leave", caller, [pledge.id], expected))) return;
+    if (caller !== position.owner) expected = "NotPositionOwner";
+    else if (position.term !== 0) expected = "NoEarlyExit";
+    else if (position.end !== undefined) expected = "AlreadyLeft";
+    if (!(await this.operate("leave", caller, [position.id], expected))) return;
     this.advance();
-    this.exact.end(pledge.id);
-    pledge.end = this.clock;
+    this.exact.end(position.id);
+    position.end = this.clock;
   }
 
-  private async claim(pledge: Pledge): Promise<void> {
-    const caller = this.ownerOr(pledge);
+  private async claim(position: Position): Promise<void> {
+    const caller = this.ownerOr(position);
     const receiver = zeroPadValue(toBeHex(0x10_000 + ++this.receivers), 20);
     let expected: string | undefined;
-    if (caller !== pledge.owner) expected = "NotPositionOwner";
-    else if (pledge.end === undefined || this.clock < pledge.end) expected = "NotEnded";
-    else if (pledge.claimed || this.rewardAtEnd(pledge) === 0n) expected = "NothingToClaim";
-    const walks = this.exact.positions.get(pledge.id)!.to === 0n;
-    if (!(await this.operate("claim", caller, [pledge.id, receiver], expected))) return;
+    if (caller !== position.owner) expected = "NotPositionOwner";
+    else if (position.end === undefined || this.clock < position.end) expected = "NotEnded";
+    else if (position.claimed || this.rewardAtEnd(position) === 0n) expected = "NothingToClaim";
+    const walks = this.exact.positions.get(position.id)!.to === 0n;
+    if (!(await this.operate("claim", caller, [position.id, receiver], expected))) return;
     if (walks) this.advance();
-    pledge.claimed = true;
-    await this.claimed(pledge.id, receiver);
+    position.claimed = true;
+    await this.claimed(position.id, receiver);
   }
 
-  private rewardAtEnd({ id }: Pledge): bigint {
+  private rewardAtEnd({ id }: Position): bigint {
     if (this.exact.positions.get(id)!.to !== 0n) return this.exact.reward(id).exact;
     const future = this.exact.copy();
     future.advance(this.clock);
     return future.reward(id).exact;
   }
 
-  private async withdraw(pledge: Pledge): Promise<void> {
-    const caller = this.ownerOr(pledge);
-    const to = this.below(20) === 0 ? ZeroAddress : pledge.owner.address;
+  private async withdraw(position: Position): Promise<void> {
+    const caller = this.ownerOr(position);
+    const to = this.below(20) === 0 ? ZeroAddress : position.owner.address;
     let expected: string | undefined;
-    if (caller !== pledge.owner) expected = "NotPositionOwner";
+    if (caller !== position.owner) expected = "NotPositionOwner";
     else if (to === ZeroAddress) expected = "ZeroReceiver";
-    else if (pledge.withdrawn) expected = "AlreadyWithdrawn";
-    else if (this.clock < this.freeAt(pledge)) expected = "PledgeLocked";
-    const before = await this.cos.balanceOf(pledge.owner.address);
-    if (!(await this.operate("withdraw", caller, [pledge.id, to], expected))) return;
-    expect((await this.cos.balanceOf(pledge.owner.address)) - before).to.equal(pledge.amount);
-    pledge.withdrawn = true;
+    else if (position.withdrawn) expected = "AlreadyWithdrawn";
+    else if (this.clock < this.freeAt(position)) expected = "PledgeLocked";
+    const before = await this.cos.balanceOf(position.owner.address);
+    if (!(await this.operate("withdraw", caller, [position.id, to], expected))) return;
+    expect((await this.cos.balanceOf(position.owner.address)) - before).to.equal(position.amount);
+    position.withdrawn = true;
   }
 
   private async delegate(): Promise<void> {

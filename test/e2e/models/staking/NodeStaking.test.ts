@@ -35,7 +35,7 @@ class NodeRun extends ModelRun<NodeStaking> {
   readonly nodeCounts: [number, number] = [0, 0];
   readonly reserved: Set<Player>;
   readonly bonds = new Map<Player, Bond>();
-  cellularPledges = 0;
+  cellularStakes = 0;
   coreOpen = false;
   principal = 0n;
   unswept = 0n;
@@ -56,14 +56,14 @@ class NodeRun extends ModelRun<NodeStaking> {
   async step(): Promise<void> {
     this.pass();
     const operations = [
-      () => this.pledge(),
-      () => this.pledge(),
-      () => this.pledge(),
+      () => this.stake(),
+      () => this.stake(),
+      () => this.stake(),
       () => this.onNode((node) => this.claim(node)),
       () => this.onNode((node) => this.claim(node)),
       () => this.onNode((node) => this.withdraw(node)),
       () => this.onNode((node) => this.withdraw(node)),
-      () => this.onNode((node) => this.repledge(node)),
+      () => this.onNode((node) => this.renew(node)),
       () => this.onNode((node) => this.release(node)),
       () => this.onNode((node) => this.bind(node)),
       () => this.unbind(),
@@ -141,7 +141,7 @@ class NodeRun extends ModelRun<NodeStaking> {
   /** Mostly a node that still has a principal or a reward. */
   private async onNode(operation: (node: Node) => Promise<void>): Promise<void> {
     const open = this.openIds();
-    if (this.nodes.length === 0) return this.pledge();
+    if (this.nodes.length === 0) return this.stake();
     const ended = open.filter((id) => this.nodes[id - 1]!.end <= this.clock);
     const from = this.below(10);
     const id =
@@ -159,7 +159,7 @@ class NodeRun extends ModelRun<NodeStaking> {
     this.exact.open(id, PRICE[kind], this.clock + LOCK);
   }
 
-  private async pledge(): Promise<void> {
+  private async stake(): Promise<void> {
     const owner = this.one(this.players);
     const kind = this.below(2) as 0 | 1;
     const value = this.below(20) === 0 ? PRICE[1 - kind]! : PRICE[kind];
@@ -177,7 +177,7 @@ class NodeRun extends ModelRun<NodeStaking> {
     if (kind === 1) this.reserved.delete(owner);
     this.nodeCounts[kind] += 1;
     this.principal += value;
-    if (kind === 0 && ++this.cellularPledges === CELLULAR_CAP) this.coreOpen = true;
+    if (kind === 0 && ++this.cellularStakes === CELLULAR_CAP) this.coreOpen = true;
   }
 
   private async claim(node: Node): Promise<void> {
@@ -220,7 +220,7 @@ class NodeRun extends ModelRun<NodeStaking> {
     this.principal -= PRICE[node.kind];
   }
 
-  private async repledge(node: Node): Promise<void> {
+  private async renew(node: Node): Promise<void> {
     const caller = this.ownerOr(node);
     const minEnd = this.below(8) === 0 ? this.exact.emissionEnd + BigInt(this.below(2)) : 0n;
     let expected: string | undefined;

@@ -147,10 +147,10 @@ describe("RevenueSplitter: random operations against a reference model", () => {
           model.developerDue[developer]! += parts.developer;
           model.treasuryDue += parts.treasury;
           pools[POOL.node].credit(token, parts.nodes);
-          pools[POOL.cos].credit(token, parts.pledges);
+          pools[POOL.cos].credit(token, parts.cosPool);
           return true;
         },
-        pledgeNode: async () => {
+        stakeNode: async () => {
           const owner = random(owners.length);
           const core = chance(2);
           const taken = await fixture.nodes.nodeCount(core ? 1 : 0);
@@ -167,11 +167,11 @@ describe("RevenueSplitter: random operations against a reference model", () => {
           }
           return false;
         },
-        pledgeCOS: async () => {
+        stakeCOS: async () => {
           const owner = random(owners.length);
           const term = chance(2) ? 0 : random(5);
           const amount = choose([parseEther("100"), parseEther("777"), parseEther("1000000") + 1n]);
-          await send(() => fixture.pledges.connect(owners[owner]!).pledge(term, amount, 0));
+          await send(() => fixture.cosPool.connect(owners[owner]!).pledge(term, amount, 0));
           const end = term === 0 ? undefined : clock + TERMS[term]!;
           pools[1].positions.push({ owner, weight: (amount * MULTIPLIERS[term]!) / 10_000n, from: clock, end });
           return true;
@@ -179,7 +179,7 @@ describe("RevenueSplitter: random operations against a reference model", () => {
         leave: async () => {
           const picked = pick(1);
           if (picked === undefined || picked.position.end !== undefined) return false;
-          await send(() => fixture.pledges.connect(owners[picked.position.owner]!).leave(picked.id));
+          await send(() => fixture.cosPool.connect(owners[picked.position.owner]!).leave(picked.id));
           picked.position.end = clock;
           return true;
         },

@@ -121,10 +121,10 @@ export interface Division {
   readonly developer: bigint;
   readonly treasury: bigint;
   readonly nodes: bigint;
-  readonly pledges: bigint;
+  readonly cosPool: bigint;
 }
 
-/** Division of an amount: all parts are rounded down except the stakers', and within that the pledges'. */
+/** Division of an amount: all parts are rounded down except the stakers', and within that the COS pool's. */
 export function divide(
   amount: bigint,
   shares: { readonly developerBps: bigint; readonly treasuryBps: bigint },
@@ -134,5 +134,5 @@ export function divide(
   const treasury = (amount * shares.treasuryBps) / BPS;
   const stakers = amount - developer - treasury;
   const nodes = (stakers * nodeShareBps) / BPS;
-  return { developer, treasury, nodes, pledges: stakers - nodes };
+  return { developer, treasury, nodes, cosPool: stakers - nodes };
 }

@@ -24,8 +24,8 @@ import {
 } from "../../ui/text";
 import { ActionForm } from "../../chain/useAction";
 import { delegation, type Validator } from "./delegations";
-import { readPledges, type PledgeView } from "./pledgeView";
-import { BPS, YEAR_SECONDS, cosPledge, dailyPaid, dailyReward, type Pool, type Stake } from "./pools";
+import { readStaking, type StakingView } from "./stakingView";
+import { BPS, YEAR_SECONDS, cosStake, dailyPaid, dailyReward, type Pool, type Stake } from "./pools";
 import { plural, t } from "../../ui/language";
 import { AccountName } from "../../account/AccountName";
 import { appLinks } from "../../chain/deployedApps";
@@ -34,7 +34,7 @@ const YEAR_DAYS = 365n;
 
 interface ViewProps {
   readonly site: Site;
-  readonly view: PledgeView;
+  readonly view: StakingView;
 }
 
 const pageOf = (Offer: ComponentType<ViewProps>) => () => (
@@ -52,14 +52,14 @@ const pageOf = (Offer: ComponentType<ViewProps>) => () => (
   </SiteFrame>
 );
 
-export const PledgePage = pageOf(CosForm);
+export const CosStakingPage = pageOf(CosForm);
 export const NodesPage = pageOf(Nodes);
 export const DelegatePage = pageOf(DelegationForm);
 
 function Earn({ site, Offer }: { readonly site: Site; readonly Offer: ComponentType<ViewProps> }) {
   const address = connectedAccount.value?.address;
-  const read = async () => ({ ...(await readPledges(site, address)), address });
-  const query = useCachedQuery(`pledges ${address}`, read, { topics: [address], keepsLast: true });
+  const read = async () => ({ ...(await readStaking(site, address)), address });
+  const query = useCachedQuery(`staking ${address}`, read, { topics: [address], keepsLast: true });
   const view = query.value;
   if (view === undefined) return <Pending of={query} source={site.home.name} />;
   const { rows, isComplete } = view.positions;
@@ -183,8 +183,8 @@ function CosForm({ site, view }: ViewProps) {
   const typed = useSignal("");
   const chosen = useSignal("0");
   const term = terms[Number(chosen.value)] as LockPeriod;
-  const pledge = () => cosPledge(site, view.cos, term, parseAmount(typed.value, site.cos));
-  const valid = ifValid(pledge);
+  const prepare = () => cosStake(site, view.cos, term, parseAmount(typed.value, site.cos));
+  const valid = ifValid(prepare);
   const amount = valid?.amount ?? minimum;
   const stakeOf = ({ multiplierBps }: LockPeriod): Stake => ({ amount, weight: (amount * multiplierBps) / BPS });
   const yearly = (each: LockPeriod): bigint => YEAR_DAYS * dailyReward(pool, stakeOf(each));
@@ -193,7 +193,7 @@ function CosForm({ site, view }: ViewProps) {
     const rate = percentText((BPS * yearly(each)) / amount);
     return [`${each.index}`, t("{length}: {rate} APR", { length, rate })] as const;
   });
-  const action = async (): Promise<string> => (await spend(await requireAccount(), pledge())).label;
+  const action = async (): Promise<string> => (await spend(await requireAccount(), prepare())).label;
   const wait = durationText(cooldownSeconds);
   return (
     <section class="panel" aria-label={t("Stake COS")}>

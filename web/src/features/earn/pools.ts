@@ -141,7 +141,7 @@ export async function cosOffer(site: Site, pool: Pool): Promise<CosOffer> {
   return { pool, minimum: terms[0]?.minimum ?? 0n, cooldownSeconds, terms };
 }
 
-export function cosPledge(
+export function cosStake(
   site: Site,
   { pool, minimum, cooldownSeconds }: CosOffer,
   term: LockPeriod,

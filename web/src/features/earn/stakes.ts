@@ -57,12 +57,12 @@ async function stakeOf(site: Site, pool: Pool, account: string, number: bigint):
   const { client, now } = pool;
   const isNode = pool.kind === "node";
   const nodes = site.client(NodeStakingClient);
-  const pledges = site.client(COSStakingClient);
+  const cosPool = site.client(COSStakingClient);
   const [position, nodeState, name, waitSeconds] = await Promise.all([
     client.position(number),
     isNode ? nodes.stateOf(number) : undefined,
     isNode ? nodes.kindOf(number).then((kind) => NODE_NAMES[NODE_KINDS.indexOf(kind)]) : t("Stake"),
-    isNode ? nodes.lockSeconds() : pledges.cooldownSeconds(),
+    isNode ? nodes.lockSeconds() : cosPool.cooldownSeconds(),
   ]);
   const { principal, end, withdrawableAt: freeAt } = position;
   const isClaimable = now >= end && (position.isSettled || pool.update === undefined);
@@ -85,7 +85,7 @@ async function stakeOf(site: Site, pool: Pool, account: string, number: bigint):
   const leave = act(
     end === NEVER,
     t("Unstake (wait {duration})", { duration: durationText(waitSeconds) }),
-    pledges.prepareUnstake(number),
+    cosPool.prepareUnstake(number),
   );
   const sentences = [
     isSlashed &&

@@ -137,10 +137,10 @@ export async function stepsOf(site: Site, proposal: Proposal, account?: string):
  */
 export async function propose(user: ConnectedAccount, calls: readonly ProposalCall[], text: string): Promise<Key> {
   const { site, address } = user;
-  const [{ threshold }, { pledges, pool, isRemoved }] = await Promise.all([rulesOf(site), weightOf(site, address)]);
+  const [{ threshold }, { stake, pool, isRemoved }] = await Promise.all([rulesOf(site), weightOf(site, address)]);
   if (isRemoved) throw new Reverted("ValidatorRemoved");
-  if (pledges + pool < threshold) {
-    const [needed, held] = [threshold, pledges + pool].map((amount) => amountText(amount, site.cos));
+  if (stake + pool < threshold) {
+    const [needed, held] = [threshold, stake + pool].map((amount) => amountText(amount, site.cos));
     throw new UserFacingError(
       "TOO_FEW_VOTES",
       t("To create a proposal, you need {needed} staked or in your validator pool. You have {held}.", { needed, held }),

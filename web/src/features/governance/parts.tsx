@@ -132,16 +132,16 @@ function Call({ site, isSimulated, call }: Omit<CallsProps, "calls"> & { readonl
  */
 export function WeightRows({
   site,
-  weight: { pledges, pool, bonds, total },
+  weight: { stake, pool, bonds, total },
 }: SiteProps & { readonly weight: VotingPower }) {
   const cos = (amount: bigint) => <span class="votes">{amountText(amount, site.cos)}</span>;
   return (
     <>
       <p class="price">{cos(total)}</p>
       <ul class="rows">
-        {pledges > 0n && (
+        {stake > 0n && (
           <Row title={t("Staked COS")} detail={t("Your own stake, plus votes delegated to you")}>
-            {cos(pledges)}
+            {cos(stake)}
           </Row>
         )}
         {pool > 0n && (

@@ -9,7 +9,7 @@ import { useCachedQuery } from "../../chain/queries";
 import type { InboxEntry } from "../../chain/webApps";
 import { t } from "../../ui/language";
 import { Age, Empty, Section, Skeleton } from "../../ui/parts";
-import { readPledges } from "../earn/pledgeView";
+import { readStaking } from "../earn/stakingView";
 import { OpenTables } from "../play/OpenTables";
 import { useWaiting } from "../wallet/useWaiting";
 import { EntryCard } from "./EntryCard";
@@ -21,7 +21,7 @@ export const InboxPage = () => <AccountFrame title={t("Inbox")} Content={Inbox} 
 /** Reads the withdrawals, refunds and rewards that the account can claim now. */
 function useClaims({ user }: AccountProps) {
   const { site, address } = user;
-  const readStakes = async () => (await readPledges(site, address)).positions;
+  const readStakes = async () => (await readStaking(site, address)).positions;
   const stakes = { name: site.home.name, ...useCachedQuery(`claimable ${address}`, readStakes, { topics: [address] }) };
   const queries = [...useWaiting(user), stakes];
   return { queries, rows: queries.flatMap(({ value }) => value?.rows.filter(({ action }) => action) ?? []) };

@@ -53,7 +53,7 @@ function Wallet({ user }: AccountProps) {
   const places = useAssets(user);
   const waiting = useWaiting(user);
   const inApps = useAppBalances(user);
-  const readLocked = async () => (await (await import("../earn/pledgeView")).readPledges(site, address)).positions;
+  const readLocked = async () => (await (await import("../earn/stakingView")).readStaking(site, address)).positions;
   const locked = { name: site.home.name, ...useCachedQuery(`locked ${address}`, readLocked, { topics: [address] }) };
   const results: readonly NamedQueryResult[] = [...places, ...waiting, locked, ...inApps];
   const isShown = useArmed(TIMEOUT_MS) || results.every(({ value, failure }) => (value ?? failure) !== undefined);

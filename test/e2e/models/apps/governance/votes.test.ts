@@ -16,9 +16,9 @@ interface Part {
   readonly claims: readonly { readonly voter: Account; readonly naming?: Account }[];
 }
 
-/** Pledges, bonds and slashes, kept without reading the contracts. */
+/** Stakes, bonds and slashes, kept without reading the contracts. */
 class Locks {
-  private readonly pledges: { readonly owner: Account; readonly amount: bigint; hasLeft: boolean }[] = [];
+  private readonly positions: { readonly owner: Account; readonly amount: bigint; hasLeft: boolean }[] = [];
   private readonly delegates = new Map<Account, Account>();
   private readonly pools: { readonly validator: Account; readonly shares: Map<Account, bigint>; index: bigint }[];
   readonly accounts: readonly Account[];
@@ -37,23 +37,23 @@ class Locks {
     const pool = random.pick(this.pools);
     const amount = BigInt(1 + random.below(10_000)) * 10n ** 18n + BigInt(random.below(1_000));
     const held = pool.shares.get(who) ?? 0n;
-    const lot = random.below(this.pledges.length + 1);
+    const lot = random.below(this.positions.length + 1);
     const kind = random.below(10);
-    const pledge = this.pledges[lot];
+    const position = this.positions[lot];
     if (kind === 0) {
       const bps = BigInt(random.pick([1, 2_000]));
       await f.delegation.connect(f.registry.signer).slash(pool.validator.address, bps);
       pool.index = (pool.index * (BPS - bps)) / BPS;
     } else if (kind === 1) {
       const delegate = random.pick(this.accounts);
-      await f.pledges.connect(who.signer).delegate(delegate.address);
+      await f.cosPool.connect(who.signer).delegate(delegate.address);
       this.delegates.set(who, delegate);
-    } else if (kind === 2 && pledge?.hasLeft === false) {
-      await f.pledges.connect(pledge.owner.signer).leave(lot + 1);
-      pledge.hasLeft = true;
+    } else if (kind === 2 && position?.hasLeft === false) {
+      await f.cosPool.connect(position.owner.signer).leave(lot + 1);
+      position.hasLeft = true;
     } else if (kind <= 4) {
-      await f.pledges.connect(who.signer).pledge(0, amount, 0);
-      this.pledges.push({ owner: who, amount, hasLeft: false });
+      await f.cosPool.connect(who.signer).pledge(0, amount, 0);
+      this.positions.push({ owner: who, amount, hasLeft: false });
     } else if (kind <= 6 && held > 1n) {
       const shares = held / BigInt(1 + random.below(2));
       await f.delegation.connect(who.signer).undelegate(pool.validator.address, shares);
@@ -65,7 +65,7 @@ class Locks {
   }
 
   parts(): readonly Part[] {
-    const pledged = this.pledges
+    const staked = this.positions
       .filter(({ hasLeft }) => !hasLeft)
       .map(({ owner, amount }) => ({ amount, claims: [{ voter: this.delegates.get(owner) ?? owner }] }));
     const bonded = this.pools.flatMap(({ validator, shares, index }) => {
@@ -77,7 +77,7 @@ class Locks {
       const dust = bonds.reduce((rest, { amount }) => rest - amount, whole);
       return [...bonds, { amount: dust, claims: [{ voter: validator }] }];
     });
-    return [...pledged, ...bonded];
+    return [...staked, ...bonded];
   }
 }
 

@@ -3,21 +3,21 @@ import { expect } from "chai";
 import { ethers } from "hardhat";
 import { MaxUint256, parseEther } from "ethers";
 import type { Deployment } from "../../deploy/deployment";
-import type { PledgeResult } from "../../tasks/cos/pledge";
+import type { StakeResult } from "../../tasks/cos/pledge";
 import type { WithdrawResult } from "../../tasks/cos/withdraw";
 import { errorMessageOf, run, deployed } from "./support";
 import { signerAs } from "../support/scenes/accountScene";
 
 const DAY = 86_400n;
 
-interface PledgesFixture {
+interface StakingFixture {
   readonly deployment: Deployment;
   readonly file: string;
-  readonly pledge: (args: Readonly<Record<string, string>>) => Promise<PledgeResult>;
+  readonly stake: (args: Readonly<Record<string, string>>) => Promise<StakeResult>;
 }
 
 /** The vault funds 1,000 days of 1 COS a second, and account 5 has 1,000 COS. */
-async function funded(): Promise<PledgesFixture> {
+async function funded(): Promise<StakingFixture> {
   const { deployment, file } = await deployed();
   const { cosStaking, token } = deployment;
   if (cosStaking === undefined || token === undefined) throw new Error("no COS");
@@ -27,13 +27,13 @@ async function funded(): Promise<PledgesFixture> {
   const duration = 1_000n * DAY;
   const end = BigInt(await time.latest()) + duration;
   await cosStaking.connect(vault).fund(parseEther(`${duration}`), end);
-  return { deployment, file, pledge: (args) => run(file, "cos:pledge", { from: "5", ...args }) };
+  return { deployment, file, stake: (args) => run(file, "cos:pledge", { from: "5", ...args }) };
 }
 
 describe("cos:* tasks (COS staking)", () => {
   it("stake COS for 90 days, and allow claiming and withdrawing only once, after the lock period", async () => {
-    const { deployment, file, pledge } = await loadFixture(funded);
-    const { position, end, daily } = await pledge({ amount: "250.5", term: "90" });
+    const { deployment, file, stake } = await loadFixture(funded);
+    const { position, end, daily } = await stake({ amount: "250.5", term: "90" });
     const pool = deployment.cosStaking!;
     expect(await pool.principalOf(position)).to.equal(parseEther("250.5"));
     expect(await pool.termOf(await pool.termIndexOf(position))).to.deep.equal([90n * DAY, 13_698n]);
@@ -45,7 +45,7 @@ describe("cos:* tasks (COS staking)", () => {
     await time.increaseTo(end);
     const receiver = ethers.Wallet.createRandom().address;
     const reward = await run<bigint>(file, "cos:claim", { position: `${position}`, to: receiver, from: "5" });
-    // The only pledge earns half of itself a year, as the task said.
+    // The only stake earns half of itself a year, as the task said.
     expect(daily).to.be.closeTo(parseEther("250.5") / 730n, DAY);
     expect(reward).to.be.closeTo(90n * daily, 90n);
     const paid = await run<WithdrawResult>(file, "cos:withdraw", { position: `${position}`, to: receiver, from: "5" });
@@ -67,15 +67,15 @@ describe("cos:* tasks (COS staking)", () => {
   });
 
   it("stake in a single transaction, without a separate approval", async () => {
-    const { pledge } = await loadFixture(funded);
+    const { stake } = await loadFixture(funded);
     const height = await ethers.provider.getBlockNumber();
-    for (const amount of ["100", "200"]) await pledge({ amount, term: "90" });
+    for (const amount of ["100", "200"]) await stake({ amount, term: "90" });
     expect(await ethers.provider.getBlockNumber()).to.equal(height + 2);
   });
 
   it("start the cooldown of a flexible stake on the first cos:withdraw, and pay out on a second run after it", async () => {
-    const { file, pledge } = await loadFixture(funded);
-    const { position } = await pledge({ amount: "100", term: "open" });
+    const { file, stake } = await loadFixture(funded);
+    const { position } = await stake({ amount: "100", term: "open" });
     const args = { position: `${position}`, from: "5" };
     const left = await run<WithdrawResult>(file, "cos:withdraw", args);
     if (left.outcome !== "leaving") throw new Error(left.outcome);
@@ -91,8 +91,8 @@ describe("cos:* tasks (COS staking)", () => {
   });
 
   it("accept a lock period given in hours, and reject one that the pool does not offer", async () => {
-    const { file, pledge } = await loadFixture(funded);
-    const { end } = await pledge({ amount: "100", term: "1h" });
+    const { file, stake } = await loadFixture(funded);
+    const { end } = await stake({ amount: "100", term: "1h" });
     expect(end).to.equal(BigInt(await time.latest()) + 3_600n);
     expect(await errorMessageOf(run(file, "cos:pledge", { amount: "100", term: "91d", from: "5" }))).to.equal(
       "--term 91d: not one of open, 1h, 90d, 180d, 365d, 730d",
@@ -100,18 +100,18 @@ describe("cos:* tasks (COS staking)", () => {
   });
 
   it("reject an amount below the minimum or above the balance, and a --rewards-until beyond the funded period", async () => {
-    const { pledge } = await loadFixture(funded);
-    expect(await errorMessageOf(pledge({ amount: "99.9", term: "90d" }))).to.contain("at least 100.0 COS");
-    expect(await errorMessageOf(pledge({ amount: "1000.1", term: "90d" }))).to.contain("has 1000.0 COS");
+    const { stake } = await loadFixture(funded);
+    expect(await errorMessageOf(stake({ amount: "99.9", term: "90d" }))).to.contain("at least 100.0 COS");
+    expect(await errorMessageOf(stake({ amount: "1000.1", term: "90d" }))).to.contain("has 1000.0 COS");
     const late = `${BigInt(await time.latest()) + 1_001n * DAY}`;
-    expect(await errorMessageOf(pledge({ amount: "100", term: "90d", rewardsUntil: late }))).to.contain(
+    expect(await errorMessageOf(stake({ amount: "100", term: "90d", rewardsUntil: late }))).to.contain(
       "the rewards are not funded for long enough",
     );
   });
 
   it("reject another account's position and a nonexistent position", async () => {
-    const { file, pledge } = await loadFixture(funded);
-    await pledge({ amount: "100", term: "90d" });
+    const { file, stake } = await loadFixture(funded);
+    await stake({ amount: "100", term: "90d" });
     expect(await errorMessageOf(run(file, "cos:withdraw", { position: "1", from: "6" }))).to.contain(
       "Select its owner with --from",
     );

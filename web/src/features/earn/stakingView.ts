@@ -9,7 +9,7 @@ import { balanceOf } from "../../chain/spend";
 import { stakesOf } from "./stakes";
 
 /** All the data that the Earn page shows. */
-export interface PledgeView {
+export interface StakingView {
   readonly now: bigint;
   readonly nodePool: Pool;
   readonly nodes: readonly NodeOffer[];
@@ -20,7 +20,7 @@ export interface PledgeView {
   readonly positions: Found<Position>;
 }
 
-export async function readPledges(site: Site, account: string | undefined): Promise<PledgeView> {
+export async function readStaking(site: Site, account: string | undefined): Promise<StakingView> {
   const now = await timeOf(site.home);
   const [nodePool, cosPool, delegation] = await Promise.all([
     readPool(site, "node", now),
@@ -28,14 +28,17 @@ export async function readPledges(site: Site, account: string | undefined): Prom
     delegationOffer(site, now),
   ]);
   const positionsOf = async (owner: string): Promise<Found<Position>> => {
-    const [nodes, pledges, ...others] = await Promise.all([
+    const [nodes, cosStakes, ...others] = await Promise.all([
       stakesOf(site, nodePool, owner),
       stakesOf(site, cosPool, owner),
       delegationsOf(site, delegation, owner, now),
       vestingsOf(site, owner, now),
       airdropsOf(site, owner, now),
     ]);
-    return { rows: [nodes.rows, pledges.rows, ...others].flat(), isComplete: nodes.isComplete && pledges.isComplete };
+    return {
+      rows: [nodes.rows, cosStakes.rows, ...others].flat(),
+      isComplete: nodes.isComplete && cosStakes.isComplete,
+    };
   };
   const [nodes, cos, cosHeld, positions] = await Promise.all([
     nodeOffers(site, nodePool, account),
