@@ -55,7 +55,7 @@ describe("RevenueSplitter", () => {
       change: Partial<{
         authority: string;
         nodes: string;
-        cosPool: string;
+        pledges: string;
         treasury: string;
         nodeShareBps: bigint;
         tokens: string[];
@@ -65,7 +65,7 @@ describe("RevenueSplitter", () => {
       return deploy<RevenueSplitter>("RevenueSplitter", [
         change.authority ?? (await manager.getAddress()),
         change.nodes ?? (await nodes.getAddress()),
-        change.cosPool ?? (await cosPool.getAddress()),
+        change.pledges ?? (await cosPool.getAddress()),
         {
           treasury: change.treasury ?? treasury,
           nodeShareBps: change.nodeShareBps ?? NODE_SHARE,
