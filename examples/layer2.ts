@@ -19,7 +19,7 @@ import { keySigner, walletSigner } from "../sdk/layer2/l2Signer";
  */
 const ETHER = 10n ** 18n;
 const DEPOSIT = ETHER;
-const STAKE = ETHER / 2n;
+const WAGER = ETHER / 2n;
 const GAME_ID = 1n;
 const OPERATORS = 4;
 const EVERY_MS = 200;
@@ -81,10 +81,10 @@ async function play({ home, sequencer }: LocalNetwork): Promise<boolean> {
   const terms = { players: 2, moveSeconds: 7_200, lifeSeconds: 720_000, setup: new Uint8Array() };
   // Only Bob may take the other seat, and only within ten minutes.
   const seats = { guests: [bob.wallet.address], startBy: (await layer1.time()) + START_SECONDS };
-  const { session } = await alice.keyed.openSession(alice.balance, { ...terms, ...seats, game, stake: STAKE });
+  const { session } = await alice.keyed.openSession(alice.balance, { ...terms, ...seats, game, stake: WAGER });
   await bob.keyed.joinSession(session, bob.balance, session.startBy);
   console.log(
-    `Alice and Bob play session ${session.index} for ${formatEther(STAKE)} BNB each, with keys that have no coins.`,
+    `Alice and Bob play session ${session.index} for ${formatEther(WAGER)} BNB each, with keys that have no coins.`,
   );
   for (const [player, cell] of MOVES) {
     const { name, keyed } = players[player] as Player;
@@ -109,10 +109,10 @@ async function play({ home, sequencer }: LocalNetwork): Promise<boolean> {
   await layer1.claimExit(studio, exit);
   const paid = await home.provider.getBalance(alice.wallet.address);
   console.log(`Alice has ${formatEther(paid)} BNB on layer 1; she never paid for gas.`);
-  return stolen === "WRONG_SCOPE" && won === paid && paid > DEPOSIT && paid <= DEPOSIT + STAKE;
+  return stolen === "WRONG_SCOPE" && won === paid && paid > DEPOSIT && paid <= DEPOSIT + WAGER;
 }
 
-/** Waits for the deposit, and grants a session key for this game alone, with a budget of one stake. */
+/** Waits for the deposit, and grants a session key for this game alone, with a budget of one wager. */
 async function enter(
   name: string,
   wallet: Wallet | ReturnType<typeof Wallet.createRandom>,
@@ -129,7 +129,7 @@ async function enter(
     expiry,
     scope: SCOPE.Games,
     gameId: GAME_ID,
-    budget: STAKE,
+    budget: WAGER,
     asset: ASSET.BNB,
   });
   const key = keySigner(nobleSignatures.keyOf(secret.privateKey), venue);

@@ -9,8 +9,8 @@ import { BNB, RAKE_BPS, secretOf, startLocalChain, type LocalChain } from "./loc
  * player leaves and loses. Exit code 0 only if both games were paid as played.
  */
 const ETHER = 10n ** 18n;
-const STAKE = ETHER;
-const POT = 2n * STAKE;
+const WAGER = ETHER;
+const POT = 2n * WAGER;
 const WON = POT - (POT * RAKE_BPS) / 10_000n;
 const MOVE_SECONDS = 60;
 const EVERY_MS = 25;
@@ -133,16 +133,16 @@ async function open(alice: Player, bob: Player, chain: LocalChain): Promise<bigi
     setup: "0x",
     players: 2,
     token: BNB,
-    stake: STAKE,
+    stake: WAGER,
     moveSeconds: MOVE_SECONDS,
     lifeSeconds: 1_000 * MOVE_SECONDS,
     invited: [bob.account.address],
   };
   const sessionId = await alice.sessions.create(alice.account, chain.gameId, settings);
-  alice.say(`opens session ${sessionId} for ${formatEther(STAKE)} BNB each`);
+  alice.say(`opens session ${sessionId} for ${formatEther(WAGER)} BNB each`);
   const { gameId } = await bob.sessions.view(sessionId);
   if (gameId !== chain.gameId) throw new Error("Bob wants another game");
-  await bob.sessions.join(bob.account, sessionId, { stake: STAKE, token: BNB });
+  await bob.sessions.join(bob.account, sessionId, { stake: WAGER, token: BNB });
   bob.say("joins it");
   return sessionId;
 }

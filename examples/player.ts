@@ -44,7 +44,7 @@ const playerConfig = z.object({
   disputed: channelSchema,
 });
 
-const STAKE = 10n ** 18n;
+const WAGER = 10n ** 18n;
 /** Cells by player; the winner gets three in a row. */
 const FIRST_WINS = [
   [0, 1, 2],
@@ -94,17 +94,17 @@ async function main(): Promise<void> {
   await disputed.contract.deposit(account, me);
   say("paid the deposits of both channels");
 
-  // A friendly game, a rematch for twice the stake, and a close signed by both.
-  const played = await playRound(friendly, me, 1n, STAKE, FIRST_WINS, say);
+  // A friendly game, a rematch for twice the wager, and a close signed by both.
+  const played = await playRound(friendly, me, 1n, WAGER, FIRST_WINS, say);
   const settled = await settle(friendly, me, played);
-  const rematch = await playRound(friendly, me, settled + 1n, 2n * STAKE, SECOND_WINS, say);
+  const rematch = await playRound(friendly, me, settled + 1n, 2n * WAGER, SECOND_WINS, say);
   await settle(friendly, me, rematch);
   // Resolves when a guard has submitted the closing, and the chain has paid.
   await friendly.client.close();
   say(`has closed the first channel on chain: ${friendly.client.state.balances.map(formatEther).join(" and ")} BNB`);
 
   // A game that Bob loses and refuses to settle: he submits an old state instead.
-  await playRound(disputed, me, 1n, 5n * STAKE, FIRST_WINS, say);
+  await playRound(disputed, me, 1n, 5n * WAGER, FIRST_WINS, say);
   if (me === 1) {
     const old = disputed.history.find(({ state }) => state.version === 1n);
     if (old === undefined) {
@@ -147,7 +147,7 @@ async function enterActiveSet(channel: Channel, player: Player): Promise<Seat> {
     store,
     peers: new Map([[1 - me, link]]),
     guard: { endpoints: [{ contract, sender: account }], everyMs: 50, onStep, onError: console.error },
-    acceptTerms: ({ stake }) => stake <= 5n * STAKE,
+    acceptTerms: ({ stake }) => stake <= 5n * WAGER,
     onEvent: (event) => {
       if (event.kind === "agreed") history.push(client.agreed);
       events.emit("change");

@@ -23,7 +23,7 @@ export interface Layer2Summary {
 }
 
 const DEPOSIT = parseEther("1");
-const STAKE = parseEther("0.25");
+const WAGER = parseEther("0.25");
 const EXIT = parseEther("0.4");
 const START_SECONDS = 600n;
 const TERMS = { players: 2, moveSeconds: 7_200, lifeSeconds: 720_000, setup: new Uint8Array() };
@@ -99,7 +99,7 @@ async function play(
   };
   const game = await gameOf(api, await ticTacToeAt(site), deadline);
   const startBy = (await client.time()) + START_SECONDS;
-  const { session } = await keep(first.account.openSession(first.balance, { game, stake: STAKE, startBy, ...TERMS }));
+  const { session } = await keep(first.account.openSession(first.balance, { game, stake: WAGER, startBy, ...TERMS }));
   await keep(second.account.joinSession(session, second.balance, startBy));
   for (const [player, cell] of MOVES) {
     await keep((players[player] as Player).account.play(session, player, Uint8Array.of(cell)));

@@ -37,9 +37,9 @@ export class ScriptedPlayer {
     this.server = separateClient(server);
   }
 
-  async enter(stake: bigint): Promise<PlayerAccount> {
+  async enter(wager: bigint): Promise<PlayerAccount> {
     const owner = keyOwner(this.address, async () => this.key.privateKey);
-    return enter(this.server, await networkOf(this.server), owner, this.store, stake);
+    return enter(this.server, await networkOf(this.server), owner, this.store, wager);
   }
 
   /**
@@ -81,10 +81,10 @@ export class ScriptedPlayer {
  */
 export async function playScriptedMatch(origin: string): Promise<readonly string[]> {
   const server = serverAt(origin);
-  const stake = BigInt((await networkOf(server)).stake);
+  const wager = BigInt((await networkOf(server)).stake);
   const players = [new ScriptedPlayer(server), new ScriptedPlayer(server)];
   const ticket = {
-    ...(tablesOffered(await ask(server, "/games/tic-tac-toe"), 2, { max: stake, fast: 0n }).at(
+    ...(tablesOffered(await ask(server, "/games/tic-tac-toe"), 2, { max: wager, fast: 0n }).at(
       -1,
     ) as MatchmakingTicket),
     room: players[0]?.address,
@@ -94,11 +94,11 @@ export async function playScriptedMatch(origin: string): Promise<readonly string
     for (const player of players) found.push((await (await player.enter(0n)).account.balance(0))?.amount ?? 0n);
     return found;
   };
-  for (const player of players) await player.enter(stake);
+  for (const player of players) await player.enter(wager);
   const before = await nativeBalances();
   const views = await Promise.all(players.map((player) => player.play(ticket, AbortSignal.timeout(TIMEOUT_MS))));
   const due = views.map(
-    (view) => view?.isPaid && (2n * stake * BigInt(view.position?.shares?.[view.seat ?? 0] ?? 0)) / 10_000n - stake,
+    (view) => view?.isPaid && (2n * wager * BigInt(view.position?.shares?.[view.seat ?? 0] ?? 0)) / 10_000n - wager,
   );
   const gained = (await nativeBalances()).map((amount, at) => amount - (before[at] as bigint));
   if (`${gained}` !== `${due}`) {

@@ -10,7 +10,7 @@ import type { GameWithRules, ReadyNetwork, Server, TableView } from "../../sdk/e
 declare const SITE: string;
 declare const GAME_ID: number;
 
-const STAKE = parseEther("0.01");
+const WAGER = parseEther("0.01");
 const server: Server = { origin: SITE, fetcher: (url, init) => fetch(url, init) };
 const cells = [...document.querySelectorAll("button")];
 const say = (text: string): void => {
@@ -19,7 +19,7 @@ const say = (text: string): void => {
 
 async function main(): Promise<void> {
   // The one call. The first time it leaves for the site's portal, which sends the player back here.
-  const login = await logIn(server, { gameId: GAME_ID, budget: 3n * STAKE, stake: STAKE });
+  const login = await logIn(server, { gameId: GAME_ID, budget: 3n * WAGER, stake: WAGER });
   if (login === undefined) return;
   const { player, store } = login;
   document.querySelector("code")!.textContent = player.address;
@@ -27,7 +27,7 @@ async function main(): Promise<void> {
   say("Waiting for somebody else: open this page in a private window.");
   const network = await ask<ReadyNetwork>(server, "/network");
   const game = await ask<GameWithRules>(server, `/games/${GAME_ID}`);
-  const ticket = tablesOffered(game, 2, { max: STAKE, fast: 0n }).at(-1);
+  const ticket = tablesOffered(game, 2, { max: WAGER, fast: 0n }).at(-1);
   const { signal } = new AbortController();
   const session = ticket && (await findTable({ server, player, ticket, signal }));
   if (session === undefined) return;

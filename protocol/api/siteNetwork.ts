@@ -107,9 +107,9 @@ export type Network = StartingNetwork | ReadyNetwork;
 export const maxWager = (network: Network): bigint =>
   allowsWager(network, network.stake) ? BigInt(network.stake) : 0n;
 
-/** Returns false if `stake`, in wei, is above 0 and the site's operator has turned wagers off. */
-export const allowsWager = (network: Network, stake: bigint | string): boolean =>
-  BigInt(stake) === 0n || network.state !== "ready" || network.wagers?.enabled !== false;
+/** Returns false if `wager`, in wei, is above 0 and the site's operator has turned wagers off. */
+export const allowsWager = (network: Network, wager: bigint | string): boolean =>
+  BigInt(wager) === 0n || network.state !== "ready" || network.wagers?.enabled !== false;
 
 /** The sponsor service's response to `GET /sponsor/fast-withdrawals`. */
 export interface FastWithdrawalLimit {

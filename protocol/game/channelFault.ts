@@ -70,13 +70,13 @@ export function channelFault(channel: Channel): ChannelFault | undefined {
 }
 
 /**
- * Checks that the balances add up to the channel's deposits, and that each one covers the wager `stake`. Returns the
+ * Checks that the balances add up to the channel's deposits, and that each one covers `wager`. Returns the
  * name of the contract's error, or undefined if they are valid.
  */
-export function balancesFault(channel: Channel, balances: readonly bigint[], stake: bigint): ChannelFault | undefined {
+export function balancesFault(channel: Channel, balances: readonly bigint[], wager: bigint): ChannelFault | undefined {
   if (balances.length !== channel.participants.length) return "BalanceCount";
   for (const balance of balances) {
-    if (balance < stake) return "StakeAboveBalance";
+    if (balance < wager) return "StakeAboveBalance";
     if (balance > MAX_DEPOSITS) return "BalancesNotDeposits";
   }
   const deposits = sum(channel.participants.map(({ deposit }) => deposit));

@@ -9,7 +9,7 @@ import { tablesOf, type PlayerAccount, type KeyStore } from "./playerAccount";
 import { findTable } from "./lobby";
 import type { Server } from "./server";
 import { Table, type TableView } from "./table";
-import { fastStake, tablesOffered } from "./tableSettings";
+import { fastWager, tablesOffered } from "./tableSettings";
 import { forcingAt, watch } from "./watch";
 
 export interface EngineOptions {
@@ -82,7 +82,7 @@ export class EngineSeat {
     const matchmaking = new AbortController();
     this.matchmaking = matchmaking;
     try {
-      const fast = await fastStake(player.api);
+      const fast = await fastWager(player.api);
       const offered = tablesOffered(game, Number(seats ?? game.manifest.tables[0]?.seats), {
         max: maxWager(network),
         fast,

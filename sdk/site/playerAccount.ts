@@ -19,7 +19,7 @@ const ASSET = 0;
 const DAY_SECONDS = 86_400;
 const KEY_DAYS = 30;
 /** A session key's budget, as a number of wagers. After that many, the owner has to renew the key. */
-export const BUDGET_STAKES = 5n;
+export const BUDGET_WAGERS = 5n;
 
 /**
  * A key-value store for a player's secrets, such as session keys and unrevealed moves. In a browser, the values should
@@ -151,7 +151,7 @@ export async function enter(
   return grant(server, network, keys, {
     address: owner.address,
     account: new L2Account(apiOf(server), account, signer),
-    budget: BUDGET_STAKES * stake,
+    budget: BUDGET_WAGERS * stake,
   });
 }
 
@@ -172,7 +172,7 @@ export async function takeOverSeat(
   const { key } =
     known !== undefined && known.budget >= stake
       ? known
-      : await grant(server, network, keys, { address: owner.address, account, budget: BUDGET_STAKES * stake });
+      : await grant(server, network, keys, { address: owner.address, account, budget: BUDGET_WAGERS * stake });
   await account.giveSeat(session, seat.player, key);
 }
 

@@ -579,8 +579,8 @@ export class Table {
    * settings and the posted batches, so that the sequencer cannot trigger an early reveal.
    */
   private async mayReveal(session: L2Session, seat: number, move: string): Promise<boolean> {
-    const stake = BigInt((this.options.agreed ?? this.posted.table ?? session).stake);
-    if (this.posted.isFast || stake <= (this.options.forcing?.certifiedAbove ?? stake)) return true;
+    const wager = BigInt((this.options.agreed ?? this.posted.table ?? session).stake);
+    if (this.posted.isFast || wager <= (this.options.forcing?.certifiedAbove ?? wager)) return true;
     const isNear = (deadline: bigint): boolean => this.now() > Number(deadline) - POSTING_TIMEOUT_SECONDS;
     // After an interrupted read, the deadline may be that of an earlier turn.
     if (this.posted.table && isNear(this.posted.table.deadline) && (await this.indexer?.finish())) {

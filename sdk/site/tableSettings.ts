@@ -11,7 +11,7 @@ import type { L2Session, SequencerApi } from "../layer2/sequencerApi";
 const MAX_START_DELAY_SECONDS = 2n * BigInt(START_SECONDS);
 
 /** A site's wager limits, in wei. */
-interface Stakes {
+interface WagerLimits {
   /** The maximum wager at any of the site's tables. */
   readonly max: bigint;
   /** The maximum wager that the sequencer accepts at a fast table. */
@@ -19,7 +19,7 @@ interface Stakes {
 }
 
 /** Returns the maximum BNB wager that the sequencer accepts at a fast table, in wei. */
-export const fastStake = async (api: SequencerApi): Promise<bigint> =>
+export const fastWager = async (api: SequencerApi): Promise<bigint> =>
   (await api.info()).fastStakes.find(({ asset }) => asset === 0)?.stake ?? 0n;
 
 /**
@@ -46,18 +46,18 @@ export const isFast = ({ moveSeconds }: Pick<TableSettings, "moveSeconds">): boo
 export function tablesOffered(
   { id, manifest, isListed }: HostedGame,
   seats: number,
-  { max, fast }: Stakes,
+  { max, fast }: WagerLimits,
 ): readonly TableSettings[] {
   // A single-player game is not played on layer 2.
   const size = manifest.tables.find((each) => each.seats === seats && seats > 1);
-  const staked = [
+  const wagered = [
     [fast < max ? fast : max, MIN_MOVE_SECONDS],
     [max, PROTECTED_MOVE_SECONDS],
   ] as const;
-  return [[0n, MIN_MOVE_SECONDS] as const, ...staked.filter(([stake]) => isListed && stake > 0n)]
-    .map(([stake, moveSeconds]) => ({
+  return [[0n, MIN_MOVE_SECONDS] as const, ...wagered.filter(([wager]) => isListed && wager > 0n)]
+    .map(([wager, moveSeconds]) => ({
       gameId: id,
-      stake: `${stake}`,
+      stake: `${wager}`,
       seats,
       moveSeconds,
       allowsItems: manifest.items.length > 0,

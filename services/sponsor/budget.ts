@@ -22,15 +22,15 @@ export const EVERYBODY = "";
 export const ACCOUNT_CHARGE = GWEI;
 
 /** The wager that `percentFor` compares with on a site that has only free tables: 0.001 BNB. */
-const FALLBACK_STAKE = 1_000_000n * GWEI;
+const FALLBACK_WAGER = 1_000_000n * GWEI;
 
 /**
  * Returns the percentage of a day's budget up to which the sponsor pays for a transaction that protects `value` wei.
  * Free tables and tiny amounts cost an attacker nothing, so they must leave most of the budget to real wagers.
  */
-export function percentFor(value: bigint, siteStake: bigint): 25 | 50 | 100 {
-  const stake = siteStake > 0n ? siteStake : FALLBACK_STAKE;
-  return value >= stake ? 100 : 10n * value >= stake ? 50 : 25;
+export function percentFor(value: bigint, siteWager: bigint): 25 | 50 | 100 {
+  const wager = siteWager > 0n ? siteWager : FALLBACK_WAGER;
+  return value >= wager ? 100 : 10n * value >= wager ? 50 : 25;
 }
 
 const budgetSpent = (purpose: Purpose): HttpError =>

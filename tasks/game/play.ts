@@ -97,7 +97,7 @@ async function act(player: Player, args: PlayArgs, session: Session): Promise<Ta
   return player.show();
 }
 
-function stakeOf({ address: token, show }: Currency, amount: bigint, payee: string): Payment {
+function wagerOf({ address: token, show }: Currency, amount: bigint, payee: string): Payment {
   return { token, amount, show, payee, name: "the game engine" };
 }
 
@@ -127,7 +127,7 @@ async function open(session: Session, games: GameContracts, gameId: bigint, args
   const data = engine.interface.encodeFunctionData("createGame", [gameId, terms]);
   const what = `Open a session of game ${gameId} for ${players} players, with a wager of ${token.show(stake)} each`;
   const value = token.address === ZeroAddress ? stake : 0n;
-  await allowPayment(session, stakeOf(token, stake, to), { to, data, value });
+  await allowPayment(session, wagerOf(token, stake, to), { to, data, value });
   const receipt = await submit(session, what, { to, data, value });
   const sessionId = eventIn(receipt, engine, GAME_ENGINE, "SessionCreated").sessionId;
   session.say(
@@ -161,8 +161,8 @@ class Player implements Seat<Table> {
   static async sit(session: Session, games: GameContracts, sessionId: bigint): Promise<Player> {
     const { token, rules } = await games.engine.sessionOf(sessionId);
     if (rules === ZeroAddress) throw new TaskError(`--session ${sessionId}: there is no such session`);
-    const stakeToken = await openCurrency(session, token);
-    return new Player(session, games, sessionId, stakeToken, rules, await boardOf(session, rules));
+    const wagerToken = await openCurrency(session, token);
+    return new Player(session, games, sessionId, wagerToken, rules, await boardOf(session, rules));
   }
 
   async table(): Promise<Table> {
@@ -211,7 +211,7 @@ class Player implements Seat<Table> {
     const to = await engine.getAddress();
     const data = engine.interface.encodeFunctionData("joinGame", [this.sessionId]);
     const value = this.token.address === ZeroAddress ? stake : 0n;
-    await allowPayment(this.session, stakeOf(this.token, stake, to), { to, data, value });
+    await allowPayment(this.session, wagerOf(this.token, stake, to), { to, data, value });
     await submit(this.session, `Join session ${this.sessionId} with ${this.token.show(stake)}`, { to, data, value });
   }
 

@@ -39,7 +39,7 @@ const TERMS = { players: 2, moveSeconds: 7_200, lifeSeconds: 720_000, setup: new
  */
 const START_SECONDS = 3_600;
 const FUNDS = parseEther("5");
-const STAKE = parseEther("0.001");
+const WAGER = parseEther("0.001");
 const TOP_UP = parseEther("0.01");
 const LARGEST_PAYMENT = 1_000;
 const PAYMENT_UNIT = parseEther("0.000001");
@@ -180,7 +180,7 @@ export class Gamers {
     const startBy = BigInt(Math.floor(Date.now() / 1_000) + START_SECONDS);
     const { session } = await this.keep(
       "SessionOpen",
-      me.account.openSession(me.balance, { game: this.game, stake: STAKE, startBy, ...TERMS }),
+      me.account.openSession(me.balance, { game: this.game, stake: WAGER, startBy, ...TERMS }),
     );
     await this.keep("SessionJoin", other.account.joinSession(session, other.balance, startBy));
     for (const [player, cell] of MOVES) {

@@ -6,7 +6,7 @@ import { create, formatGas, mined, say, type GethChain } from "./gethChain";
 
 /** The ID of tic-tac-toe, which a local deployment registers first. */
 const GAME = 1n;
-const STAKE = 1_000n;
+const WAGER = 1_000n;
 
 /** Checks that a game can be played with its registered `callGas`, and that a deferred payout can be withdrawn. */
 export async function checkGames(chain: GethChain, { games }: Deployment): Promise<void> {
@@ -14,13 +14,13 @@ export async function checkGames(chain: GethChain, { games }: Deployment): Promi
   const first = chain.deployer;
   const second = chain.multisig;
 
-  const terms = { setup: "0x", players: 2, token: ZeroAddress, stake: STAKE, moveSeconds: 600, lifeSeconds: 86_400 };
-  await mined(engine.createGame(GAME, { ...terms, invited: [] }, { value: STAKE }));
-  await mined(engine.connect(second).joinGame(1n, { value: STAKE }));
+  const terms = { setup: "0x", players: 2, token: ZeroAddress, stake: WAGER, moveSeconds: 600, lifeSeconds: 86_400 };
+  await mined(engine.createGame(GAME, { ...terms, invited: [] }, { value: WAGER }));
+  await mined(engine.connect(second).joinGame(1n, { value: WAGER }));
   for (const [turn, move] of ["0x00", "0x03", "0x01", "0x04", "0x02"].entries()) {
     await mined(engine.connect(turn % 2 === 0 ? first : second).playGame(1n, move));
   }
-  assert((await engine.owed(first, ZeroAddress)) > STAKE);
+  assert((await engine.owed(first, ZeroAddress)) > WAGER);
   say(`prize of a game on layer 1: paid, ${formatGas(await mined(engine.withdraw(ZeroAddress, first)))} gas`);
 
   const wallet = await create<OperatorMock>(chain, "OperatorMock");
@@ -28,7 +28,7 @@ export async function checkGames(chain: GethChain, { games }: Deployment): Promi
   const participants = [`${wallet.target}`, second.address].map((account) => ({
     account,
     signer: account,
-    deposit: STAKE,
+    deposit: WAGER,
   }));
   const channel = {
     gameId: GAME,
@@ -41,12 +41,12 @@ export async function checkGames(chain: GethChain, { games }: Deployment): Promi
     nonce: 0n,
   };
   const { interface: abi } = channels;
-  await mined(wallet.execute(channels, abi.encodeFunctionData("deposit", [channel, 0]), { value: STAKE }));
+  await mined(wallet.execute(channels, abi.encodeFunctionData("deposit", [channel, 0]), { value: WAGER }));
   await mined(wallet.setRejects(true));
   await mined(wallet.execute(channels, abi.encodeFunctionData("withdrawDeposit", [channel, 0])));
-  assert.equal(await channels.owed(wallet, ZeroAddress), STAKE);
+  assert.equal(await channels.owed(wallet, ZeroAddress), WAGER);
   await mined(wallet.setRejects(false));
   const gas = await mined(wallet.execute(channels, abi.encodeFunctionData("withdraw", [ZeroAddress, wallet.target])));
-  assert.equal(await chain.provider.getBalance(wallet), STAKE);
+  assert.equal(await chain.provider.getBalance(wallet), WAGER);
   say(`deferred payout of a state channel: paid, ${formatGas(gas)} gas`);
 }

@@ -128,9 +128,9 @@ function idOf(host: string, challenge: string, settings: TableSettings): string 
 async function requireOffered(app: FastifyInstance, client: Client, network: ReadyNetwork, settings: TableSettings) {
   const game = await askSelf<HostedGame>(app, client, `/games/${settings.gameId}`);
   // The sequencer enforces its own limit on the wager of a fast table.
-  const stakes = { max: maxWager(network), fast: BigInt(settings.stake) };
+  const limits = { max: maxWager(network), fast: BigInt(settings.stake) };
   const text = (each: TableSettings): string => JSON.stringify(settingsOf(each));
-  if (game && tablesOffered(game, settings.seats, stakes).map(text).includes(text(settings))) return;
+  if (game && tablesOffered(game, settings.seats, limits).map(text).includes(text(settings))) return;
   throw new HttpError(409, "NOT_OFFERED", "This site offers no table with these settings.");
 }
 

@@ -224,8 +224,8 @@ export async function check(
   const found = await findSigner(upstreams, source, signed, nowSeconds);
   if (found === undefined || ticket.players?.includes(found.holder.owner) === false) return "FORGED";
   const { holder, key } = found;
-  const stake = BigInt(ticket.stake);
-  if (key.budget < stake || !holder.balances.some(({ asset, amount }) => asset === 0 && amount >= stake)) {
+  const wager = BigInt(ticket.stake);
+  if (key.budget < wager || !holder.balances.some(({ asset, amount }) => asset === 0 && amount >= wager)) {
     return "UNDERFUNDED";
   }
   return { ticket, owner: holder.owner, source };

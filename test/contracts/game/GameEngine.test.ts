@@ -10,7 +10,7 @@ import {
   MOVE_SECONDS,
   PHASE,
   RAKE_BPS,
-  STAKE,
+  WAGER,
   create,
   deed,
   deployGames,
@@ -23,7 +23,7 @@ import {
 const FRESH = scripted("nothing", "nothing", [10_000, 0]);
 const MAX_LIFE = 3_650 * 86_400;
 /** Pot of two players, followed by its division into rake and prize. */
-const POT = 2n * STAKE;
+const POT = 2n * WAGER;
 const RAKE = (POT * RAKE_BPS) / 10_000n;
 const PRIZE = POT - RAKE;
 const RECEIVER = "0x3000000000000000000000000000000000000003";
@@ -52,20 +52,20 @@ describe("GameEngine", () => {
         [{ players: 3, invited: [bob, bob] }, "InvalidInvitation", [bob]],
       ] as const) {
         const chosen = terms({ ...choice, invited: "invited" in choice ? [...choice.invited] : [] });
-        await expect(engine.connect(alice).createGame(1, chosen, { value: STAKE }), error)
+        await expect(engine.connect(alice).createGame(1, chosen, { value: WAGER }), error)
           .to.be.revertedWithCustomError(engine, error)
           .withArgs(...args);
       }
-      await engine.connect(alice).createGame(1, terms({ lifeSeconds: MAX_LIFE }), { value: STAKE });
+      await engine.connect(alice).createGame(1, terms({ lifeSeconds: MAX_LIFE }), { value: WAGER });
     });
 
     it("reverts for a game that is unknown or retired", async () => {
       const { engine, registry, developer } = await loaded();
-      await expect(engine.createGame(2, terms(), { value: STAKE }))
+      await expect(engine.createGame(2, terms(), { value: WAGER }))
         .to.be.revertedWithCustomError(registry, "UnknownGame")
         .withArgs(2);
       await registry.connect(developer).retire(1);
-      await expect(engine.createGame(1, terms(), { value: STAKE }))
+      await expect(engine.createGame(1, terms(), { value: WAGER }))
         .to.be.revertedWithCustomError(registry, "GameIsRetired")
         .withArgs(1);
     });
@@ -81,7 +81,7 @@ describe("GameEngine", () => {
         scripted("nothing", "nothing", [10_000, 0, 0]),
         `0x${"00".repeat(257)}`,
       ]) {
-        await expect(engine.createGame(1, terms({ setup }), { value: STAKE }), setup.slice(0, 10))
+        await expect(engine.createGame(1, terms({ setup }), { value: WAGER }), setup.slice(0, 10))
           .to.be.revertedWithCustomError(engine, "StartRejected")
           .withArgs(1);
       }
@@ -90,9 +90,9 @@ describe("GameEngine", () => {
     it("requires a game duration of at least 100 move times, so that a losing player cannot get a refund by stalling", async () => {
       const fixture = await loaded();
       const { engine, alice, bob } = fixture;
-      // With a duration of a single move, stopping would return the stake: such a session cannot be opened.
+      // With a duration of a single move, stopping would return the wager: such a session cannot be opened.
       for (const lifeSeconds of [MOVE_SECONDS, LIFE_SECONDS - 1]) {
-        await expect(engine.createGame(1, terms({ lifeSeconds }), { value: STAKE }))
+        await expect(engine.createGame(1, terms({ lifeSeconds }), { value: WAGER }))
           .to.be.revertedWithCustomError(engine, "SessionLifeOutOfRange")
           .withArgs(lifeSeconds, LIFE_SECONDS, MAX_LIFE);
       }
@@ -108,12 +108,12 @@ describe("GameEngine", () => {
 
     it("reverts with StakeValueMismatch if the BNB sent does not match the wager", async () => {
       const { engine, gold } = await loaded();
-      await expect(engine.createGame(1, terms(), { value: STAKE - 1n }))
+      await expect(engine.createGame(1, terms(), { value: WAGER - 1n }))
         .to.be.revertedWithCustomError(engine, "StakeValueMismatch")
-        .withArgs(STAKE - 1n, STAKE);
-      await expect(engine.createGame(1, terms({ token: gold }), { value: STAKE }))
+        .withArgs(WAGER - 1n, WAGER);
+      await expect(engine.createGame(1, terms({ token: gold }), { value: WAGER }))
         .to.be.revertedWithCustomError(engine, "StakeValueMismatch")
-        .withArgs(STAKE, 0);
+        .withArgs(WAGER, 0);
       await expect(engine.createGame(1, terms({ stake: 0n }), { value: 1n }))
         .to.be.revertedWithCustomError(engine, "StakeValueMismatch")
         .withArgs(1, 0);
@@ -124,7 +124,7 @@ describe("GameEngine", () => {
       await gold.setFee(100);
       await expect(engine.connect(alice).createGame(1, terms({ token: gold })))
         .to.be.revertedWithCustomError(engine, "StakeNotReceived")
-        .withArgs(STAKE - 10n, STAKE);
+        .withArgs(WAGER - 10n, WAGER);
       await gold.setFee(0);
       await gold.setReturnsFalse(true);
       await expect(engine.connect(alice).createGame(1, terms({ token: gold })))
@@ -135,12 +135,12 @@ describe("GameEngine", () => {
     it("takes the creator's wager, seats the creator, and stores the table's settings and initial state", async () => {
       const { engine, registry, alice } = await loaded();
       const chosen = terms();
-      const sent = engine.connect(alice).createGame(1, chosen, { value: STAKE });
-      await expect(sent).to.changeEtherBalances([alice, engine], [-STAKE, STAKE]);
+      const sent = engine.connect(alice).createGame(1, chosen, { value: WAGER });
+      await expect(sent).to.changeEtherBalances([alice, engine], [-WAGER, WAGER]);
       await expect(sent).to.emit(engine, "PlayerJoined").withArgs(1, alice);
       await expect(sent)
         .to.emit(engine, "SessionCreated")
-        .withArgs(1, 1, alice, ["0x", 2n, BNB, STAKE, BigInt(MOVE_SECONDS), BigInt(LIFE_SECONDS), []], RAKE_BPS, FRESH);
+        .withArgs(1, 1, alice, ["0x", 2n, BNB, WAGER, BigInt(MOVE_SECONDS), BigInt(LIFE_SECONDS), []], RAKE_BPS, FRESH);
       const { rules } = await registry.gameOf(1);
       expect(await engine.sessionOf(1)).to.deep.equal([
         rules,
@@ -149,7 +149,7 @@ describe("GameEngine", () => {
         2n,
         PHASE.open,
         1n,
-        STAKE,
+        WAGER,
         BigInt(MOVE_SECONDS),
         1_000_000n,
         RAKE_BPS,
@@ -170,7 +170,7 @@ describe("GameEngine", () => {
       await expect(engine.connect(alice).createGame(1, terms({ token: gold }))).to.changeTokenBalances(
         gold,
         [alice, engine],
-        [-STAKE, STAKE],
+        [-WAGER, WAGER],
       );
       const free = await create(fixture, { stake: 0n });
       expect(free).to.equal(2);
@@ -197,7 +197,7 @@ describe("GameEngine", () => {
     it("starts a single-player table immediately", async () => {
       const fixture = await loaded();
       const { engine, alice } = fixture;
-      const sent = engine.connect(alice).createGame(1, terms({ players: 1 }), { value: STAKE });
+      const sent = engine.connect(alice).createGame(1, terms({ players: 1 }), { value: WAGER });
       const started = (await sent.then((each) => each.wait()))!;
       const { timestamp } = (await started.getBlock())!;
       await expect(sent)
@@ -211,11 +211,11 @@ describe("GameEngine", () => {
     it("reverts with WrongPhase if the table does not exist or has already started", async () => {
       const fixture = await loaded();
       const { engine, players } = fixture;
-      await expect(engine.joinGame(1, { value: STAKE }))
+      await expect(engine.joinGame(1, { value: WAGER }))
         .to.be.revertedWithCustomError(engine, "WrongPhase")
         .withArgs(1, PHASE.none, PHASE.open);
       await play(fixture);
-      await expect(engine.connect(players[2]!).joinGame(1, { value: STAKE }))
+      await expect(engine.connect(players[2]!).joinGame(1, { value: WAGER }))
         .to.be.revertedWithCustomError(engine, "WrongPhase")
         .withArgs(1, PHASE.playing, PHASE.open);
     });
@@ -225,7 +225,7 @@ describe("GameEngine", () => {
       const { engine, alice, bob } = fixture;
       await create(fixture);
       expect([await engine.mayJoin(1, alice), await engine.mayJoin(1, bob)]).to.deep.equal([false, true]);
-      await expect(engine.connect(alice).joinGame(1, { value: STAKE }))
+      await expect(engine.connect(alice).joinGame(1, { value: WAGER }))
         .to.be.revertedWithCustomError(engine, "AlreadyJoined")
         .withArgs(1, alice);
     });
@@ -236,10 +236,10 @@ describe("GameEngine", () => {
       await create(fixture, { invited: [bob] });
       expect(await engine.mayJoin(1, bob)).to.equal(true);
       expect(await engine.mayJoin(1, players[2]!)).to.equal(false);
-      await expect(engine.connect(players[2]!).joinGame(1, { value: STAKE }))
+      await expect(engine.connect(players[2]!).joinGame(1, { value: WAGER }))
         .to.be.revertedWithCustomError(engine, "NotInvited")
         .withArgs(1, players[2]!);
-      await engine.connect(bob).joinGame(1, { value: STAKE });
+      await engine.connect(bob).joinGame(1, { value: WAGER });
       expect(await engine.seatOf(1, bob)).to.deep.equal([true, 1n]);
       expect(await engine.mayJoin(1, bob)).to.equal(false);
     });
@@ -248,14 +248,14 @@ describe("GameEngine", () => {
       const fixture = await loaded();
       const { engine, bob, gold } = fixture;
       await create(fixture);
-      await expect(engine.connect(bob).joinGame(1, { value: STAKE + 1n }))
+      await expect(engine.connect(bob).joinGame(1, { value: WAGER + 1n }))
         .to.be.revertedWithCustomError(engine, "StakeValueMismatch")
-        .withArgs(STAKE + 1n, STAKE);
+        .withArgs(WAGER + 1n, WAGER);
       await create(fixture, { token: gold });
       await gold.setFee(100);
       await expect(engine.connect(bob).joinGame(2))
         .to.be.revertedWithCustomError(engine, "StakeNotReceived")
-        .withArgs(STAKE - 10n, STAKE);
+        .withArgs(WAGER - 10n, WAGER);
     });
 
     it("reverts with GameIsRetired once the game is retired, while the creator can still leave for a refund", async () => {
@@ -263,21 +263,21 @@ describe("GameEngine", () => {
       const { engine, registry, developer, alice, bob } = fixture;
       await create(fixture);
       await registry.connect(developer).retire(1);
-      await expect(engine.connect(bob).joinGame(1, { value: STAKE }))
+      await expect(engine.connect(bob).joinGame(1, { value: WAGER }))
         .to.be.revertedWithCustomError(registry, "GameIsRetired")
         .withArgs(1);
       await engine.connect(alice).leaveGame(1);
-      expect(await engine.owed(alice, BNB)).to.equal(STAKE);
+      expect(await engine.owed(alice, BNB)).to.equal(WAGER);
     });
 
     it("takes each player's wager, and starts the game when the last seat is filled", async () => {
       const fixture = await loaded();
       const { engine, players } = fixture;
       await create(fixture, { players: 3 });
-      await engine.connect(players[1]!).joinGame(1, { value: STAKE });
+      await engine.connect(players[1]!).joinGame(1, { value: WAGER });
       expect((await engine.sessionOf(1)).phase).to.equal(PHASE.open);
-      const sent = engine.connect(players[2]!).joinGame(1, { value: STAKE });
-      await expect(sent).to.changeEtherBalances([players[2]!, engine], [-STAKE, STAKE]);
+      const sent = engine.connect(players[2]!).joinGame(1, { value: WAGER });
+      await expect(sent).to.changeEtherBalances([players[2]!, engine], [-WAGER, WAGER]);
       const accounts = await Promise.all(players.slice(0, 3).map((player) => player.getAddress()));
       const started = await now();
       await expect(sent)
@@ -301,7 +301,7 @@ describe("GameEngine", () => {
           .to.be.revertedWithCustomError(engine, "NotSeated")
           .withArgs(1, account);
       }
-      await engine.connect(bob).joinGame(1, { value: STAKE });
+      await engine.connect(bob).joinGame(1, { value: WAGER });
       await expect(engine.connect(alice).leaveGame(1))
         .to.be.revertedWithCustomError(engine, "WrongPhase")
         .withArgs(1, PHASE.playing, PHASE.open);
@@ -311,27 +311,27 @@ describe("GameEngine", () => {
       const fixture = await loaded();
       const { engine, alice, bob, players } = fixture;
       await create(fixture, { players: 4 });
-      for (const player of [bob, players[2]!]) await engine.connect(player).joinGame(1, { value: STAKE });
+      for (const player of [bob, players[2]!]) await engine.connect(player).joinGame(1, { value: WAGER });
       await expect(engine.connect(alice).leaveGame(1)).to.emit(engine, "PlayerLeft").withArgs(1, alice);
-      expect(await engine.owed(alice, BNB)).to.equal(STAKE);
+      expect(await engine.owed(alice, BNB)).to.equal(WAGER);
       expect(await engine.accountsOf(1)).to.deep.equal([await players[2]!.getAddress(), await bob.getAddress()]);
       expect(await engine.seatOf(1, players[2]!)).to.deep.equal([true, 0n]);
       expect(await engine.seatOf(1, bob)).to.deep.equal([true, 1n]);
       expect(await engine.seatOf(1, alice)).to.deep.equal([false, 0n]);
       expect(await engine.mayJoin(1, alice)).to.equal(true);
-      await engine.connect(alice).joinGame(1, { value: STAKE });
+      await engine.connect(alice).joinGame(1, { value: WAGER });
       expect(await engine.seatOf(1, alice)).to.deep.equal([true, 2n]);
       await engine.connect(alice).leaveGame(1);
-      expect(await engine.owed(alice, BNB)).to.equal(2n * STAKE);
+      expect(await engine.owed(alice, BNB)).to.equal(2n * WAGER);
     });
 
     it("lets the creator rejoin an invitation-only table after leaving it", async () => {
       const fixture = await loaded();
       const { engine, alice, bob, players } = fixture;
       await create(fixture, { players: 3, invited: [bob, players[2]!] });
-      await engine.connect(bob).joinGame(1, { value: STAKE });
+      await engine.connect(bob).joinGame(1, { value: WAGER });
       await engine.connect(alice).leaveGame(1);
-      await engine.connect(alice).joinGame(1, { value: STAKE });
+      await engine.connect(alice).joinGame(1, { value: WAGER });
       expect(await engine.accountsOf(1)).to.deep.equal([await bob.getAddress(), await alice.getAddress()]);
     });
 
@@ -340,8 +340,8 @@ describe("GameEngine", () => {
       const { engine, alice, bob } = fixture;
       await create(fixture);
       await expect(engine.connect(alice).leaveGame(1)).to.emit(engine, "SessionVoided").withArgs(1);
-      expect(await engine.owed(alice, BNB)).to.equal(STAKE);
-      await expect(engine.connect(bob).joinGame(1, { value: STAKE }))
+      expect(await engine.owed(alice, BNB)).to.equal(WAGER);
+      await expect(engine.connect(bob).joinGame(1, { value: WAGER }))
         .to.be.revertedWithCustomError(engine, "WrongPhase")
         .withArgs(1, PHASE.voided, PHASE.open);
     });
@@ -355,7 +355,7 @@ describe("GameEngine", () => {
       await expect(engine.connect(alice).playGame(1, FRESH))
         .to.be.revertedWithCustomError(engine, "WrongPhase")
         .withArgs(1, PHASE.open, PHASE.playing);
-      await engine.connect(bob).joinGame(1, { value: STAKE });
+      await engine.connect(bob).joinGame(1, { value: WAGER });
       await engine.connect(alice).playGame(1, scripted("finish", "nothing", [10_000, 0]));
       await expect(engine.connect(alice).playGame(1, FRESH))
         .to.be.revertedWithCustomError(engine, "WrongPhase")
@@ -537,7 +537,7 @@ describe("GameEngine", () => {
         const sent = engine.expireGame(sessionId);
         await expect(sent, expiry).to.emit(engine, "SessionVoided").withArgs(sessionId);
         await expect(sent, expiry).not.to.emit(engine, "MoveMissed");
-        back += STAKE;
+        back += WAGER;
         for (const player of [alice, bob]) expect(await engine.owed(player, BNB), expiry).to.equal(back);
       }
       expect(await engine.rakeDue(1, BNB)).to.equal(0);
@@ -569,8 +569,8 @@ describe("GameEngine", () => {
       }
       expect(await now()).to.equal(Number(end) + 1);
       expect(calls).to.equal(LIFE_SECONDS / MOVE_SECONDS);
-      expect(await engine.owed(alice, BNB)).to.equal(STAKE);
-      expect(await engine.owed(bob, BNB)).to.equal(STAKE);
+      expect(await engine.owed(alice, BNB)).to.equal(WAGER);
+      expect(await engine.owed(bob, BNB)).to.equal(WAGER);
     });
 
     it("voids an unfinished game in one call if its max duration has already passed", async () => {
@@ -580,7 +580,7 @@ describe("GameEngine", () => {
       const { end } = await engine.sessionOf(1);
       await time.setNextBlockTimestamp(end + 1n);
       await expect(engine.expireGame(1)).to.emit(engine, "SessionVoided").withArgs(1);
-      expect(await engine.owed(alice, BNB)).to.equal(STAKE);
+      expect(await engine.owed(alice, BNB)).to.equal(WAGER);
     });
 
     it("keeps a game running in the last second of its max duration, and voids it one second later", async () => {
@@ -595,7 +595,7 @@ describe("GameEngine", () => {
       await time.setNextBlockTimestamp(end + 1n);
       await engine.expireGame(1);
       expect((await engine.sessionOf(1)).phase).to.equal(PHASE.voided);
-      expect(await engine.owed(alice, BNB)).to.equal(STAKE);
+      expect(await engine.owed(alice, BNB)).to.equal(WAGER);
     });
 
     it("refunds all wagers instead of penalizing a missed move if the max game duration shortened that move's time", async () => {
@@ -612,7 +612,7 @@ describe("GameEngine", () => {
       const sent = engine.expireGame(1);
       await expect(sent).to.emit(engine, "SessionVoided").withArgs(1);
       await expect(sent).not.to.emit(engine, "MoveMissed");
-      for (const player of [alice, bob]) expect(await engine.owed(player, BNB)).to.equal(STAKE);
+      for (const player of [alice, bob]) expect(await engine.owed(player, BNB)).to.equal(WAGER);
     });
 
     it("refunds the wagers if the rules return an invalid outcome after a missed move", async () => {
@@ -623,7 +623,7 @@ describe("GameEngine", () => {
       const sent = engine.expireGame(1);
       await expect(sent).to.emit(engine, "MoveMissed").withArgs(1);
       await expect(sent).to.emit(engine, "SessionVoided").withArgs(1);
-      expect(await engine.owed(bob, BNB)).to.equal(STAKE);
+      expect(await engine.owed(bob, BNB)).to.equal(WAGER);
     });
   });
 
@@ -681,7 +681,7 @@ describe("GameEngine", () => {
         const sessionId = await play(fixture);
         const sent = engine.connect(bob).playGame(sessionId, last);
         await expect(sent, last).to.emit(engine, "SessionVoided").withArgs(sessionId);
-        back += STAKE;
+        back += WAGER;
         for (const player of [alice, bob]) expect(await engine.owed(player, BNB), last).to.equal(back);
         expect((await engine.sessionOf(sessionId)).phase).to.equal(PHASE.voided);
       }
@@ -724,7 +724,7 @@ describe("GameEngine", () => {
       ).wait();
       expect(receipt?.gasUsed).to.be.lessThan(700_000n);
       for (const player of fixture.players.slice(0, 16)) {
-        expect(await engine.owed(player, gold)).to.equal((STAKE * 95n) / 100n);
+        expect(await engine.owed(player, gold)).to.equal((WAGER * 95n) / 100n);
       }
     });
   });
@@ -901,6 +901,6 @@ async function walletPlayer(fixture: Parameters<typeof create>[0], alice: Signer
   const { engine } = fixture;
   const wallet = await deploy<OperatorMock>("OperatorMock");
   const sessionId = await create(fixture, {}, alice);
-  await wallet.execute(engine, engine.interface.encodeFunctionData("joinGame", [sessionId]), { value: STAKE });
+  await wallet.execute(engine, engine.interface.encodeFunctionData("joinGame", [sessionId]), { value: WAGER });
   return wallet;
 }

@@ -3,7 +3,7 @@ import { expect } from "chai";
 import { ethers } from "hardhat";
 import { zeroPadValue, toBeHex } from "ethers";
 import { BNB, EPOCH, POOL, at, begin, now, startOf } from "../../support/contracts/revenue";
-import { GAME_CREDITOR_ROLE, RAKE_BPS, STAKE, deployGames, play, scripted } from "../../support/contracts/gamesFixture";
+import { GAME_CREDITOR_ROLE, RAKE_BPS, WAGER, deployGames, play, scripted } from "../../support/contracts/gamesFixture";
 
 const SALE = 10_000n;
 const RECEIVER = "0x4000000000000000000000000000000000000004";
@@ -121,7 +121,7 @@ describe("Game wagers and revenue, end to end", () => {
     // One staker in each pool, before and after.
     const node = await begin(nodes, players[5]!);
     const position = await begin(cosPool, players[6]!);
-    const stake = STAKE * 1_000_000n;
+    const stake = WAGER * 1_000_000n;
     const epoch = (await now()) / EPOCH;
     const sessionId = await play(fixture, { token: gold, stake });
     await engine.connect(alice).playGame(sessionId, scripted("nothing", "nothing", [5_000, 5_000]));

@@ -6,7 +6,7 @@ import { Ledger } from "../../../protocol/layer2/ledger/ledger";
 import { RESULT } from "../../../protocol/layer2/transition/result";
 import type { RulesResult, RulesCall } from "../../../protocol/layer2/transition/rulesCall";
 import type { Transaction } from "../../../protocol/layer2/transactions/transactions";
-import { DEED, PHASE, STAKE, deployGames, play, scripted } from "../../support/contracts/gamesFixture";
+import { DEED, PHASE, WAGER, deployGames, play, scripted } from "../../support/contracts/gamesFixture";
 import { NEVER, OPEN_TABLE, TIME, crypto, player, run, segmentOf, sign } from "../../support/layer2/ledger";
 import { scriptedResult } from "../../support/layer2/vault";
 import { Bout, deployChannels } from "../../support/contracts/stateChannels";
@@ -39,7 +39,7 @@ async function inChannel(gameState: string, seconds: number): Promise<readonly b
   const { channels: fixture } = await loadFixture(venues);
   const { channels, registry } = fixture;
   const bout = await Bout.funded(fixture, { gameId: GAME, rules: (await registry.gameOf(GAME)).rules });
-  const state = bout.state({ stake: STAKE, gameState });
+  const state = bout.state({ stake: WAGER, gameState });
   await bout.challenge(state);
   await time.increase(seconds);
   // The contract accepts exactly one of both.
@@ -65,7 +65,7 @@ function onLayer2(state: string, seconds: number): readonly bigint[] {
     to,
     balance: 0,
     asset: 0,
-    amount: STAKE,
+    amount: WAGER,
   }));
   entries.push({
     kind: "ListGame",
@@ -82,7 +82,7 @@ function onLayer2(state: string, seconds: number): readonly bigint[] {
     ...OPEN_TABLE,
     balance: 2,
     game: 5,
-    stake: STAKE,
+    stake: WAGER,
     players: 2,
     ...TIMES,
     setup: getBytes(state),
@@ -109,15 +109,23 @@ function onLayer2(state: string, seconds: number): readonly bigint[] {
 }
 
 describe("Abandoned games settle the same way in GameEngine, in a state channel and on the rollup", () => {
-  const returned = [STAKE, STAKE];
-  const won = [2n * STAKE, 0n];
+  const returned = [WAGER, WAGER];
+  const won = [2n * WAGER, 0n];
   for (const [title, state, payouts] of [
-    ["returns the stakes if the outcome reverts", scripted("revert", "finish", WIN), returned],
-    ["returns the stakes if the shares are not whole", scripted("finish", "finish", UNLAWFUL), returned],
-    ["returns the stakes if the expiry reverts", scripted("nothing", "revert", WIN), returned],
-    ["returns the stakes if the expiry changes nothing", scripted("nothing", "nothing", WIN), returned],
-    ["returns the stakes if the expiry has no lawful outcome", scripted("nothing", "finish", UNLAWFUL), returned],
-    ["pays the winner of a missed move", scripted("nothing", "finish", WIN), won],
+    ["refunds the wagers if the rules' outcome function reverts", scripted("revert", "finish", WIN), returned],
+    ["refunds the wagers if the payout shares do not add up to 100%", scripted("finish", "finish", UNLAWFUL), returned],
+    ["refunds the wagers if the rules' expire function reverts", scripted("nothing", "revert", WIN), returned],
+    [
+      "refunds the wagers if the rules' expire function leaves the state unchanged",
+      scripted("nothing", "nothing", WIN),
+      returned,
+    ],
+    [
+      "refunds the wagers if a move timeout leads to invalid payout shares",
+      scripted("nothing", "finish", UNLAWFUL),
+      returned,
+    ],
+    ["pays the winner of a game that ends by a move timeout", scripted("nothing", "finish", WIN), won],
     ["pays the winner of a finished game", scripted("finish", "revert", WIN), won],
   ] as const) {
     it(`${title}, both before and after the max game duration`, async () => {

@@ -151,13 +151,13 @@ export async function writeWordsDown(page: Page): Promise<string> {
   return words.join(" ");
 }
 
-/** Presses a button that leads to a table, makes an account if nobody is signed in, and confirms a stake. */
-export async function pressAsPlayer(page: Page, name: string, hasStake = true): Promise<void> {
+/** Presses a button that leads to a table, makes an account if nobody is signed in, and confirms a wager. */
+export async function pressAsPlayer(page: Page, name: string, hasWager = true): Promise<void> {
   const isKnown = await page.evaluate("localStorage.player !== undefined");
   await page.getByRole("button", { name }).click();
   if (isKnown !== true) {
     await page.getByRole("button", { name: "Create account" }).click();
     if (await page.evaluate("typeof PublicKeyCredential === 'undefined'")) await writeWordsDown(page);
   }
-  if (hasStake) await confirm(page);
+  if (hasWager) await confirm(page);
 }

@@ -13,7 +13,7 @@ export const turn = (page: Page): Promise<void> =>
     .getByText(/^Your move$/)
     .waitFor();
 
-/** Opens a game's page, and chooses the highest stake, whose table is protected, or else the free one. */
+/** Opens a game's page, and chooses the highest wager, whose table is protected, or else the free one. */
 export async function chooseTable(page: Page, game: string, isFree = false): Promise<void> {
   await page.goto(`/play/${game}`);
   await page
@@ -23,7 +23,7 @@ export async function chooseTable(page: Page, game: string, isFree = false): Pro
     .check();
 }
 
-/** Invites to a table with the highest stake; returns the link. */
+/** Invites to a table with the highest wager; returns the link. */
 export async function invite(page: Page, game: string): Promise<string> {
   await chooseTable(page, game);
   await pressAsPlayer(page, "Invite a friend");
@@ -42,13 +42,13 @@ async function seatOf(page: Page): Promise<string | null> {
   const isSeated = async (): Promise<boolean> => {
     await table.or(start).first().waitFor({ state: "attached" });
     if ((await table.count()) > 0) return true;
-    const hasStake = (await page.locator('.invitation[data-stake="0"]').count()) === 0;
+    const hasWager = (await page.locator('.invitation[data-stake="0"]').count()) === 0;
     // The button disappears if the game starts just as the confirmation lapses.
     const isPressed = await start.click({ timeout: 10_000 }).then(
       () => true,
       () => false,
     );
-    if (isPressed && hasStake) await confirm(page);
+    if (isPressed && hasWager) await confirm(page);
     return false;
   };
   await until("the player is seated", isSeated, LONG_WAIT);
@@ -61,7 +61,7 @@ export async function bySeats(one: Page, other: Page): Promise<readonly [Page, P
   return seat === "0" ? [one, other] : [other, one];
 }
 
-/** Seats two players at a table with the highest stake; returns their pages as `bySeats`. */
+/** Seats two players at a table with the highest wager; returns their pages as `bySeats`. */
 export async function meet(one: Page, other: Page, game: string): Promise<readonly [Page, Page]> {
   await follow(other, await invite(one, game));
   return bySeats(one, other);

@@ -29,7 +29,7 @@ import {
 import { Witness } from "../../support/games/witness";
 
 const DOMAIN = channelDomain(VENUE);
-const STAKE = 10n;
+const WAGER = 10n;
 const SETUPS = { inTurn: "0x04", anyone: "0x0401" } as const;
 
 /** Keeps all records ever saved, as backups. */
@@ -52,7 +52,7 @@ async function restored(id: string, backup: string | undefined): Promise<StateSt
 async function playRound(clients: readonly [ChannelClient, ChannelClient], setup: string): Promise<void> {
   for (;;) {
     const { version: before, gameState } = clients[0].state;
-    if (gameState === "0x") await clients[0].begin({ stake: STAKE, setup });
+    if (gameState === "0x") await clients[0].begin({ stake: WAGER, setup });
     else if (heapOf(gameState) === 0) await clients[1].settle();
     else await clients[gameState.startsWith("00", 4) || heapOf(gameState) === 4 ? 0 : 1].play(take(1));
     await atVersion(clients, before + 1n);
@@ -63,7 +63,7 @@ async function playRound(clients: readonly [ChannelClient, ChannelClient], setup
 describe("ChannelClient: restoring from an old backup", () => {
   for (const me of [0, 1]) {
     for (const [title, setup] of Object.entries(SETUPS)) {
-      it(`never signs two different states with one version after participant ${me} restores any backup (move order: ${title}) [CLIENT-1]`, async () => {
+      it(`never signs two different states with one version after participant ${me} restores any backup (${title === "inTurn" ? "moves in turn" : "moves in any order"}) [CLIENT-1]`, async () => {
         const channel = channelOf(2);
         const store = new BackedUpStore();
         const witness = new Witness(me);
@@ -188,7 +188,7 @@ async function restoredTable(me: number): Promise<Table> {
 
 const INITIAL = initialState(channel, VENUE);
 /** State with a heap of 9 in which anyone may move, so the first participant proposes. */
-const BEGUN: ChannelState = { ...INITIAL, version: 1n, stake: STAKE, gameState: "0x09ff0300" };
+const BEGUN: ChannelState = { ...INITIAL, version: 1n, stake: WAGER, gameState: "0x09ff0300" };
 const taken = (count: number): ChannelState => ({ ...BEGUN, version: 2n, gameState: `0x0${9 - count}ff0300` });
 const moveOf = (player: number, count: number): { kind: "move"; player: number; move: string } => ({
   kind: "move",
@@ -243,7 +243,7 @@ describe("ChannelClient: syncing with all peers after a restore, before signing"
   it("does not propose a new round if a peer reports that a round has already started on other terms", async () => {
     const { client, peers, heardOf } = await restoredTable(0);
     const [, one, two] = peers as [Stranger, Stranger, Stranger];
-    const terms = { version: 0n, stake: STAKE, setup: "0x05" } as const;
+    const terms = { version: 0n, stake: WAGER, setup: "0x05" } as const;
     one.say(await hello(INITIAL));
     one.say(await message(1, { type: "invite", ...terms }));
     // It accepts; then only the third participant's signature is missing.
@@ -264,7 +264,7 @@ describe("ChannelClient: syncing with all peers after a restore, before signing"
     const signature = await keyOf(0).sign(closeDigest(ID, 0n, balances, DOMAIN));
     zero.say(toWire({ type: "close", version: 0n, balances, signature }));
     expect(await heardOf(0, "close")).to.deep.equal([]);
-    const settled = { ...INITIAL, version: 4n, balances: [DEPOSIT - STAKE, DEPOSIT + 2n * STAKE, DEPOSIT - STAKE] };
+    const settled = { ...INITIAL, version: 4n, balances: [DEPOSIT - WAGER, DEPOSIT + 2n * WAGER, DEPOSIT - WAGER] };
     two.say(await hello(settled));
     expect((await zero.next("refuse")).code).to.equal("WRONG_BALANCES");
     expect(await heardOf(2, "close")).to.deep.equal([]);
@@ -310,7 +310,7 @@ describe("ChannelClient: out-of-order messages among three participants", () => 
     const { peers, heardOf } = await restoredTable(1);
     const [zero, , two] = peers as [Stranger, Stranger, Stranger];
     two.say(await hello(INITIAL));
-    const step = { kind: "begin", stake: STAKE, setup: "0x0901" };
+    const step = { kind: "begin", stake: WAGER, setup: "0x0901" };
     zero.say(await hello(INITIAL, { proposer: 0, step, state: BEGUN, by: [0] }));
     expect((await two.next("propose")).step).to.deep.equal({ kind: "void" });
     const { balances } = INITIAL;

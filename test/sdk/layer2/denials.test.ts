@@ -12,12 +12,12 @@ import { VENUE, walletOf, withScene, type Scene } from "../../support/scenes/lay
 import { until } from "../../support/until";
 
 const FUNDS = 10_000n;
-const STAKE = 100n;
+const WAGER = 100n;
 const ID = 7n << 128n;
 const MINE = balanceOf(0);
 const BNB = { index: balanceOf(0), asset: 0 };
 const BOB = { index: accountOf(1), owner: walletOf(1).address };
-const TERMS = { stake: STAKE, players: 2, moveSeconds: 3_600, lifeSeconds: 360_000, setup: new Uint8Array() };
+const TERMS = { stake: WAGER, players: 2, moveSeconds: 3_600, lifeSeconds: 360_000, setup: new Uint8Array() };
 const rules = (): RulesResult => ({ state: Uint8Array.of(1) });
 
 /** Answers every transaction with a refusal, and keeps it. */
@@ -119,7 +119,7 @@ describe("L2Account: when the sequencer falsely reports a rejection", () => {
           liar.executes = false;
         }
         for (const signed of liar.kept) await scene.api.submit([signed]);
-        expect(await alice.balance(0)).to.include({ amount: FUNDS - STAKE });
+        expect(await alice.balance(0)).to.include({ amount: FUNDS - WAGER });
       }));
   }
 });

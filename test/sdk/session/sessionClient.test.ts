@@ -10,12 +10,12 @@ import { failureOf } from "../../support/failures";
 import { until } from "../../support/until";
 import { browserProvider } from "../chainSupport";
 
-const STAKE = 1_000n;
+const WAGER = 1_000n;
 const TERMS: SessionSettings = {
   setup: "0x",
   players: 2,
   token: ZeroAddress,
-  stake: STAKE,
+  stake: WAGER,
   moveSeconds: 100,
   lifeSeconds: 10_000,
   invited: [],
@@ -89,7 +89,7 @@ describe("SessionClient", () => {
     }
     const { phase } = await sessions.view(sessionId);
     expect(phase).to.equal("settled");
-    const pot = 2n * STAKE - (2n * STAKE * 500n) / 10_000n;
+    const pot = 2n * WAGER - (2n * WAGER * 500n) / 10_000n;
     expect(await sessions.payouts(sessionId, 0)).to.deep.equal([pot, 0n]);
     expect(await sessions.owed(players[0].address, ZeroAddress)).to.equal(pot);
     const receiver = ethers.Wallet.createRandom().address;
@@ -102,8 +102,8 @@ describe("SessionClient", () => {
     const sessionId = await sessions.create(players[0], gameId, { ...TERMS, token: gold });
     const token = await ethers.getContractAt("HostileERC20Mock", gold);
     const before = await token.balanceOf(players[1].address);
-    await sessions.join(players[1], sessionId, { stake: STAKE, token: gold.toLowerCase() });
-    expect(await token.balanceOf(players[1].address)).to.equal(before - STAKE);
+    await sessions.join(players[1], sessionId, { stake: WAGER, token: gold.toLowerCase() });
+    expect(await token.balanceOf(players[1].address)).to.equal(before - WAGER);
     expect((await sessions.view(sessionId)).phase).to.equal("playing");
   });
 
@@ -113,12 +113,12 @@ describe("SessionClient", () => {
     const inGold = await sessions.create(players[0], gameId, { ...TERMS, token: gold });
     const nonce = await provider.getTransactionCount(players[1].address);
     const wrong = [
-      [inBnb, { stake: STAKE - 1n, token: ZeroAddress }],
-      [inBnb, { stake: STAKE + 1n, token: ZeroAddress }],
-      [inBnb, { stake: STAKE, token: gold }],
-      [inGold, { stake: STAKE - 1n, token: gold }],
-      [inGold, { stake: STAKE, token: ZeroAddress }],
-      [inGold, { stake: STAKE, token: players[0].address }],
+      [inBnb, { stake: WAGER - 1n, token: ZeroAddress }],
+      [inBnb, { stake: WAGER + 1n, token: ZeroAddress }],
+      [inBnb, { stake: WAGER, token: gold }],
+      [inGold, { stake: WAGER - 1n, token: gold }],
+      [inGold, { stake: WAGER, token: ZeroAddress }],
+      [inGold, { stake: WAGER, token: players[0].address }],
     ] as const;
     for (const [sessionId, shown] of wrong) {
       expect(await failureOf(sessions.join(players[1], sessionId, shown))).to.equal("TERMS_CHANGED");
@@ -151,7 +151,7 @@ describe("SessionClient", () => {
     const { sessions, players, gameId } = await scene();
     const sessionId = await sessions.create(players[0], gameId, TERMS);
     await sessions.leave(players[0], sessionId);
-    expect(await sessions.owed(players[0].address, ZeroAddress)).to.equal(STAKE);
+    expect(await sessions.owed(players[0].address, ZeroAddress)).to.equal(WAGER);
   });
 
   it("reports the game engine's custom error, such as WrongPhase or NotSeated, when a call reverts", async () => {

@@ -13,12 +13,12 @@ import { VENUE, walletOf, withScene, type Scene } from "../../support/scenes/lay
 import { until } from "../../support/until";
 import { randomWallet } from "../../support/randomWallet";
 
-const STAKE = 10n ** 17n;
-const FUNDS = 100n * STAKE;
+const WAGER = 10n ** 17n;
+const FUNDS = 100n * WAGER;
 const NETWORK = { chainId: Number(VENUE.chainId), rollup: VENUE.rollup } as ReadyNetwork;
 const rules = () => ({ state: new Uint8Array(3) });
 
-/** Lists a second game, and returns the portal's grant and a key's way to stake. */
+/** Lists a second game, and returns the portal's grant and a key's way to wager. */
 async function portalOf({ api, chain, baseUrl }: Scene) {
   chain.enqueue({
     kind: "ListGame",
@@ -31,7 +31,7 @@ async function portalOf({ api, chain, baseUrl }: Scene) {
   await until("both games are listed", async () => (await api.games()).length === 2);
   const games = await api.games();
   const { address, privateKey } = walletOf(0);
-  const grant = (key: { readonly address: string }, gameId: number, budget = 3n * STAKE) =>
+  const grant = (key: { readonly address: string }, gameId: number, budget = 3n * WAGER) =>
     grantGameKey(
       { origin: baseUrl, fetcher: fetch },
       NETWORK,
@@ -44,23 +44,23 @@ async function portalOf({ api, chain, baseUrl }: Scene) {
       },
     );
   const as = async (key: BaseWallet) => new L2Account(api, accountOf(0), await walletSigner(key, VENUE));
-  const stake = async (key: BaseWallet, id: bigint, stakes: bigint) =>
+  const placeWagers = async (key: BaseWallet, id: bigint, wagers: bigint) =>
     (await as(key)).openSession(balanceOf(0), {
       game: games.find(({ gameId }) => gameId === id) as GameTerms,
-      stake: stakes * STAKE,
+      stake: wagers * WAGER,
       players: 2,
       setup: new Uint8Array(),
       moveSeconds: 3_600,
       lifeSeconds: 360_000,
       startBy: now() + 3_000n,
     });
-  return { grant, as, stake };
+  return { grant, as, placeWagers };
 }
 
 describe("grantGameKey: session keys for third-party games", () => {
   it("limits a malicious game to wagering its budget in that game, with no transfers, withdrawals or key changes [IDENTITY-6]", () =>
     withScene(rules, FUNDS, async (scene) => {
-      const { grant, as, stake } = await portalOf(scene);
+      const { grant, as, placeWagers } = await portalOf(scene);
       const key = randomWallet();
       await grant(key, 1);
       const wider = {
@@ -74,25 +74,25 @@ describe("grantGameKey: session keys for third-party games", () => {
       const thefts = [
         async () =>
           (await as(key)).transfer(balanceOf(0), balanceOf(1), 1n, { receiver: walletOf(1).address, asset: 0 }),
-        async () => (await as(key)).withdraw({ index: balanceOf(0), asset: 0 }, STAKE),
+        async () => (await as(key)).withdraw({ index: balanceOf(0), asset: 0 }, WAGER),
         async () => (await as(key)).grantKey(wider),
         async () => (await as(key)).changeOwner(key.address),
-        () => stake(key, 2n, 1n),
+        () => placeWagers(key, 2n, 1n),
       ];
       for (const theft of thefts) expect(await failureOf(theft())).to.equal("WRONG_SCOPE");
-      await stake(key, 1n, 3n);
-      expect(await failureOf(stake(key, 1n, 1n))).to.equal("OVER_BUDGET");
-      expect((await (await as(key)).balance(0))?.amount).to.equal(FUNDS - 3n * STAKE);
+      await placeWagers(key, 1n, 3n);
+      expect(await failureOf(placeWagers(key, 1n, 1n))).to.equal("OVER_BUDGET");
+      expect((await (await as(key)).balance(0))?.amount).to.equal(FUNDS - 3n * WAGER);
     }));
 
   it("keeps another game's key valid, throwing FOREIGN_KEY if that key is requested and NO_FREE_SLOT if all slots are taken [IDENTITY-6]", () =>
     withScene(rules, FUNDS, async (scene) => {
-      const { grant, stake } = await portalOf(scene);
+      const { grant, placeWagers } = await portalOf(scene);
       const first = randomWallet();
       await grant(first, 1);
       expect(await failureOf(grant(first, 2, 0n))).to.equal("FOREIGN_KEY");
       for (let slot = 2; slot <= 4; slot++) await grant(randomWallet(), 2);
       expect(await failureOf(grant(randomWallet(), 2))).to.equal("NO_FREE_SLOT");
-      expect(await failureOf(stake(first, 1n, 3n))).to.equal("done");
+      expect(await failureOf(placeWagers(first, 1n, 3n))).to.equal("done");
     }));
 });

@@ -18,7 +18,7 @@ import { VENUE, walletOf, withScene, type Scene } from "../../support/scenes/lay
 import { until } from "../../support/until";
 
 const FUNDS = 1_000n;
-const STAKE = 100n;
+const WAGER = 100n;
 
 /** A running game of Ada, whose requests go through `fetcher`, and Bob. */
 class Game {
@@ -36,7 +36,7 @@ class Game {
   constructor(readonly scene: Scene) {}
 
   async begin(): Promise<void> {
-    const terms = { players: 2, moveSeconds: 7_200, lifeSeconds: 720_000, setup: new Uint8Array(), stake: STAKE };
+    const terms = { players: 2, moveSeconds: 7_200, lifeSeconds: 720_000, setup: new Uint8Array(), stake: WAGER };
     const ada = await this.scene.account(0);
     const bob = await this.scene.account(1);
     const { session } = await ada.openSession(balanceOf(0), { ...terms, game: this.scene.game, startBy: now() + 600n });
@@ -283,17 +283,17 @@ describe("Table: a player's client for a rollup game", () => {
     }),
   );
 
-  for (const lie of ["an old state", "another state", "no table"]) {
+  for (const lie of ["an old state", "a forged state", "404 for the table"]) {
     it(
       `follows the game state posted on L1 and forces its move through L1 if the sequencer returns ${lie}`,
       withGame(async (game) => {
         await game.mark(0, 4);
         const old = await game.json();
         await game.mark(1, 0);
-        const told = lie === "another state" ? { ...(await game.json()), state: "0x000410" } : old;
+        const told = lie === "a forged state" ? { ...(await game.json()), state: "0x000410" } : old;
         game.fetcher = async (url, init) =>
           url.includes("/sessions/")
-            ? Response.json(told, { status: lie === "no table" ? 404 : 200 })
+            ? Response.json(told, { status: lie === "404 for the table" ? 404 : 200 })
             : fetch(url, init);
         const table = await game.open({ posted: () => game.post(), witness: () => game.post() });
         await until("the table shows layer 1's differing position", () => table.view.differs && markAt(table, 0) === 1);
@@ -308,7 +308,7 @@ describe("Table: a player's client for a rollup game", () => {
   }
 
   for (const [lie, change] of Object.entries({
-    "an invented move": { progress: 99n },
+    "a fake move": { progress: 99n },
     "a state that the rules cannot read": { state: "0x" },
     "a move that is never posted": {},
   })) {
@@ -333,7 +333,7 @@ describe("Table: a player's client for a rollup game", () => {
     "reveals a secret before the move deadline even if the indexer hides the batch certificate and the deadline",
     withGame(async (game) => {
       const posted = async () => ({ ...(await game.post()), deadline: 2n ** 40n });
-      const table = await game.open({ certifiedAbove: STAKE - 1n, posted, witness: () => game.post() });
+      const table = await game.open({ certifiedAbove: WAGER - 1n, posted, witness: () => game.post() });
       await table.play({ move: "0x04", reveals: true });
       await until("the move awaits a certificate", () => table.view.awaitsCertificate);
       game.late = Number(table.view.session!.deadline - now()) - 300;
@@ -403,12 +403,12 @@ describe("Table: a player's client for a rollup game", () => {
 
   for (const [kind, moveSeconds] of Object.entries({ fast: 60, protected: 7_200 })) {
     it(
-      `keeps the result of a ${kind} table provisional until it is posted on L1, and resends moves that the sequencer lost [WEBAPP-14]`,
+      `keeps the result of a ${kind} table (${moveSeconds} s per move) provisional until it is posted on L1, and resends moves that the sequencer lost [WEBAPP-14]`,
       withGame(async (game) => {
         await game.mark(0, 0, 4, 1, 8);
         const posted: string[] = [];
         const result = async () => posted[0] ?? Promise.reject(new Error("not posted"));
-        const table = await game.open({ result }, { agreed: { stake: `${STAKE}`, moveSeconds } });
+        const table = await game.open({ result }, { agreed: { stake: `${WAGER}`, moveSeconds } });
         // The sequencer acknowledges the winning move and reports the payout, but has lost both after a restart.
         let isAcknowledged = false;
         const { index, opening } = game.session;
@@ -470,7 +470,7 @@ describe("Table: a player's client for a rollup game", () => {
     "delays revealing a secret until validators certify the game state if the wager is above the site's threshold",
     withGame(async (game) => {
       let isCertified = false;
-      const table = await game.open({ certifiedAbove: STAKE - 1n, posted: () => game.post(() => isCertified) });
+      const table = await game.open({ certifiedAbove: WAGER - 1n, posted: () => game.post(() => isCertified) });
       await table.play({ move: "0x04", reveals: true });
       await until("the move awaits a certificate", () => table.view.awaitsCertificate);
       expect((await game.scene.api.session(game.session))?.state).to.equal("0x000000");
@@ -485,7 +485,7 @@ describe("Table: a player's client for a rollup game", () => {
     withGame(async (game) => {
       const current = await game.post();
       let posted = async (): Promise<PostedTable> => ({ ...current, deadline: now() });
-      const table = await game.open({ certifiedAbove: STAKE - 1n, posted: () => posted() });
+      const table = await game.open({ certifiedAbove: WAGER - 1n, posted: () => posted() });
       const respond = await new Promise<(table: PostedTable) => void>((onRead) => {
         posted = () => new Promise(onRead);
         table.compare();
@@ -508,7 +508,7 @@ describe("Table: a player's client for a rollup game", () => {
       let lie: object = { stake: "0" };
       game.fetcher = async (url, init) =>
         url.includes("/sessions/") ? Response.json({ ...told, ...lie }) : fetch(url, init);
-      const table = await game.open({ certifiedAbove: STAKE - 1n, posted: () => game.post() });
+      const table = await game.open({ certifiedAbove: WAGER - 1n, posted: () => game.post() });
       await table.play({ move: "0x04", reveals: true });
       await until("the move awaits a certificate", () => table.view.awaitsCertificate);
       lie = { players: told.players.map((seat) => ({ ...seat, owner: ZeroAddress, slot: 0 })) };
@@ -558,7 +558,7 @@ describe("Table: a player's client for a rollup game", () => {
       await table.play({ move: "0x02" });
       await until("the player and the spectator see the payout", () => table.view.isPaid && spectator.view.isPaid);
       expect(spectator.view.position).to.deep.include({ seat: null, shares: [10_000, 0] });
-      expect(await (await game.scene.account(0)).balance(0)).to.include({ amount: FUNDS + STAKE });
+      expect(await (await game.scene.account(0)).balance(0)).to.include({ amount: FUNDS + WAGER });
     }),
   );
 });

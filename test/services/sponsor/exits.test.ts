@@ -42,13 +42,13 @@ describe("Sponsor: fast withdrawals", () => {
 });
 
 describe("Sponsor: requests to claim a withdrawal", () => {
-  const STAKE = 1_000n;
+  const WAGER = 1_000n;
 
   /** The budget pays for eight claims. Withdrawals at leaves below 1,000 are tiny, and the others are large. */
   async function scene(isClaimed: boolean) {
     const db = await openTables(openSqlite(":memory:"));
     const clock = { now: () => 0, monotonic: () => 0 };
-    const config = { ...sponsorSettings.parse({}), dailyGas: 8n * GWEI, stake: STAKE };
+    const config = { ...sponsorSettings.parse({}), dailyGas: 8n * GWEI, stake: WAGER };
     const committedLeaf = (index: number) => ({
       kind: "Exit",
       owner: new Uint8Array(20),
@@ -56,7 +56,7 @@ describe("Sponsor: requests to claim a withdrawal", () => {
       asset: 0,
       account: 1,
       nonce: 0n,
-      amount: index < 1_000 ? 1n : STAKE,
+      amount: index < 1_000 ? 1n : WAGER,
       fee: 0n,
       fillDeadline: BigInt(index),
     });

@@ -82,13 +82,13 @@ describe("Sponsor: forced transactions", () => {
 });
 
 describe("Sponsor: gas budget for forced moves", () => {
-  const STAKE = 3n * GWEI;
+  const WAGER = 3n * GWEI;
 
   /** The budget pays for twenty moves, each of which costs a third of the site's wager. */
   async function scene() {
     const db = await openTables(openSqlite(":memory:"));
     const clock = { now: () => 0, monotonic: () => 0 };
-    const config = { ...sponsorSettings.parse({}), dailyGas: 20n * GWEI, stake: STAKE };
+    const config = { ...sponsorSettings.parse({}), dailyGas: 20n * GWEI, stake: WAGER };
     const seen = { value: 0n, client: "", reads: 0, moves: 0 };
     const forces = new Forces({
       db,
@@ -126,19 +126,19 @@ describe("Sponsor: gas budget for forced moves", () => {
 
   it("reserves half of the budget for tables with the site's standard wager, even if cheaper tables request it first [SPONSOR-7]", async () => {
     const { accepted } = await scene();
-    expect([await accepted(0n), await accepted(1n), await accepted(STAKE - 1n), await accepted(STAKE)]).to.deep.equal([
+    expect([await accepted(0n), await accepted(1n), await accepted(WAGER - 1n), await accepted(WAGER)]).to.deep.equal([
       5, 0, 5, 10,
     ]);
   });
 
   it("applies the limit for zero-wager tables to a player whose forced moves have cost more than the wager [SPONSOR-7]", async () => {
     const { accepted } = await scene();
-    expect([await accepted(STAKE, "one seat"), await accepted(STAKE)]).to.deep.equal([5, 15]);
+    expect([await accepted(WAGER, "one seat"), await accepted(WAGER)]).to.deep.equal([5, 15]);
   });
 
   it("reads the L1 queue price only once for many requests [SPONSOR-8]", async () => {
     const { seen, accepted } = await scene();
-    await accepted(STAKE);
+    await accepted(WAGER);
     expect(seen.reads).to.equal(1);
   });
 });

@@ -134,17 +134,17 @@ export interface SettingsChoice {
   readonly invited?: AddressLike[];
 }
 
-export const STAKE = 1_000n;
+export const WAGER = 1_000n;
 export const MOVE_SECONDS = 100;
 export const LIFE_SECONDS = 10_000;
 
-/** Terms of a session for two players that stake BNB, with optional changes. */
+/** Terms of a session for two players that wager BNB, with optional changes. */
 export function terms(choice: SettingsChoice = {}) {
   return {
     setup: "0x",
     players: 2,
     token: BNB as AddressLike,
-    stake: STAKE,
+    stake: WAGER,
     moveSeconds: MOVE_SECONDS,
     lifeSeconds: LIFE_SECONDS,
     invited: [],

@@ -28,7 +28,7 @@ export const BOB = { number: 1, account: 3, balance: 4 } as const;
 export const GAME = 5;
 export const SESSION = 6;
 export const FUNDS = 1_000_000n;
-export const STAKE = 1_000n;
+export const WAGER = 1_000n;
 
 const BURNED = "0x000000000000000000000000000000000000dEaD";
 
@@ -68,7 +68,7 @@ async function postScene() {
   const game = { gameId: 1n, rules: getBytes(rules), asset: 0, rakeBps: 100, callGas: 1_000_000 } as const;
   await layer2.enqueue({ kind: "ListGame", queuedAt: 0n, ...game });
   await layer2.post(await layer2.draft([bodyOf(layer2, 3)]));
-  const open = { kind: "SessionOpen", balance: ALICE.balance, game: GAME, stake: STAKE, players: 2 } as const;
+  const open = { kind: "SessionOpen", balance: ALICE.balance, game: GAME, stake: WAGER, players: 2 } as const;
   const terms = { ...OPEN_TABLE, moveSeconds: 7_200, lifeSeconds: 720_000, setup: new Uint8Array() };
   const join = { kind: "SessionJoin", item: 0, session: SESSION, balance: BOB.balance, validUntil: NEVER } as const;
   const { key: alice } = player(ALICE.number);

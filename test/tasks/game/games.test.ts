@@ -14,7 +14,7 @@ import { rulesSubject } from "../../../tasks/verify/verifyGame";
 import { startExplorerStub } from "../../support/endpoints/explorerStub";
 import { errorMessageOf, run, deployed, type TasksFixture } from "../support";
 
-const STAKE = parseEther("0.5");
+const WAGER = parseEther("0.5");
 /** Accounts of the local network that play. */
 const ALICE = "7";
 const BOB = "8";
@@ -132,7 +132,7 @@ describe("game:* tasks", () => {
       await play(file, from, { move });
     }
     const won = await play(file, ALICE, { move: "3" });
-    expect([won.phase, won.owed, won.shareBps]).to.deep.equal(["settled", 2n * STAKE, [10_000n, 0n]]);
+    expect([won.phase, won.owed, won.shareBps]).to.deep.equal(["settled", 2n * WAGER, [10_000n, 0n]]);
     const engine = await deployment.games?.engine.getAddress();
     const paid = await play(file, ALICE, { withdraw: true });
     expect(paid.owed).to.equal(0);
@@ -147,10 +147,10 @@ describe("game:* tasks", () => {
     const vault = await ethers.getImpersonatedSigner(await token.ecosystemVault.getAddress());
     await setBalance(vault.address, parseEther("1000"));
     const [, , , , , , , alice, bob] = await ethers.getSigners();
-    for (const player of [alice!, bob!]) await token.cos.connect(vault).transfer(player, STAKE);
+    for (const player of [alice!, bob!]) await token.cos.connect(vault).transfer(player, WAGER);
     await run(file, "game:play", { from: ALICE, game: "1", stake: "0.5", token: "COS" });
     await play(file, BOB, {});
-    expect(await token.cos.balanceOf(games.engine)).to.equal(2n * STAKE);
+    expect(await token.cos.balanceOf(games.engine)).to.equal(2n * WAGER);
   });
 
   it("store a rock-paper-scissors commitment's secret in a file, and reveal the move from that file", async () => {
@@ -166,7 +166,7 @@ describe("game:* tasks", () => {
     expect(chosen.turn).to.equal("anyone");
     await play(file, BOB, { ...both, move: "open" });
     const over = await play(file, ALICE, { ...both, move: "open" });
-    expect([over.phase, over.owed]).to.deep.equal(["settled", 2n * STAKE]);
+    expect([over.phase, over.owed]).to.deep.equal(["settled", 2n * WAGER]);
     expect(await deployment.games?.engine.sessionCount()).to.equal(1);
   });
 
@@ -184,7 +184,7 @@ describe("game:* tasks", () => {
     await play(file, BOB, { ...both, move: "show" });
     const over = await play(file, ALICE, { ...both, move: "show" });
     const loser = await play(file, BOB, { ...both, show: true });
-    expect([over.phase, over.owed + loser.owed]).to.deep.equal(["settled", 2n * STAKE]);
+    expect([over.phase, over.owed + loser.owed]).to.deep.equal(["settled", 2n * WAGER]);
     expect(await errorMessageOf(play(file, ALICE, { ...both, move: "2" }))).to.contain("--move 2");
   });
 
@@ -195,7 +195,7 @@ describe("game:* tasks", () => {
     const seen = await play(file, BOB, { show: true });
     expect([seen.phase, seen.seat, seen.accounts.length]).to.deep.equal(["open", undefined, 1]);
     const left = await play(file, ALICE, { leave: true });
-    expect([left.phase, left.owed]).to.deep.equal(["voided", STAKE]);
+    expect([left.phase, left.owed]).to.deep.equal(["voided", WAGER]);
   });
 
   it("let any account settle a session with --expire after a player misses the move deadline", async () => {
@@ -204,7 +204,7 @@ describe("game:* tasks", () => {
     await time.increase(301);
     const decided = await play(file, CAROL, { expire: true });
     expect(decided.phase).to.equal("settled");
-    expect((await play(file, BOB, { show: true })).owed).to.equal(2n * STAKE);
+    expect((await play(file, BOB, { show: true })).owed).to.equal(2n * WAGER);
     expect(await errorMessageOf(play(file, ALICE, { move: "1" }))).to.contain("Wrong phase");
   });
 

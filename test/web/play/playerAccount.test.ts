@@ -36,12 +36,12 @@ import { accountOf, balanceOf, now } from "../../support/layer2/sequencer";
 import { VENUE, walletOf, withScene, type Scene } from "../../support/scenes/layer2Scene";
 import { randomWallet } from "../../support/randomWallet";
 
-const STAKE = 10n ** 17n;
-const BUDGET = 5n * STAKE;
-const FUNDS = 100n * STAKE;
+const WAGER = 10n ** 17n;
+const BUDGET = 5n * WAGER;
+const FUNDS = 100n * WAGER;
 const TICKET: MatchmakingTicket = {
   gameId: 1,
-  stake: `${STAKE}`,
+  stake: `${WAGER}`,
   seats: 2,
   moveSeconds: 3_600,
   lifeSeconds: 360_000,
@@ -56,7 +56,7 @@ const NETWORK: ReadyNetwork = {
   challengeSeconds: 60,
   isTestnet: false,
   games: {},
-  stake: `${STAKE}`,
+  stake: `${WAGER}`,
   exitFee: "7",
 };
 
@@ -172,7 +172,7 @@ function deviceOf(scene: Scene, number: number, script: Script = {}) {
   };
   const owner: Owner & { prompts: number } = { ...keyOwner(address, unlock), prompts: 0 };
   const server = serverOf(scene, script);
-  const signIn = (stake = STAKE) => enter(server, NETWORK, owner, keys, stake);
+  const signIn = (wager = WAGER) => enter(server, NETWORK, owner, keys, wager);
   /** Lets the lobby say these messages, once. */
   const seek = async (lobby: readonly FromLobby[], ticket = TICKET, player?: PlayerAccount) => {
     const ended = new AbortController();
@@ -185,7 +185,7 @@ function deviceOf(scene: Scene, number: number, script: Script = {}) {
     const terms = {
       ...TICKET,
       game: scene.game,
-      stake: STAKE,
+      stake: WAGER,
       players: 2,
       setup: new Uint8Array(),
       startBy: now() + 60n,
@@ -227,7 +227,7 @@ describe("Web app: player account", () => {
       expect(await failureOf(seek(tables.flatMap((table) => [join(table), { type: "waiting" }])))).to.equal(
         "NOBODY_SAT",
       );
-      expect(await player.account.balance(0)).to.include({ amount: FUNDS - STAKE });
+      expect(await player.account.balance(0)).to.include({ amount: FUNDS - WAGER });
     }));
 
   it("joins no table whose settings differ from its matchmaking ticket, even if the lobby sends it there [WEBAPP-5]", () =>
@@ -235,7 +235,7 @@ describe("Web app: player account", () => {
       const { open } = deviceOf(scene, 1);
       const { seek } = deviceOf(scene, 0);
       const others = [
-        { stake: STAKE / 2n },
+        { stake: WAGER / 2n },
         { moveSeconds: 3_601, lifeSeconds: 360_100 },
         { setup: Uint8Array.of(1) },
         { allowsItems: true },
@@ -261,7 +261,7 @@ describe("Web app: player account", () => {
       const large = await open({ players: 6 });
       const small = await open();
       expect(await failureOf(seek([large, large, large].map(join), { ...TICKET, seats: 6 }))).to.equal("NOBODY_SAT");
-      expect(await signIn()).to.include({ budget: BUDGET - STAKE });
+      expect(await signIn()).to.include({ budget: BUDGET - WAGER });
       expect(await seek([join(small)])).to.include({ opening: small.opening });
     }));
 
@@ -272,7 +272,7 @@ describe("Web app: player account", () => {
       expect(await failureOf(seek(messages))).to.equal("NOBODY_SAT");
       expect(await seek(messages, { ...TICKET, stake: "0" })).to.equal(undefined);
       const { account, budget } = await signIn();
-      expect([(await account.balance(0))?.amount, budget]).to.deep.equal([FUNDS, BUDGET - STAKE]);
+      expect([(await account.balance(0))?.amount, budget]).to.deep.equal([FUNDS, BUDGET - WAGER]);
       expect(await scene.api.sessionsOf(account.index)).to.deep.equal([]);
     }));
 
@@ -307,7 +307,7 @@ describe("Web app: player account", () => {
       expect(await failureOf(seek([OPEN], TICKET, first))).to.equal("OVER_BUDGET");
       await first.account.revokeKey(first.key);
       const { key } = await signIn();
-      for (let staked = 0n; staked < BUDGET; staked += STAKE) await open();
+      for (let wagered = 0n; wagered < BUDGET; wagered += WAGER) await open();
       expect(owner.prompts).to.equal(2);
       expect(await signIn()).to.include({ key, budget: BUDGET });
       expect(owner.prompts).to.equal(3);
@@ -353,7 +353,7 @@ describe("Web app: player account", () => {
       const { signIn } = deviceOf(scene, 7);
       await stranger.transferToNew(balanceOf(1), address, 1n, 0);
       await signIn();
-      const { leaves } = await stranger.transferToNew(balanceOf(1), address, STAKE, 0);
+      const { leaves } = await stranger.transferToNew(balanceOf(1), address, WAGER, 0);
       expect(await signIn()).to.include({ balance: leaves[1], budget: BUDGET });
     }));
 
@@ -361,7 +361,7 @@ describe("Web app: player account", () => {
     withScene(rules, FUNDS, async (scene) => {
       const { user, reviews } = accountAt(scene, {});
       const [coins] = (await assetsOnLayer2(user.site, user.address)).rows;
-      for (const { address } of [walletOf(1), randomWallet()]) await coins?.send(user, address, STAKE);
+      for (const { address } of [walletOf(1), randomWallet()]) await coins?.send(user, address, WAGER);
       expect(reviews.map(({ warning }) => warning !== undefined)).to.deep.equal([false, true]);
     }));
 
@@ -389,23 +389,23 @@ describe("Web app: player account", () => {
         const script: Script = { drops };
         const { user } = accountAt(scene, script);
         const [coins] = (await assetsOnLayer2(user.site, user.address)).rows;
-        const pay = () => codeOf(coins!.send(user, walletOf(1).address, STAKE));
+        const pay = () => codeOf(coins!.send(user, walletOf(1).address, WAGER));
         expect([await pay(), await pay()]).to.deep.equal(["PENDING", "STILL_OPEN"]);
         script.drops = undefined;
         const { journal } = connectAccount(user.site, user, user.store, user.review);
         expect(await journal.poll(user.site, journal.entries()[0]?.id ?? "")).to.include({ state: "done" });
         expect(await pay()).to.equal("done");
-        expect((await assetsOnLayer2(user.site, user.address)).rows[0]?.amount).to.equal(FUNDS - 2n * STAKE);
+        expect((await assetsOnLayer2(user.site, user.address)).rows[0]?.amount).to.equal(FUNDS - 2n * WAGER);
       }));
   }
 
   for (const isReloaded of [false, true]) {
-    it(`gets NONCE_MOVED before it repeats a transfer whose receipt the sequencer withholds${isReloaded ? ", after a reload" : ""}`, () =>
+    it(`gets NONCE_MOVED on the first retry of a transfer whose receipt the sequencer withholds${isReloaded ? ", after a reload" : ""}`, () =>
       withScene(rules, FUNDS, async (scene) => {
         const script: Script = { drops: "responses" };
         let { user } = accountAt(scene, script);
         const [coins] = (await assetsOnLayer2(user.site, user.address)).rows;
-        const pay = () => codeOf(coins!.send(user, walletOf(1).address, STAKE));
+        const pay = () => codeOf(coins!.send(user, walletOf(1).address, WAGER));
         expect(await pay()).to.equal("PENDING");
         Object.assign(script, { drops: undefined, forgets: true });
         if (isReloaded) user = connectAccount(user.site, user, user.store, user.review);
@@ -422,7 +422,7 @@ describe("Web app: player account", () => {
       const account = accountAt(scene, Object.assign(script, { max: FUNDS }));
       const { plans } = await plansFor(account.user, {
         token: account.nativeToken,
-        amount: STAKE,
+        amount: WAGER,
         held: 0n,
         message: "",
       });
@@ -447,7 +447,7 @@ describe("Web app: player account", () => {
       withScene(rules, FUNDS, async (scene) => {
         const { plan, user, nativeToken } = await withdrawalPlan(scene, {});
         expect(await codeOf(plan.run(progress(AbortSignal.abort())))).to.equal("CANCELLED");
-        await cashOut(user, nativeToken, STAKE, user.address);
+        await cashOut(user, nativeToken, WAGER, user.address);
         expect(await scene.api.exitsOf(user.address.toLowerCase())).to.have.lengthOf(1);
       }));
 
@@ -459,7 +459,7 @@ describe("Web app: player account", () => {
         const args = event.inputs.map(({ name, type }) => values[name] ?? (type === "address" ? user.address : 0));
         const log = { address: user.site.contracts.RollupVault, ...ROLLUP_VAULT.dynamic.encodeEventLog(event, args) };
         user.journal.put({ id: "first", label: "", chainId: NETWORK.chainId, at: 0, state: "done", logs: [log] });
-        const { plans } = await plansFor(user, { token, amount: STAKE, held: 0n, isLayer2: true, message: "" });
+        const { plans } = await plansFor(user, { token, amount: WAGER, held: 0n, isLayer2: true, message: "" });
         const closed = new AbortController();
         const waiting = plans[0]!.run({ signal: closed.signal, report: () => closed.abort({ code: "WAITED" }) });
         expect(await codeOf(waiting)).to.equal("WAITED");
@@ -467,8 +467,8 @@ describe("Web app: player account", () => {
 
     it("sees the full price of a token purchase, even if only part of it has to be withdrawn from L2", () =>
       withScene(rules, FUNDS, async (scene) => {
-        const { user, nativeToken } = accountAt(scene, { wei: 9n * STAKE, max: FUNDS });
-        const quotePurchase = async () => ({ costWei: 10n * STAKE, minOut: 1n, buy: async () => undefined });
+        const { user, nativeToken } = accountAt(scene, { wei: 9n * WAGER, max: FUNDS });
+        const quotePurchase = async () => ({ costWei: 10n * WAGER, minOut: 1n, buy: async () => undefined });
         installApps([{ contract: "SwapRouter", wallet: { quotePurchase } }]);
         const token = { ...nativeToken, symbol: "GOLD", address: walletOf(5).address };
         const { plans } = await plansFor(user, { token, amount: 1n, held: 0n, message: "" }).finally(() =>

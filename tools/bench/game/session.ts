@@ -1,7 +1,7 @@
 import type { TicTacToe } from "../../../typechain-types";
 import { deploy } from "../../../test/support/contracts/crosschain";
 import { BNB } from "../../../test/support/contracts/revenue";
-import { create, deployGames, scripted, STAKE, terms } from "../../../test/support/contracts/gamesFixture";
+import { create, deployGames, scripted, WAGER, terms } from "../../../test/support/contracts/gamesFixture";
 import { gasOf, type GasReport } from "../receipts";
 
 /** Moves of a game that X wins with its fourth mark. */
@@ -19,8 +19,8 @@ export async function sessionGas(): Promise<GasReport> {
   gas.registerGame = await gasOf(
     registry.connect(developer).registerGame(await rules.getAddress(), 500, 1_000_000, "ipfs://game", 0),
   );
-  gas.createGame = await gasOf(engine.connect(alice).createGame(2, terms(), { value: STAKE }));
-  gas.joinGame = await gasOf(engine.connect(bob).joinGame(1, { value: STAKE }));
+  gas.createGame = await gasOf(engine.connect(alice).createGame(2, terms(), { value: WAGER }));
+  gas.joinGame = await gasOf(engine.connect(bob).joinGame(1, { value: WAGER }));
   const byMove: Record<string, number> = {};
   for (const [index, move] of MOVES.entries()) {
     byMove[index + 1] = await gasOf(engine.connect(index % 2 === 0 ? alice : bob).playGame(1, move));

@@ -10,7 +10,7 @@ import { requireWagerAllowed } from "./wagerRules";
 import { nativeToken, money, requireNetwork, server } from "../chain/networkState";
 import type { SessionId } from "../../../sdk/layer2/terms";
 import {
-  BUDGET_STAKES,
+  BUDGET_WAGERS,
   richestBalance,
   enter,
   leaveBrowser,
@@ -73,7 +73,7 @@ export async function becomePlayer(
   if (game === undefined) throw new ServerError("NO_GAME");
   const [pot = 0n] = paidOf(stake, game.rakeBps, [10_000n, ...Array<bigint>(settings.seats - 1).fill(0n)]);
   const amount = exactText(stake, nativeToken());
-  const whole = money(BUDGET_STAKES * stake);
+  const whole = money(BUDGET_WAGERS * stake);
   const grant = t("You also authorize this browser to wager up to {whole} in total.", { whole });
   await review({
     title: t("Play for {amount}", { amount }),

@@ -6,11 +6,11 @@ import { t } from "../ui/language";
 import { connectedAccount } from "./connectedAccount";
 
 /**
- * Gets a player's game balance up to a wager of `stake` wei. On a test network it first requests the gift. Otherwise it
+ * Gets a player's game balance up to `wager` wei. On a test network it first requests the gift. Otherwise it
  * offers a deposit, and resolves once that has arrived. On a site that only offers games, it throws `UNDERFUNDED` or
  * the reason why there was no gift.
  */
-export async function fundWager(address: string, stake: bigint): Promise<void> {
+export async function fundWager(address: string, wager: bigint): Promise<void> {
   const user = connectedAccount.value;
   const { isTestnet } = requireNetwork();
   const token = user?.site.tokens.find(({ asset }) => asset === 0);
@@ -19,5 +19,5 @@ export async function fundWager(address: string, stake: bigint): Promise<void> {
     return requestFunds(server, address);
   }
   if (isTestnet) await requestFunds(server, address).catch(() => undefined);
-  await requireL2Funds(user, token, stake, t("play"));
+  await requireL2Funds(user, token, wager, t("play"));
 }

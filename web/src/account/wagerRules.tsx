@@ -5,17 +5,17 @@ import { t } from "../ui/language";
 import { showSheet } from "../ui/Sheet";
 
 /**
- * Applies the operator's rules before an account risks `stake` wei in a game. If the site has a minimum age, the player
+ * Applies the operator's rules before an account risks `wager` wei in a game. If the site has a minimum age, the player
  * confirms it once per account and browser, and again if the operator raises it.
  * @throws ServerError `WAGERS_DISABLED` if the site offers only free games.
  * @throws UserFacingError `CANCELLED` if the player does not confirm their age.
  */
-export async function requireWagerAllowed(account: string, stake: bigint): Promise<void> {
+export async function requireWagerAllowed(account: string, wager: bigint): Promise<void> {
   const network = requireNetwork();
-  if (!allowsWager(network, stake)) throw new ServerError("WAGERS_DISABLED");
+  if (!allowsWager(network, wager)) throw new ServerError("WAGERS_DISABLED");
   const age = network.wagers?.minimumAge ?? 0;
   const key = `confirmed age ${account.toLowerCase()}`;
-  if (stake === 0n || Number(localStorage.getItem(key)) >= age) return;
+  if (wager === 0n || Number(localStorage.getItem(key)) >= age) return;
   await showSheet(t("Confirm your age"), (done) => (
     <div class="stack">
       <p>

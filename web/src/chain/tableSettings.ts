@@ -2,7 +2,7 @@ import type { HostedGame } from "../../../protocol/api/hostedGames";
 import type { TableSettings } from "../../../protocol/api/lobby";
 import { maxWager } from "../../../protocol/api/siteNetwork";
 import { apiOf } from "../../../sdk/site/siteL2";
-import { fastStake, isFast, tablesOffered } from "../../../sdk/site/tableSettings";
+import { fastWager, isFast, tablesOffered } from "../../../sdk/site/tableSettings";
 import { money, network, readyNetwork, server } from "./networkState";
 import { useCachedQuery } from "./queries";
 import { t } from "../ui/language";
@@ -12,13 +12,13 @@ import { t } from "../ui/language";
  * loading.
  */
 export function useOffered(game: HostedGame, seats: number): readonly TableSettings[] | undefined {
-  const read = async () => (readyNetwork() ? fastStake(apiOf(server)) : 0n);
+  const read = async () => (readyNetwork() ? fastWager(apiOf(server)) : 0n);
   const { value, failure } = useCachedQuery("fast stake", read);
   if (network.value === undefined || (value ?? failure) === undefined) return undefined;
   return tablesOffered(game, seats, { max: maxWager(network.value), fast: value ?? 0n });
 }
 
-export const stakeText = ({ stake }: { readonly stake: string | bigint }): string =>
+export const wagerText = ({ stake }: { readonly stake: string | bigint }): string =>
   BigInt(stake) === 0n ? t("Free") : money(BigInt(stake));
 
 /** Returns the text that explains a table's time limit per move, and what it means for the wager. */

@@ -30,7 +30,7 @@ export function addRollupRoutes(api: Router, deps: RollupApiDeps, rate: Submissi
       chainId: chainId.toString(),
       rollup,
       mode,
-      fastStakes: [...deps.fastStakes].map(([asset, stake]) => ({ asset, stake: stake.toString() })),
+      fastStakes: [...deps.fastStakes].map(([asset, wager]) => ({ asset, stake: wager.toString() })),
       pending: {
         batch: (engine.sealed + 1n).toString(),
         ...(open !== undefined && { time: open.header.time.toString() }),

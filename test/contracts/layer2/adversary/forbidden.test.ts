@@ -14,7 +14,7 @@ import {
   FUNDS,
   GAME,
   SESSION,
-  STAKE,
+  WAGER,
   expectCaught,
   expectValid,
   openScene,
@@ -28,7 +28,7 @@ const FORGER = 7;
 const SESSION_KEY = 8;
 const TRANSFER = { kind: "Transfer", from: ALICE.balance, to: BOB.balance, amount: 5_000n } as const;
 const REPAYMENT = { kind: "Transfer", from: BOB.balance, to: ALICE.balance, amount: 5n } as const;
-const TERMS = { stake: STAKE, players: 2, moveSeconds: 7_200, lifeSeconds: 720_000, setup: new Uint8Array() } as const;
+const TERMS = { stake: WAGER, players: 2, moveSeconds: 7_200, lifeSeconds: 720_000, setup: new Uint8Array() } as const;
 const OPEN = { kind: "SessionOpen", ...OPEN_TABLE, balance: ALICE.balance, game: GAME, ...TERMS } as const;
 const JOIN = { kind: "SessionJoin", item: 0, session: SESSION, balance: BOB.balance, validUntil: NEVER } as const;
 const MOVE = { kind: "SessionMove", session: SESSION, player: 0, move: Uint8Array.of(4) } as const;
@@ -113,8 +113,10 @@ describe("Rollup: a transaction that fails", () => {
   }
 
   for (const isForced of [false, true]) {
-    const outcome = isForced ? "leaves the state allowed if it is forced" : "makes the state forbidden if it is posted";
-    it(`${outcome} and fails with TreeFull [WORK-2]`, async () => {
+    const outcome = isForced
+      ? "leaves its batch valid if it was forced through the L1 queue"
+      : "makes its batch invalid if the sequencer includes it";
+    it(`${outcome} and it fails with TreeFull [WORK-2]`, async () => {
       const { fixture, layer2, body, draft } = await openScene();
       const { queue, work } = layer2.ledger;
       layer2.ledger.revert({ leaves: new Map(), nextLeaf: TREE_CAPACITY, queue, work });

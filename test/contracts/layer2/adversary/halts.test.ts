@@ -7,7 +7,7 @@ import {
   ALICE,
   BOB,
   GAME,
-  STAKE,
+  WAGER,
   resultOf,
   expectCaught,
   expectValid,
@@ -21,7 +21,7 @@ import { NO_HALT, type Halt } from "../../../../protocol/layer2/transition/gameC
 const RUNNING = 7;
 /** The session of a game that waits for its second player. */
 const WAITING = 8;
-const TERMS = { game: GAME, stake: STAKE, players: 2, moveSeconds: 77_760, lifeSeconds: 7_776_000 } as const;
+const TERMS = { game: GAME, stake: WAGER, players: 2, moveSeconds: 77_760, lifeSeconds: 7_776_000 } as const;
 const JOIN = { kind: "SessionJoin", item: 0, session: WAITING, balance: BOB.balance, validUntil: NEVER } as const;
 const MOVE = { kind: "SessionMove", session: RUNNING, player: 0, move: Uint8Array.of(4) } as const;
 
@@ -144,10 +144,10 @@ describe("Rollup: scheduled halt of game moves", () => {
   // The challenger adds a margin to its estimate; for instrumented code that exceeds a block's gas.
   describe("outside the halt [gas]", () => {
     for (const [when, halted] of [
-      ["before it", (scene: Halted) => scene.from - 60n],
-      ["behind it", (scene: Halted) => scene.to],
+      ["before the halt starts", (scene: Halted) => scene.from - 60n],
+      ["after the halt ends", (scene: Halted) => scene.to],
     ] as const) {
-      it(`accepts a fraud proof against a batch that wrongly rejects a player's join as halted ${when}`, async () => {
+      it(`accepts a fraud proof against a batch that wrongly applies the halt to a player's join ${when}`, async () => {
         const scene = await beforeHalt();
         const { layer2, body } = scene;
         await time.increaseTo(halted(scene));

@@ -7,7 +7,7 @@ import {
   FUNDS,
   GAME,
   SESSION,
-  STAKE,
+  WAGER,
   change,
   expectCaught,
   openScene,
@@ -90,7 +90,7 @@ describe("Rollup challenger: invalid state transitions", () => {
       const settle = segmentOf(0, [{ kind: "SessionSettle", session: SESSION }]);
       const draft = await tampered(scene, [settle], (ledger) => {
         ledger.put(SESSION, undefined);
-        change(ledger, BOB.balance, "Balance", (leaf) => ({ ...leaf, amount: leaf.amount + 20n * STAKE }));
+        change(ledger, BOB.balance, "Balance", (leaf) => ({ ...leaf, amount: leaf.amount + 20n * WAGER }));
       });
       await expectCaught(scene, await layer2.post(draft), 0);
     });

@@ -17,8 +17,8 @@ import { loadSharedFixture } from "../../../support/sharedFixture";
 
 const alice = somebody(0);
 const bob = somebody(1);
-const STAKE = 100_000n;
-/** 5 % of both stakes. */
+const WAGER = 100_000n;
+/** 5 % of both wagers. */
 const RAKE = 10_000n;
 /** 5 % of it. */
 const RESERVED = 500n;
@@ -27,7 +27,7 @@ const RESERVED = 500n;
  * A settled session of two players in the asset, whose rake is still in the game's leaf, 5. Posts one batch after the
  * deposits'.
  */
-async function settled(asset: number, stake = STAKE) {
+async function settled(asset: number, stake = WAGER) {
   const fixture = await loadSharedFixture(deployVault);
   const bankOf = new Bank(fixture);
   await bankOf.deposit(asset, stake, alice.address);
@@ -58,8 +58,8 @@ async function settled(asset: number, stake = STAKE) {
 }
 
 /** The fees were collected from the game: leaf 7, in batch 5, which is final. */
-async function collected(asset: number, stake = STAKE) {
-  const fixture = await settled(asset, stake);
+async function collected(asset: number, wager = WAGER) {
+  const fixture = await settled(asset, wager);
   const { bankOf } = fixture;
   const { batch } = await bankOf.post([alice.key, { kind: "CollectFees", leaf: 5 }, 0n]);
   await bankOf.finalize();
@@ -107,7 +107,7 @@ describe("RollupVault: claimFees", () => {
       .withArgs(GAME, bank, ZeroAddress, RAKE - RESERVED);
     await expect(sent).to.changeEtherBalances([bank, REPAID, games.splitter], [-RAKE, RESERVED, RAKE - RESERVED]);
     expect(await bank.postingRepayment()).to.deep.equal([REPAID, 500n, 0n, RESERVED]);
-    expect(await bank.heldOf(BNB_ASSET)).to.equal(2n * STAKE - RAKE);
+    expect(await bank.heldOf(BNB_ASSET)).to.equal(2n * WAGER - RAKE);
   });
 
   it("repays no more than batch posting has cost, and reserves the rest of the share for later batches", async () => {

@@ -18,7 +18,7 @@ import { loadSharedFixture } from "../../../support/sharedFixture";
 
 const alice = somebody(0);
 const bob = somebody(1);
-const STAKE = 1_001n;
+const WAGER = 1_001n;
 const BALANCES = [2, 4] as const;
 const ACCOUNTS = [1, 3] as const;
 const GAME_LEAF = 5;
@@ -28,8 +28,8 @@ const SESSION = 6;
 async function opened(state: string, joins: boolean, players = 2) {
   const fixture = await loadSharedFixture(deployVault);
   const bankOf = new Bank(fixture);
-  await bankOf.deposit(BNB_ASSET, STAKE, alice.address);
-  await bankOf.deposit(BNB_ASSET, 5n * STAKE, bob.address);
+  await bankOf.deposit(BNB_ASSET, WAGER, alice.address);
+  await bankOf.deposit(BNB_ASSET, 5n * WAGER, bob.address);
   await bankOf.listGame(BNB_ASSET);
   await bankOf.post();
   const open: Transaction = {
@@ -37,7 +37,7 @@ async function opened(state: string, joins: boolean, players = 2) {
     ...OPEN_TABLE,
     balance: 2,
     game: GAME_LEAF,
-    stake: STAKE,
+    stake: WAGER,
     players,
     moveSeconds: 7_200,
     lifeSeconds: 720_000,
@@ -131,8 +131,8 @@ describe("RollupVault: escapeSession, which pays out game tables after a freeze"
     const { bank, bankOf, batch } = await load(running);
     const proof = (index: number) => bankOf.proof(index);
     const session = proof(SESSION);
-    const stake = session.leaf.slice(0, 12) + "ff".repeat(16) + session.leaf.slice(44);
-    const inflated = { ...session, leaf: hexlify(stake) };
+    const bytes = session.leaf.slice(0, 12) + "ff".repeat(16) + session.leaf.slice(44);
+    const inflated = { ...session, leaf: hexlify(bytes) };
     await expect(bank.escapeSession(batch, inflated, proof(GAME_LEAF), BALANCES.map(proof), ACCOUNTS.map(proof)))
       .to.be.revertedWithCustomError(bank, "WrongLeaf")
       .withArgs(SESSION, rootOfPath(inflated), batch.state.root);
@@ -157,49 +157,49 @@ describe("RollupVault: escapeSession, which pays out game tables after a freeze"
   it("pays a finished game by its outcome, without rake, with the rounding remainder to the last player", async () => {
     const fixture = await load(over);
     const { bank } = fixture;
-    const first = (2n * STAKE * 3_333n) / 10_000n;
+    const first = (2n * WAGER * 3_333n) / 10_000n;
     const sent = escape(fixture);
     await expect(sent).to.emit(bank, "SessionEscaped").withArgs(SESSION, GAME_LEAF);
     await expect(sent).to.emit(bank, "ExitClaimed").withArgs(SESSION, alice.address, BNB_ASSET, first);
     await expect(sent).to.changeEtherBalances(
       [bank, alice.address, bob.address],
-      [-2n * STAKE, first, 2n * STAKE - first],
+      [-2n * WAGER, first, 2n * WAGER - first],
     );
     expect(await bank.isClaimed(SESSION)).to.equal(true);
-    expect(await bank.heldOf(BNB_ASSET)).to.equal(4n * STAKE);
+    expect(await bank.heldOf(BNB_ASSET)).to.equal(4n * WAGER);
   });
 
   it("refunds the wagers of a game that is still running", async () => {
     const fixture = await load(running);
-    await expect(escape(fixture)).to.changeEtherBalances([alice.address, bob.address], [STAKE, STAKE]);
+    await expect(escape(fixture)).to.changeEtherBalances([alice.address, bob.address], [WAGER, WAGER]);
   });
 
   it("refunds the opener's wager of a table that is still waiting for players", async () => {
     const fixture = await load(waiting);
-    await expect(escape(fixture, 1)).to.changeEtherBalances([fixture.bank, alice.address], [-STAKE, STAKE]);
+    await expect(escape(fixture, 1)).to.changeEtherBalances([fixture.bank, alice.address], [-WAGER, WAGER]);
   });
 
   it("refunds the wagers of a table that has not started, even if its setup looks like a game that the opener has won", async () => {
     const fixture = await left(scripted("finish", "nothing", [10_000, 0]), true, 3);
-    await expect(escape(fixture)).to.changeEtherBalances([alice.address, bob.address], [STAKE, STAKE]);
+    await expect(escape(fixture)).to.changeEtherBalances([alice.address, bob.address], [WAGER, WAGER]);
   });
 
   const badly: readonly (readonly [Deed, string])[] = [
     ["revert", "whose rules revert"],
     ["burnGas", "whose rules burn all gas"],
     ["malformed", "whose outcome is malformed"],
-    ["change", "whose outcome has a share too many"],
+    ["change", "whose outcome lists more shares than there are players"],
   ];
   for (const [deed, what] of badly) {
     it(`refunds the wagers of a game ${what}`, async () => {
       const fixture = await left(scripted(deed, "nothing", [10_000, 0]));
-      await expect(escape(fixture)).to.changeEtherBalances([alice.address, bob.address], [STAKE, STAKE]);
+      await expect(escape(fixture)).to.changeEtherBalances([alice.address, bob.address], [WAGER, WAGER]);
     });
   }
 
   it("refunds the wagers if the outcome's shares do not add up to 100%", async () => {
     const fixture = await left(scripted("finish", "nothing", [10_000, 1]));
-    await expect(escape(fixture)).to.changeEtherBalances([alice.address, bob.address], [STAKE, STAKE]);
+    await expect(escape(fixture)).to.changeEtherBalances([alice.address, bob.address], [WAGER, WAGER]);
   });
 
   it("leaves the players' remaining balances to be claimed separately with escape", async () => {
@@ -207,7 +207,7 @@ describe("RollupVault: escapeSession, which pays out game tables after a freeze"
     const { bank, bankOf, batch } = fixture;
     await escape(fixture);
     await bank.escape(batch, bankOf.proof(2), bankOf.proof(1));
-    await expect(bank.escape(batch, bankOf.proof(4), bankOf.proof(3))).to.changeEtherBalance(bob.address, 4n * STAKE);
+    await expect(bank.escape(batch, bankOf.proof(4), bankOf.proof(3))).to.changeEtherBalance(bob.address, 4n * WAGER);
     expect(await bank.heldOf(BNB_ASSET)).to.equal(0);
   });
 });

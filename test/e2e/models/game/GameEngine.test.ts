@@ -53,7 +53,7 @@ class EngineModel {
   /** Amounts that were forced in, which belong to no account. */
   readonly forced = new Map<string, bigint>();
 
-  staked(token: string): bigint {
+  wagered(token: string): bigint {
     return this.sessions
       .filter((session) => session.token === token && (session.phase === "open" || session.phase === "playing"))
       .reduce((sum, { stake, seats }) => sum + stake * BigInt(seats.length), 0n);
@@ -61,7 +61,7 @@ class EngineModel {
 
   /** GAME-3, as an equality. */
   balance(token: string): bigint {
-    let sum = this.staked(token) + (this.rake.get(token) ?? 0n) + (this.forced.get(token) ?? 0n);
+    let sum = this.wagered(token) + (this.rake.get(token) ?? 0n) + (this.forced.get(token) ?? 0n);
     for (const [key, amount] of this.owed) if (key.endsWith(token)) sum += amount;
     return sum;
   }

@@ -57,7 +57,7 @@ const GAME = 7;
 const DEVICE_SLOT = 1;
 const STOLEN_SLOT = 2;
 const FUNDS = 10_000n;
-const STAKE = 1_000n;
+const WAGER = 1_000n;
 const BUDGET = 30n;
 const TABLES = 3;
 
@@ -181,7 +181,7 @@ class World {
 
   /** The player signs an opening for its opponent. */
   opening(moveSeconds: number): SignedTransaction {
-    const terms = { stake: STAKE, players: 2, moveSeconds, lifeSeconds: 100 * moveSeconds, setup: Uint8Array.of(0) };
+    const terms = { stake: WAGER, players: 2, moveSeconds, lifeSeconds: 100 * moveSeconds, setup: Uint8Array.of(0) };
     const seats = { ...OPEN_TABLE, guests: OPPONENT, startBy: this.now + HOUR };
     return this.sign(DEVICE, {
       kind: "SessionOpen",
@@ -219,7 +219,7 @@ class World {
 
   private theft(): SignedTransaction {
     const { random } = this;
-    const amount = random.pick([0n, 1n, 7n, BUDGET, STAKE]);
+    const amount = random.pick([0n, 1n, 7n, BUDGET, WAGER]);
     const [session = 0] = this.sessions.length === 0 ? [] : random.pick(this.sessions);
     const terms = {
       players: 2,
@@ -381,7 +381,7 @@ async function holdsFor(play: (world: World) => void | Promise<void>) {
   for (let seed = 1; seed <= SEEDS; seed++) {
     const world = new World(new Random(seed));
     await play(world);
-    const stolen = FUNDS + STAKE * BigInt(world.started.size) - world.funds;
+    const stolen = FUNDS + WAGER * BigInt(world.started.size) - world.funds;
     expect(Number(stolen), `seed ${seed}`).to.be.at.most(Number(BUDGET));
     seen.started += world.started.size;
     seen.stolen = stolen > seen.stolen ? stolen : seen.stolen;

@@ -11,7 +11,7 @@ import { atVersion, join, keyOf, mesh, signatures, type Party } from "../../../s
 import { channelOnChain } from "./channelOnChain";
 
 const CHALLENGE_SECONDS = 3_600n;
-const STAKE = 100n;
+const WAGER = 100n;
 
 interface Seat {
   readonly client: ChannelClient;
@@ -47,7 +47,7 @@ async function scene(): Promise<Scene> {
 
 /** Plays these cells in turn. */
 async function play({ seats }: Scene, cells: readonly string[]): Promise<void> {
-  await seats[0].client.begin({ stake: STAKE, setup: "0x" });
+  await seats[0].client.begin({ stake: WAGER, setup: "0x" });
   for (const [turn, cell] of cells.entries()) {
     const version = BigInt(turn) + 1n;
     const seat = seats[turn % 2] as Seat;
@@ -84,7 +84,7 @@ describe("Dispute", () => {
     expect(await kindOf(first.dispute.act())).to.equal("wait");
     await time.increase(CHALLENGE_SECONDS + 1n);
     expect(await kindOf(first.dispute.act())).to.equal("expire");
-    expect(await it.contract.payouts()).to.deep.equal([DEPOSIT + STAKE, DEPOSIT - STAKE]);
+    expect(await it.contract.payouts()).to.deep.equal([DEPOSIT + WAGER, DEPOSIT - WAGER]);
   });
 
   it("awards the wager to the opponent if the first on-chain move after the challenge period is not played in time", async () => {
@@ -97,7 +97,7 @@ describe("Dispute", () => {
     expect(step.kind).to.equal("wait");
     await time.increase(CHALLENGE_SECONDS);
     expect(await kindOf(second.dispute.act())).to.equal("expire");
-    expect(await it.contract.payouts()).to.deep.equal([DEPOSIT - STAKE, DEPOSIT + STAKE]);
+    expect(await it.contract.payouts()).to.deep.equal([DEPOSIT - WAGER, DEPOSIT + WAGER]);
     expect(first.client.state.version).to.equal(3n);
   });
 
@@ -117,7 +117,7 @@ describe("Dispute", () => {
     // Of two that submit the closing at once, the slower one does not fail.
     const steps = await Promise.all(it.seats.map(({ dispute }) => dispute.act()));
     expect(steps.map(({ kind }) => kind)).to.deep.equal(["close", "close"]);
-    expect(await it.contract.payouts()).to.deep.equal([DEPOSIT + STAKE, DEPOSIT - STAKE]);
+    expect(await it.contract.payouts()).to.deep.equal([DEPOSIT + WAGER, DEPOSIT - WAGER]);
   });
 
   it("responds to a challenge with an old state and concludes the channel automatically while guard runs", async () => {

@@ -25,7 +25,7 @@ import {
 
 const channel = channelOf(2);
 const DOMAIN = channelDomain(VENUE);
-const STAKE = 100n;
+const WAGER = 100n;
 
 async function signed(by: number, state: ChannelState): Promise<string> {
   return keyOf(by).sign(stateDigest(state, DOMAIN));
@@ -82,16 +82,16 @@ async function scene(): Promise<Scene> {
 /** As `scene`, with a running round in which the bad participant has the turn. */
 async function running(setup = "0x09"): Promise<Scene> {
   const it = await scene();
-  it.peer.say(await message(0, { type: "invite", version: 0n, stake: STAKE, setup }));
+  it.peer.say(await message(0, { type: "invite", version: 0n, stake: WAGER, setup }));
   await it.peer.next("accept");
   const turn = setup.length === 4 ? "00" : "ff";
   const state = {
     ...initialState(channel, VENUE),
     version: 1n,
-    stake: STAKE,
+    stake: WAGER,
     gameState: `0x${setup.slice(2, 4)}${turn}0200`,
   };
-  it.peer.say(await proposal(0, { kind: "begin", stake: STAKE, setup }, state));
+  it.peer.say(await proposal(0, { kind: "begin", stake: WAGER, setup }, state));
   await it.peer.next("signed");
   expect(it.client.state.version).to.equal(1n);
   return it;
@@ -103,18 +103,21 @@ const MOVE = { kind: "move", player: 0, move: take(3) };
 
 describe("ChannelClient: malicious peers", () => {
   for (const [title, body] of [
-    ["no object", 7],
+    ["not an object", 7],
     ["an unknown type", { type: "pay" }],
     ["a missing field", { type: "signed", version: "1" }],
-    ["a surplus field", { type: "signed", version: "1", signature: `0x${"00".repeat(64)}`, more: 1 }],
-    ["a number as a number", { type: "signed", version: 1, signature: `0x${"00".repeat(64)}` }],
+    ["an extra field", { type: "signed", version: "1", signature: `0x${"00".repeat(64)}`, more: 1 }],
     [
-      "a version beyond 64 bits",
+      "a version that is a JSON number instead of a string",
+      { type: "signed", version: 1, signature: `0x${"00".repeat(64)}` },
+    ],
+    [
+      "a version that exceeds 64 bits",
       { type: "signed", version: "18446744073709551616", signature: `0x${"00".repeat(64)}` },
     ],
     ["a negative version", { type: "signed", version: "-1", signature: `0x${"00".repeat(64)}` }],
-    ["a signature of 65 bytes", { type: "signed", version: "1", signature: `0x${"00".repeat(65)}` }],
-    ["a code that is none", { type: "refuse", of: "", version: "0", code: "toString", signature: null }],
+    ["a signature of 65 bytes instead of 64", { type: "signed", version: "1", signature: `0x${"00".repeat(65)}` }],
+    ["an unknown rejection code", { type: "refuse", of: "", version: "0", code: "toString", signature: null }],
   ] as const) {
     it(`rejects a malformed message (${title}) with GARBAGE`, async () => {
       const { rejectedWith } = await scene();
@@ -202,12 +205,12 @@ describe("ChannelClient: malicious peers", () => {
 
   it("rejects the start of an accepted round with CLOSING once it has signed a cooperative close", async () => {
     const { peer, rejectedWith, client } = await scene();
-    peer.say(await message(0, { type: "invite", version: 0n, stake: STAKE, setup: "0x09" }));
+    peer.say(await message(0, { type: "invite", version: 0n, stake: WAGER, setup: "0x09" }));
     await peer.next("accept");
     void client.close();
     await peer.next("close");
-    const first = { ...client.state, version: 1n, stake: STAKE, gameState: "0x09000200" };
-    const begin = await proposal(0, { kind: "begin", stake: STAKE, setup: "0x09" }, first);
+    const first = { ...client.state, version: 1n, stake: WAGER, gameState: "0x09000200" };
+    const begin = await proposal(0, { kind: "begin", stake: WAGER, setup: "0x09" }, first);
     expect(await rejectedWith(begin)).to.equal("CLOSING");
   });
 
@@ -229,7 +232,7 @@ describe("ChannelClient: malicious peers", () => {
       ...client.state,
       version: 2n,
       stake: 0n,
-      balances: [DEPOSIT + STAKE, DEPOSIT - STAKE],
+      balances: [DEPOSIT + WAGER, DEPOSIT - WAGER],
       gameState: "0x",
     };
     expect(await rejectedWith(await proposal(0, { kind: "settle" }, state))).to.equal("NOT_OVER");
@@ -237,23 +240,23 @@ describe("ChannelClient: malicious peers", () => {
 
   it("voids a proposal to start a round on terms that it has not accepted", async () => {
     const { voids, peer } = await scene();
-    const begun = { ...initialState(channel, VENUE), version: 1n, stake: STAKE, gameState: "0x09000200" };
-    const step = { kind: "begin", stake: STAKE, setup: "0x09" };
+    const begun = { ...initialState(channel, VENUE), version: 1n, stake: WAGER, gameState: "0x09000200" };
+    const step = { kind: "begin", stake: WAGER, setup: "0x09" };
     await voids(await proposal(0, step, begun));
-    peer.say(await message(0, { type: "invite", version: 2n, stake: STAKE - 1n, setup: "0x09" }));
+    peer.say(await message(0, { type: "invite", version: 2n, stake: WAGER - 1n, setup: "0x09" }));
     await peer.next("accept");
     await voids(await proposal(0, step, { ...begun, version: 3n }));
   });
 
   it("rejects an invitation with a wrong signature, too high a wager or an invalid setup, or that conflicts with another", async () => {
     const { rejectedWith, peer } = await scene();
-    const invitation = { type: "invite", version: 0n, stake: STAKE, setup: "0x09" } as const;
+    const invitation = { type: "invite", version: 0n, stake: WAGER, setup: "0x09" } as const;
     expect(await rejectedWith(await message(1, invitation))).to.equal("BAD_SIGNATURE");
     expect(await rejectedWith(await message(0, { ...invitation, stake: DEPOSIT + 1n }))).to.equal("STAKE_TOO_HIGH");
     expect(await rejectedWith(await message(0, { ...invitation, setup: "0x" }))).to.equal("BAD_SETUP");
     peer.say(await message(0, invitation));
     await peer.next("accept");
-    expect(await rejectedWith(await message(0, { ...invitation, stake: STAKE + 1n }))).to.equal("SUPERSEDED");
+    expect(await rejectedWith(await message(0, { ...invitation, stake: WAGER + 1n }))).to.equal("SUPERSEDED");
   });
 
   it("rejects a request to propose a move with NOT_THE_PROPOSER if it is not the first participant", async () => {
@@ -318,7 +321,7 @@ async function proposing(): Promise<Pick<Scene, "client" | "peer">> {
 }
 
 describe("ChannelClient: malicious peers, when this client proposes states", () => {
-  const terms = { stake: STAKE, setup: "0x09ff" };
+  const terms = { stake: WAGER, setup: "0x09ff" };
 
   async function accept(peer: Stranger, accepted: { stake: bigint; setup: string }): Promise<void> {
     peer.say(await message(1, { type: "accept", version: 0n, ...accepted }));
@@ -333,7 +336,7 @@ describe("ChannelClient: malicious peers, when this client proposes states", () 
     const { client, peer } = await proposing();
     void client.begin(terms);
     await peer.next("invite");
-    await accept(peer, { ...terms, stake: STAKE - 1n });
+    await accept(peer, { ...terms, stake: WAGER - 1n });
     await accept(peer, { ...terms, setup: "0x09" });
     peer.say("garbage");
     await peer.next("refuse");
@@ -349,7 +352,7 @@ describe("ChannelClient: malicious peers, when this client proposes states", () 
     await peer.next("invite");
     await accept(peer, { ...terms, setup: "0x09" });
     await peer.next("propose");
-    await sign(it, { version: 1n, stake: STAKE, gameState: "0x09000200" });
+    await sign(it, { version: 1n, stake: WAGER, gameState: "0x09000200" });
     await begun;
     void client.play(take(3));
     await peer.next("propose");
@@ -374,7 +377,7 @@ describe("ChannelClient: malicious peers, when this client proposes states", () 
     await peer.next("invite");
     await accept(peer, terms);
     await peer.next("propose");
-    await sign(it, { version: 1n, stake: STAKE, gameState: "0x09ff0200" });
+    await sign(it, { version: 1n, stake: WAGER, gameState: "0x09ff0200" });
     await begun;
     const request = await message(1, {
       type: "request",

@@ -7,7 +7,7 @@ import { WebSocketTransport, keepConnected, type SocketLike } from "../../../../
 import { take } from "../../../support/games/countdown";
 import { DEPOSIT, atVersion, channelOf, clientsOf, join, type Party } from "../../../support/games/channelPlayers";
 
-const STAKE = 100n;
+const WAGER = 100n;
 /**
  * Setups by order of moves. A second byte lets anyone move: then the second participant requests its steps from the
  * first.
@@ -91,15 +91,15 @@ describe("ChannelClient: dropped WebSocket connections", () => {
 
   /** Plays two rounds, one with each setup, and closes the channel. */
   async function playAll([one, two]: readonly [ChannelClient, ChannelClient]): Promise<void> {
-    await Promise.all([one.begin({ stake: STAKE, setup: SETUPS.inTurn }), atVersion([one, two], 1n)]);
+    await Promise.all([one.begin({ stake: WAGER, setup: SETUPS.inTurn }), atVersion([one, two], 1n)]);
     await Promise.all([one.play(take(1)), atVersion([one, two], 2n)]);
     await Promise.all([two.play(take(2)), atVersion([one, two], 3n)]);
     await Promise.all([two.settle(), atVersion([one, two], 4n)]);
-    await Promise.all([two.begin({ stake: STAKE, setup: SETUPS.anyone }), atVersion([one, two], 5n)]);
+    await Promise.all([two.begin({ stake: WAGER, setup: SETUPS.anyone }), atVersion([one, two], 5n)]);
     await Promise.all([two.play(take(3)), atVersion([one, two], 6n)]);
     await Promise.all([one.settle(), atVersion([one, two], 7n)]);
     await Promise.all([one.close(), two.close()]);
-    expect(one.signedClose?.balances).to.deep.equal([DEPOSIT - 2n * STAKE, DEPOSIT + 2n * STAKE]);
+    expect(one.signedClose?.balances).to.deep.equal([DEPOSIT - 2n * WAGER, DEPOSIT + 2n * WAGER]);
     expect(two.signedClose).to.deep.equal(one.signedClose);
   }
 
@@ -125,7 +125,7 @@ describe("ChannelClient: dropped WebSocket connections", () => {
     const seats = await seated([asItIs, breaking], [channelOf(2), channelOf(2, 2n)]);
     const [first, second] = seats as [Party[], Party[]];
     const both = [first, second].map((parties) => parties.map(({ client }) => client));
-    const begun = both.map(([one]) => one?.begin({ stake: STAKE, setup: SETUPS.inTurn }));
+    const begun = both.map(([one]) => one?.begin({ stake: WAGER, setup: SETUPS.inTurn }));
     await Promise.all([...begun, ...both.map((clients) => atVersion(clients, 1n))]);
     broken?.terminate();
     const moved = both.map(([one], channel) => one?.play(take(channel + 1)));

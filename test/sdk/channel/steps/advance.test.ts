@@ -6,11 +6,11 @@ import type { Rules } from "../../../../sdk/rules/rules";
 import { CountdownRules, take } from "../../../support/games/countdown";
 import { DEPOSIT, VENUE, channelOf } from "../../../support/games/channelPlayers";
 
-const STAKE = 100n;
+const WAGER = 100n;
 const IDLE: ChannelState = { ...initialState(channelOf(3), VENUE), version: 7n };
-const RUNNING: ChannelState = { ...IDLE, stake: STAKE, gameState: "0x03010300" };
+const RUNNING: ChannelState = { ...IDLE, stake: WAGER, gameState: "0x03010300" };
 const OVER: ChannelState = { ...RUNNING, gameState: "0x00020302" };
-const BEGIN: Step = { kind: "begin", stake: STAKE, setup: "0x09" };
+const BEGIN: Step = { kind: "begin", stake: WAGER, setup: "0x09" };
 const MOVE: Step = { kind: "move", player: 1, move: take(2) };
 const SETTLE: Step = { kind: "settle" };
 const VOID: Step = { kind: "void" };
@@ -59,10 +59,10 @@ describe("advance: state channel transitions", () => {
     expect(await codeOf(IDLE, SETTLE)).to.equal("NO_ROUND");
     expect(await codeOf(RUNNING, SETTLE)).to.equal("NOT_OVER");
     const paid = { ...IDLE, version: 8n };
-    const won = [DEPOSIT - STAKE, DEPOSIT + 2n * STAKE, DEPOSIT - STAKE];
+    const won = [DEPOSIT - WAGER, DEPOSIT + 2n * WAGER, DEPOSIT - WAGER];
     expect(await after(OVER, SETTLE)).to.deep.equal({ ...paid, balances: won });
     const thirds = endingWith({ over: true, shareBps: [3_333n, 3_333n, 3_334n] });
-    const shared = [DEPOSIT - STAKE + 99n, DEPOSIT - STAKE + 99n, DEPOSIT - STAKE + 102n];
+    const shared = [DEPOSIT - WAGER + 99n, DEPOSIT - WAGER + 99n, DEPOSIT - WAGER + 102n];
     expect(await after(OVER, SETTLE, thirds)).to.deep.equal({ ...paid, balances: shared });
   });
 
@@ -79,7 +79,7 @@ describe("advance: state channel transitions", () => {
 describe("isSameStep and isSameTerms", () => {
   const different: readonly Step[] = [
     BEGIN,
-    { ...BEGIN, stake: STAKE + 1n },
+    { ...BEGIN, stake: WAGER + 1n },
     { ...BEGIN, setup: "0x08" },
     MOVE,
     { ...MOVE, player: 2 },

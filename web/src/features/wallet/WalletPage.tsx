@@ -135,8 +135,8 @@ function Arrived({ user, places }: AccountProps & { readonly places: ReturnType<
     ({ value }) => value?.rows.find(({ symbol }) => symbol === nativeToken.symbol)?.amount,
   );
   if (ready === undefined || home === undefined) return null;
-  const stake = BigInt(user.site.network.stake);
-  if (ready >= stake || home <= stake) return null;
+  const wager = BigInt(user.site.network.stake);
+  if (ready >= wager || home <= wager) return null;
   return (
     <p class="note">
       <a href="/wallet/add">

@@ -13,7 +13,7 @@ import { remembered } from "../../../account/remembered";
 import { onChange } from "../../../chain/changes";
 import { fileUrl, localize, useGame } from "../../../chain/games";
 import { readAgain, useCachedQuery } from "../../../chain/queries";
-import { clockText, stakeText, useOffered } from "../../../chain/tableSettings";
+import { clockText, wagerText, useOffered } from "../../../chain/tableSettings";
 import { ActionForm, Failure } from "../../../chain/useAction";
 import { t } from "../../../ui/language";
 import { Lazy } from "../../../ui/Lazy";
@@ -91,7 +91,7 @@ function Card({ invitation, game }: InvitationProps) {
           <img src={fileUrl(game.manifest.picture)} alt="" width="120" height="80" />
           <div>
             <strong>{name}</strong>
-            <span>{t("{stake} · {seats} players", { stake: stakeText(settings), seats: settings.seats })}</span>
+            <span>{t("{stake} · {seats} players", { stake: wagerText(settings), seats: settings.seats })}</span>
           </div>
         </div>
         <ul class="invitation-players" aria-label={t("Players")}>
@@ -144,7 +144,7 @@ function Status({ invitation, game, me }: InvitationProps & { readonly me: strin
           {!isPlayer && players && <p>{t("All seats are taken. If one of them is yours, sign in to play.")}</p>}
           <ActionForm look="primary" label={isPlayer ? t("Start game") : t("Join game")} action={join} />
           {game.manifest.items.length > 0 && <Equip game={game} value={item} />}
-          <AddFunds stake={BigInt(settings.stake)} hasFailed={problem !== undefined} />
+          <AddFunds wager={BigInt(settings.stake)} hasFailed={problem !== undefined} />
           <Failure problem={problem} />
         </>
       ) : mustConfirm ? null : me === host && !players ? (

@@ -12,7 +12,7 @@ import { t } from "../../../ui/language";
 import { Failure, useAction } from "../../../chain/useAction";
 import { useWaiting, localize } from "../../../chain/games";
 import { useItems } from "../../../account/items";
-import { clockText, keyOf, stakeText, useOffered } from "../../../chain/tableSettings";
+import { clockText, keyOf, wagerText, useOffered } from "../../../chain/tableSettings";
 import { joinedGame, tournamentOf } from "../tournament";
 import { useSeeking } from "../useSeeking";
 import { Waiting } from "./Waiting";
@@ -68,7 +68,7 @@ export function SeatCard({ game }: { readonly game: HostedGame }) {
         </button>
       )}
       {/* Keep this above the error message, which can appear late and would shift it just as the user taps. */}
-      <AddFunds stake={BigInt(settings?.stake ?? 0)} hasFailed={problem !== undefined} />
+      <AddFunds wager={BigInt(settings?.stake ?? 0)} hasFailed={problem !== undefined} />
       <Failure problem={problem} />
       <p class="muted clock-text">{settings && clockText(settings)}</p>
       {!game.isListed && <p class="note">{t("This site has not reviewed this game, so wagers are disabled.")}</p>}
@@ -84,16 +84,16 @@ function labelOf(
 ): string {
   const count = waiting.find((row) => keyOf(row) === keyOf(settings))?.count;
   const isTwice = !isFast(settings) && offered.some((other) => other !== settings && other.stake === settings.stake);
-  return [stakeText(settings), isTwice && t("protected"), count && t("{count} waiting", { count })]
+  return [wagerText(settings), isTwice && t("protected"), count && t("{count} waiting", { count })]
     .filter(Boolean)
     .join(" · ");
 }
 
 /** Links to the wallet if the balance is too low. A test network offers a gift first, so it waits for a failure. */
-export function AddFunds({ stake, hasFailed }: { readonly stake: bigint; readonly hasFailed: boolean }) {
+export function AddFunds({ wager, hasFailed }: { readonly wager: bigint; readonly hasFailed: boolean }) {
   const nativeBalance = useStanding().value?.nativeBalance;
   const mayGetGift = readyNetwork()?.isTestnet !== false && !hasFailed;
-  if (mayGetGift || nativeBalance === undefined || nativeBalance >= stake) return null;
+  if (mayGetGift || nativeBalance === undefined || nativeBalance >= wager) return null;
   return (
     <a class="button primary" href="/wallet/add">
       {t("Add funds")}

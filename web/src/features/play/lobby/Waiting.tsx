@@ -2,7 +2,7 @@ import { BOT_LEVELS, botsOf, hasBots, type BotLevel } from "../../../../../proto
 import type { HostedGame } from "../../../../../protocol/api/hostedGames";
 import { tablesOffered } from "../../../../../sdk/site/tableSettings";
 import { readyNetwork } from "../../../chain/networkState";
-import { clockText, stakeText } from "../../../chain/tableSettings";
+import { clockText, wagerText } from "../../../chain/tableSettings";
 import { t } from "../../../ui/language";
 import { Lazy } from "../../../ui/Lazy";
 import { joinedGame } from "../tournament";
@@ -20,7 +20,7 @@ export function Waiting({ game, seeking }: WaitingProps) {
     <>
       <h2 aria-live="polite">{joiningText(stage) ?? t("Looking for an opponent…")}</h2>
       <p class="muted">
-        {ticket && `${stakeText(ticket)} · ${clockText(ticket)} `}
+        {ticket && `${wagerText(ticket)} · ${clockText(ticket)} `}
         {ticket?.stake !== "0" && t("Keep this page open. You are not charged until all players have joined.")}
       </p>
       <Preload game={game} />

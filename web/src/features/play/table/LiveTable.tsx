@@ -18,7 +18,7 @@ import { useArmed } from "../../../ui/useArmed";
 import { UserFacingError } from "../../../ui/userFacingError";
 import { sound } from "../board/sound";
 import { localize } from "../../../chain/games";
-import { stakeText } from "../../../chain/tableSettings";
+import { wagerText } from "../../../chain/tableSettings";
 import { nameOf } from "../../../account/PlayerLink";
 import { useCounting } from "../quests";
 import { keepSeat, signedSeat } from "../signedSeats";
@@ -82,7 +82,7 @@ export function LiveTable({ game, session: first, playerAccount }: LiveTableProp
   const greeting = (
     <p class="greeting" role="status">
       <strong>{t("Playing against {names}", { names: others.join(", ") })}</strong>
-      {stake === 0n ? t("Free") : t("{amount} each", { amount: stakeText(session) })}
+      {stake === 0n ? t("Free") : t("{amount} each", { amount: wagerText(session) })}
     </p>
   );
   const result = position?.shares && resultOf(session, position.shares);
