@@ -24,7 +24,7 @@ export interface Layer2Summary {
 
 const DEPOSIT = parseEther("1");
 const WAGER = parseEther("0.25");
-const EXIT = parseEther("0.4");
+const WITHDRAWAL = parseEther("0.4");
 const START_SECONDS = 600n;
 const TERMS = { players: 2, moveSeconds: 7_200, lifeSeconds: 720_000, setup: new Uint8Array() };
 /** Moves of a game that the first player wins with the upper row. */
@@ -106,9 +106,11 @@ async function play(
   }
   await keep(first.account.settle(session));
   receipts.push(...(await payAtOnce(api, first, second.balance)));
-  const exit = await keep(first.account.withdraw({ index: first.balance, asset: ASSET.BNB }, EXIT));
+  const exit = await keep(first.account.withdraw({ index: first.balance, asset: ASSET.BNB }, WITHDRAWAL));
   const leaf = exit.exit.index;
-  say(`layer 2: ${receipts.length} gasless transactions (a game, payments, a ${formatEther(EXIT)} BNB withdrawal)`);
+  say(
+    `layer 2: ${receipts.length} gasless transactions (a game, payments, a ${formatEther(WITHDRAWAL)} BNB withdrawal)`,
+  );
 
   await first.account.reached(exit.hash, "certified", POLL_MS, deadline);
   say("layer 2: batch posted to layer 1 and certified by two thirds of the validators");
@@ -117,7 +119,7 @@ async function play(
   await client.claimExit(alice, evidence);
   const paid = await home.provider.getBalance(first.wallet.address);
   say(`layer 2: batch is final, and the winner received ${formatEther(paid)} BNB on layer 1`);
-  return summarize(network, receipts, paid === EXIT ? 1 : 0);
+  return summarize(network, receipts, paid === WITHDRAWAL ? 1 : 0);
 }
 
 /** Submits many payments in one request, each with its own signature. */

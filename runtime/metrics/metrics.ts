@@ -95,7 +95,7 @@ export class Metrics {
   readonly sponsorLeft = this.gauge("sponsor_budget_left_ratio", "Fraction of today's budget that remains", [
     "purpose",
   ]);
-  readonly sponsorExits = this.gauge("sponsor_exits", "Withdrawals waiting to be filled or claimed", ["state"]);
+  readonly sponsorWithdrawals = this.gauge("sponsor_exits", "Withdrawals waiting to be filled or claimed", ["state"]);
   readonly rejections = this.counter("rejections_total", "Failures and rejections by error code", ["part", "code"]);
   readonly attestationsCollected = this.counter(
     "attestations_collected_total",

@@ -8,7 +8,7 @@ import { closingSignal } from "../../runtime/http/closingSignal";
 import { parseRequest, rateLimited, tokenRequired } from "../../runtime/http/httpError";
 import { address } from "../../runtime/json";
 import type { Clock } from "../../runtime/ports";
-import type { Exits } from "./exits";
+import type { Withdrawals } from "./withdrawals";
 import type { Forces } from "./forces";
 import type { FreeNames } from "./freeNames";
 import type { Onboarding } from "./onboarding";
@@ -41,7 +41,7 @@ const nameBody = onboardingBody.extend({
 
 export interface Duties {
   readonly onboarding: Onboarding;
-  readonly exits: Exits;
+  readonly exits: Withdrawals;
   readonly forces: Forces;
   readonly quests: Quests;
   readonly names: FreeNames;

@@ -25,7 +25,7 @@ import { whileSending } from "../../runtime/txManager/whileSending";
 import { walletSigner } from "../../sdk/layer2/l2Signer";
 import { SequencerApi } from "../../sdk/layer2/sequencerApi";
 import { Budget, PURPOSES } from "./budget";
-import { Exits } from "./exits";
+import { Withdrawals } from "./withdrawals";
 import { Forces } from "./forces";
 import { FreeNames } from "./freeNames";
 import { Onboarding } from "./onboarding";
@@ -88,7 +88,7 @@ async function sponsorRole(config: SponsorConfig, context: Context, closables: C
   const onboarding = new Onboarding(deps, await walletSigner(context.senderKey as Key, { chainId, rollup }), chainId);
   const duties = {
     onboarding,
-    exits: new Exits(deps),
+    exits: new Withdrawals(deps),
     forces: new Forces(deps),
     quests: new Quests(deps),
     names: new FreeNames(deps),
@@ -194,6 +194,6 @@ async function count({ db, budget }: SponsorDeps, { metrics }: Context): Promise
   const counted = db.selectFrom("sponsor_exits").select((each) => each.fn.countAll<bigint>().as("rows"));
   for (const state of ["offered", "expired", "claim"] as const) {
     const { rows } = await counted.where("state", "=", state).executeTakeFirstOrThrow();
-    metrics.sponsorExits.set({ state }, Number(rows));
+    metrics.sponsorWithdrawals.set({ state }, Number(rows));
   }
 }

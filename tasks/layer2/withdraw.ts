@@ -86,7 +86,7 @@ async function claim(session: Session, layer2: Layer2, which: string): Promise<W
   const calls: PlannedCall[] = [];
   for (const exit of exits) {
     if (await contracts.vault.isClaimed(exit)) throw new TaskError(`Withdrawal ${exit} has already been paid.`);
-    const what = await describeExit(session, layer2, sequencer, exit);
+    const what = await describeWithdrawal(session, layer2, sequencer, exit);
     const evidence = await onLayer2(() => sequencer.proof(exit, "final"));
     if (evidence === undefined) {
       const message = `Cannot claim ${what}: its batch is not final yet`;
@@ -113,7 +113,7 @@ async function unpaid(session: Session, { contracts, sequencer }: Layer2): Promi
   return exits.filter((_, i) => claimed[i] !== true);
 }
 
-async function describeExit(
+async function describeWithdrawal(
   session: Session,
   { contracts }: Layer2,
   sequencer: SequencerApi,

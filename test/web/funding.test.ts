@@ -2,7 +2,7 @@ import { expect } from "chai";
 import { parseEther } from "ethers";
 import type { Balance } from "../../web/src/chain/layer2";
 import type { Site, Token } from "../../web/src/chain/site";
-import { netOf } from "../../web/src/features/wallet/exits";
+import { netOf } from "../../web/src/features/wallet/withdrawals";
 import { amountToWithdraw } from "../../web/src/features/wallet/funding/plans";
 import { sponsorSettings } from "../../services/sponsor/sponsorConfig";
 

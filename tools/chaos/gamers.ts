@@ -43,7 +43,7 @@ const WAGER = parseEther("0.001");
 const TOP_UP = parseEther("0.01");
 const LARGEST_PAYMENT = 1_000;
 const PAYMENT_UNIT = parseEther("0.000001");
-const EXIT = parseEther("0.002");
+const WITHDRAWAL = parseEther("0.002");
 /**
  * A fast withdrawal for the sponsor to fill. Its fee covers the gas at any price that the sponsor is willing to pay.
  */
@@ -161,7 +161,7 @@ export class Gamers {
   }
 
   private async withdraw({ account, balance }: Gamer, isOffered: boolean): Promise<void> {
-    const { amount, fee } = isOffered ? OFFERED : { amount: EXIT, fee: 0n };
+    const { amount, fee } = isOffered ? OFFERED : { amount: WITHDRAWAL, fee: 0n };
     const offer = fillOffer(fee, BigInt(Math.floor(Date.now() / 1_000)));
     const sent = account.withdraw({ index: balance, asset: ASSET.BNB }, amount, hexlify(randomBytes(20)), offer);
     const { exit } = await this.keep("Withdraw", sent);

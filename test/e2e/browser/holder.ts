@@ -98,7 +98,7 @@ export async function fillBridge(page: Page, way: string, amount: string): Promi
 }
 
 /** Cashes out all coins, to the account's own address by default; returns the amount, and what is to arrive. */
-export async function cashOut(page: Page, to = ""): Promise<readonly [bigint, bigint]> {
+export async function withdraw(page: Page, to = ""): Promise<readonly [bigint, bigint]> {
   await page.goto("/wallet/cash-out");
   await page.getByLabel("Recipient").fill(to);
   await button(page, "Max").click();

@@ -15,7 +15,7 @@ import { holdLesson } from "../../support/scenes/classroom";
 import { temporaryFolder } from "../../support/temporaryFolder";
 import { LONG_WAIT, until } from "../../support/until";
 import { expectAccessible } from "../browser/audit";
-import { SLOW, cashOut } from "../browser/holder";
+import { SLOW, withdraw } from "../browser/holder";
 import { newPerson, startBrowser, type Person } from "../browser/person";
 import { meet, playDice } from "../browser/table";
 
@@ -204,7 +204,7 @@ describe("The commands in docs/guides/deploy/launch-testnet.md, on a local BSC-l
     await playDice([ada, bob]);
     await ada.getByText(/^You wagered/).waitFor();
     const receiver = Wallet.createRandom().address;
-    const [, promised] = await cashOut(ada, receiver);
+    const [, promised] = await withdraw(ada, receiver);
     const began = performance.now();
     await ada.getByText("Paid", { exact: true }).waitFor(SLOW);
     console.log(`      from "Withdraw" to coins on layer 1: ${Math.round((performance.now() - began) / 1_000)} s`);

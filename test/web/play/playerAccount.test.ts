@@ -27,7 +27,7 @@ import type { Review } from "../../../web/src/ui/review";
 import { Site, type Token } from "../../../web/src/chain/site";
 import { connectAccount } from "../../../web/src/chain/transact";
 import { installApps } from "../../../web/src/chain/webApps";
-import { cashOut, forceOut } from "../../../web/src/features/wallet/exits";
+import { withdraw, forceWithdrawal } from "../../../web/src/features/wallet/withdrawals";
 import { plansFor } from "../../../web/src/features/wallet/funding/plans";
 import { inTransit } from "../../../web/src/features/wallet/inTransit";
 import { assetsOnLayer2 } from "../../../web/src/features/wallet/layer2Assets";
@@ -370,7 +370,7 @@ describe("Web app: player account", () => {
       const script: Script = { filled: keccak256("0x") };
       const { user, reviews, nativeToken } = accountAt(scene, script);
       const to = randomWallet().address;
-      await cashOut(user, nativeToken, FUNDS / 2n, to);
+      await withdraw(user, nativeToken, FUNDS / 2n, to);
       expect(reviews).to.have.lengthOf(1);
       expect(reviews[0]).to.include({ to, leaves: "5 BNB", arrives: "4.994999999999999993 BNB" });
       const [exit] = (await scene.api.exitsOf(user.address.toLowerCase())) as [Exit];
@@ -447,7 +447,7 @@ describe("Web app: player account", () => {
       withScene(rules, FUNDS, async (scene) => {
         const { plan, user, nativeToken } = await withdrawalPlan(scene, {});
         expect(await codeOf(plan.run(progress(AbortSignal.abort())))).to.equal("CANCELLED");
-        await cashOut(user, nativeToken, WAGER, user.address);
+        await withdraw(user, nativeToken, WAGER, user.address);
         expect(await scene.api.exitsOf(user.address.toLowerCase())).to.have.lengthOf(1);
       }));
 
@@ -483,7 +483,7 @@ describe("Web app: player account", () => {
     withScene(rules, FUNDS, async (scene) => {
       const script: Script = { forced: [], denies: true };
       const { user, nativeToken } = accountAt(scene, script);
-      const error = await cashOut(user, nativeToken, FUNDS, user.address).catch((thrown: unknown) => thrown);
+      const error = await withdraw(user, nativeToken, FUNDS, user.address).catch((thrown: unknown) => thrown);
       expect(error).to.have.property("code", "FORCED");
       expect(script.forced).to.have.lengthOf(1);
       expect(user.journal.entries()[0]).to.include({ state: "sent", isForced: true });
@@ -493,7 +493,7 @@ describe("Web app: player account", () => {
     withScene(rules, FUNDS, async (scene) => {
       const script: Script = { forced: [], isUnavailable: true };
       const { user, nativeToken } = accountAt(scene, script);
-      await forceOut(user, nativeToken, user.address);
+      await forceWithdrawal(user, nativeToken, user.address);
       await scene.api.submit(script.forced!.map(({ signed }) => getBytes(signed)));
       expect(await scene.api.exitsOf(user.address.toLowerCase())).to.have.nested.property("0.amount", FUNDS);
     }));

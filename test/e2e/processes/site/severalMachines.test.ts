@@ -22,7 +22,7 @@ import { deployHome } from "../../../support/scenes/homeChain";
 import { startPostgres } from "../../../support/store/postgres";
 import { temporaryFolder } from "../../../support/temporaryFolder";
 import { LONG_WAIT, until } from "../../../support/until";
-import { SLOW, button, cashOut, see } from "../../browser/holder";
+import { SLOW, button, withdraw, see } from "../../browser/holder";
 import { newPerson, pressAsPlayer, startBrowser, type Person } from "../../browser/person";
 import { bySeats, chooseTable, mark, turn } from "../../browser/table";
 
@@ -263,7 +263,7 @@ describe("A site on two machines behind a load balancer, with one site.yaml", fu
 
     // The second machine must post the batches, index them, and take over the sponsor's account to pay this.
     const receiver = Wallet.createRandom().address;
-    const [, promised] = await cashOut(ada, receiver);
+    const [, promised] = await withdraw(ada, receiver);
     await ada.getByText("Paid", { exact: true }).waitFor(SLOW);
     expect(await home.provider.getBalance(receiver)).to.equal(promised);
     for (const person of people.splice(0)) await person.leave();

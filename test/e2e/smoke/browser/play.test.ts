@@ -9,7 +9,7 @@ import {
   accountOf,
   act,
   button,
-  cashOut,
+  withdraw,
   confirm,
   link as linkTo,
   region,
@@ -219,7 +219,7 @@ describe("Web app: two players without a wallet", () => {
   it("receive fast withdrawals on L1, to another address or to their own, which the sponsor later claims", async () => {
     const { provider, deployment } = local.network.home;
     const anywhere = Wallet.createRandom().address;
-    const amounts = [await cashOut(ada.page, anywhere), await cashOut(bob.page)].map(([amount]) => amount);
+    const amounts = [await withdraw(ada.page, anywhere), await withdraw(bob.page)].map(([amount]) => amount);
     // Two gifts, less the shop's price, and royalty and fee of the second sale.
     expect(amounts.reduce((sum, amount) => sum + amount, 0n)).to.equal(parseEther("1.9797"));
     const own = await accountOf(bob.page);

@@ -49,10 +49,10 @@ export async function pendingDeposits({ site, address, journal }: ConnectedAccou
 /** Returns the withdrawals that layer 1 has not paid out yet, and those that were paid while this page was open. */
 export async function pendingWithdrawals(user: ConnectedAccount): Promise<readonly Position[]> {
   const leaves = await sequencerOf(user.site).exitsOf(user.address.toLowerCase());
-  return gather(leaves.toReversed(), (exit) => exitPosition(user, exit));
+  return gather(leaves.toReversed(), (exit) => withdrawalPosition(user, exit));
 }
 
-async function exitPosition(user: ConnectedAccount, exit: AnyExit): Promise<readonly Position[]> {
+async function withdrawalPosition(user: ConnectedAccount, exit: AnyExit): Promise<readonly Position[]> {
   const { site, address } = user;
   const holds = exit.kind === "Exit" ? amountOf(exit.amount - exit.fee, unitOf(site, exit.asset)) : undefined;
   const amount =
@@ -68,7 +68,7 @@ async function exitPosition(user: ConnectedAccount, exit: AnyExit): Promise<read
     return site.awaited.has(exit.index) ? [{ ...names, state: await paidState(site, exit) }] : [];
   }
   site.awaited.add(exit.index);
-  const progress = await exitState(user, exit, amount);
+  const progress = await withdrawalState(user, exit, amount);
   // The sponsor rejects this request until the withdrawal is in a posted batch.
   if (exit.kind === "Exit" && exit.asset === 0) {
     askSponsor(site.server, "claims", { leaf: exit.index }).catch(() => undefined);
@@ -97,7 +97,7 @@ async function isPaid(site: Site, exit: AnyExit): Promise<boolean> {
   return site.finished.has(id);
 }
 
-async function exitState(
+async function withdrawalState(
   { site, store }: ConnectedAccount,
   exit: AnyExit,
   amount: string,

@@ -39,7 +39,7 @@ interface Way {
 }
 
 const depositForm = async () => (await import("../DepositForm")).DepositForm;
-const cashOutForm = async () => (await import("../CashOutPage")).CashOutForm;
+const withdrawForm = async () => (await import("../WithdrawPage")).WithdrawForm;
 
 export const BridgePage = () => <AccountFrame title={t("Bridge")} back="/wallet" Content={Bridge} />;
 
@@ -113,7 +113,7 @@ function Bridge({ user }: AccountProps) {
       {items && itemForm ? (
         <Lazy key={key} load={itemForm} props={{ user, route: items }} />
       ) : route === undefined ? (
-        <Lazy key={key} load={to.value === LAYER2 ? depositForm : cashOutForm} props={{ user, token }} />
+        <Lazy key={key} load={to.value === LAYER2 ? depositForm : withdrawForm} props={{ user, token }} />
       ) : (
         <BridgeForm key={key} name={key} user={user} route={route} />
       )}

@@ -13,7 +13,7 @@ import type { Review } from "../../../ui/review";
 import { amountText, amountTextUp, durationText, exactText, roundUp } from "../../../ui/text";
 import { UserFacingError, mayHaveGone } from "../../../ui/userFacingError";
 import { deposit } from "../deposit";
-import { cashOut, exitTerms, maxInstantWithdrawal, netOf } from "../exits";
+import { withdraw, withdrawalTerms, maxInstantWithdrawal, netOf } from "../withdrawals";
 import { pendingDeposits, pendingWithdrawals } from "../inTransit";
 import { cancellable } from "./cancellable";
 
@@ -201,7 +201,7 @@ function withdrawalOf(user: ConnectedAccount, token: Token, balances: readonly B
   const gross = amounts.lacks > 0n ? amountToWithdraw(site, token, balances, amounts) : undefined;
   if (gross === undefined) return undefined;
   const parts = partsOf(balances, gross).map((part) => part.amount);
-  const { isFast, ...terms } = exitTerms(site, token, parts, amounts.max);
+  const { isFast, ...terms } = withdrawalTerms(site, token, parts, amounts.max);
   return {
     isFast,
     isTooLarge: gross > amounts.max,
@@ -220,7 +220,7 @@ function withdrawalOf(user: ConnectedAccount, token: Token, balances: readonly B
         if (!isSlower && actual.arrives === terms.arrives) return;
         await sender.review({ ...actual, warning: t("The fee or the time of this withdrawal has changed.") });
       };
-      await cashOut({ ...sender, review }, token, gross, address);
+      await withdraw({ ...sender, review }, token, gross, address);
       return isFast && !isSlower;
     },
   };

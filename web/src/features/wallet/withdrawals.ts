@@ -40,7 +40,7 @@ const offerOf = (site: Site, token: Token, amount: bigint): FillOffer =>
  * Describes the amount received, the timing and the fee of a withdrawal that consists of one or more parts.
  * @param max The fast withdrawal limit, as returned by `maxInstantWithdrawal`.
  */
-export function exitTerms(site: Site, token: Token, parts: readonly bigint[], max: bigint) {
+export function withdrawalTerms(site: Site, token: Token, parts: readonly bigint[], max: bigint) {
   const amount = sum(parts);
   const fees = parts.map((part) => feeOf(site, token, part));
   const fee = exactText(sum(fees), token);
@@ -58,7 +58,7 @@ export function exitTerms(site: Site, token: Token, parts: readonly bigint[], ma
   };
 }
 
-async function reviewExit(
+async function reviewWithdrawal(
   { site, review }: ConnectedAccount,
   token: Token,
   parts: readonly bigint[],
@@ -66,7 +66,7 @@ async function reviewExit(
   max: bigint,
 ) {
   const what = amountText(sum(parts), token);
-  const { arrives, fee, when } = exitTerms(site, token, parts, max);
+  const { arrives, fee, when } = withdrawalTerms(site, token, parts, max);
   await review({
     title: t("Withdraw {what}", { what }),
     leaves: exactText(sum(parts), token),
@@ -82,10 +82,10 @@ async function reviewExit(
  * @throws UserFacingError `FORCED` if the sequencer did not accept the withdrawal and the sponsor is forcing it through
  * layer 1 instead.
  */
-export async function cashOut(user: ConnectedAccount, token: Token, amount: bigint, to: string): Promise<void> {
+export async function withdraw(user: ConnectedAccount, token: Token, amount: bigint, to: string): Promise<void> {
   const { site } = user;
   const [parts, max] = await Promise.all([takeFrom(user, token, amount), maxInstantWithdrawal(site)]);
-  await reviewExit(
+  await reviewWithdrawal(
     user,
     token,
     parts.map((part) => part.amount),
@@ -112,7 +112,7 @@ const isSponsored = ({ server }: Site, signed: string): Promise<boolean> =>
  * posted batch. The sponsor adds the transaction to the L1 queue. If the sponsor declines, the connected account does
  * so at its own cost.
  */
-export async function forceOut(user: ConnectedAccount, token: Token, to: string): Promise<void> {
+export async function forceWithdrawal(user: ConnectedAccount, token: Token, to: string): Promise<void> {
   const { site, address } = user;
   const posted = new PostedApi(site.server);
   const [balance] = balancesIn(await posted.accountsOf(address), token.asset);
@@ -120,7 +120,7 @@ export async function forceOut(user: ConnectedAccount, token: Token, to: string)
     throw new UserFacingError("TOO_LITTLE", t("You have no balance of this token in the last posted batch."));
   }
   const { index: from, amount, asset } = balance;
-  await reviewExit(user, token, [amount], to, 0n);
+  await reviewWithdrawal(user, token, [amount], to, 0n);
   const withdrawal = {
     kind: "Withdraw",
     from,

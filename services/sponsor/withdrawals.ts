@@ -62,7 +62,7 @@ const rowOf = (index: number, exit: Exit, state: Row["state"]) => ({
  * Pays out BNB withdrawals from layer 2. The sponsor fills a withdrawal early from its own balance (a fast withdrawal)
  * if it offers the site's fee, and claims withdrawals from the vault once they are final.
  */
-export class Exits {
+export class Withdrawals {
   private readonly mutex = new Mutex();
   private judged: { readonly headHash: string; readonly isSafe: boolean } | undefined;
   private readonly fills: ReadCache<Returned<RollupVaultAbi, "fillOf">>;

@@ -10,28 +10,28 @@ import { AmountField, Terms } from "../../ui/fields";
 import { Age } from "../../ui/parts";
 import { amountText, ifValid, parseAmount } from "../../ui/text";
 import { ActionForm } from "../../chain/useAction";
-import { cashOut, exitTerms, forceOut, maxInstantWithdrawal } from "./exits";
+import { withdraw, withdrawalTerms, forceWithdrawal, maxInstantWithdrawal } from "./withdrawals";
 import { accountsOf, balancesIn, totalOf } from "../../chain/layer2";
 import { t } from "../../ui/language";
 
-export const CashOutPage = () => <AccountFrame title={t("Withdraw")} back="/wallet" Content={CashOut} />;
+export const WithdrawPage = () => <AccountFrame title={t("Withdraw")} back="/wallet" Content={Withdraw} />;
 
-function CashOut({ user }: AccountProps) {
+function Withdraw({ user }: AccountProps) {
   const token = user.site.tokens.find(({ asset }) => asset === 0);
-  return <div class="column">{token && <CashOutForm user={user} token={token} />}</div>;
+  return <div class="column">{token && <WithdrawForm user={user} token={token} />}</div>;
 }
 
 /** Form for withdrawing from layer 2. */
-export function CashOutForm({ user, token }: AccountProps & { readonly token: Token }) {
+export function WithdrawForm({ user, token }: AccountProps & { readonly token: Token }) {
   const { site, address } = user;
   const typed = useSignal("");
   const receiver = useTypedAccount(site, address);
   const { route } = useLocation();
   const read = () => Promise.all([accountsOf(site, address), maxInstantWithdrawal(site)]);
-  const query = useCachedQuery(`cash out ${address}`, read, { topics: [address] });
+  const query = useCachedQuery(`withdraw ${address}`, read, { topics: [address] });
   const [accounts, max = 0n] = query.value ?? [];
   const amount = ifValid(() => parseAmount(typed.value, token));
-  const terms = accounts && amount !== undefined ? exitTerms(site, token, [amount], max) : undefined;
+  const terms = accounts && amount !== undefined ? withdrawalTerms(site, token, [amount], max) : undefined;
   const what = amount === undefined ? token.symbol : amountText(amount, token);
   const label = t("Withdraw {what}", { what });
   const chain = site.home.name;
@@ -39,13 +39,13 @@ export function CashOutForm({ user, token }: AccountProps & { readonly token: To
   const action = async (): Promise<string> => {
     const wanted = parseAmount(typed.value, token);
     const to = await receiver.resolve();
-    await cashOut(payingTo(user, to), token, wanted, to.address);
+    await withdraw(payingTo(user, to), token, wanted, to.address);
     if (location.pathname.startsWith("/wallet")) route("/wallet");
     return t("{what} is on its way", { what });
   };
   const force = async (): Promise<string> => {
     const to = await receiver.resolve();
-    await forceOut(payingTo(user, to), token, to.address);
+    await forceWithdrawal(payingTo(user, to), token, to.address);
     return t("Withdrawal submitted");
   };
   return (

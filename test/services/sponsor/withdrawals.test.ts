@@ -4,7 +4,7 @@ import { RpcBudget, TOTAL_CALLS_PER_SECOND, type Caller } from "../../../runtime
 import type { HttpError } from "../../../runtime/http/httpError";
 import { openSqlite } from "../../../runtime/sql/sqlite";
 import { Budget } from "../../../services/sponsor/budget";
-import { Exits } from "../../../services/sponsor/exits";
+import { Withdrawals } from "../../../services/sponsor/withdrawals";
 import { sponsorSettings } from "../../../services/sponsor/sponsorConfig";
 import type { SponsorDeps } from "../../../services/sponsor/sponsorDeps";
 import { GWEI, openTables } from "../../../services/sponsor/sponsorTables";
@@ -27,7 +27,7 @@ describe("Sponsor: fast withdrawals", () => {
       budget: { left: async () => 0n },
       config: { maxFastWithdrawal: 9n },
     };
-    return new Exits(deps as unknown as SponsorDeps).max(new AbortController().signal);
+    return new Withdrawals(deps as unknown as SponsorDeps).max(new AbortController().signal);
   }
 
   it("offers none if an old L1 queue entry would let anyone freeze the rollup before the latest batch is final [SPONSOR-1]", async () => {
@@ -70,7 +70,7 @@ describe("Sponsor: requests to claim a withdrawal", () => {
         return [ZeroAddress, isClaimed];
       },
     });
-    const exits = new Exits({
+    const withdrawals = new Withdrawals({
       db,
       clock,
       config,
@@ -79,7 +79,7 @@ describe("Sponsor: requests to claim a withdrawal", () => {
       runner: { between: async (read: (node: object) => unknown) => read(node) },
     } as unknown as SponsorDeps);
     const claim = (leaf: number) =>
-      exits.request(leaf, new AbortController().signal).then(
+      withdrawals.request(leaf, new AbortController().signal).then(
         () => "OK",
         (error: HttpError) => error.code ?? error,
       );
