@@ -17,7 +17,7 @@ import type { Front } from "./site/front";
 import { startPlayground } from "./site/playground";
 import { SupplyObserver } from "./traffic/supply";
 import type { LocalTokens } from "./tokens";
-import { exchange, reclaim, type Exchange } from "./traffic/traffic";
+import { bridgeToken, reclaim, type BridgeTransfer } from "./traffic/traffic";
 import { onScreen, renderView } from "./traffic/view";
 
 const DATA = resolve(__dirname, "../.data");
@@ -80,8 +80,8 @@ export async function runNetwork({ once, name, front, onReady }: RunOptions, sig
  */
 async function runOnce(network: LocalNetwork, webApp: Front, tokens: LocalTokens, signal: AbortSignal): Promise<void> {
   const { home, remote } = network;
-  const exchanges: Exchange[] = [];
-  const observer = new Observer(network, exchanges);
+  const transfers: BridgeTransfer[] = [];
+  const observer = new Observer(network, transfers);
   const supplies = await SupplyObserver.start(network, [tokens.gold, tokens.frost]);
   // Play on layer 2 in parallel with the bridge transfers, because its challenge period takes the longest.
   const layer2 = playOnLayer2(network, webApp.url, say, signal);
@@ -89,22 +89,22 @@ async function runOnce(network: LocalNetwork, webApp: Front, tokens: LocalTokens
   await playScriptedMatch(webApp.url);
   say("web app: two players finished a game");
   const web = { firstByteMs: Math.round(webApp.respondedAt - performance.timeOrigin), games: 1 };
-  const settled = (): boolean => exchanges.every(({ status }) => status === "acknowledged" || status === "failed");
+  const settled = (): boolean => transfers.every(({ status }) => status === "acknowledged" || status === "failed");
 
   for (let count = 0; count < ROUND.fromHome; count++) {
-    exchanges.push(await exchange(tokens.gold, home, remote, network));
+    transfers.push(await bridgeToken(tokens.gold, home, remote, network));
   }
-  exchanges.push(await exchange(tokens.frost, home, remote, network));
-  say(`sent: ${exchanges.length} bridge transfers to the remote chain, the last one of a token that is paused there`);
+  transfers.push(await bridgeToken(tokens.frost, home, remote, network));
+  say(`sent: ${transfers.length} bridge transfers to the remote chain, the last one of a token that is paused there`);
   await observer.until(settled, "acknowledgments of all transfers to the remote chain", TIMEOUT_MS, signal);
 
   for (let count = 0; count < ROUND.fromRemote; count++) {
-    exchanges.push(await exchange(tokens.gold, remote, home, network));
+    transfers.push(await bridgeToken(tokens.gold, remote, home, network));
   }
   say(`sent: ${ROUND.fromRemote} bridge transfers back to the home chain`);
   await observer.until(settled, "acknowledgments of all transfers to the home chain", TIMEOUT_MS, signal);
 
-  for (const failed of exchanges.filter(({ status }) => status === "failed")) {
+  for (const failed of transfers.filter(({ status }) => status === "failed")) {
     await reclaim(tokens.frost, failed, network);
     say(`reclaimed: ${failed.symbol} from the failed transfer in message ${failed.seq}`);
   }
@@ -112,14 +112,14 @@ async function runOnce(network: LocalNetwork, webApp: Front, tokens: LocalTokens
   const supply = await supplies.poll();
   const explored = await findAndProve(
     webApp.url,
-    exchanges.map(({ sendId }) => sendId),
+    transfers.map(({ sendId }) => sendId),
     signal,
   );
   say(`explorer: found ${explored.messages} messages through the indexer API and verified the first one`);
   const held = await holdAsNewcomer(webApp.url, layer2);
   say("web app: a new user staked, delegated and bridged, then withdrew everything two simulated years later");
   const l2 = await layer2;
-  const summary = { ...summarize(exchanges, observer.deliveries), l2, web: { ...web, ...explored, ...held } };
+  const summary = { ...summarize(transfers, observer.deliveries), l2, web: { ...web, ...explored, ...held } };
   const problems = [
     ...(held.bridged === 2 && held.withdrawn === 1 ? [] : ["the new user's stake or COS was not returned"]),
     ...(l2.exits === 1 ? [] : ["the winner's withdrawal from layer 2 was not paid in full"]),
@@ -140,8 +140,8 @@ async function runOnce(network: LocalNetwork, webApp: Front, tokens: LocalTokens
 /** Runs traffic and a live view until Ctrl-C. */
 async function runLive(network: LocalNetwork, webApp: Front, tokens: LocalTokens, signal: AbortSignal): Promise<void> {
   const { home, remote } = network;
-  const exchanges: Exchange[] = [];
-  const observer = new Observer(network, exchanges);
+  const transfers: BridgeTransfer[] = [];
+  const observer = new Observer(network, transfers);
   const supplies = await SupplyObserver.start(network, [tokens.gold, tokens.frost]);
   let activity = "starting a game";
   const restsFrom = performance.now() + OPENING_MS;
@@ -158,10 +158,10 @@ async function runLive(network: LocalNetwork, webApp: Front, tokens: LocalTokens
     }
   };
   const traffic = async (count: number): Promise<void> => {
-    exchanges.push(await exchange(count % 10 === 0 ? tokens.frost : tokens.gold, home, remote, network));
-    const arrived = exchanges.some(({ from, status }) => from === home && status === "acknowledged");
-    if (arrived && count % 2 === 0) exchanges.push(await exchange(tokens.gold, remote, home, network));
-    for (const failed of exchanges.filter(({ status }) => status === "failed")) {
+    transfers.push(await bridgeToken(count % 10 === 0 ? tokens.frost : tokens.gold, home, remote, network));
+    const arrived = transfers.some(({ from, status }) => from === home && status === "acknowledged");
+    if (arrived && count % 2 === 0) transfers.push(await bridgeToken(tokens.gold, remote, home, network));
+    for (const failed of transfers.filter(({ status }) => status === "failed")) {
       await reclaim(tokens.frost, failed, network);
     }
   };
@@ -179,7 +179,7 @@ async function runLive(network: LocalNetwork, webApp: Front, tokens: LocalTokens
     await observer.poll();
     const { lines } = await supplies.poll();
     const stand = [await standOf(network), activity];
-    const view = await renderView(network, webApp.url, exchanges, observer.deliveries, lines, stand);
+    const view = await renderView(network, webApp.url, transfers, observer.deliveries, lines, stand);
     process.stdout.write(process.stdout.isTTY ? onScreen(view, process.stdout.columns) : `${view}\n\n`);
   };
   void Promise.all([repeat(traffic, TRAFFIC_MS), repeat(game, TRAFFIC_MS), repeat(show, VIEW_MS)]);

@@ -2,7 +2,7 @@ import { setTimeout as delay } from "node:timers/promises";
 import { GATEWAY } from "../../protocol/abi/gateway";
 import { decodeDelivery } from "../../protocol/crosschain/delivery";
 import type { LocalChain, LocalNetwork } from "../network";
-import type { Exchange } from "./traffic";
+import type { BridgeTransfer } from "./traffic";
 
 /** Message statuses, as returned by `IOutbox.statusOf`. */
 const SUCCEEDED = 2n;
@@ -31,19 +31,19 @@ export class Observer {
 
   constructor(
     private readonly network: LocalNetwork,
-    private readonly exchanges: readonly Exchange[],
+    private readonly transfers: readonly BridgeTransfer[],
   ) {}
 
   /** Reads new events on both chains, and updates the status of the bridge transfers. */
   async poll(): Promise<void> {
     await Promise.all([this.network.home, this.network.remote].map((chain) => this.readDeliveries(chain)));
     await Promise.all(
-      this.exchanges
+      this.transfers
         .filter(({ status }) => status === "sent" || status === "executed")
-        .map(async (exchange) => {
-          const status = await exchange.from.deployment.gateway.statusOf(exchange.sendId);
-          if (status === SUCCEEDED) exchange.status = "acknowledged";
-          if (status === FAILED_FINAL) exchange.status = "failed";
+        .map(async (transfer) => {
+          const status = await transfer.from.deployment.gateway.statusOf(transfer.sendId);
+          if (status === SUCCEEDED) transfer.status = "acknowledged";
+          if (status === FAILED_FINAL) transfer.status = "failed";
         }),
     );
   }
@@ -94,11 +94,11 @@ export class Observer {
     target: LocalChain,
     batch: { readonly sourceChainId: bigint; readonly first: bigint; readonly last: bigint; readonly failures: bigint },
   ): void {
-    for (const exchange of this.exchanges) {
-      if (exchange.to !== target || exchange.seq < batch.first || exchange.seq > batch.last) continue;
-      exchange.latencyMs = Math.round(performance.now() - exchange.sentAt);
-      const failed = (batch.failures >> (exchange.seq - batch.first)) & 1n;
-      if (exchange.status === "sent" && failed === 0n) exchange.status = "executed";
+    for (const transfer of this.transfers) {
+      if (transfer.to !== target || transfer.seq < batch.first || transfer.seq > batch.last) continue;
+      transfer.latencyMs = Math.round(performance.now() - transfer.sentAt);
+      const failed = (batch.failures >> (transfer.seq - batch.first)) & 1n;
+      if (transfer.status === "sent" && failed === 0n) transfer.status = "executed";
     }
   }
 }
@@ -120,18 +120,18 @@ export function percentile(values: readonly number[], n: number): number {
   return sorted[Math.max(0, Math.ceil((n / 100) * sorted.length) - 1)] ?? 0;
 }
 
-export function summarize(exchanges: readonly Exchange[], deliveries: readonly ObservedDelivery[]): Summary {
+export function summarize(transfers: readonly BridgeTransfer[], deliveries: readonly ObservedDelivery[]): Summary {
   const messages = deliveries.reduce((sum, { first, last }) => sum + Number(last - first + 1n), 0);
   const gas = deliveries.reduce((sum, { gasUsed }) => sum + Number(gasUsed), 0);
-  const latencies = exchanges.flatMap(({ latencyMs }) => (latencyMs === undefined ? [] : [latencyMs]));
+  const latencies = transfers.flatMap(({ latencyMs }) => (latencyMs === undefined ? [] : [latencyMs]));
   const smallest = deliveries.reduce<ObservedDelivery | undefined>(
     (best, one) => (best === undefined || one.signatures < best.signatures ? one : best),
     undefined,
   );
-  const count = (...states: readonly Exchange["status"][]): number =>
-    exchanges.filter(({ status }) => states.includes(status)).length;
+  const count = (...states: readonly BridgeTransfer["status"][]): number =>
+    transfers.filter(({ status }) => states.includes(status)).length;
   return {
-    sent: exchanges.length,
+    sent: transfers.length,
     executed: count("executed", "acknowledged"),
     failed: count("failed", "reclaimed"),
     reclaimed: count("reclaimed"),

@@ -6,7 +6,7 @@ import { ACCOUNTS, type LocalChain, type LocalNetwork } from "../network";
 import type { LinkedToken } from "../tokens";
 
 /** A bridge transfer and its progress, as read from both chains. */
-export interface Exchange {
+export interface BridgeTransfer {
   readonly from: LocalChain;
   readonly to: LocalChain;
   readonly symbol: string;
@@ -29,12 +29,12 @@ const MAX_GAS = 500_000n;
  * Bridges one token from the chain `from` to the chain `to`. Alice sends to bob from the home chain, and bob sends to
  * alice from the remote chain.
  */
-export async function exchange(
+export async function bridgeToken(
   token: LinkedToken,
   from: LocalChain,
   to: LocalChain,
   network: LocalNetwork,
-): Promise<Exchange> {
+): Promise<BridgeTransfer> {
   const atHome = from === network.home;
   const holder = from.account(atHome ? ACCOUNTS.alice : ACCOUNTS.bob);
   const receiver = await to.account(atHome ? ACCOUNTS.bob : ACCOUNTS.alice).getAddress();
@@ -58,7 +58,7 @@ export async function exchange(
  * Reclaims the burned tokens of a failed bridge transfer on the source chain. Anyone can do this, and here the issuer
  * does.
  */
-export async function reclaim(token: LinkedToken, failed: Exchange, network: LocalNetwork): Promise<void> {
+export async function reclaim(token: LinkedToken, failed: BridgeTransfer, network: LocalNetwork): Promise<void> {
   const qsc = failed.from === network.home ? token.home : token.remote;
   const sent = await qsc.qcpReclaim(failed.sendId, { gasLimit: MAX_GAS });
   await sent.wait();

@@ -1,10 +1,10 @@
 import { relative, sep } from "node:path";
 import type { LocalChain, LocalNetwork } from "../network";
 import { summarize, type ObservedDelivery } from "./observer";
-import type { Exchange } from "./traffic";
+import type { BridgeTransfer } from "./traffic";
 
 const RECENT = 12;
-const MARKS: Readonly<Record<Exchange["status"], string>> = {
+const MARKS: Readonly<Record<BridgeTransfer["status"], string>> = {
   sent: "…",
   executed: "→",
   acknowledged: "✓",
@@ -22,7 +22,7 @@ export function onScreen(view: string, columns: number): string {
 export async function renderView(
   network: LocalNetwork,
   webApp: string,
-  exchanges: readonly Exchange[],
+  transfers: readonly BridgeTransfer[],
   deliveries: readonly ObservedDelivery[],
   supplies: readonly string[],
   layer2: readonly string[],
@@ -42,7 +42,7 @@ export async function renderView(
   }
   const urls = { home: home.node.url, remote: remote.node.url, ...(sequencerUrl && { sequencer: sequencerUrl }) };
   const endpoints = Object.entries(urls).map(([name, url]) => `${name} ${url.replace("http://", "")}`);
-  const summary = summarize(exchanges, deliveries);
+  const summary = summarize(transfers, deliveries);
   lines.push(
     "",
     `URLs       ${endpoints.join("  ")}`,
@@ -52,7 +52,7 @@ export async function renderView(
     ...supplies.map((supply, index) => `${(index === 0 ? "supply" : "").padEnd(11)}${supply}`),
     ...layer2.map((line, index) => `${(index === 0 ? "layer 2" : "").padEnd(11)}${line}`),
     "",
-    ...exchanges.slice(-RECENT).map(renderExchange),
+    ...transfers.slice(-RECENT).map(renderTransfer),
     "",
     `In another terminal, from this folder:  . ${relative(process.cwd(), environment).replaceAll(sep, "/")}`,
     "Then run tasks with --network localhost (home chain and layer 2) or --network custom (remote chain).",
@@ -82,8 +82,8 @@ async function renderChain(chain: LocalChain, other: LocalChain): Promise<string
   return `${name}${blocks}outbox ${lane.outSeq}  acknowledged ${lane.ackSeq}  inbox ${lane.inSeq}`;
 }
 
-function renderExchange(exchange: Exchange): string {
-  const route = `${exchange.from.name} → ${exchange.to.name}`;
-  const latency = exchange.latencyMs === undefined ? "" : `${exchange.latencyMs} ms`;
-  return `${MARKS[exchange.status]} #${`${exchange.seq}`.padEnd(5)}${route.padEnd(15)}1 ${exchange.symbol.padEnd(8)}${latency}`;
+function renderTransfer(transfer: BridgeTransfer): string {
+  const route = `${transfer.from.name} → ${transfer.to.name}`;
+  const latency = transfer.latencyMs === undefined ? "" : `${transfer.latencyMs} ms`;
+  return `${MARKS[transfer.status]} #${`${transfer.seq}`.padEnd(5)}${route.padEnd(15)}1 ${transfer.symbol.padEnd(8)}${latency}`;
 }

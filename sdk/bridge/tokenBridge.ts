@@ -1,6 +1,6 @@
 import { BRIDGEABLE_TOKEN } from "../../protocol/abi/bridgeableToken";
 import { LOCKBOX, type LockboxAbi } from "../../protocol/abi/lockbox";
-import { EXCHANGE_GAS, gasSteps, receiveArguments } from "../../protocol/crosschain/exchange";
+import { EXCHANGE_GAS, gasSteps, receiveArguments } from "../../protocol/crosschain/bridgeTransfer";
 import { interoperableAddress, parseInteroperableAddress } from "../../protocol/crosschain/message";
 import { BoundContract } from "../chain/boundContract";
 import { revertName, type Permit, type PreparedCall } from "../chain/preparedCall";

@@ -4,7 +4,7 @@ import { parseMessageId } from "../parseValues";
 import { openSession } from "../session";
 import { withCommonParams, type CommonArgs } from "../taskParams";
 import { submit } from "../transactions/submit";
-import { openBridge } from "../qsc/openExchange";
+import { openBridge } from "../qsc/openBridge";
 
 interface ReclaimArgs extends CommonArgs {
   readonly token: string;

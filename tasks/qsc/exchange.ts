@@ -1,6 +1,6 @@
 import { formatEther } from "ethers";
 import { task } from "hardhat/config";
-import { EXCHANGE_GAS } from "../../protocol/crosschain/exchange";
+import { EXCHANGE_GAS } from "../../protocol/crosschain/bridgeTransfer";
 import { messageIdSeq } from "../../protocol/crosschain/message";
 import { unitOf } from "../currency";
 import { permitPayment } from "../transactions/allowance";
@@ -11,9 +11,9 @@ import { withCommonParams, type CommonArgs } from "../taskParams";
 import { parseDeadline, requireArrived } from "../transactions/delivery";
 import { submit, type Call } from "../transactions/submit";
 import { requireArrival } from "./arrival";
-import { openBridge } from "./openExchange";
+import { openBridge } from "./openBridge";
 
-interface ExchangeArgs extends CommonArgs {
+interface TransferArgs extends CommonArgs {
   readonly token: string;
   readonly chain: string;
   readonly to: string;
@@ -25,7 +25,7 @@ interface ExchangeArgs extends CommonArgs {
   readonly wait: string;
 }
 
-export interface ExchangeSent {
+export interface TransferSent {
   readonly id: string;
   readonly seq: bigint;
   /** Message fee in wei, excluding gas. */
@@ -55,7 +55,7 @@ withCommonParams(
   )
   .addFlag("unchecked", "Send without simulating the transfer on the target chain")
   .addOptionalParam("wait", "Seconds to wait for the transfer to be acknowledged on this chain", "0")
-  .setAction(async (args: ExchangeArgs, hre): Promise<ExchangeSent> => {
+  .setAction(async (args: TransferArgs, hre): Promise<TransferSent> => {
     const session = await openSession(hre, args);
     const chainId = parseChainId("chain", args.chain);
     const recipient = await session.account("to", args.to);

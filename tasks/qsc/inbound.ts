@@ -1,5 +1,5 @@
 import type { ConfigurableTaskDefinition } from "hardhat/types";
-import { MAX_EXCHANGE_AMOUNT } from "../../protocol/crosschain/exchange";
+import { MAX_EXCHANGE_AMOUNT } from "../../protocol/crosschain/bridgeTransfer";
 import type { Unit } from "../currency";
 import { parseWhole } from "../parseValues";
 import { TaskError } from "../taskError";

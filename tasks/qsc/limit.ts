@@ -6,7 +6,7 @@ import { withSafeParam, type SafeArgs } from "../role/print";
 import { openSession } from "../session";
 import { parseChainId } from "../parseValues";
 import { formatInboundLimit, parseInbound } from "./inbound";
-import { openExchange } from "./openExchange";
+import { openBridgedToken } from "./openBridge";
 import { actForTokenRole } from "./tokenRole";
 
 interface LimitArgs extends SafeArgs {
@@ -41,16 +41,16 @@ withSafeParam(
   .setAction(async (args: LimitArgs, hre): Promise<LimitStatus> => {
     const session = await openSession(hre, args);
     const chainId = parseChainId("chain", args.chain);
-    const { token, exchange } = await openExchange(session, args.token, chainId);
+    const { token, bridge } = await openBridgedToken(session, args.token, chainId);
     const unit = await unitOf(token);
     if (args.limit !== undefined) {
       const inbound = parseInbound(unit, { limit: args.limit, window: args.window });
-      const data = exchange.interface.encodeFunctionData("setInboundLimit", [chainId, inbound]);
+      const data = bridge.interface.encodeFunctionData("setInboundLimit", [chainId, inbound]);
       const what = `Set the inbound limit from chain ${chainId} to ${formatInboundLimit(unit, inbound)}`;
       // A pauser can lower the limit. The token reverts if a pauser tries to raise it.
-      await actForTokenRole({ session, args }, exchange, ["LINKER_ROLE", "PAUSER_ROLE"], what, data);
+      await actForTokenRole({ session, args }, bridge, ["LINKER_ROLE", "PAUSER_ROLE"], what, data);
     }
-    const { inbound, available, next, from } = await exchange.inboundLimit(chainId);
+    const { inbound, available, next, from } = await bridge.inboundLimit(chainId);
     if (inbound.window === 0n && from === 0n) {
       throw new TaskError(
         `The token has no counterpart on chain ${chainId}. Check --chain, or link one with qsc:link.`,

@@ -6,25 +6,25 @@ import { formatTime } from "../explain";
 import { acceptWithoutLogs, type Session } from "../session";
 import type { LogArgs } from "../taskParams";
 import { formatInboundLimit } from "./inbound";
-import type { ExchangedToken } from "./openExchange";
+import type { BridgedToken } from "./openBridge";
 
 /**
  * Prints every link of a token or lockbox, with its current and scheduled limits. The links are read from the logs,
  * because a linker can link any chain ID, including one that has no lane yet.
  */
-export async function listLinks(session: Session, args: LogArgs, { token, exchange }: ExchangedToken): Promise<void> {
+export async function listLinks(session: Session, args: LogArgs, { token, bridge }: BridgedToken): Promise<void> {
   const gateway = (await fileDeploymentStore(session.deploymentPath).load())?.contracts.Gateway;
-  const first = gateway !== undefined && gateway.address === (await exchange.GATEWAY()) ? gateway.block : 0;
-  const event = exchange.interface.getEvent("LinkRegistered");
+  const first = gateway !== undefined && gateway.address === (await bridge.GATEWAY()) ? gateway.block : 0;
+  const event = bridge.interface.getEvent("LinkRegistered");
   const { logs, failure } = await logHistoryOf(session.provider).search(
-    { address: await exchange.getAddress(), topics: [event.topicHash] },
+    { address: await bridge.getAddress(), topics: [event.topicHash] },
     { from: BigInt(first) },
   );
   const unit = await unitOf(token);
   for (const { data } of logs) {
-    const [, counterpart] = exchange.interface.decodeEventLog(event, data);
+    const [, counterpart] = bridge.interface.decodeEventLog(event, data);
     const { chainId, account } = parseInteroperableAddress(String(counterpart));
-    const { inbound, next, from } = await exchange.inboundLimit(chainId);
+    const { inbound, next, from } = await bridge.inboundLimit(chainId);
     const limit = inbound.capacity === 0n ? "nothing" : formatInboundLimit(unit, inbound);
     session.say(`${account} on chain ${chainId} is linked, and may release ${limit}`);
     if (from !== 0n) session.say(`  from ${formatTime(from)} on, it may release ${formatInboundLimit(unit, next)}`);

@@ -2,7 +2,7 @@ import { task } from "hardhat/config";
 import { symbolOf } from "../currency";
 import { withSafeParam, type SafeArgs } from "../role/print";
 import { openSession } from "../session";
-import { openExchange } from "./openExchange";
+import { openBridgedToken } from "./openBridge";
 import { actForTokenRole } from "./tokenRole";
 
 interface PauseArgs extends SafeArgs {
@@ -17,14 +17,14 @@ withSafeParam(
   .addFlag("unpause", "Unpause instead of pausing")
   .setAction(async (args: PauseArgs, hre): Promise<{ readonly paused: boolean }> => {
     const session = await openSession(hre, args);
-    const { token, exchange } = await openExchange(session, args.token);
-    const name = `${token === exchange ? "" : "the lockbox of "}${await symbolOf(token)}`;
+    const { token, bridge } = await openBridgedToken(session, args.token);
+    const name = `${token === bridge ? "" : "the lockbox of "}${await symbolOf(token)}`;
     const data = args.unpause
-      ? exchange.interface.encodeFunctionData("unpause")
-      : exchange.interface.encodeFunctionData("pause");
+      ? bridge.interface.encodeFunctionData("unpause")
+      : bridge.interface.encodeFunctionData("pause");
     const what = `${args.unpause ? "Unpause" : "Pause"} ${name}`;
-    await actForTokenRole({ session, args }, exchange, ["PAUSER_ROLE"], what, data);
-    const paused = await exchange.paused();
+    await actForTokenRole({ session, args }, bridge, ["PAUSER_ROLE"], what, data);
+    const paused = await bridge.paused();
     session.say(`  ${name} is ${paused ? "paused" : "running"}`);
     return { paused };
   });

@@ -7,7 +7,7 @@ import { withSafeParam, type SafeArgs } from "../role/print";
 import { TaskError } from "../taskError";
 import type { LogArgs } from "../taskParams";
 import { listLinks } from "./listLinks";
-import { openExchange } from "./openExchange";
+import { openBridgedToken } from "./openBridge";
 import { actForTokenRole } from "./tokenRole";
 
 interface RenounceArgs extends SafeArgs, LogArgs {
@@ -32,34 +32,34 @@ withSafeParam(
   .addFlag("withoutLogs", "Continue if the RPC endpoint does not serve logs. The list of links may then be incomplete")
   .setAction(async (args: RenounceArgs, hre): Promise<Renounced> => {
     const session = await openSession(hre, args);
-    const { token, exchange } = await openExchange(session, args.token);
+    const { token, bridge } = await openBridgedToken(session, args.token);
     const symbol = await symbolOf(token);
-    const { newAdmin, schedule } = await exchange.pendingDefaultAdmin();
+    const { newAdmin, schedule } = await bridge.pendingDefaultAdmin();
     const isBegun = schedule !== 0n && newAdmin === ZeroAddress;
     if (args.cancel) {
       if (!isBegun) throw new TaskError(`--cancel: the admin role of ${symbol} is not being renounced.`);
-      const data = exchange.interface.encodeFunctionData("cancelDefaultAdminTransfer");
+      const data = bridge.interface.encodeFunctionData("cancelDefaultAdminTransfer");
       const what = `Stop renouncing the admin role of ${symbol}`;
-      await actForTokenRole({ session, args }, exchange, ["DEFAULT_ADMIN_ROLE"], what, data);
+      await actForTokenRole({ session, args }, bridge, ["DEFAULT_ADMIN_ROLE"], what, data);
       return { step: "cancelled" };
     }
-    await listLinks(session, args, { token, exchange });
-    const admin = await exchange.defaultAdmin();
+    await listLinks(session, args, { token, bridge });
+    const admin = await bridge.defaultAdmin();
     const member =
       session.from ?? (args.safe === undefined ? (await session.signerAtHand())?.address : undefined) ?? admin;
 
-    const linker = await exchange.LINKER_ROLE();
-    if (await exchange.hasRole(linker, member)) {
-      const data = exchange.interface.encodeFunctionData("renounceRole", [linker, member]);
+    const linker = await bridge.LINKER_ROLE();
+    if (await bridge.hasRole(linker, member)) {
+      const data = bridge.interface.encodeFunctionData("renounceRole", [linker, member]);
       const what = `Permanently renounce the right of ${member} to link ${symbol} and raise its limits`;
-      await actForTokenRole({ session, args }, exchange, ["LINKER_ROLE"], what, data);
+      await actForTokenRole({ session, args }, bridge, ["LINKER_ROLE"], what, data);
       return { step: "linker" };
     }
     if (admin === ZeroAddress) {
       session.say(`${symbol} has no admin, so nobody can grant its roles`);
       return { step: "done" };
     }
-    const pendingUntil = await exchange.limitsPendingUntil();
+    const pendingUntil = await bridge.limitsPendingUntil();
     if ((await session.time()) < pendingUntil) {
       session.say(
         `a link or limit of ${symbol} was scheduled for ${formatTime(pendingUntil)}. Renouncing the admin role makes ` +
@@ -73,14 +73,14 @@ withSafeParam(
       );
       return { step: "waiting" };
     }
-    const role = await exchange.DEFAULT_ADMIN_ROLE();
+    const role = await bridge.DEFAULT_ADMIN_ROLE();
     const data = isBegun
-      ? exchange.interface.encodeFunctionData("renounceRole", [role, admin])
-      : exchange.interface.encodeFunctionData("beginDefaultAdminTransfer", [ZeroAddress]);
+      ? bridge.interface.encodeFunctionData("renounceRole", [role, admin])
+      : bridge.interface.encodeFunctionData("beginDefaultAdminTransfer", [ZeroAddress]);
     const what = isBegun
       ? `Permanently renounce the admin role of ${symbol}, so that nobody can grant its roles again. Its links ` +
         "and limits become permanent"
       : `Start the delay for renouncing the admin role of ${symbol}`;
-    await actForTokenRole({ session, args }, exchange, ["DEFAULT_ADMIN_ROLE"], what, data);
+    await actForTokenRole({ session, args }, bridge, ["DEFAULT_ADMIN_ROLE"], what, data);
     return { step: isBegun ? "admin" : "begun" };
   });

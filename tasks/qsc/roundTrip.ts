@@ -2,7 +2,7 @@ import { toQuantity } from "ethers";
 import { LOCKBOX_TRIAL } from "../../protocol/abi/lockboxTrial";
 import type { ContractTypes } from "../../deploy/contracts";
 import type { LockboxPlan, LockboxTerms } from "../../deploy/deploymentFile/lockboxes";
-import { EXCHANGE_GAS } from "../../protocol/crosschain/exchange";
+import { EXCHANGE_GAS } from "../../protocol/crosschain/bridgeTransfer";
 import { interoperableAddress } from "../../protocol/crosschain/message";
 import { unitOf } from "../currency";
 import { explain } from "../explain";

@@ -4,7 +4,7 @@ import { buildArtifacts } from "../../deploy/contracts";
 import type { LocalChain } from "../../devnet/network";
 import { startPlayground, type Playground } from "../../devnet/site/playground";
 import { percentile } from "../../devnet/traffic/observer";
-import { exchange } from "../../devnet/traffic/traffic";
+import { bridgeToken } from "../../devnet/traffic/traffic";
 import { useFastKeccak } from "../../runtime/fastKeccak";
 import { FaultyEndpoint } from "../../test/support/endpoints/faultyEndpoint";
 import { npmStart } from "../../test/support/processes/npmStart";
@@ -95,7 +95,7 @@ async function measureLatency({ network, tokens }: Playground, from: LocalChain,
   for (let count = 0; count < MESSAGES; count++) {
     // Vary the delay, so that messages are sent at different points of the polling and block intervals.
     await delay(QUIET_MS + count * BLOCK_MS);
-    const { seq, sentAt } = await exchange(tokens.gold, from, to, network);
+    const { seq, sentAt } = await bridgeToken(tokens.gold, from, to, network);
     while ((await to.deployment.gateway.laneState(from.node.chainId)).inSeq < seq) {
       if (performance.now() > sentAt + TIMEOUT_MS) {
         throw new Error(`message ${seq} from ${from.name} did not arrive on ${to.name} within ${TIMEOUT_MS} ms`);

@@ -3,7 +3,7 @@ import { createRequire } from "node:module";
 import { setTimeout as delay } from "node:timers/promises";
 import { AbiCoder, Wallet, ZeroAddress, solidityPacked } from "ethers";
 import type { Deployment } from "../../deploy/deployment";
-import { EXCHANGE_GAS } from "../../protocol/crosschain/exchange";
+import { EXCHANGE_GAS } from "../../protocol/crosschain/bridgeTransfer";
 import { headerDigest } from "../../protocol/crosschain/header";
 import { DEFAULT_GAS_LIMIT, encodeMessage, messageLeaf, type Message } from "../../protocol/crosschain/message";
 import { DEFAULT_LIMITS, batchesOf, deliveryOf, type Backlog } from "../../relayer/cassini/deliverer/deliveryPlan";

@@ -9,7 +9,7 @@ import { ticTacToeAt, playScriptedMatch } from "../../../devnet/traffic/scripted
 import { ACCOUNTS, type LocalChain } from "../../../devnet/network";
 import type { Playground } from "../../../devnet/site/playground";
 import { createLinkedToken } from "../../../devnet/tokens";
-import { exchange } from "../../../devnet/traffic/traffic";
+import { bridgeToken } from "../../../devnet/traffic/traffic";
 import { GATEWAY } from "../../../protocol/abi/gateway";
 import { QSC } from "../../../protocol/abi/qsc";
 import type { IndexedChain, IndexedEvent, Page as Rows, Replay } from "../../../protocol/api/indexerApi";
@@ -49,7 +49,7 @@ describe("Web app: explorer", () => {
 
   const unpause = () => GATEWAY.encodeFunctionData("unpauseLane", [home.node.chainId]);
   const manager = () => remote.deployment.accessManager.connect(remote.account(ACCOUNTS.multisig));
-  const sendGold = async () => (await exchange(site.tokens.gold, home, remote, site.network)).sendId;
+  const sendGold = async () => (await bridgeToken(site.tokens.gold, home, remote, site.network)).sendId;
   const arrivedTitle = () => `Home → Remote #${messageIdSeq(arrived)}`;
   const status = (word: string) => page.locator(`.lead [data-word=${word}]`).waitFor();
 
@@ -126,7 +126,7 @@ describe("Web app: explorer", () => {
     for (let count = 0; count < 5; count++) await sendGold();
     settled = await newest("SessionSettle", ({ seats }) => (seats as string[]).some((seat) => guests.includes(seat)));
     await newest("ExchangeReceived", ({ receiveId }) => receiveId === arrived);
-    await exchange(site.tokens.gold, remote, home, site.network);
+    await bridgeToken(site.tokens.gold, remote, home, site.network);
   });
   beforeEach(async () => {
     person = await newPerson(browser, site.webApp.url);
@@ -426,7 +426,9 @@ describe("Web app: explorer", () => {
     const held = await site.tokens.frost.home.balanceOf(alice);
     await mined(gateway.connect(remote.account(ACCOUNTS.guardian)).pauseLane(home.node.chainId));
     try {
-      await page.goto(`/explorer/messages/${(await exchange(site.tokens.frost, home, remote, site.network)).sendId}`);
+      await page.goto(
+        `/explorer/messages/${(await bridgeToken(site.tokens.frost, home, remote, site.network)).sendId}`,
+      );
       await see(page, "The lane is paused on Remote");
       await whileWatching(
         page,

@@ -105,7 +105,7 @@ const TOKEN: TokenFacts = {
   symbol: "GOLD",
   created: 100n,
   supplies: [60n, 40n],
-  exchanged: [
+  transfers: [
     { id: "a", amount: 40n, failed: false },
     { id: "b", amount: 5n, failed: true },
   ],

@@ -2,7 +2,7 @@ import { Wallet, parseEther } from "ethers";
 import { ACCOUNTS, type LocalChain, type LocalNetwork } from "../../../devnet/network";
 import { until } from "../../../devnet/site/passTime";
 import type { LinkedToken } from "../../../devnet/tokens";
-import { exchange } from "../../../devnet/traffic/traffic";
+import { bridgeToken } from "../../../devnet/traffic/traffic";
 import { L2Account } from "../../../sdk/layer2/l2Account";
 import { walletSigner } from "../../../sdk/layer2/l2Signer";
 import { ASSET, RollupClient } from "../../../sdk/layer2/rollupClient";
@@ -20,7 +20,7 @@ export type Round = () => Promise<void>;
 export async function messageTraffic(network: LocalNetwork, token: LinkedToken): Promise<Round> {
   const { home, remote } = network;
   const send = async (from: LocalChain, to: LocalChain): Promise<void> => {
-    await Promise.all(Array.from({ length: MESSAGES }, () => exchange(token, from, to, network)));
+    await Promise.all(Array.from({ length: MESSAGES }, () => bridgeToken(token, from, to, network)));
     await until(`the acknowledgments on ${from.name}`, async () => {
       const { ackSeq, outSeq } = await from.deployment.gateway.laneState(to.node.chainId);
       return ackSeq === outSeq;

@@ -75,8 +75,8 @@ export class Messenger {
     const atHome = from === this.network.home;
     const kind = random.below(10);
     const plain = random.bytes(PAYLOAD_BYTES);
-    if (kind < 6 || (!atHome && kind === 6)) return this.exchange(this.tokens.gold, from, to);
-    if (kind === 6) return this.exchange(this.tokens.frost, from, to);
+    if (kind < 6 || (!atHome && kind === 6)) return this.bridgeToken(this.tokens.gold, from, to);
+    if (kind === 6) return this.bridgeToken(this.tokens.frost, from, to);
     plain[0] = (kind === 9 ? REVERT : ACCEPT) as number;
     const { gateway } = from.deployment;
     const target = atHome ? this.receivers.remote : this.receivers.home;
@@ -85,7 +85,7 @@ export class Messenger {
     return { to: await gateway.getAddress(), data };
   }
 
-  private async exchange(token: LinkedToken, from: LocalChain, to: LocalChain): Promise<Call> {
+  private async bridgeToken(token: LinkedToken, from: LocalChain, to: LocalChain): Promise<Call> {
     const atHome = from === this.network.home;
     const qsc = atHome ? token.home : token.remote;
     const receiver = atHome ? this.actors.remote.address : this.actors.home.address;

@@ -108,14 +108,14 @@ export async function readToken(
     { qsc: token.home, gateway: home.deployment.gateway },
     { qsc: token.remote, gateway: remote.deployment.gateway },
   ];
-  const exchanged: { id: string; amount: bigint; failed: boolean }[] = [];
+  const transfers: { id: string; amount: bigint; failed: boolean }[] = [];
   const received: { id: string; amount: bigint }[] = [];
   const reclaimed: { id: string; amount: bigint }[] = [];
   const supplies: bigint[] = [];
   for (const { qsc, gateway } of sides) {
     for (const { args } of await qsc.queryFilter(qsc.filters.Exchanged())) {
       const failed = (await gateway.statusOf(args.sendId)) === FAILED_FINAL;
-      exchanged.push({ id: args.sendId, amount: args.amount, failed });
+      transfers.push({ id: args.sendId, amount: args.amount, failed });
     }
     for (const { args } of await qsc.queryFilter(qsc.filters.ExchangeReceived())) {
       received.push({ id: args.receiveId, amount: args.amount });
@@ -125,7 +125,7 @@ export async function readToken(
     }
     supplies.push(await qsc.totalSupply());
   }
-  return { symbol: token.symbol, created, supplies, exchanged, received, reclaimed };
+  return { symbol: token.symbol, created, supplies, transfers, received, reclaimed };
 }
 
 /** Counts the `deliver` transactions that reverted on a chain, which happens when another operator delivers first. */

@@ -7,7 +7,7 @@ export interface TokenFacts {
   /**
    * The outgoing bridge transfers. `failed` is true if the source gateway reports that the transfer failed permanently.
    */
-  readonly exchanged: readonly { readonly id: string; readonly amount: bigint; readonly failed: boolean }[];
+  readonly transfers: readonly { readonly id: string; readonly amount: bigint; readonly failed: boolean }[];
   readonly received: readonly { readonly id: string; readonly amount: bigint }[];
   readonly reclaimed: readonly { readonly id: string; readonly amount: bigint }[];
 }
@@ -20,7 +20,7 @@ export function auditToken({
   symbol,
   created,
   supplies,
-  exchanged,
+  transfers,
   received,
   reclaimed,
 }: TokenFacts): readonly string[] {
@@ -37,12 +37,12 @@ export function auditToken({
   };
   const arrived = amountOf(received, "received");
   const taken = amountOf(reclaimed, "reclaimed");
-  for (const { id, amount, failed } of exchanged) {
+  for (const { id, amount, failed } of transfers) {
     const [here, there] = failed ? [taken, arrived] : [arrived, taken];
     if (here.get(id) !== amount) problems.push(`${symbol}: ${amount} of ${id}, and ${here.get(id) ?? 0n} came`);
     if (there.has(id)) problems.push(`${symbol}: ${id} was both received and reclaimed`);
   }
-  const sent = new Set(exchanged.map(({ id }) => id));
+  const sent = new Set(transfers.map(({ id }) => id));
   for (const id of [...arrived.keys(), ...taken.keys()]) {
     if (!sent.has(id)) problems.push(`${symbol}: ${id} came and was never sent`);
   }

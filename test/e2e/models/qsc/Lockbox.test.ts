@@ -13,7 +13,7 @@ const SEED = 20_261_220;
 
 type Side = "home" | "remote";
 
-interface ModelExchange {
+interface ModelTransfer {
   readonly sendId: string;
   readonly from: Side;
   readonly holder: number;
@@ -27,7 +27,7 @@ interface ModelExchange {
 interface Model {
   readonly balances: Readonly<Record<Side, bigint[]>>;
   readonly paused: Record<Side, boolean>;
-  readonly exchanges: ModelExchange[];
+  readonly transfers: ModelTransfer[];
   /** Tokens that were sent to the lockbox directly. */
   donated: bigint;
 }
@@ -42,7 +42,7 @@ class Run {
   private readonly model: Model = {
     balances: { home: [HELD, 0n, 0n], remote: [0n, 0n, 0n] },
     paused: { home: false, remote: false },
-    exchanges: [],
+    transfers: [],
     donated: 0n,
   };
   private readonly accounts: readonly HardhatEthersSigner[];
@@ -78,8 +78,8 @@ class Run {
   /** Checks that what is locked is the counterpart's supply plus all that is in flight, and is there. */
   async check(): Promise<void> {
     const { token, lockbox, remote } = this.bridge;
-    const { balances, exchanges, donated } = this.model;
-    const inFlight = exchanges.filter(({ status }) => status === "pending" || status === "failed");
+    const { balances, transfers, donated } = this.model;
+    const inFlight = transfers.filter(({ status }) => status === "pending" || status === "failed");
     for (const [index, account] of this.accounts.entries()) {
       expect(await token.balanceOf(account)).to.equal(balances.home[index]);
       expect(await remote.balanceOf(account)).to.equal(balances.remote[index]);
@@ -139,14 +139,14 @@ class Run {
       async (sent) => {
         const sendId = await sendIdOf(contract, Promise.resolve(sent));
         this.model.balances[side][holder]! -= amount;
-        this.model.exchanges.push({ sendId, from: side, holder, recipient, amount, deadline, status: "pending" });
+        this.model.transfers.push({ sendId, from: side, holder, recipient, amount, deadline, status: "pending" });
       },
     );
   }
 
   /** Delivers or fails a pending message. */
   private async settle(): Promise<void> {
-    const pending = this.model.exchanges.filter(({ status }) => status === "pending");
+    const pending = this.model.transfers.filter(({ status }) => status === "pending");
     const exchange = pending[this.below(Math.max(pending.length, 1))];
     if (exchange === undefined) return;
     const { homeGateway, remoteGateway } = this.bridge;
@@ -168,9 +168,9 @@ class Run {
 
   /** Reclaims any exchange in any state, by any account, also repeatedly and during a pause. */
   private async reclaim(): Promise<void> {
-    const { exchanges, paused, balances } = this.model;
-    const failed = exchanges.filter(({ status }) => status === "failed");
-    const among = this.below(2) === 0 && failed.length > 0 ? failed : exchanges;
+    const { transfers, paused, balances } = this.model;
+    const failed = transfers.filter(({ status }) => status === "failed");
+    const among = this.below(2) === 0 && failed.length > 0 ? failed : transfers;
     const exchange = among[this.below(Math.max(among.length, 1))];
     if (exchange === undefined) return;
     const { lockbox, remote } = this.bridge;

@@ -18,7 +18,7 @@ const GATEWAY = GatewayMock__factory.createInterface();
 type Side = "home" | "remote";
 const SIDES: readonly Side[] = ["home", "remote"];
 
-interface ModelExchange {
+interface ModelTransfer {
   readonly sendId: string;
   readonly from: Side;
   readonly holder: number;
@@ -41,7 +41,7 @@ interface Model {
   issued: bigint;
   readonly home: ModelToken;
   readonly remote: ModelToken;
-  readonly exchanges: ModelExchange[];
+  readonly transfers: ModelTransfer[];
 }
 
 function spendable(token: ModelToken, account: number): bigint {
@@ -93,7 +93,7 @@ class Run {
       frozen: [0n, 0n, 0n],
       allowances: [0n, 0n, 0n],
     });
-    this.model = { issued: SUPPLY, home: empty(), remote: empty(), exchanges: [] };
+    this.model = { issued: SUPPLY, home: empty(), remote: empty(), transfers: [] };
     this.model.home.balances[0] = SUPPLY;
   }
 
@@ -136,7 +136,7 @@ class Run {
       issued.push(ever);
     }
     expect(words).to.deep.equal([]);
-    const inFlight = this.model.exchanges.filter(({ status }) => status === "pending" || status === "failed");
+    const inFlight = this.model.transfers.filter(({ status }) => status === "pending" || status === "failed");
     expect(issued).to.deep.equal([total + sum(inFlight.map(({ amount }) => amount)), 0n]);
     expect(issued).to.deep.equal([this.model.issued, 0n]);
     expect(this.model.issued <= CAP).to.equal(true);
@@ -145,7 +145,7 @@ class Run {
   /** Checks every record of an exchange, every frozen amount, and that the counterpart issued nothing. */
   async checkAll(): Promise<void> {
     await this.check();
-    for (const { from, sendId, holder, amount, status } of this.model.exchanges) {
+    for (const { from, sendId, holder, amount, status } of this.model.transfers) {
       const record = await this.ends[from].exchangeOf(sendId);
       expect(record.amount).to.equal(status === "reclaimed" ? 0n : amount);
       expect(record.holder).to.equal(status === "reclaimed" ? ZeroAddress : this.accounts[holder]!.address);
@@ -345,14 +345,14 @@ class Run {
       async (hash) => {
         const sendId = await this.sendIdIn(hash);
         token.balances[holder]! -= amount;
-        this.model.exchanges.push({ sendId, from: side, holder, recipient, amount, deadline, status: "pending" });
+        this.model.transfers.push({ sendId, from: side, holder, recipient, amount, deadline, status: "pending" });
       },
     );
   }
 
   /** Delivers or fails a pending message. */
   private async settle(): Promise<void> {
-    const pending = this.model.exchanges.filter(({ status }) => status === "pending");
+    const pending = this.model.transfers.filter(({ status }) => status === "pending");
     const exchange = pending[this.below(Math.max(pending.length, 1))];
     if (exchange === undefined) return;
     const outbound = exchange.from === "home";
@@ -378,9 +378,9 @@ class Run {
 
   /** Reclaims any exchange, in any state, by any account, also repeatedly and during a pause. */
   private async reclaim(): Promise<void> {
-    const { exchanges } = this.model;
-    const failed = exchanges.filter(({ status }) => status === "failed");
-    const among = this.below(2) === 0 && failed.length > 0 ? failed : exchanges;
+    const { transfers } = this.model;
+    const failed = transfers.filter(({ status }) => status === "failed");
+    const among = this.below(2) === 0 && failed.length > 0 ? failed : transfers;
     const exchange = among[this.below(Math.max(among.length, 1))];
     if (exchange === undefined) return;
     const token = this.model[exchange.from];

@@ -43,8 +43,8 @@ interface Sent {
 }
 
 export function sentBy({ tokens }: Site, entry: Entry): readonly Sent[] {
-  const exchanges = tokens.map(({ exchange }) => exchange);
-  return emittedIn(entry, exchanges, LOCKBOX, "Exchanged").map(({ emitter, args }) => {
+  const bridges = tokens.map(({ exchange }) => exchange);
+  return emittedIn(entry, bridges, LOCKBOX, "Exchanged").map(({ emitter, args }) => {
     const { sendId: id, to, amount } = args;
     return { chainId: entry.chainId, emitter, id, amount, to };
   });

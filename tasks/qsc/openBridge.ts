@@ -9,13 +9,13 @@ import type { Session } from "../session";
 import { lostEndpoint } from "../../deploy/rpcErrors";
 
 /** A token and the contract that bridges it. A QSC bridges itself, and any other token uses a lockbox. */
-export interface ExchangedToken {
+export interface BridgedToken {
   readonly token: ContractTypes["QSC"];
   /**
    * The contract that bridges the token. A lockbox has the same bridging, limit, pause and role functions as a QSC, so
    * the QSC type is used for both.
    */
-  readonly exchange: ContractTypes["QSC"];
+  readonly bridge: ContractTypes["QSC"];
 }
 
 /**
@@ -23,7 +23,7 @@ export interface ExchangedToken {
  * @param named Symbol or address of the token, or the address of its lockbox.
  * @param chainId The other chain. It selects the lockbox if the token has a different one for each chain.
  */
-export async function openExchange(session: Session, named: string, chainId?: bigint): Promise<ExchangedToken> {
+export async function openBridgedToken(session: Session, named: string, chainId?: bigint): Promise<BridgedToken> {
   const lockboxes = await lockboxesOf(session, named);
   const leading = lockboxes.filter(({ args: [, , , links] }) => {
     return chainId === undefined || links.some((link) => BigInt(link.chainId) === chainId);
@@ -34,29 +34,29 @@ export async function openExchange(session: Session, named: string, chainId?: bi
     throw new TaskError(`The token ${named} has several lockboxes. Set --token to the address of one of them: ${list}`);
   }
   if (lockbox !== undefined) {
-    return { token: await openToken(session, lockbox.args[0]), exchange: await openToken(session, lockbox.address) };
+    return { token: await openToken(session, lockbox.args[0]), bridge: await openToken(session, lockbox.address) };
   }
   if (lockboxes.length > 0) {
     throw new TaskError(`The token ${named} has no lockbox to chain ${chainId}. Create one with qsc:lockbox.`);
   }
   const token = await openToken(session, named);
-  if (!(await isExchange(token))) {
+  if (!(await isBridge(token))) {
     throw new TaskError(
       `${named} is not a QSC token, and the deployment file lists no lockbox for it. Create one with qsc:lockbox.`,
     );
   }
-  return { token, exchange: token };
+  return { token, bridge: token };
 }
 
-/** Like `openExchange`, but returns the SDK's client for the contract that bridges the token. */
+/** Like `openBridgedToken`, but returns the SDK's client for the contract that bridges the token. */
 export async function openBridge(
   session: Session,
   named: string,
   chainId: bigint,
 ): Promise<{ readonly token: ContractTypes["QSC"]; readonly bridge: TokenBridge }> {
-  const { token, exchange } = await openExchange(session, named, chainId);
-  const gateway = new GatewayClient(await exchange.GATEWAY(), session.chainId, session.provider);
-  return { token, bridge: new TokenBridge(await exchange.getAddress(), await token.getAddress(), gateway) };
+  const { token, bridge } = await openBridgedToken(session, named, chainId);
+  const gateway = new GatewayClient(await bridge.GATEWAY(), session.chainId, session.provider);
+  return { token, bridge: new TokenBridge(await bridge.getAddress(), await token.getAddress(), gateway) };
 }
 
 async function lockboxesOf(session: Session, named: string): Promise<readonly LockboxDeployment[]> {
@@ -68,7 +68,7 @@ async function lockboxesOf(session: Session, named: string): Promise<readonly Lo
   );
 }
 
-async function isExchange(token: ContractTypes["QSC"]): Promise<boolean> {
+async function isBridge(token: ContractTypes["QSC"]): Promise<boolean> {
   try {
     await token.GATEWAY();
     return true;

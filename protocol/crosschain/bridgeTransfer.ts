@@ -9,7 +9,7 @@ export const EXCHANGE_GAS = 250_000n;
 export const MAX_EXCHANGE_AMOUNT = 2n ** 96n - 1n;
 
 /** A bridge transfer from a bridgeable token (QSC) or a lockbox, as its counterpart on the target chain receives it. */
-export interface Exchange {
+export interface BridgeTransfer {
   readonly sourceChainId: bigint;
   /** The address of the token or lockbox that sends the transfer. */
   readonly source: string;
@@ -19,8 +19,8 @@ export interface Exchange {
 }
 
 /** Returns the arguments of `receiveMessage`, for simulating the delivery of a bridge transfer. */
-export function receiveArguments(exchange: Exchange): [receiveId: string, sender: string, payload: string] {
-  const { sourceChainId, source, sender, receiver, amount } = exchange;
+export function receiveArguments(transfer: BridgeTransfer): [receiveId: string, sender: string, payload: string] {
+  const { sourceChainId, source, sender, receiver, amount } = transfer;
   return [ZeroHash, interoperableAddress(sourceChainId, source), concat([sender, receiver, toBeHex(amount, 12)])];
 }
 

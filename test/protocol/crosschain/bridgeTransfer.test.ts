@@ -1,5 +1,5 @@
 import { expect } from "chai";
-import { gasSteps } from "../../../protocol/crosschain/exchange";
+import { gasSteps } from "../../../protocol/crosschain/bridgeTransfer";
 
 describe("gasSteps", () => {
   it("returns gas limits that double at each step, capped at the lane's max gas limit", () => {
