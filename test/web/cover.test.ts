@@ -34,7 +34,7 @@ describe("Web app: mutual insurance clubs", () => {
       await time.increase(days * DAY);
       const later = (await readClub(site, 1n)) as Club;
       const me = await readPerson(site, later, user.address);
-      expect([me.standing, lockedOf(later, me)]).to.deep.equal(expected);
+      expect([me.status, lockedOf(later, me)]).to.deep.equal(expected);
     }
   });
 

@@ -26,11 +26,11 @@ export type Member = Readonly<
  * An account's membership status in a club. `short` means that its balance is below the club's cap, and `waiting` means
  * that its 30-day waiting period is not over.
  */
-export type Standing = "outside" | "invited" | "short" | "waiting" | "covered" | "leaving";
+export type MembershipStatus = "outside" | "invited" | "short" | "waiting" | "covered" | "leaving";
 
 export const isStaying = ({ leavesAt }: Member): boolean => leavesAt === NEVER;
 
-export function standingOf(member: Member, cap: bigint, now: bigint): Standing {
+export function membershipStatusOf(member: Member, cap: bigint, now: bigint): MembershipStatus {
   if (now >= member.leavesAt) return now < member.invitedUntil ? "invited" : "outside";
   if (!isStaying(member)) return "leaving";
   if (member.balance < cap) return "short";

@@ -19,10 +19,9 @@ export interface Ending extends GameResult {
   readonly key: string;
 }
 
-type Standing = Entities["rating"];
+type Rating = Entities["rating"];
 
-const rankId = ({ gameId, rating, owner }: Standing): string =>
-  `${gameId}:${sortable(Math.max(0, rating), 4)}:${owner}`;
+const rankId = ({ gameId, rating, owner }: Rating): string => `${gameId}:${sortable(Math.max(0, rating), 4)}:${owner}`;
 
 /**
  * Returns a seat's tournament points: two for having the largest share alone, one for tying for it, and zero otherwise.
@@ -48,7 +47,7 @@ export async function recordResults(
     endings.map(({ gameId }) => gameId),
   );
   const pairId = (gameId: number, ...owners: unknown[]): string => [day, firstIdOf(gameId), ...owners.sort()].join(":");
-  const standings = await store.entities(
+  const playerRatings = await store.entities(
     "rating",
     endings.flatMap(({ gameId, seats }) => seats.map((owner) => `${owner}:${firstIdOf(gameId)}`)),
   );
@@ -68,7 +67,14 @@ export async function recordResults(
     countTable(changes, firstIdOf(gameId), seats, bots);
     for (const owner of seats) changes.set("played", `${owner}:${key}`, table);
     if (new Set(seats).size < seats.length || includesBot({ bots }, seats)) continue;
-    rate(changes, standings, pairs, (...owners) => pairId(gameId, ...owners), { key, ...result }, firstIdOf(gameId));
+    rate(
+      changes,
+      playerRatings,
+      pairs,
+      (...owners) => pairId(gameId, ...owners),
+      { key, ...result },
+      firstIdOf(gameId),
+    );
   }
   await changes.write(store);
   await store.query("delete from indexer_entities where kind = 'pair' and id < ?", [day]);
@@ -80,7 +86,7 @@ export async function recordResults(
  */
 function rate(
   changes: Changes,
-  standings: Map<string, Standing>,
+  playerRatings: Map<string, Rating>,
   pairs: Map<string, number>,
   pairId: (...owners: unknown[]) => string,
   { key, ...result }: Ending,
@@ -90,7 +96,7 @@ function rate(
   const counts = (seat: number, other: number): boolean =>
     (pairs.get(pairId(seats[seat], seats[other])) ?? 0) < DAILY_GAMES;
   const first = { gameId, rating: FIRST_RATING, games: 0, wins: 0, opponents: [] };
-  const before = seats.map((owner): Standing => standings.get(`${owner}:${gameId}`) ?? { ...first, owner });
+  const before = seats.map((owner): Rating => playerRatings.get(`${owner}:${gameId}`) ?? { ...first, owner });
   const ratings = ratingsAfter(
     before.map(({ rating }) => rating),
     shares,
@@ -111,11 +117,11 @@ function rate(
     const others = seats.filter((owner) => owner !== old.owner);
     const opponents = [...new Set([...old.opponents, ...others])].slice(0, MIN_OPPONENTS);
     const wins = old.wins + Number(pointsOf(shares, seat) === 2);
-    const standing = { ...old, rating: ratings[seat] as number, games: old.games + 1, wins, opponents };
-    standings.set(`${old.owner}:${gameId}`, standing);
-    changes.set("rating", `${old.owner}:${gameId}`, standing);
+    const playerRating = { ...old, rating: ratings[seat] as number, games: old.games + 1, wins, opponents };
+    playerRatings.set(`${old.owner}:${gameId}`, playerRating);
+    changes.set("rating", `${old.owner}:${gameId}`, playerRating);
     changes.set("rank", rankId(old), undefined);
-    if (opponents.length === MIN_OPPONENTS) changes.set("rank", rankId(standing), withoutOpponents(standing));
+    if (opponents.length === MIN_OPPONENTS) changes.set("rank", rankId(playerRating), withoutOpponents(playerRating));
     for (const id of seats.slice(seat + 1).map((other) => pairId(old.owner, other))) {
       pairs.set(id, (pairs.get(id) ?? 0) + 1);
       changes.set("pair", id, pairs.get(id));
@@ -123,4 +129,4 @@ function rate(
   }
 }
 
-export const withoutOpponents = ({ opponents: _, ...rating }: Standing): Entities["rank"] => rating;
+export const withoutOpponents = ({ opponents: _, ...rating }: Rating): Entities["rank"] => rating;

@@ -9,7 +9,7 @@ import {
   turnOffNotifications,
   turnOnNotifications,
 } from "./notifications";
-import { useStanding } from "./standing";
+import { useAccountSummary } from "./accountSummary";
 
 /** Returns the account that this browser plays with. */
 async function requirePlayer() {
@@ -24,7 +24,7 @@ async function requirePlayer() {
 /** A button that turns this browser's push notifications on or off. */
 export function NotificationSwitch() {
   const { isBusy, problem, run } = useAction();
-  const tables = useStanding().value?.tables ?? [];
+  const tables = useAccountSummary().value?.tables ?? [];
   useEffect(() => void currentSubscription(), []);
   if (!canNotify) {
     return (

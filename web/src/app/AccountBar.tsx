@@ -4,7 +4,7 @@ import { Icon } from "../ui/Icon";
 import { Avatar } from "../ui/Identity";
 import { amountText } from "../ui/text";
 import { remembered } from "../account/remembered";
-import { useStanding } from "../account/standing";
+import { useAccountSummary } from "../account/accountSummary";
 import { t } from "../ui/language";
 import { accountText } from "../account/knownNames";
 import { dueEntries } from "../account/dueEntries";
@@ -27,17 +27,17 @@ const AppsLink = () => (
 /** Shows the signed-in account and its inbox in the page header, or a sign-in button if there is none. */
 export function AccountBar() {
   const address = remembered.value?.address;
-  const standing = useStanding().value;
+  const summary = useAccountSummary().value;
   const hasFailed = useSignal(false);
   if (address !== undefined) {
     const account = accountText(address);
-    const count = dueEntries().length + (standing?.tables.length ?? 0);
+    const count = dueEntries().length + (summary?.tables.length ?? 0);
     return (
       <div class="account" data-account={address}>
-        {standing !== undefined && (
+        {summary !== undefined && (
           <a class="button" href="/wallet" translate={false} title={t("Game balance")}>
             <Icon name="play" />
-            {amountText(standing.nativeBalance - (standing.nativeBalance % SHOWN_WEI), nativeToken())}
+            {amountText(summary.nativeBalance - (summary.nativeBalance % SHOWN_WEI), nativeToken())}
           </a>
         )}
         <AppsLink />

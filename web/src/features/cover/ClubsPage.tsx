@@ -9,7 +9,7 @@ import { ListState, Pager } from "../../ui/lists";
 import { Row, Section } from "../../ui/parts";
 import { amountText } from "../../ui/text";
 import { readClaims, readClub, readEvents, readPerson } from "./clubs";
-import { StandingBadge } from "./parts";
+import { StatusBadge } from "./parts";
 
 export function ClubsPage() {
   const site = currentSite.value;
@@ -47,7 +47,7 @@ async function readRow({ site, event, account }: ListProps, id: bigint) {
   const club = await readClub(site, id);
   if (club === null) return [];
   const me = account === undefined ? undefined : await readPerson(site, club, account);
-  if (event === "MemberInvited" && me?.standing !== "invited") return [];
+  if (event === "MemberInvited" && me?.status !== "invited") return [];
   const cap = amountText(club.cap, club.token);
   // Club names are untrusted text, so this list shows them only for clubs that the user has joined.
   if (me === undefined || event !== "MemberJoined") {
@@ -88,7 +88,7 @@ function List(props: ListProps) {
             }
             detail={detail}
           >
-            {me && <StandingBadge of={me} />}
+            {me && <StatusBadge of={me} />}
           </Row>
         ))}
       </ul>

@@ -9,7 +9,7 @@ import { amountText, momentText } from "../../ui/text";
 import { ActionForm } from "../../chain/useAction";
 import { admit, expel } from "./acts";
 import { readCandidates, type Person } from "./clubs";
-import { StandingBadge, type ClubProps } from "./parts";
+import { StatusBadge, type ClubProps } from "./parts";
 
 /** Lists a club's members with their balances, its candidates, and the open motions to admit or expel someone. */
 export function Members({ site, club, me }: ClubProps) {
@@ -33,7 +33,7 @@ export function Members({ site, club, me }: ClubProps) {
             }
             detail={amountText(person.balance, club.token)}
           >
-            <StandingBadge of={person} />
+            <StatusBadge of={person} />
           </Row>
         ))}
       </ul>
@@ -72,7 +72,7 @@ export function Members({ site, club, me }: ClubProps) {
 
 function Motion({ club, me, person }: ClubProps & { readonly person: Person }) {
   const tally = tallyOf(person, club.members, club.now);
-  if (tally.votes === 0 || person.standing === "leaving") return null;
+  if (tally.votes === 0 || person.status === "leaving") return null;
   const values = { ...tally, account: accountText(person.address), time: momentText(person.motionEndsAt) };
   const [act, label, text] = isStaying(person)
     ? [

@@ -18,18 +18,18 @@ interface OwnProps {
 
 /** Shows the connected account's membership status and balance in a club, and the actions available to it. */
 export function OwnPart({ club, me, hasClaim }: OwnProps & { readonly hasClaim: boolean }) {
-  const { user, standing, balance } = me;
+  const { user, status, balance } = me;
   const { token } = club;
-  const text = standingText({ club, me });
+  const text = statusText({ club, me });
   const amount = useSignal("");
   const free = balance - lockedOf(club, me);
   return (
     <>
       <p key={text}>{text}</p>
       {balance > 0n && <Terms of={{ [t("Your club balance")]: amountText(balance, token) }} />}
-      {standing === "invited" && <ActionForm look="primary" label={t("Join club")} action={() => join(user, club)} />}
+      {status === "invited" && <ActionForm look="primary" label={t("Join club")} action={() => join(user, club)} />}
       {isStaying(me) && <Deposit club={club} me={me} />}
-      {standing === "covered" && !hasClaim && <NewClaim club={club} me={me} />}
+      {status === "covered" && !hasClaim && <NewClaim club={club} me={me} />}
       {free > 0n && (
         <details open={free === balance}>
           <summary>{t("Withdraw unlocked funds")}</summary>
@@ -43,8 +43,8 @@ export function OwnPart({ club, me, hasClaim }: OwnProps & { readonly hasClaim: 
   );
 }
 
-function standingText({ club: { cap, token, now }, me }: OwnProps): string {
-  switch (me.standing) {
+function statusText({ club: { cap, token, now }, me }: OwnProps): string {
+  switch (me.status) {
     case "outside":
       return t("You are not a member. You can join if a majority of the members vote to admit you.");
     case "invited":
@@ -74,13 +74,13 @@ function standingText({ club: { cap, token, now }, me }: OwnProps): string {
   }
 }
 
-function Deposit({ club, me: { user, address, standing } }: OwnProps) {
+function Deposit({ club, me: { user, address, status } }: OwnProps) {
   const amount = useSignal("");
   const held = useCachedQuery(`cover funds ${club.id} ${address}`, () => balanceOf(club.token, address), {
     topics: [address],
   });
   return (
-    <details open={standing === "short"}>
+    <details open={status === "short"}>
       <summary>{t("Add to your balance")}</summary>
       <ActionForm look="primary" label={t("Deposit")} clears={amount} action={() => deposit(user, club, amount.value)}>
         <AmountField label={t("Amount to add")} value={amount} unit={club.token} held={held.value} />
@@ -92,7 +92,7 @@ function Deposit({ club, me: { user, address, standing } }: OwnProps) {
 function NewClaim({ club, me }: OwnProps) {
   const amount = useSignal("");
   const file = useSignal<File | undefined>(undefined);
-  const count = club.members.filter(({ standing }) => standing === "covered").length - 1;
+  const count = club.members.filter(({ status }) => status === "covered").length - 1;
   return (
     <details>
       <summary>{t("File a claim")}</summary>

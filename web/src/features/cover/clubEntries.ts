@@ -26,19 +26,19 @@ function entriesOf(ids: readonly bigint[], account: string, titlesOf: Titles): P
 
 /** Returns entries for the clubs in which a claim needs the account's vote, or its balance is below the cap. */
 export const dueInClubs = (ids: readonly bigint[], account: string): Promise<readonly InboxEntry[]> =>
-  entriesOf(ids, account, async (site, club, { standing }) => {
+  entriesOf(ids, account, async (site, club, { status }) => {
     const needsVote = (await readClaims(site, club)).some(
       ({ payers, isVoting }) =>
         isVoting && payers.some(({ address, vote }) => isSameAddress(address, account) && vote === undefined),
     );
     return [
       ...(needsVote ? [t("A claim needs your vote")] : []),
-      ...(standing === "short" ? [t("Your cover needs a deposit")] : []),
+      ...(status === "short" ? [t("Your cover needs a deposit")] : []),
     ];
   });
 
 /** Returns entries for the clubs whose invitation to the account is still open. */
 export const invitations = (ids: readonly bigint[], account: string): Promise<readonly InboxEntry[]> =>
-  entriesOf(ids, account, async (_site, _club, { standing }) =>
-    standing === "invited" ? [t("You are invited to a club")] : [],
+  entriesOf(ids, account, async (_site, _club, { status }) =>
+    status === "invited" ? [t("You are invited to a club")] : [],
   );

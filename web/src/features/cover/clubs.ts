@@ -3,7 +3,13 @@ import { type EventName, type Returned, fieldsOf } from "../../../../protocol/co
 import { MUTUAL, type MutualAbi } from "../../../../protocol/abi/mutual";
 import { QSC } from "../../../../protocol/abi/qsc";
 import type { Page } from "../../../../protocol/api/indexerApi";
-import { claimTimes, hasSeat, standingOf, type Member, type Standing } from "../../../../protocol/apps/cover/club";
+import {
+  claimTimes,
+  hasSeat,
+  membershipStatusOf,
+  type Member,
+  type MembershipStatus,
+} from "../../../../protocol/apps/cover/club";
 import { Contract, timeOf } from "../../chain/chain";
 import { askLists } from "../../chain/events";
 import { asReverted } from "../../chain/reverted";
@@ -13,7 +19,7 @@ import { ifValid, isSameAddress, shortHex } from "../../ui/text";
 /** An account's membership state in a club. */
 export interface Person extends Member {
   readonly address: string;
-  readonly standing: Standing;
+  readonly status: MembershipStatus;
 }
 
 /** A club's on-chain state at the block time `now`. */
@@ -55,7 +61,7 @@ function personOf(
   { cap, now }: Pick<Club, "cap" | "now">,
 ): Person {
   const member = fieldsOf(state);
-  return { ...member, address, standing: standingOf(member, cap, now) };
+  return { ...member, address, status: membershipStatusOf(member, cap, now) };
 }
 
 /**
@@ -148,6 +154,6 @@ export async function readCandidates(site: Site, club: Club): Promise<readonly P
   const accounts = new Set(pages.flatMap(({ rows }) => rows.map(({ args }) => args.account)));
   const people = await Promise.all([...accounts].map((account) => readPerson(site, club, account)));
   return people.filter(
-    ({ standing, motionEndsAt }) => standing === "invited" || (standing === "outside" && club.now < motionEndsAt),
+    ({ status, motionEndsAt }) => status === "invited" || (status === "outside" && club.now < motionEndsAt),
   );
 }

@@ -1,5 +1,5 @@
 import "./cover.css";
-import type { Standing } from "../../../../protocol/apps/cover/club";
+import type { MembershipStatus } from "../../../../protocol/apps/cover/club";
 import type { Site } from "../../chain/site";
 import type { ConnectedAccount } from "../../chain/transact";
 import { t } from "../../ui/language";
@@ -17,7 +17,7 @@ export interface ClubProps {
   readonly me: Me | undefined;
 }
 
-const BADGES: Readonly<Record<Standing, { readonly word: string; readonly text: string }>> = {
+const BADGES: Readonly<Record<MembershipStatus, { readonly word: string; readonly text: string }>> = {
   outside: { word: "ended", text: t("Not a member") },
   invited: { word: "sent", text: t("Invited") },
   short: { word: "low", text: t("Deposit needed") },
@@ -26,4 +26,4 @@ const BADGES: Readonly<Record<Standing, { readonly word: string; readonly text: 
   leaving: { word: "ended", text: t("Leaving") },
 };
 
-export const StandingBadge = ({ of }: { readonly of: Person }) => <Badge {...BADGES[of.standing]} />;
+export const StatusBadge = ({ of }: { readonly of: Person }) => <Badge {...BADGES[of.status]} />;

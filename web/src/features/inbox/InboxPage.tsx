@@ -4,7 +4,7 @@ import { chatNote } from "../../account/chatAccount";
 import { dueEntries } from "../../account/dueEntries";
 import { NotificationSwitch } from "../../account/NotificationSwitch";
 import { Positions } from "../../account/Positions";
-import { useStanding } from "../../account/standing";
+import { useAccountSummary } from "../../account/accountSummary";
 import { useCachedQuery } from "../../chain/queries";
 import type { InboxEntry } from "../../chain/webApps";
 import { t } from "../../ui/language";
@@ -36,7 +36,7 @@ function useUnsolicited(account: string) {
 
 function Inbox({ user }: AccountProps) {
   const due = dueEntries();
-  const tables = useStanding().value?.tables ?? [];
+  const tables = useAccountSummary().value?.tables ?? [];
   const claims = useClaims({ user });
   const unsolicited = useUnsolicited(user.address.toLowerCase());
   const queries = [...claims.queries, unsolicited];

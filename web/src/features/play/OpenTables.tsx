@@ -1,5 +1,5 @@
 import { useLocation } from "preact-iso/router";
-import { useStanding } from "../../account/standing";
+import { useAccountSummary } from "../../account/accountSummary";
 import { Lazy } from "../../ui/Lazy";
 import { doubtedTables } from "./signedSeats";
 import { backdropPath } from "./tablePaths";
@@ -14,7 +14,7 @@ const hiddenTable = async () => (await import("./table/OpenTable")).HiddenTable;
 export function OpenTables() {
   const { path, query } = useLocation();
   const shown = Number.parseInt((backdropPath() ? query.sit : /^\/table\/(.*)/.exec(path)?.[1]) ?? "");
-  const told = useStanding().value?.tables ?? [];
+  const told = useAccountSummary().value?.tables ?? [];
   const doubted = doubtedTables();
   const hidden = doubted.filter((name) => ![...told, shown].includes(Number.parseInt(name)));
   const tables = told.filter((index) => index !== shown);

@@ -4,7 +4,7 @@ import { ZeroAddress } from "ethers";
 import { useLocation } from "preact-iso/router";
 import { minAmountOut } from "../../../../sdk/chain/swapRouter";
 import { AccountFrame, type AccountProps } from "../../account/AccountFrame";
-import { useStanding } from "../../account/standing";
+import { useAccountSummary } from "../../account/accountSummary";
 import { UserFacingError } from "../../ui/userFacingError";
 import type { Token } from "../../chain/site";
 import { balanceOf } from "../../chain/spend";
@@ -37,7 +37,7 @@ function Swap({ user }: AccountProps) {
   const others = tokens.filter((token) => token !== from);
   const to = others.find(({ address }) => address === bought.value) ?? (others[0] as Token);
   bought.value = to.address;
-  const inGames = withoutDust(useStanding().value?.nativeBalance ?? 0n, from);
+  const inGames = withoutDust(useAccountSummary().value?.nativeBalance ?? 0n, from);
   return (
     <div class="column">
       <div class="pair way of-two">

@@ -5,7 +5,7 @@ import { firstIdOf, type HostedGame } from "../../../../../protocol/api/hostedGa
 import type { TableSettings, WaitingPlayers } from "../../../../../protocol/api/lobby";
 import { equipmentId } from "../../../../../protocol/game/assetId";
 import { isFast } from "../../../../../sdk/site/tableSettings";
-import { useStanding } from "../../../account/standing";
+import { useAccountSummary } from "../../../account/accountSummary";
 import { readyNetwork } from "../../../chain/networkState";
 import { Starting } from "../../../chain/Starting";
 import { t } from "../../../ui/language";
@@ -91,7 +91,7 @@ function labelOf(
 
 /** Links to the wallet if the balance is too low. A test network offers a gift first, so it waits for a failure. */
 export function AddFunds({ wager, hasFailed }: { readonly wager: bigint; readonly hasFailed: boolean }) {
-  const nativeBalance = useStanding().value?.nativeBalance;
+  const nativeBalance = useAccountSummary().value?.nativeBalance;
   const mayGetGift = readyNetwork()?.isTestnet !== false && !hasFailed;
   if (mayGetGift || nativeBalance === undefined || nativeBalance >= wager) return null;
   return (

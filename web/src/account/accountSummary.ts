@@ -4,7 +4,7 @@ import { ask } from "../../../sdk/site/server";
 import { remembered } from "./remembered";
 
 /** The summary of a player's L2 accounts that is shown on every page. */
-export interface Standing {
+export interface AccountSummary {
   /** The native token balance on layer 2, in wei. */
   readonly nativeBalance: bigint;
   /** Leaf indices of the game sessions in which the player has a seat. */
@@ -21,12 +21,14 @@ interface Account {
  * Returns the signed-in player's account summary and keeps it up to date. It avoids the SDK's client, which the initial
  * bundle does not include.
  */
-export function useStanding(): QueryResult<Standing | undefined> {
+export function useAccountSummary(): QueryResult<AccountSummary | undefined> {
   const owner = readyNetwork() && remembered.value?.address.toLowerCase();
-  return useCachedQuery(`standing ${owner}`, async () => (owner ? standingOf(owner) : undefined), { topics: [owner] });
+  return useCachedQuery(`summary ${owner}`, async () => (owner ? readAccountSummary(owner) : undefined), {
+    topics: [owner],
+  });
 }
 
-async function standingOf(owner: string): Promise<Standing> {
+async function readAccountSummary(owner: string): Promise<AccountSummary> {
   const { accounts } = await ask<{ readonly accounts: Account[] }>(server, `/rollup/owners/${owner}/accounts`);
   // Skip accounts without a session key, such as those that someone else opened for the player.
   const pages = accounts
