@@ -114,8 +114,8 @@ program
   .option("--seeding <address:port>", "seed files over BitTorrent at this public IPv4 address and port")
   .option("--proxies <addresses...>", "IP addresses or ranges of trusted reverse proxies")
   .action(async (options: object) => {
-    const { startPrivateServer } = await import("./supervisor/privateServer");
-    process.exitCode = await serve({ operator: "private", level: "info" }, (log) => startPrivateServer(options, log));
+    const { startMirror } = await import("./supervisor/mirror");
+    process.exitCode = await serve({ operator: "private", level: "info" }, (log) => startMirror(options, log));
   });
 
 for (const [name, { description, isBackground, start }] of Object.entries(SERVICES)) {

@@ -4,7 +4,7 @@ import { pathToFileURL } from "node:url";
 import { expect } from "chai";
 import type { Browser, Page } from "playwright-core";
 import type { Playground } from "../../../devnet/site/playground";
-import { startPrivateServer } from "../../../devnet/site/startPrivateServer";
+import { startMirror } from "../../../devnet/site/startMirror";
 import { TREASURE } from "../../../devnet/apps/world/townPlan";
 import { fileIdOf } from "../../../protocol/files/blocks";
 import { WEB_APP_DIRECTORY } from "../../../services/web/webConfig";
@@ -190,7 +190,7 @@ describe("Web app: 3D world", () => {
 
   it("loads the world from a mirror when the file server is down, ignoring a server that returns forged files", async () => {
     const folder = temporaryFolder("second-");
-    const [second, liar] = await Promise.all([startPrivateServer(local.webApp.url, folder), StaticFileServer.start()]);
+    const [second, liar] = await Promise.all([startMirror(local.webApp.url, folder), StaticFileServer.start()]);
     const page = await (await browser.newContext(DEVICES.phone)).newPage();
     page.setDefaultTimeout(SLOW.timeout);
     try {

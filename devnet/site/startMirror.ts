@@ -10,7 +10,7 @@ import { until } from "./passTime";
  * Starts a self-hosted mirror with `npm run site -- private`. Resolves once the mirror has requested every file that
  * the indexer lists from the site.
  */
-export async function startPrivateServer(site: string, directory: string, owner?: string) {
+export async function startMirror(site: string, directory: string, owner?: string) {
   const port = await freePort();
   const options = ["--site", site, "--directory", directory, "--port", `${port}`, ...(owner ? ["--owner", owner] : [])];
   const child = spawn(process.execPath, [await builtProgram("site"), "private", ...options], {

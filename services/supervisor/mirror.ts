@@ -34,7 +34,7 @@ const networkSchema = z.object({ chainId: z.int(), onchain: z.object({ contracts
  * Starts a self-hosted mirror, which runs a file server and a Nostr relay on one port. It reads the chain through
  * another site and does not verify that site's responses. Throws CONFIG_INVALID if the options cannot be used.
  */
-export async function startPrivateServer(options: object, log: Log): Promise<Started> {
+export async function startMirror(options: object, log: Log): Promise<Started> {
   const { site, ...config } = parseSettings(optionsSchema, JSON.stringify(options));
   const { chainId, onchain } = await networkOf(site, config.directory);
   const visitorRpc = { urls: [`${site}/rpc`], totalCallsPerSecond: TOTAL_CALLS_PER_SECOND };
