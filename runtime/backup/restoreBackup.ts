@@ -21,18 +21,18 @@ export interface RestoreOptions {
   readonly fs?: FileSystem;
 }
 
-const refused = (message: string): RelayerError => new RelayerError("RESTORE_REFUSED", message);
+const rejected = (message: string): RelayerError => new RelayerError("RESTORE_REFUSED", message);
 
 const describe = ({ program, createdAt, version }: Manifest): string =>
   `the backup of a ${program} that version ${version} made at ${createdAt}`;
 
 /** Reads a backup of the expected program, and passes each file to `take` with the path at which it belongs. */
 function read(path: string, options: RestoreOptions, take: (file: ArchivedFile, target: string) => Promise<void>) {
-  if (!existsSync(path)) throw refused(`${path} does not exist. Pass the file that the backup command wrote.`);
+  if (!existsSync(path)) throw rejected(`${path} does not exist. Pass the file that the backup command wrote.`);
   const config = resolve(options.config);
   return readArchive(path, options, async (file, { program, config: configName }) => {
     if (program !== options.program) {
-      throw refused(`${path} is the backup of a ${program}. Use \`${program} restore\`.`);
+      throw rejected(`${path} is the backup of a ${program}. Use \`${program} restore\`.`);
     }
     await take(file, file.name === configName ? config : join(dirname(config), file.name));
   });
@@ -104,7 +104,7 @@ async function missingFiles(path: string, options: RestoreOptions): Promise<Read
     else if (!(await isIdentical(file, target))) conflicts.push(target);
   });
   if (conflicts.length > 0) {
-    throw refused(
+    throw rejected(
       [
         "Nothing was restored, because these files exist and may be newer than the backup:",
         ...conflicts.slice(0, MAX_LISTED).map((file) => `  ${file}`),

@@ -67,7 +67,7 @@ export class Metrics {
   readonly rollupFrozen = this.gauge("rollup_frozen", "1 if the rollup is frozen", ["chain"]);
   readonly rollupTransactions = this.counter("rollup_transactions_total", "Transactions re-executed", ["chain"]);
   readonly l2Transactions = this.counter("l2_transactions_total", "Layer 2 transactions acknowledged", []);
-  readonly l2Refusals = this.counter("l2_rejections_total", "Layer 2 transactions rejected", ["code"]);
+  readonly l2Rejections = this.counter("l2_rejections_total", "Layer 2 transactions rejected", ["code"]);
   readonly l2Waiting = this.gauge("l2_waiting", "Layer 2 transactions waiting for execution", []);
   readonly l2TimeoutsSuspended = this.counter(
     "l2_timeouts_suspended_seconds_total",

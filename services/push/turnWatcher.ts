@@ -13,7 +13,7 @@ import type { PushStore } from "./pushStore";
  * Time for which a table must stay unchanged before the player to move is notified. Someone who is looking at the board
  * usually moves sooner, and so does a board that reveals a secret by itself.
  */
-export const PATIENCE_MS = 10_000;
+export const NOTIFY_DELAY_MS = 10_000;
 /** The number of topics that the sequencer allows on one connection. */
 const MAX_TABLES = 4_000;
 /** Limit on the tables that one step examines, which keeps its requests within the sequencer's rate limit. */
@@ -30,7 +30,7 @@ interface WatcherDeps {
   notify(notification: Notification): void;
 }
 
-/** Follows the tables at which subscribers sit, and notifies a player whose turn has lasted for `PATIENCE_MS`. */
+/** Follows the tables at which subscribers sit, and notifies a player whose turn has lasted for `NOTIFY_DELAY_MS`. */
 export class TurnWatcher {
   /** The topics of the watched tables, for the sequencer's feed. */
   readonly topics = new Map<string, unknown>();
@@ -77,7 +77,7 @@ export class TurnWatcher {
   /** Examines the tables that have been unchanged for long enough. A table that cannot be read is tried again later. */
   async step(): Promise<void> {
     const { api, clock, log } = this.deps;
-    const settled = [...this.changes].filter(([, { at }]) => at + PATIENCE_MS <= clock.monotonic());
+    const settled = [...this.changes].filter(([, { at }]) => at + NOTIFY_DELAY_MS <= clock.monotonic());
     const slices = new TimeSlices();
     for (const [index, change] of settled.slice(0, TABLES_PER_STEP)) {
       if (this.changes.get(index) !== change) continue;

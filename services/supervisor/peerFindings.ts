@@ -45,11 +45,11 @@ function agreementFinding({ layout }: SiteConfig, address: string, own: MachineR
 function leaderFinding({ layout: { sequencers } }: SiteConfig): Promise<Finding> {
   const remedy = "check that every sequencer runs, and that all use the same database";
   return find("sequencer", "has one leader and a standby", remedy, async () => {
-    const thatAnswer = async (path: string): Promise<readonly string[]> => {
+    const thatRespond = async (path: string): Promise<readonly string[]> => {
       const responses = await Promise.all(sequencers.map((each) => ask(urlOf(each) + path)));
       return sequencers.filter((_, at) => responses[at]?.ok === true).map(({ host }) => host);
     };
-    const [leaders, ready] = await Promise.all([thatAnswer("/rollup"), thatAnswer("/ready")]);
+    const [leaders, ready] = await Promise.all([thatRespond("/rollup"), thatRespond("/ready")]);
     if (leaders.length !== 1) {
       return fail(leaders.length === 0 ? "none leads" : `${leaders.join(" and ")} lead at once`);
     }

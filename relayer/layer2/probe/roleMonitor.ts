@@ -4,7 +4,7 @@ import type { RoleReport, SequencerEvent } from "../sequencer/sequencerEvents";
 /** The route at which a sequencer's process serves its `RoleStatus`. */
 export const ROLE_STATUS_PATH = "/role";
 /** Time without a report after which the layer 2 thread is taken to have lost its role. It equals the log's lease. */
-const SILENCE_MS = 5_000;
+const REPORT_TIMEOUT_MS = 5_000;
 const CHECK_MS = 500;
 
 const UNKNOWN: RoleReport = { role: "recovering", term: 0, holdsLease: false, isReady: false, lagSeconds: 0 };
@@ -51,7 +51,7 @@ export class RoleMonitor {
   async run(signal: AbortSignal): Promise<void> {
     const { clock } = this.deps;
     while (!signal.aborted) {
-      if (clock.monotonic() - this.reportedAt > SILENCE_MS) this.reset();
+      if (clock.monotonic() - this.reportedAt > REPORT_TIMEOUT_MS) this.reset();
       await clock.sleep(CHECK_MS, signal).catch(() => undefined);
     }
   }

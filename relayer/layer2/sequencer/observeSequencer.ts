@@ -30,7 +30,7 @@ export function sequencerObserver(deps: {
         metrics.l2Waiting.set(event.waiting);
         return progress("transactions");
       case "transaction_rejected":
-        metrics.l2Refusals.inc({ code: event.code });
+        metrics.l2Rejections.inc({ code: event.code });
         return;
       case "sealed":
         metrics.l2Batch.set({ stage: "sealed" }, Number(event.batch));

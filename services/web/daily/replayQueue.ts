@@ -51,7 +51,7 @@ export class ReplayQueue {
 
   /** Drops the newest job of the address that has the most. Throws BUSY if no address has more than `count` jobs. */
   private dropAbove(count: number): void {
-    const heaviest = [...this.byAddress.values()].reduce((most, each) => (each.length > most.length ? each : most), []);
+    const heaviest = [...this.byAddress.values()].reduce((max, each) => (each.length > max.length ? each : max), []);
     if (heaviest.length <= count) throw busy();
     heaviest.pop()?.reject(busy());
   }

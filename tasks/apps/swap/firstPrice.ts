@@ -132,8 +132,8 @@ async function buyUnderpriced(pool: Pool, [a, b]: Sides): Promise<void> {
 /** Returns the smallest reserves that have the deposit's price and are not below the pool's balances. */
 function reservesAtPrice([a, b]: Sides): readonly bigint[] {
   if (a.amount > b.amount) return reservesAtPrice([b, a]).toReversed();
-  const least = divideUp(max(b.balance, PRECISION) * a.amount, b.amount);
-  const smaller = max(a.balance, least);
+  const minimum = divideUp(max(b.balance, PRECISION) * a.amount, b.amount);
+  const smaller = max(a.balance, minimum);
   return [smaller, divideUp(smaller * b.amount, a.amount)];
 }
 

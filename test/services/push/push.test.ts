@@ -19,7 +19,7 @@ import { isPushEndpoint } from "../../../services/push/pushEndpoint";
 import { addPushRoutes } from "../../../services/push/pushRoutes";
 import { sendNotification, type Holder, type Notification } from "../../../services/push/pushSender";
 import { PUSH_LIMITS, PushStore, type PushTables } from "../../../services/push/pushStore";
-import { PATIENCE_MS, TurnWatcher } from "../../../services/push/turnWatcher";
+import { NOTIFY_DELAY_MS, TurnWatcher } from "../../../services/push/turnWatcher";
 import { InvitationStore, type InvitationTables } from "../../../services/web/invitations/invitationStore";
 import { PushDevice } from "../../support/pushDevice";
 import { startPostgres, type LocalPostgres } from "../../support/store/postgres";
@@ -349,24 +349,24 @@ for (const kind of ["SQLite", "PostgreSQL"]) {
 
       it("notifies only the player whose turn it is, once, and only after a delay", async () => {
         turns.changed(["table:7"]);
-        expect(await stepAfter(PATIENCE_MS - 1)).to.deep.equal([]);
+        expect(await stepAfter(NOTIFY_DELAY_MS - 1)).to.deep.equal([]);
         current = await sessionAfter([4]);
         turns.changed(["table:7"]);
-        expect(await stepAfter(PATIENCE_MS - 1)).to.deep.equal([]);
+        expect(await stepAfter(NOTIFY_DELAY_MS - 1)).to.deep.equal([]);
         expect(await stepAfter(1)).to.deep.equal([`${BOB} 7-a 45`]);
-        expect(await stepAfter(PATIENCE_MS)).to.deep.equal([]);
+        expect(await stepAfter(NOTIFY_DELAY_MS)).to.deep.equal([]);
       });
 
       it("retries after a sequencer error, sends nothing once the game is over, and stops watching a closed table", async () => {
         current = new Error("the sequencer is down");
         turns.changed(["table:7"]);
-        expect(await stepAfter(PATIENCE_MS)).to.deep.equal([]);
+        expect(await stepAfter(NOTIFY_DELAY_MS)).to.deep.equal([]);
         current = await sessionAfter([]);
-        expect(await stepAfter(PATIENCE_MS)).to.deep.equal([`${ADA} 7-a 45`]);
+        expect(await stepAfter(NOTIFY_DELAY_MS)).to.deep.equal([`${ADA} 7-a 45`]);
         for (const ending of [await sessionAfter([0, 3, 1, 4, 2]), undefined]) {
           current = ending;
           turns.changed(["table:7"]);
-          expect(await stepAfter(PATIENCE_MS)).to.deep.equal([]);
+          expect(await stepAfter(NOTIFY_DELAY_MS)).to.deep.equal([]);
         }
         expect(await store.watched(10)).to.deep.equal([]);
       });
@@ -380,7 +380,7 @@ for (const kind of ["SQLite", "PostgreSQL"]) {
           turns = new TurnWatcher({ store, api, clock, log, rulesOf, notify });
           await turns.reload();
           turns.changed(["table:7"]);
-          await stepAfter(PATIENCE_MS);
+          await stepAfter(NOTIFY_DELAY_MS);
         }
         expect(occasions.size).to.equal(2);
       });
@@ -391,7 +391,7 @@ for (const kind of ["SQLite", "PostgreSQL"]) {
         expect(await store.watched(10)).to.deep.equal([7]);
         current = session;
         turns.changed(["table:7"]);
-        elapsedMs += PATIENCE_MS;
+        elapsedMs += NOTIFY_DELAY_MS;
         await turns.step();
         expect(notified.map(({ account }) => account)).to.deep.equal([1]);
       });
@@ -403,7 +403,7 @@ for (const kind of ["SQLite", "PostgreSQL"]) {
         expect(await store.watched(10)).to.deep.equal([9, 7, 8]);
         current = { ...session, index: 8 };
         turns.changed(["table:8"]);
-        await stepAfter(PATIENCE_MS);
+        await stepAfter(NOTIFY_DELAY_MS);
         expect(await store.watched(10)).to.deep.equal([8, 9, 7]);
       });
 

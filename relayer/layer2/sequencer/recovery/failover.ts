@@ -63,16 +63,16 @@ export class Failover {
 
   /**
    * Call this after reading the log to its end. It asks for the lease if the standby can read layer 1.
-   * @param onRefused Called if another process holds the lease.
+   * @param onRejected Called if another process holds the lease.
    * @returns False if the session already held the lease, so that the log is complete. Otherwise, read again.
    */
-  async follows(onRefused: () => void, signal: AbortSignal): Promise<boolean> {
+  async follows(onRejected: () => void, signal: AbortSignal): Promise<boolean> {
     const { session, deps } = this;
     if (session.term !== undefined) return false;
     this.caughtUpAt = deps.clock.monotonic();
     if (this.readsLayer1) {
       if (await session.acquire(!this.hasDiverged)) return true;
-      onRefused();
+      onRejected();
     }
     // Without layer 1, a standby cannot tell which batches it may forget, so it waits instead of filling its memory.
     do await deps.clock.sleep(Math.min(this.pollMs, FOLLOW_MS), signal);

@@ -179,11 +179,11 @@ export class Recovery {
 
   /** See `Failover.follows`. Another lease holder disproves the operator's confirmation, which then no longer counts. */
   private follows({ failover, signal }: Attempt, replay?: Replay): Promise<boolean> {
-    const onRefused = (): void => {
+    const onRejected = (): void => {
       this.isConfirmed = false;
       replay?.requireAgreement();
     };
-    return failover.follows(onRefused, signal);
+    return failover.follows(onRejected, signal);
   }
 
   /** Replays the log from a checkpoint, until this process is the leader and has reached the end. */
@@ -344,8 +344,8 @@ export class Recovery {
   }
 
   /** Throws `refusal` unless the operator has confirmed a takeover. */
-  private requireConfirmation(attempt: Attempt, refusal: RelayerError): void {
-    if (!this.isConfirmed) throw refusal;
+  private requireConfirmation(attempt: Attempt, rejection: RelayerError): void {
+    if (!this.isConfirmed) throw rejection;
     attempt.isTakeOver = true;
   }
 

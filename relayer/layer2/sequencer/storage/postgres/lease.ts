@@ -33,7 +33,7 @@ export class Lease {
   private readonly unlink: () => void;
   /** When the last successful renewal was sent, by both clocks. The monotonic one stops in a suspended machine. */
   private renewed = { monotonic: -Infinity, now: -Infinity };
-  private hasLapsed = false;
+  private hasExpired = false;
   private askedAt = -Infinity;
 
   /** @param stopping Aborts when the process stops. A leader can then finish its writes until its lease lapses. */
@@ -144,8 +144,8 @@ export class Lease {
   private check(): void {
     const { isCurrent } = this;
     if (this.stopping.aborted && !isCurrent) this.end("closed");
-    if (this.term === undefined || this.ended.aborted || this.hasLapsed !== isCurrent) return;
-    this.hasLapsed = !isCurrent;
+    if (this.term === undefined || this.ended.aborted || this.hasExpired !== isCurrent) return;
+    this.hasExpired = !isCurrent;
     this.deps.listener.leaseChanged(isCurrent);
   }
 }

@@ -84,7 +84,7 @@ function Message({ message }: Pick<MessageProps, "message">) {
         id={id}
       />
       <p class="lead">
-        <Status word={status} text={STATUS_LABELS[status]} /> <CarriedAmount message={message} />
+        <Status word={status} text={STATUS_LABELS[status]} /> <BridgedAmount message={message} />
         {transfer &&
           rich("{strong} from {address} to {address2}", {
             strong: <strong>{amountOf(transfer.amount, tokenOf(source, sender))}</strong>,
@@ -199,7 +199,7 @@ function Progress({
   );
 }
 
-function CarriedAmount({ message }: Pick<MessageProps, "message">) {
+function BridgedAmount({ message }: Pick<MessageProps, "message">) {
   const item = itemTransferOf(message);
   if (item === undefined) return null;
   return rich("{strong} from {address} to {address2}", {

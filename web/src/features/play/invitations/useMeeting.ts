@@ -17,13 +17,13 @@ export function useMeeting(invitation: Invitation) {
   const activeAt = useRef(0);
   const hasStarted = useSignal(false);
   const ready = readiness.value?.id === id ? readiness.value : undefined;
-  const lapse = (): void => {
+  const expire = (): void => {
     if (readiness.value?.id === id) readiness.value = undefined;
   };
   useEffect(() => {
     const update = (): void => {
       // Timers stand still while a device sleeps.
-      if (readiness.value && !isPresent(readiness.value, activeAt.current, Date.now())) lapse();
+      if (readiness.value && !isPresent(readiness.value, activeAt.current, Date.now())) expire();
       isVisible.value = !document.hidden;
     };
     const onInput = (): void => {
@@ -38,7 +38,7 @@ export function useMeeting(invitation: Invitation) {
       clearInterval(timer);
       for (const type of INPUT_EVENTS) document.removeEventListener(type, onInput);
       document.removeEventListener("visibilitychange", update);
-      lapse();
+      expire();
     };
   }, []);
   const ticket = ready && state === "open" ? ticketOf({ ...invitation, settings: ready.settings }) : undefined;
@@ -53,10 +53,10 @@ export function useMeeting(invitation: Invitation) {
     const { player, item, settings } = ready;
     const onStart = (table: string): void => {
       hasStarted.value = true;
-      lapse();
+      expire();
       sendAction(player, { type: "start", id, table }, settings).catch(() => undefined);
     };
-    seeking.seek(wanted, item, { player, onStart, onFailure: lapse });
+    seeking.seek(wanted, item, { player, onStart, onFailure: expire });
   }, [`${wanted?.players}`, seeking.isBusy, ready]);
   // This page stays visible while the table's page loads, and must not offer to start the game again.
   const stage = hasStarted.value ? "sitting" : seeking.stage;

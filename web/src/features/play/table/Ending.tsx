@@ -59,7 +59,7 @@ export function Ending(props: EndingProps) {
 
 function Payout({ result: { paid, stake }, seat, isPaid }: EndingProps) {
   const amounts = paid.map(BigInt);
-  const received = amounts[seat ?? -1] ?? amounts.reduce((most, each) => (each > most ? each : most), 0n);
+  const received = amounts[seat ?? -1] ?? amounts.reduce((max, each) => (each > max ? each : max), 0n);
   const amount = money(received);
   const staked = money(BigInt(stake));
   const payment =
