@@ -47,12 +47,12 @@ describe("Deployment: optional applications (APPS setting)", () => {
   });
 
   const mistakes: readonly (readonly [string, string, Environment, boolean])[] = [
-    ["an unknown name", "APPS", { APPS: "world,chess" }, true],
-    ["none inside a list", "APPS", { APPS: "none,world" }, true],
-    ["a home chain's application on a remote chain", "APPS", { APPS: "world" }, false],
-    ["an application without its address", "SWAP_ROUTER", { APPS: "swap" }, true],
-    ["an address without its application", "EAS", { APPS: "world", EAS: EXTERNAL.EAS }, true],
-    ["a lockbox without the item bridge", "ITEM_LOCKBOX", { ITEM_LOCKBOX: `56:${DEPLOYER}` }, false],
+    ["an unknown application name", "APPS", { APPS: "world,chess" }, true],
+    ["the value 'none' in a list of applications", "APPS", { APPS: "none,world" }, true],
+    ["a home-chain application on a remote chain", "APPS", { APPS: "world" }, false],
+    ["the swap application but no SWAP_ROUTER address", "SWAP_ROUTER", { APPS: "swap" }, true],
+    ["an EAS address but no eas application", "EAS", { APPS: "world", EAS: EXTERNAL.EAS }, true],
+    ["an ITEM_LOCKBOX address but no items application", "ITEM_LOCKBOX", { ITEM_LOCKBOX: `56:${DEPLOYER}` }, false],
   ];
   for (const [mistake, key, settings, isHome] of mistakes) {
     it(`rejects settings with ${mistake}`, () => {

@@ -44,8 +44,8 @@ describe("checkExposure: COS that the token plan unlocks soon after launch", () 
     "validator rewards that started two years ago": { RELEASE_START: daysAgo(730n) },
     "an airdrop that is unlocked at launch": { AIRDROP_RESERVE: "200000000:0:1460" },
     "a reserve that vests in a month": { ECOSYSTEM_RESERVE: "0:100000000:30" },
-    "a stream that lasts a month": { NODE_REWARDS: "90000000:30" },
-    "investors, who may be the multisig, that vest in a month": { INVESTORS_VESTING: "0:30" },
+    "node staking rewards that are paid out within a month": { NODE_REWARDS: "90000000:30" },
+    "an investor allocation that vests in a month": { INVESTORS_VESTING: "0:30" },
   };
   for (const [what, change] of Object.entries(excessive)) {
     it(`throws on mainnet and warns on a testnet if the plan unlocks too much through ${what} [TOKEN-8]`, () => {

@@ -12,11 +12,12 @@ const ENTRY = /^\| `(\w+\.[A-Z_]+)` +\| +([\d,]+) \|/gm;
 
 /** Ways to fix an amount of gas without naming it. */
 const UNNAMED = {
-  "a literal gas option": /\bgas\s*:\s*\d/,
-  "a literal in an assembly call": /\b(static|delegate)?call\(\s*\d/,
-  "a literal next to gasleft()": /gas(left)?\(\)\s*[-+<>]=?\s*\d|\d\s*[<>]=?\s*gasleft\(\)/,
-  "the 2,300 gas of transfer or send": /\.(transfer|send)\((?!step\))([^,()]|\([^()]*\))*\)/,
-  "the 30,000 gas of ERC165Checker": /\bERC165Checker\b/,
+  "a number literal in a call's gas option": /\bgas\s*:\s*\d/,
+  "a number literal in an assembly call": /\b(static|delegate)?call\(\s*\d/,
+  "a number literal that is compared or combined with gasleft()":
+    /gas(left)?\(\)\s*[-+<>]=?\s*\d|\d\s*[<>]=?\s*gasleft\(\)/,
+  "the implicit 2,300 gas of transfer or send": /\.(transfer|send)\((?!step\))([^,()]|\([^()]*\))*\)/,
+  "the implicit 30,000 gas of ERC165Checker": /\bERC165Checker\b/,
 };
 
 /** Returns the name and the code, without comments, of each production contract. */
@@ -40,7 +41,7 @@ describe("The fixed gas amounts in the contracts", () => {
   });
 
   for (const [what, pattern] of Object.entries(UNNAMED)) {
-    it(`never take the form of ${what}`, () => {
+    it(`are always named constants, and never ${what}`, () => {
       expect(
         sources()
           .filter(([, code]) => pattern.test(code))

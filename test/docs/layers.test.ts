@@ -108,7 +108,7 @@ describe("Import layers in docs/guides/contribute/code-tour.md", () => {
     }
   });
 
-  it("refer only to application list files that exist, and to import exceptions that are still used", () => {
+  it("refer only to application list files that exist", () => {
     expect(APPLICATION_LISTS.filter((list) => !existsSync(list))).to.deep.equal([]);
   });
 

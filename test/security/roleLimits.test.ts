@@ -167,7 +167,7 @@ describe("AccessManager: limits of admin roles with mainnet parameters", () => {
   });
 
   for (const [role, days, callIn] of DELAYED) {
-    describe(role, () => {
+    describe(`the ${role} role`, () => {
       async function load() {
         const scene = await loadFixture(deployMainnetRollup);
         const [target, data] = callIn(scene);
@@ -253,13 +253,13 @@ describe("AccessManager: limits of admin roles with mainnet parameters", () => {
         ({ deployment }, bps) => callOf(deployment.games!.marketplace, "setFee", bps),
       ],
       [
-        "the queue's base price at 1 gwei",
+        "the L1 queue's base gas price at 1 gwei",
         parseUnits("1", "gwei"),
         "L1QueueGasPriceTooHigh",
         ({ rollup }, wei) => callOf(rollup, "setL1QueueGasPrice", wei),
       ],
       [
-        "the posting reserve at 20% of the fees",
+        "the share of fees that reimburses batch posting at 20%",
         2_000n,
         "RepaymentTooHigh",
         ({ bank, multisig }, bps) => callOf(bank, "setPostingRepayment", multisig.address, bps),

@@ -623,14 +623,14 @@ describe("Hardhat tasks", () => {
       const none = [0n, 0n];
       /** The other chain's answers about its limit: the present one, what is left of it, the next one, and its time. */
       const cases = {
-        "are told when a fresh link begins": [none, 0n, [parseEther("5"), 86_400n], from],
-        "are told when there is room again": [[parseEther("5"), 5_000_000_000n], 0n, none, 0n],
-        "are told the most that goes at once": [[parseEther("0.5"), 60n], parseEther("0.5"), none, 0n],
-        "are told that the link is missing there": [none, 0n, none, 0n],
+        "the time at which a new link's limit takes effect": [none, 0n, [parseEther("5"), 86_400n], from],
+        "the time at which the limit will allow the amount": [[parseEther("5"), 5_000_000_000n], 0n, none, 0n],
+        "that the amount must be sent in parts": [[parseEther("0.5"), 60n], parseEther("0.5"), none, 0n],
+        "that the token is not linked on the target chain": [none, 0n, none, 0n],
       };
       const words = ["from 2030-03-17", "will allow this amount from", "send it in parts", "link it there first"];
       for (const [index, [name, limit]] of Object.entries(cases).entries()) {
-        it(`send no transaction, and senders ${name}`, async () => {
+        it(`send no transaction, and report ${name}`, async () => {
           const { file, holder } = await loadFixture(withToken);
           const qsc = new Interface((await testArtifacts("QSC")).abi);
           const other = await startCannedEndpoint({

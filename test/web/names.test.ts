@@ -70,7 +70,7 @@ describe("Web app: account names", () => {
   });
 
   for (const [pause, seconds, count] of [
-    ["a minute, with its commitment", 60, 1],
+    ["a minute, reusing the original commitment", 60, 1],
     ["a day, with a new commitment", 86_400, 2],
   ] as const) {
     it(`resumes an interrupted commit-reveal name purchase after ${pause}`, async () => {

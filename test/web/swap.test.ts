@@ -160,7 +160,7 @@ describe("swap:pool task: first deposit into a pool that an attacker has manipul
   });
 
   for (const [bnbSent, cosSent, then] of CASES) {
-    it(`sets the intended price after the attacker sends ${bnbSent} wei of WBNB and ${cosSent} wei of COS and calls ${then}`, async () => {
+    it(`sets the intended price after the attacker sends ${bnbSent} wei of WBNB and ${cosSent} wei of COS${then === "nothing" ? "" : ` and calls ${then}`}`, async () => {
       const { file, pool, wrapped, stranger, trader, cos } = await loadFixture(withEmptyPool);
       await wrapped.getFunction("transfer")(pool, bnbSent);
       await cos.transfer(pool, cosSent);

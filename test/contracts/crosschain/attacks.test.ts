@@ -420,9 +420,9 @@ describe("Gateway: known attacks on cross-chain messaging", () => {
       "burns all gas": PAYLOAD.burnGas,
       "returns 1 MB": PAYLOAD.returnBomb,
       "reverts with 1 MB": PAYLOAD.revertBomb,
-      "returns another selector": PAYLOAD.wrongSelector,
-      "returns less than a word": PAYLOAD.shortReturn,
-      "returns more than the selector in its word": PAYLOAD.dirtySelector,
+      "returns the wrong selector": PAYLOAD.wrongSelector,
+      "returns fewer than 32 bytes": PAYLOAD.shortReturn,
+      "returns the right selector with nonzero padding": PAYLOAD.dirtySelector,
     };
     for (const [fault, payload] of Object.entries(faults)) {
       it(`marks the message as failed and delivers the next one if the recipient ${fault}`, async () => {

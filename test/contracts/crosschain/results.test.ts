@@ -68,9 +68,9 @@ describe("Outbox: acknowledgments", () => {
   });
 
   const misplaced: Readonly<Record<string, readonly [bigint, bigint]>> = {
-    "leaves a gap": [2n, 4n],
-    "starts at 0": [0n, 4n],
-    "goes beyond the header": [1n, 6n],
+    "skips the first unacknowledged message": [2n, 4n],
+    "starts at sequence number 0": [0n, 4n],
+    "ends after the lane header's ackSeq": [1n, 6n],
   };
   for (const [fault, [first, last]] of Object.entries(misplaced)) {
     it(`reverts with ResultOutOfOrder if an acknowledgment's message range ${fault}`, async () => {

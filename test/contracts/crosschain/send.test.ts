@@ -52,19 +52,19 @@ async function full(): Promise<GatewayFixture> {
 describe("Outbox.sendMessage", () => {
   const malformed: Readonly<Record<string, string>> = {
     "is empty": "0x",
-    "ends within its header": "0x0001000001",
+    "is truncated before its chain reference": "0x0001000001",
     "has version 2": concat(["0x000200000138", "0x14", RECIPIENT]),
-    "is of another chain type": concat(["0x000100020138", "0x14", RECIPIENT]),
-    "says a longer chain reference than it has": concat(["0x00010000ff38", "0x14", RECIPIENT]),
+    "has a non-EVM chain type": concat(["0x000100020138", "0x14", RECIPIENT]),
+    "declares a chain reference longer than its data": concat(["0x00010000ff38", "0x14", RECIPIENT]),
     "has a chain reference of 33 bytes": concat(["0x0001000021", toBeHex(REMOTE_CHAIN, 33), "0x14", RECIPIENT]),
     "has an account of 19 bytes": concat(["0x000100000138", "0x13", RECIPIENT.slice(0, 40)]),
     "has an account of 21 bytes": concat(["0x000100000138", "0x15", RECIPIENT, "0x00"]),
-    "ends within its account": concat(["0x000100000138", "0x14", RECIPIENT.slice(0, 40)]),
+    "is truncated inside its account": concat(["0x000100000138", "0x14", RECIPIENT.slice(0, 40)]),
     "has no account": "0x00010000013800",
-    "is the zero account": interoperableAddress(REMOTE_CHAIN, ZeroAddress),
-    "is noise": `0x${"5a".repeat(40)}`,
-    "has a byte behind it": concat([interoperableAddress(REMOTE_CHAIN, RECIPIENT), "0x00"]),
-    "has 1,000 bytes behind it": concat([interoperableAddress(REMOTE_CHAIN, RECIPIENT), `0x${"ab".repeat(1_000)}`]),
+    "has the zero address as its account": interoperableAddress(REMOTE_CHAIN, ZeroAddress),
+    "consists of arbitrary bytes": `0x${"5a".repeat(40)}`,
+    "has one trailing byte": concat([interoperableAddress(REMOTE_CHAIN, RECIPIENT), "0x00"]),
+    "has 1,000 trailing bytes": concat([interoperableAddress(REMOTE_CHAIN, RECIPIENT), `0x${"ab".repeat(1_000)}`]),
   };
   for (const [fault, recipient] of Object.entries(malformed)) {
     it(`reverts with InvalidRecipient if the ERC-7930 recipient address ${fault}`, async () => {

@@ -53,7 +53,7 @@ const FAILURES = [
 
 describe("GameCall (calls to untrusted game rules)", () => {
   for (const { title, returnData, state } of STATES) {
-    it(`${state === undefined ? "refuses" : "takes"} this return data from start, play and expire: ${title}`, async () => {
+    it(`${state === undefined ? "rejects" : "accepts"} this return data from start, play and expire: ${title}`, async () => {
       const { call, rules } = await responding(returnData);
       const expected = state === undefined ? [false, "0x"] : [true, state];
       expect(await call.start(rules, "0x", 2)).to.deep.equal(expected);
@@ -63,22 +63,28 @@ describe("GameCall (calls to untrusted game rules)", () => {
   }
 
   for (const { title, returnData, player } of TURNS) {
-    it(`${player === undefined ? "refuses" : "takes"} this return data from turn: ${title}`, async () => {
+    it(`${player === undefined ? "rejects" : "accepts"} this return data from turn: ${title}`, async () => {
       const { call, rules } = await responding(returnData);
       expect(await call.turn(rules, STATE)).to.deep.equal(player === undefined ? [false, 0n] : [true, player]);
     });
   }
 
   for (const { title, returnData, players, outcome } of OUTCOMES) {
-    it(`${outcome === undefined ? "refuses" : "takes"} this return data from outcome: ${title}`, async () => {
+    it(`${outcome === undefined ? "rejects" : "accepts"} this return data from outcome: ${title}`, async () => {
       const { call, rules } = await responding(returnData);
       const expected = outcome === undefined ? [false, false, []] : [true, outcome.over, outcome.shareBps];
       expect(plain(await call.outcome(rules, STATE, players))).to.deep.equal(expected);
     });
   }
 
-  for (const behaviour of ["Revert", "BurnGas", "ReturnBomb", "RevertBomb", "Write"] as const) {
-    it(`reports a failed call for all five game functions if the rules contract misbehaves with ${behaviour}`, async () => {
+  for (const [behaviour, title] of [
+    ["Revert", "reverts"],
+    ["BurnGas", "burns all gas"],
+    ["ReturnBomb", "returns oversized data"],
+    ["RevertBomb", "reverts with oversized data"],
+    ["Write", "writes to storage"],
+  ] as const) {
+    it(`reports a failed call for all five game functions if the rules contract ${title}`, async () => {
       const fixture = await responding(encodeState(bytes(5)));
       await fixture.rules.setBehaviour(BEHAVIOUR[behaviour]);
       expect(await all(fixture, await fixture.rules.getAddress())).to.deep.equal(FAILURES);

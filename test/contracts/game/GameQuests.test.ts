@@ -368,7 +368,7 @@ describe("GameQuests", () => {
     });
 
     for (const gameId of [1, 2]) {
-      const game = gameId === 1 ? "the quest's game" : "the reward's game";
+      const game = gameId === 1 ? "the quest's game" : "the game that issues the reward item";
 
       it(`reverts with QuestDefinerGone if the quest's author is no longer an operator of ${game} [GAME-8]`, async () => {
         const fixture = await loaded();
@@ -383,7 +383,7 @@ describe("GameQuests", () => {
           .withArgs(1, bob);
       });
 
-      it(`reverts with GameIsRetired while the guardian has retired ${game} [GAME-8]`, async () => {
+      it(`reverts with GameIsRetired if the guardian has retired ${game} [GAME-8]`, async () => {
         const fixture = await loaded();
         const { quests, registry, alice, shield } = fixture;
         await define(fixture, { played: 1, item: shield });

@@ -312,9 +312,9 @@ describe("LiarsDice (game rules)", () => {
   });
 
   for (const [title, over] of [
-    ["takes a die of who bid more than there are", 1],
-    ["takes a die of who doubted as many as there are", 0],
-    ["takes a die of who doubted fewer than there are", -1],
+    ["removes one of the bidder's dice if fewer dice show the face than the challenged bid claims", 1],
+    ["removes one of the challenger's dice if exactly as many dice show the face as the bid claims", 0],
+    ["removes one of the challenger's dice if more dice show the face than the bid claims", -1],
   ] as const) {
     it(title, async () => {
       const rules = await loadFixture(deployed);

@@ -98,7 +98,7 @@ describe("PurityChecker", () => {
   }
 
   for (const { title, code, pure, offset, opcode } of vectors) {
-    it(`${pure ? "admits" : "refuses"} the bytecode test vector: ${title}`, async () => {
+    it(`${pure ? "accepts" : "rejects"} ${title}`, async () => {
       const { checker } = await loadFixture(deployed);
       const impure: Purity =
         offset === undefined ? { kind: "empty" } : { kind: "impure", offset, opcode: opcode ?? Number.NaN };
@@ -147,7 +147,7 @@ describe("PurityChecker", () => {
 
   describe("copyOf", () => {
     for (const size of [1, 31, 32, 33, MAX_CODE_BYTES]) {
-      it(`deploys an identical copy of ${size} bytes of code`, async () => {
+      it(`deploys an identical copy of a ${size}-byte contract`, async () => {
         const { checker } = await loadFixture(deployed);
         const code = hexlify(Uint8Array.from({ length: size }, (_, i) => 0x80 + (i % 32)));
         await setCode(CODE_AT, code);

@@ -11,6 +11,7 @@ const ROCK = 1;
 const PAPER = 2;
 const SCISSORS = 3;
 const BEATS: Readonly<Record<number, number>> = { [ROCK]: SCISSORS, [PAPER]: ROCK, [SCISSORS]: PAPER };
+const CHOICE_NAMES = { [ROCK]: "rock", [PAPER]: "paper", [SCISSORS]: "scissors" } as const;
 const SALT = [keccak256("0x00"), keccak256("0x01")] as const;
 
 const byte = (value: number): string => toBeHex(value, 1);
@@ -150,7 +151,8 @@ describe("RockPaperScissors (game rules)", () => {
     [PAPER, SCISSORS, 1],
     [ROCK, PAPER, 1],
   ] as const) {
-    it(`decides choice ${first} against ${second} (1 rock, 2 paper, 3 scissors) with winning player: ${winner ?? "nobody"}`, async () => {
+    const result = winner === undefined ? "splits the pot" : `gives the pot to player ${winner}`;
+    it(`${result} if player 0 plays ${CHOICE_NAMES[first]} and player 1 plays ${CHOICE_NAMES[second]}`, async () => {
       const rules = await loadFixture(deployed);
       const state = await after(rules, "0x01", [[first, second]]);
       const expected = winner === undefined ? [5_000n, 5_000n] : winner === 0 ? [10_000n, 0n] : [0n, 10_000n];

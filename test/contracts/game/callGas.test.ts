@@ -52,9 +52,9 @@ describe("Per-game gas limit for calls to the rules (callGas)", () => {
   });
 
   for (const missing of [0, 1]) {
-    const result = missing === 0 ? "suffices to the last unit" : "is one unit short, and the game ends";
+    const condition = `if the game's callGas is ${missing === 0 ? "exactly enough" : "one gas too low"}`;
 
-    it(`applies to a state channel dispute, where the registered gas ${result}`, async () => {
+    it(`${missing === 0 ? "accepts" : "reverts"} a move in a state channel dispute ${condition}`, async () => {
       const fixture = await loadFixture(deployChannels);
       const { address, gas } = await deployFurnace(ROUNDS);
       await fixture.registry.registerGame(address, 0, gas - missing, "", 0);
@@ -67,7 +67,7 @@ describe("Per-game gas limit for calls to the rules (callGas)", () => {
       else await expect(move).to.be.revertedWithCustomError(fixture.channels, "NothingToPlay").withArgs(bout.id);
     });
 
-    it(`applies to a settlement on the rollup, where the registered gas ${result}`, async () => {
+    it(`${missing === 0 ? "rejects" : "applies"} a forced settlement of a running game on the rollup ${condition}`, async () => {
       const { address, gas } = await deployFurnace(ROUNDS);
       const layer2 = await furnaceScene(address, gas - missing);
       const { rollup, prover } = layer2.fixture;

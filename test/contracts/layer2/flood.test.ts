@@ -131,7 +131,8 @@ describe("Rollup: flooding of the L1 queue", () => {
     ["stranger", L1_QUEUE_GAS_PRICE],
     ["admin", 0n],
   ] as const) {
-    it(`does not let a flood from the ${who} account at base price ${price} open posting to anyone or freeze the rollup if the sequencer keeps up`, async () => {
+    const sender = who === "admin" ? "the admin" : "an attacker";
+    it(`neither opens batch posting to everyone nor freezes if the sequencer keeps up with a flood from ${sender} at base price ${price}`, async () => {
       const layer2 = await deployed();
       const { rollup, other } = layer2.fixture;
       await rollup.setL1QueueGasPrice(price);
@@ -160,7 +161,7 @@ describe("Rollup: flooding of the L1 queue", () => {
     ["timeouts", TIMEOUT, 2, 600n],
     ["settlements", SETTLEMENT, 1, 1_000n],
   ] as const) {
-    it(`keeps posting restricted at the default rates while the sequencer keeps up with a flood of worst-case forced ${name}`, async () => {
+    it(`does not open batch posting to everyone while the sequencer keeps up with worst-case forced game ${name} at the default rates`, async () => {
       const terms = { ...PARAMS, rates: WORK_RATES, openSeconds: 60n, challengeSeconds: 60n };
       const layer2 = await deployed(terms);
       const { rollup, stranger, other } = layer2.fixture;

@@ -130,8 +130,12 @@ function transferOfTen(amount: bigint, free = 0) {
 describe("L2 ledger: when the state tree has no free leaves", () => {
   for (const part of PARTS) {
     const takes = TAKES[part] ?? 0;
-    const title = takes === 0 ? "takes no room for" : `has no room for ${takes === 1 ? "the leaf" : "both leaves"} of`;
-    it(`${title} an operation of type ${part}, in Solidity and in TypeScript`, async () => {
+    const needed = takes === 1 ? "one leaf is" : "two leaves are";
+    const title =
+      takes === 0
+        ? `still applies an operation of type ${part} that needs no new leaf`
+        : `rejects an operation of type ${part} with TreeFull unless ${needed} free`;
+    it(`${title}, in Solidity and in TypeScript`, async () => {
       const { resultsOf } = await loadFixture(deployHeavyRules);
       if (takes > 0) {
         const rejected = heavySegment([part], 1, undefined, takes - 1);

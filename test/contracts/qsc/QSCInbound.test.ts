@@ -93,17 +93,17 @@ describe("QSC (bridgeable token): inbound rate limit", function () {
     });
 
     const changes: Readonly<Record<string, readonly [Inbound, boolean]>> = {
-      "the same": [{ capacity: CAPACITY, window: WINDOW }, true],
+      "an unchanged limit": [{ capacity: CAPACITY, window: WINDOW }, true],
       "a lower capacity": [{ capacity: CAPACITY - 1n, window: WINDOW }, true],
-      nothing: [{ capacity: 0n, window: WINDOW }, true],
+      "a capacity of 0": [{ capacity: 0n, window: WINDOW }, true],
       "a longer window": [{ capacity: CAPACITY, window: WINDOW + 1n }, true],
       "a higher capacity": [{ capacity: CAPACITY + 1n, window: WINDOW }, false],
       "a shorter window": [{ capacity: CAPACITY, window: WINDOW - 1n }, false],
-      "a lower capacity in a shorter window": [{ capacity: 1n, window: WINDOW - 1n }, false],
-      "a higher capacity in a longer window": [{ capacity: CAPACITY + 1n, window: MAX_WINDOW }, false],
+      "a lower capacity with a shorter window": [{ capacity: 1n, window: WINDOW - 1n }, false],
+      "a higher capacity with a longer window": [{ capacity: CAPACITY + 1n, window: MAX_WINDOW }, false],
     };
     for (const [name, [inbound, lower]] of Object.entries(changes)) {
-      it(`applies a change of the limit to ${name} ${lower ? "at once, also from the pauser" : "after the admin's delay, from the linker alone"}`, async function () {
+      it(`applies ${name} ${lower ? "immediately, and accepts it from the pauser or linker role" : "only after the admin delay, and accepts it only from the linker role"}`, async function () {
         const { remote, linker, pauser, banker } = await loadFixture(limited);
         await expect(remote.connect(banker).setInboundLimit(HOME, inbound))
           .to.be.revertedWithCustomError(remote, "AccessControlUnauthorizedAccount")

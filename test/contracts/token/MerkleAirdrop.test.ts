@@ -542,7 +542,7 @@ describe("MerkleAirdrop", function () {
     });
 
     for (const first of ["claim", "sweep"] as const) {
-      it(`fails before the round's end and succeeds at it, opposite to a claim in the same block, with the ${first} ordered first`, async function () {
+      it(`lets only a claim succeed just before the round ends, and only a sweep at its end, if both are in one block with the ${first} first`, async function () {
         for (const before of [1n, 0n]) {
           const fixture = await loadFixture(opened);
           const { airdrop, alice, bob, tree, end } = fixture;

@@ -150,7 +150,7 @@ const operatorsOf = (members: readonly Member[]): string[] => members.map(({ add
 describe("Liveness (validator uptime checks)", () => {
   describe("constructor", () => {
     for (const slots of [0n, 7n]) {
-      it(`reverts with InvalidSlots for ${slots} checks per period, which does not divide the period evenly`, async () => {
+      it(`reverts with InvalidSlots for ${slots} checks per period, because the period cannot be split into that many equal slots`, async () => {
         const fixture = await loadFixture(deployPublished);
         const none = await ethers.getContractAt("Liveness", ZeroAddress);
         const schedule = await deploy<ReleaseMock>("ReleaseMock", []);

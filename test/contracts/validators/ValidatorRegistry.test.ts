@@ -56,7 +56,7 @@ describe("ValidatorRegistry", () => {
     const nowhere = async () => ethers.getContractAt("ValidatorRegistry", ZeroAddress);
 
     for (const key of ["authority", "gateway", "nodes", "delegation"] as const) {
-      it(`reverts with NotAContract if the ${key} address has no code`, async () => {
+      it(`reverts with NotAContract if the "${key}" parameter is an address without code`, async () => {
         const account = fresh("nobody").address;
         const none = await nowhere();
         await expect(make({ [key]: account }))
@@ -67,7 +67,7 @@ describe("ValidatorRegistry", () => {
 
     for (const [name, renewAfter] of [
       ["sooner than a changed one", INTERVAL - 1n],
-      ["only after it ended", VALIDITY],
+      ["only after it expired", VALIDITY],
     ] as const) {
       it(`reverts with RenewalOutOfRange if an unchanged signer set could be republished ${name}`, async () => {
         const none = await nowhere();

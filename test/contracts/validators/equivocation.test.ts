@@ -289,8 +289,8 @@ describe("Slashing.proveRotations", () => {
   });
 
   for (const [name, change] of [
-    ["validities", { validUntil: ROTATION.validUntil + 1n }],
-    ["sets", { signers: ROTATION.signers.slice(1) }],
+    ["expiry times", { validUntil: ROTATION.validUntil + 1n }],
+    ["signer sets", { signers: ROTATION.signers.slice(1) }],
   ] as const) {
     it(`slashes the whole collateral for signing two rotations to the same epoch with different ${name}`, async () => {
       const { registry, slashing, members } = await loadFixture(deployPublished);
@@ -480,10 +480,10 @@ describe("ValidatorRegistry: automatic lane pause when a third of the validators
   });
 
   for (const [when, wait] of [
-    ["at once", 1n],
-    ["days", DAY],
+    ["one second", 1n],
+    ["one day", DAY],
   ] as const) {
-    it(`counts slashes toward the pause across a new signer set, if the first slash comes ${when} after a set is published`, async () => {
+    it(`still counts a slash toward the pause after the next signer set is published, if it came ${when} after the previous set`, async () => {
       const { registry, slashing, gateway, members, stranger: caller } = await loadFixture(deploySix);
       await time.increase(wait);
       await slashing.proveMessages(...messagesEvidence(members[0]!.key));

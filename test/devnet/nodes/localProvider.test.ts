@@ -51,7 +51,7 @@ describe("LocalProvider", () => {
   });
 
   for (const hasArrived of [true, false]) {
-    it(`sends a signed transaction once if its connection closes ${hasArrived ? "after" : "before"} it arrives`, async () => {
+    it(`sends a signed transaction exactly once if the connection closes ${hasArrived ? "after" : "before"} the node receives it`, async () => {
       let isCut = false;
       const server = createServer(async (request, reply) => {
         const call = (await json(request)) as {

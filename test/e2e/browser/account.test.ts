@@ -80,8 +80,8 @@ describe("Web app: account creation and sign-in", () => {
 
   for (const [device, passkeys, script] of [
     ["without passkeys", "none", ""],
-    ["whose passkeys give no key", "plain", ""],
-    ["whose passkeys give a key only when they are made", "prf", prfAt("Assertion", {})],
+    ["whose passkeys do not support the PRF extension", "plain", ""],
+    ["whose passkeys return a PRF output only on creation, not on use", "prf", prfAt("Assertion", {})],
   ] as const) {
     it(`falls back to a recovery phrase on a device ${device} [WEBAPP-2]`, async () => {
       const { page } = await someone(passkeys, script);

@@ -42,7 +42,7 @@ describe("Web app: performance budgets on a signed-in phone", () => {
   after(() => person.leave().finally(() => browser.close()));
 
   for (const language of ["en", "zh-Hans"]) {
-    it(`keeps script size and layout shift within limits, and each page's main button on screen, in the language ${language}`, async () => {
+    it(`keeps script size and layout shift within limits, and each page's main button on screen, in the ${language} locale`, async () => {
       const { page } = person;
       await page.evaluate(`localStorage.language = "${language}"`);
       await page.goto("/", { waitUntil: "networkidle" });

@@ -29,8 +29,11 @@ async function run(program: string): Promise<{ readonly code: number | null; rea
 describe("Example programs", () => {
   // Without layer2.ts, which waits for a challenge window of a minute.
   for (const [program, title] of [
-    ["onchain.ts", "plays on a local chain, and is paid as it was played"],
-    ["channel.ts", "plays in a channel between two processes, and the cheat loses"],
+    ["onchain.ts", "onchain.ts plays two games on a local chain, and each payout matches the game's result"],
+    [
+      "channel.ts",
+      "channel.ts plays in a state channel between two processes, and a player who submits an old state still loses",
+    ],
   ] as const) {
     it(title, async () => {
       const { code, said } = await run(program);

@@ -41,21 +41,36 @@ interface HostileRequest {
 }
 
 const HOSTILE_REQUESTS: Readonly<Record<string, HostileRequest>> = {
-  "a WebSocket at a path that has none": { method: "GET", path: "/x", headers: WEBSOCKET, status: 404 },
-  "a WebSocket to a relay that is down": { method: "GET", path: "/nostr", headers: WEBSOCKET, status: 502 },
-  "a WebSocket without a key": { method: "GET", path: "/lobby", headers: WITHOUT_KEY, status: 400 },
+  "a WebSocket request to a path that serves no WebSocket": {
+    method: "GET",
+    path: "/x",
+    headers: WEBSOCKET,
+    status: 404,
+  },
+  "a WebSocket request to a Nostr relay that is down": {
+    method: "GET",
+    path: "/nostr",
+    headers: WEBSOCKET,
+    status: 502,
+  },
+  "a WebSocket request without a Sec-WebSocket-Key header": {
+    method: "GET",
+    path: "/lobby",
+    headers: WITHOUT_KEY,
+    status: 400,
+  },
   "an upgrade to an unknown protocol": {
     method: "POST",
     path: "/health",
     status: 404,
     headers: { connection: "upgrade", upgrade: "other" },
   },
-  "headers that are too large": { method: "GET", path: "/", headers: { cookie: "x".repeat(20_000) } },
-  "a GET whose connection the site closes": { method: "GET", path: "/fault/close" },
-  "a POST whose connection the site closes": { method: "POST", path: "/fault/close" },
-  "a request whose connection the site resets": { method: "POST", path: "/fault/reset" },
+  "a request with oversized headers": { method: "GET", path: "/", headers: { cookie: "x".repeat(20_000) } },
+  "a GET request whose connection the server closes": { method: "GET", path: "/fault/close" },
+  "a POST request whose connection the server closes": { method: "POST", path: "/fault/close" },
+  "a request whose connection the server resets": { method: "POST", path: "/fault/reset" },
   "a request whose response is not HTTP": { method: "POST", path: "/fault/garbage", status: 502 },
-  "a request whose response breaks off": { method: "GET", path: "/fault/truncate" },
+  "a request whose response is truncated": { method: "GET", path: "/fault/truncate" },
   "a request that fails with a server error": { method: "GET", path: "/fault/error", status: 500 },
 };
 

@@ -170,12 +170,12 @@ describe("Relayer messaging (runCassini): end to end between an Anvil and a Hard
   });
 
   const faults: readonly (readonly [string, Fault])[] = [
-    ["lies about blocks", { kind: "forgedHeader" }],
-    ["lies about proofs", { kind: "wrongProof" }],
+    ["returns forged block headers", { kind: "forgedHeader" }],
+    ["returns invalid proofs", { kind: "wrongProof" }],
     ["returns partial logs", { kind: "partialLogs" }],
     ["has pruned its logs", { kind: "prunedLogs" }],
     ["times out", { kind: "hang" }],
-    ["lags", { kind: "lag", blocks: 50 }],
+    ["lags 50 blocks behind", { kind: "lag", blocks: 50 }],
   ];
   for (const [title, fault] of faults) {
     it(`signs no lane header while every RPC endpoint ${title}, and resumes signing afterward`, async () => {

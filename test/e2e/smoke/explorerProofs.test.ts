@@ -203,7 +203,7 @@ describe("Explorer: in-browser verification of indexer data", () => {
   });
   const LIES: readonly (readonly [string, Part, Lies])[] = [
     [
-      "a false signature",
+      "an invalid signature",
       "signatures",
       {
         evidence: ({ signed }) => {
@@ -222,12 +222,12 @@ describe("Explorer: in-browser verification of indexer data", () => {
     ],
     ["too few signatures", "signatures", { evidence: ({ signed }) => signed!.signatures.pop() }],
     [
-      "another payload",
+      "an altered payload",
       "hash chain",
       { message: (message) => Object.assign(message, { payload: "0x", transfer: undefined }) },
     ],
     [
-      "another amount",
+      "an altered transfer amount",
       "hash chain",
       {
         message: ({ transfer }) => {
@@ -236,7 +236,7 @@ describe("Explorer: in-browser verification of indexer data", () => {
       },
     ],
     [
-      "a digit moved from receiver to amount",
+      "a hex digit moved from the recipient address to the amount",
       "format",
       {
         message: ({ transfer }) =>
@@ -244,7 +244,7 @@ describe("Explorer: in-browser verification of indexer data", () => {
       },
     ],
     [
-      "one chain named twice",
+      "the same chain as source and target",
       "subject",
       {
         evidence: (evidence) => {
@@ -253,7 +253,7 @@ describe("Explorer: in-browser verification of indexer data", () => {
       },
     ],
     [
-      "another gateway",
+      "a wrong source gateway address",
       "subject",
       {
         evidence: ({ source }) => {
@@ -262,7 +262,7 @@ describe("Explorer: in-browser verification of indexer data", () => {
       },
     ],
     [
-      "another target",
+      "a wrong target gateway address",
       "subject",
       {
         evidence: ({ target }) => {
@@ -270,9 +270,9 @@ describe("Explorer: in-browser verification of indexer data", () => {
         },
       },
     ],
-    ["a message left out", "hash chain", { evidence: ({ leavesAfter }) => leavesAfter.shift() }],
+    ["a message omitted from the hash chain", "hash chain", { evidence: ({ leavesAfter }) => leavesAfter.shift() }],
     [
-      "another signer set",
+      "a replaced member of the signer set",
       "signer set",
       {
         evidence: ({ signed }) => {
@@ -281,7 +281,7 @@ describe("Explorer: in-browser verification of indexer data", () => {
       },
     ],
     [
-      "other code of the signer set",
+      "altered bytecode of the contract that stores the signer set",
       "storage",
       {
         eth_getCode: (response) => {
@@ -289,10 +289,10 @@ describe("Explorer: in-browser verification of indexer data", () => {
         },
       },
     ],
-    ["other storage of the source", "storage", withStorage(31_337)],
-    ["other storage of the target", "storage", withStorage(31_338)],
+    ["an altered storage proof from the source chain", "storage", withStorage(31_337)],
+    ["an altered storage proof from the target chain", "storage", withStorage(31_338)],
     [
-      "another status",
+      "an executed message reported as failed",
       "result",
       {
         message: (message) => {
@@ -301,7 +301,7 @@ describe("Explorer: in-browser verification of indexer data", () => {
       },
     ],
     [
-      "another carrier",
+      "a wrong payout address for the deliverer",
       "result",
       {
         message: ({ delivered }) => {
@@ -309,10 +309,10 @@ describe("Explorer: in-browser verification of indexer data", () => {
         },
       },
     ],
-    ["too few votes", "votes", withVotes("0x03")],
-    ["votes of others", "votes", withVotes("0x07")],
+    ["too few BSC finality votes", "votes", withVotes("0x03")],
+    ["BSC finality votes attributed to the wrong validators", "votes", withVotes("0x07")],
     [
-      "an invented block with its own hash",
+      "a forged block header with a matching hash",
       "block",
       {
         eth_getBlockByNumber(response, chainId) {
@@ -324,7 +324,7 @@ describe("Explorer: in-browser verification of indexer data", () => {
       },
     ],
     [
-      "a changed block of a chain without votes",
+      "an altered block header from a chain without finality votes",
       "block",
       {
         eth_getBlockByNumber: (response, chainId) => {
@@ -495,7 +495,7 @@ describe("Explorer: in-browser verification of indexer data", () => {
     });
     const BATCH_LIES: readonly (readonly [string, number, Part, Lies])[] = [
       [
-        "another transaction",
+        "an altered transaction",
         1,
         "batch",
         {
@@ -504,10 +504,10 @@ describe("Explorer: in-browser verification of indexer data", () => {
           },
         },
       ],
-      ["a chain id in hex, which remembered validators do not have", 1, "format", elsewhere("0x7a69")],
-      ["a chain that the site does not have", 0, "subject", elsewhere(560)],
+      ["a chain ID in hex, which would bypass the stored validator set", 1, "format", elsewhere("0x7a69")],
+      ["a chain that is not in the site's configuration", 0, "subject", elsewhere(560)],
       [
-        "another chain of the site",
+        "a configured chain that does not host the rollup",
         0,
         "subject",
         {
@@ -521,7 +521,7 @@ describe("Explorer: in-browser verification of indexer data", () => {
         },
       ],
       [
-        "another rollup",
+        "a wrong rollup contract address",
         1,
         "subject",
         {
@@ -531,7 +531,7 @@ describe("Explorer: in-browser verification of indexer data", () => {
         },
       ],
       [
-        "another state before",
+        "a wrong parent state root",
         1,
         "batch",
         {
@@ -541,7 +541,7 @@ describe("Explorer: in-browser verification of indexer data", () => {
         },
       ],
       [
-        "a time beyond 64 bits",
+        "a timestamp that overflows 64 bits",
         1,
         "batch",
         {
@@ -551,7 +551,7 @@ describe("Explorer: in-browser verification of indexer data", () => {
         },
       ],
       [
-        "another leaf",
+        "an altered state tree leaf",
         1,
         "inputs",
         {
@@ -560,10 +560,15 @@ describe("Explorer: in-browser verification of indexer data", () => {
           },
         },
       ],
-      ["a transaction more on the page", 1, "batch", { batch: ({ execution }) => execution!.transactions++ }],
-      ["another number on the page", 1, "batch", { batch: (batch) => batch.number++ }],
       [
-        "another state on the page",
+        "a displayed transaction count that is one too high",
+        1,
+        "batch",
+        { batch: ({ execution }) => execution!.transactions++ },
+      ],
+      ["a wrong displayed batch number", 1, "batch", { batch: (batch) => batch.number++ }],
+      [
+        "a wrong displayed state root",
         1,
         "batch",
         {
@@ -573,7 +578,7 @@ describe("Explorer: in-browser verification of indexer data", () => {
         },
       ],
       [
-        "another poster on the page",
+        "a wrong displayed batch poster",
         1,
         "batch",
         {
@@ -582,9 +587,14 @@ describe("Explorer: in-browser verification of indexer data", () => {
           },
         },
       ],
-      ["a segment more on the page", 1, "batch", { batch: ({ execution }) => execution!.segments++ }],
       [
-        "calldata that is shown as blobs",
+        "a displayed segment count that is one too high",
+        1,
+        "batch",
+        { batch: ({ execution }) => execution!.segments++ },
+      ],
+      [
+        "a calldata batch reported as posted in blobs",
         1,
         "batch",
         {
@@ -594,7 +604,7 @@ describe("Explorer: in-browser verification of indexer data", () => {
         },
       ],
       [
-        "a true batch that is shown as false",
+        "a valid batch reported as invalid",
         1,
         "batch",
         {
@@ -604,7 +614,7 @@ describe("Explorer: in-browser verification of indexer data", () => {
         },
       ],
       [
-        "no leaves",
+        "missing state tree leaves",
         1,
         "inputs",
         {
@@ -614,7 +624,7 @@ describe("Explorer: in-browser verification of indexer data", () => {
         },
       ],
       [
-        "another deposit",
+        "an altered deposit",
         0,
         "inputs",
         {
@@ -624,7 +634,7 @@ describe("Explorer: in-browser verification of indexer data", () => {
         },
       ],
       [
-        "other rules",
+        "altered bytecode of a game's rules contract",
         1,
         "storage",
         {
@@ -697,15 +707,15 @@ describe("Explorer: in-browser verification of indexer data", () => {
             blobs[1]!.blob = changed(blobs[1]!.blob);
           },
         ],
-        ["a forged blob with its own commitment and proof", "batch", forge],
+        ["a forged blob with a matching KZG commitment and proof", "batch", forge],
         [
-          "another blob's proof",
+          "the KZG proof of a different blob",
           "blob",
           ({ blobs }) => {
             blobs[0]!.proof = blobs[1]!.proof;
           },
         ],
-        ["a blob left out", "batch", ({ blobs }) => blobs.pop()],
+        ["a missing blob", "batch", ({ blobs }) => blobs.pop()],
       ];
       for (const [lie, part, change] of BLOB_LIES) {
         it(`detects tampered blob data from the server: ${lie}`, async () =>

@@ -27,7 +27,7 @@ for (const [library, parseKeys] of libraries) {
       return finality;
     }
 
-    it("proves the block two before each recorded header final, across a change from four validators to three", () => {
+    it("proves block N-2 final from the votes in each recorded header N, across a change from four validators to three", () => {
       const finality = followed();
       expect(parseExtraData(at(3000)).announcement?.validators).to.have.length(4);
       expect(parseExtraData(at(4000)).announcement?.validators).to.have.length(3);

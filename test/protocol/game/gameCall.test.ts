@@ -15,20 +15,20 @@ import { OUTCOMES, STATES, TURNS } from "../../support/games/returnDataCases";
 
 describe("Decoding the return data of a game's rules contract", () => {
   for (const { title, returnData, state } of STATES) {
-    it(`${state === undefined ? "refuses" : "takes"} ${title} as a game state`, () => {
+    it(`${state === undefined ? "rejects" : "accepts"} this return data as a game state: ${title}`, () => {
       const read = readState(getBytes(returnData));
       expect(read && hexlify(read)).to.equal(state);
     });
   }
 
   for (const { title, returnData, player } of TURNS) {
-    it(`${player === undefined ? "refuses" : "takes"} ${title} as the index of the player to move`, () => {
+    it(`${player === undefined ? "rejects" : "accepts"} this return data as the index of the player to move: ${title}`, () => {
       expect(readTurn(getBytes(returnData))).to.equal(player);
     });
   }
 
   for (const { title, returnData, players, outcome } of OUTCOMES) {
-    it(`${outcome === undefined ? "refuses" : "takes"} ${title} as a game outcome`, () => {
+    it(`${outcome === undefined ? "rejects" : "accepts"} this return data as a game outcome: ${title}`, () => {
       expect(readOutcome(getBytes(returnData), BigInt(players))).to.deep.equal(outcome);
     });
   }

@@ -33,8 +33,8 @@ async function signed(side: number): Promise<SignedOrder> {
 }
 
 describe("Marketplace order files", () => {
-  for (const side of Object.values(SIDE)) {
-    it(`round-trips a signed order through its file format (side ${side})`, async () => {
+  for (const [name, side] of Object.entries(SIDE)) {
+    it(`round-trips a signed ${name} order through its file format`, async () => {
       const order = await signed(side);
       const text = writeOrderFile(order);
       expect(readOrderFile(text)).to.deep.equal(order);

@@ -30,22 +30,22 @@ describe("parseDistribution: token allocation files", () => {
   });
 
   for (const [fault, named, entry, file] of [
-    ["a misspelt key, which would lock nothing", "lockdays", { lockdays: "730" }],
-    ["less than the supply", "9.9", { share: "99%" }, { supply: "10" }],
-    ["more than the supply", "10.1", { share: "101%" }, { supply: "10" }],
-    ["a share without its sign", "share", { share: "1" }],
-    ["a share that splits a unit", "50%", { share: "50%" }],
-    ["both a share and an amount", "amount", { amount: "10.1" }],
-    ["too many decimals", "supply", {}, { supply: "10.11" }],
-    ["an empty allocation", "Team", {}, { supply: "0" }],
-    ["negative days", "lockDays", { lockDays: "-1" }],
-    ["a cliff after the end", "cliffDays", { cliffDays: "1" }],
-    ["phases without a length", "vestDays", { phases: "7" }],
-    ["too many phases", "16", { phases: "17", vestDays: "1" }],
-    ["a label of too many bytes", "40", { label: "团".repeat(14) }],
-    ["a label that writes a line of its own", "label", { label: "Team\nSale" }],
-    ["a start without its zone", "start", {}, { start: "2030-01-01T00:00:00" }],
-    ["a start before 1970", "start", {}, { start: "1030-01-01T00:00:00Z" }],
+    ["a misspelled lockDays key, which would leave the tokens unlocked", "lockdays", { lockdays: "730" }],
+    ["allocations that add up to less than the supply", "9.9", { share: "99%" }, { supply: "10" }],
+    ["allocations that add up to more than the supply", "10.1", { share: "101%" }, { supply: "10" }],
+    ["a share that has no percent sign", "share", { share: "1" }],
+    ["a share that is not a whole number of the token's smallest unit", "50%", { share: "50%" }],
+    ["an allocation that has both a share and an amount", "amount", { amount: "10.1" }],
+    ["a supply that has more decimals than the token", "supply", {}, { supply: "10.11" }],
+    ["an allocation of zero tokens", "Team", {}, { supply: "0" }],
+    ["a negative lockDays value", "lockDays", { lockDays: "-1" }],
+    ["a cliff that is longer than the vesting period", "cliffDays", { cliffDays: "1" }],
+    ["vesting phases but no vestDays value", "vestDays", { phases: "7" }],
+    ["more than 16 vesting phases", "16", { phases: "17", vestDays: "1" }],
+    ["a label that is longer than 40 bytes", "40", { label: "团".repeat(14) }],
+    ["a label that contains a line break", "label", { label: "Team\nSale" }],
+    ["a start date that has no time zone", "start", {}, { start: "2030-01-01T00:00:00" }],
+    ["a start date before 1970", "start", {}, { start: "1030-01-01T00:00:00Z" }],
   ] as const) {
     it(`rejects a file with ${fault}`, () => void expect(() => parse(entry, file)).to.throw(RangeError, named));
   }

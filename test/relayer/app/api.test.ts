@@ -86,7 +86,7 @@ describe("Relayer HTTP API", () => {
     [`/messages?${QUERY}&limit=257`, "limit"],
   ];
   for (const [url, parameter] of wrong) {
-    it(`responds with 400 and identifies the invalid parameter ${parameter} for ${url}`, async () => {
+    it(`responds with 400 and identifies the invalid parameter "${parameter}" for ${url}`, async () => {
       const { status, body } = await get(url);
       expect(status).to.equal(400);
       expect(body.error).to.equal("BAD_REQUEST");

@@ -93,234 +93,368 @@ function rejection(parse: () => unknown): readonly string[] {
 }
 
 describe("relayer configuration", () => {
-  /** Name of the rejected key, and the change to the minimal document that makes it invalid. */
-  const rejected: readonly (readonly [string, (document: Document) => void])[] = [
-    ["operator", (document) => delete document.operator],
+  /** The rejected key, the condition for the title, and the change to the minimal document that makes it invalid. */
+  const rejected: readonly (readonly [key: string, condition: string, spoil: (document: Document) => void])[] = [
+    ["operator", "it is missing", (document) => delete document.operator],
     [
       "operatr",
+      "it is an unknown key",
       (document) => {
         document.operatr = "x";
       },
     ],
     [
       "roles.atestor",
+      "it is an unknown role",
       (document) => {
         document.roles = { atestor: true };
       },
     ],
     [
       "send",
+      "it is not a boolean",
       (document) => {
         document.send = "yes please";
       },
     ],
-    ["send", (document) => watch(document, { send: false })],
-    ["api.channels", (document) => watch(document, { api: { channels: true } })],
+    ["send", "it is false while the watchtower role is enabled", (document) => watch(document, { send: false })],
+    [
+      "api.channels",
+      "it is enabled together with the watchtower role",
+      (document) => watch(document, { api: { channels: true } }),
+    ],
     [
       "chains",
+      "api.channels is enabled but no chain has a StateChannels contract",
       (document) => {
         document.api = { channels: true };
       },
     ],
-    ["sender", (document) => watch(document, { sender: undefined })],
-    ["chains", (document) => watch(document, { chains: minimal().chains })],
-    ["rollup.cacheMegabytes", (document) => follow(document, { rollup: { cacheMegabytes: 127 } })],
-    ["rollup.sequencer.mode", (document) => sequence(document, { mode: "blob" })],
-    ["rollup.sequencer.quotas.free", (document) => sequence(document, { quotas: { free: 2 } })],
-    ["rollup.sequencer.gasMarginPercent", (document) => sequence(document, { gasMarginPercent: true })],
-    ["rollup.sequencer.quotas.signerPercent", (document) => sequence(document, { quotas: { signerPercent: 0 } })],
+    [
+      "sender",
+      "it is missing while the watchtower role is enabled",
+      (document) => watch(document, { sender: undefined }),
+    ],
+    [
+      "chains",
+      "the watchtower role is enabled but no chain has a StateChannels contract",
+      (document) => watch(document, { chains: minimal().chains }),
+    ],
+    [
+      "rollup.cacheMegabytes",
+      "it is below the minimum",
+      (document) => follow(document, { rollup: { cacheMegabytes: 127 } }),
+    ],
+    ["rollup.sequencer.mode", "it is an unknown mode", (document) => sequence(document, { mode: "blob" })],
+    ["rollup.sequencer.quotas.free", "it is an unknown key", (document) => sequence(document, { quotas: { free: 2 } })],
+    [
+      "rollup.sequencer.gasMarginPercent",
+      "it is not a number",
+      (document) => sequence(document, { gasMarginPercent: true }),
+    ],
+    [
+      "rollup.sequencer.quotas.signerPercent",
+      "it is zero",
+      (document) => sequence(document, { quotas: { signerPercent: 0 } }),
+    ],
     [
       "rollup.sequencer.fastStakes.0.stake",
+      "it is negative",
       (document) => sequence(document, { fastStakes: [{ asset: 0, stake: -1 }] }),
     ],
-    ["rollup", (document) => follow(document, { chains: minimal().chains, roles: { challenger: true } })],
-    ["rollup", (document) => follow(document, { chains: minimal().chains, roles: { certifier: true } })],
-    ["signer", (document) => follow(document, { signer: undefined })],
-    ["sender", (document) => follow(document, { sender: undefined })],
-    ["send", (document) => follow(document, { send: false })],
-    ["send", (document) => follow(document, { submitEvidence: true, roles: { certifier: true }, send: false })],
-    ["sender", (document) => follow(document, { submitEvidence: true, roles: { certifier: true }, sender: undefined })],
-    ["roles", (document) => follow(document, { submitEvidence: true, roles: {} })],
-    ["chains", (document) => follow(document, { submitEvidence: true, roles: { deliverer: true }, ...minimal() })],
+    [
+      "rollup",
+      "the challenger role is enabled but no chain has a Rollup contract",
+      (document) => follow(document, { chains: minimal().chains, roles: { challenger: true } }),
+    ],
+    [
+      "rollup",
+      "the certifier role is enabled but no chain has a Rollup contract",
+      (document) => follow(document, { chains: minimal().chains, roles: { certifier: true } }),
+    ],
+    [
+      "signer",
+      "it is missing while the certifier role is enabled",
+      (document) => follow(document, { signer: undefined }),
+    ],
+    [
+      "sender",
+      "it is missing while the challenger role is enabled",
+      (document) => follow(document, { sender: undefined }),
+    ],
+    ["send", "it is false while the challenger role is enabled", (document) => follow(document, { send: false })],
+    [
+      "send",
+      "it is false while submitEvidence is enabled",
+      (document) => follow(document, { submitEvidence: true, roles: { certifier: true }, send: false }),
+    ],
+    [
+      "sender",
+      "it is missing while submitEvidence is enabled",
+      (document) => follow(document, { submitEvidence: true, roles: { certifier: true }, sender: undefined }),
+    ],
+    [
+      "roles",
+      "submitEvidence is enabled without any role",
+      (document) => follow(document, { submitEvidence: true, roles: {} }),
+    ],
+    [
+      "chains",
+      "submitEvidence is enabled but no chain has a ValidatorRegistry contract",
+      (document) => follow(document, { submitEvidence: true, roles: { deliverer: true }, ...minimal() }),
+    ],
     [
       "signer.rpc",
+      "the remote signer's URL uses plain HTTP with a public host",
       (document) => {
         document.signer = remote("http://signer.example.net");
       },
     ],
     [
       "signer.address",
+      "it is missing for a remote signer",
       (document) => {
         document.signer = { rpc: "https://signer.net" };
       },
     ],
     [
       "sender.rpc",
+      "one of the chains has no remote signer URL",
       (document) => {
         document.sender = remote({ 31337: "http://10.0.0.5:8550" });
       },
     ],
     [
       "sender.rpc.31338",
+      "that chain's remote signer URL uses plain HTTP with a public host",
       (document) => {
         document.sender = remote({ 31337: "https://a.net", 31338: "http://a.net" });
       },
     ],
     [
       "nextSigner",
+      "it is set without signer",
       (document) => {
         document.nextSigner = remote("https://signer.net");
       },
     ],
-    ["chains", (document) => Object.assign(document, { chains: "none" })],
+    ["chains", "it is not a list", (document) => Object.assign(document, { chains: "none" })],
     [
       "chains.0.endpoint",
+      "it is an unknown key",
       (document) => {
         document.chains[0]!.endpoint = "http://127.0.0.1";
       },
     ],
     [
       "chains.0.rpcUrls",
+      "the list is empty",
       (document) => {
         document.chains[0]!.rpcUrls = [];
       },
     ],
     [
       "chains.0.rpcUrls.0",
+      "it is a WebSocket URL",
       (document) => {
         document.chains[0]!.rpcUrls = ["ws://127.0.0.1"];
       },
     ],
     [
       "chains.0.rpcUrls",
+      "a URL is listed twice",
       (document) => {
         document.chains[0]!.rpcUrls = ["http://a.b", "http://a.b"];
       },
     ],
     [
       "chains.0.quorum",
+      "it exceeds the number of RPC URLs",
       (document) => {
         document.chains[0]!.quorum = 2;
       },
     ],
-    ["chains.0.rpcUrls.0", (document) => live(document, ["https://rpc.one.net", NAMED[1]])],
-    ["chains.0.rpcUrls.0.operator", (document) => live(document, [{ url: "https://rpc.one.net" }, NAMED[1]])],
-    ["chains.0.rpcUrls.0.operator", (document) => live(document, [{ ...NAMED[0], operator: "One Ltd" }, NAMED[1]])],
-    ["chains.0.rpcUrls", (document) => live(document, [NAMED[0]])],
-    ["chains.0.rpcUrls", (document) => live(document, [NAMED[0], { ...NAMED[1], operator: "one" }])],
-    ["chains.0.rpcUrls.1", (document) => live(document, [NAMED[0], { ...NAMED[1], url: "https://rpc.one.net/b" }])],
-    ["chains.0.rpcUrls.0", (document) => live(document, [{ ...NAMED[0], url: "https://a.example/b" }, NAMED[1]])],
-    ["chains.0.rpcUrls.1", (document) => live(document, [NAMED[0], { ...NAMED[1], url: "https://c.net/<key>" }])],
-    ["chains.0.quorum", (document) => live(document, NAMED, { quorum: 1 })],
-    ["chains.0.quorum", (document) => live(document, [...NAMED, { ...NAMED[1], url: "http://c.d" }], { quorum: 3 })],
-    ["chains.0.quorum", (document) => live(document, [NAMED[0], { ...NAMED[1], own: true }], { quorum: 1 })],
+    [
+      "chains.0.rpcUrls.0",
+      "a public chain's URL is a plain string without its RPC provider",
+      (document) => live(document, ["https://rpc.one.net", NAMED[1]]),
+    ],
+    [
+      "chains.0.rpcUrls.0.operator",
+      "it is missing",
+      (document) => live(document, [{ url: "https://rpc.one.net" }, NAMED[1]]),
+    ],
+    [
+      "chains.0.rpcUrls.0.operator",
+      "it contains capital letters and a space",
+      (document) => live(document, [{ ...NAMED[0], operator: "One Ltd" }, NAMED[1]]),
+    ],
+    ["chains.0.rpcUrls", "a public chain has only one third-party RPC URL", (document) => live(document, [NAMED[0]])],
+    [
+      "chains.0.rpcUrls",
+      "all of a public chain's URLs belong to one RPC provider",
+      (document) => live(document, [NAMED[0], { ...NAMED[1], operator: "one" }]),
+    ],
+    [
+      "chains.0.rpcUrls.1",
+      "the same host is listed under two RPC providers",
+      (document) => live(document, [NAMED[0], { ...NAMED[1], url: "https://rpc.one.net/b" }]),
+    ],
+    [
+      "chains.0.rpcUrls.0",
+      "the URL has a placeholder .example host",
+      (document) => live(document, [{ ...NAMED[0], url: "https://a.example/b" }, NAMED[1]]),
+    ],
+    [
+      "chains.0.rpcUrls.1",
+      "the URL still contains a <key> placeholder",
+      (document) => live(document, [NAMED[0], { ...NAMED[1], url: "https://c.net/<key>" }]),
+    ],
+    [
+      "chains.0.quorum",
+      "it is 1 on a public chain with two third-party RPC providers",
+      (document) => live(document, NAMED, { quorum: 1 }),
+    ],
+    [
+      "chains.0.quorum",
+      "it is 3 but the three URLs belong to only two RPC providers",
+      (document) => live(document, [...NAMED, { ...NAMED[1], url: "http://c.d" }], { quorum: 3 }),
+    ],
+    [
+      "chains.0.quorum",
+      "it is 1 on a public chain with a self-hosted node and a third-party RPC provider",
+      (document) => live(document, [NAMED[0], { ...NAMED[1], own: true }], { quorum: 1 }),
+    ],
     [
       "chains.0.finality",
+      "it is an unknown value",
       (document) => {
         document.chains[0]!.finality = "soon";
       },
     ],
     [
       "chains.0.gateway",
+      "the address is set in the configuration instead of the deployment file",
       (document) => {
         document.chains[0]!.gateway = addressOf("aa");
       },
     ],
-    ["chains.0.deployment", (document) => delete document.chains[0]!.deployment],
+    ["chains.0.deployment", "it is missing", (document) => delete document.chains[0]!.deployment],
     [
       "chains.0.deployment",
+      "the deployment file does not exist",
       (document) => {
         document.chains[0]!.deployment = "missing.json";
       },
     ],
     [
       "chains.0.deployment",
+      "the deployment file is not valid JSON",
       ({ chains }) => {
         chains[0]!.deployment = spoiled((text) => text.slice(9));
       },
     ],
     [
       "chains.0.deployment",
+      "the deployment file has no Gateway contract",
       ({ chains }) => {
         chains[0]!.deployment = spoiled((text) => text.replace("Gateway", "A"));
       },
     ],
     [
       "chains.0.deployment",
+      "the deployment file shows that the admin roles were not handed over",
       ({ chains }) => {
         chains[0]!.deployment = spoiled((text) => text.replace("true", "false"));
       },
     ],
     [
       "chains.0.payout",
+      "the address has no 0x prefix",
       (document) => {
         document.chains[0]!.payout = "ab".repeat(20);
       },
     ],
     [
       "chains.0.pollMs",
+      "it is below the minimum",
       (document) => {
         document.chains[0]!.pollMs = 1;
       },
     ],
     [
       "chains.0.maxGasPriceGwei",
+      "it is zero",
       (document) => {
         document.chains[0]!.maxGasPriceGwei = 0;
       },
     ],
     [
       "chains.0.minGasPriceGwei",
+      "it is zero",
       (document) => {
         document.chains[0]!.minGasPriceGwei = 0;
       },
     ],
     [
       "chains.0.maxGasPriceGwei",
+      "it is only 20% above minGasPriceGwei",
       (document) => Object.assign(document.chains[0]!, { minGasPriceGwei: 1, maxGasPriceGwei: 1.2 }),
     ],
     [
       "chains.0.maxGasPriceGwei",
+      "it leaves no room for fee increases above BSC's default minimum gas price",
       (document) => live(document, NAMED, { deployment: writeDeploymentFile(56), maxGasPriceGwei: 0.05 }),
     ],
     [
       "chains.0.maxBlobGasPriceGwei",
+      "it is zero",
       (document) => {
         document.chains[0]!.maxBlobGasPriceGwei = 0;
       },
     ],
     [
       "chains.2.name",
+      "another chain has the same name",
       (document) => document.chains.push({ ...document.chains[0], deployment: writeDeploymentFile(31339) }),
     ],
     [
       "chains.1.deployment",
+      "another deployment file has the same chain ID",
       (document) => {
         document.chains[1]!.deployment = LEFT;
       },
     ],
     [
       "chains",
+      "two deployment files contain a ValidatorRegistry contract",
       (document) =>
         [31337, 31338].forEach((id, at) => {
           document.chains[at]!.deployment = writeDeploymentFile(id, HOME_CONTRACTS);
         }),
     ],
-    ["lanes", (document) => Object.assign(document, { lanes: [], roles: { deliverer: true } })],
+    [
+      "lanes",
+      "the list is empty while the deliverer role is enabled",
+      (document) => Object.assign(document, { lanes: [], roles: { deliverer: true } }),
+    ],
     [
       "lanes.0.1",
+      "it refers to a chain that is not configured",
       (document) => {
         document.lanes = [["left", "nowhere"]];
       },
     ],
     [
       "lanes.0",
+      "the lane connects a chain to itself",
       (document) => {
         document.lanes = [["left", "left"]];
       },
     ],
     [
       "lanes.1",
+      "the same pair of chains is already listed in reverse order",
       (document) => {
         document.lanes = [
           ["left", "right"],
@@ -330,12 +464,14 @@ describe("relayer configuration", () => {
     ],
     [
       "signer",
+      "it is missing while the attestor role is enabled",
       (document) => {
         document.roles = { attestor: true };
       },
     ],
     [
       "sender",
+      "it is missing while the deliverer role is enabled",
       (document) => {
         document.roles = { deliverer: true };
         document.send = true;
@@ -343,49 +479,56 @@ describe("relayer configuration", () => {
     ],
     [
       "signer.privateKey",
+      "it is too short",
       (document) => {
         document.signer = { privateKey: "0x12" };
       },
     ],
     [
       "store",
+      "it specifies an unsupported database",
       (document) => {
         document.store = { mysql: "x" };
       },
     ],
     [
       "store.postgres",
+      "it is not a PostgreSQL URL",
       (document) => {
         document.store = { postgres: "mysql://x" };
       },
     ],
     [
       "api.port",
+      "it is above 65535",
       (document) => {
         document.api = { port: 70_000 };
       },
     ],
     [
       "peers.static.0",
+      "it is not a URL",
       (document) => {
         document.peers = { static: ["nonsense"] };
       },
     ],
     [
       "peers.fromRegistry",
+      "it is enabled but no chain has a ValidatorRegistry contract",
       (document) => {
         document.peers = { fromRegistry: true };
       },
     ],
     [
       "logLevel",
+      "it is an unknown level",
       (document) => {
         document.logLevel = "loud";
       },
     ],
   ];
-  for (const [key, spoil] of rejected) {
-    it(`reports one error for the key ${key} after this change: ${spoil.toString().replace(/\s+/g, " ").slice(14, 70)}…`, () => {
+  for (const [key, condition, spoil] of rejected) {
+    it(`reports one error for the setting "${key}" if ${condition}`, () => {
       const document = minimal();
       spoil(document);
       const problems = rejection(() => parsed(document));

@@ -152,7 +152,7 @@ describe("advance: deriving lane headers from gateway logs", () => {
     expect(result.records.flatMap(({ messages }) => messages)).to.deep.equal([]);
   });
 
-  describe("rejects tampered or incomplete input", () => {
+  describe("with tampered or incomplete input", () => {
     beforeEach(() => {
       for (let index = 0; index < 4; index++) {
         chain.send();
@@ -162,31 +162,35 @@ describe("advance: deriving lane headers from gateway logs", () => {
     });
 
     const cases: readonly [string, string, (logs: readonly ChainLog[]) => readonly ChainLog[]][] = [
-      ["logs without the last message", "to_seq", (logs) => logs.slice(0, -1)],
-      ["logs without a message in between", "message_missing", (logs) => logs.filter((_, index) => index !== 3)],
-      ["no logs at all", "to_seq", () => []],
-      ["a message twice", "message_missing", (logs) => [...logs, logs.at(-1) as ChainLog]],
-      ["messages in another order", "message_missing", (logs) => [...logs].reverse()],
-      ["logs without a header interval change", "headerInterval", (logs) => logs.filter((_, index) => index !== 1)],
-      ["logs without an epoch", "epoch", (logs) => logs.slice(1)],
+      ["logs that omit the last message", "to_seq", (logs) => logs.slice(0, -1)],
+      ["logs that omit a message in the middle", "message_missing", (logs) => logs.filter((_, index) => index !== 3)],
+      ["an empty list of logs although messages were sent", "to_seq", () => []],
+      ["logs that contain the same message twice", "message_missing", (logs) => [...logs, logs.at(-1) as ChainLog]],
+      ["logs in reverse order", "message_missing", (logs) => [...logs].reverse()],
+      [
+        "logs that omit a change of the header interval",
+        "headerInterval",
+        (logs) => logs.filter((_, index) => index !== 1),
+      ],
+      ["logs that omit an epoch change", "epoch", (logs) => logs.slice(1)],
       [
         "a message whose payload was changed",
         "acc",
         (logs) => logs.map((log, index) => (index === 4 ? { ...log, data: log.data.replace("1234", "1235") } : log)),
       ],
       [
-        "a log that nobody can parse",
+        "a log with truncated data",
         "log_malformed",
         (logs) => logs.map((log, index) => (index === 4 ? { ...log, data: log.data.slice(0, 130) } : log)),
       ],
       [
-        "a log of a block that was not asked for",
+        "a log from outside the requested block range",
         "log_out_of_range",
         (logs) => [...logs.slice(0, -1), { ...(logs.at(-1) as ChainLog), blockNumber: 10_000n }],
       ],
     ];
     for (const [title, reason, tamper] of cases) {
-      it(title, async () => {
+      it(`rejects ${title}`, async () => {
         const logs = tamper(await logsTo(chain.head));
         const result = advance(THERE, initialCursor(THERE, 0n), chain.head, logs);
         expect(rejection(proven(chain.head, result))).to.equal(reason);

@@ -136,7 +136,7 @@ describe("Relayer: slashing evidence", () => {
     ];
 
     for (const [offense, code, contents] of offenses) {
-      it(`stores evidence of ${offense}, and submits it after a restart with submitEvidence [EVIDENCE-1]`, async () => {
+      it(`stores evidence of the offense "${offense}", and submits it after a restart with submitEvidence enabled [EVIDENCE-1]`, async () => {
         const relayer = await scene.startRelayer();
         const sent = await sentBy(9);
         serve(OFFENDER, ...contents());

@@ -21,12 +21,12 @@ const STATEMENTS = {
       store.attestations.sign(LANE, headerAt(10n, 3n, id(content)), key),
     served: (store: Store) => store.attestations.bySigner(LANE, undefined, 0n, 9),
   },
-  "rotation [STORE-2]": {
+  "signer set rotation [STORE-2]": {
     sign: (store: Store, key: RemoteKey, content: string) =>
       store.attestations.signRotation(targetOf(LANE), epochOf(2n, [content]), key),
     served: (store: Store) => store.attestations.rotations(targetOf(LANE), 0n, OWN),
   },
-  "certificate [STORE-5]": {
+  "batch certificate [STORE-5]": {
     sign: (store: Store, key: RemoteKey, content: string) =>
       store.rollup.sign(ROLLUP, { batchHash: id(content), number: 5n, epoch: 1n }, key),
     served: (store: Store) => store.rollup.certificates(ROLLUP, 0n, OWN),

@@ -73,7 +73,7 @@ describe("Watchtower API: submitting channel states", () => {
   const rejected: readonly (readonly [title: string, change: (body: Body) => void, status: number, code: string])[] = [
     ["a body without a state", (body) => delete body.state, 400, "BAD_REQUEST"],
     [
-      "a key that it does not know",
+      "a body with an unknown field",
       (body) => {
         body.hurry = true;
       },
@@ -81,7 +81,7 @@ describe("Watchtower API: submitting channel states", () => {
       "BAD_REQUEST",
     ],
     [
-      "a number that is none",
+      "a version that is not a decimal number",
       (body) => {
         stateOf(body).version = "0x1";
       },
@@ -89,7 +89,7 @@ describe("Watchtower API: submitting channel states", () => {
       "BAD_REQUEST",
     ],
     [
-      "a version above 64 bits",
+      "a version that exceeds 64 bits",
       (body) => {
         stateOf(body).version = (1n << 64n).toString();
       },
@@ -97,7 +97,7 @@ describe("Watchtower API: submitting channel states", () => {
       "BAD_REQUEST",
     ],
     [
-      "a signature of 65 bytes",
+      "a 65-byte (non-compact) signature",
       (body) => {
         body.signatures = [`0x${"11".repeat(65)}`];
       },
@@ -105,7 +105,7 @@ describe("Watchtower API: submitting channel states", () => {
       "BAD_REQUEST",
     ],
     [
-      "another chain",
+      "a state for an unsupported chain",
       (body) => {
         body.chainId = "56";
       },
@@ -113,7 +113,7 @@ describe("Watchtower API: submitting channel states", () => {
       "UNKNOWN_CHAIN",
     ],
     [
-      "version 0",
+      "a state with version 0",
       (body) => {
         stateOf(body).version = "0";
       },
@@ -121,7 +121,7 @@ describe("Watchtower API: submitting channel states", () => {
       "NOTHING_TO_KEEP",
     ],
     [
-      "a channel that cannot be",
+      "a channel with an invalid challenge period",
       (body) => {
         channelOf(body).challengeSeconds = "1";
       },
@@ -129,7 +129,7 @@ describe("Watchtower API: submitting channel states", () => {
       "STATE_REJECTED",
     ],
     [
-      "balances that are not the deposits",
+      "balances that do not add up to the deposits",
       (body) => {
         stateOf(body).balances = ["1", "2"];
       },
@@ -137,9 +137,9 @@ describe("Watchtower API: submitting channel states", () => {
       "STATE_REJECTED",
     ],
     ["too few signatures", (body) => (body.signatures as string[]).pop(), 422, "STATE_REJECTED"],
-    ["swapped signatures", (body) => (body.signatures as string[]).reverse(), 422, "STATE_REJECTED"],
+    ["signatures in the wrong order", (body) => (body.signatures as string[]).reverse(), 422, "STATE_REJECTED"],
     [
-      "signatures of another version",
+      "signatures for a different state version",
       (body) => {
         stateOf(body).version = "8";
       },
@@ -147,7 +147,7 @@ describe("Watchtower API: submitting channel states", () => {
       "STATE_REJECTED",
     ],
     [
-      "signatures of another channel",
+      "signatures for a different channel",
       (body) => {
         channelOf(body).nonce = "2";
       },
@@ -177,7 +177,7 @@ describe("Watchtower API: submitting channel states", () => {
     ["is unknown on chain", { phase: "none" }],
     ["is not funded", { phase: "funding" }],
     ["is closed", { phase: "closed" }],
-    ["is played on chain", { phase: "playing" }],
+    ["has moved to on-chain play", { phase: "playing" }],
     ["is disputed with a newer state", { phase: "disputed", version: 7n }],
   ] as const) {
     it(`responds with 409 CHANNEL_NOT_OPEN for a channel that ${title}`, async () => {

@@ -123,19 +123,19 @@ describe("EndpointQuorum", () => {
     expect((await reader({ finality: "latest" }).finalized(signal)).number).to.equal(5n);
   });
 
-  const outvoted: readonly Fault[] = [
-    { kind: "wrongBlockHash" },
-    { kind: "wrongStateRoot" },
-    { kind: "forgedHeader" },
-    { kind: "lag", blocks: 2 },
-    { kind: "hang" },
-    { kind: "status", status: 500 },
-    { kind: "status", status: 429 },
-    { kind: "garbage" },
-    { kind: "wrongChainId", chainId: 1 },
+  const outvoted: readonly (readonly [string, Fault])[] = [
+    ["returns a wrong block hash", { kind: "wrongBlockHash" }],
+    ["returns a wrong state root", { kind: "wrongStateRoot" }],
+    ["returns a forged block header", { kind: "forgedHeader" }],
+    ["lags two blocks behind", { kind: "lag", blocks: 2 }],
+    ["never responds", { kind: "hang" }],
+    ["responds with HTTP 500", { kind: "status", status: 500 }],
+    ["responds with HTTP 429", { kind: "status", status: 429 }],
+    ["returns a malformed response", { kind: "garbage" }],
+    ["reports the wrong chain ID", { kind: "wrongChainId", chainId: 1 }],
   ];
-  for (const fault of outvoted) {
-    it(`returns the correct finalized block if one of three RPC endpoints has the fault ${JSON.stringify(fault)} [CHAIN-1]`, async () => {
+  for (const [behavior, fault] of outvoted) {
+    it(`returns the correct finalized block if one of three RPC endpoints ${behavior} [CHAIN-1]`, async () => {
       const expected = await reader().finalized(signal);
       proxies[0]?.set(fault);
       const chain = reader();
@@ -147,18 +147,18 @@ describe("EndpointQuorum", () => {
     });
   }
 
-  const rejected: readonly (readonly [Fault, RelayerErrorCode])[] = [
-    [{ kind: "wrongBlockHash" }, "HEADER_HASH_MISMATCH"],
-    [{ kind: "wrongStateRoot" }, "HEADER_HASH_MISMATCH"],
-    [{ kind: "forgedHeader" }, "ENDPOINT_DISAGREEMENT"],
-    [{ kind: "hang" }, "ENDPOINT_UNAVAILABLE"],
-    [{ kind: "status", status: 500 }, "ENDPOINT_UNAVAILABLE"],
-    [{ kind: "status", status: 429 }, "ENDPOINT_UNAVAILABLE"],
-    [{ kind: "garbage" }, "ENDPOINT_UNAVAILABLE"],
-    [{ kind: "wrongChainId", chainId: 1 }, "CHAIN_ID_MISMATCH"],
+  const rejected: readonly (readonly [string, Fault, RelayerErrorCode])[] = [
+    ["returns a wrong block hash", { kind: "wrongBlockHash" }, "HEADER_HASH_MISMATCH"],
+    ["returns a wrong state root", { kind: "wrongStateRoot" }, "HEADER_HASH_MISMATCH"],
+    ["returns a forged block header", { kind: "forgedHeader" }, "ENDPOINT_DISAGREEMENT"],
+    ["never responds", { kind: "hang" }, "ENDPOINT_UNAVAILABLE"],
+    ["responds with HTTP 500", { kind: "status", status: 500 }, "ENDPOINT_UNAVAILABLE"],
+    ["responds with HTTP 429", { kind: "status", status: 429 }, "ENDPOINT_UNAVAILABLE"],
+    ["returns a malformed response", { kind: "garbage" }, "ENDPOINT_UNAVAILABLE"],
+    ["reports the wrong chain ID", { kind: "wrongChainId", chainId: 1 }, "CHAIN_ID_MISMATCH"],
   ];
-  for (const [fault, code] of rejected) {
-    it(`throws an error naming the RPC endpoint whose fault ${JSON.stringify(fault)} prevents a quorum, then recovers`, async () => {
+  for (const [behavior, fault, code] of rejected) {
+    it(`throws ${code} with the host name if an RPC endpoint needed for the quorum ${behavior}, then recovers`, async () => {
       proxies[0]?.set(fault);
       const chain = reader({ quorum: 3, timeoutMs: fault.kind === "hang" ? 1_500 : TIMEOUT_MS });
       const error = await rejection(chain.finalized(signal), code);
@@ -357,8 +357,11 @@ describe("EndpointQuorum", () => {
       }
     });
 
-    for (const fault of [{ kind: "omitLogs" }, { kind: "partialLogs" }] as const) {
-      it(`uses another RPC endpoint on the next attempt if one leaves out logs (${fault.kind})`, async () => {
+    for (const [omitted, fault] of [
+      ["all logs", { kind: "omitLogs" }],
+      ["every second log", { kind: "partialLogs" }],
+    ] as const) {
+      it(`uses another RPC endpoint on the next attempt if one omits ${omitted}`, async () => {
         proxies[0]?.set(fault);
         // However long it takes to answer, no other endpoint is asked instead.
         const unhedgedReader = reader({ hedgeMs: TIMEOUT_MS });
@@ -367,8 +370,11 @@ describe("EndpointQuorum", () => {
       });
     }
 
-    for (const fault of [{ kind: "foreignLog" }, { kind: "prunedLogs" }] as const) {
-      it(`switches RPC endpoint immediately on the fault ${fault.kind}, and throws LOGS_INCOMPLETE if all have it`, async () => {
+    for (const [behavior, fault] of [
+      ["returns another contract's logs", { kind: "foreignLog" }],
+      ["reports that its logs are pruned", { kind: "prunedLogs" }],
+    ] as const) {
+      it(`switches RPC endpoint immediately if one ${behavior}, and throws LOGS_INCOMPLETE if all do`, async () => {
         proxies[0]?.set(fault);
         expect(await allLogs(reader(), 0, head)).to.have.length(12);
         setAll(fault);

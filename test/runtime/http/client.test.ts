@@ -45,15 +45,15 @@ describe("clientOf", () => {
   const claims = { sub: "client:a", exp: 2 ** 32 };
   const ANONYMOUS = {
     "an expired token": tokens.issue("client:a", 0),
-    "a token that another secret signed": new Tokens("f".repeat(64)).issue("client:a", 600),
+    "a token signed with a different secret": new Tokens("f".repeat(64)).issue("client:a", 600),
     "an unsigned token": `${base64({ alg: "none" })}.${base64(claims)}.`,
-    "a token with another algorithm": signed("HS512", "sha512", claims),
+    "a token signed with HS512 instead of HS256": signed("HS512", "sha512", claims),
     "a token without an expiry": signed("HS256", "sha256", { sub: "client:a" }),
     "a token whose subject is not a string": signed("HS256", "sha256", { ...claims, sub: ["client:a"] }),
-    "a seat token": tokens.issue("seat:1/0", 600),
+    "a token issued for a seat at a game table": tokens.issue("seat:1/0", 600),
   };
   for (const [title, given] of Object.entries(ANONYMOUS)) {
-    it(`identifies a request with ${title} by its IP address`, async () => {
+    it(`falls back to the request's IP address if it has ${title}`, async () => {
       expect(await identify(bearer(given))).to.deep.equal({ id: IP, address: IP, ip: IP });
     });
   }

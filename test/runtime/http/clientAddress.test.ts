@@ -14,7 +14,7 @@ describe("clientIp", () => {
     ["::1", "0:0:0::/48 part 0"],
     ["unknown", "unknown"],
   ] as const) {
-    it(`maps the IP address ${address} to the client key ${client}`, () => {
+    it(`maps the address "${address}" to the rate limit key "${client}"`, () => {
       expect(clientIp(address)).to.equal(client);
     });
   }

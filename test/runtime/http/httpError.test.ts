@@ -36,7 +36,7 @@ describe("registerErrorHandlers", () => {
     ["AbortError", false, 1],
     ["TypeError", true, 1],
   ] as const) {
-    it(`writes ${logged} log entries if a route throws ${name} while the caller ${leaves ? "has left" : "waits"}`, async () => {
+    it(`${logged === 0 ? "does not log" : "logs"} a route's ${name} if the client ${leaves ? "has disconnected" : "is still connected"}`, async () => {
       const app = fastify();
       const route = new EventEmitter();
       const entries = [] as unknown[];

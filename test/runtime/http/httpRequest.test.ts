@@ -92,8 +92,11 @@ describe("httpRequest", () => {
   });
 
   for (const [fault, text] of [
-    ["is cut short", "200 OK\r\ncontent-length: 9\r\n\r\nhalf"],
-    ["only claims to be compressed", "200 OK\r\ncontent-encoding: gzip\r\ncontent-length: 5\r\n\r\nplain"],
+    ["is shorter than its content-length header", "200 OK\r\ncontent-length: 9\r\n\r\nhalf"],
+    [
+      "has a gzip content-encoding header but an uncompressed body",
+      "200 OK\r\ncontent-encoding: gzip\r\ncontent-length: 5\r\n\r\nplain",
+    ],
     ["switches protocols", "101 Switching Protocols\r\nconnection: upgrade\r\nupgrade: other\r\n\r\n"],
   ]) {
     it(`throws for a response that ${fault}`, async () => {

@@ -30,7 +30,7 @@ describe("serveMetrics", () => {
   });
 
   for (const header of ["x-forwarded-for", "forwarded", "x-real-ip"]) {
-    it(`responds with 404 to a /metrics request that a proxy has marked with ${header}`, async () => {
+    it(`responds with 404 to a /metrics request that has the proxy header ${header}`, async () => {
       expect((await fetch(`${origin}/metrics`, { headers: { [header]: "127.0.0.1" } })).status).to.equal(404);
     });
   }

@@ -30,7 +30,10 @@ class IdleChain extends ReceiptProvider {
 }
 
 describe("ReceiptProvider", () => {
-  const firstPolls = { "came too early": async () => null, failed: () => Promise.reject(new Error("unavailable")) };
+  const firstPolls = {
+    "returned no receipt": async () => null,
+    failed: () => Promise.reject(new Error("unavailable")),
+  };
   for (const [name, first] of Object.entries(firstPolls)) {
     it(`finds a receipt without waiting for a new block, although the first poll ${name}`, async () => {
       const provider = new IdleChain(first);

@@ -150,10 +150,10 @@ describe("ChannelClient: consent", () => {
   });
 
   for (const [title, rules] of [
-    ["anyone may move", new CountdownRules()],
-    ["it has the turn", new SimultaneousRules()],
+    ["any player may move next", new CountdownRules()],
+    ["only that player may move next", new SimultaneousRules()],
   ] as const) {
-    it(`continues the round after a player aborts a move queued behind the peer's move, when ${title}`, async () => {
+    it(`continues the round after a player aborts a move queued behind the peer's move, if ${title}`, async () => {
       // The request waits at the first participant, whose own move is on its way.
       const { parties, held, hold, release } = await holding(undefined, () => ({ rules }));
       const [one, two] = clientsOf(parties);

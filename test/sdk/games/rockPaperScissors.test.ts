@@ -72,10 +72,10 @@ describe("rockPaperScissors", () => {
   });
 
   for (const { title, head, result } of [
-    { title: "more rounds won than are left", head: "0x03020200000000", result: [10_000, 0] },
-    { title: "as many won by both", head: "0x03030101000000", result: [5_000, 5_000] },
-    { title: "a missed deadline, whoever was ahead", head: "0x05020200010000", result: [0, 10_000] },
-    { title: "a deadline that both missed", head: "0x05020200030000", result: [5_000, 5_000] },
+    { title: "one player ahead by more rounds than remain", head: "0x03020200000000", result: [10_000, 0] },
+    { title: "a tie", head: "0x03030101000000", result: [5_000, 5_000] },
+    { title: "a deadline missed by the leading player", head: "0x05020200010000", result: [0, 10_000] },
+    { title: "a deadline missed by both players", head: "0x05020200030000", result: [5_000, 5_000] },
   ]) {
     it(`returns the payout shares of a game that ended with ${title}`, () => {
       const view = read(`${head}${NOTHING}${NOTHING}`);

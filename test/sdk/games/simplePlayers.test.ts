@@ -17,11 +17,26 @@ describe("simpleTicTacToe", () => {
   }
 
   for (const { title, marks, player, cells } of [
-    { title: "completes its line before it prevents another", marks: "XX.OO....", player: 0, cells: [2] },
-    { title: "prevents a line", marks: "XX..O....", player: 1, cells: [2] },
-    { title: "prevents but one of two", marks: "X.O.O.X.X", player: 1, cells: [3] },
-    { title: "likes the middle and the corners", marks: "X........", player: 1, cells: [2, 4, 6, 8] },
-    { title: "takes what is left", marks: "X.OOXXXOO", player: 0, cells: [1] },
+    {
+      title: "completes its own line rather than blocking the opponent's line",
+      marks: "XX.OO....",
+      player: 0,
+      cells: [2],
+    },
+    { title: "blocks the opponent's line", marks: "XX..O....", player: 1, cells: [2] },
+    {
+      title: "blocks the first line if the opponent threatens to complete two",
+      marks: "X.O.O.X.X",
+      player: 1,
+      cells: [3],
+    },
+    {
+      title: "prefers the center and the corners if no line can be completed or blocked",
+      marks: "X........",
+      player: 1,
+      cells: [2, 4, 6, 8],
+    },
+    { title: "plays the last free cell", marks: "X.OOXXXOO", player: 0, cells: [1] },
   ]) {
     it(title, async () => {
       const chosen = new Set<number>();

@@ -23,12 +23,12 @@ describe("ticTacToe", () => {
   });
 
   for (const { title, state, line, late, result } of [
-    { title: "a row", state: "0x003007", line: [0, 1, 2], late: NONE, result: [10_000, 0] },
-    { title: "a diagonal", state: "0x00a80b", line: [2, 4, 6], late: NONE, result: [0, 10_000] },
-    { title: "two lines by one move", state: "0x015555", line: [0, 4, 8], late: NONE, result: [10_000, 0] },
+    { title: "a completed row", state: "0x003007", line: [0, 1, 2], late: NONE, result: [10_000, 0] },
+    { title: "a completed diagonal", state: "0x00a80b", line: [2, 4, 6], late: NONE, result: [0, 10_000] },
+    { title: "two lines completed by one move", state: "0x015555", line: [0, 4, 8], late: NONE, result: [10_000, 0] },
     { title: "a draw", state: "0x00e58d", line: NONE, late: NONE, result: [5_000, 5_000] },
-    { title: "a missed deadline of player 0", state: "0x040000", line: NONE, late: 0, result: [0, 10_000] },
-    { title: "a missed deadline of player 1", state: "0x080001", line: NONE, late: 1, result: [10_000, 0] },
+    { title: "a deadline missed by player 0", state: "0x040000", line: NONE, late: 0, result: [0, 10_000] },
+    { title: "a deadline missed by player 1", state: "0x080001", line: NONE, late: 1, result: [10_000, 0] },
   ]) {
     it(`returns the winning line, timed-out player and payout shares of a game that ended with ${title}`, () => {
       const view = read(state);

@@ -33,19 +33,19 @@ describe("SequencerApi", () => {
   type Question = (api: SequencerApi) => Promise<unknown>;
   /** A question, its answer, the change that makes that answer another one, and the list that holds it. */
   const questions: Readonly<Record<string, readonly [Question, object, other: object, list?: string]>> = {
-    "another leaf": [(api) => api.leaf(2), balance, { index: 3 }],
-    "the bytes of another leaf": [(api) => api.stateOf(2), { index: 2, bytes: "0x" }, { index: 3 }],
-    "the proof of another leaf": [(api) => api.proof(4, "final"), proof, { index: 5 }],
-    "another slot's nonce": [(api) => api.nonce(1, 2), { account: 1, slot: 2, nonce: "0" }, { slot: 0 }],
-    "another account": [(api) => api.account(1), account, { index: 5, balances: [] }],
+    "a state tree leaf other than the requested one": [(api) => api.leaf(2), balance, { index: 3 }],
+    "the bytes of the wrong state tree leaf": [(api) => api.stateOf(2), { index: 2, bytes: "0x" }, { index: 3 }],
+    "the Merkle proof of the wrong state tree leaf": [(api) => api.proof(4, "final"), proof, { index: 5 }],
+    "the nonce of the wrong key slot": [(api) => api.nonce(1, 2), { account: 1, slot: 2, nonce: "0" }, { slot: 0 }],
+    "an account other than the requested one": [(api) => api.account(1), account, { index: 5, balances: [] }],
     "another account's balance": [(api) => api.accountsOf(ME), account, { index: 5 }, "accounts"],
     "another owner's account": [(api) => api.accountsOf(ME), account, { owner: OTHER }, "accounts"],
     "another owner's page of accounts": [(api) => api.allAccountsOf(ME), account, { owner: OTHER }, "leaves"],
-    "another owner's exit": [(api) => api.exitsOf(ME), exit, { owner: OTHER }, "leaves"],
+    "another owner's withdrawal": [(api) => api.exitsOf(ME), exit, { owner: OTHER }, "leaves"],
     "another account's item": [(api) => api.itemsOf(1), item, { account: 5 }, "leaves"],
-    "an offer of another item": [(api) => api.offersOf(7n), item, { id: "8" }, "leaves"],
+    "an offer for an item other than the requested one": [(api) => api.offersOf(7n), item, { id: "8" }, "leaves"],
     "another transaction's receipt": [(api) => api.receipt(ONE), receipt, { hash: TWO }],
-    "another transaction's acknowledgement": [
+    "the submission result of another transaction": [
       (api) => api.submit([Uint8Array.of(1)]),
       receipt,
       { hash: TWO },

@@ -33,8 +33,8 @@ describe("playTrials", () => {
   const cases: Readonly<Record<string, readonly [Late, string]>> = {
     "the last of 100 moves": [(end) => end === LENGTH, "0x00 of player 0 in the state 0x64"],
     "a missed deadline": [(end) => end === EXPIRED, "0x00 of player 0 in the state 0xff"],
-    "the end, by a player without the turn": [(_, player) => player === 1n, "of player 1"],
-    "the end, if it is a commitment": [(_, __, move) => move.length === 32, `0x${"01".repeat(32)}`],
+    "the game ends, from a player who is out of turn": [(_, player) => player === 1n, "of player 1"],
+    "the game ends, if the move is a 32-byte commitment": [(_, __, move) => move.length === 32, `0x${"01".repeat(32)}`],
   };
   for (const [title, [isAccepted, named]] of Object.entries(cases)) {
     it(`reports rules that still accept a move after ${title}`, async () => {

@@ -58,7 +58,7 @@ describe("Bucket and FileStore: disk and S3 storage", () => {
   after(() => server.close().closeAllConnections());
 
   for (const [name, open] of Object.entries({ disk: () => diskBucket(temporaryFolder("bucket-")), S3: s3 })) {
-    it(`writes, reads, lists and deletes objects: ${name}`, async () => {
+    it(`writes, reads, lists and deletes objects in ${name} storage`, async () => {
       const bucket = open();
       const folder = randomUUID();
       const read = async (path: string) => [await bucket.sizeOf(path), (await bucket.get(path))?.toString()];

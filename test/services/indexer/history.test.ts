@@ -128,7 +128,7 @@ for (const kind of ["SQLite", "PostgreSQL"]) {
       ).to.deep.equal([]);
     });
 
-    it("reads compressed game replays, and uncompressed ones from before the migration", async () => {
+    it("reads a compressed batch replay by its ID, and returns undefined for an unknown ID", async () => {
       await store.insert("replays", [["new", await encodeReplay({ text: "棋" })]]);
       const found = await Promise.all(["new", "none"].map((name) => findReplay(store, name)));
       expect(found).to.deep.equal([{ text: "棋" }, undefined]);

@@ -115,7 +115,7 @@ describe("Indexer: conditionsOf (operational warnings)", () => {
   it("reports no warning if the network is healthy", () => expect(conditionsOf(well)).to.deep.equal([]));
 
   for (const [codes, change] of Object.entries(cases)) {
-    it(`reports ${codes} with the time at which the problem began`, () => {
+    it(`reports ${codes.replace(",", " and ")} with the time at which the problem began`, () => {
       const found = conditionsOf({ ...well, ...change });
       expect(found.map(({ code }) => code).join()).to.equal(codes);
       expect(found.map(({ since }) => since)).to.deep.equal(found.map(() => long));

@@ -162,7 +162,7 @@ for (const database of ["sqlite", "postgres"] as const) {
     const names = (count: number): string[] => Array.from({ length: count }, (_, at) => `nobody${at}`);
 
     for (const field of ["ids", "authors", "#i", "#d", "#p"] as const) {
-      it(`counts the values of a filter's ${field} against the read limit, even if they match nothing`, async () => {
+      it(`counts the values in a filter's ${field} field against the read limit, even if they match nothing`, async () => {
         const storage = newStorage();
         const lastRejection = async (keys: number) => {
           const reader = {

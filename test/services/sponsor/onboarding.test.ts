@@ -190,7 +190,7 @@ describe("Sponsor: new player accounts and welcome gifts", () => {
     ["open", 1n],
     ["fund", config.gift],
   ] as const) {
-    it(`sends only one transfer if a player repeats the ${request} request while the first is still in the sequencer's mempool [SPONSOR-3]`, () =>
+    it(`sends only one transfer if a player repeats a request to ${request} an account while the first transfer is still in the sequencer's mempool [SPONSOR-3]`, () =>
       funded(async (scene) => {
         const { api } = scene;
         const waiting: Uint8Array[] = [];

@@ -158,17 +158,17 @@ describe("Lobby: matchmaking", () => {
   const DROPPED_OPENER = [{ type: "rejected", error: "TOO_SLOW" }, { type: "waiting" }];
 
   const WRONG_TABLES = {
-    "another stake": { stake: 1n },
-    "another game": { game: { gameId: 2n, asset: 0 } },
-    "another asset": { game: { gameId: 1n, asset: 1 } },
-    "another number of seats": { seats: 3 },
-    "another time per move": { moveSeconds: 61 },
-    "another lifetime": { lifeSeconds: 6_001 },
-    "a setup": { state: "0x01" },
-    "an item": { items: [1n] },
-    "no guest list": { guests: [] },
+    "the wrong wager": { stake: 1n },
+    "the wrong game": { game: { gameId: 2n, asset: 0 } },
+    "the wrong wager asset": { game: { gameId: 1n, asset: 1 } },
+    "the wrong number of seats": { seats: 3 },
+    "the wrong time limit per move": { moveSeconds: 61 },
+    "the wrong maximum game duration": { lifeSeconds: 6_001 },
+    "a custom initial state": { state: "0x01" },
+    "an item attached": { items: [1n] },
+    "no list of invited players": { guests: [] },
     "a start deadline ten minutes ahead": { startBy: CHAIN_TIME + 600n },
-    "a start deadline that passes before the guest can sit down": { startBy: CHAIN_TIME + 1n },
+    "a start deadline that passes before the opponent can join": { startBy: CHAIN_TIME + 1n },
   };
   for (const [title, fault] of Object.entries(WRONG_TABLES)) {
     it(`drops the player who opened the table, and requeues the opponent, if the table has ${title}`, async () => {

@@ -86,20 +86,20 @@ export function codeReturning(returnData: string): string {
 
 /** Admitted code that behaves badly. */
 export const HOSTILE_CODES: readonly { readonly title: string; readonly code: string }[] = [
-  { title: "loops for ever", code: "0x5b5f56" },
-  { title: "stops", code: "0x00" },
-  { title: "is invalid", code: "0xfe" },
-  { title: "reverts with nothing", code: "0x5f5ffd" },
-  { title: "reverts with an answer", code: "0x60205ffd" },
-  { title: "reverts with a megabyte", code: "0x620fffff5ffd" },
-  { title: "returns a megabyte", code: "0x620fffff5ff3" },
+  { title: "loops forever", code: "0x5b5f56" },
+  { title: "executes STOP", code: "0x00" },
+  { title: "executes the INVALID opcode", code: "0xfe" },
+  { title: "reverts without data", code: "0x5f5ffd" },
+  { title: "reverts with 32 bytes of data", code: "0x60205ffd" },
+  { title: "reverts with a megabyte of data", code: "0x620fffff5ffd" },
+  { title: "returns a megabyte of data", code: "0x620fffff5ff3" },
   { title: "returns 2,048 bytes", code: "0x6108005ff3" },
-  { title: "touches memory that no gas pays for", code: `0x7f${"ff".repeat(32)}51` },
+  { title: "runs out of gas on memory expansion", code: `0x7f${"ff".repeat(32)}51` },
   { title: "overflows the stack", code: "0x5b5f5f56" },
   { title: "underflows the stack", code: "0x01" },
-  { title: "jumps into a push", code: "0x6003605b56" },
-  { title: "jumps beyond its end", code: "0x61ffff56" },
-  { title: "ends inside a push", code: "0x7f00" },
+  { title: "jumps into PUSH data", code: "0x6003605b56" },
+  { title: "jumps past the end of the code", code: "0x61ffff56" },
+  { title: "ends with a truncated PUSH", code: "0x7f00" },
   // Returns 32 bytes of zero when 15,000 rounds fit into the gas, and does not at some more.
   { title: "uses nearly all gas", code: "0x61753060015b9003806005575f5260205ff3" },
 ];

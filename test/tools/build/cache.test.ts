@@ -46,14 +46,14 @@ describe("buildIfStale (build cache)", () => {
   });
 
   const CHANGES: Readonly<Record<string, () => void>> = {
-    "a new file": () => write("src/b.css", ""),
-    "a deleted file": () => rmSync(join(root, "src/inner/a.ts")),
-    "a renamed file": () => renameSync(join(root, "src/inner/a.ts"), join(root, "src/inner/b.ts")),
-    "an edit of an input outside the folders": () => write("config.json", "[]"),
-    "the creation of an input that was missing": () => write("optional.json", "{}"),
-    "the loss of an output file": () => rmSync(join(root, "dist/app/out.js")),
-    "the truncation of an output file": () => write("dist/app/out.js", "o"),
-    "damage to its own record": () => write("dist/app/.build.json", "{"),
+    "a source file is added": () => write("src/b.css", ""),
+    "a source file is deleted": () => rmSync(join(root, "src/inner/a.ts")),
+    "a source file is renamed": () => renameSync(join(root, "src/inner/a.ts"), join(root, "src/inner/b.ts")),
+    "an input file outside the source folders is edited": () => write("config.json", "[]"),
+    "a previously missing input file is created": () => write("optional.json", "{}"),
+    "an output file is deleted": () => rmSync(join(root, "dist/app/out.js")),
+    "an output file is truncated": () => write("dist/app/out.js", "o"),
+    "the cache's .build.json file is corrupted": () => write("dist/app/.build.json", "{"),
   };
   for (const [change, apply] of Object.entries(CHANGES)) {
     it(`rebuilds exactly once after ${change}`, async () => {

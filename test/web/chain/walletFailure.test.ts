@@ -25,7 +25,7 @@ describe("Web app: walletFailure", () => {
     ],
   };
   for (const [code, errors] of Object.entries(SHAPES)) {
-    it(`maps each error format that wallets use for this case to ${code}`, () => {
+    it(`returns ${code} for the matching wallet errors, whatever their format`, () => {
       expect(errors.filter((error) => walletFailure(error).code !== code)).to.deep.equal([]);
     });
   }

@@ -30,35 +30,41 @@ const jpeg = (side: number): Buffer =>
 describe("readModels", () => {
   const cases: Readonly<Record<string, readonly [Parameters<typeof stack>[0], string | number]>> = {
     "20,000 triangles": [{ count: 20_000, size: 0.5 }, 20_000],
-    "one more": [{ count: 20_001, size: 0.5 }, "TRIANGLES"],
-    "a PNG of 1,024²": [{ image: png(1_024) }, 1],
-    "a PNG of 16,384²": [{ image: png(16_384) }, "IMAGE"],
-    "a JPEG of 1,024 rows": [{ image: jpeg(1_024) }, 1],
-    "a JPEG of 1,025 rows": [{ image: jpeg(1_025) }, "IMAGE"],
-    "a JPEG that names its rows later": [{ image: jpeg(0) }, "IMAGE"],
-    "an SVG": [{ image: Buffer.from("<svg onload='alert(1)'></svg>") }, "IMAGE"],
+    "20,001 triangles": [{ count: 20_001, size: 0.5 }, "TRIANGLES"],
+    "a PNG of 1,024 × 1,024 pixels": [{ image: png(1_024) }, 1],
+    "a PNG of 16,384 × 16,384 pixels": [{ image: png(16_384) }, "IMAGE"],
+    "a JPEG that is 1,024 pixels high": [{ image: jpeg(1_024) }, 1],
+    "a JPEG that is 1,025 pixels high": [{ image: jpeg(1_025) }, "IMAGE"],
+    "a JPEG whose frame header has a height of 0": [{ image: jpeg(0) }, "IMAGE"],
+    "an SVG image": [{ image: Buffer.from("<svg onload='alert(1)'></svg>") }, "IMAGE"],
     "an image on another server": [{ json: { images: [{ uri: "http://127.0.0.1:9/seen.png" }] } }, "OUTSIDE_FILE"],
-    "a required extension": [{ json: { extensionsRequired: ["KHR_draco_mesh_compression"] } }, "EXTENSION"],
-    "one mesh 5,000 times": [
+    "a required glTF extension": [{ json: { extensionsRequired: ["KHR_draco_mesh_compression"] } }, "EXTENSION"],
+    "5,000 instances of a 10,000-triangle mesh": [
       { count: 10_000, size: 0.1, json: { scenes: [{ nodes: times(5_000, () => 0) }] } },
       "TRIANGLES",
     ],
-    "30 M zeros": [{ json: accessor(3e7, { bufferView: undefined }) }, "TRIANGLES"],
-    "10,000 walls": [{ count: 10_000, size: 16 }, "AREA"],
-    "false bounds": [{ size: 100 }, "BOX"],
-    "a scale over the neighbours": [{ json: { nodes: [{ mesh: 0, scale: [100, 1, 1] }] } }, "BOX"],
+    "30 million zero-filled vertices that have no buffer view": [
+      { json: accessor(3e7, { bufferView: undefined }) },
+      "TRIANGLES",
+    ],
+    "10,000 wall-sized triangles": [{ count: 10_000, size: 16 }, "AREA"],
+    "vertices outside the parcel's bounding box": [{ size: 100 }, "BOX"],
+    "a node scaled to extend into neighboring parcels": [{ json: { nodes: [{ mesh: 0, scale: [100, 1, 1] }] } }, "BOX"],
     "a node that contains itself": [{ json: { nodes: [{ children: [0] }] } }, "NODES"],
-    "2⁴⁰ paths through 40 nodes": [
+    "2⁴⁰ paths through a node graph that is 40 levels deep": [
       { json: { nodes: times(41, (at) => ({ children: at < 40 ? [at + 1, at + 1] : [] })) } },
       "NODES",
     ],
-    "a list in the place of an offset": [{ json: { bufferViews: [{ byteOffset: [[]], byteLength: 36 }] } }, "NOT_GLB"],
-    "a list in the place of a count": [{ json: accessor(3, { count: [3] }) }, "NOT_GLB"],
-    "a negative count": [{ json: accessor(-3e9) }, "NOT_GLB"],
-    "vertices beyond its end": [{ json: accessor(6) }, "NOT_GLB"],
+    "an array instead of a number as a byte offset": [
+      { json: { bufferViews: [{ byteOffset: [[]], byteLength: 36 }] } },
+      "NOT_GLB",
+    ],
+    "an array instead of a number as a vertex count": [{ json: accessor(3, { count: [3] }) }, "NOT_GLB"],
+    "a negative vertex count": [{ json: accessor(-3e9) }, "NOT_GLB"],
+    "more vertices than its buffer holds": [{ json: accessor(6) }, "NOT_GLB"],
   };
   for (const [name, [model, expected]] of Object.entries(cases)) {
-    it(`returns ${expected} (a triangle count or an error code) for a model with ${name} [WORLD-5]`, () =>
+    it(`${typeof expected === "number" ? "accepts" : `reports the error ${expected} for`} a model with ${name} [WORLD-5]`, () =>
       expect(outcome([{ bytes: stack(model) }])).to.equal(expected));
   }
 

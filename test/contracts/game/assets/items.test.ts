@@ -287,7 +287,7 @@ describe("GameAssets: items", () => {
       "has no name": toBeHex(1, 32),
       "has no type": key("power", TYPE.none),
       "has an unknown type": key("power", 6),
-      "has something after its name's end": `0x61006200${"00".repeat(27)}01`,
+      "has nonzero bytes after the zero byte that ends its name": `0x61006200${"00".repeat(27)}01`,
       "begins with a zero byte": `0x0061${"00".repeat(29)}01`,
     };
     for (const [reason, bad] of Object.entries(malformed)) {
@@ -300,12 +300,12 @@ describe("GameAssets: items", () => {
     }
 
     const wrong: readonly (readonly [string, number, string])[] = [
-      ["truth", TYPE.bool, word(2n)],
+      ["boolean", TYPE.bool, word(2n)],
       ["text", TYPE.text, `0x610062${"00".repeat(29)}`],
       ["address", TYPE.address, word(2n ** 160n)],
     ];
     for (const [type, number, value] of wrong) {
-      it(`reverts with AttributeValueMalformed if a value is not a valid ${type} value`, async () => {
+      it(`reverts with AttributeValueMalformed if an attribute of type ${type} is given an invalid value`, async () => {
         const { assets, operator, potion } = await loadFixture(withItems);
         const bad = key("name", number);
         await expect(assets.connect(operator).setAttributes(potion, [{ key: bad, value }]))

@@ -43,9 +43,9 @@ const UNLAWFUL: readonly (readonly [
   args: readonly unknown[],
 ])[] = [
   ["whose game state is too long", { gameState: `0x${"01".repeat(1_025)}` }, "GameStateTooLong", [1_025, 1_024]],
-  ["that stakes without a round", { gameState: "0x" }, "StakeWithoutRound", [100]],
-  ["of fewer balances", { balances: [2n * DEPOSIT] }, "BalanceCount", [1, 2]],
-  ["of more balances", { balances: [DEPOSIT, DEPOSIT, 0n], stake: 0n }, "BalanceCount", [3, 2]],
+  ["that has a wager but no game in progress", { gameState: "0x" }, "StakeWithoutRound", [100]],
+  ["that has fewer balances than participants", { balances: [2n * DEPOSIT] }, "BalanceCount", [1, 2]],
+  ["that has more balances than participants", { balances: [DEPOSIT, DEPOSIT, 0n], stake: 0n }, "BalanceCount", [3, 2]],
   [
     "that pays more than the deposits",
     { balances: [DEPOSIT, DEPOSIT + 1n] },
@@ -59,16 +59,21 @@ const UNLAWFUL: readonly (readonly [
     [2n * DEPOSIT - 1n, 2n * DEPOSIT],
   ],
   [
-    "whose sum overflows",
+    "whose balances overflow when added up",
     { balances: [(1n << 256n) - 1n, 2n * DEPOSIT + 1n] },
     "BalancesNotDeposits",
     [(1n << 256n) - 1n, (1n << 128n) - 1n],
   ],
-  ["whose stake is larger than a balance", { balances: [2n * DEPOSIT - 99n, 99n] }, "StakeAboveBalance", [1, 100, 99]],
+  [
+    "whose wager exceeds a participant's balance",
+    { balances: [2n * DEPOSIT - 99n, 99n] },
+    "StakeAboveBalance",
+    [1, 100, 99],
+  ],
 ];
 
 for (const [way, { prepare, bring }] of Object.entries(WAYS)) {
-  describe(`StateChannels: validation of the signed state in a ${way}`, () => {
+  describe(`StateChannels: validation of the signed state in a dispute ${way}`, () => {
     async function ready(): Promise<{ fixture: ChannelFixture; bout: Bout }> {
       const fixture = await loadFixture(deployChannels);
       const bout = await Bout.funded(fixture);

@@ -43,9 +43,9 @@ async function withContract(fixture: ChannelFixture, changes: Partial<Channel> =
 
 describe("StateChannels: payouts", () => {
   for (const [title, behaviour] of [
-    ["refuses BNB", TAKES.reject],
+    ["rejects BNB", TAKES.reject],
     ["burns all gas", TAKES.burnGas],
-    ["returns very much", TAKES.returnBomb],
+    ["returns oversized data", TAKES.returnBomb],
   ] as const) {
     it(`holds a payout for later withdrawal if its recipient ${title}, and still pays the other participants`, async () => {
       const fixture = await loadFixture(deployChannels);
@@ -231,11 +231,11 @@ describe("BoundedPayment", () => {
     ["true", TRUE, false, true],
     ["nothing", "0x", false, true],
     ["false", toBeHex(0, 32), false, false],
-    ["another word", toBeHex(2, 32), false, false],
-    ["a short word", "0x01", false, false],
-    ["true and more", `${TRUE}${"00".repeat(32)}`, false, true],
-    ["true, but reverts", TRUE, true, false],
-    ["nothing, but reverts", "0x", true, false],
+    ["a word that is neither 0 nor 1", toBeHex(2, 32), false, false],
+    ["a single byte", "0x01", false, false],
+    ["true followed by extra data", `${TRUE}${"00".repeat(32)}`, false, true],
+    ["revert data that encodes true", TRUE, true, false],
+    ["empty revert data", "0x", true, false],
   ] as const) {
     it(`judges a token transfer's success as OpenZeppelin's SafeERC20 does if the token returns ${title}`, async () => {
       const token = await deployContract<NoReturnTokenMock>("NoReturnTokenMock");
@@ -245,7 +245,7 @@ describe("BoundedPayment", () => {
       expect(await mock.pushed()).to.equal(paid);
       await mock.pushPlain(token, mock, 1);
       // OpenZeppelin reads one word of any returned data; after a short one the rest is the caller's memory.
-      if (title !== "a short word") expect(await mock.pushed()).to.equal(paid);
+      if (title !== "a single byte") expect(await mock.pushed()).to.equal(paid);
     });
   }
 

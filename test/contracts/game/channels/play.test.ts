@@ -111,7 +111,7 @@ describe("StateChannels: play", () => {
     ["is too long", `0x${"00".repeat(257)}`],
     ["makes the rules burn all gas", puppet(0, MODE.playBurnsGas, [])],
     ["makes the rules return malformed data", puppet(0, MODE.playIsMalformed, [])],
-    ["makes the rules return too much", puppet(0, MODE.playIsTooLong, [])],
+    ["makes the rules return an oversized state", puppet(0, MODE.playIsTooLong, [])],
   ] as const) {
     it(`reverts with ChannelMoveRejected and keeps the disputed state if the move ${title}`, async () => {
       const { fixture, bout, state } = await playable();
@@ -223,9 +223,9 @@ describe("StateChannels: play", () => {
     ["an outcome that pays more than the pot", puppet(1, MODE.over, [10_000, 1])],
     ["an outcome that pays less than the pot", puppet(1, MODE.over, [9_998, 1])],
     ["an outcome for too many players", puppet(1, MODE.over, [5_000, 4_000, 1_000])],
-    ["an outcome for too few", puppet(1, MODE.over, [10_000])],
-    ["an outcome that reverts", puppet(1, MODE.outcomeReverts, [0, 0])],
-    ["an outcome that burns all gas", puppet(1, MODE.outcomeBurnsGas, [0, 0])],
+    ["an outcome for too few players", puppet(1, MODE.over, [10_000])],
+    ["a state for which the rules' outcome function reverts", puppet(1, MODE.outcomeReverts, [0, 0])],
+    ["a state for which the rules' outcome function burns all gas", puppet(1, MODE.outcomeBurnsGas, [0, 0])],
     ["a malformed outcome", puppet(1, MODE.outcomeIsMalformed, [0, 0])],
     ["an outcome of 256 KiB", puppet(1, MODE.outcomeIsHuge, [0, 0])],
   ] as const) {
@@ -375,7 +375,7 @@ describe("StateChannels: conclude", () => {
   });
 
   for (const [title, mode] of [
-    ["pass the turn on", MODE.expirePasses],
+    ["only pass the turn to the next player", MODE.expirePasses],
     ["revert", MODE.expireReverts],
     ["burn all gas", MODE.expireBurnsGas],
   ] as const) {
@@ -432,9 +432,9 @@ describe("StateChannels: conclude", () => {
   });
 
   for (const [title, gameState] of [
-    ["claims more than the pot", puppet(0, MODE.over, [10_000, 10_000])],
-    ["has no outcome", puppet(0, MODE.outcomeReverts, [0, 0])],
-    ["is none of the game", "0xff"],
+    ["pays out more than the pot", puppet(0, MODE.over, [10_000, 10_000])],
+    ["makes the outcome function revert", puppet(0, MODE.outcomeReverts, [0, 0])],
+    ["the game's rules cannot decode", "0xff"],
   ] as const) {
     it(`refunds the wagers, and allows no move or expiry, for a signed game state that ${title}`, async () => {
       const { fixture, bout, state } = await playable({ gameState });

@@ -154,7 +154,7 @@ describe("Rollup verifier: forged Merkle witnesses", () => {
   });
 
   for (const [setup, transaction] of CASES) {
-    it(`rejects a forged witness with WrongRoot before executing a ${transaction.kind} transaction [ROLLUP-15]`, async () => {
+    it(`rejects a forged witness with WrongRoot before executing a transaction of type ${transaction.kind} [ROLLUP-15]`, async () => {
       const scene = await Scene.open();
       await setup(scene);
       await expectVerifiedFirst(scene, scene.forced(transaction));

@@ -150,76 +150,76 @@ describe("Rollup: an honest sequencer", () => {
     witness: { ...proof.witness, ...change },
   });
   const spoils: Readonly<Record<string, readonly [error: string, spoil: Spoil]>> = {
-    "a leaf with other bytes": [
+    "a modified Merkle leaf": [
       "WrongRoot",
       (proof) =>
         witness(proof, { leaves: proof.witness.leaves.map((leaf, i) => (i === 0 ? `${leaf.slice(0, -2)}7f` : leaf)) }),
     ],
-    "a leaf that is said to be empty": [
+    "a Merkle leaf replaced with an empty one": [
       "WrongRoot",
       (proof) => witness(proof, { leaves: proof.witness.leaves.map((leaf, i) => (i === 0 ? "0x" : leaf)) }),
     ],
-    "a leaf left out": [
+    "a missing Merkle leaf": [
       "WrongRoot",
       (proof) => witness(proof, { leaves: proof.witness.leaves.slice(1), indices: proof.witness.indices.slice(1) }),
     ],
-    "no leaves at all": ["LeafMissing", (proof) => witness(proof, { leaves: [], indices: [], siblings: [] })],
-    "an index without a leaf": [
+    "no Merkle leaves": ["LeafMissing", (proof) => witness(proof, { leaves: [], indices: [], siblings: [] })],
+    "a leaf index without a matching leaf": [
       "LeavesUnpaired",
       (proof) => witness(proof, { indices: [...proof.witness.indices, 2n ** 32n - 1n] }),
     ],
-    "a leaf at another place": [
+    "a Merkle leaf at the wrong index": [
       "LeavesNotAscending",
       (proof) => witness(proof, { indices: proof.witness.indices.map((index, i) => (i === 0 ? index + 90n : index)) }),
     ],
-    "another sibling": [
+    "a modified Merkle sibling hash": [
       "WrongRoot",
       (proof) => witness(proof, { siblings: proof.witness.siblings.map((each, i) => (i === 0 ? flip(each) : each)) }),
     ],
-    "a sibling left out": [
+    "a missing Merkle sibling hash": [
       "SiblingsMissing",
       (proof) => witness(proof, { siblings: proof.witness.siblings.slice(0, -1) }),
     ],
-    "a sibling too many": [
+    "an extra Merkle sibling hash": [
       "SiblingsLeft",
       (proof) => witness(proof, { siblings: [...proof.witness.siblings, ethers.ZeroHash] }),
     ],
-    "no entries": ["L1QueueEntryMissing", (proof) => witness(proof, { entries: [] })],
-    "an entry of its own": [
+    "no L1 queue entries": ["L1QueueEntryMissing", (proof) => witness(proof, { entries: [] })],
+    "a forged L1 queue entry": [
       "L1QueueEntryMismatch",
       (proof) => witness(proof, { entries: proof.witness.entries.map((each) => `${each}00`) }),
     ],
-    "the entries of another place": [
+    "an L1 queue entry from the wrong queue position": [
       "L1QueueEntryMismatch",
       (proof, layer2) => witness(proof, { entries: [ethers.hexlify(layer2.entries[0] as Uint8Array)] }),
     ],
-    "another state before": [
+    "a wrong pre-state root": [
       "WrongStateBefore",
       (proof) => ({ ...proof, before: { ...proof.before, root: flip(proof.before.root) } }),
     ],
-    "another place in the queue before": [
+    "a wrong L1 queue position in its pre-state": [
       "WrongStateBefore",
       (proof) => ({
         ...proof,
         before: { ...proof.before, queue: proof.before.queue + 1n },
       }),
     ],
-    "another first unused leaf before": [
+    "a wrong next free leaf index in its pre-state": [
       "WrongStateBefore",
       (proof) => ({
         ...proof,
         before: { ...proof.before, nextLeaf: proof.before.nextLeaf + 1 },
       }),
     ],
-    "another parent": [
+    "a wrong parent batch": [
       "WrongParent",
       (proof, layer2) => ({ ...proof, parent: (layer2.batches[0] as PostedBatch).batch }),
     ],
-    "another batch": [
+    "a batch that was never posted": [
       "NotCanonical",
       (proof) => ({ ...proof, batch: { ...proof.batch, time: proof.batch.time - 1n } }),
     ],
-    "a segment beyond the last": [
+    "an out-of-range segment index": [
       "SegmentOutOfRange",
       (proof) => ({ ...proof, segment: BigInt(proof.batch.segments) }),
     ],

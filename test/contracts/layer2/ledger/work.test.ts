@@ -301,7 +301,7 @@ const unanswered = (calls: readonly TracedCall[]): readonly string[] =>
 
 describe("L2 ledger (Solidity and TypeScript): a transaction's gas limit for game rules calls", () => {
   for (const { title, call, starved, prepare } of CALLERS) {
-    it(`changes only the counted work of ${title} if it is enough for the ${call} call, and makes the state invalid if it is one step lower [WORK-3]`, async () => {
+    it(`lets ${title} succeed at the lowest limit that covers its ${call} call, and makes the state invalid at the next lower limit [WORK-3]`, async () => {
       const scene = await Scene.open();
       const transaction = await prepare(scene);
       const signed = scene.signed(transaction);

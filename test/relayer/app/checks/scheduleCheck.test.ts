@@ -119,9 +119,9 @@ describe("Relayer health check: admin calls scheduled in the timelock", () => {
 
   const council = () => manager().connect(mainnet.council);
   const endings: Record<string, () => Promise<unknown>> = {
-    "is cancelled": () => council().cancel(mainnet.multisig, registry(), admission()),
-    "is cancelled with all others": () => council().cancelAll(mainnet.multisig),
-    "is cancelled by a suspension": () => council().suspend(mainnet.multisig),
+    "is canceled": () => council().cancel(mainnet.multisig, registry(), admission()),
+    "is canceled by cancelAll": () => council().cancelAll(mainnet.multisig),
+    "is canceled because the account that scheduled it is suspended": () => council().suspend(mainnet.multisig),
     expires: () => time.increase(23 * DAY),
   };
   for (const [ending, end] of Object.entries(endings)) {
@@ -233,10 +233,10 @@ describe("Relayer health check: admin calls scheduled in the timelock", () => {
   });
 
   for (const [error, problems] of [
-    ["the node refuses", ["StateUnknown"]],
+    ["request denied", ["StateUnknown"]],
     ["history has been pruned", []],
   ] as const) {
-    it(`reports ${problems[0] ?? "no problem"} if the logs of old blocks fail with "${error}"`, async () => {
+    it(`reports ${problems[0] ?? "no problem"} if log queries for old blocks fail with the RPC error "${error}"`, async () => {
       const oldest = await time.latestBlock();
       await mine(2_000);
       onRequest = (method, [filter]) => {

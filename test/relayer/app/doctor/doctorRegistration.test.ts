@@ -50,13 +50,13 @@ describe("relayer doctor command: validator registration", () => {
     });
   }
 
-  for (const [word, status] of [
-    ["validator:vote", OPERATOR_STATUS.candidate],
-    ["validator:unjail", OPERATOR_STATUS.inactive],
-    ["is closed", OPERATOR_STATUS.closed],
-    ["was slashed", OPERATOR_STATUS.slashed],
+  for (const [state, word, status] of [
+    ["still a candidate", "validator:vote", OPERATOR_STATUS.candidate],
+    ["inactive", "validator:unjail", OPERATOR_STATUS.inactive],
+    ["closed", "is closed", OPERATOR_STATUS.closed],
+    ["slashed", "was slashed", OPERATOR_STATUS.slashed],
   ] as const) {
-    it(`fails for a validator that is not allowed to sign, with a message that contains "${word}"`, async () => {
+    it(`fails for a validator that is ${state}, with a message that contains "${word}"`, async () => {
       const [registered] = await findings({ status });
       expect(registered.ok).to.equal(false);
       expect(registered.detail).to.include(word);

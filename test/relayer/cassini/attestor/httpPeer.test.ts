@@ -78,9 +78,12 @@ describe("HttpPeer", () => {
 
   const responses: readonly (readonly [string, string])[] = [
     ["is not JSON", "<html>"],
-    ["lacks the list", "{}"],
-    ["has a number for an integer", JSON.stringify({ attestations: [{ header: { source: 1 } }] })],
-    ["is longer than any page", `{"attestations":[],"more":"${"x".repeat(1_100_000)}"}`],
+    ["has no attestations list", "{}"],
+    [
+      "has a JSON number where a decimal string is expected",
+      JSON.stringify({ attestations: [{ header: { source: 1 } }] }),
+    ],
+    ["exceeds the maximum response size", `{"attestations":[],"more":"${"x".repeat(1_100_000)}"}`],
   ];
   for (const [what, body] of responses) {
     it(`rejects a response that ${what}`, async () => {

@@ -61,7 +61,7 @@ describe("LivenessKeeper", () => {
     for (const signer of signers) await store.attestations.sign(LANE, header, attestationSigner(signer));
   }
 
-  async function keeperOf(name: string, keys = [name]): Promise<LivenessKeeper> {
+  async function keeperOf(name: string, keys: readonly string[] = [name]): Promise<LivenessKeeper> {
     const operator = operators.get(name) ?? new Operator(name);
     operators.set(name, operator);
     const { address } = walletOf(name);
@@ -110,14 +110,14 @@ describe("LivenessKeeper", () => {
 
   describe("opening a liveness check", () => {
     const rejected: readonly (readonly [string, Header, readonly string[]])[] = [
-      ["that less than a quorum signed", headerOf(990n), ["alice", "bob"]],
-      ["that is too old to be sure of", headerOf(808n), NAMES],
-      ["not newer than the last sample's", headerOf(900n), NAMES],
-      ["of an epoch before the current one", headerOf(990n, 6n), NAMES],
+      ["that was signed by fewer validators than the quorum", headerOf(990n), ["alice", "bob"]],
+      ["that might be too old by the time the transaction is mined", headerOf(808n), NAMES],
+      ["that is not newer than the one in the previous check", headerOf(900n), NAMES],
+      ["from an earlier epoch", headerOf(990n, 6n), NAMES],
     ];
     for (const [what, header, signers] of rejected) {
       it(`does not use a lane header ${what}`, async () => {
-        home.lastCheckedBlock = what.includes("last sample") ? 900n : 0n;
+        home.lastCheckedBlock = what.includes("previous check") ? 900n : 0n;
         await know("alice", header, signers);
         await turns(await keepers(["alice"]));
         expect(names()).to.deep.equal([]);
@@ -248,11 +248,11 @@ describe("LivenessKeeper", () => {
       expect(((home.sent[0]?.args[2] as string).length - 2) / 128).to.equal(2);
     });
 
-    for (const keys of [
-      ["dave", "dave's next key"],
-      ["dave's old key", "dave"],
-    ]) {
-      it(`adds the signature of the key that is in the check's epoch when it holds two keys (${keys.join(", ")})`, async () => {
+    for (const [other, keys] of [
+      ["its next key", ["dave", "dave's next key"]],
+      ["its previous key", ["dave's old key", "dave"]],
+    ] as const) {
+      it(`adds the signature of the key that is in the check's epoch if the relayer also holds ${other}`, async () => {
         checked(headerOf(990n), ["alice", "bob", "carol"]);
         await know("dave", headerOf(990n), NAMES);
         await turns([await keeperOf("dave", keys)]);
@@ -285,8 +285,8 @@ describe("LivenessKeeper", () => {
   describe("adding a signature to the liveness check of a past time slot", () => {
     const HEADER = headerOf(992n);
     const hidden: readonly (readonly [string, readonly string[] | undefined])[] = [
-      ["that it has no sample", undefined],
-      ["that its signature is there", NAMES],
+      ["that the slot has no check", undefined],
+      ["that the signature was already added", NAMES],
     ];
     for (const [what, told] of hidden) {
       it(`rereads the slot later and adds the signature if an RPC endpoint wrongly reported ${what}`, async () => {
@@ -310,10 +310,10 @@ describe("LivenessKeeper", () => {
       expect(names()).to.deep.equal([]);
     });
 
-    for (const by of ["its own clock", "the chain's"]) {
-      it(`sends closePeriod from only one relayer once the period is over (time source: ${by})`, async () => {
-        home.closableAt = by === "the chain's" ? 2_000n : 1_000n;
-        home.timestamp = by === "the chain's" ? 2_000n : 0n;
+    for (const by of ["local clock", "block timestamp"]) {
+      it(`sends closePeriod from only one relayer once the period is over according to the ${by}`, async () => {
+        home.closableAt = by === "block timestamp" ? 2_000n : 1_000n;
+        home.timestamp = by === "block timestamp" ? 2_000n : 0n;
         home.apply = () => {
           home.period += 1n;
           home.closableAt += 1_000_000n;

@@ -44,11 +44,11 @@ describe("QueueReader: reading the rollup's L1 queue", () => {
   };
 
   for (const [what, data] of [
-    ["a word where bytes should be", `0x${"0d".repeat(32)}`],
-    ["nothing", "0x"],
-    ["bytes that are cut off", emitted(ENTRY).slice(0, 2 + 64 * 2)],
+    ["a single 32-byte word instead of ABI-encoded bytes", `0x${"0d".repeat(32)}`],
+    ["empty", "0x"],
+    ["truncated", emitted(ENTRY).slice(0, 2 + 64 * 2)],
   ] as const) {
-    it(`skips a log whose data is malformed: ${what}`, async () => {
+    it(`skips a log whose data is ${what}`, async () => {
       const reader = readerOf([logOf(0n, emitted(ENTRY), 0), logOf(1n, data, 1)]);
       await reader.sync(BLOCK, signal);
       const kept = await store.rollup.entries(TARGET, 0n, 2n);

@@ -88,10 +88,10 @@ describe("isBlobOf: KZG blob verification for browsers", () => {
   });
 
   for (const [forgery, added] of [
-    ["another element", 1n],
-    ["an element plus the modulus", MODULUS],
+    ["a different field element", 1n],
+    ["a field element increased by the modulus", MODULUS],
   ] as const) {
-    it(`rejects a blob that was changed to contain ${forgery}, even with a valid opening of the original at the new challenge point`, () => {
+    it(`rejects a forged blob with ${forgery}, even with a valid proof for the original blob at the new challenge point`, () => {
       const forged = powers();
       forged.set(getBytes(toBeHex(BigInt(hexlify(forged.subarray(0, 32))) + added, 32)));
       expect(isBlobOf(forged, commitment, kzg.prove(powers(), challengeOf(forged, commitment)).proof)).to.equal(false);

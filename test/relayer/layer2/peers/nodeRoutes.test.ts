@@ -136,15 +136,15 @@ describe("Rollup follower's HTTP routes for peers", () => {
   });
 
   for (const [url, why] of [
-    ["/rollup/entries", "from nowhere"],
-    ["/rollup/entries?from=-1", "from below zero"],
-    ["/rollup/entries?from=0&limit=0", "none of them"],
-    [`/rollup/entries?from=0&limit=${NODE_PAGE + 1}`, "more than a page"],
-    ["/rollup/entries?from=0&to=9", "by a parameter that there is not"],
-    [`/rollup/certificates?after=${1n << 64n}`, "behind a number that is none"],
-    ["/rollup/certificates?after=1&own=false", "of others"],
+    ["/rollup/entries", "L1 queue entries without a start index"],
+    ["/rollup/entries?from=-1", "L1 queue entries with a negative start index"],
+    ["/rollup/entries?from=0&limit=0", "L1 queue entries with a limit of zero"],
+    [`/rollup/entries?from=0&limit=${NODE_PAGE + 1}`, "L1 queue entries with a limit above the maximum page size"],
+    ["/rollup/entries?from=0&to=9", "L1 queue entries with an unknown parameter"],
+    [`/rollup/certificates?after=${1n << 64n}`, "certificates after a batch number that exceeds 64 bits"],
+    ["/rollup/certificates?after=1&own=false", "other validators' certificates (own=false)"],
   ] as const) {
-    it(`responds with 400 to an invalid query: ${why}`, async () => {
+    it(`responds with 400 to a request for ${why}`, async () => {
       expect((await get(url)).statusCode).to.equal(400);
     });
   }

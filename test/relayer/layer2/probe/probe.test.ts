@@ -62,9 +62,9 @@ describe("Sequencer reachability probe (ping)", () => {
   });
 
   for (const [name, isBlocked] of Object.entries<(request: FastifyRequest) => boolean>({
-    "the seat lane": ({ headers }) => headers.authorization !== undefined,
+    "the sequencer's reserved queue for seated players": ({ headers }) => headers.authorization !== undefined,
     "the sequencer's public queue": ({ headers, url }) => headers.authorization === undefined && url !== "/health",
-    "the web server": ({ url }) => url === "/health",
+    "the web server's /health route": ({ url }) => url === "/health",
   })) {
     it(`fails if only ${name} is blocked [SEQ-8]`, async () => {
       app.addHook("onRequest", async (request, reply) => (isBlocked(request) ? reply.status(503).send() : undefined));
@@ -74,13 +74,13 @@ describe("Sequencer reachability probe (ping)", () => {
   }
 
   for (const [name, route] of Object.entries<() => unknown>({
-    "another sequencer's response": () => servePing(newProbeKey()),
-    "a page with status 200": () => app.get("/*", async () => "<h1>Down for maintenance</h1>"),
-    "an error page": () => app.get("/*", (_request, reply) => reply.status(503).send("down")),
+    "a response from another sequencer": () => servePing(newProbeKey()),
+    "a maintenance page with status 200": () => app.get("/*", async () => "<h1>Down for maintenance</h1>"),
+    "an error page with status 503": () => app.get("/*", (_request, reply) => reply.status(503).send("down")),
     "an echo of its request": () => app.get("/*", async ({ query }) => query),
-    "a connection that is closed": () => app.get("/*", ({ socket }) => void socket.destroy()),
+    "no response because the connection is closed": () => app.get("/*", ({ socket }) => void socket.destroy()),
   })) {
-    it(`fails if the result is ${name}`, async () => {
+    it(`fails if it receives ${name}`, async () => {
       route();
       expect(await (await serve())()).to.equal(false);
     });

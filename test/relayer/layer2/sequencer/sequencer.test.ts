@@ -26,7 +26,7 @@ function stoppedClock(): Clock {
   return { ...systemClock, now: () => now, monotonic: () => now };
 }
 
-describeOnBothLogs("sequencer", () => {
+describeOnBothLogs("Sequencer", () => {
   let chain: MemoryChain;
   let running: Running;
 

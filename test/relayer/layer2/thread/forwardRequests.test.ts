@@ -43,11 +43,11 @@ describe("forwardRequests: passing HTTP requests to the L2 worker thread", () =>
 
   afterEach(() => front.close());
 
-  for (const [proxies, seen] of [
-    [[], LOOPBACK],
-    [[LOOPBACK], CLIENT],
+  for (const [source, proxies, seen] of [
+    ["the socket if no proxy is trusted", [], LOOPBACK],
+    ["X-Forwarded-For if the request comes from a trusted proxy", [LOOPBACK], CLIENT],
   ] as const) {
-    it(`reports the client's IP address as ${seen} with ${proxies.length} trusted proxies [THREAD-4]`, async () => {
+    it(`reads the client's IP address from ${source} [THREAD-4]`, async () => {
       await start(proxies);
       expect(await (await get("/rollup?a=1")).json()).to.deep.equal({ ip: seen, query: { a: "1" } });
     });

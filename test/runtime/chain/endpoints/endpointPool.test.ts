@@ -76,11 +76,11 @@ describe("EndpointPool: when all RPC endpoints fail", () => {
   const fail = (): Promise<never> => Promise.reject(new Error("closed"));
 
   for (const [way, ask] of [
-    ["asked one after another", () => pool.first(fail, signal)],
-    ["asked alone", () => pool.only(fail, signal, 1)],
-    ["asked all at once", () => pool.survey(fail, signal)],
+    ["the endpoints are queried one after another", () => pool.first(fail, signal)],
+    ["a single endpoint is queried", () => pool.only(fail, signal, 1)],
+    ["all endpoints are queried in parallel", () => pool.survey(fail, signal)],
   ] as const) {
-    it(`throws a retriable error that includes the cause when endpoints are ${way}`, async () => {
+    it(`throws a retriable error that includes the cause when ${way}`, async () => {
       const error = await ask().catch((failure: unknown) => failure);
       expect(isRetriable(error)).to.equal(true);
       expect(error).to.have.property("message").that.includes("127.0.0.1:2#2: closed");

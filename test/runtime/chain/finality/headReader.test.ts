@@ -75,15 +75,15 @@ describe("HeadReader", () => {
   const hints = (): number => endpoints.reduce((sum, endpoint) => sum + endpoint.count("eth_getLogs"), 0);
 
   for (const [kind, isVoted, expected] of [
-    ["votes", true, 13],
-    ["a quorum", false, 38],
+    ["BSC validator votes", true, 13],
+    ["a quorum of RPC providers", false, 38],
   ] as const) {
-    it(`reads an idle chain's finalized block only every 20 polls (finality by ${kind}), with ${expected} log checks in 40 polls`, async () => {
+    it(`reads an idle chain's finalized block only every 20 polls and makes ${expected} log queries in 40 polls, if finality comes from ${kind}`, async () => {
       await run(reader(isVoted), 2 * PERIOD_POLLS);
       expect([reads, hints()]).to.deep.equal([[0, PERIOD_POLLS], expected]);
     });
 
-    it(`returns a block with a watched log, and the next three, as soon as they are finalized by ${kind}`, async () => {
+    it(`returns a block with a watched log, and the next three blocks, as soon as they are final according to ${kind}`, async () => {
       behind = isVoted ? 2 : 0;
       // Each phase of hints and periods.
       for (let at = 1; at <= PERIOD_POLLS + 1; at++) {

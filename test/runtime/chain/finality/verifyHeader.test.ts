@@ -63,5 +63,5 @@ describe("verifyHeader", () => {
     expect(verifyHeader({ ...mainnet, size: "0x1", totalDifficulty: null }).hash).to.equal(mainnet.hash);
   });
 
-  shouldRehashBlocks("hardhat node", startInProcessNode);
+  shouldRehashBlocks("a Hardhat node", startInProcessNode);
 });

@@ -189,7 +189,7 @@ describe("EndpointQuorum: finality from BSC validator votes", () => {
   });
 
   for (const down of [0, 1]) {
-    it(`serves calls, timestamps and logs while RPC provider ${down + 1} of two is down, although the quorum is two`, async () => {
+    it(`serves calls, timestamps and logs while the ${down === 0 ? "first" : "second"} of two RPC providers is down, although the quorum is two`, async () => {
       await mine(10);
       const chain = await reader(0, { endpoints: proxies.slice(0, 2).map(({ url }) => url) });
       await chain.finalized(signal);
@@ -323,13 +323,13 @@ describe("EndpointQuorum: finality from BSC validator votes", () => {
     /** Returns the word that these instructions leave on the stack. */
     const returning = (instructions: string): string => `0x${instructions}5f5260205ff3`;
     const CHANGES: Readonly<Record<string, readonly [code: string, method?: string, params?: readonly string[]]>> = {
-      "a slot": [returning("600754"), "hardhat_setStorageAt", [CONTRACT, word(7), word(5)]],
+      "a storage slot": [returning("600754"), "hardhat_setStorageAt", [CONTRACT, word(7), word(5)]],
       "its balance": [returning("47"), "hardhat_setBalance", [CONTRACT, "0x5"]],
       "its code": [returning("6001"), "hardhat_setCode", [CONTRACT, returning("6005")]],
       "another account's balance": [returning("6107e431"), "hardhat_setBalance", [OTHER, "0x5"]],
       "another account's code": [returning("6107e43b"), "hardhat_setCode", [OTHER, "0x5f5f"]],
-      "the block's number": [returning("43")],
-      "the block's time": [returning("42"), "evm_increaseTime", ["0x10"]],
+      "the block number": [returning("43")],
+      "the block timestamp": [returning("42"), "evm_increaseTime", ["0x10"]],
     };
 
     for (const [changed, [code, method, params]] of Object.entries(CHANGES)) {

@@ -12,14 +12,26 @@ const ERRORS = JSON.parse(readFileSync("test/vectors/logErrors.json", "utf8")) a
   readonly message: string;
 }[];
 const LIMITS = { blocks: 300, results: 20, addresses: 10, topics: 4, rate: 3, history: 1_234 } as const;
-const UNKNOWN = Object.keys(LIMITS).map((limit) => ({ limit: limit as keyof Limits, code: 7, message: "nein" }));
+const LIMIT_NAMES = {
+  blocks: "block range",
+  results: "result count",
+  addresses: "address count",
+  topics: "topic count",
+  rate: "rate",
+  history: "log retention",
+} as const;
+const UNKNOWN = Object.keys(LIMITS).map((limit) => ({
+  limit: limit as keyof Limits,
+  code: 7,
+  message: "unknown error",
+}));
 const HEAD = 3_000;
 
 const search = (ask: Ask, from = 1n) => new LogHistory(ask, 0).search(FILTER, { from });
 
 describe("LogHistory", () => {
   for (const { limit, ...error } of [...ERRORS, ...UNKNOWN]) {
-    it(`reads all available logs if a limit on ${limit} causes "${error.message}"`, async () => {
+    it(`reads all available logs if the RPC endpoint enforces its ${LIMIT_NAMES[limit]} limit with the error "${error.message}"`, async () => {
       const chain = new LimitedChain(HEAD, 10, { [limit]: LIMITS[limit] });
       chain.error = error;
       // The first request of the search is the one that exceeds the rate limit.

@@ -51,7 +51,7 @@ describe("LogReader", () => {
     return ends;
   }
 
-  const tooLarge: readonly LogRejection[] = [
+  const tooLarge: readonly Exclude<LogRejection, "silence">[] = [
     { status: 413 },
     { status: 503 },
     { status: 504 },
@@ -60,7 +60,8 @@ describe("LogReader", () => {
     { code: -32602, message: "block range too large" },
   ];
   for (const rejection of tooLarge) {
-    it(`halves the block range after the error ${JSON.stringify(rejection)}, and widens it again later`, async () => {
+    const failure = "status" in rejection ? `HTTP ${rejection.status}` : `"${rejection.message}"`;
+    it(`halves the block range if eth_getLogs fails with ${failure}, and widens it again later`, async () => {
       const reader = await start({
         rejection: ({ from, to }) => (to - from >= 100n && to < 5_000n ? rejection : undefined),
       });

@@ -54,7 +54,8 @@ describe("LogReader: a block with too many logs for eth_getLogs", () => {
   }
 
   for (const rejection of [TOO_MANY, 413, 504]) {
-    it(`reads the logs from the block's receipts after the error ${JSON.stringify(rejection)}`, async () => {
+    const failure = typeof rejection === "number" ? `HTTP ${rejection}` : `"${rejection.error.message}"`;
+    it(`reads the logs from the block's receipts if eth_getLogs fails with ${failure}`, async () => {
       const responses: Record<string, object | number> = {
         eth_getLogs: rejection,
         eth_getTransactionReceipt: NO_METHOD,

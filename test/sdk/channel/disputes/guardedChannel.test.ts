@@ -58,11 +58,11 @@ const tells = (phase: keyof typeof CHANNEL_PHASE) => async (): Promise<string> =
 
 /** Endpoints that help a cheat, by what they do. */
 const HOSTILE: Readonly<Record<string, Methods>> = {
-  "never answers": { call: never, getBlock: never, getLogs: never },
+  "never responds": { call: never, getBlock: never, getLogs: never },
   fails: { call: fails, getBlock: fails, getLogs: fails },
-  "says that the channel is open": { call: tells("open") },
-  "says that the channel is closed": { call: tells("closed") },
-  "invents another dispute": { call: tells("disputed") },
+  "falsely reports the channel as open": { call: tells("open") },
+  "falsely reports the channel as closed": { call: tells("closed") },
+  "reports a fake dispute": { call: tells("disputed") },
 };
 
 /** Alice runs her guard over an endpoint without logs, and over one that becomes hostile. Mallory cheats. */

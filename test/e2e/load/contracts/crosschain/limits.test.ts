@@ -69,8 +69,8 @@ describe("Gateway: lane limits under the transaction gas cap [gas]", () => {
   });
 
   for (const [behaviour, first, failures] of [
-    ["uses all of its gas and accepts", PAYLOAD.consumeGas, 0n],
-    ["burns all of its gas", PAYLOAD.burnGas, 1n],
+    ["uses all of its gas and succeeds", PAYLOAD.consumeGas, 0n],
+    ["runs out of gas", PAYLOAD.burnGas, 1n],
   ] as const) {
     it(`delivers the largest allowed message from a full lane in one transaction, to a recipient that ${behaviour}`, async () => {
       for (const { maxBytes, maxGas } of extremes) {

@@ -100,12 +100,12 @@ describe("Rollup state snapshots", () => {
   });
 
   for (const [what, spoil] of Object.entries<(bytes: Buffer) => Uint8Array>({
-    "is none": (bytes) => bytes.fill(0, 0, 4),
-    "is cut short": (bytes) => bytes.subarray(0, -40),
-    "has another leaf": (bytes) => bytes.fill(0xee, 3_000, 3_001),
-    "has another entry": (bytes) => bytes.fill(0xee, bytes.length - 100, bytes.length - 99),
-    "has another checksum": (bytes) => bytes.fill(0, bytes.length - 1),
-    "has a header that is malformed": (bytes) => bytes.fill(0x7b, 13, 40),
+    "does not start with the snapshot format's magic bytes": (bytes) => bytes.fill(0, 0, 4),
+    "is truncated": (bytes) => bytes.subarray(0, -40),
+    "has a corrupted state leaf": (bytes) => bytes.fill(0xee, 3_000, 3_001),
+    "has a corrupted L1 queue entry": (bytes) => bytes.fill(0xee, bytes.length - 100, bytes.length - 99),
+    "has a wrong checksum": (bytes) => bytes.fill(0, bytes.length - 1),
+    "has a malformed header": (bytes) => bytes.fill(0x7b, 13, 40),
   })) {
     it(`throws SNAPSHOT_REJECTED for a file that ${what}`, async () => {
       const bytes = spoil(Buffer.from(readFileSync(path)));

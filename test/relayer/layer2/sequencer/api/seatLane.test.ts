@@ -38,7 +38,7 @@ async function connect({ origin }: SeatScene, token = "") {
 describe("Sequencer API: a move that is executed but not yet written to the log", () => {
   for (const isStored of [true, false]) {
     it(
-      `is withheld from readers, and is ${isStored ? "shown once the write succeeds" : "not shown if the lease lapses"} [SEQ-1]`,
+      `is withheld from readers, and is ${isStored ? "shown once the write succeeds" : "never shown if the sequencer's leader lease expires first"} [SEQ-1]`,
       withSeats(async (seats) => {
         const { sequencer } = seats.scene;
         const { index } = seats.session;

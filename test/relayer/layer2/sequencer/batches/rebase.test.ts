@@ -34,7 +34,7 @@ function funded(): MemoryChain {
   return chain;
 }
 
-describeOnBothLogs("sequencer and what layer 1 makes of its batches", () => {
+describeOnBothLogs("Sequencer: recovery from restarts, rejected batches and L1 rollbacks", () => {
   it("restores the same state root and receipts from its log after a restart, and posts the batches [SEQ-4]", async () => {
     const chain = funded();
     const directory = newDirectory();

@@ -66,7 +66,7 @@ describe("Sequencer: grace period for move timeouts after an outage", () => {
   it("does not elapse while a table's moves are being rejected, but does if they are rejected only occasionally", async () => {
     const rejecting = (isNow: (second: number) => boolean) =>
       timedOutAt(60, (second, timeouts) => {
-        isNow(second) && timeouts.rejected(1);
+        if (isNow(second)) timeouts.rejected(1);
         return true;
       });
     expect(await rejecting((second) => second < 500)).to.be.above(559);

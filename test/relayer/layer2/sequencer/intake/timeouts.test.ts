@@ -101,7 +101,7 @@ describe("Sequencer Timeouts: automatically timing out idle players", () => {
   });
 });
 
-describeOnBothLogs("tables at a sequencer", () => {
+describeOnBothLogs("Sequencer: game table deadlines and outages", () => {
   let scene: SequencerScene;
 
   afterEach(() => scene.stop());
@@ -163,8 +163,8 @@ describeOnBothLogs("tables at a sequencer", () => {
     { name: "fast", moveSeconds: 60, grace: 60, then: { kind: "FinishedSession" }, isRestarted: false },
     { name: "protected", moveSeconds: 3_600, grace: 960, then: { extensions: 1 }, isRestarted: true },
   ]) {
-    const outage = isRestarted ? "a restart" : "a pause";
-    it(`rejects timeouts at a ${name} table for ${grace} seconds after ${outage} of two minutes`, async () => {
+    const outage = isRestarted ? "shutdown" : "pause of the process";
+    it(`rejects timeouts at a ${name} table for ${grace} seconds after a two-minute ${outage}`, async () => {
       scene = await SequencerScene.open(2, { limits: { ...OPTIONS.limits, ageMs: 20, emptyAgeMs: 1 } });
       const session = await scene.table(0, 1, { moveSeconds });
       await scene.posted();

@@ -271,24 +271,24 @@ describe("Sequencer's L1 client against the Rollup contract", () => {
     expect([head.number, hexlify(head.hash)]).to.deep.equal([1n, hashOf(first)]);
   });
 
-  describe("reports the contract's error name if posting reverts", () => {
+  describe("when posting a batch reverts", () => {
     type Rejected = (scene: Awaited<ReturnType<typeof begin>>) => Promise<unknown>;
     const cases: Readonly<Record<string, readonly [error: string, post: Rejected]>> = {
-      "a batch on another than the latest": [
+      "the batch's parent is not the latest batch": [
         "NotOnTheLatest",
         async ({ rig, layer1, signal }) => {
           const head = await layer1.head(signal);
           return layer1.post(await sealFirst(rig), { ...head, hash: new Uint8Array(32) }, signal);
         },
       ],
-      "a batch that names another block for its parent": [
+      "the batch specifies the wrong L1 block number for its parent": [
         "WrongParentBlock",
         async ({ rig, layer1, signal }) => {
           const head = await layer1.head(signal);
           return layer1.post(await sealFirst(rig), { ...head, blockNumber: head.blockNumber + 1n }, signal);
         },
       ],
-      "a batch whose clock is too old": [
+      "the batch's timestamp is too old": [
         "BatchTimeOutOfRange",
         async ({ rig }) => {
           const sealed = await sealFirst(rig);
@@ -296,21 +296,21 @@ describe("Sequencer's L1 client against the Rollup contract", () => {
           return rig.post(sealed);
         },
       ],
-      "a batch that says to know the queue beyond its clock": [
+      "the batch's L1 queue cutoff time is later than its own timestamp": [
         "QueueTimeTooLate",
         async ({ rig }) => {
           const header = await rig.header();
           return rig.post(await rig.seal({ ...header, queueTime: header.time + 1n }));
         },
       ],
-      "a batch that says to know nothing of the queue": [
+      "the batch's L1 queue cutoff time is more than an hour old": [
         "QueueTimeTooEarly",
         async ({ rig }) => {
           const header = await rig.header();
           return rig.post(await rig.seal({ ...header, queueTime: header.time - HOUR - 1n }));
         },
       ],
-      "a batch that leaves an entry which is an hour old": [
+      "the batch skips an L1 queue entry that is an hour old": [
         "QueueSkipped",
         async ({ rig }) => {
           await time.increase(HOUR);
@@ -318,14 +318,14 @@ describe("Sequencer's L1 client against the Rollup contract", () => {
           return rig.post(await rig.seal({ ...header, entries: header.entries.slice(0, 1) }));
         },
       ],
-      "a batch of somebody who is no sequencer, before posting is open": [
+      "an account that is not a sequencer posts before posting is open to everyone": [
         "PostingNotOpen",
         async ({ fixture }) => {
           const other = await Layer1Rig.start(fixture, fixture.other);
           return other.post(await sealFirst(other));
         },
       ],
-      "a batch of a sequencer whose bond is gone": [
+      "the sequencer has no bond": [
         "BondMissing",
         async ({ fixture, rollup, rig }) => {
           await rollup.setSequencer(fixture.stranger, true);
@@ -333,7 +333,7 @@ describe("Sequencer's L1 client against the Rollup contract", () => {
           return unbonded.post(await sealFirst(rig));
         },
       ],
-      "a batch behind the end": [
+      "the rollup is frozen": [
         "RollupIsFrozen",
         async ({ rig, fixture, rollup }) => {
           await time.increase(PARAMS.challengeSeconds + PARAMS.openSeconds);
@@ -343,7 +343,7 @@ describe("Sequencer's L1 client against the Rollup contract", () => {
       ],
     };
     for (const [name, [error, post]] of Object.entries(cases)) {
-      it(name, async () => {
+      it(`reports ${error} if ${name}`, async () => {
         const scene = await begin();
         expect(await post(scene)).to.include({ kind: "rejected", error });
         expect((await scene.rollup.head()).number).to.equal(1n);

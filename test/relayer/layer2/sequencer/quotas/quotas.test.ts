@@ -112,11 +112,11 @@ describe("Sequencer Quotas", () => {
   });
 
   for (const [name, more, first] of [
-    ["a small stake", { own: [stake(0.001)] }, "stake"],
-    ["a developer's small stake", { game: { id: 9n, quotas: [stake(0.001)] } }, "game"],
-    ["nobody", {}, "free"],
+    ["the sender's small staking quota", { own: [stake(0.001)] }, "stake"],
+    ["a game developer's small staking quota", { game: { id: 9n, quotas: [stake(0.001)] } }, "game"],
+    ["the free quota", {}, "free"],
   ] as const) {
-    it(`moves waiting transactions to the next available quota, while one remains, if their original payer was ${name}`, () => {
+    it(`charges waiting transactions to the next available quota, while one remains, if they were admitted under ${name}`, () => {
       const waiting = Array.from({ length: 600 }, () => stranger(more)).map((payer) => ({
         payer,
         taken: quotas.take(payer, COST)!,

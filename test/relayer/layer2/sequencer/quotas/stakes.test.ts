@@ -134,7 +134,7 @@ describe("ChainStakes: the sequencer's cache of COS stakes", () => {
     });
   }
 
-  for (const [name, failure] of Object.entries({ fail: new Error("refused"), "answer nonsense": "0x" })) {
+  for (const [name, failure] of Object.entries({ fail: new Error("refused"), "return undecodable data": "0x" })) {
     it(`keeps the cached stake while RPC endpoints ${name}`, async () => {
       const { chain } = begin();
       await chain.shareAfter(0);

@@ -304,7 +304,7 @@ describe("Sequencer: leader failover with a shared log", () => {
   });
 
   for (const method of ["queue", "movesHaltAt"]) {
-    it(`hands over leadership after 15 seconds in which only the L1 read "${method}" fails`, async () => {
+    it(`hands over leadership after 15 seconds in which only its ${method}() query to L1 fails`, async () => {
       const leader = await nodeAs("leader");
       const standby = await nodeAs("standby");
       leader.failing.add(method);

@@ -80,7 +80,7 @@ async function overtaken(poster?: Uint8Array) {
   return { chain, directory, states, one, hash: kept.receipt.hash };
 }
 
-describeOnBothLogs("a sequencer that layer 1 has moved past", () => {
+describeOnBothLogs("Sequencer: takeovers and restarts", () => {
   it("adopts another account's batch automatically, and reapplies its own acknowledged transactions on top [SEQ-4]", async () => {
     const { one, hash } = await overtaken(player(98).address);
     const { sequencer, events } = one;

@@ -5,7 +5,7 @@ import { beginSession, bytesOf, createLog, openLog, textsOf, write } from "../..
 import { newDirectory, testLogs } from "../../../../support/layer2/sequencer";
 import { until } from "../../../../support/until";
 
-describeOnBothLogs("a store of the sequencer's log", () => {
+describeOnBothLogs("Sequencer's write-ahead log storage", () => {
   let store: LogStore;
   let session: LogSession;
   let log: SequencerLog;

@@ -87,7 +87,7 @@ describe("PostgresLogStore: the sequencer's shared log", () => {
   });
 
   const WRITES: Record<string, (leader: Awaited<ReturnType<typeof lead>>) => Promise<unknown>> = {
-    "append a frame": ({ log }) => write(log, "late"),
+    "append to the log": ({ log }) => write(log, "late"),
     "rewrite the log": ({ log }) => log.rewrite(log.checkpoints[0]!.next, bytesOf("late")),
     "replace the log": async ({ session }) => (await session.create(9n, bytesOf("late")))([]),
     "publish a checkpoint": async ({ log, session }) => {
@@ -95,8 +95,8 @@ describe("PostgresLogStore: the sequencer's shared log", () => {
       await until("the session ends", () => session.ended.aborted);
       session.ended.throwIfAborted();
     },
-    "store a delegation": ({ session }) => session.loans.put({ ...LOAN, name: "late.json" }),
-    "remove a delegation": ({ session }) => session.loans.remove(LOAN),
+    "store a quota delegation": ({ session }) => session.loans.put({ ...LOAN, name: "late.json" }),
+    "remove a quota delegation": ({ session }) => session.loans.remove(LOAN),
   };
   for (const [what, attempt] of Object.entries(WRITES)) {
     it(`does not let a deposed leader ${what} [SEQ-3]`, async () => {
