@@ -16,6 +16,10 @@ const COMPRESSED_SYNTAX = [
     message: "Declare each variable in its own statement.",
   },
   {
+    selector: "VariableDeclarator[id.type='ArrayPattern'] > TSAsExpression.init > ArrayExpression[elements.length>1]",
+    message: "Declare each variable in its own statement.",
+  },
+  {
     selector: "AssignmentExpression[left.type='ArrayPattern'] > ArrayExpression.right",
     message: "Assign each variable in its own statement.",
   },

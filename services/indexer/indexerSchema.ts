@@ -51,9 +51,7 @@ const forPostgres = (sql: string): string =>
 
 function statementsOf(sql: string, kind: SqlEngine["kind"]): string[] {
   const inDialect = kind === "postgres" ? forPostgres(sql) : sql;
-  // A database of version 2.0.0 has the applications' tables, but not their versions.
-  const repeatable = inDialect.replace(/create (table|index|unique index)/g, "$& if not exists");
-  return repeatable.split(";");
+  return inDialect.split(";");
 }
 
 /** Returns the schemas of the indexer's database: first the core's, and then one for each application with tables. */

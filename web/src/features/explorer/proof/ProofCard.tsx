@@ -40,8 +40,8 @@ export function Proof({ label, worker, subject, proven, children }: ProofProps) 
     const began = performance.now();
     const thread = worker();
     running.current = thread;
-    run.value = { of: JSON.stringify(subject), findings: [] };
-    let state: Run = run.value;
+    let state: Run = { of: JSON.stringify(subject), findings: [] };
+    run.value = state;
     const lasting = () => state.findings.filter(({ kind }) => kind !== "progress");
     const finish = (verdict: Verdict, reached = trust): void => {
       thread.terminate();
