@@ -95,7 +95,7 @@ describe("checkAccounts", () => {
     expect((await rejection(check(parameters))).key).to.equal("SECURITY_COUNCIL");
   });
 
-  it("rejects a multisig that a single key controls through nested Safes, even if the Safes own each other [DEPLOY-10]", async () => {
+  it("rejects a multisig that a single key controls through nested Safes, even if their ownership forms a cycle [DEPLOY-10]", async () => {
     const { parameters, council, multisig } = await loadFixture(fixture);
     const personal = await createSafe((await parts()).deployer);
     await changeSafe(personal, SAFE.encodeFunctionData("changeThreshold", [1]));

@@ -41,7 +41,7 @@ describe("Deployment: optional applications (APPS setting)", () => {
     expect(read({}, false)).to.deep.equal({});
   });
 
-  it("leaves out of APPS=all any application that needs the home chain or an address that is not set", () => {
+  it("skips an application under APPS=all if a required address is unset, or if it is home-chain only and the chain is remote", () => {
     expect(read({ APPS: "all" })).to.not.have.any.keys("swap", "eas");
     expect(read({ APPS: "all" }, false)).to.have.keys("distribution");
   });

@@ -274,7 +274,7 @@ describe("deploy: full contract deployment", () => {
       expect(second.deploymentFile).to.deep.equal(first.deploymentFile);
     });
 
-    it("resumes after an unrecorded contract creation even if the RPC node has no historical state", async () => {
+    it("finds a contract that an interrupted run created but did not record, even if the RPC node has no historical state", async () => {
       for (const step of ["create AccessManager", "create Gateway"]) {
         const options = await optionsFor(await businessParameters({ salt: id(`interrupted: ${step}`) }));
         const before = await ethers.provider.getBlockNumber();
@@ -318,7 +318,7 @@ describe("deploy: full contract deployment", () => {
       expect(error.message).to.contain("already deployed").and.contain("APPS");
     });
 
-    it("sets lane fees before the handover, and does not change them in a later run", async () => {
+    it("sets the configured lane fees in the first run, and leaves them unchanged if a second run configures other fees", async () => {
       const fees = { base: 5n, perGas: 6n, perByte: 7n };
       const options = await optionsFor(await coreParameters({ lanes: [{ ...REMOTE_LANE, fees }] }));
       const { gateway } = await deploy(options);
@@ -334,7 +334,7 @@ describe("deploy: full contract deployment", () => {
     });
   });
 
-  it("aborts before the handover if NodeStaking points to an account other than the validator registry", async () => {
+  it("aborts before the deployer gives up its roles if NodeStaking's registry address is not the ValidatorRegistry", async () => {
     const options = await optionsFor(await coreParameters());
     const observe = ({ step }: DeploymentEvent): void => {
       if (step === "roles") throw new Error("the machine stopped");
@@ -392,7 +392,7 @@ describe("deploy: full contract deployment", () => {
     expect(isAdmin).to.equal(false);
   });
 
-  it("removes the roles of a wrong multisig, guardian and sequencer if the settings are corrected before the handover [DEPLOY-6]", async () => {
+  it("revokes the roles of a mistyped multisig, guardian and sequencer if the settings are fixed while the deployer is still admin [DEPLOY-6]", async () => {
     const meant = await coreParameters();
     const { user } = await parts();
     const wrong = await user.getAddress();
@@ -415,7 +415,7 @@ describe("deploy: full contract deployment", () => {
     expect((await layer2?.rollup.posterOf(meant.rollup?.sequencer ?? ""))?.sequencer).to.equal(true);
   });
 
-  it("funds the release schedule during the handover, and not again in later runs", async () => {
+  it("sends the validator reward budget to ReleaseSchedule when the deployer hands over its roles, and not again in later runs", async () => {
     const options = await optionsFor(await coreParameters());
     const { token, parameters } = await deployChain(options);
     const { cos, releaseSchedule } = token!;

@@ -31,7 +31,7 @@ describe("checkExposure: COS that the token plan unlocks soon after launch", () 
     expect(exposureOf(parameters().token!, NOW, 10_000n * DAY).total).to.equal(COS_SUPPLY);
   });
 
-  it("counts the whole validator reward budget in the first issuance phase if that phase can still be changed", () => {
+  it("counts the whole validator reward budget as released in the first four years if the schedule can still be changed", () => {
     const released = (days: bigint) => {
       const { token } = parameters({ RELEASE_START: `${NOW + days * DAY}` });
       return exposureOf(token!, NOW, (days + 1_460n) * DAY).validators / COS;
@@ -54,7 +54,7 @@ describe("checkExposure: COS that the token plan unlocks soon after launch", () 
     });
   }
 
-  it("throws even on a testnet if a reward stream would already have ended", () => {
+  it("throws even on a testnet if the configured period of COS staking rewards has already ended", () => {
     const late = parameters({ COS_START: daysAgo(1n), COS_STAKING_REWARDS: "60000000:1" }, 97n);
     expect(thrownBy(() => checkExposure(late, NOW)).key).to.equal("COS_STAKING_REWARDS");
   });

@@ -46,14 +46,14 @@ describe("liveParameters: deployment parameters for a live network", () => {
     expect(home.lanes.map(({ chainId, gateway }) => [chainId, gateway])).to.deep.equal([[56n, DEV]]);
   });
 
-  it("warns if there are only as many genesis operators as the minimum number of signers", () => {
+  it("warns if the number of initial validators (GENESIS_OPERATORS) only just equals the minimum number of signers", () => {
     expect(cautionsOf(parameters())).to.have.lengthOf(1);
     expect(cautionsOf(parameters({ GENESIS_OPERATORS: [...OPERATORS, account("e")].join(",") }))).to.deep.equal([]);
     expect(cautionsOf({ ...parameters(), live: false })).to.deep.equal([]);
     expect(cautionsOf(parameters({}, "custom"))).to.deep.equal([]);
   });
 
-  it("warns if admitting a validator needs the votes of two thirds of the validators or fewer", () => {
+  it("warns if ADMISSION_BPS, the share of votes needed to admit a validator, is not above two thirds", () => {
     const GENESIS_OPERATORS = [...OPERATORS, account("e")].join(",");
     const cautions = (ADMISSION_BPS: string) => cautionsOf(parameters({ GENESIS_OPERATORS, ADMISSION_BPS }));
     expect(cautions("5000").join()).to.contain("ADMISSION_BPS").and.contain("one half");
@@ -147,7 +147,7 @@ describe("liveParameters: deployment parameters for a live network", () => {
     expect(thrownBy(onBSC(change)).key).to.equal("CELLULAR_PRICE");
   });
 
-  it("gives BNB node stakers 60% of the stakers' revenue by default, and reads revenue overrides from the environment", () => {
+  it("splits stakers' revenue 60% to BNB stakers by default, and reads that share, the treasury and tokens from the environment", () => {
     expect(parameters({}).revenue).to.deep.equal({ treasury: HOME.MULTISIG, nodeShareBps: 6_000n, tokens: [] });
     const change = { TREASURY: HOME.GUARDIAN, NODE_SHARE_BPS: "10000", REVENUE_TOKENS: HOME.ADVISORS };
     expect(parameters(change).revenue).to.deep.equal({
@@ -230,7 +230,7 @@ describe("liveParameters: deployment parameters for a live network", () => {
     expect(rollup).to.include({ bnbDepositCap: 250n * 10n ** 18n, cosDepositCap: 10n ** 30n });
   });
 
-  it("rejects batch rate limits at which a benchmarked follower would spend over half of its time re-executing batches", () => {
+  it("rejects rollup rate limits at which a relayer would spend over half of its time re-executing batches, according to benchmarks", () => {
     const live = parameters();
     const rollup = { ...live.rollup!, rates: { ...WORK_RATES, segmentMicros: 1n } };
     expect(thrownBy(() => validateParameters({ ...live, rollup }, DEPLOYER)).key).to.equal("rates.segment");
@@ -260,7 +260,7 @@ describe("liveParameters: deployment parameters for a live network", () => {
     expect(thrownBy(() => requireFollowable(rates, { ...costs, followerBlobMs: undefined })).key).to.equal("rates");
   });
 
-  it("derives batch rate limits from benchmarks so that a follower spends under half of its time re-executing batches", () => {
+  it("derives rollup rate limits from benchmarks so that a relayer spends at most half of its time re-executing batches", () => {
     const worstSegments = { empty: { micros: 100, work: 0 }, full: { micros: 2_250, work: 100_000 } };
     const costs = { followerBatchMs: 1, followerBlobMs: 1, worstSegments, rulesWorstGasPerSecond: 68.8e6 };
     expect(derivedRates(costs)).to.deep.equal({ segmentMicros: 300, gasPerMicro: 21 });

@@ -119,7 +119,7 @@ describe("preflight: checks before a deployment", () => {
     });
   });
 
-  it("rejects a genesis epoch that has expired or ends more than 7 days ahead, unless the gateway is already deployed", async () => {
+  it("rejects an initial signer set that has expired or expires in over 7 days, unless the gateway is already deployed", async () => {
     const parameters = await businessParameters();
     const now = BigInt((await ethers.provider.getBlock("latest"))?.timestamp ?? 0);
     const until = (validUntil: bigint): DeploymentParameters => {

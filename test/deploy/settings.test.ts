@@ -90,7 +90,7 @@ describe("Deployment settings", () => {
     expect(liveParameters("bscTestnet", 97n, ACCOUNTS).apps).to.include.keys("governance", "world");
   });
 
-  it("lets environment variables override the network file, and reports each override, even of an empty value", async () => {
+  it("lets environment variables override the network's YAML file and reports each override, even if the file's value is empty", async () => {
     const folder = temporaryFolder("networks-");
     const file = join(folder, "bscTestnet.yaml");
     await writeFile(

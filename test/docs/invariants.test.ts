@@ -40,7 +40,7 @@ describe("The generated pages for auditors", () => {
     expect(() => pageFor(["A-1", "A-1"], ["A-1"])).to.throw("A-1 is defined a second time");
   });
 
-  it("count neither comments nor blank lines as source lines", () => {
+  it("exclude comments and blank lines from their source line counts", () => {
     const lines = [
       "/// NatSpec",
       'string a = "/*"; // "',

@@ -95,7 +95,7 @@ describe("Import layers in docs/guides/contribute/code-tour.md", () => {
     expect(isAllowed("web/src/app/a.ts", "../../../protocol/b")).to.equal(true);
   });
 
-  it("let core code import an optional application only through an application list file", () => {
+  it("let core code import an optional application only through a file that lists the applications, such as apps/apps.ts", () => {
     expect(isAllowed("deploy/a.ts", "./apps/sample")).to.equal(false);
     expect(isAllowed("services/indexer/a.ts", "../../protocol/apps/sample/b")).to.equal(false);
     expect(isAllowed("services/indexer/a.ts", "./apps/apps")).to.equal(true);
@@ -116,7 +116,7 @@ describe("Import layers in docs/guides/contribute/code-tour.md", () => {
     expect([cycleIn(files), cycleIn(foldersOf(files))]).to.deep.equal([undefined, undefined]);
   });
 
-  it("are checked for cycles between nested folders, and between a folder and a file next to it", () => {
+  it("are checked in a way that detects import cycles between nested folders, or between a folder and a sibling file", () => {
     const cycleOf = (...imports: readonly (readonly [string, string])[]) =>
       cycleIn(foldersOf(new Map(imports.map(([file, target]) => [`a/b/c/${file}`, new Set([`a/b/c/${target}`])]))));
     expect(cycleOf(["one/x/a.ts", "two/b.ts"], ["two/c.ts", "one/d.ts"])).to.equal("a/b/c/one → a/b/c/two → a/b/c/one");
@@ -124,7 +124,7 @@ describe("Import layers in docs/guides/contribute/code-tour.md", () => {
     expect(cycleOf(["one/a.ts", "b.ts"], ["c.ts", "one/a.ts"])).to.equal(undefined);
   });
 
-  it("are checked for cycles between folders even if the files form no cycle", () => {
+  it("are checked in a way that detects two folders importing each other, even if no individual files form a cycle", () => {
     const sample: Graph = new Map([
       ["sdk/one/a.ts", new Set(["sdk/two/b.ts"])],
       ["sdk/two/b.ts", new Set(["sdk/two/c.ts"])],

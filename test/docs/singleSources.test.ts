@@ -11,7 +11,7 @@ async function filesWith(pattern: RegExp): Promise<readonly string[]> {
 }
 
 describe("Production code: shared implementations", () => {
-  it("reads event logs only through runtime/chain/logs, with one known exception", async () => {
+  it("reads event logs only through runtime/chain/logs, except in blockBody.ts", async () => {
     const readers = await filesWith(/\.(getLogs|queryFilter|logsBackwards)\(|\(\s*"eth_(getLogs|newFilter)",/);
     // This one asks for one contract in one block, and its caller reads the whole block if that fails.
     const exception = "runtime/chain/blocks/blockBody.ts";

@@ -65,7 +65,7 @@ describe("Dockerfile", () => {
     expect(await copied()).to.include.members(inputs.filter((path) => !path.startsWith("node_modules/")));
   });
 
-  it("runs the bundles, and has no sources in its final stage", async () => {
+  it("copies only the build output into its final stage, and starts the bundled relayer", async () => {
     const finalStage = (await dockerfile()).split(/^FROM /m).at(-1);
     expect(finalStage?.match(/^COPY .*/gm)).to.deep.equal(["COPY --from=build /app ."]);
     expect(finalStage).to.contain('ENTRYPOINT ["node", "dist/bin/relayer.js"]');
@@ -93,7 +93,7 @@ describe("compose.site.yaml: networking", () => {
 });
 
 describe("compose.machines.yaml", () => {
-  it("extends the site's containers with documented variables, and passes no database settings to the proxy", async () => {
+  it("overrides only services of compose.site.yaml, uses only documented site variables, and gives the proxy only SITE_MACHINE", async () => {
     const { services } = await compose("compose.machines.yaml");
     const site = await compose("compose.site.yaml");
     expect(site.services).to.include.keys(Object.keys(services));

@@ -51,7 +51,7 @@ describe("ops/prometheus/alerts.yml", () => {
     expect(selected).to.have.members(PROBLEMS.map((name) => `${name}: ${name}`));
   });
 
-  it("matches on the service label in per-chain comparisons, because a site exports several services as one instance", async () => {
+  it("joins per-chain metrics on the service label too, because several services of a site share one instance label", async () => {
     const comparisons = (await rules()).flatMap(({ expr }) => expr.match(/[<>-] on \([^)]*chain[^)]*\)/g) ?? []);
     expect(comparisons).not.to.be.empty;
     for (const comparison of comparisons) expect(comparison).to.contain("service");
@@ -67,7 +67,7 @@ describe("ops/prometheus/alerts.yml", () => {
     expect(new Set(all.map(({ alert }) => alert)).size).to.equal(all.length);
   });
 
-  it("has a rule test in which each alert fires, and one in which it does not fire (except for Watchdog)", async () => {
+  it("has for each alert a Prometheus rule test in which it fires and, except for the always-on Watchdog, one in which it does not", async () => {
     const { tests } = parse(await readFile("ops/prometheus/alerts.test.yml", "utf8")) as {
       readonly tests: readonly {
         readonly alert_rule_test: readonly { readonly alertname: string; readonly exp_alerts: readonly unknown[] }[];

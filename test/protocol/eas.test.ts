@@ -70,7 +70,7 @@ describe("EAS attestation encoding", () => {
     }
   });
 
-  it("never treats a notice as effective earlier than the time of its attestation [EAS-5]", () => {
+  it("treats a notice as effective from its stated date, but never from before it was attested [EAS-5]", () => {
     const notice = decodeAttestation(sample("notice"))!;
     expect([appliesFrom(notice), appliesFrom({ ...notice, validFrom: 1 })]).to.deep.equal([4_000_000_000, notice.time]);
   });

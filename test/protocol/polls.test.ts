@@ -19,7 +19,7 @@ describe("Ring signatures for anonymous polls", () => {
     expect(VECTORS.refused.filter(({ ballot }) => isSigned(poll, ballot))).to.deep.equal([]);
   });
 
-  it("gives two ballots from one key the same linking tag but no shared signature values, even without entropy", () => {
+  it("gives two ballots from one key the same tag, which exposes double voting, but no shared signature values, even without entropy", () => {
     const [first] = VECTORS.ballots;
     const others = [
       signBallot(secrets[2] as bigint, poll, { ...first, choice: 1 }, new Uint8Array()),

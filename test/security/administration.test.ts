@@ -81,7 +81,7 @@ describe("AccessManager: key compromise with mainnet parameters", () => {
       }
     });
 
-    it("cannot schedule calls until 90 days after the security council last renews its suspension [DEPLOY-11]", async () => {
+    it("cannot schedule calls until 90 days after the security council last suspended it [DEPLOY-11]", async () => {
       const { deployment, multisig, council } = await loadMainnet();
       const manager = deployment.accessManager;
       const grant = manager.interface.encodeFunctionData("grantRole", [TREASURER_ROLE, multisig.address, 0]);
@@ -132,7 +132,7 @@ describe("AccessManager: key compromise with mainnet parameters", () => {
   });
 
   describe("a compromised security council", () => {
-    it("cannot stop the guardian or the validator registry from pausing lanes by suspending them [DEPLOY-11]", async () => {
+    it("cannot block emergency lane pauses by suspending the guardian or the validator registry [DEPLOY-11]", async () => {
       const { deployment, guardian, council } = await loadMainnet();
       const { accessManager: manager, gateway, validatorRegistry } = deployment;
       await manager.connect(council).suspend(guardian);

@@ -61,7 +61,7 @@ async function certifiedForgery() {
 }
 
 describe("CertificateSlashing with mainnet parameters", () => {
-  it("slashes the validators that certified only a later batch built on a batch with a forged withdrawal [ROLLUP-13]", async () => {
+  it("slashes validators that certified a descendant of a batch with a forged withdrawal, but not that batch itself [ROLLUP-13]", async () => {
     const { deployment, file, keys, transaction } = await loadFixture(certifiedForgery);
     const registry = deployment.validatorRegistry!;
     await run(file, "validator:slash", { transaction });

@@ -204,7 +204,7 @@ describe("AccessManager: limits of admin roles with mainnet parameters", () => {
         await expectRevertsUntil(again + days * DAY, execute, manager, "AccessManagerNotReady");
       });
 
-      it("cannot have its delay bypassed through the ADMIN role of the same multisig", async () => {
+      it("keeps its delay even if the multisig uses its ADMIN role to regrant the role, make the call public or swap the manager", async () => {
         const { manager, multisig, stranger, vault: authority, target, data } = await load();
         const shortcuts = [
           callOf(manager, "grantRole", idOf(role), await stranger.getAddress(), 0),

@@ -103,7 +103,7 @@ describe("Rollup: deadlines and prices with mainnet parameters", () => {
   });
 
   describe("the reward for a fraud proof", () => {
-    it("does not go to an attacker who commits only after seeing the proof", async () => {
+    it("does not go to an attacker who copies a pending proof and only then submits the required commitment hash", async () => {
       const { rollup, layer2, prover, stranger } = await load();
       const attacker = await stranger.getAddress();
       const invalid = await postInvalid(layer2);
@@ -116,7 +116,7 @@ describe("Rollup: deadlines and prices with mainnet parameters", () => {
       expect(await rollup.owed(prover, ZeroAddress)).to.equal(parseEther("50"));
     });
 
-    it("does not go to an attacker who commits to every segment without executing it, and then copies the proof", async () => {
+    it("does not go to an attacker who submits guessed commitments for every part of a batch in advance, and then copies the proof", async () => {
       const { rollup, bank, layer2, prover, stranger } = await load();
       const attacker = await stranger.getAddress();
       await deposit(layer2, bank, stranger, AMOUNT);
@@ -169,7 +169,7 @@ describe("Rollup: deadlines and prices with mainnet parameters", () => {
       await expect(post(at + 2n, 15n * MINUTE)).to.emit(rollup, "BatchPosted");
     });
 
-    it("cannot postpone game timeouts by setting a batch's queueTime more than an hour in the past", async () => {
+    it("cannot postpone game timeouts by declaring the L1 queue processed only up to a time more than an hour ago", async () => {
       const { rollup, layer2, sequencer } = await load();
       const at = (await layer2.now()) + 2n * HOUR;
       const post = (block: bigint, lag: bigint) => postAt(layer2, sequencer, block, 0n, { queueTime: block - lag });

@@ -157,7 +157,7 @@ describe("COS token distribution with mainnet parameters", () => {
     });
   }
 
-  it("limits a six-year theft to the computed exposure, even if the attacker moves validator rewards to earlier phases [TOKEN-8]", async () => {
+  it("lets a thief with every role take no more in six years than exposureOf predicts, even by moving validator rewards forward [TOKEN-8]", async () => {
     const scene = await loadFixture(deployed);
     await TAKEOVERS["grants the roles to a thief"]!(scene);
     const seconds = 2_190n * DAY;

@@ -213,7 +213,7 @@ describe("ValidatorRegistry: attempts to capture a signing quorum, with mainnet 
       expect(await validators.statusOf(OUTSIDER)).to.equal(STATUS.active);
     });
 
-    it("does not let a minority admit a candidate by having its voters leave, return or get slashed [VAL-3]", async () => {
+    it("does not admit a candidate with three of five votes, even if one of those voters leaves, rejoins or is slashed [VAL-3]", async () => {
       const validators = await loadFixture(deployFive);
       const first = await validators.as(0);
       await validators.register(OUTSIDER);
@@ -226,7 +226,7 @@ describe("ValidatorRegistry: attempts to capture a signing quorum, with mainnet 
       await validators.expectNotAdmitted(OUTSIDER);
     });
 
-    it("does not admit an unused genesis operator with too few votes after the genesis period, even if its allies leave", async () => {
+    it("requires the normal vote for an operator listed at genesis who registers after the genesis period, even if two validators leave", async () => {
       const validators = await loadFixture(deployFive);
       await time.increaseTo(await validators.registry.genesisEndsAt());
       for (const index of [0, 1]) await (await validators.as(index)).revoke();
@@ -261,7 +261,7 @@ describe("ValidatorRegistry: attempts to capture a signing quorum, with mainnet 
       await validators.expectNotAdmitted(OUTSIDER);
     });
 
-    it("lowers the quorum from four signatures to three without a delay, which is a known issue", async () => {
+    it("lowers the quorum from four signatures to three as soon as one of five validators is jailed, which is a known issue", async () => {
       const validators = await loadFixture(deployJailed);
       await validators.registry.publishEpoch();
       await validators.forge(threeKeys);
@@ -285,7 +285,7 @@ describe("ValidatorRegistry: attempts to capture a signing quorum, with mainnet 
   });
 
   describe("replacing signing keys", () => {
-    it("never counts an operator's old and new keys in the same epoch, and rejects the old epoch after the overlap [VAL-6]", async () => {
+    it("never counts a validator's old and new keys toward one quorum, and rejects the old signer set after its grace period [VAL-6]", async () => {
       const validators = await loadFixture(deployFive);
       const { registry, gateway } = validators;
       const newKeys = THREE.map((index) => namedWallet(`second key ${index}`));
@@ -331,7 +331,7 @@ describe("ValidatorRegistry: attempts to capture a signing quorum, with mainnet 
       );
     });
 
-    it("gives no quorum to the multisig colluding with one validator, but does with two, which is a known issue", async () => {
+    it("lets the multisig restore a set in which it has a quorum with two colluding validators (a known issue), but not with one", async () => {
       const validators = await loadRemote();
       await time.increase(7n * DAY);
       await expect(validators.restore([keyOf(0), keyOf(4), ...ownKeys.slice(0, 2)])).to.be.revertedWithCustomError(
@@ -344,7 +344,7 @@ describe("ValidatorRegistry: attempts to capture a signing quorum, with mainnet 
     });
   });
 
-  describe("admitByRecovery", () => {
+  describe("admitByRecovery: the multisig admits a validator with fewer votes than usual", () => {
     const ACCOMPLICES = range(OUTSIDER, OUTSIDER + 4);
 
     it("reverts with TooFewVotes if only the multisig and one of five validators back the candidate [VAL-14]", async () => {
@@ -400,7 +400,7 @@ describe("ValidatorRegistry: attempts to capture a signing quorum, with mainnet 
       expect([6, 21, 23].map((count) => needed.get(count))).to.deep.equal([5n, 15n, 16n]);
     });
 
-    it("lets delegated COS move only admitted validators into the active set, so a quorum still takes 14 of them [VAL-4]", async () => {
+    it("lets a large delegator promote only admitted validators to the active set, so a quorum still needs 14 admitted validators [VAL-4]", async () => {
       const { validators } = await loadFixture(deployCrowded);
       const { registry, mainnet } = validators;
       const buyer = await fundedAccount("buyer");

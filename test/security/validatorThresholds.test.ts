@@ -170,7 +170,7 @@ describe("Validator and bridge security thresholds with mainnet parameters", () 
       await expectRevertsUntil(scene.publishedAt + DAY, install, scene.gateway, "ValidityOutOfRange");
     });
 
-    it("limits rotations to one every six hours once a week's allowance of unused rotations is spent", async () => {
+    it("allows a burst of rotations equal to one week's allowance, and after that only one every six hours", async () => {
       const scene = await loadRemote(fiveValidators);
       const validUntil = scene.publishedAt + DAY;
       const first = await timeOf(rotate(scene, scene.attesters.slice(1), validUntil));
@@ -410,7 +410,7 @@ describe("Validator and bridge security thresholds with mainnet parameters", () 
       expect(await scene.nodes.unswept()).to.equal(parseEther("1400"));
     });
 
-    it("does not let the RECOVERY role restore an expired signer set so that 7 validators form a quorum, in one step or two", async () => {
+    it("does not let the RECOVERY role replace an expired signer set with one that 7 validators could control, even in two steps", async () => {
       const scene = await loadRemote(fullSet);
       const { gateway, multisig, attesters } = scene;
       const restore = async (keys: readonly Wallet[]): Promise<void> => {

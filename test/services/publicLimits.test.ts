@@ -31,7 +31,7 @@ describe("Site services: limits on public traffic", () => {
     expect(sharedEndpointWarnings(site)).to.deep.equal([]);
   });
 
-  it("never uses the site's own RPC endpoint in an indexer route, or passes it to the public servers [WEB-4]", async () => {
+  it("keeps the site's private RPC endpoint out of every indexer route and out of the public servers' configuration [WEB-4]", async () => {
     const { site, own, calls, from, send } = await startSite(closables);
     const samples = ["31337", CONTRACT, ZeroHash, "0x12345678"];
     for (const [at, { path, input }] of ROUTES.entries()) {

@@ -67,7 +67,7 @@ for (const kind of ["SQLite", "PostgreSQL"]) {
       await server?.stop();
     });
 
-    it("keeps the rows in an application's indexer tables if those tables have no version yet", async () => {
+    it("keeps the rows of an optional application's indexer tables if no schema version is recorded for those tables", async () => {
       await run("insert into indexer_certificates values ('0xada', 7)");
       for (const table of APP_VERSION_TABLES) await run(`drop table ${table}`);
       await openAll();

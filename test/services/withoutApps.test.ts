@@ -72,7 +72,7 @@ describe("Site services: deployment without optional applications", () => {
     }
   });
 
-  it("finds no parcels, creations or pinned files in the file server, without calling the chain", async () => {
+  it("makes the file server's lookups of land parcels, user creations and pinned files return nothing, without any RPC call", async () => {
     const request = () => Promise.reject(new Error("The file server must not call the chain."));
     const chain = chainAt({ request, addressOf: async () => undefined }, log);
     const found = [await chain.sceneAt(0, 0), await chain.creationOf("1"), await chain.listingOf(ZeroAddress, "")];

@@ -53,7 +53,7 @@ describe("Power loss simulator (test helper)", () => {
     expect(contents).to.have.members([undefined, "abcd"]);
   });
 
-  it("can lose a new file unless both its folder and the parent of that new folder were flushed", async () => {
+  it("can lose a file in a newly created folder unless both that folder and its parent were flushed", async () => {
     const survives = (...folders: string[]) =>
       passes(expectToSurvivePowerLoss(creation((disk) => createFile(disk, folders))));
     expect(await survives("folder")).to.equal(false);

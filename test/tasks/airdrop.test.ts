@@ -192,7 +192,7 @@ describe("airdrop tasks", () => {
       expect([round.start, round.end]).to.deep.equal([fixture.start, fixture.end]);
     });
 
-    it("schedules the approval and the round's opening when run as the multisig, and executes them after the timelock", async () => {
+    it("schedules the token approval and the new airdrop round when run as the multisig, and executes both after the timelock", async () => {
       const fixture = await loadFixture(home);
       const first = await open(fixture, { from: "1" });
       expect([first.approval?.outcome, first.opening.outcome]).to.deep.equal(["scheduled", "scheduled"]);

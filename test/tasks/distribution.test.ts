@@ -96,7 +96,7 @@ describe("qsc:create --allocations and qsc:release tasks (token vesting)", () =>
     for (const wallet of abandoned) expect(await token.balanceOf(wallet)).to.equal(0);
   });
 
-  it("fit the max number of vesting wallets into BSC's gas limit, and release all unfrozen ones to a beneficiary given by name", async () => {
+  it("create the max number of vesting wallets within BSC's gas limit, and release a beneficiary's tokens except from a frozen wallet", async () => {
     const { deployment, account, create, release, write } = await loadFixture(certified);
     await buyName(deployment, "miner", account(5));
     const row = `{ label: ${"x".repeat(34)}, share: 100%, to: miner, vestDays: 1, phases: 16 }`;

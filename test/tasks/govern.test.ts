@@ -44,7 +44,7 @@ async function bonded(): Promise<TasksFixture> {
   return fixture;
 }
 
-describe("govern:* tasks", () => {
+describe("govern:* tasks (proposals, and handing the multisig's roles over to the governor)", () => {
   let fixture: TasksFixture;
   beforeEach(async () => {
     fixture = await afresh(bonded);
@@ -66,7 +66,7 @@ describe("govern:* tasks", () => {
     await time.increase(DELAY);
   }
 
-  it("hand the parameters role to the governor, and change the marketplace fee by a proposal that verify:state accepts", async () => {
+  it("hand the parameters role to the governor, change the marketplace fee by proposal, and leave verify:state passing", async () => {
     expect(await errorMessageOf(propose("Marketplace.setFee(300)"))).to.contain("does not have the role");
     await handedOver("parameters");
     const call = { contract: "Marketplace", function: "setFee", args: "300" };
@@ -94,7 +94,7 @@ describe("govern:* tasks", () => {
     expect(await ask("govern:execute", HOLDER, { proposal: fullId })).to.equal("executed");
   });
 
-  it("execute no call of a role handover while another of its calls is not scheduled", async () => {
+  it("execute none of a handover's scheduled calls if one of them was canceled, and schedule that call again", async () => {
     const { accessManager, governor } = fixture.deployment;
     const { multisig } = await parts();
     await handOver("parameters");
@@ -108,7 +108,7 @@ describe("govern:* tasks", () => {
     expect((await accessManager.hasRole(PARAMETERS_ROLE, multisig)).isMember).to.equal(true);
   });
 
-  it("refuse a role handover if the guardian could cancel the admin's calls, which verify:state also reports", async () => {
+  it("refuse a handover if AccessManager.revokeRole was assigned to a role that the guardian can cancel, as verify:state reports", async () => {
     const manager = fixture.deployment.accessManager.connect((await parts()).multisig);
     const { selector } = manager.interface.getFunction("revokeRole");
     const { data } = callTo(manager, "setTargetFunctionRole", manager.target, [selector], PARAMETERS_ROLE);
@@ -119,7 +119,7 @@ describe("govern:* tasks", () => {
     expect((await differences(fixture)).map(({ subject }) => subject)).to.deep.equal(["AccessManager.revokeRole role"]);
   });
 
-  it("refuse a role handover while an account other than the airdrop contract has an allowance from a vault", async () => {
+  it("refuse a handover while a treasury vault has given a COS allowance to any account other than the airdrop contract", async () => {
     const { cos, airdrop } = fixture.deployment.token!;
     const approve = async (contract: string, spender: unknown, amount: number) => {
       const call = { contract, function: "approve", args: [cos.target, spender, amount].join() };
@@ -190,7 +190,7 @@ describe("govern:* tasks", () => {
     expect(await ask("govern:cancel", HOLDER, { proposal })).to.equal("cancelled");
   });
 
-  it("refuse a role handover until three times the quorum is staked or delegated", async () => {
+  it("refuse a handover until the staked and delegated COS is at least three times the voting quorum", async () => {
     const { operators, user } = await parts();
     const delegation = fixture.deployment.delegation!.connect(user);
     await delegation.undelegate(operators[0]!, parseEther("20000"));
@@ -217,7 +217,7 @@ describe("govern:* tasks", () => {
     expect(await differences(fixture)).to.deep.equal([]);
   });
 
-  it("give the governor no access to the vaults or to role grants after the parameters and arbitration handovers [GOV-5]", async () => {
+  it("do not let a governor with only the parameters and arbitration roles propose vault payments or role grants [GOV-5]", async () => {
     const cos = fixture.deployment.token!.cos.target;
     const account = Wallet.createRandom().address;
     for (const role of ["parameters", "arbitration"]) await handedOver(role);

@@ -78,7 +78,7 @@ describe("asset:* tasks: bridging items", () => {
     expect(findings.map(({ verdict }) => verdict)).to.deep.equal(["same", "same"]);
   });
 
-  it("link only a genuine BridgedItems contract, and report a link that is missing from the deployment file", async () => {
+  it("link only a remote contract with the BridgedItems bytecode, and report an on-chain link that the deployment file lacks", async () => {
     expect(await errorMessageOf(task("asset:bridge"))).to.contain("asset:link");
     expect(await errorMessageOf(task("asset:link"))).to.contain("qcp:add-lane");
     expect(await errorMessageOf(task("asset:link", { chain: "56" }))).to.contain("not this build's BridgedItems");

@@ -263,8 +263,8 @@ describe("qsc:* tasks: lockbox for an existing ERC-20", () => {
   });
 });
 
-describe("qsc:renounce", () => {
-  it("renounces a token's linker role first, and then its admin role after the admin delay", async () => {
+describe("qsc:renounce (giving up control of a bridgeable token)", () => {
+  it("renounces the role that links other chains first, and the admin role on a later run after the admin transfer delay", async () => {
     const { file, deployment } = await afresh(running);
     const issuer = await (await parts()).deployer.getAddress();
     await run(file, "qsc:certify", { from: "1", issuer });
@@ -283,7 +283,7 @@ describe("qsc:renounce", () => {
     expect(await renounce()).to.deep.equal({ step: "done" });
   });
 
-  it("lists the token's links, waits for a scheduled limit to take effect, and can be canceled with --cancel", async () => {
+  it("lists the token's linked chains, waits while an inbound limit change is pending, and stops renouncing with --cancel", async () => {
     const { file, deployment } = await afresh(running);
     const issuer = await (await parts()).deployer.getAddress();
     await run(file, "qsc:certify", { from: "1", issuer });

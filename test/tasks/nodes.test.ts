@@ -55,7 +55,7 @@ describe("node:* tasks (BNB staking)", () => {
     expect(await pool.totalPrincipal()).to.equal(0);
   });
 
-  it("reject an unknown --kind, a core node before those are open, and a --rewards-until beyond the funded period", async () => {
+  it("reject an unknown --kind, a 100 BNB stake before enough 1 BNB stakes exist, and a --rewards-until past the funded period", async () => {
     const { file } = await loadFixture(funded);
     const stake = (args: Readonly<Record<string, string>>): Promise<unknown> =>
       run(file, "node:pledge", { from: "9", ...args });

@@ -47,7 +47,7 @@ async function slowAdmin(): Promise<TasksFixture> {
   return fixture;
 }
 
-describe("validator:recover task and the recovery guide", () => {
+describe("validator:recover task (admitting a validator through the multisig when too few can vote)", () => {
   let fixture: TasksFixture;
   beforeEach(async () => {
     fixture = await afresh(slowAdmin);
@@ -139,7 +139,7 @@ describe("validator:recover task and the recovery guide", () => {
     expect((await gateway.laneState(REMOTE_CHAIN)).paused).to.equal(false);
   });
 
-  it("reports each next step until the candidate is admitted, if two of four validators do not vote", async () => {
+  it("reports the next step at each stage of admitting a candidate while two of four validators do not vote", async () => {
     const candidate = CANDIDATES[0]!;
     const { lines, ...scheduled } = await recordingSay(() => recover(candidate, { quiet: false }));
     expect(scheduled).to.deep.equal({ votes: 0n, needed: 2n, next: "register", outcome: "scheduled" });
@@ -169,7 +169,7 @@ describe("validator:recover task and the recovery guide", () => {
     expect(await recover(candidate)).to.include({ next: "admit", outcome: "executed" });
   });
 
-  it("suggests closing jailed validators if they raise the number of votes needed", async () => {
+  it("suggests validator:close for jailed validators if counting them raises the number of votes that the candidate needs", async () => {
     const candidate = CANDIDATES[0]!;
     const jailed = await Promise.all(OPERATORS.slice(1).map(accountOf));
     const liveness = await registry().liveness();
@@ -187,7 +187,7 @@ describe("validator:recover task and the recovery guide", () => {
     expect(await recover(candidate)).to.include({ next: "admit", outcome: "executed" });
   });
 
-  it("reports the scheduled call's expiry as the voting deadline if the proposal would last longer", async () => {
+  it("reports the expiry of the multisig's scheduled admission as the voting deadline if it comes before the vote's own end", async () => {
     const candidate = CANDIDATES[0]!;
     await recover(candidate);
     const expiresAt = BigInt((await time.latest()) + DELAY) + (await fixture.deployment.accessManager.expiration());
@@ -197,7 +197,7 @@ describe("validator:recover task and the recovery guide", () => {
     expect(lines.at(-1)).to.contain(`must vote before ${formatTime(expiresAt)}`);
   });
 
-  it("suggests canceling the scheduled call if a normal vote has already admitted the candidate", async () => {
+  it("suggests canceling the multisig's scheduled admission if a normal vote has already admitted the candidate", async () => {
     const candidate = CANDIDATES[0]!;
     await recover(candidate);
     await register(candidate);

@@ -168,7 +168,7 @@ describe("validator:slash", () => {
     await errorMessageOf(history.head(2n));
   });
 
-  it("slashes for two conflicting headers of a remote chain's lane, but not for a valid header or a single remote one", async () => {
+  it("slashes for two conflicting headers of a lane from a remote chain, but not for one such header alone or for a valid header", async () => {
     const { target } = lane.remote;
     const header = lane.remote.header();
     for (const text of [logged(REMOTE_TARGET, lane.early), logged(target, header), "0x1234", ""]) {
@@ -197,7 +197,7 @@ describe("validator:slash", () => {
     expect(await slash("", { transaction })).to.deep.equal(Array(3).fill(OFFENCE.invalidCertificate));
   });
 
-  it("slashes validators who certified a batch built on an invalid one, using a transaction or a relayer's certificates", async () => {
+  it("slashes validators who certified a batch built on an invalid one, given the certify transaction or a relayer's saved signatures", async () => {
     const { rollup } = lane;
     const layer2 = await lane.layer2.copy();
     const valid = layer2.latest;

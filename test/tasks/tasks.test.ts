@@ -255,7 +255,7 @@ describe("Hardhat tasks", () => {
       expect([lane?.sent, lane?.acknowledged]).to.deep.equal([1n, 0n]);
     });
 
-    it("omit the GENESIS_SIGNERS setting for new remote chains if the signer set contains a slashed key", async () => {
+    it("print the GENESIS_SIGNERS value for deploying a new remote chain only while no key in the signer set is slashed", async () => {
       const { file, deployment } = await afresh(running);
       const status = async () =>
         (await recordingSay(() => run<object>(file, "qcp:status", { quiet: false }))).lines.join();
@@ -479,7 +479,7 @@ describe("Hardhat tasks", () => {
       expect(await create({ decimals: "99" })).to.contain("--decimals");
     });
 
-    it("only print the multisig's call if another account runs qsc:certify", async () => {
+    it("print the call for the multisig instead of sending it if qsc:certify is run by an account without the required role", async () => {
       const { file, holder } = await loadFixture(withToken);
       const result = await run<RoleOutcome>(file, "qsc:certify", { issuer: holder });
       expect(result.outcome).to.equal("printed");

@@ -147,7 +147,7 @@ describe("validator:* tasks", () => {
       });
     });
 
-    it("refuses to stake a new core node while the account has a pending transaction or may already own one", async () => {
+    it("refuses to stake another 100 BNB while the account has a pending transaction or may already have such a stake", async () => {
       const fixture = await loadFixture(running);
       const nodes = fixture.deployment.nodeStaking!;
       const { address, args } = await newcomer(fixture, 13);
@@ -166,7 +166,7 @@ describe("validator:* tasks", () => {
       }
     });
 
-    it("selects only an active core node as collateral, and not a cellular node or a withdrawn one", async () => {
+    it("finds the account's 100 BNB stake to use as collateral, but not after that stake has been withdrawn", async () => {
       const { deployment, candidate, position } = await loadFixture(running);
       const nodes = deployment.nodeStaking!;
       const client = new NodeStakingClient(ethers.provider, addressesOf(deployment.deploymentFile));

@@ -9,7 +9,7 @@ describe("Mutation testing configuration", () => {
     expect(TARGETS.flatMap(({ tests }) => tests).filter((file) => !existsSync(file))).to.deep.equal([]);
   });
 
-  it("lists only hand-written and equivalent mutants that still apply to the current sources", () => {
+  it("has no hand-written mutant, and no mutant excused as equivalent, that no longer matches the contract sources", () => {
     expect(SOURCES).to.include.members(Object.keys(EQUIVALENT));
     for (const source of SOURCES) {
       const changes = load(source).mutants.map(({ before, after }) => `${before} → ${after}`);

@@ -43,7 +43,7 @@ describe("npm run prove (invariant and symbolic tests)", () => {
     }
   });
 
-  it("extracts the names of properties and required states from the invariant test sources", () => {
+  it("extracts the property names from the _check calls in the invariant tests' Solidity sources", () => {
     const source =
       '_check(a == f(b, c), "One");\n_check(\n  d,\n  "Two; or three"\n);\n_reach(e, concat("f", g));\nh(i, "j");';
     expect(literalsOf(source, "_check")).to.deep.equal(["One", "Two; or three"]);
@@ -82,7 +82,7 @@ describe("npm run prove (invariant and symbolic tests)", () => {
     );
   });
 
-  it("counts zero hits for a required state that no fuzzing run reached or logged", () => {
+  it("counts how often fuzzing reached each state that it must cover, and reports zero for one that is missing from the log", () => {
     expect(countStates("1 often\n0 never\n1 often\n0 often\n", ["often", "unseen"])).to.deep.equal([
       ["unseen", 0],
       ["never", 0],

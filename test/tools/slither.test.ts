@@ -68,7 +68,7 @@ describe("Slither triage", () => {
     expect(notAnalysed("INFO:Slither:. analyzed")).to.deep.equal([]);
   });
 
-  it("lists each detector and location only once in the triage file, apart from one known exception", () => {
+  it("has no duplicate justification for the same detector and location, except for LedgerItems.mint", () => {
     const triage = readTriage();
     const places = triage.flatMap(({ check, where }) => where.map((place) => `${check} ${place}`));
     const again = places.filter((place, at) => places.indexOf(place) < at);

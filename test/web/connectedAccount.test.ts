@@ -39,7 +39,7 @@ const SIGN = "eth_signTypedData_v4";
 const SEND = "eth_sendTransaction";
 const FRIEND = Wallet.createRandom().address;
 
-describe("Web app: connected account", () => {
+describe("Web app: a user with a connected wallet", () => {
   let home: Awaited<ReturnType<typeof deployForWebApp>>;
   let scene: ReturnType<typeof accountScene>;
   let user: ConnectedAccount;
@@ -100,7 +100,7 @@ describe("Web app: connected account", () => {
     expect((await view()).positions).to.deep.equal({ rows: [], isComplete: true });
   });
 
-  it("sees offered and earned COS rewards capped at the max yearly rate while it is the only staker", async () => {
+  it("is quoted and earns only the max yearly rate of 50% as the only COS staker", async () => {
     const { cos: offer } = await view();
     const daily = dailyReward(offer.pool, { amount: THOUSAND, weight: 4n * THOUSAND });
     expect(daily).to.be.closeTo(THOUSAND / 730n, DAY);
@@ -143,12 +143,12 @@ describe("Web app: connected account", () => {
     expect(await home.token.cos.allowance(user.address, home.delegation)).to.equal(0n);
   });
 
-  it("sees the capped yearly delegation rate minus the validator's commission", async () => {
+  it("sees a yearly delegation reward rate equal to the 50% cap less the validator's commission", async () => {
     const [validator] = (await view()).delegation.validators;
     expect(validator?.yearlyBps).to.equal((5_000n * (10_000n - (validator?.commissionBps ?? 0n))) / 10_000n);
   });
 
-  it("undelegates with enough gas even if the estimate was made in the same second as the delegation", async () => {
+  it("can undelegate right after delegating, even if the node estimates gas in the block of the delegation", async () => {
     const [validator = ""] = await home.validatorRegistry.operators();
     await spend(user, delegation(scene.site, validator, THOUSAND));
     // BSC estimates in the last block, where this node would take the next.
@@ -157,7 +157,7 @@ describe("Web app: connected account", () => {
     expect((await next("bond", "option")).state).to.equal("done");
   });
 
-  it("withdraws the rest of a slashed delegation, and is offered no withdrawal of slashed collateral", async () => {
+  it("withdraws the 80% of a delegation that is left after a slash, but as the slashed validator cannot withdraw collateral", async () => {
     const [validator = ""] = await home.validatorRegistry.operators();
     const before = await cos();
     await spend(user, delegation(scene.site, validator, THOUSAND));
@@ -191,7 +191,7 @@ describe("Web app: connected account", () => {
     expect((await nativeBalance()) - before).to.be.closeTo(parseEther("401.6"), parseEther("0.02"));
   });
 
-  it("finds an old staking position through the indexer, ignores others' positions, and withdraws while the pool has a backlog", async () => {
+  it("finds its stake among 110 newer ones through the indexer, and withdraws it while the pool has unsettled expired stakes", async () => {
     await transact(user, await node());
     await crowd(110);
     expect((await view()).positions).to.deep.equal({ rows: [], isComplete: false });
@@ -242,7 +242,7 @@ describe("Web app: connected account", () => {
     expect(await Promise.all(tabs.map((tab) => codeOf(transact(tab, action))))).to.have.members(["done", "STILL_OPEN"]);
   });
 
-  it("does not resend after a wallet error with an unknown outcome, and detects from the nonce that it was sent", async () => {
+  it("cannot resend after the wallet disconnects mid-request, and sees the transaction as sent once its nonce has been used", async () => {
     const action = await node();
     scene.script.wallet = async (method, [request]) => {
       if (method !== SEND) return;
@@ -328,7 +328,7 @@ describe("Web app: connected account", () => {
       expect(await outcome).to.equal("done");
     });
 
-    it("stops waiting after ten minutes with REPLACED instead of reporting a failure", async () => {
+    it("gets the status REPLACED, and not a failure, if its own transaction is still not mined after ten minutes", async () => {
       const { outcome } = await displace();
       await time.increase(601);
       expect(await outcome).to.equal("REPLACED");
@@ -385,7 +385,7 @@ describe("Web app: connected account", () => {
     ]).to.deep.equal(["done", "done", "NO_KEY", "NO_KEY"]);
   });
 
-  it("continues an action after a shortfall of BNB, tokens or gas money has been covered", async () => {
+  it("is asked to top up missing BNB, tokens or gas funds, after which the original transaction goes ahead", async () => {
     const [validator = ""] = await home.validatorRegistry.operators();
     const covered: string[] = [];
     const fund: Funder = async ({ token, amount, isForFees }) => {
@@ -450,7 +450,7 @@ describe("Web app: connected account", () => {
       expect(user.journal.entries()[0]?.state).to.equal("failed");
     });
 
-    it("can send other transactions while a proposal awaits the owners, and detects its execution from an event [WEBAPP-13]", async () => {
+    it("can send other transactions while one awaits the Safe owners' signatures, and sees it as done from an indexed event [WEBAPP-13]", async () => {
       const proposals: Proposal[] = [];
       await becomeSafe(async (proposal) => {
         proposals.push(proposal);
@@ -476,7 +476,7 @@ describe("Web app: connected account", () => {
     expect(user.journal.entries()).to.deep.equal([]);
   });
 
-  it("moves all tokens and items to another address, and moves BNB only once nothing else needs gas", async () => {
+  it("moves all its assets to another address, and sends its BNB only after all tokens and items have been sent", async () => {
     const { assets, registry } = home.games;
     const { user: creator } = await parts();
     await registry
@@ -533,7 +533,7 @@ describe("Web app: connected account", () => {
       expect([await pay(), await pay(), await nativeBalance(FRIEND)]).to.deep.equal(["done", "done", 2n]);
     });
 
-    it("gets one NONCE_MOVED warning before paying again if the rejected transaction was mined anyway", async () => {
+    it("has its first retry of a payment stopped with NONCE_MOVED if the rejected transaction was mined anyway", async () => {
       scene.script.chain = (method, params) =>
         method === "eth_sendRawTransaction"
           ? network.provider.send(method, [...params]).then(() => Promise.reject(new Error("transaction underpriced")))
@@ -565,7 +565,7 @@ describe("Web app: connected account", () => {
     ]);
   });
 
-  it("sees its BNB balance with the asset list marked incomplete if the indexer lags or truncated a spam transfer", async () => {
+  it("sees its BNB balance, with the asset list marked incomplete, if the indexer lags or has truncated an oversized event", async () => {
     const spam = { name: "TransferBatch", args: { ids: "(9000 characters left out)" } };
     for (const script of [
       { events: [], lag: DAY },
@@ -577,7 +577,7 @@ describe("Web app: connected account", () => {
     }
   });
 
-  it("sees its L2 balance even if accounts created by others have pushed it out of the sequencer's short list", async () => {
+  it("sees its L2 balance even if the sequencer's abbreviated list of the owner's accounts omits the funded account", async () => {
     const owner = user.address.toLowerCase();
     const account = { index: 40, kind: "Account", owner, nonce: "0", keys: [] };
     const balances = [{ index: 41, kind: "Balance", account: 40, asset: 0, amount: "7" }];

@@ -240,7 +240,7 @@ describe("Web app: governance (with indexer and keeper)", () => {
     expect(await home.games.marketplace.feeBps()).to.equal(300);
   });
 
-  it("rejects a second open proposal, offers to cancel one whose proposer lost its votes, and stops reminding a removed validator", async () => {
+  it("allows one open proposal per account, offers to cancel it once its author has no votes, and asks no removed validator to vote", async () => {
     const { site, user, home } = scene;
     const validator = await scene.validator.getAddress();
     const calls = [call("Marketplace.setFee", 1)];

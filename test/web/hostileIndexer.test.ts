@@ -71,7 +71,7 @@ describe("Web app: malicious or unavailable indexer", () => {
     expect(marks.certified).to.deep.equal([]);
   });
 
-  it("distinguishes unknown consent to an attestation from no consent, and accepts a direct link to a consent that is not listed", async () => {
+  it("distinguishes a missing consent to an attestation from a failed indexer lookup, and accepts a consent given by its ID", async () => {
     const { farm, shop, write } = records;
     const document = id("credit");
     const uid = await write(farm, { kind: "credit", subject: shop, document });

@@ -81,7 +81,7 @@ describe("Web app: shop checkout", () => {
     }
   });
 
-  it("charges no commission if the reward token is unlisted or its rewards are exhausted", async () => {
+  it("charges no commission on a payment if the shop's reward token is not listed by the site or has no rewards left", async () => {
     const { home, user, mining, imitation, open } = await shopScene();
     await payBill(user, await open(imitation), HUNDRED);
     expect(await home.token.cos.balanceOf(mining)).to.equal(0);

@@ -18,7 +18,7 @@ import JUDGED from "../vectors/safeTransaction.json";
 
 const FRIEND = Wallet.createRandom().address;
 
-describe("Web app: savings Safe with recovery partners", () => {
+describe("Web app: savings Safe, co-owned by partners who can help recover it", () => {
   let scene: SavingsScene;
   let ada: ConnectedAccount;
   let bob: ConnectedAccount;
@@ -85,7 +85,7 @@ describe("Web app: savings Safe with recovery partners", () => {
     });
   });
 
-  it("lists a thief's scheduled owner change above a flood of payments, and clears it when all owners replace the key", async () => {
+  it("lists a thief's scheduled owner change above 20 scheduled payments, and drops it once the owners replace the stolen key", async () => {
     await transact(ada, goingAlone(scene.site, await read())[0]!);
     for (let count = 0; count < 20; count++) await act(ada, "schedule", [FRIEND, 1, "0x", 0], 0, 0, 1);
     const flooded = await read();
@@ -122,7 +122,7 @@ describe("Web app: savings Safe with recovery partners", () => {
     expect(warningsOf(await read(), [])).to.equal(undefined);
   });
 
-  it("warns about scheduled transactions that the user has not reviewed, and explains who controls the funds after an owner removal", async () => {
+  it("warns about unreviewed scheduled transactions, and explains when an owner removal would let one key take all funds", async () => {
     for (const to of [eve.address, FRIEND]) await act(ada, "schedule", [to, 1, "0x", 0], 0, 0, 1);
     const takeover = SAFE.encodeFunctionData("removeOwner", [cy.address, bob.address, 1]);
     await act(ada, "schedule", [safe, 0, takeover, 0], 0, 0, 1);
@@ -150,7 +150,7 @@ describe("Web app: savings Safe with recovery partners", () => {
     ]);
   });
 
-  it("removes the partners after 30 days in a fixed order, so that all remaining owners must still sign at each step", async () => {
+  it("executes the scheduled removals of two partners after 30 days only in order, so that the threshold stays at all owners", async () => {
     for (const action of goingAlone(scene.site, await read())) await transact(ada, action);
     const [second, first] = (await read()).scheduledTxs as [ScheduledTx, ScheduledTx];
     await time.increase(30 * DAY);
@@ -171,7 +171,7 @@ describe("Web app: savings Safe with recovery partners", () => {
     expect(await read()).to.deep.include({ key: eve.address, votes: [] });
   });
 
-  it("counts a partner as accepted only after the partner's own call, and ignores forged or corrupted Safes", async () => {
+  it("shows a partner as invited until the partner sends a call for that Safe, and ignores fake or corrupted Safes", async () => {
     const named = await scene.save(eve, bob);
     const looped = await scene.save(eve, bob);
     const forged = await scene.save(eve, bob);

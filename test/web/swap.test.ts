@@ -179,7 +179,7 @@ describe("swap:pool task: first deposit into a pool that an attacker has manipul
 });
 
 describe("Web app: token swaps", () => {
-  it("routes through COS after one review that shows the min output, and leaves no allowance", async () => {
+  it("swaps two tokens via COS after one confirmation that shows the min output, and leaves no allowance", async () => {
     const { trade, GOLD, HOST, reviews, gold, user, router } = await setup();
     const expected = outOf(outOf(ONE, 1_000n, 10_000n), 10_000n, 1_000n);
     expect(await trade(GOLD, HOST)).to.equal(expected);
@@ -238,7 +238,7 @@ describe("Web app: token swaps", () => {
     expect(prompts).to.deep.equal([]);
   });
 
-  it("is indexed as one event per swap, even across two pools or into BNB, and pools of unlisted tokens are ignored", async () => {
+  it("are indexed as one event per swap, even across two pools or into BNB, and not at all for unlisted tokens", async () => {
     const { trade, BNB, COS, GOLD, HOST, router, user, site } = await setup();
     const fromBlock = (await ethers.provider.getBlockNumber()) + 1;
     const bought = await trade(BNB, GOLD);
@@ -264,7 +264,7 @@ describe("Web app: token swaps", () => {
     ]);
   });
 
-  it("is unavailable without a swap router, whose address the deployment validates and verifies", async () => {
+  it("are unavailable without a swap router, and a wrong router address fails the deployment's checks", async () => {
     const { before, deployment, file, user, COS, router } = await setup();
     expect(accountScene(before).site.home.optional).to.not.have.property("SwapRouter");
     const other = { ...before.parameters, apps: { ...before.parameters.apps, swap: { address: COS.address } } };

@@ -51,7 +51,7 @@ describe("CouncilAccessManager", () => {
     expect([await manager.GUARDIAN_ROLE(), await manager.PAUSER_ROLE()]).to.deep.equal([GUARDIAN_ROLE, PAUSER_ROLE]);
   });
 
-  describe("cancel", () => {
+  describe("cancel, which cancels one scheduled (timelocked) call", () => {
     it("lets the security council cancel calls scheduled by ADMIN or by another role [DEPLOY-7]", async () => {
       const { manager, vault, admin, treasurer, council, grant, approve } = await loadFixture(fixture);
       for (const [caller, target, data] of [
@@ -68,7 +68,7 @@ describe("CouncilAccessManager", () => {
       }
     });
 
-    it("lets the scheduler cancel its own call, and reverts with AccessManagerUnauthorizedCancel for the guardian or another account", async () => {
+    it("lets an account cancel a call that it scheduled, and reverts with AccessManagerUnauthorizedCancel for the guardian or others", async () => {
       const { manager, admin, guardian, stranger, grant } = await loadFixture(fixture);
       await manager.connect(admin).schedule(manager, grant, 0);
       for (const account of [guardian, stranger]) {
@@ -155,7 +155,7 @@ describe("CouncilAccessManager", () => {
     });
   });
 
-  describe("suspend", () => {
+  describe("suspend, by which the security council bars an account from scheduling calls", () => {
     it("reverts with NotActiveCouncil for any account but the council", async () => {
       const { manager, admin, guardian, treasurer } = await loadFixture(fixture);
       for (const account of [admin, guardian, treasurer]) {
@@ -251,7 +251,7 @@ describe("CouncilAccessManager", () => {
     });
   });
 
-  describe("revokeGuardian", () => {
+  describe("revokeGuardian, by which the security council removes the emergency account", () => {
     it("lets the council revoke GUARDIAN and PAUSER together, and reverts with NotActiveCouncil for ADMIN", async () => {
       const { manager, admin, council, guardian } = await loadFixture(fixture);
       await expect(manager.connect(admin).revokeGuardian(guardian)).to.be.revertedWithCustomError(
@@ -280,7 +280,7 @@ describe("CouncilAccessManager", () => {
   });
 
   describe("replaceGuardian", () => {
-    it("lets only the recovery role appoint a new guardian, and only once after the council has revoked the previous one", async () => {
+    it("lets only the RECOVERY role appoint a guardian, once, and reverts with NoGuardianToReplace until the council has revoked one", async () => {
       const { manager, council, guardian, stranger, registry: recovery } = await loadFixture(fixture);
       const replace = () => manager.connect(recovery).replaceGuardian(stranger);
       await expect(replace()).to.be.revertedWithCustomError(manager, "NoGuardianToReplace");

@@ -60,7 +60,7 @@ function signedBy(
 // Tokens that take a fee or return false are tested behind a bridge in openzeppelin.test.ts: the gateway handles no
 // tokens.
 describe("Gateway: known attacks on cross-chain messaging", () => {
-  describe("lane headers", () => {
+  describe("replayed or invalid lane headers (the validators' signed summaries of sent messages)", () => {
     it("reverts with NothingToDeliver if a delivery of messages is replayed [MSG-2]", async () => {
       const { gateway, remote, wallets, receiver } = await load(two);
       const packed = encodeDelivery(remote.delivery(wallets));
@@ -127,7 +127,7 @@ describe("Gateway: known attacks on cross-chain messaging", () => {
       }
     });
 
-    it("reverts a lane's first delivery if the header covers no messages, has a wrong hash chain head or an unknown source chain", async () => {
+    it("reverts a lane's first delivery if its signed header has no messages, a wrong hash chain head or an unknown source chain", async () => {
       const { gateway, target, wallets, remote } = await load(two);
       const [one] = remote.delivery(wallets).messages;
       for (const [toSeq, acc] of [
@@ -402,7 +402,7 @@ describe("Gateway: known attacks on cross-chain messaging", () => {
       expect(await ethers.provider.getCode(await gateway.getAddress())).to.equal(set);
     });
 
-    it("records a message to the identity precompile as failed, although it echoes the expected selector", async () => {
+    it("records a message to the identity precompile as failed, although the precompile echoes the selector that signals success", async () => {
       const { gateway, remote, wallets } = await load(deployGatewayWithReceiver);
       const selector = ethers.id("receiveMessage(bytes32,bytes,bytes)").slice(0, 10);
       for (const payload of ["0x", concat([selector, toBeHex(0, 28)]), `0x${"00".repeat(64)}`]) {
@@ -486,7 +486,7 @@ describe("Gateway: known attacks on cross-chain messaging", () => {
       );
     });
 
-    it("lets a recipient send a message while it receives one, and updates both sequence numbers", async () => {
+    it("lets a recipient send a message while it receives one, and advances both the inbound and the outbound sequence number", async () => {
       const { gateway, remote, wallets, recipient, receiver, target } = await load(deployGatewayWithReceiver);
       const response = gateway.interface.encodeFunctionData("sendMessage", [onRemote(PAYOUT), "0xc0ffee", []]);
       remote.send({ recipient, payload: PAYLOAD.reenter(response), gasLimit: 2_000_000n });

@@ -79,7 +79,7 @@ describe("Inbox.deliver", () => {
     }
   });
 
-  it("reverts with StaleHeader if the messages go beyond the last one that the header covers", async () => {
+  it("reverts with StaleHeader if the delivery includes a message that is newer than its signed lane header", async () => {
     const { gateway, remote, wallets } = await load(three);
     const { messages } = remote.delivery(wallets);
     const delivery = { ...remote.delivery(wallets, { header: remote.headerAt(1n) }), messages, messagesAfter: [] };
@@ -88,7 +88,7 @@ describe("Inbox.deliver", () => {
       .withArgs(1n, 3n);
   });
 
-  it("accepts acknowledgments under a header that is older than the last delivered message", async () => {
+  it("accepts acknowledgments even if their signed lane header predates the last delivered message", async () => {
     const { gateway, remote, wallets, recipient } = await load(three);
     await gateway.sendMessage(interoperableAddress(REMOTE_CHAIN, recipient), "0x", []);
     remote.deliverBatch(1n);
@@ -129,7 +129,7 @@ describe("Inbox.deliver", () => {
       .withArgs(dataLength(alone) + 1, dataLength(alone));
   });
 
-  it("reverts with DeliveryMalformed if there are too few or too many hashes for the header's remaining messages", async () => {
+  it("reverts with DeliveryMalformed if a partial delivery has too few or too many hashes for the signed messages that it leaves out", async () => {
     const { gateway, remote, wallets } = await load(three);
     const delivery = remote.delivery(wallets, { to: 1n });
     const { messagesAfter: leaves } = delivery;
@@ -172,7 +172,7 @@ describe("Inbox.deliver", () => {
     }
   });
 
-  it("reverts with AccumulatorMismatch if a message field or the hash of a later message was altered [MSG-3]", async () => {
+  it("reverts with AccumulatorMismatch if a message, or the hash of a message left for a later delivery, differs from the signed one [MSG-3]", async () => {
     const { gateway, remote, wallets } = await load(three);
     const delivery = remote.delivery(wallets, { to: 2n });
     const message = remote.messages[0]!;
@@ -273,7 +273,7 @@ describe("Inbox.deliver", () => {
     expect(state.resAcc).to.equal(records.map(resultLeaf).reduce(extend, resultSeed(remote.inbound)));
   });
 
-  it("delivers one header's messages in several batches, given the hashes of the remaining messages [MSG-3]", async () => {
+  it("delivers messages that were signed together in several batches, if each batch includes the hashes of the messages after it [MSG-3]", async () => {
     const { gateway, remote, wallets, receiver, recipient } = await load(three);
     for (let count = 0; count < 7; count++) remote.send({ recipient });
     const header = remote.header();
@@ -316,7 +316,7 @@ describe("Inbox.deliver", () => {
     expect(await receiver.received()).to.deep.equal([remote.receiveId(1n)]);
   });
 
-  it("stores a failed message's hash for a retry, unless the message is reclaimable [MSG-5]", async () => {
+  it("stores a failed message's hash for a retry, unless its sender marked it as reclaimable (refundable instead of retriable) [MSG-5]", async () => {
     const { gateway, remote, wallets, recipient } = await load(deployGatewayWithReceiver);
     for (const reclaimable of [false, true]) remote.send({ recipient, reclaimable, payload: PAYLOAD.revert });
     remote.send({ recipient });
@@ -328,7 +328,7 @@ describe("Inbox.deliver", () => {
     expect(await gateway.retriable(REMOTE_CHAIN, 3n)).to.equal(ethers.ZeroHash);
   });
 
-  it("stores an acknowledgment checkpoint only after the batches that reach messages 256 and 512", async () => {
+  it("stores a checkpoint of the acknowledgment hash chain only after each batch that contains a 256th message", async () => {
     const { gateway, remote, wallets, recipient } = await load(deployGatewayWithReceiver);
     const checkpoints = () =>
       Promise.all([0n, 1n, 2n, 3n].map((index) => gateway.resultCheckpoint(REMOTE_CHAIN, index)));
@@ -366,7 +366,7 @@ describe("Inbox.deliver", () => {
     expect([state.inSeq, state.ackSeq, state.ackAcc]).to.deep.equal([3n, 3n, remote.resAccs[2]]);
   });
 
-  it("delivers messages without the new acknowledgments that their header also covers", async () => {
+  it("accepts a delivery of only messages, even if its signed lane header also covers new acknowledgments", async () => {
     const { gateway, remote, wallets } = await load(three);
     await gateway.deliver(encodeDelivery(remote.delivery(wallets, { header: remote.header({ ackSeq: 7n }) })));
     const state = await gateway.laneState(REMOTE_CHAIN);

@@ -137,7 +137,7 @@ describe("Gateway: message fees", () => {
     });
   });
 
-  describe("topUp", () => {
+  describe("topUp, which adds to a pending message's delivery fee", () => {
     it("reverts with NotPending for a message that was never sent or is already acknowledged", async () => {
       const fixture = await load(deployPaid);
       const { gateway, remote, target } = fixture;
@@ -203,7 +203,7 @@ describe("Gateway: message fees", () => {
     });
   });
 
-  describe("when an acknowledgment arrives", () => {
+  describe("when the target chain acknowledges a delivery", () => {
     it("credits each deliverer with the fees of its batch, for both successful and failed messages", async () => {
       const fixture = await load(deployPaid);
       const { gateway, remote } = fixture;
@@ -253,7 +253,7 @@ describe("Gateway: message fees", () => {
       expect(credits.map(({ args }) => args.amount)).to.deep.equal([feeOf(0n)]);
     });
 
-    it("credits each fee in a 256-message batch once, wherever the batch starts within a packed storage slot [MSG-11]", async () => {
+    it("credits each fee of a 256-message batch once, for every alignment of the batch with the storage slots that pack the fees [MSG-11]", async () => {
       for (const before of [0n, 1n, 2n, 3n]) {
         const fixture = await load(deployGateway);
         const { gateway, remote, target } = fixture;

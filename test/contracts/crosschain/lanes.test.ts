@@ -32,7 +32,7 @@ async function fieldsOf(gateway: Gateway, chainId: bigint): Promise<Record<strin
   return state.toObject();
 }
 
-describe("Gateway lanes", () => {
+describe("Gateway lanes (message paths to other chains)", () => {
   describe("addLane", () => {
     it("reverts with InvalidLane for chain ID 0, the local chain, or a remote gateway address whose low 64 bits are zero", async () => {
       const { gateway, target } = await load(deployGateway);

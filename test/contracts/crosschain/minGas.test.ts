@@ -22,7 +22,7 @@ function deliver({ gateway, remote, wallets }: ReceiverFixture, gasLimit = 5_000
   return gateway.deliver(encodeDelivery(remote.delivery(wallets, { from })), { gasLimit });
 }
 
-describe("Gateway.setMinGas", () => {
+describe("Gateway.setMinGas, which sets the minimum gas that message recipients get", () => {
   it("reverts for an unknown lane, or a minimum above 5,000,000 gas", async () => {
     const { gateway } = await load(deployGatewayWithReceiver);
     await expect(gateway.setMinGas(57n, 1n)).to.be.revertedWithCustomError(gateway, "UnknownLane").withArgs(57n);
@@ -87,7 +87,7 @@ describe("Gateway.setMinGas", () => {
     await expect(retry(2n * MIN_GAS)).to.emit(gateway, "MessageRetried");
   });
 
-  it("does not charge the recipient of a retry for copying a long payload [MSG-15]", async () => {
+  it("gives the recipient of a retried 48,000-byte message at least as much gas as in a normal delivery [MSG-15]", async () => {
     const fixture = await load(deployGatewayWithReceiver);
     const { gateway, remote, receiver, recipient } = fixture;
     remote.send({ recipient, payload: zeroPadBytes(PAYLOAD.revert, 48_000) });

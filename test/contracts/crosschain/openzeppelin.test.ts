@@ -163,7 +163,7 @@ describe("Gateway: token bridges between two chains", function () {
   });
 
   describe("OpenZeppelin's BridgeERC20", function () {
-    it("locks tokens and mints their counterpart, and retries a release that failed for lack of locked tokens", async function () {
+    it("locks tokens and mints them on the other chain, and retries an unlock that failed for lack of locked tokens", async function () {
       const { here, there, outward, back } = chains;
       const token = await ethers.deployContract("OpenZeppelinERC20CrosschainMock", [here.user, SUPPLY], here.user);
       const bridge = await ethers.deployContract("OpenZeppelinBridgeERC20Mock", [token], here.user);
@@ -211,7 +211,7 @@ describe("Gateway: token bridges between two chains", function () {
       expect(await token.balanceOf(bridge)).to.equal(0n);
     });
 
-    it("sends no message if the token's transfer returns false, and can retry a release that failed for the same reason", async function () {
+    it("sends no message if the token's transfer returns false, and can retry an unlock that failed for the same reason", async function () {
       const { here, there, outward, back } = chains;
       const { token, bridge, wrapped } = await bridgeOdd();
       await token.setRejects(true);
@@ -237,7 +237,7 @@ describe("Gateway: token bridges between two chains", function () {
       expect(await token.balanceOf(here.admin)).to.equal(300n);
     });
 
-    it("leaves a release retriable if a transfer fee left the bridge short of tokens, and still delivers later messages", async function () {
+    it("lets a failed unlock be retried if a transfer fee left the bridge short of tokens, and still delivers later messages", async function () {
       const { here, there, outward, back } = chains;
       const { token, bridge, wrapped } = await bridgeOdd();
       await token.setFeeBps(1_000n);
@@ -309,7 +309,7 @@ describe("Gateway: token bridges between two chains", function () {
       expect(await home.issued()).to.equal(SUPPLY);
     });
 
-    it("refunds once a transfer that the target chain rejected, and never refunds a transfer that arrived", async function () {
+    it("refunds a transfer that the target chain rejected, only once, and never refunds a transfer that arrived", async function () {
       const { here, there, outward, back } = chains;
       const { home, remote } = await deployBoth();
       await home.qcpExchange(await on(there, there.user), 100n);
@@ -374,7 +374,7 @@ describe("Gateway: token bridges between two chains", function () {
         .withArgs(maxGas + 1n, maxGas);
     });
 
-    it("requires the lane's exact fee, and credits it to the payout address in the acknowledgment", async function () {
+    it("requires the exact message fee, and credits it to the deliverer's payout address once the message is acknowledged", async function () {
       const { here, there, outward, back } = chains;
       const { home } = await deployBoth();
       await here.gateway.setFees(there.chainId, { base: 5_000_000n, perGas: 100n, perByte: 6_400n });

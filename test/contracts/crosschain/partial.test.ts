@@ -44,7 +44,7 @@ const failuresOf = (first: bigint, last: bigint): bigint => {
 };
 
 describe("Gateway: delivery of a batch that was already partly delivered", () => {
-  it("executes only the remaining messages, and records the second deliverer for those alone [MSG-12]", async () => {
+  it("executes only the undelivered messages, and records the second relayer as the deliverer of those messages only [MSG-12]", async () => {
     const { gateway, remote, wallets, receiver } = await load(ten);
     const header = remote.header();
     const batch = encodeDelivery(remote.delivery(wallets, { header }));
@@ -65,7 +65,7 @@ describe("Gateway: delivery of a batch that was already partly delivered", () =>
     expect(await receiver.received()).to.deep.equal(executed);
   });
 
-  it("keeps a failed message of the remainder retriable under its own sequence number", async () => {
+  it("allows one retry of a message that failed in the batch's undelivered part", async () => {
     const { gateway, remote, wallets, receiver } = await load(ten);
     const header = remote.header();
     await gateway.deliver(encodeDelivery(remote.delivery(wallets, { header, to: 6n })));
@@ -93,7 +93,7 @@ describe("Gateway: delivery of a batch that was already partly delivered", () =>
     expect(await gateway.statusOf(sendIdOf(target, 5n))).to.equal(3n);
   });
 
-  it("credits each message's fee once to the acknowledged deliverer, even if acknowledgments are resubmitted", async () => {
+  it("credits each message's fee to its deliverer only once, even if its acknowledgment is submitted again", async () => {
     const { gateway, remote, wallets, target } = await load(ten);
     for (let seq = 1n; seq <= 10n; seq++) await gateway.topUp(sendIdOf(target, seq), { value: 1_000_000n * seq });
     const header = remote.header();
@@ -103,7 +103,7 @@ describe("Gateway: delivery of a batch that was already partly delivered", () =>
     expect(await gateway.owed(remote.results[0]!.payout, ZeroAddress)).to.equal(55_000_000n);
   });
 
-  it("processes new messages if all acknowledgments are already recorded, and new acknowledgments if all messages are", async () => {
+  it("processes the new messages if the acknowledgments are all duplicates, and the new acknowledgments if the messages are", async () => {
     const { gateway, remote, wallets } = await load(ten);
     const header = remote.header();
     const both = encodeDelivery(remote.delivery(wallets, { header, to: 5n, resultsFrom: 0, resultsTo: 2 }));
@@ -125,7 +125,7 @@ describe("Gateway: delivery of a batch that was already partly delivered", () =>
     expect([state.inSeq, state.ackSeq]).to.deep.equal([10n, 4n]);
   });
 
-  it("executes new messages under a header that is older than the last recorded acknowledgment", async () => {
+  it("executes new messages even if their signed lane header predates the last recorded acknowledgment", async () => {
     const { gateway, remote, wallets } = await load(ten);
     const old = remote.header({ ackSeq: 4n, resAcc: remote.resAccs[2]! });
     await gateway.deliver(encodeDelivery(remote.delivery(wallets, { from: 11n, resultsFrom: 0 })));

@@ -168,7 +168,7 @@ describe("Gateway: validator quorum and signer sets", () => {
         .withArgs(0, 1);
     });
 
-    it("reverts with OverlapTooLong if the old set's overlap period exceeds the rotation delay, which would allow three valid epochs [MSG-7]", async () => {
+    it("reverts with OverlapTooLong if a replaced signer set would stay valid for longer than the delay between rotations [MSG-7]", async () => {
       const { gateway } = await load(deployGateway);
       await expect(genesisWith({ delay: 10n, overlap: 11n }))
         .to.be.revertedWithCustomError(gateway, "OverlapTooLong")
@@ -270,8 +270,8 @@ describe("Gateway: validator quorum and signer sets", () => {
     });
   });
 
-  describe("rotate", () => {
-    it("accepts consecutive rotations without a delay, so that submitting an older one first cannot block the newest [MSG-7]", async () => {
+  describe("rotate, which installs a new signer set that the current one has signed", () => {
+    it("accepts two rotations in immediate succession, so that submitting an older one first cannot delay the newest [MSG-7]", async () => {
       const { gateway, wallets, target } = await load(deployGateway);
       for (const epoch of [2n, 3n]) {
         const rotation = await nextRotation(epoch, wallets);
@@ -281,7 +281,7 @@ describe("Gateway: validator quorum and signer sets", () => {
       }
     });
 
-    it("reverts with RotationTooEarly if rotations over the last 7 days average more than one per rotation delay", async () => {
+    it("reverts with RotationTooEarly once a burst of rotations has used up 7 days' allowance of one rotation per delay period", async () => {
       const { wallets } = await load(deployGateway);
       const delay = 2n * DAY;
       const gateway = await genesisWith({ signers: addresses(wallets), delay });
@@ -447,7 +447,7 @@ describe("Gateway: validator quorum and signer sets", () => {
       expect(await gateway.epochValidUntil(5n)).to.equal(rotation.validUntil);
     });
 
-    it("accepts the previous signer set until the last second of the overlap period, and not afterward", async () => {
+    it("accepts the replaced signer set until the last second of its grace period (the overlap), and not afterward", async () => {
       const fixture = await load(ready);
       const { gateway, wallets, remote } = fixture;
       const { at } = await rotateTo(fixture, 2n, wallets);
@@ -498,7 +498,7 @@ describe("Gateway: validator quorum and signer sets", () => {
     });
   });
 
-  describe("setEpoch", () => {
+  describe("setEpoch, by which the validator registry installs a numbered signer set (epoch)", () => {
     it("reverts when the epoch is not above the current one", async () => {
       const gateway = await loadFixture(atHome);
       await expect(gateway.setEpoch(await nextRotation(1n, signerWallets(4))))
@@ -534,7 +534,7 @@ describe("Gateway: validator quorum and signer sets", () => {
         .withArgs(admin, ZeroAddress);
     });
 
-    it("is the only way to install a signer set on a gateway that has a registry, so rotate reverts with WrongCaller [VAL-15]", async () => {
+    it("is the only way to install a signer set if the gateway has a validator registry, where rotate reverts with WrongCaller [VAL-15]", async () => {
       const [registry, stranger] = await ethers.getSigners();
       const gateway = await loadFixture(atHome);
       const rotation = await nextRotation(2n, signerWallets(4));
@@ -551,7 +551,7 @@ describe("Gateway: validator quorum and signer sets", () => {
     });
   });
 
-  describe("restoreEpoch", () => {
+  describe("restoreEpoch, the emergency replacement of an expired signer set", () => {
     it("reverts with EpochStillValid until the current signer set has expired", async () => {
       const { gateway } = await load(ready);
       const validUntil = await gateway.epochValidUntil(1n);
@@ -574,7 +574,7 @@ describe("Gateway: validator quorum and signer sets", () => {
         .withArgs(1n, 1n);
     });
 
-    it("reverts with TooFewSignersRetained unless every quorum of the new set includes over a third of the last elected signers [MSG-14]", async () => {
+    it("reverts with TooFewSignersRetained unless every quorum of the new set includes over a third of the last regular set [MSG-14]", async () => {
       for (const elected of [4, 6, 21]) {
         const { gateway } = await deployGateway(elected);
         await time.increase(WEEK);
@@ -593,7 +593,7 @@ describe("Gateway: validator quorum and signer sets", () => {
       }
     });
 
-    it("does not let an attacker with 7 of 21 elected keys and all added keys deliver or rotate, even after repeated restorations [MSG-14]", async () => {
+    it("does not let an attacker with 7 of the 21 original keys and all newly added keys deliver or rotate, even if repeated [MSG-14]", async () => {
       const { gateway, remote, target } = await deployGateway(21);
       const restored = mixed(15, 6);
       const held = [...addresses(signerWallets(7)), ...addresses(signerWallets(6, "added"))];
@@ -622,7 +622,7 @@ describe("Gateway: validator quorum and signer sets", () => {
       }
     });
 
-    it("counts a retained signer at any position in the new set", async () => {
+    it("counts a signer that is kept from the expired set, whatever its position in the new set", async () => {
       const { gateway, wallets } = await load(ready);
       await time.increase(WEEK);
       for (const [place, { address }] of wallets.entries()) {
@@ -633,7 +633,7 @@ describe("Gateway: validator quorum and signer sets", () => {
       }
     });
 
-    it("does not count signers added by an earlier restoration as retained from the last elected set [MSG-14]", async () => {
+    it("reverts with TooFewSignersRetained if the new set keeps only signers that an earlier restoreEpoch added [MSG-14]", async () => {
       const { gateway } = await load(ready);
       await time.increase(WEEK);
       await gateway.restoreEpoch(await nextRotation(2n, mixed(4, 4)));
@@ -644,7 +644,7 @@ describe("Gateway: validator quorum and signer sets", () => {
         .withArgs(0, 3);
     });
 
-    it("does not count signers that a rotation replaced as retained from the last elected set", async () => {
+    it("reverts with TooFewSignersRetained if the new set has only signers that an earlier rotation removed", async () => {
       const fixture = await load(ready);
       const { gateway } = fixture;
       const { wallets } = await rotateTo(fixture, 2n, fixture.wallets);
@@ -672,7 +672,7 @@ describe("Gateway: validator quorum and signer sets", () => {
     });
   });
 
-  describe("raiseFloor", () => {
+  describe("raiseFloor, which revokes all signer sets below an epoch number", () => {
     it("reverts with FloorAboveCurrent if the minimum accepted epoch would exceed the current epoch", async () => {
       const { gateway } = await load(ready);
       await expect(gateway.raiseFloor(2n)).to.be.revertedWithCustomError(gateway, "FloorAboveCurrent").withArgs(2n, 1n);

@@ -43,7 +43,7 @@ async function statuses({ gateway, target }: GatewayFixture, first: bigint, last
   return Promise.all(all);
 }
 
-describe("Outbox: acknowledgments", () => {
+describe("Outbox: acknowledgments, which report the outcome of sent messages", () => {
   it("reverts with AckAhead if the header acknowledges a message that was never sent", async () => {
     const { gateway, remote, wallets } = await load(ten);
     remote.deliverBatch(11n);
@@ -128,7 +128,7 @@ describe("Outbox: acknowledgments", () => {
     expect(await statuses(fixture, 255n, 256n)).to.deep.equal([SUCCEEDED, FAILED]);
   });
 
-  it("reverts with DeliveryMalformed if an incomplete hash follows the acknowledgments", async () => {
+  it("reverts with DeliveryMalformed if a stray byte follows the acknowledgments", async () => {
     const { gateway, remote, wallets } = await load(ten);
     remote.deliverBatch(4n);
     await expect(gateway.deliver(`${encodeDelivery(remote.delivery(wallets, { resultsFrom: 0 }))}00`))
@@ -136,7 +136,7 @@ describe("Outbox: acknowledgments", () => {
       .withArgs(1, 32);
   });
 
-  it("reverts with ResultMismatch if an acknowledgment field or the hash of a later acknowledgment was altered", async () => {
+  it("reverts with ResultMismatch if an acknowledgment, or the hash of one left for a later delivery, differs from the signed one", async () => {
     const { gateway, remote, wallets } = await load(ten);
     remote.deliverBatch(4n, 0b0101n);
     remote.deliverBatch(6n);
@@ -189,7 +189,7 @@ describe("Outbox: acknowledgments", () => {
     expect([after.inSeq, after.resAcc, after.outAcc]).to.deep.equal([before.inSeq, before.resAcc, before.outAcc]);
   });
 
-  it("records each message's failure correctly when a batch spans two 256-bit storage words", async () => {
+  it("reports the right status for every message if a batch's failure flags span two 256-bit storage words", async () => {
     const fixture = await load(sixHundred);
     const { gateway, remote, wallets } = fixture;
     const everyThird = BigInt(`0b${"001".repeat(85)}1`);

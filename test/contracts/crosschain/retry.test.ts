@@ -54,7 +54,7 @@ describe("Inbox.retry", () => {
     }
   });
 
-  it("reverts when the message succeeded, was not delivered, or is reclaimable [MSG-5]", async () => {
+  it("reverts if the message succeeded, was not delivered, or was sent as reclaimable (refundable instead of retriable) [MSG-5]", async () => {
     const { gateway, remote } = await load(failed);
     for (const seq of [2n, 3n, 5n]) {
       await expect(gateway.retry(REMOTE_CHAIN, encodeMessage(remote.messages[Number(seq) - 1]!)))

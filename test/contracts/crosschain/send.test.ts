@@ -260,7 +260,7 @@ describe("Outbox.sendMessage", () => {
     expect(state.outAcc).to.equal(extendAll(messageSeed(remote.outbound), sent.map(messageLeaf)));
   });
 
-  it("stores a hash chain checkpoint only after messages 256 and 512", async () => {
+  it("stores a checkpoint of the message hash chain only after every 256th message", async () => {
     const fixture = await load(deployGateway);
     const { gateway } = fixture;
     await sendBurst(gateway, 255);

@@ -53,7 +53,7 @@ const FAILURES = [
 
 describe("GameCall (calls to untrusted game rules)", () => {
   for (const { title, returnData, state } of STATES) {
-    it(`${state === undefined ? "rejects" : "accepts"} this return data from start, play and expire: ${title}`, async () => {
+    it(`${state === undefined ? "rejects" : "accepts"} this return data from the state-returning functions (start, play, expire): ${title}`, async () => {
       const { call, rules } = await responding(returnData);
       const expected = state === undefined ? [false, "0x"] : [true, state];
       expect(await call.start(rules, "0x", 2)).to.deep.equal(expected);
@@ -63,14 +63,14 @@ describe("GameCall (calls to untrusted game rules)", () => {
   }
 
   for (const { title, returnData, player } of TURNS) {
-    it(`${player === undefined ? "rejects" : "accepts"} this return data from turn: ${title}`, async () => {
+    it(`${player === undefined ? "rejects" : "accepts"} this return data from turn(), which names the next player: ${title}`, async () => {
       const { call, rules } = await responding(returnData);
       expect(await call.turn(rules, STATE)).to.deep.equal(player === undefined ? [false, 0n] : [true, player]);
     });
   }
 
   for (const { title, returnData, players, outcome } of OUTCOMES) {
-    it(`${outcome === undefined ? "rejects" : "accepts"} this return data from outcome: ${title}`, async () => {
+    it(`${outcome === undefined ? "rejects" : "accepts"} this return data from outcome(), which divides the pot: ${title}`, async () => {
       const { call, rules } = await responding(returnData);
       const expected = outcome === undefined ? [false, false, []] : [true, outcome.over, outcome.shareBps];
       expect(plain(await call.outcome(rules, STATE, players))).to.deep.equal(expected);
@@ -214,7 +214,7 @@ describe("GameCall (calls to untrusted game rules)", () => {
       expect(await call.expire(CODE_AT, STATE, { gasLimit: 1_100_000 })).to.deep.equal([false, "0x"]);
     });
 
-    it("reverts with NotEnoughGas, instead of reporting a rules failure, if it cannot forward the full gas allowance", async () => {
+    it("reverts with NotEnoughGas, instead of reporting a failed call, if it cannot give the rules contract its full gas limit", async () => {
       const { call } = await loadFixture(deployed);
       await setCode(CODE_AT, touch(maxWords + 1));
       expect(await call.turn(CODE_AT, STATE)).to.deep.equal([false, 0n]);

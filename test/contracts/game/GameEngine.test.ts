@@ -87,7 +87,7 @@ describe("GameEngine", () => {
       }
     });
 
-    it("requires a game duration of at least 100 move times, so that a losing player cannot get a refund by stalling", async () => {
+    it("requires the max game duration to be at least 100 times the time per move, so that a loser cannot stall for a refund", async () => {
       const fixture = await loaded();
       const { engine, alice, bob } = fixture;
       // With a duration of a single move, stopping would return the wager: such a session cannot be opened.
@@ -397,7 +397,7 @@ describe("GameEngine", () => {
       expect(await engine.stateOf(1)).to.equal(FRESH);
     });
 
-    it("fails only with NotEnoughGas or out of gas if a legal move has too little gas, instead of rejecting it or voiding the game [GAME-1]", async () => {
+    it("reverts a legal move sent with too little gas only as NotEnoughGas or out of gas, never as an illegal move [GAME-1]", async () => {
       const fixture = await loaded();
       const { engine, alice } = fixture;
       await play(fixture);
@@ -491,7 +491,7 @@ describe("GameEngine", () => {
     });
   });
 
-  describe("expireGame", () => {
+  describe("expireGame, which handles a missed move deadline", () => {
     it("reverts with WrongPhase if the game has not started", async () => {
       const fixture = await loaded();
       const { engine } = fixture;
@@ -598,7 +598,7 @@ describe("GameEngine", () => {
       expect(await engine.owed(alice, BNB)).to.equal(WAGER);
     });
 
-    it("refunds all wagers instead of penalizing a missed move if the max game duration shortened that move's time", async () => {
+    it("refunds all wagers instead of penalizing a missed move if the game's overall time limit cut that move's time short", async () => {
       const fixture = await loaded();
       const { engine, alice, bob } = fixture;
       const state = scripted("nothing", "finish", [0, 10_000]);
@@ -836,7 +836,7 @@ describe("GameEngine", () => {
     });
   });
 
-  describe("creditRevenue", () => {
+  describe("creditRevenue, which pays out a game's fees (rake)", () => {
     it("reverts with NothingOwed if no rake has accrued", async () => {
       const { engine } = await loaded();
       await expect(engine.creditRevenue(1, BNB)).to.be.revertedWithCustomError(engine, "NothingOwed").withArgs(BNB);

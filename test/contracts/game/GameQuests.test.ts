@@ -213,7 +213,7 @@ describe("GameQuests", () => {
       expect(await engine.sessionCount()).to.equal(1);
     });
 
-    it("reverts with SessionNotCounted for a table that is unsettled, predates the quest, or is of another game or other players", async () => {
+    it("reverts with SessionNotCounted for a match that is unsettled, predates the quest, or belongs to another game or other players", async () => {
       const fixture = await loaded();
       const { quests, engine, alice, bob, players } = fixture;
       const early = await settle(fixture);
@@ -305,7 +305,7 @@ describe("GameQuests", () => {
       expect(await assets.balanceOf(bob, sword)).to.equal(3);
     });
 
-    it("reverts with NotAuthorizedForGame once the quest contract is no longer an operator of the game", async () => {
+    it("reverts with NotAuthorizedForGame once the developer has revoked the quest contract's right to mint the game's items", async () => {
       const fixture = await loaded();
       const { quests, registry, assets, developer, alice } = fixture;
       await define(fixture);
@@ -331,7 +331,7 @@ describe("GameQuests", () => {
       await quests.connect(alice).claimQuest(1, alice, [sessionId]);
     });
 
-    it("reverts with QuestDefinerGone after the game changes developer, even if the new one authorizes the quest contract", async () => {
+    it("reverts with QuestDefinerGone for a former developer's quest, even if the game's new developer authorizes the quest contract", async () => {
       const fixture = await loaded();
       const { quests, registry, developer, alice, bob } = fixture;
       await define(fixture);
@@ -344,7 +344,7 @@ describe("GameQuests", () => {
         .withArgs(1, developer);
     });
 
-    it("reverts with QuestDefinerGone after the game changes developer, even if the quest's author is made an operator [GAME-8]", async () => {
+    it("reverts with QuestDefinerGone for a former developer's quest, even if the new developer makes that account a game operator [GAME-8]", async () => {
       const fixture = await loaded();
       const { quests, registry, developer, alice, bob, shield } = fixture;
       await define(fixture, { played: 1, item: shield });
@@ -357,7 +357,7 @@ describe("GameQuests", () => {
         .withArgs(1, developer);
     });
 
-    it("mints an item of another game, even if that game's developer has retired it [ASSET-6]", async () => {
+    it("mints a reward item that belongs to a game other than the quest's, even if the item's developer has retired that game [ASSET-6]", async () => {
       const fixture = await loaded();
       const { quests, assets, registry, developer, alice, shield } = fixture;
       await registry.connect(developer).retire(2);

@@ -113,7 +113,7 @@ describe("GameRegistry", () => {
     });
   });
 
-  describe("callGameFunction", () => {
+  describe("callGameFunction, a read-only call to a game's rules contract", () => {
     it("reverts for an unknown game", async () => {
       const { registry } = await loadFixture(deployGames);
       await expect(registry.callGameFunction(2, "0x"))
@@ -121,7 +121,7 @@ describe("GameRegistry", () => {
         .withArgs(2);
     });
 
-    it("reverts with NotAGameFunction for any other selector, so that it cannot make arbitrary calls as the registry", async () => {
+    it("reverts with NotAGameFunction for a selector outside the IGame interface, so that it cannot make arbitrary calls", async () => {
       const { registry, rules, alice, gold } = await loadFixture(deployGames);
       // In the white paper the registry calls any registered contract, with any data, as itself.
       await gold.mint(registry, 5);
@@ -239,7 +239,7 @@ describe("GameRegistry", () => {
     });
   });
 
-  describe("retirement", () => {
+  describe("retiring (deactivating) a game", () => {
     it("lets the developer retire its game, and reverts with GameIsRetired the second time", async () => {
       const { registry, developer } = await loadFixture(deployGames);
       const { rules } = await registry.gameOf(1);
@@ -286,7 +286,7 @@ describe("GameRegistry", () => {
       ["retireUnsafe", "retire", "reinstate"],
       ["retireUnsafe", "reinstate", "retire"],
     ] as const) {
-      it(`tracks the developer's and the guardian's retirement separately when called in the order ${steps.join(", ")} [GAME-7]`, async () => {
+      it(`keeps the developer's and the guardian's retired flags independent over the calls ${steps.join(", ")} [GAME-7]`, async () => {
         const { registry, developer } = await loadFixture(deployGames);
         let byDeveloper = false;
         let byGuardian = false;

@@ -11,7 +11,7 @@ const RECEIVER = "0x4000000000000000000000000000000000000004";
 const loaded = () => loadFixture(deployGames);
 
 describe("GameRevenue", () => {
-  describe("credit", () => {
+  describe("credit, which pays in a game's revenue", () => {
     it("reverts unless the caller has the creditor role or is the game's developer or operator", async () => {
       const { revenue, alice, registry, developer } = await loaded();
       await expect(revenue.connect(alice).credit(1, BNB, SALE, { value: SALE }))
@@ -120,7 +120,7 @@ describe("Game wagers and revenue, end to end", () => {
     const { engine, splitter, nodes, cosPool, developer, treasury, alice, bob, players, gold } = fixture;
     // One staker in each pool, before and after.
     const node = await begin(nodes, players[5]!);
-    const position = await begin(cosPool, players[6]!);
+    const cosPosition = await begin(cosPool, players[6]!);
     const stake = WAGER * 1_000_000n;
     const epoch = (await now()) / EPOCH;
     const sessionId = await play(fixture, { token: gold, stake });
@@ -142,7 +142,7 @@ describe("Game wagers and revenue, end to end", () => {
     await at(startOf(epoch + 2n));
     const claims = [
       [POOL.node, node, players[5]!, (rake * 12n) / 100n],
-      [POOL.cos, position, players[6]!, (rake * 8n) / 100n],
+      [POOL.cos, cosPosition, players[6]!, (rake * 8n) / 100n],
     ] as const;
     for (const [pool, position, owner, due] of claims) {
       const had = await gold.balanceOf(owner);

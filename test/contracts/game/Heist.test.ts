@@ -44,7 +44,7 @@ async function round(rules: Heist, state: string, places: readonly number[], sal
   return state;
 }
 
-describe("Heist (game rules)", () => {
+describe("Heist (a game in which two players secretly send thieves to compete for safes)", () => {
   let rules: Heist;
   let fresh: string;
 
@@ -53,14 +53,14 @@ describe("Heist (game rules)", () => {
     fresh = await rules.start("0x", 2);
   });
 
-  it("starts only with two players and no setup options, and opens with the safe that is worth 4 points", async () => {
+  it("starts only with two players and no setup options, and plays the first round for a safe worth 4 points", async () => {
     await expect(rules.start("0x00", 2)).to.be.revertedWithCustomError(ERRORS, "IllegalSetup").withArgs("0x00");
     await expect(rules.start("0x", 3)).to.be.revertedWithCustomError(ERRORS, "PlayersOutOfRange").withArgs(3, 2, 2);
     expect(read(fresh)).to.deep.include({ loot: 4, safes: [1, 2, 3, 5, 6, 7] });
     expect(await rules.turn(fresh)).to.equal(MaxUint256);
   });
 
-  it("changes a player's thieves with this game's Giant and Twins items, and ignores all other items", async () => {
+  it("changes the strengths of a player's thieves if the player brings the Giant or Twins item, and ignores all other items", async () => {
     const state = await round(rules, await rules.startWithItems("0x", [item(GIANT), item(TWINS)]), [6, 1]);
     expect(read(state).players.map(({ last }) => last)).to.deep.equal([8, 1]);
     expect(await rules.startWithItems("0x", [item(GIANT, GAME + 1n), item(3n)])).to.equal(fresh);
@@ -73,7 +73,7 @@ describe("Heist (game rules)", () => {
     expect(read(await round(rules, tied, [0, 1])).players.map(({ score }) => score)).to.deep.equal([0, loot]);
   });
 
-  it("picks the next safe from the players' revealed salts, and can pick any unopened safe", async () => {
+  it("picks the next safe at random from the salts that the players reveal, and can pick any unopened safe", async () => {
     const next = new Set<number>();
     for (let salt = 0; salt < 24; salt++) next.add(read(await round(rules, fresh, [1, 0], id(`${salt}`))).loot);
     expect([...next]).to.have.members([1, 2, 3, 5, 6, 7]);
@@ -108,7 +108,7 @@ describe("Heist (game rules)", () => {
     expect(await shares(rules.play(fresh, 1, "0x"))).to.deep.equal([10_000n, 0n]);
   });
 
-  it("reverts for a second commitment, a non-player, a copied commitment, or a thief that was already used", async () => {
+  it("reverts if a player commits twice, reveals a copied commitment or reuses a thief, or if a non-player moves", async () => {
     const illegal = (state: string, player: number, move: string) =>
       expect(rules.play(state, player, move))
         .to.be.revertedWithCustomError(ERRORS, "IllegalMove")
@@ -147,7 +147,7 @@ describe("Heist (game rules)", () => {
     }
   });
 
-  it("gives each item choice a win rate of 42% to 58% between simple bots, and stays within the game's gas limit [gas]", async () => {
+  it("gives a bot with a bonus item 42% to 58% of the winnings against another bot, and stays within the game's gas limit [gas]", async () => {
     const local = await rulesOfCode(withGameId((await artifacts.readArtifact("Heist")).deployedBytecode, GAME));
     const dice = new Random(36);
     const GAMES = 400;

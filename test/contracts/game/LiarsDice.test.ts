@@ -259,7 +259,7 @@ describe("LiarsDice (game rules)", () => {
       }
     });
 
-    it("reverts with IllegalMove if the revealed seed contribution does not match the player's commitment", async () => {
+    it("reverts with IllegalMove if the random value that a player reveals for the dice roll does not match their commitment", async () => {
       const rules = await loadFixture(deployed);
       const model = new Model(2, 1);
       for (const player of [0, 1]) model.commit(player, secretOf(model, player));
@@ -269,7 +269,7 @@ describe("LiarsDice (game rules)", () => {
       }
     });
 
-    it("reverts with IllegalMove if a player copies another player's commitment and seed contribution", async () => {
+    it("reverts with IllegalMove if a player copies another player's commitment and then reveals the same random value", async () => {
       const rules = await loadFixture(deployed);
       const model = new Model(2, 1);
       const copied = hash(hash(secretOf(model, 0), 0, 0), 0, 0);
@@ -293,7 +293,7 @@ describe("LiarsDice (game rules)", () => {
       for (const good of ["0x0204", "0x0301", "0x0406"]) await rules.play(model.encode(), 1, good);
     });
 
-    it("reverts with IllegalMove if the secret revealed at the showdown does not match the player's earlier hash", async () => {
+    it("reverts with IllegalMove if the secret that a player reveals to show their dice is not the one that they committed to", async () => {
       const rules = await loadFixture(deployed);
       const model = toBids(new Model(2, 1));
       model.raise(1, 1);
@@ -349,7 +349,7 @@ describe("LiarsDice (game rules)", () => {
     }
   });
 
-  it("lets a player resign a three-player game only on their turn to bid, which voids the round", async () => {
+  it("lets a player resign a three-player game only on their turn to bid, with the same effect as a timeout", async () => {
     const rules = await loadFixture(deployed);
     const model = new Model(3, 2);
     await illegal(rules, model, 0, "0x");
@@ -374,7 +374,7 @@ describe("LiarsDice (game rules)", () => {
     expect(new Set(hands)).to.have.length(4);
   });
 
-  describe("expire", () => {
+  describe("expire, which handles a timeout", () => {
     for (const phase of ["commit", "mix", "show"] as const) {
       it(`eliminates a player who times out in the ${phase} phase, and starts a new round`, async () => {
         const rules = await loadFixture(deployed);

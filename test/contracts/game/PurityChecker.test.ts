@@ -86,7 +86,7 @@ async function expectResult(checker: PurityCheckerMock, code: string, expected: 
   expect(await checker.inspectPlain(CODE_AT), about).to.deep.equal(result(expected));
 }
 
-describe("PurityChecker", () => {
+describe("PurityChecker (checks that bytecode cannot access state or its environment)", () => {
   for (let high = 0; high < 16; ++high) {
     it(`accepts only the pure, deterministic opcodes in the range 0x${high.toString(16)}0 – 0x${high.toString(16)}f`, async () => {
       const { checker } = await loadFixture(deployed);

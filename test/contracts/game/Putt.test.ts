@@ -46,7 +46,7 @@ describe("Putt (mini golf game rules)", () => {
   const shoot = async (layout: Layout, power: number, angle = UP): Promise<PuttView> =>
     readPutt(getBytes(await putt.play(stateOf(layout), 0, shotOf(angle, power))));
 
-  it("sinks a slow ball and scores 100 points fewer per extra stroke, while a fast ball rolls over the cup", async () => {
+  it("sinks a slow ball but lets a fast one roll over the cup, and scores 100 points fewer for each extra stroke", async () => {
     expect(await shoot({ cupRow: 6 }, 0.3)).to.include({ phase: "sunk", points: 800 });
     expect(await shoot({ cupRow: 6, strokes: 7 }, 0.3)).to.include({ phase: "sunk", points: 100 });
     expect(await shoot({ cupRow: 7 }, 0.7)).to.include({ phase: "aiming", points: 0 });
@@ -72,7 +72,7 @@ describe("Putt (mini golf game rules)", () => {
     expect(await shoot({ strokes: 7 }, 0.1)).to.include({ phase: "missed" });
   });
 
-  it("adds obstacles from hole to hole, and ends after the fifth", async () => {
+  it("has only walls on the first hole, adds sand and water on later holes, and ends the game after the fifth hole", async () => {
     const kindsIn = (state: string): string => [...new Set(readPutt(getBytes(state)).tiles)].sort().join();
     const kinds = [kindsIn(await putt.start("0x01", 1))];
     for (let hole = 0; hole < PUTT.holes; hole++) {

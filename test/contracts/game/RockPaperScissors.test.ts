@@ -249,7 +249,7 @@ describe("RockPaperScissors (game rules)", () => {
     });
   });
 
-  describe("expire", () => {
+  describe("expire, which handles a timeout", () => {
     it("gives the pot to the opponent if a player does not commit in time, even if that player is ahead", async () => {
       const rules = await loadFixture(deployed);
       for (const late of [0, 1] as const) {

@@ -44,7 +44,7 @@ describe("Per-game gas limit for calls to the rules (callGas)", () => {
     expect((await engine.sessionOf(session)).endedAt).to.equal(0);
   });
 
-  it("reverts a state channel deposit with WrongCallGas if the channel's value differs from the game's", async () => {
+  it("reverts a state channel deposit with WrongCallGas if the channel's callGas differs from the game's registered one", async () => {
     const fixture = await loadFixture(deployChannels);
     await expect(deposit(fixture, await newChannel(fixture, { callGas: 999_999n }), 0))
       .to.be.revertedWithCustomError(fixture.channels, "WrongCallGas")
@@ -67,7 +67,7 @@ describe("Per-game gas limit for calls to the rules (callGas)", () => {
       else await expect(move).to.be.revertedWithCustomError(fixture.channels, "NothingToPlay").withArgs(bout.id);
     });
 
-    it(`${missing === 0 ? "rejects" : "applies"} a forced settlement of a running game on the rollup ${condition}`, async () => {
+    it(`${missing === 0 ? "rejects" : "applies"} a forced rollup transaction that settles an unfinished game ${condition}`, async () => {
       const { address, gas } = await deployFurnace(ROUNDS);
       const layer2 = await furnaceScene(address, gas - missing);
       const { rollup, prover } = layer2.fixture;

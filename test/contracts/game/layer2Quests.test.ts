@@ -56,7 +56,7 @@ async function played() {
 }
 
 describe("GameQuests: games finished on the rollup", () => {
-  it("counts a recorded game once, only for quests defined by the time it ended, and as a win only for its winner", async () => {
+  it("counts a rollup game once, only for quests that were defined by the time it ended, and as a win only for its winner", async () => {
     const { bankOf, quests, assets, sword, terms, opening, lost, won } = await load(played);
     await bankOf.finalize();
     const by = ({ key }: typeof bob) => quests.connect(new ethers.Wallet(key, ethers.provider));
@@ -82,7 +82,7 @@ describe("GameQuests: games finished on the rollup", () => {
       .withArgs(opening, bob.address);
   });
 
-  it("reverts with SessionNotCounted if a recorded seat is recorded again for the rollup account's new owner", async () => {
+  it("reverts with SessionNotCounted if a player's recorded result is submitted again for the new owner of their rollup account", async () => {
     const { bankOf, quests, opening, seatOf, won } = await load(played);
     const newOwner = somebody(2).address;
     await bankOf.post([bob.key, { kind: "ChangeOwner", account: 3, to: bytesOf(newOwner) }, 1n]);
@@ -110,7 +110,7 @@ describe("GameQuests: games finished on the rollup", () => {
     }
   });
 
-  it("does not let the escape hatch pay out a finished game again after the rollup is frozen", async () => {
+  it("does not let the emergency withdrawal (escape hatch) of a frozen rollup pay out a finished game a second time", async () => {
     const { bankOf, bank, lost, won } = await load(played);
     const batch = await bankOf.freeze();
     await expect(

@@ -128,7 +128,7 @@ describe("Abandoned games settle the same way in GameEngine, in a state channel 
     ["pays the winner of a game that ends by a move timeout", scripted("nothing", "finish", WIN), won],
     ["pays the winner of a finished game", scripted("finish", "revert", WIN), won],
   ] as const) {
-    it(`${title}, both before and after the max game duration`, async () => {
+    it(`${title}, whether or not the game's max duration has passed`, async () => {
       for (const seconds of [2 * TIMES.moveSeconds, 2 * TIMES.lifeSeconds]) {
         const paid = [await inEngine(state, seconds), await inChannel(state, seconds), onLayer2(state, seconds)];
         expect(paid, `after ${seconds} s`).to.deep.equal([payouts, payouts, payouts]);

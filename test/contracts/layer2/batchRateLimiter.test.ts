@@ -98,8 +98,8 @@ async function rollBack(layer2: Layer2, posted: PostedBatch): Promise<void> {
   await layer2.fixture.rollup.connect(layer2.fixture.sequencer).payBond({ value: PARAMS.bond });
 }
 
-describe("Rollup: batch rate limit on execution work", () => {
-  it("accumulates at most one hour of allowance, then accepts one second of execution work per second [ROLLUP-9]", async () => {
+describe("Rollup: rate limit on batches' execution work (the estimated time needed to re-execute them)", () => {
+  it("accepts a burst of at most one hour of work after an idle time, and then one second of work per second [ROLLUP-9]", async () => {
     const { rollup, layer2, now } = await idle();
     const rejects = (at: bigint, work: bigint) =>
       expect(claim(layer2, at, { work }))
@@ -112,13 +112,13 @@ describe("Rollup: batch rate limit on execution work", () => {
     expect((await rollup.rateLimitState()).busyUntil).to.equal((now + 2n) * MICROS);
   });
 
-  it("caps the accumulated allowance at half of the challenge period", async () => {
+  it("limits a burst of work to half of the challenge period if that period is short", async () => {
     const fixture = await deployRollupFrom(await ethers.getSigners(), { ...TERMS, challengeSeconds: 20n });
     const { batch } = await new Layer2(fixture).run([segmentOf(0)]);
     expect((await fixture.rollup.rateLimitState()).busyUntil).to.equal((batch.postedAt - 10n) * MICROS + 101_750n);
   });
 
-  it("reverts if a batch lowers its work or leaf counter, or raises either close to its integer maximum", async () => {
+  it("reverts if a batch lowers the state's total work or leaf count, or raises either close to its integer maximum", async () => {
     const { rollup, layer2, now } = await idle();
     await claim(layer2, now, { work: 5n, leaves: 2 });
     await expect(claim(layer2, now + 1n, { work: -1n }))
@@ -146,7 +146,7 @@ describe("Rollup: batch rate limit on execution work", () => {
     expect((await rollup.rateLimitState()).busyUntil).to.equal((now - HOUR) * MICROS + 161_750n);
   });
 
-  it("accepts 128 overdue forced timeouts of max gas 13 seconds after the allowance ran out, and reverts a batch that skips any [ROLLUP-10]", async () => {
+  it("accepts 128 overdue worst-case forced timeouts 13 seconds after the limit was used up, and reverts a batch that skips any [ROLLUP-10]", async () => {
     const { rollup, stranger, layer2 } = await idle();
     await layer2.launch();
     // All in one block, so that they are due in the same second.
@@ -174,7 +174,7 @@ describe("Rollup: batch rate limit on execution work", () => {
     await claim(layer2, drained + 13n, all);
   });
 
-  it("does not refund the charged work when invalid batches are rolled back repeatedly [ROLLUP-9]", async () => {
+  it("keeps counting the work of invalid batches against the limit after they are rolled back [ROLLUP-9]", async () => {
     const { rollup, sequencer, layer2, now } = await idle();
     await setBalance(await sequencer.getAddress(), 2_000n * PARAMS.bond);
     await rollBack(layer2, await claim(layer2, now, { work: HOUR_OF_WORK }));
@@ -263,7 +263,7 @@ describe("Rollup: recorded gas cost of posting batches", () => {
 });
 
 describe("Rollup: rate limit on new state tree leaves", () => {
-  it("accumulates a week of allowance, then accepts two new leaves per second plus two per L1 queue entry [ROLLUP-10]", async () => {
+  it("accepts a burst of a week's worth of new leaves, and then two per second plus two per consumed L1 queue entry [ROLLUP-10]", async () => {
     const { rollup, wallet, layer2, now } = await idle();
     const rejects = (at: bigint, more: { leaves: number; entries?: number }, beyond: bigint) =>
       expect(claim(layer2, at, more))
@@ -286,7 +286,7 @@ describe("Rollup: rate limit on new state tree leaves", () => {
     await expect(posting).to.be.revertedWithCustomError(rollup, "LeafRateLimitExceeded");
   });
 
-  it("restores the leaf allowance that an invalid batch used when the batch is rolled back", async () => {
+  it("stops counting an invalid batch's new leaves against the limit once the batch is rolled back", async () => {
     const { rollup, layer2, now } = await idle();
     await rollBack(layer2, await claim(layer2, now, { leaves: WEEK_OF_LEAVES }));
     await claim(layer2, (await layer2.now()) + 1n, { leaves: WEEK_OF_LEAVES });
@@ -294,7 +294,7 @@ describe("Rollup: rate limit on new state tree leaves", () => {
   });
 });
 
-describe("Rollup: work counter in the L2 state", () => {
+describe("Rollup: the L2 state's counter of execution work (estimated re-execution cost)", () => {
   const CALL_GAS = 50_000;
   const running = async (): Promise<Layer2> => furnaceScene((await deployFurnace(1)).address, CALL_GAS);
 

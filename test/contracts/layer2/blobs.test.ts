@@ -164,7 +164,7 @@ describe("Rollup: batches posted in blobs", () => {
     expect(read).to.deep.equal(posted.segments.map(({ body, claimed }) => ({ body, claimed })));
   });
 
-  it("returns a segment given valid KZG proofs, and reverts if the blob hashes, previous state or field elements are wrong", async () => {
+  it("reads a segment from the blobs given valid KZG proofs, and reverts if the blob hashes, previous state or field elements are wrong", async () => {
     const [body, claimed] = await open(opening);
     expect([body, claimed]).to.deep.equal([hexlify(posted.segments[AT]!.body), hexlify(posted.segments[AT]!.claimed)]);
 
@@ -193,7 +193,7 @@ describe("Rollup: batches posted in blobs", () => {
       .withArgs(AT - 2, 0);
   });
 
-  it("reads a batch's only segment without a preceding one, and returns an empty body if its length exceeds the slot", async () => {
+  it("reads a batch's only segment as empty if its declared length exceeds the space that a blob has for one segment", async () => {
     const [blob] = encodeBlobs([segment(40)]);
     const length = MAX_BLOB_BODY + 1;
     blob!.set([length >> 8, length & 255], 1);

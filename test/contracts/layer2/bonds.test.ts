@@ -64,7 +64,7 @@ describe("Rollup: sequencer bonds", () => {
     await layer2.run([Uint8Array.of(0)]);
   });
 
-  it("lets a poster slashed while leaving withdraw nothing, and requires announceLeaving again for a new bond", async () => {
+  it("reverts withdrawBond for a poster that was slashed after announceLeaving, and requires a new announcement for a new bond", async () => {
     const played = await loadPlayed();
     const { rollup, sequencer, prover, layer2 } = played;
     const account = await sequencer.getAddress();

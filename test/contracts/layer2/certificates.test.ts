@@ -39,7 +39,7 @@ const TYPES = {
 const digestOf = ({ domain }: Pick<Played, "domain">, batchHash: string, number: bigint, epoch = 1n): string =>
   TypedDataEncoder.hash(domain, TYPES, { batchHash, number, epoch });
 
-describe("Rollup: batch certificates", () => {
+describe("Rollup: batch certificates (validators' signatures that a batch is valid)", () => {
   const digest = (played: Played, posted: PostedBatch) => digestOf(played, posted.hash, posted.batch.number);
 
   it("computes the certificate digest as EIP-712 typed data in the rollup's domain", async () => {
@@ -259,7 +259,7 @@ describe("CertificateSlashing", () => {
     await expectSlashed(fixture, above, 1);
   });
 
-  it("slashes only for the batches rolled back so far when several invalid batches are proven one at a time [ROLLUP-13]", async () => {
+  it("slashes a batch's signers only once that batch is rolled back, if two invalid batches are proven one after the other [ROLLUP-13]", async () => {
     const fixture = await loadCertified();
     const { layer2, above } = fixture;
     const second = await layer2.post(Layer2.lie(await layer2.draft(EMPTY), 0));
@@ -285,7 +285,7 @@ describe("CertificateSlashing", () => {
     await expectSlashed(fixture, invent({ parent: posted.hash, time: 1n }), 2);
   });
 
-  it("does not slash the signers of batches that a freeze discarded, but slashes those of batches rolled back earlier [ROLLUP-13]", async () => {
+  it("does not slash the signers of valid batches that the rollup's freeze discarded, but still slashes those of invalid batches [ROLLUP-13]", async () => {
     const fixture = await loadCertified();
     const { rollup, layer2, posted, above } = fixture;
     const third = await layer2.run(EMPTY);

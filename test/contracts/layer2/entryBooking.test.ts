@@ -67,8 +67,8 @@ async function expectCovered(layer2: Layer2, transaction: Uint8Array, rules: typ
   expect(booked).to.be.at.least(2n * (work / gasPerMicro + segmentMicros + partOfBatch));
 }
 
-describe("L1Queue: processing time reserved per entry at the default rates", () => {
-  it("reserves at least 42,518 microseconds for a deposit, which does not call game rules", async () => {
+describe("L1Queue: the processing time that each entry adds to the queue's backlog, at the default rates", () => {
+  it("is at least 42,518 microseconds for a deposit, so that a flood of deposits raises the queue fee", async () => {
     const layer2 = new Layer2(await loadFixture(deployRollup));
     const { rollup } = layer2.fixture;
     expect(await rollup.workRates()).to.deep.equal(Object.values(WORK_RATES));
@@ -77,13 +77,13 @@ describe("L1Queue: processing time reserved per entry at the default rates", () 
   });
 
   for (const kind of ["SessionSettle", "SessionTimeout"] as const) {
-    it(`reserves at least twice the rate limit's charge for a forced ${kind} that pays eight players`, async () => {
+    it(`is at least twice the estimated re-execution time of a forced ${kind} that pays eight players`, async () => {
       const layer2 = await openTable(MAX_PLAYERS);
       await expectCovered(layer2, encodeTransaction({ kind, session: SESSION }), callRules);
     });
   }
 
-  it("reserves at least twice the rate limit's charge for a forced SessionJoin that fails to start the game and refunds eight players", async () => {
+  it("is at least twice the estimated re-execution time of a forced SessionJoin that fails to start the game and refunds eight players", async () => {
     const layer2 = await openTable(LAST);
     await expectCovered(layer2, joining(layer2, LAST), () => undefined);
   });

@@ -98,7 +98,7 @@ describe("Rollup: flooding of the L1 queue", () => {
     }
   });
 
-  it("raises the entry price linearly between 1 and 11 minutes of backlog, and burns the part above the base price", async () => {
+  it("raises the fee per entry linearly as the backlog grows from 1 to 11 minutes, and burns the part above the base fee", async () => {
     const layer2 = await deployed();
     const { rollup, stranger } = layer2.fixture;
     const deposit = (await rollup.depositPrice()) / L1_QUEUE_GAS_PRICE;
@@ -132,7 +132,7 @@ describe("Rollup: flooding of the L1 queue", () => {
     ["admin", 0n],
   ] as const) {
     const sender = who === "admin" ? "the admin" : "an attacker";
-    it(`neither opens batch posting to everyone nor freezes if the sequencer keeps up with a flood from ${sender} at base price ${price}`, async () => {
+    it(`stays unfrozen and closed to other posters if the sequencer keeps up with a flood from ${sender} at ${price} wei per gas`, async () => {
       const layer2 = await deployed();
       const { rollup, other } = layer2.fixture;
       await rollup.setL1QueueGasPrice(price);
@@ -185,7 +185,7 @@ describe("Rollup: flooding of the L1 queue", () => {
     });
   }
 
-  it("counts the freeze delay from a skipped entry's scheduled processing time in the backlog", async () => {
+  it("starts the countdown to a freeze when a skipped entry's turn in the backlog comes, not when the entry was queued", async () => {
     const layer2 = await deployed();
     const { rollup, stranger } = layer2.fixture;
     const queuedAt = await flood(layer2, stranger, 31);

@@ -43,7 +43,7 @@ async function postInvalid(played: Played, at = 1, poster = played.sequencer) {
 
 describe("Rollup: proveFraud", () => {
   for (const at of [0, 1, 2]) {
-    it(`rolls back a three-segment batch that claims a wrong state after segment ${at}, and slashes the poster's bond`, async () => {
+    it(`rolls back a three-segment batch that claims a wrong state after the segment at index ${at}, and slashes the poster's bond`, async () => {
       const played = await loadPlayed();
       const { rollup, layer2, prover, stranger, sequencer } = played;
       const posted = await postInvalid(played, at);

@@ -2,8 +2,8 @@ import { time } from "@nomicfoundation/hardhat-network-helpers";
 import { expect } from "chai";
 import { DAY, HOUR, IDLE, PARAMS, claimOn, loadPlayed, postIdle } from "../../support/layer2/rollup";
 
-describe("Rollup: freeze", () => {
-  it("freezes at the latest batch after no batch for a day plus a challenge period, then reverts batches and deposits [ROLLUP-7]", async () => {
+describe("Rollup: freeze (the permanent halt that lets users withdraw without the sequencer)", () => {
+  it("succeeds once no batch was posted for a day plus a challenge period, after which new batches and deposits revert [ROLLUP-7]", async () => {
     const { rollup, layer2, stranger, sequencer, beginning } = await loadPlayed();
     const { batch, hash } = layer2.latest;
     const at = batch.postedAt + PARAMS.openSeconds + PARAMS.challengeSeconds;

@@ -151,7 +151,7 @@ describe("L2 ledger: when the state tree has no free leaves", () => {
     });
   }
 
-  it("consumes a deposit that needs a new account with result TreeFull, and credits nobody", async () => {
+  it("removes a deposit from the L1 queue with result TreeFull and credits nobody if its receiver needs a new account", async () => {
     const { resultsOf } = await loadFixture(deployHeavyRules);
     const lost = deposit({ to: BOB.address, balance: 0, asset: 0, amount: 5n }, 0);
     expect(lost.results).to.deep.equal([RESULT.TreeFull]);
@@ -168,7 +168,7 @@ describe("L2 ledger: when the state tree has no free leaves", () => {
     expect(await resultsOf(kept)).to.deep.equal([RESULT.Applied]);
   });
 
-  it("rejects a partial item transfer with TreeFull because it needs a new leaf, but transfers the full quantity", async () => {
+  it("rejects a transfer of part of an item holding with TreeFull because it needs a new leaf, but applies a transfer of all of it", async () => {
     const { resultsOf } = await loadFixture(deployHeavyRules);
     const part = transferOfTen(9n);
     expect(part.results).to.deep.equal([RESULT.TreeFull]);
@@ -187,11 +187,11 @@ describe("L2 ledger: when the state tree has no free leaves", () => {
   });
 });
 
-describe("L2 ledger: upper bounds on execution work in a full state tree", () => {
+describe("L2 ledger: upper bounds on execution work (estimated re-execution cost) in a full state tree", () => {
   /** The work of a segment without its calls to rules. */
   const workOf = ({ after, granted }: HeavySegment): number => Number(after.work & ~FORBIDDEN) - granted;
 
-  it("counts at most HEAVIEST_ENTRY_WORK for the worst-case L1 queue entry of each type [WORK-1]", async () => {
+  it("stays within the per-entry bound HEAVIEST_ENTRY_WORK for the worst-case L1 queue entry of each type [WORK-1]", async () => {
     const { resultsOf } = await loadFixture(deployHeavyRules);
     const forced = TRANSACTION_KINDS.map((kind): Part => `Forced${kind}`);
     for (const part of [...PLAIN_ENTRIES, ...forced, "Malformed" as const]) {
@@ -201,7 +201,7 @@ describe("L2 ledger: upper bounds on execution work in a full state tree", () =>
     }
   });
 
-  it("counts at most HEAVIEST_ENTRY_WORK if a failed game start, a timeout or a settlement pays eight players", () => {
+  it("stays within the per-entry bound HEAVIEST_ENTRY_WORK if a forced join, timeout or settlement pays out to eight players", () => {
     // Each changes the session and pays eight balances. A settlement also changes the game. A join also changes its
     // account, but its own balance only gets back what it has just paid.
     const cases = [
@@ -216,7 +216,7 @@ describe("L2 ledger: upper bounds on execution work in a full state tree", () =>
     }
   });
 
-  it("counts at most HEAVIEST_MOVE_WORK for each move at the largest table with the longest state", async () => {
+  it("stays within the per-move bound HEAVIEST_MOVE_WORK at a table with the most players and the longest game state", async () => {
     const { resultsOf } = await loadFixture(deployHeavyRules);
     for (const moves of [1, 2]) {
       const segment = heavySegment(Array<Part>(moves).fill("SessionMove"));

@@ -7,7 +7,7 @@ const NONE = [0n, 0n, 0n];
 const LAG = 900n;
 
 describe("Rollup: scheduled halts of game moves", () => {
-  it("requires an admin to schedule a halt a challenge period plus a day ahead, for at most 30 days, a day after the previous halt", async () => {
+  it("lets only an admin schedule a halt, with a challenge period plus a day of notice, for up to 30 days, and a day or more after the last", async () => {
     const { rollup, stranger, layer2 } = await loadPlayed();
     await expect(rollup.connect(stranger).setMovesHalt(0, 1)).to.be.revertedWithCustomError(
       rollup,
@@ -38,7 +38,7 @@ describe("Rollup: scheduled halts of game moves", () => {
       .withArgs(next, next + DAY);
   });
 
-  it("returns the applicable halt and the total duration of earlier halts from movesHaltAt, unaffected by later halts", async () => {
+  it("returns from movesHaltAt the latest halt as of a given time and the total length of earlier halts, even after more are scheduled", async () => {
     const { rollup, layer2 } = await loadPlayed();
     expect(await rollup.movesHaltAt(await layer2.now())).to.deep.equal(NONE);
     const from = (await layer2.now()) + PARAMS.challengeSeconds + 2n * DAY;
@@ -64,7 +64,7 @@ describe("Rollup: scheduled halts of game moves", () => {
   });
 
   describe("movesHaltAt [gas]", () => {
-    it("finds a halt among 70 within the gas cost of a binary search [ROLLUP-3]", async () => {
+    it("finds the halt for a given time among 70 scheduled halts within the gas cost of a binary search [ROLLUP-3]", async () => {
       const { rollup, layer2 } = await loadPlayed();
       const from = (await layer2.now()) + PARAMS.challengeSeconds + 2n * DAY;
       const COUNT = 70n;

@@ -48,7 +48,7 @@ describe("Rollup: before the first batch", () => {
     await expect(rollup.connect(stranger).force("0x01", { value })).to.emit(rollup, "L1QueueEntryAdded");
   });
 
-  it("returns to the unlaunched state if the first batch is rolled back while the L1 queue is empty", async () => {
+  it("reverts with RollupNotLaunched again if the first batch is rolled back while the L1 queue is empty", async () => {
     const fixture = await loadFixture(deployRollup);
     await rollBackFirst(fixture);
     await expectWaiting(fixture);
@@ -56,7 +56,7 @@ describe("Rollup: before the first batch", () => {
     expect((await fixture.rollup.head()).number).to.equal(1);
   });
 
-  it("counts the freeze delay from the first L1 queue entry, not from deployment, if the first batch is rolled back", async () => {
+  it("starts the countdown to a freeze at the first L1 queue entry, not at deployment, if the first batch is rolled back", async () => {
     const fixture = await loadFixture(deployRollup);
     const { rollup, beginning } = fixture;
     await rollBackFirst(fixture, (layer2) => layer2.deposit(0, 5n));

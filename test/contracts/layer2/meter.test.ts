@@ -62,7 +62,7 @@ async function deployHeavyRules() {
   return { verify, costOf, nothing: await costOf(heavySegment([])) };
 }
 
-describe("L2 ledger: the gas meter that bounds a segment's fraud proof [gas]", () => {
+describe("L2 ledger: the per-segment gas meter, which keeps a fraud proof small enough for one L1 transaction [gas]", () => {
   it("charges each operation type at least the gas and calldata of its worst-case proof in a full state tree", async () => {
     const { costOf, nothing } = await loadFixture(deployHeavyRules);
     for (const part of PARTS) {
@@ -75,7 +75,7 @@ describe("L2 ledger: the gas meter that bounds a segment's fraud proof [gas]", (
     }
   });
 
-  it("charges each operation type at least its proof's calldata if it is rejected for referring to the largest leaves", async () => {
+  it("charges each operation type enough to cover its fraud proof's calldata, even if it fails after reading the largest possible leaves", async () => {
     const { verify, nothing } = await loadFixture(deployHeavyRules);
     const cases: (readonly [Part, readonly string[]])[] = [["SessionOpen", ["at"]]];
     for (const part of PLAIN_ENTRIES) cases.push([part, ["leaf"]]);

@@ -169,7 +169,7 @@ describe("Rollup: postBatch", () => {
     await expect(post(played, { time: late + 1n - 15n * MINUTE })).to.emit(rollup, "BatchPosted");
   });
 
-  it("reverts if queueTime is later than the batch's timestamp, or covers an L1 queue entry that the batch skips", async () => {
+  it("reverts if queueTime (up to which the batch claims to process the L1 queue) is after its timestamp or covers a skipped entry", async () => {
     const played = await loadPlayed();
     const { rollup, layer2 } = played;
     const clock = await layer2.now();
@@ -184,7 +184,7 @@ describe("Rollup: postBatch", () => {
     await expect(post(played, { time: queuedAt, queueTime: queuedAt - HOUR })).to.emit(rollup, "BatchPosted");
   });
 
-  it("reverts with QueueTimeTooEarly if queueTime is more than an hour before the batch's timestamp", async () => {
+  it("reverts with QueueTimeTooEarly if the batch has processed the L1 queue only up to a time over an hour before its timestamp", async () => {
     const played = await loadPlayed();
     const { rollup, layer2 } = played;
     const clock = (await layer2.now()) + 2n * HOUR;
@@ -197,7 +197,7 @@ describe("Rollup: postBatch", () => {
     await expect(post(played, { time: clock, queueTime: clock - HOUR })).to.emit(rollup, "BatchPosted");
   });
 
-  it("accepts a queueTime over an hour old during an L1 queue backlog only if it is just before the oldest waiting entry", async () => {
+  it("lets a batch be over an hour behind a backlogged L1 queue only if its queueTime is one second before the oldest waiting entry", async () => {
     const played = await loadPlayed();
     const { rollup, layer2 } = played;
     for (let i = 0; i <= MAX_FORCED; i++) await layer2.deposit(0, 1n);

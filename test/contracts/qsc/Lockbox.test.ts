@@ -33,7 +33,7 @@ async function bridged(): Promise<Bridge<COSToken>> {
   return bridge;
 }
 
-describe("Lockbox", function () {
+describe("Lockbox (locks an ERC-20 token that is bridged to another chain)", function () {
   describe("constructor", function () {
     it("reverts with InvalidToken if the token address has no code", async function () {
       const { lockbox, homeGateway, ...of } = await loadFixture(deployCOSBridge);
@@ -307,7 +307,7 @@ describe("Lockbox", function () {
       );
     });
 
-    it("reverts the counterpart's link with AdminRenounced once its admin has begun to renounce the role [QSC-12]", async function () {
+    it("reverts linking a new chain to the remote token with AdminRenounced once that token's admin has begun to renounce the role [QSC-12]", async function () {
       const { admin, linker, bob, remote } = await loadFixture(bridged);
       await remote.connect(admin).beginDefaultAdminTransfer(ZeroAddress);
       await expect(remote.connect(linker).link(999, bob, UNLIMITED)).to.be.revertedWithCustomError(
@@ -358,7 +358,7 @@ describe("Lockbox", function () {
       await expect(begin()).to.emit(remote, "DefaultAdminTransferScheduled");
     });
 
-    it("does not activate a new rate limit early if the admin delay exceeds 40 bits, and still allows admin calls [QSC-12]", async function () {
+    it("does not activate a new rate limit early if the admin delay overflows a 40-bit timestamp, and still allows admin calls [QSC-12]", async function () {
       const { admin, linker, pauser, bob, remote } = await loadFixture(bridged);
       await remote.connect(admin).changeDefaultAdminDelay(2n ** 40n);
       await time.increase(await remote.defaultAdminDelayIncreaseWait());

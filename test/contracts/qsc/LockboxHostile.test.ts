@@ -29,7 +29,7 @@ describe("Lockbox with hostile tokens", function () {
       .withArgs(990n, 1_000n);
   });
 
-  it("reverts new locks with LockedNotCovered after a negative rebase, but still releases tokens", async function () {
+  it("reverts new locks with LockedNotCovered after a negative rebase shrinks its balance, but still releases tokens", async function () {
     const { token, lockbox, remote, homeGateway, remoteGateway, alice, bob } = await loadFixture(deployHostileBridge);
     const there = await sendIdOf(lockbox, lockbox.connect(alice).qcpExchange(at(REMOTE, bob), 1_000n));
     await homeGateway.deliver(there, remoteGateway);
@@ -115,7 +115,7 @@ describe("Lockbox with hostile tokens", function () {
       expect(await lockbox.locked()).to.equal(499n);
     });
 
-    it("reverts with InexactTransfer if a release costs more than its amount, unless surplus tokens cover the difference [QSC-11]", async function () {
+    it("reverts with InexactTransfer if a release debits the lockbox more than the amount, unless it holds enough surplus tokens [QSC-11]", async function () {
       const { token, lockbox, alice, bob, unlock } = await loadFixture(taxing);
       await token.setSurcharge(lockbox, 2n);
       await token.connect(alice).transfer(lockbox, 1n);
@@ -130,7 +130,7 @@ describe("Lockbox with hostile tokens", function () {
     for (const hook of ["setBefore", "setAfter"] as const) {
       const when = hook === "setBefore" ? "before" : "after";
 
-      it(`records both amounts exactly if a nested bridge transfer is made ${when} the outer transfer's tokens move`, async function () {
+      it(`adds both amounts to the locked total if the token reenters with a second bridge transfer ${when} the first one's tokens move`, async function () {
         const { token, lockbox, alice, bob } = await loadFixture(hooked);
         const inner = lockbox.interface.encodeFunctionData("qcpExchange", [at(REMOTE, bob), 7n]);
         await token[hook](lockbox, inner);
@@ -142,7 +142,7 @@ describe("Lockbox with hostile tokens", function () {
         expect(await lockbox.locked()).to.equal(412n);
       });
 
-      it(`reverts with InexactTransfer if the outer transfer moves no tokens, despite a nested bridge transfer ${when} it [QSC-11]`, async function () {
+      it(`reverts with InexactTransfer if a lock moves no tokens, even if the token reenters with an equal lock ${when} that transfer [QSC-11]`, async function () {
         const { token, lockbox, alice, bob } = await loadFixture(hooked);
         const inner = lockbox.interface.encodeFunctionData("qcpExchange", [at(REMOTE, bob), 5n]);
         await token[hook](lockbox, inner);
@@ -191,7 +191,7 @@ describe("Lockbox with hostile tokens", function () {
       });
     }
 
-    it("reverts with InexactTransfer and keeps the locked total if the token skips the transfer of a release", async function () {
+    it("reverts a release with InexactTransfer and keeps the locked total if the token's transfer moves no tokens", async function () {
       const { token, lockbox, remote, homeGateway, alice, bob } = await loadFixture(hooked);
       await token.skipNext();
       const payload = concat([alice.address, bob.address, toBeHex(9n, 12)]);

@@ -321,7 +321,7 @@ describe("QSC (bridgeable token): bridge transfers", function () {
         .withArgs(sendId, STATUS.succeeded);
     });
 
-    it("makes refunded tokens spendable only as far as the balance then exceeds the frozen amount", async function () {
+    it("lets a frozen holder spend refunded tokens only to the extent that the new balance exceeds the frozen amount", async function () {
       const { home, homeGateway, freezer, alice, bob, sendId } = await loadFixture(exchanged);
       const balance = await home.balanceOf(alice);
       await homeGateway.fail(sendId);

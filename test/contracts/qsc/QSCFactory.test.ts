@@ -127,7 +127,7 @@ describe("QSCFactory", function () {
     });
 
     for (const symbol of ["", "ABCDEFGHIJKL", "chaos", "CHAoS", "CHA OS", "CH@", "A/", "A:", "A[", "ÄB", "CHАOS"]) {
-      it(`reverts with InvalidSymbol for the symbol "${symbol}"`, async function () {
+      it(`reverts with InvalidSymbol for "${symbol}", which is not 1 to 11 ASCII capital letters or digits`, async function () {
         const { code, factory, asIssuer, ...of } = await loadFixture(deployCertified);
         await expect(asIssuer.createQSC(paramsOf(of, { symbol }), code))
           .to.be.revertedWithCustomError(factory, "InvalidSymbol")

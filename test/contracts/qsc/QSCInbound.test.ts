@@ -66,7 +66,7 @@ describe("QSC (bridgeable token): inbound rate limit", function () {
       await home.connect(linker).link(7n, bob, { capacity: MAX_CAPACITY, window: MAX_WINDOW });
     });
 
-    it("accepts no transfers from a new counterpart until the admin delay has passed, in case the linker's key is stolen [QSC-8]", async function () {
+    it("accepts no transfers from a newly linked chain until the admin delay has passed, in case the key that linked it was stolen [QSC-8]", async function () {
       const { home, homeGateway, linker, alice, bob } = await loadFixture(deployEnds);
       const inbound = { capacity: CAPACITY, window: WINDOW };
       const linked = await home.connect(linker).link(7n, bob, inbound);
@@ -84,7 +84,7 @@ describe("QSC (bridgeable token): inbound rate limit", function () {
     });
   });
 
-  describe("setInboundLimit", function () {
+  describe("setInboundLimit, which sets how many tokens (capacity) can arrive per time window", function () {
     it("reverts with ChainNotLinked for a chain without a counterpart", async function () {
       const { home, linker } = await loadFixture(deployEnds);
       await expect(home.connect(linker).setInboundLimit(7n, { capacity: 1n, window: 1n }))
@@ -147,7 +147,7 @@ describe("QSC (bridgeable token): inbound rate limit", function () {
       expect(await remote.inboundLimit(HOME)).to.deep.equal([[0n, WINDOW], 0n, NONE, 0n]);
     });
 
-    it("restores used capacity at the old rate until the second at which a higher limit takes effect", async function () {
+    it("refills the used capacity at the old limit's rate until the second at which a higher limit takes effect", async function () {
       const ends = await loadFixture(limited);
       const { remote, linker } = ends;
       const slow = 1_000_000n;
@@ -346,7 +346,7 @@ describe("QSC (bridgeable token): inbound rate limit against a reference model",
   const OPERATIONS = scaled(150, 2_000);
   const SEED = 9_652;
 
-  it(`matches the model after each of ${OPERATIONS} random operations with seed ${SEED} [QSC-8]`, async function () {
+  it(`matches a TypeScript model of the limit after each of ${OPERATIONS} random transfers, limit changes and waits (seed ${SEED}) [QSC-8]`, async function () {
     const ends = await loadFixture(limited);
     const { remote, linker, pauser, bob } = ends;
     const limit = { capacity: CAPACITY, window: WINDOW };

@@ -147,7 +147,7 @@ describe("COSStaking", () => {
       );
     });
 
-    it("reverts with EmissionEndsTooEarly if rewards end before the time that the staker requires", async () => {
+    it("reverts with EmissionEndsTooEarly if rewards are not funded until the time that the staker passes as minEmissionEnd", async () => {
       const { pool, alice } = await loadFixture(funded);
       const end = await pool.emissionEnd();
       await expect(pool.connect(alice).pledge(QUARTER, AMOUNT, end + 1n))
@@ -317,7 +317,7 @@ describe("COSStaking", () => {
       expect(await pool.undistributed()).to.equal(RATE * ((await now()) - start) - reward);
     });
 
-    it("splits the capped rewards by weight, and bases the cap only on COS in positions that are still earning", async () => {
+    it("splits the capped rewards by stake weight, and computes the cap only from COS in positions that are still earning", async () => {
       const { pool, alice, bob, carol, start } = await loadFixture(capped);
       for (const [second, owner, term] of [
         [1n, alice, QUARTER],
@@ -375,7 +375,7 @@ describe("COSStaking", () => {
       expect(await pool.totalWeight()).to.equal(0);
     });
 
-    it("expires positions of the first lock period if the pool offers no flexible staking", async () => {
+    it("expires a position with the shortest lock period on time in a pool that offers no staking without a lock period", async () => {
       const { pool, alice } = await deployCOSPool([90n * DAY, 180n * DAY]);
       for (const term of [0, 1]) await stakeCOS(pool, alice, term, AMOUNT);
       await time.increaseTo(await pool.endOf(1));
@@ -398,7 +398,7 @@ describe("COSStaking", () => {
       expect((await pool.earningPeriodOf(1)).to).to.equal(start + 100n + 180n * DAY);
     });
 
-    it("settles up to 100 expired positions in one sync, and reverts with PokeFirst if there are more", async () => {
+    it("settles up to 100 expired positions in one call to sync, and reverts with PokeFirst if more are waiting to be settled", async () => {
       const { pool, alice, bob } = await loadFixture(funded);
       for (let index = 0; index < 101; index++) {
         await stakeCOS(pool, alice, 1 + (index % 2), MINIMUM);
@@ -414,7 +414,7 @@ describe("COSStaking", () => {
   });
 
   describe("claim", () => {
-    it("reverts with NotEnded for a flexible position until its owner calls leave, and then pays the reward", async () => {
+    it("reverts with NotEnded for a position without a lock period until its owner ends it with leave, and then pays the reward", async () => {
       const { pool, cos, alice, position, from } = await loadFixture(openEnded);
       await at(from + 999n * DAY);
       await expect(pool.connect(alice).claim(position, NOBODY))
@@ -428,7 +428,7 @@ describe("COSStaking", () => {
     });
   });
 
-  describe("leave", () => {
+  describe("leave, which ends a flexible position (one without a lock period)", () => {
     it("reverts with UnknownPosition for an unknown position, and with NotPositionOwner for any caller but the owner", async () => {
       const { pool, alice, bob, position } = await loadFixture(openEnded);
       await expect(pool.leave(9)).to.be.revertedWithCustomError(pool, "UnknownPosition").withArgs(9);
@@ -502,7 +502,7 @@ describe("COSStaking", () => {
       expect((await pool.earningPeriodOf(position)).from).to.equal(from);
     });
 
-    it("reverts with PledgeLocked until a flexible position's cooldown ends, then returns the stake", async () => {
+    it("reverts with PledgeLocked for a position without a lock period until its exit cooldown ends, then returns the stake", async () => {
       const { pool, cos, alice, position } = await loadFixture(openEnded);
       const before = await now();
       await at(before + 10n);
@@ -551,7 +551,7 @@ describe("COSStaking", () => {
       expect([await pool.getVotes(alice), await pool.getVotes(bob)]).to.deep.equal([AMOUNT, 0n]);
     });
 
-    it("is removed once, at the moment of leave, and is not restored by changing the delegate [STAKE-10]", async () => {
+    it("is removed once, when the staker ends a position with leave, and is not restored by changing the delegate [STAKE-10]", async () => {
       const { pool, alice, bob, position } = await loadFixture(openEnded);
       await stakeCOS(pool, alice, TWO_YEARS, MINIMUM);
       await pool.connect(alice).leave(position);
@@ -567,7 +567,7 @@ describe("COSStaking", () => {
     });
 
     for (const first of ["sync", "withdraw"] as const) {
-      it(`is removed exactly once after the lock period ends, if ${first} is called first`, async () => {
+      it(`is removed exactly once for an expired position when both sync (pool update) and withdraw are called, with ${first} first`, async () => {
         const { pool, alice, bob, position, end } = await loadFixture(staked);
         await stakeCOS(pool, alice, TWO_YEARS, MINIMUM);
         const calls = [() => pool.connect(bob).sync(), () => pool.connect(alice).withdraw(position, alice)];
@@ -588,7 +588,7 @@ describe("COSStaking", () => {
     });
   });
 
-  it("accumulates the reward integral as elapsed seconds divided by the total stake weight, up to rounding", async () => {
+  it("increases its reward-per-weight accumulator (integral) by the elapsed seconds divided by the total stake weight, up to rounding", async () => {
     const { pool, position, from } = await loadFixture(staked);
     await at(from + LOCK / 100n);
     await pool.sync();

@@ -72,13 +72,14 @@ describe("NodeStaking", () => {
     it("reverts with CapOutOfRange if the cap on cellular nodes (1 BNB stakes) is zero", () =>
       rejected({ cellularCap: 0, coreOpensAt: 0 }, "CapOutOfRange", [0, 1]));
 
-    it("reverts with CapOutOfRange if the cellular node cap is below the count needed to enable core nodes", () =>
+    it("reverts with CapOutOfRange if the cap on 1 BNB stakes is below the number of them needed to enable 100 BNB stakes", () =>
       rejected({ coreOpensAt: 4 }, "CapOutOfRange", [3, 4]));
 
-    it("reverts with CapOutOfRange if the core node cap is below the number of genesis operators", () =>
+    it("reverts with CapOutOfRange if the cap on core nodes (100 BNB stakes) is below the number of genesis validator operators", () =>
       rejected({ coreCap: 0 }, "CapOutOfRange", [0, 1]));
 
-    it("accepts a core node cap equal to the number of genesis operators", () => deployNodes({ coreCap: 4 }));
+    it("accepts a cap on core nodes (100 BNB stakes) that equals the number of genesis validator operators", () =>
+      deployNodes({ coreCap: 4 }));
 
     it("reverts with InvalidGenesisOperator if a genesis operator is the zero address or is listed twice", async () => {
       await rejected({ genesisOperators: [ZeroAddress] }, "InvalidGenesisOperator", [0, ZeroAddress]);
@@ -152,7 +153,7 @@ describe("NodeStaking", () => {
       expect(await pool.totalWeight()).to.equal(parseEther("101"));
     });
 
-    it("scales rewards down while less than a tenth of the capacity is staked, and pays the full rate above that [STAKE-11]", async () => {
+    it("scales rewards down while less than a tenth of the pool's maximum BNB is staked, and pays the full rate above that [STAKE-11]", async () => {
       // A tenth of 100 + 9 · 100 BNB.
       const fixture = await deployNodes({ cellularCap: 100, coreCap: 9, minTakenBps: 1_000 });
       const { pool, alice, operators } = fixture;
@@ -171,7 +172,7 @@ describe("NodeStaking", () => {
       expect(await pool.undistributed()).to.equal((100n + 990n) * RATE);
     });
 
-    it("pays no more, up to rounding, for many 1 BNB stakes than for the same share of one 100 BNB stake [STAKE-3]", async () => {
+    it("pays fifty 1 BNB stakes together half the reward of one 100 BNB stake, up to rounding [STAKE-3]", async () => {
       const fixture = await deployNodes({ cellularCap: 100 });
       const { pool, bob, operators } = fixture;
       const start = (await now()) + 10n;
@@ -212,7 +213,7 @@ describe("NodeStaking", () => {
         .withArgs(PRICE[0], PRICE[1]);
     });
 
-    it("reverts with EmissionEndsTooEarly if rewards end before the time that the staker requires", async () => {
+    it("reverts with EmissionEndsTooEarly if rewards are not funded until the time that the staker passes as minEmissionEnd", async () => {
       const { pool, alice } = await loadFixture(funded);
       const end = await pool.emissionEnd();
       await expect(pool.connect(alice).pledge(KIND.cellular, end + 1n, { value: PRICE[0] }))
@@ -243,7 +244,7 @@ describe("NodeStaking", () => {
       await expect(pool.connect(bob).pledge(KIND.cellular, 0, { value: PRICE[0] })).to.not.emit(pool, "CoreOpened");
     });
 
-    it("counts withdrawn cellular nodes, but not renewals, toward the threshold that enables core nodes", async () => {
+    it("counts withdrawn 1 BNB stakes, but not renewals, toward the number of such stakes that enables 100 BNB stakes", async () => {
       const { pool, alice, bob, carol } = await deployNodes({ cellularCap: 4, coreOpensAt: 3 });
       for (const owner of [alice, bob]) await stakeNode(pool, owner, KIND.cellular);
       await time.increase(LOCK);
@@ -473,7 +474,7 @@ describe("NodeStaking", () => {
         .withArgs(renewed, STATE.renewed);
     });
 
-    it("reverts with EmissionEndsTooEarly if rewards end before the time that the staker requires", async () => {
+    it("reverts with EmissionEndsTooEarly if rewards are not funded until the time that the staker passes as minEmissionEnd", async () => {
       const { pool, alice, position, end } = await loadFixture(staked);
       const last = await pool.emissionEnd();
       await at(end);

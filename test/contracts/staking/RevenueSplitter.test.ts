@@ -136,7 +136,7 @@ describe("RevenueSplitter", () => {
     });
 
     for (const treasuryBps of [999n, 1_001n]) {
-      it(`reverts with SharesNotWhole if the shares sum to ${9_000n + treasuryBps} basis points`, async () => {
+      it(`reverts with SharesNotWhole if the revenue shares sum to ${9_000n + treasuryBps} basis points instead of 10000`, async () => {
         const fixture = await loadFixture(deploySplitter);
         await expect(credit(fixture, BNB, 1n, { ...(await usual(fixture)), treasuryBps }))
           .to.be.revertedWithCustomError(fixture.splitter, "SharesNotWhole")
@@ -285,7 +285,7 @@ describe("RevenueSplitter", () => {
         .withArgs(NOBODY);
     });
 
-    it("reverts if the staking pool's sync reverts, but still closes periods for the other pool", async () => {
+    it("reverts if a staking pool's accounting update (sync) reverts, but still closes periods for the other pool", async () => {
       const { splitter, nodes, gold, first } = await loadFixture(deploySplitter);
       await nodes.setRejects(true);
       await time.increase(EPOCH);
@@ -357,7 +357,7 @@ describe("RevenueSplitter", () => {
       expect(await splitter.outstanding(gold)).to.equal(COS_POOL_PER_SECOND * EPOCH);
     });
 
-    it("adds carried-over revenue, rounded down, to the revenue already scheduled for the next period", async () => {
+    it("adds the revenue for time without stakers, rounded down, to the revenue already scheduled for the next period", async () => {
       const fixture = await loadFixture(deploySplitter);
       const { splitter, nodes, alice, gold, first } = fixture;
       await splitter.setNodeShare(10_000n);
@@ -410,7 +410,7 @@ describe("RevenueSplitter", () => {
   });
 
   describe("claim", () => {
-    it("reverts if the staking pool's sync reverts", async () => {
+    it("reverts if the staking pool's accounting update (sync) reverts", async () => {
       const { splitter, nodes, alice, gold, position } = await loadFixture(withStream);
       await nodes.setRejects(true);
       await expect(splitter.connect(alice).claim(POOL.node, position, gold, RECEIVER)).to.be.revertedWithCustomError(
@@ -461,7 +461,7 @@ describe("RevenueSplitter", () => {
       expect(await splitter.openEpoch(POOL.node, gold)).to.equal(first + 101n);
     });
 
-    it("does not close revenue periods after the position's end", async () => {
+    it("closes only the revenue periods up to the staking position's end, even if 200 later periods are still open", async () => {
       const { splitter, nodes, alice, gold, first, position } = await loadFixture(withStream);
       await at(startOf(first + 2n) + 1n);
       await nodes.end(position);
@@ -471,7 +471,7 @@ describe("RevenueSplitter", () => {
       expect(await gold.balanceOf(RECEIVER)).to.equal(NODES_PER_SECOND * EPOCH);
     });
 
-    it("reverts with NothingOwed before credited revenue starts to be paid out, and on a repeated claim", async () => {
+    it("reverts with NothingOwed until the period after the revenue was credited has begun, and on a repeated claim", async () => {
       const { splitter, alice, gold, first, position } = await loadFixture(withStream);
       const claim = (): Promise<ContractTransactionResponse> =>
         splitter.connect(alice).claim(POOL.node, position, gold, RECEIVER);
@@ -530,7 +530,7 @@ describe("RevenueSplitter", () => {
       );
     });
 
-    it("pays nothing to a position that was opened just before a credit and closed at the end of that revenue period [REVENUE-4]", async () => {
+    it("pays nothing to a position staked only at the end of the period in which revenue arrives, as payout is in the next period [REVENUE-4]", async () => {
       const fixture = await loadFixture(deploySplitter);
       const { splitter, nodes, alice, bob, gold, first } = fixture;
       await at(startOf(first + 1n) - 10n);
@@ -818,7 +818,7 @@ describe("RevenueSplitter", () => {
         .withArgs(NOBODY);
     });
 
-    it("apply the most recent setNodeShare value starting with the next revenue period [REVENUE-6]", async () => {
+    it("apply the latest setNodeShare value (the BNB stakers' share) starting with the next revenue period [REVENUE-6]", async () => {
       const fixture = await loadFixture(deploySplitter);
       const { splitter, gold, first } = fixture;
       await splitter.setNodeShare(9_999n);

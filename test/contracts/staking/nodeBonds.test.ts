@@ -24,8 +24,8 @@ import {
 const NOBODY = "0x000000000000000000000000000000000000dEaD";
 
 describe("NodeStaking: validator collateral", () => {
-  describe("bind and unbind", () => {
-    it("revert with WrongCaller, as does slash, for any caller but the validator registry", async () => {
+  describe("bind and unbind, which start and end the use of a 100 BNB stake (core node) as collateral", () => {
+    it("revert with WrongCaller for any caller but the validator registry, and so does slash", async () => {
       const { pool, operator, admin, position } = await loadFixture(bound);
       for (const call of [
         () => pool.connect(admin).bind(operator, position),
@@ -130,7 +130,7 @@ describe("NodeStaking: validator collateral", () => {
       await expect(pool.connect(operator).withdraw(cellular, NOBODY)).to.changeEtherBalance(NOBODY, PRICE[0]);
     });
 
-    it("carry the binding over to the renewed position, which can then be slashed", async () => {
+    it("keep a stake bound as collateral when it is renewed, so that the renewed position can be slashed", async () => {
       const { byRegistry, pool, operator, position, end } = await loadFixture(bound);
       await at(end);
       await pool.connect(operator).repledge(position, 0);
@@ -209,7 +209,7 @@ describe("NodeStaking: validator collateral", () => {
       expect(await pool.totalWeight()).to.equal(0);
     });
 
-    it("still takes a node that is unbound, expired and released, as long as its BNB has not been withdrawn", async () => {
+    it("still takes an expired stake that is no longer collateral and no longer counts toward the node cap, until its BNB is withdrawn", async () => {
       const { byRegistry, pool, operator, position, end } = await loadFixture(bound);
       await byRegistry.unbind(operator);
       await time.increaseTo(end + IDLE);

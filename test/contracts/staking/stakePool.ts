@@ -237,7 +237,7 @@ export function shouldBehaveLikeStakePool<Kind extends Pool>(subject: PoolSubjec
       );
     });
 
-    it("pays a position the rate times its weight times the growth of the reward integral, up to rounding", async () => {
+    it("pays a position its stake weight's share of the rewards emitted while it was staked, up to rounding", async () => {
       const { pool, alice, bob, position, from } = await loadFixture(staked);
       await at(from + 1_000n);
       await stake(pool, bob);
@@ -271,7 +271,7 @@ export function shouldBehaveLikeStakePool<Kind extends Pool>(subject: PoolSubjec
     });
   });
 
-  describe("sync and poke", () => {
+  describe("sync and poke, which settle expired staking positions", () => {
     async function hundred() {
       const fixture = await loadFixture(deploy);
       await stream(fixture, fixture.pool);
@@ -325,7 +325,7 @@ export function shouldBehaveLikeStakePool<Kind extends Pool>(subject: PoolSubjec
       await pool.connect(alice).claim(1, NOBODY);
     });
 
-    it("advance syncedAt to the last settled position's end, or to the current time once none remain", async () => {
+    it("bring the reward accounting up to the last settled position's end, or up to now if no expired position remains", async () => {
       const { pool, from } = await loadFixture(hundred);
       await time.increaseTo(from + LOCK + 1_000n);
       expect(await pool.poke.staticCall(2)).to.equal(false);
@@ -435,7 +435,7 @@ export function shouldBehaveLikeStakePool<Kind extends Pool>(subject: PoolSubjec
     });
   });
 
-  describe("weekly reward checkpoints (integralAt and idleAt)", () => {
+  describe("integralAt and idleAt, which record the pool's reward accounting at the start of each week", () => {
     /** Bounds the search for a week: Hardhat runs out of memory if it traces an endless loop with a block's gas. */
     const CHEAP = { gasLimit: 100_000 };
 

@@ -51,7 +51,7 @@ describe("COSToken", function () {
       ["one wei less", -1n],
     ] as const) {
       for (const index of [0, 1, 2, 3, 4]) {
-        it(`reverts with AllocationSumMismatch if allocation ${index + 1} makes the total ${what} than the supply`, async function () {
+        it(`reverts with AllocationSumMismatch if initial allocation ${index + 1} of 5 makes their total ${what} than the supply`, async function () {
           const factory = await ethers.getContractFactory("COSToken");
           const amount = BigInt((await table())[index]!.amount) + wei;
           await expect(factory.deploy(await table({ [index]: { amount } })))

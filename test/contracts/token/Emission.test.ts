@@ -63,7 +63,7 @@ async function releaseAt(schedule: Schedule, timestamp: bigint): Promise<bigint>
   return (await schedule.released()) - before;
 }
 
-describe("ReleaseSchedule", function () {
+describe("ReleaseSchedule (pays out a token budget over seven four-year phases)", function () {
   describe("constructor", function () {
     it("reverts with ZeroRecipient if the recipient is the zero address", async function () {
       const { manager, cos } = await loadFixture(deployRelease);
@@ -313,7 +313,7 @@ describe("ReleaseSchedule", function () {
   });
 });
 
-describe("IssuanceSchedule", function () {
+describe("IssuanceSchedule (mints a token budget over seven four-year phases)", function () {
   it("reverts deployment with BudgetBeyondCap if the budget exceeds the token's remaining cap", async function () {
     const { manager, qsc, alice, budget } = await loadFixture(deployIssuance);
     const factory = await ethers.getContractFactory("IssuanceSchedule");
@@ -336,7 +336,7 @@ describe("IssuanceSchedule", function () {
     expect(await schedule.TOKEN()).to.equal(qsc);
   });
 
-  it("reverts release without the token's BANKER_ROLE, and mints the missed amount once the role is restored", async function () {
+  it("reverts release while it lacks the token's minting role (BANKER_ROLE), and mints the missed amount once the role is restored", async function () {
     const { schedule, qsc, start } = await loadFixture(deployIssuance);
     const role = await qsc.BANKER_ROLE();
     await qsc.revokeRole(role, schedule);

@@ -176,7 +176,7 @@ describe("MerkleAirdrop", function () {
         .withArgs(2n, 2n);
     });
 
-    it("reverts in the last second before the start, and pays at the start", async function () {
+    it("reverts one second before the round starts, and pays at its start time", async function () {
       const fixture = await loadFixture(deploy);
       const { airdrop, alice, tree, start, end } = fixture;
       await airdrop.openRound(tree.root, tree.total, start, end);
@@ -190,7 +190,7 @@ describe("MerkleAirdrop", function () {
       expect(await airdrop.isClaimed(0n, ALICE)).to.equal(true);
     });
 
-    it("pays in the last second, and reverts at the end [TOKEN-5]", async function () {
+    it("pays in the round's last second, and reverts with RoundEnded at its end time [TOKEN-5]", async function () {
       const fixture = await loadFixture(opened);
       const { airdrop, cos, alice, bob, end } = fixture;
       const last = entry(fixture, ALICE);
@@ -542,7 +542,7 @@ describe("MerkleAirdrop", function () {
     });
 
     for (const first of ["claim", "sweep"] as const) {
-      it(`lets only a claim succeed just before the round ends, and only a sweep at its end, if both are in one block with the ${first} first`, async function () {
+      it(`lets a claim win over a sweep in the same block just before the round ends, and the sweep win at its end, with the ${first} first`, async function () {
         for (const before of [1n, 0n]) {
           const fixture = await loadFixture(opened);
           const { airdrop, alice, bob, tree, end } = fixture;

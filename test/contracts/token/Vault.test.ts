@@ -61,7 +61,7 @@ describe("Vault", function () {
   });
 
   describe("fund", function () {
-    it("leaves the target no allowance even if another approved spender pulls the amount instead [TOKEN-10]", async function () {
+    it("resets the funded contract's allowance to zero even if another approved spender pulls the amount during the call [TOKEN-10]", async function () {
       const { vault, cos, target, bob } = await loadFixture(deploy);
       const accomplice = await ethers.deployContract("FundableMock", [cos]);
       await vault.approve(cos, accomplice, 100n);

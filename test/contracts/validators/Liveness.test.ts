@@ -195,7 +195,7 @@ describe("Liveness (validator uptime checks)", () => {
     });
   });
 
-  describe("openCheck", () => {
+  describe("openCheck, which records who signed a recent lane header (cross-chain message summary)", () => {
     const setup = async () => {
       const fixture = await loadFixture(deployLive);
       const set = inOrder(fixture.members);
@@ -517,7 +517,7 @@ describe("Liveness (validator uptime checks)", () => {
       expect(uptime.window).to.equal(0b1111000000n);
     });
 
-    it("pays a validator displaced just before the close for nearly the whole day, and its successor for only seconds [VAL-13]", async () => {
+    it("pays a validator replaced seconds before the period closes for nearly the whole period, and its successor for those seconds [VAL-13]", async () => {
       const fixture = await loadFixture(deployContested);
       const { liveness, registry, delegation, members, others } = fixture;
       // Among equals the one with the highest key has the weakest seat.
@@ -684,8 +684,8 @@ describe("Liveness (validator uptime checks)", () => {
     });
   });
 
-  describe("election of the proposer, who earns a reward bonus", () => {
-    it("rotates among validators in proportion to their bonds plus one wei, so that a zero bond also gets a turn", async () => {
+  describe("election of each period's proposer, a validator that earns a reward bonus", () => {
+    it("elects validators in turn, in proportion to their bonded COS plus one wei, so that one with no bond is also elected", async () => {
       const published = await loadFixture(deployPublished);
       const members = inOrder(published.members);
       const weights = [3n, 1n, 0n, 4n, 1n];
@@ -708,7 +708,7 @@ describe("Liveness (validator uptime checks)", () => {
       }
     });
 
-    it("gives a validator at most one extra turn for a very large bond that it held only briefly", async () => {
+    it("elects a validator at most one extra time for a very large bond that it held only briefly", async () => {
       const fixture = await loadFixture(deployLive);
       const { liveness, members } = fixture;
       const passing = [members[0]!, members[1]!];
@@ -752,7 +752,7 @@ describe("Liveness (validator uptime checks)", () => {
       expect(await liveness.proposer()).to.not.equal(elected);
     });
 
-    it("sends the bonus to the community pool if the proposer did not sign, and pro rata if it left the active set", async () => {
+    it("sends the bonus to the community pool if the proposer missed the checks, or a pro rata part if it left during the period", async () => {
       const fixture = await loadFixture(deployLive);
       const { liveness, registry, delegation, members } = fixture;
       const set = inOrder(members);

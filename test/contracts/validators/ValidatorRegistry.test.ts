@@ -69,7 +69,7 @@ describe("ValidatorRegistry", () => {
       ["sooner than a changed one", INTERVAL - 1n],
       ["only after it expired", VALIDITY],
     ] as const) {
-      it(`reverts with RenewalOutOfRange if an unchanged signer set could be republished ${name}`, async () => {
+      it(`reverts with RenewalOutOfRange if the renewal time would let an unchanged signer set be republished ${name}`, async () => {
         const none = await nowhere();
         await expect(make({ renewAfter }))
           .to.be.revertedWithCustomError(none, "RenewalOutOfRange")
@@ -78,7 +78,7 @@ describe("ValidatorRegistry", () => {
     }
 
     for (const admissionBps of [4_999n, 10_000n]) {
-      it(`reverts with AdmissionShareOutOfRange for an admission threshold of ${admissionBps} basis points`, async () => {
+      it(`reverts with AdmissionShareOutOfRange if admitting a validator needs ${admissionBps} basis points of the votes (allowed: 5000 to 9999)`, async () => {
         const none = await nowhere();
         await expect(make({ admissionBps }))
           .to.be.revertedWithCustomError(none, "AdmissionShareOutOfRange")
@@ -87,7 +87,7 @@ describe("ValidatorRegistry", () => {
     }
 
     for (const votingSeconds of [0n, 90n * DAY + 1n]) {
-      it(`reverts with VotingPeriodOutOfRange for an admission voting period of ${votingSeconds} seconds`, async () => {
+      it(`reverts with VotingPeriodOutOfRange for an admission voting period of ${votingSeconds} seconds (allowed: 1 second to 90 days)`, async () => {
         const none = await nowhere();
         await expect(make({ votingSeconds }))
           .to.be.revertedWithCustomError(none, "VotingPeriodOutOfRange")
@@ -354,7 +354,7 @@ describe("ValidatorRegistry", () => {
       expect(await registry.keyOf(key.address)).to.deep.equal([member.address, 2n]);
     });
 
-    it("do not add an entry to the list of departed validators when a key is changed", async () => {
+    it("do not add an extra entry to the list of validators that left the active set if a validator changes its key and then leaves", async () => {
       const fixture = await loadFixture(deployPublished);
       const { registry, delegation, members } = fixture;
       const first = members[0]!;
@@ -408,7 +408,7 @@ describe("ValidatorRegistry", () => {
     });
   });
 
-  describe("publishEpoch", () => {
+  describe("publishEpoch, which installs the active validators' keys as the gateway's signer set", () => {
     it("reverts with TooFewOperators if there are fewer than four active validators", async () => {
       const { registry, members } = await loadFixture(deployRegistry);
       for (const member of members.slice(0, 3)) await register(registry, member);
@@ -444,7 +444,7 @@ describe("ValidatorRegistry", () => {
       expect(await registry.publishableFrom()).to.equal(timestamp + RENEW_AFTER);
     });
 
-    it("reverts with PublishedTooEarly for an unchanged signer set until RENEW_AFTER has passed", async () => {
+    it("reverts with PublishedTooEarly for an unchanged signer set until the renewal time (RENEW_AFTER) has passed", async () => {
       const { registry, gateway, members } = await loadFixture(deployPublished);
       const earliest = (await now()) + RENEW_AFTER;
       await at(earliest - 1n);
@@ -657,7 +657,7 @@ describe("ValidatorRegistry", () => {
       }
     });
 
-    it("treats the signer set as changed, and so publishable early, even if a validator only left and returned", async () => {
+    it("allows publishing a signer set after the shorter wait for changed sets, even if a validator only left and returned", async () => {
       const { registry, members } = await loadFixture(deployPublished);
       const published = await now();
       const as = registry.connect(members[0]!.account);

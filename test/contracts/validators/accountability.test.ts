@@ -25,7 +25,7 @@ async function publishNext({ registry }: RegistryFixture): Promise<void> {
   await registry.publishEpoch();
 }
 
-describe("ValidatorRegistry.isAccountable", () => {
+describe("ValidatorRegistry.isAccountable (whether all signers of an epoch still have collateral to lose)", () => {
   it("returns true only for the last two published epochs [VAL-16]", async () => {
     const fixture = await loadFixture(deployRegistered);
     expect(await accountableEpochs(fixture)).to.deep.equal([]);
@@ -35,7 +35,7 @@ describe("ValidatorRegistry.isAccountable", () => {
     }
   });
 
-  it("still returns false for an epoch with a slashed key after the next epoch is published [VAL-16]", async () => {
+  it("returns false for an epoch with a slashed signer, even after a newer epoch is published [VAL-16]", async () => {
     const fixture = await loadFixture(deployPublished);
     await fixture.slashing.proveMessages(...messagesEvidence(fixture.members[0]!.key));
     expect(await accountableEpochs(fixture)).to.deep.equal([]);
@@ -45,7 +45,7 @@ describe("ValidatorRegistry.isAccountable", () => {
     expect(await accountableEpochs(fixture)).to.deep.equal([2, 3]);
   });
 
-  it("returns false only for the previous epoch if the slashed operator is not in the latest signer set [VAL-16]", async () => {
+  it("returns false for the previous epoch and true for the latest if the slashed validator left between the two [VAL-16]", async () => {
     const fixture = await loadFixture(deployPublished);
     const { account, key } = fixture.members[0]!;
     await fixture.registry.connect(account).revoke();
@@ -54,7 +54,7 @@ describe("ValidatorRegistry.isAccountable", () => {
     expect(await accountableEpochs(fixture)).to.deep.equal([2]);
   });
 
-  it("returns false only for the latest epoch if the slashed operator joined in that epoch [VAL-16]", async () => {
+  it("returns false for the latest epoch and true for the previous one if the slashed validator joined between the two [VAL-16]", async () => {
     const fixture = await loadFixture(deployPublished);
     const newcomer = fixture.others[0]!;
     await admit(fixture, newcomer);
@@ -64,7 +64,7 @@ describe("ValidatorRegistry.isAccountable", () => {
   });
 
   for (const epoch of [1n, 2n]) {
-    it(`returns false for both epochs of an operator that changed keys, if its key from epoch ${epoch} is slashed [VAL-16]`, async () => {
+    it(`returns false for epochs 1 and 2 if a validator changed keys between them and its key from epoch ${epoch} is slashed [VAL-16]`, async () => {
       const fixture = await loadFixture(deployPublished);
       const { registry, slashing, members } = fixture;
       const { account, address, key } = members[0]!;

@@ -51,7 +51,7 @@ describe("ValidatorRegistry: admission of new validators", () => {
       }
     });
 
-    it("accepts votes until the proposal's last second, then reverts with ProposalExpired", async () => {
+    it("accepts votes until the last second of the candidate's voting period, then reverts with ProposalExpired", async () => {
       const { registry, members, candidate, expiresAt } = await loadFixture(deployCandidate);
       await at(expiresAt - 1n);
       await registry.connect(members[0]!.account).vote(candidate.address);
@@ -61,7 +61,7 @@ describe("ValidatorRegistry: admission of new validators", () => {
         .withArgs(candidate.address, expiresAt, expiresAt);
     });
 
-    it("reverts with VotedAlready on a second vote, even if the voter left and returned", async () => {
+    it("reverts with VotedAlready on a second vote for a candidate, even if the voter left the validator set and rejoined", async () => {
       const fixture = await loadFixture(deployCandidate);
       const { registry, members, candidate } = fixture;
       await voteBy(fixture, [members[0]!], candidate);
@@ -98,7 +98,7 @@ describe("ValidatorRegistry: admission of new validators", () => {
         .withArgs(members[0]!.address);
     });
 
-    it("succeeds until the proposal's last second, then reverts with ProposalExpired", async () => {
+    it("succeeds until the last second of the candidate's voting period, then reverts with ProposalExpired", async () => {
       const fixture = await loadFixture(deployCandidate);
       const { registry, members, candidate, expiresAt } = fixture;
       await voteBy(fixture, members, candidate);
@@ -163,7 +163,7 @@ describe("ValidatorRegistry: admission of new validators", () => {
         .withArgs(candidate.address, 2, 3);
     });
 
-    it("counts a vote again once the validator that cast it has left and returned", async () => {
+    it("counts the earlier vote of a validator that left the validator set and then rejoined", async () => {
       const fixture = await loadFixture(deployCandidate);
       const { registry, members, candidate } = fixture;
       await voteBy(fixture, members.slice(0, 3), candidate);
@@ -175,7 +175,7 @@ describe("ValidatorRegistry: admission of new validators", () => {
     });
   });
 
-  describe("admitByRecovery", () => {
+  describe("admitByRecovery (admission by a privileged role, with fewer votes)", () => {
     it("reverts with AccessManagedUnauthorized if the caller has no role [VAL-14]", async () => {
       const fixture = await loadFixture(deployCandidate);
       const { registry, members, candidate, stranger } = fixture;
@@ -216,7 +216,7 @@ describe("ValidatorRegistry: admission of new validators", () => {
         .withArgs(next.address, 2, 3);
     });
 
-    it("counts jailed operators toward the vote threshold until their registrations are closed [VAL-14]", async () => {
+    it("includes jailed validators when it computes the required votes, until their registrations are closed [VAL-14]", async () => {
       const fixture = await loadFixture(deployPublished);
       const { registry, members, others, admin } = fixture;
       const candidate = others[0]!;
@@ -251,7 +251,7 @@ describe("ValidatorRegistry: admission of new validators", () => {
   });
 
   describe("electorate (the number of operators that admission thresholds are based on)", () => {
-    it("includes a jailed operator until it is slashed, and counts it only once after it returns [VAL-3]", async () => {
+    it("counts a jailed validator until it is slashed, and does not count an unjailed validator twice [VAL-3]", async () => {
       const { registry, slashing, members, admin } = await loadFixture(deployCandidate);
       const first = members[0]!;
       const second = members[1]!;
@@ -279,7 +279,7 @@ describe("ValidatorRegistry: admission of new validators", () => {
       return { ...fixture, candidate };
     }
 
-    it("still includes jailed operators when only three validators remain, so that three votes are too few [VAL-3]", async () => {
+    it("counts four jailed validators along with three active ones, so that admit reverts with TooFewVotes for three votes [VAL-3]", async () => {
       const { registry, candidate } = await loadFixture(deployShortage);
       await expect(registry.admit(candidate.address))
         .to.be.revertedWithCustomError(registry, "TooFewVotes")
@@ -302,7 +302,7 @@ describe("ValidatorRegistry: admission of new validators", () => {
       await expect(registry.publishEpoch()).to.emit(registry, "EpochPublished");
     });
 
-    it("counts an inactive operator as jailed only if jailing was the reason for its latest absence", async () => {
+    it("does not count a validator as jailed if it was unjailed and then left voluntarily, and counts a repeated jailing once", async () => {
       const { registry, members, admin } = await loadFixture(deployCandidate);
       const { account, address } = members[0]!;
       await registry.setLiveness(admin);
@@ -316,7 +316,7 @@ describe("ValidatorRegistry: admission of new validators", () => {
       expect(await registry.jailed()).to.equal(1);
     });
 
-    it("drops a jailed operator only when its registration is closed", async () => {
+    it("stops counting a jailed validator when its registration is closed, not when its time to unjail runs out", async () => {
       const { registry, members, admin } = await loadFixture(deployCandidate);
       await registry.setLiveness(admin);
       await registry.jailMissing(members[0]!.address);
@@ -326,7 +326,7 @@ describe("ValidatorRegistry: admission of new validators", () => {
       expect(await registry.electorate()).to.equal(4);
     });
 
-    it("drops an operator that leaves voluntarily right away, but never falls below four", async () => {
+    it("stops counting a validator as soon as it leaves voluntarily, but never falls below four", async () => {
       const { registry, members } = await loadFixture(deployCandidate);
       for (const { account } of members.slice(0, 2)) {
         await registry.connect(account).revoke();
@@ -335,7 +335,7 @@ describe("ValidatorRegistry: admission of new validators", () => {
     });
   });
 
-  describe("a genesis operator that registers late", () => {
+  describe("a genesis operator (an initial validator named in the deployment) that registers late", () => {
     /** Four of five genesis operators are members, and epoch 1 is published. */
     async function deploySpare(): Promise<RegistryFixture & { spare: Member; endsAt: bigint }> {
       const fixture = await loadFixture(deployRegistry);
@@ -345,7 +345,7 @@ describe("ValidatorRegistry: admission of new validators", () => {
       return { ...fixture, spare: fixture.members[4]!, endsAt: (await now()) + GENESIS };
     }
 
-    it("becomes active without a vote until seven days after the first epoch", async () => {
+    it("becomes active without an admission vote if it registers within seven days of the first epoch", async () => {
       const { registry, spare, endsAt } = await loadFixture(deploySpare);
       await at(endsAt - 2n);
       await registry.publishEpoch();
@@ -355,7 +355,7 @@ describe("ValidatorRegistry: admission of new validators", () => {
       expect((await registry.operatorOf(spare.address)).status).to.equal(STATUS.active);
     });
 
-    it("needs an admission vote from seven days after the first epoch onward [VAL-3]", async () => {
+    it("needs an admission vote if it registers seven days or more after the first epoch [VAL-3]", async () => {
       const fixture = await loadFixture(deploySpare);
       const { registry, members, spare, endsAt } = fixture;
       await at(endsAt);
@@ -367,7 +367,7 @@ describe("ValidatorRegistry: admission of new validators", () => {
       await expect(registry.admit(spare.address)).to.emit(registry, "AdmissionExecuted");
     });
 
-    it("needs an admission vote after the seven days even if fewer than four validators are left [VAL-3]", async () => {
+    it("needs an admission vote seven days after the first epoch, even if fewer than four validators are left [VAL-3]", async () => {
       const { registry, members, spare, endsAt } = await loadFixture(deploySpare);
       await time.increaseTo(endsAt);
       await registry.connect(members[0]!.account).revoke();
@@ -412,7 +412,7 @@ describe("ValidatorRegistry: admission of new validators", () => {
     });
   });
 
-  it("permanently closes a candidate's registration on revoke, and unbinds its collateral after 15 days", async () => {
+  it("permanently closes the registration of a candidate that calls revoke, and releases its collateral after 15 days", async () => {
     const { registry, nodes, delegation, members, candidate } = await loadFixture(deployCandidate);
     await expect(registry.connect(candidate.account).revoke())
       .to.emit(registry, "StatusSet")

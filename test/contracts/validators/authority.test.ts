@@ -97,7 +97,7 @@ describe("Validator contracts: limits of an admin that has every role", () => {
     await expect(registry.publishEpoch()).to.emit(gateway, "EpochRotated");
   });
 
-  it("still allows publishing epochs, slashing proofs and withdrawals after the admin closes the contracts in the AccessManager [VAL-8]", async () => {
+  it("still allows epoch publication, slashing and withdrawals after the admin calls setTargetClosed on the contracts [VAL-8]", async () => {
     const { gateway, nodes, delegation, registry, slashing, manager, members, backer, cos } = await loadFixture(wired);
     for (const target of [gateway, nodes, delegation, registry]) await manager.setTargetClosed(target, true);
     await registry.publishEpoch();

@@ -83,7 +83,7 @@ const KINDS: readonly Kind[] = [
 ];
 
 for (const kind of KINDS) {
-  describe(`Slashing.${kind.name}`, () => {
+  describe(`Slashing.${kind.name} (proof that a validator signed two conflicting lane headers)`, () => {
     const prove = (slashing: Slashing, key: Wallet, second: Header, first = header(), target: Target = LANE) =>
       slashing[kind.name](target, signedHeader(key, first, target), signedHeader(key, second, target));
 
@@ -173,7 +173,7 @@ for (const kind of KINDS) {
     });
 
     for (const epoch of [0n, 2n]) {
-      it(`reverts with NotInEpoch if either lane header is from epoch ${epoch}, whose signer set does not include the key`, async () => {
+      it(`reverts with NotInEpoch if either lane header names an epoch (${epoch}) in which the signing key was not in the signer set`, async () => {
         const { slashing, members } = await loadFixture(deployPublished);
         const key = members[0]!.key;
         for (const [first, second] of [
@@ -187,7 +187,7 @@ for (const kind of KINDS) {
       });
     }
 
-    it("slashes the validator's whole collateral for conflicting lane headers, even if they target the home gateway", async () => {
+    it("slashes the signer's whole collateral, even if the headers were signed for the gateway on the registry's own chain", async () => {
       const fixture = await loadFixture(deployPublished);
       const { registry, slashing, nodes, delegation, members, home } = fixture;
       const member = members[3]!;
@@ -216,7 +216,7 @@ for (const kind of KINDS) {
   });
 }
 
-describe("Slashing.proveRotations", () => {
+describe("Slashing.proveRotations (proof that a validator signed two conflicting signer set rotations)", () => {
   const ROTATION: Rotation = {
     epoch: 2n,
     validUntil: 2_000_000_000n,
@@ -279,7 +279,7 @@ describe("Slashing.proveRotations", () => {
       .withArgs(members[0]!.key.address, 1);
   });
 
-  it("slashes a validator for rotations signed before it left and rejoined the active set", async () => {
+  it("slashes the signer even if it has since left the active set and rejoined it", async () => {
     const { registry, slashing, members } = await loadFixture(deployPublished);
     const member = members[1]!;
     await registry.connect(member.account).revoke();
@@ -405,7 +405,7 @@ describe("ValidatorRegistry: when a validator can be slashed", () => {
     await expect(slashing.proveBlock(LANE, first, second)).to.emit(registry, "OperatorSlashed");
   });
 
-  it("reverts with NotInEpoch until the registry has published the headers' epoch", async () => {
+  it("reverts with NotInEpoch for conflicting lane headers of an unpublished epoch, and slashes once that epoch is published", async () => {
     const { registry, slashing, members } = await loadFixture(deployPublished);
     const { key } = members[0]!;
     await expect(slashing.proveMessages(...messagesEvidence(key, 2n)))
@@ -468,7 +468,7 @@ describe("ValidatorRegistry: automatic lane pause when a third of the validators
     await expect(registry.pauseLanes()).to.be.revertedWithCustomError(registry, "NoPauseDue");
   });
 
-  it("keeps a failed pause pending even if a new signer set is published before the retry", async () => {
+  it("still lets pauseLanes retry a failed automatic pause after a new signer set is published", async () => {
     const { registry, slashing, gateway, manager, members } = await loadFixture(deploySix);
     await manager.revokeRole(PAUSER_ROLE, await registry.getAddress());
     for (const member of members.slice(0, 2)) await slashing.proveMessages(...messagesEvidence(member.key));
@@ -483,7 +483,7 @@ describe("ValidatorRegistry: automatic lane pause when a third of the validators
     ["one second", 1n],
     ["one day", DAY],
   ] as const) {
-    it(`still counts a slash toward the pause after the next signer set is published, if it came ${when} after the previous set`, async () => {
+    it(`pauses at the second slash among six validators, even if the first came ${when} into an epoch and a new epoch followed`, async () => {
       const { registry, slashing, gateway, members, stranger: caller } = await loadFixture(deploySix);
       await time.increase(wait);
       await slashing.proveMessages(...messagesEvidence(members[0]!.key));
@@ -534,7 +534,7 @@ describe("ValidatorRegistry: automatic lane pause when a third of the validators
     }
   });
 
-  it("does not pause the lanes again if the slashed validator is not in the latest signer set", async () => {
+  it("does not pause reopened lanes again when a validator outside the latest signer set is slashed", async () => {
     const { registry, slashing, gateway, members } = await loadFixture(deployPublished);
     const [left, ...rest] = members;
     await registry.connect(left!.account).revoke();

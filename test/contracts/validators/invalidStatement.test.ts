@@ -147,7 +147,7 @@ async function withHistory(): Promise<RegistryFixture & { readonly history: Hist
   return { ...fixture, history };
 }
 
-describe("Slashing.proveInvalidHead", () => {
+describe("Slashing.proveInvalidHead (proof that a validator signed a wrong hash of a lane's messages)", () => {
   it("reverts with NotOfThisChain if the lane header has another source chain", async () => {
     const { slashing, members, history, home } = await loadFixture(withHistory);
     const statement = signedHeader(members[0]!.key, history.header({ source: 97n, acc: FALSE }));
@@ -221,7 +221,7 @@ describe("Slashing.proveInvalidHead", () => {
   });
 
   for (const toSeq of [0n, 1n, 255n, 256n, 257n, 299n, 300n]) {
-    it(`slashes for a wrong hash chain head at message ${toSeq} of 300 but not for the correct one, even after 300 more messages`, async () => {
+    it(`slashes for a wrong hash of the first ${toSeq} of 300 messages but not for the correct hash, even after 300 more are sent`, async () => {
       const { slashing, members, history } = await loadFixture(withHistory);
       const own = historyOf(history.fixture);
       own.leaves.push(...history.leaves);
@@ -260,7 +260,7 @@ describe("Slashing.proveInvalidHead", () => {
     expect((await registry.operatorOf(members[0]!.address)).status).to.equal(STATUS.slashed);
   });
 
-  it("reverts with StatementIsValid if the hash chain head is correct by now, whatever source block the header states", async () => {
+  it("reverts with StatementIsValid if the signed hash matches the messages sent so far, whatever block number the header states", async () => {
     const { slashing, gateway, members, history } = await loadFixture(withHistory);
     const own = historyOf(history.fixture);
     own.leaves.push(...history.leaves);
@@ -275,7 +275,7 @@ describe("Slashing.proveInvalidHead", () => {
     }
   });
 
-  it("treats only the initial seed as a valid hash chain head on a lane without messages", async () => {
+  it("slashes for a zero hash on a lane without messages, and reverts with StatementIsValid for the lane's initial hash", async () => {
     const fixture = await loadFixture(deployPublished);
     const { slashing, members } = fixture;
     const history = historyOf(fixture);
@@ -289,7 +289,7 @@ describe("Slashing.proveInvalidHead", () => {
   });
 });
 
-describe("Slashing.proveInvalidResult", () => {
+describe("Slashing.proveInvalidResult (proof that a validator signed a wrong hash of a lane's acknowledgments)", () => {
   // Records: 1–3, 4, 5–254, 255–264, 265–266, 267–522, 523, 524–528; checkpoints after 264 and 522.
   const BOUNDARIES = [0n, 3n, 4n, 254n, 264n, 266n, 522n, 523n];
   const END = 528n;
@@ -350,7 +350,7 @@ describe("Slashing.proveInvalidResult", () => {
   });
 
   for (const [index, ackSeq] of [...BOUNDARIES, END].entries()) {
-    it(`slashes for a wrong acknowledgment hash at message ${ackSeq} but not the correct one, proven against the latest hash or a checkpoint`, async () => {
+    it(`slashes for a wrong hash of the acknowledgments of the first ${ackSeq} of 528 messages, but not for the correct hash`, async () => {
       const { slashing, registry, members, history } = await loadFixture(withHistory);
       const key = members[0]!.key;
       const honest = signedHeader(key, history.header({ ackSeq, resAcc: history.resAccs[index]! }));
@@ -395,7 +395,7 @@ describe("Slashing.proveInvalidResult", () => {
     );
   });
 
-  it("slashes for a header whose acknowledged sequence number falls inside a delivered batch, whatever hash it states", async () => {
+  it("slashes for a lane header that acknowledges only part of a batch of messages delivered together, whatever hash it states", async () => {
     const { slashing, members, history } = await loadFixture(withHistory);
     const key = members[0]!.key;
     for (const ackSeq of [1n, 2n, 5n, 253n, 255n, 263n, 300n, 527n]) {
@@ -417,7 +417,7 @@ describe("Slashing.proveInvalidResult", () => {
   });
 });
 
-describe("Slashing.proveInvalidRotation", () => {
+describe("Slashing.proveInvalidRotation (proof that a validator signed a signer set that the registry did not publish)", () => {
   const recordOf = async ({ registry }: RegistryFixture, epoch: bigint): Promise<Rotation> => {
     const { validUntil, signers } = await registry.epochRecord(epoch);
     return { epoch, validUntil, signers: [...signers] };
@@ -451,7 +451,7 @@ describe("Slashing.proveInvalidRotation", () => {
       .withArgs(target.chainId, target.gateway);
   });
 
-  it("reverts with StatementIsValid for a published rotation, even after the gateway has shortened that epoch", async () => {
+  it("reverts with StatementIsValid for a rotation that matches a published epoch, even if that epoch's expiry was later moved up", async () => {
     const fixture = await loadFixture(twoEpochs);
     const { slashing, gateway, members, home } = fixture;
     const record = await recordOf(fixture, 2n);

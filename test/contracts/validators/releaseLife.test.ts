@@ -29,7 +29,7 @@ async function running() {
 }
 
 describe("ReleaseSchedule: validator rewards in a full deployment", () => {
-  it("pays validators and delegators whenever any account closes a period, without an admin call", async () => {
+  it("pays validators and delegators whenever any account closes a reward period, without an admin call", async () => {
     const { delegation, token, operators, user, close } = await loadFixture(running);
     const { cos, releaseSchedule: schedule } = token;
     // Amounts that were due before the first bond belong to the vault.
@@ -60,7 +60,7 @@ describe("ReleaseSchedule: validator rewards in a full deployment", () => {
     expect(await delegation.unsettled()).to.equal(0);
   });
 
-  it("lets a period close even if the COS release fails, and pays the missed rewards in the next period", async () => {
+  it("lets a reward period close even if releasing its COS fails, and pays the missed rewards in the next period", async () => {
     const { delegation, liveness, token, user, close } = await loadFixture(running);
     const { cos, releaseSchedule: schedule } = token;
     await close();

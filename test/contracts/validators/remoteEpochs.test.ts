@@ -22,7 +22,7 @@ const STEP = OVERLAP / 2n;
 const ROTATIONS = scaled(6n, 12n);
 
 describe("Gateway: a remote gateway that is two epochs behind", () => {
-  it("catches up within three rotations so that its messages are accepted, even if a validator changes its key every epoch", async () => {
+  it("has its messages accepted again within three rotation delays, even if a validator changes its key every epoch", async () => {
     const fixture = await deployRegistry({ genesis: 6 });
     const { registry, slashing, gateway, members, manager, home } = fixture;
     for (const member of members) await register(registry, member);

@@ -27,7 +27,7 @@ async function deployRevoked(): Promise<RegistryFixture & { since: bigint }> {
 }
 
 describe("ValidatorRegistry: validator status", () => {
-  describe("revoke, jailMissing", () => {
+  describe("revoke (leaving voluntarily) and jailMissing (removal for being offline)", () => {
     it("reverts with NotAMember if the validator has already left or never registered", async () => {
       const fixture = await loadFixture(deployPublished);
       const { registry, members, others, stranger, admin } = fixture;
@@ -109,7 +109,7 @@ describe("ValidatorRegistry: validator status", () => {
     });
   });
 
-  describe("close", () => {
+  describe("close (permanently ends a validator's registration)", () => {
     it("reverts with WrongOperatorStatus if the validator is still active", async () => {
       const { registry, members } = await loadFixture(deployPublished);
       await expect(registry.close(members[0]!.address))

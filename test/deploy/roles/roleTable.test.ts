@@ -144,7 +144,7 @@ describe("readRoleTable", () => {
     );
   });
 
-  it("flags a role member that renounced its role, including its right to cancel scheduled calls", async () => {
+  it("flags the missing permissions of a guardian that renounced its role, including the right to cancel scheduled calls", async () => {
     const deployment = await loadFixture(deployHome);
     const { guardian } = await parts();
     const account = await guardian.getAddress();

@@ -4,7 +4,7 @@ import { ROLES } from "../../../deploy/roles/roles";
 import { testArtifacts } from "../../support/scenes/deployment";
 
 describe("PARAMETERS role", () => {
-  it("cannot redirect funds, because setTokenAllowed is its only function that takes an address", async () => {
+  it("can call no function that takes an address except setTokenAllowed, so it cannot redirect funds", async () => {
     const naming: string[] = [];
     const functions = ROLES.find(({ name }) => name === "PARAMETERS")?.functions ?? {};
     for (const [contract, names] of Object.entries(functions)) {

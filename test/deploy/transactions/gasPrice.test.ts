@@ -28,7 +28,7 @@ describe("feesOf and noMoreThan: gas price of deployment transactions", () => {
     expect(await feesOf(suggesting("0"), 5_611n)).to.deep.equal({ gasPrice: 0n });
   });
 
-  it("caps the fees at the confirmed gas price, and throws if the chain requires more", async () => {
+  it("caps the fees at the gas price that the user agreed to, and throws if the chain requires more", async () => {
     const offer = (fees: Fees): Promise<Fees> => noMoreThan(gwei("5"), () => Promise.resolve(fees))();
     const one = { gasPrice: gwei("5") };
     const two = { maxFeePerGas: gwei("5"), maxPriorityFeePerGas: gwei("1") };

@@ -83,7 +83,7 @@ describe("sendOnce: transaction retries in tasks and deployments", () => {
     expect(await counts(deploying(signer))).to.deep.equal([1, 1]);
   });
 
-  it("throws nonceUsed if an identical transaction already used the nonce before the call", async () => {
+  it("throws a nonceUsed error if an identical transaction was already mined before sendOnce was called", async () => {
     const { nonce } = await wallet.sendTransaction(call);
     const sending = sendOnce({ signer: wallet, provider, pollMs: 0 }, { ...call, nonce, gasLimit: 30_000 });
     expect((await errorOf(sending, TransactionRejected)).kind).to.equal("nonceUsed");
@@ -102,7 +102,7 @@ describe("sendOnce: transaction retries in tasks and deployments", () => {
     }
   });
 
-  it('stops searching blocks for an "already known" transaction even if the node keeps returning new blocks', async () => {
+  it('gives up searching for a transaction that the node reports as "already known", even if the node returns blocks endlessly', async () => {
     let requests = 0;
     const endless = intercepting(ethers.provider, (method) => {
       if (method !== "eth_getBlockByNumber") return undefined;
@@ -115,7 +115,7 @@ describe("sendOnce: transaction retries in tasks and deployments", () => {
     expect(requests).to.be.lessThan(10_000);
   });
 
-  it("advises a task's user to pass --nonce if any error follows a broadcast that timed out", async () => {
+  it("throws an error that suggests the --nonce option if a broadcast times out and its retry then fails", async () => {
     const session = { ...(await openSession(hre, { quiet: true })), signer: () => Promise.resolve(wallet) };
     for (const message of ["nein", "insufficient funds for gas * price + value"]) {
       faults = [{ message: "request timed out" }, { message }];

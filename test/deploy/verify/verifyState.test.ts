@@ -181,7 +181,7 @@ describe("verifyState: comparing deployed contracts with the deployment paramete
     ]);
   });
 
-  it("accepts a fee changed by an imported admin transaction if the parameters have either the old or the new value", async () => {
+  it("accepts the old or the new marketplace fee in the parameters if the deployment file records the admin's fee change", async () => {
     const { core: deployment } = await loadFixture(deployChains);
     const { games, parameters, deploymentFile } = deployment;
     if (games === undefined || parameters.games === undefined) throw new Error("no games");
@@ -260,7 +260,7 @@ describe("verifyState: comparing deployed contracts with the deployment paramete
     ]);
   });
 
-  it("reports COS allowances of the ecosystem and airdrop vaults, unless an imported admin transaction covers the amount", async () => {
+  it("reports a COS allowance granted by the ecosystem or airdrop vault, unless the deployment file records an approval that covers it", async () => {
     const { core: deployment } = await loadFixture(deployChains);
     const { cos, airdrop, ecosystemVault, airdropVault } = deployment.token!;
     const { user } = await parts();
@@ -309,7 +309,7 @@ describe("verifyState: comparing deployed contracts with the deployment paramete
     ]);
   });
 
-  it("reports NodeStaking prices and floor weight that differ from the parameters", async () => {
+  it("reports NodeStaking node prices and a reward divisor minimum (FLOOR_WEIGHT) that differ from the parameters", async () => {
     const { core: deployment } = await loadFixture(deployChains);
     const { registry } = deployment.parameters;
     if (registry === undefined) throw new Error("no nodes");
@@ -417,7 +417,7 @@ describe("verifyState: comparing deployed contracts with the deployment paramete
     expect(found[0]?.found).to.contain(`"epoch":"${genesis.epoch}"`);
   });
 
-  it("reports a genesis operator or revenue token that was deployed but is not in the parameters", async () => {
+  it("reports an initial validator or a revenue token that is in a contract's constructor arguments but not in the parameters", async () => {
     const { core: deployment } = await loadFixture(deployChains);
     const { registry, revenue } = deployment.parameters;
     if (registry === undefined || revenue === undefined) throw new Error("not the home chain");
@@ -494,7 +494,7 @@ describe("verifyState: comparing deployed contracts with the deployment paramete
     }
   });
 
-  it("notes that a contract was built from another commit, whether or not its bytecode differs", async () => {
+  it("mentions both Git commits if a contract was deployed from a commit other than the local one, even if the bytecode matches", async () => {
     const { core: deployment } = await loadFixture(deployChains);
     const { contracts } = deployment.deploymentFile;
     const { Gateway, QSCFactory } = contracts;

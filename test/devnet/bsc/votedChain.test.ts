@@ -75,7 +75,7 @@ describe("BscEndpoint: emulated block headers and finality votes", () => {
     expect(await ask("parlia_getFinalizedNumber")).to.equal(latest - 2);
   });
 
-  it("includes some blocks' votes up to three headers late, with the source block that BSC requires", async () => {
+  it("delays some finality votes by up to three blocks, and links each vote to the last justified block as BSC does", async () => {
     await stop();
     await start(BSC_TESTNET_RULES);
     const after = async (blocks: number): Promise<string> => {
@@ -96,7 +96,7 @@ describe("BscEndpoint: emulated block headers and finality votes", () => {
     expect(seen.slice(6)).to.deep.equal(["none, 38", "39→40, 39", "40→42, 42", "42→43, 43", "59→60, 60"]);
   });
 
-  it("announces a new validator set in the next epoch header, and lets it vote after the same delay as on BSC", async () => {
+  it("announces a new validator set in the next epoch's first block, and switches to its votes after the same delay as BSC", async () => {
     await mine(25);
     await commandValidators(node, { first: 1, count: 3 });
     await mine(45);
@@ -128,7 +128,7 @@ describe("BscEndpoint: emulated block headers and finality votes", () => {
     expect(finality.finalBy(await header(18)).number).to.equal(16);
   });
 
-  it("keeps headers consistent after evm_revert, and serves the same headers from a second instance", async () => {
+  it("serves valid headers for the new blocks after evm_revert, and the same latest header from a second endpoint on that node", async () => {
     await mine(25);
     await commandValidators(node, { first: 2, count: 5, offline: 1 });
     await mine(2);

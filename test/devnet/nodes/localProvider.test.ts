@@ -104,7 +104,7 @@ describe("LocalProvider", () => {
     }
   });
 
-  it("keeps the Hardhat node working if evm_mine calls alternate with interval-mined blocks that have transactions", async () => {
+  it("lets a Hardhat node with interval mining keep including transactions between manual evm_mine calls", async () => {
     const timed = await startHardhatNode({ chainId: 31_337, blockTime: 0.5 });
     try {
       const [from] = await timed.rpc<string[]>("eth_accounts");

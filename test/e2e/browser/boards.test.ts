@@ -46,7 +46,7 @@ describe("Web app: sample game boards on a small phone", () => {
     await audit(page, name);
   }
 
-  it("plays Heist by keyboard with a first-game hint, honors the mute button, and shows the result with a replay", async () => {
+  it("lets a player play the game Heist by keyboard, see a hint in the first game only, mute the sound and watch the replay", async () => {
     await page.goto("/play/heist?bot");
     await boardOf(page).locator(".hint").waitFor();
     await expectUsable("heist-phone");

@@ -156,7 +156,7 @@ describe("SDK package: a new game from creation to payout", () => {
     expect(await finish("earnings", "--to", TREASURY)).to.equal(0);
   });
 
-  it("lets a game engine play through the bridge command, rejects browser connections, and resumes after a reconnect", async () => {
+  it("lets an external game client play over the SDK bridge command's WebSocket and reconnect, but refuses browser connections", async () => {
     const [{ page: ada }, { page: bob }] = people;
     const bridge = start("bridge", secondId, "--site", site);
     await ada.goto(await bridge.said(/(http\S+grant\S+)/));

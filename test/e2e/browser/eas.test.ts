@@ -53,7 +53,7 @@ describe("Web app: EAS attestations", () => {
     await Promise.all(people.map((person) => person.leave())).finally(() => browser.close());
   });
 
-  it("traces a product lot across three firms, checks a document against its attestation, and shows a forked trace", async () => {
+  it("shows a product lot's supply chain across three firms, detects an altered document, and shows where the chain branches", async () => {
     const step = async (page: Page, text: string, next: string, warning?: string): Promise<string> => {
       await page.getByLabel("Step description").fill(text);
       await page.getByLabel("Next attester (name").fill(next);
@@ -89,7 +89,7 @@ describe("Web app: EAS attestations", () => {
     await audit(buyer, "fork-zh");
   });
 
-  it("shows the subject's consent to share a credit attestation, and reports no consent after it is revoked", async () => {
+  it("shows that a credit attestation's subject consented to sharing it, and shows no consent after the subject revokes it", async () => {
     await farm.goto("/attestations/new");
     await farm.getByLabel("Attestation type").selectOption("credit");
     await farm.getByLabel("Subject (name").fill(shopAddress);
@@ -110,7 +110,7 @@ describe("Web app: EAS attestations", () => {
     await shows(mill, "found no consent");
   });
 
-  it("publishes a notice, and finds a certified attester's product lot by its name", async () => {
+  it("publishes a notice with its effective date, and finds a product lot by name and labels its attester as certified", async () => {
     await farm.goto("/attestations/new");
     await farm.getByLabel("Attestation type").selectOption("notice");
     await farm.getByLabel("Notice title").fill("New prices");

@@ -309,7 +309,7 @@ describe("Web app: explorer", () => {
     expect(await (await page.request.get("/openapi.json")).json()).to.have.property("openapi");
   });
 
-  it("suggests search results while typing, marks unposted rollup data, and runs requests from the API page", async () => {
+  it("suggests search results while typing, labels rollup data that is not posted to L1 yet, and runs requests from the API page", async () => {
     const [player] = settled.args.seats as [string];
     await page.goto("/explorer/api");
     await page.getByText("/api/chains", { exact: true }).click();

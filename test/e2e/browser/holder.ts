@@ -97,7 +97,7 @@ export async function fillBridge(page: Page, way: string, amount: string): Promi
   return page.locator("form.action > .primary");
 }
 
-/** Cashes out all coins, to the account's own address by default; returns the amount, and what is to arrive. */
+/** Withdraws all BNB, to the account's own address by default; returns the amount, and what is to arrive. */
 export async function withdraw(page: Page, to = ""): Promise<readonly [bigint, bigint]> {
   await page.goto("/wallet/cash-out");
   await page.getByLabel("Recipient").fill(to);

@@ -69,7 +69,7 @@ describe("Web app: a malicious sequencer, indexer or sponsor", () => {
   const served = (prefix: string, type: string, body: string): string =>
     `${prefix}/x?${new URLSearchParams({ type, body })}`;
 
-  it("cannot clear browser storage or break navigation with its responses, and causes an indexer warning", async () => {
+  it("cannot clear browser storage or break navigation with its responses, and the app shows a warning about the indexer", async () => {
     await page.goto("/");
     await page.getByRole("complementary", { name: "Indexer" }).waitFor();
     await page.getByRole("link", { name: "Wallet" }).click();

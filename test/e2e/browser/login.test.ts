@@ -75,7 +75,7 @@ describe("Web app: single sign-on for third-party games", () => {
     expect(await ada.passkeys()).to.have.length(1);
   });
 
-  it("links an Apple account and logs in with it, then logs out of the game, unlinks Apple and revokes the session key", async () => {
+  it("lets a player link an Apple account and log in to a game with it, then log out, unlink it and revoke the session key", async () => {
     const { page } = ada as Person;
     const atApple = async (): Promise<void> => {
       await page.getByLabel("Any name").fill("ada");
@@ -123,7 +123,7 @@ describe("Web app: single sign-on for third-party games", () => {
     }
   });
 
-  it("redirects a desktop game's login to any loopback port, but refuses to authorize a session key there", async () => {
+  it("redirects a desktop game's login to a localhost port, but refuses such a login if it also requests a session key", async () => {
     const { page } = ada as Person;
     const client = await import("openid-client");
     const game = createServer((_request, response) => response.end("You can return to the game."));

@@ -12,8 +12,8 @@ const SLOW_GAME = `<p class="ending" id="result" hidden>You won</p>
   });
 </script>`;
 
-describe("The test helper playOut", () => {
-  it("finishes a game on a page so slow that every click exceeds the helper's first timeout", async () => {
+describe("playOut (test helper that clicks through a game until it ends)", () => {
+  it("finishes a game even if the page is so slow that every click times out on its first attempt", async () => {
     const browser = await startBrowser();
     try {
       const page = await browser.newPage();

@@ -9,7 +9,7 @@ import { playground } from "./playground";
 const unfold = (page: Page, title: string): Promise<void> => page.locator("summary", { hasText: title }).click();
 
 describe("Web app: savings accounts", () => {
-  it("warns the recovery partner of a thief's pending payment, and cancels it when owner and partner replace the key", async () => {
+  it("warns a co-signer (recovery partner) of a thief's pending payment, and cancels it when owner and co-signer replace the key", async () => {
     const browser = await startBrowser();
     const { webApp } = await playground();
     try {

@@ -142,7 +142,7 @@ describe("Web app: interruptions during a game", () => {
     await see(bob.page, "This game has ended.");
   });
 
-  it("lets a player practice during matchmaking, and keeps a practice tap from becoming a move in the real game", async () => {
+  it("lets a player practice against a bot during matchmaking, and covers the board when the real game starts to block stray taps", async () => {
     const ada = await someone();
     const bob = await someone();
     for (const { page } of [ada, bob]) await chooseTable(page, "tic-tac-toe", true);

@@ -150,7 +150,7 @@ describe("Web app: with a browser extension wallet", () => {
     expect(wallet.prompts).to.deep.equal(["eth_requestAccounts", "eth_requestAccounts"]);
   });
 
-  it("explains why core nodes are closed, adds the chain to the wallet, and stakes only once on a double click", async () => {
+  it("explains why 100 BNB core nodes cannot be staked yet, adds the chain to the wallet, and stakes only once on a double click", async () => {
     await open(page, "Earn", "Nodes");
     await see(page, "Core nodes open once 4 cellular nodes have been staked.");
     await button(page, LOCK).dblclick();

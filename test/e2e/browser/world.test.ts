@@ -71,7 +71,7 @@ describe("Web app: 3D world", () => {
     await audit(bob, "world-plaza");
   });
 
-  it("lets a creator publish a ticket and a paid model whose file is not public, and lets another user buy the model", async () => {
+  it("lets a creator publish an entry ticket and a paid 3D model whose file stays private, and lets another user buy the model", async () => {
     for (const page of [ada, bob]) await useWallet(page);
     for (const [kind, name] of [
       ["ticket", "Ada’s ticket"],

@@ -88,7 +88,7 @@ describe("world.html: standalone viewer with a third-party file server", () => {
     expect(last.kB - first.kB).to.be.below(3_000);
   });
 
-  it("moves by keyboard and by tap, and hides the nearest parcel after a WebGL context loss until the user shows it again", async () => {
+  it("moves the visitor by keyboard and by tap, and hides the nearest land parcel after a WebGL context loss until asked to show it", async () => {
     await visit("50,50");
     await see(page, "Place 50 50");
     await page.keyboard.down("d");

@@ -229,7 +229,7 @@ describe("Web app: a new user on a phone over four years", () => {
 
 /** It moves the home chain's clock by a week, which layer 2 does not survive. */
 describe("Web app: complaints about files", () => {
-  it("lets a user file a complaint and the arbiter uphold it a week later, after which the file server responds with 410", async () => {
+  it("lets a user report a file and an arbiter uphold the complaint a week later, after which the file's URL responds with 410", async () => {
     const [browser, local] = await Promise.all([startBrowser(), playgroundForTimeTravel()]);
     try {
       const { home } = local.network;

@@ -190,7 +190,7 @@ describe("ops/haproxy.cfg: two web servers", () => {
     });
   }
 
-  it("routes /rollup to the web server if the site has no sequencer of its own, even for a seated player", async () => {
+  it("routes /rollup to the web server if the site runs no sequencer, even if the request has the token of a player in a game", async () => {
     const { text } = await send(proxy.origin, "/rollup", { headers: bearer("seat:1/0") });
     expect(text).to.contain("UPSTREAM_UNAVAILABLE");
   });
@@ -249,7 +249,7 @@ describe("ops/haproxy.cfg: several web servers and sequencers", () => {
     for (const { server } of Object.values(upstreams)) server.close().closeAllConnections();
   });
 
-  it("spreads IP addresses over the web servers, and moves only those whose server is down", async () => {
+  it("spreads clients over the web servers by IP address, and reassigns only the clients of a server that goes down", async () => {
     const names = await namesFor("/network");
     expect([...new Set(names)]).to.have.members(["web1", "web2", "web3"]);
     const sockets = await Promise.all(ADDRESSES.map((address) => socketAt(`${proxy.origin}/changes`, address)));
@@ -393,7 +393,7 @@ describe("ops/haproxy.cfg: a site with its own sequencer", () => {
     expect(await keysOf("requests_by_client")).to.have.members(["client:bearer", "client:query", "client:cookie"]);
   });
 
-  it("rate-limits a seated player's token by IP address outside /rollup", async () => {
+  it("rate-limits requests outside /rollup by IP address, even if they have the token of a player in a game", async () => {
     await start();
     await get("/network", { headers: bearer("seat:1/0") });
     expect(await keysOf("requests_by_client")).to.deep.equal(["127.0.0.1"]);
@@ -457,7 +457,7 @@ describe("ops/haproxy.cfg: a site with its own sequencer", () => {
     }
   });
 
-  it("responds with 403 to a WebSocket request for the sequencer unless it has a seated player's token", async () => {
+  it("responds with 403 to a WebSocket request for the sequencer unless it has the token of a player in a game", async () => {
     await start();
     const path = (subject: string) => `/rollup/ws?${TOKEN_PARAMETER}=${tokens.issue(subject, 600)}`;
     const refused = ["/rollup/ws", path("client:a")].map((each) => get(each, { headers: WEBSOCKET }));
@@ -505,7 +505,7 @@ describe("ops/haproxy.cfg: a site with its own sequencer", () => {
     expect(sequencer.held).to.have.length(0);
   });
 
-  it("limits one IP address to half of the sequencer's public connections, and serves seated players when all are in use", async () => {
+  it("limits one IP address to half of the sequencer's public connections, and still serves players in a game when all are in use", async () => {
     await start();
     // The first four go ahead, because another thread of the proxy could count the fifth before the fourth is routed.
     void times(4, () => get("/rollup/hold"));
@@ -521,7 +521,7 @@ describe("ops/haproxy.cfg: a site with its own sequencer", () => {
     expect(sequencer.held).to.have.length(16);
   });
 
-  it("responds with 429 to a flooding client, player or IP address, but still serves other token holders at that address", async () => {
+  it("responds with 429 to a token or IP address over its rate limit, but still serves other players' tokens at that address", async () => {
     await start();
     const exceed = (table: string, key: string, rate: string) =>
       proxy.command(`set table ${table} key ${key} data.${rate} 100000`);
@@ -537,7 +537,7 @@ describe("ops/haproxy.cfg: a site with its own sequencer", () => {
     expect(await seatFlood).to.contain(429);
   });
 
-  it("drops an IP address's excess connections under load, but still serves seated players and light users", async () => {
+  it("drops an IP address's excess connections under load, but still serves addresses with a player in a game or few connections", async () => {
     // The threshold is lowered, so that the test needs few sockets.
     await startEdited('"$CROWDED_CONNECTIONS"', "10");
     await get("/rollup", { headers: bearer("seat:1/0"), localAddress: "127.0.0.2" });

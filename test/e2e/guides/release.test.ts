@@ -107,7 +107,7 @@ describe("Release archives", () => {
     expect(await response.text()).to.equal(readFileSync(join(REPOSITORY, "dist/web/index.html"), "utf8"));
   });
 
-  it("is tested against an npm start network that runs two Hardhat nodes and stops with exit code 0", async () => {
+  it("is tested against a local network (npm start) that runs two Hardhat nodes and exits with code 0 when stopped", async () => {
     expect((await network.waitForLine(/chains:/)).match(/hardhat node/g)).to.have.lengthOf(2);
     expect(await network.stop()).to.equal(0);
   });

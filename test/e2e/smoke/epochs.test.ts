@@ -253,7 +253,7 @@ describe("Relayer: automatic signer set rotation across two chains", () => {
     expect(await callsOf(remote, remote.gateway, GATEWAY.getFunction("rotate").selector)).to.equal(1);
   });
 
-  it("switches to its new key in a remote signer without a restart, so messages are delivered with another validator offline", async () => {
+  it("starts signing with its new key in a remote signer without a restart, so messages are delivered while another validator is offline", async () => {
     await lose("alice");
     await expectLanesWork();
   });
@@ -277,7 +277,7 @@ describe("Relayer: automatic signer set rotation across two chains", () => {
     await expectLanesWork();
   });
 
-  it("catches up a gateway that was unreachable for two epochs, using stored signatures of keys that have since been lost", async () => {
+  it("updates a gateway that missed two rotations, using stored rotation signatures from keys that have since been lost", async () => {
     remote.endpoint.set({ kind: "status", status: 503 });
     await lose("carol");
     await setSigner("carol", "carol2");

@@ -129,7 +129,7 @@ describe("Explorer: in-browser verification of indexer data", () => {
     expect(await prove(back)).to.deep.equal(CONSISTENT);
   });
 
-  it("detects a server that reports a failed message as reclaimed although it is not reclaimable", async () => {
+  it("detects a server that reports a failed message as refunded (reclaimed) although the message does not allow refunds", async () => {
     const failed = await scene.lastId(scene.home);
     expect(
       await prove(failed, {
@@ -147,7 +147,7 @@ describe("Explorer: in-browser verification of indexer data", () => {
     expect(await prove(await scene.lastId(scene.home), lies)).to.include({ part: "format" });
   });
 
-  it("rejects a block as stale evidence after ten minutes on a chain with finality votes, and after an hour on other chains", async () => {
+  it("stops accepting a block as proof of current state after ten minutes on a chain with finality votes, or an hour on other chains", async () => {
     const id = await scene.send(scene.remote);
     await scene.settle();
     const waiting = await scene.message(id);
@@ -164,7 +164,7 @@ describe("Explorer: in-browser verification of indexer data", () => {
     expect(await withoutVotes(3_601)).to.be.instanceOf(Unavailable);
   });
 
-  it("detects forged finality votes for a known public chain that has no such votes", async () => {
+  it("detects a server that supplies BSC-style finality votes for a public chain that is known to have none", async () => {
     const { source } = await scene.indexer.get<Evidence>(`/messages/${first}/evidence`);
     const honest = proverOf();
     const ask: Prover["ask"] = (path, body) => honest.ask(path.replace("/204/", "/31337/"), body);
@@ -174,7 +174,7 @@ describe("Explorer: in-browser verification of indexer data", () => {
       .and.include({ part: "votes" });
   });
 
-  it("dates its trust in a BSC validator set from the first verification, even if the block header has a later timestamp", async () => {
+  it("records the time of the first verification as the start of its trust in a BSC validator set, not a later block timestamp", async () => {
     const { source } = await scene.indexer.get<Evidence>(`/messages/${first}/evidence`);
     const trust = noTrust();
     const early = Math.floor(Date.now() / 1_000) - 86_400;
@@ -349,7 +349,7 @@ describe("Explorer: in-browser verification of indexer data", () => {
     expect(verdict).to.include({ kind: "unavailable" }).and.property("text").to.contain("eth_getProof");
   });
 
-  it("follows BSC validator set changes from a stored set only if that set was trusted within the last five days", async () => {
+  it("verifies BSC validator set changes starting from the set saved in the browser, unless that set is over five days old", async () => {
     const trust = noTrust();
     await prove(first, {}, trust);
     const before = structuredClone(trust);
@@ -433,7 +433,7 @@ describe("Explorer: in-browser verification of indexer data", () => {
     });
   });
 
-  it("verifies an old message against the hash chain checkpoint that follows it", async () => {
+  it("verifies an old message against the next checkpoint, a hash that the gateway stores every 256 messages", async () => {
     const { home } = scene;
     const burst = await deploy<BurstSenderMock>("BurstSenderMock", [], home.admin);
     await mined(
@@ -466,7 +466,7 @@ describe("Explorer: in-browser verification of indexer data", () => {
       hashes = (await postPlayedBatches(scene.layer2)).map(({ hash }) => hash);
     });
 
-    it("uses storage slots and a max clock lag that match the Rollup contract", async () => {
+    it("uses the same storage slots and the same MAX_CLOCK_LAG constant as the Rollup contract", async () => {
       const { Rollup } = JSON.parse(readFileSync("tools/snapshots/layout.json", "utf8")) as Record<string, string[]>;
       for (const [name, slot] of Object.entries(ROLLUP_SLOT)) {
         expect(Rollup?.join("|")).to.contain(`|${slot}:0 ${name}:`);
@@ -479,7 +479,7 @@ describe("Explorer: in-browser verification of indexer data", () => {
       expect(checked()).to.deep.equal(["Votes", "Batch", "Inputs", "Execution"]);
     });
 
-    it("reports a batch as proven only if the user has manually confirmed the BSC validator set, and as consistent otherwise", async () => {
+    it("labels a valid batch as proven if the user has manually confirmed the BSC validator set, and only as consistent otherwise", async () => {
       const trust = noTrust();
       for (const hash of hashes) expect(await replay(hash, {}, trust)).to.deep.equal(CONSISTENT);
       trust.validators[31_337] = { ...trust.validators[31_337]!, isCompared: true };
@@ -652,7 +652,7 @@ describe("Explorer: in-browser verification of indexer data", () => {
     const pay = (amount: bigint, nonce: bigint) =>
       bodyOf(scene.layer2, 0, [player(1).key, { kind: "Transfer", from: 2, to: 4, amount }, nonce]);
 
-    it("finds the invalid segment of a batch, and rejects the batch's data once a fraud proof has removed it from L1", async () => {
+    it("identifies the segment of a batch whose posted state is wrong, and rejects the batch once a fraud proof has removed it from L1", async () => {
       const { layer2 } = scene;
       const { rollup, prover, other } = layer2.fixture;
       const lie = await layer2.post(Layer2.lie(await layer2.draft([pay(1n, 1n), pay(1n, 2n)]), 1));
@@ -681,7 +681,7 @@ describe("Explorer: in-browser verification of indexer data", () => {
         ({ hash } = await layer2.postBlobs(draft, poster, kzg, blobs));
       });
 
-      it("re-executes the same transactions as the indexer from two blobs whose unused bytes are not zero", async () => {
+      it("verifies a batch that spans two blobs, and the indexer lists its transactions, even if unused blob bytes are not zero", async () => {
         expect(await replay(hash)).to.deep.equal(CONSISTENT);
         expect(checked()).to.deep.equal(["Votes", "Batch", "Inputs", "Blobs", "Execution"]);
         const { indexer } = scene;
@@ -722,7 +722,7 @@ describe("Explorer: in-browser verification of indexer data", () => {
           expect(await replay(hash, { replay: change })).to.include({ kind: "lie", part }));
       }
 
-      it("finds the invalid segment of a batch that includes a forced game timeout while moves are halted", async () => {
+      it("identifies the segment with a wrong posted state in a batch that has a game timeout forced via L1 while game moves are paused", async () => {
         const { layer2, home } = scene;
         const { rollup } = layer2.fixture;
         const from = (await layer2.now()) + (await rollup.CHALLENGE_SECONDS()) + (await rollup.HALT_NOTICE()) + 600n;

@@ -137,7 +137,7 @@ describe("Indexer: end to end", () => {
     await supply({ onTheWay: "0", verdict: "balanced" });
   });
 
-  it("reports HEADER_NOT_DUE, an expired deadline, a retry, and a separate status for each message of one delivery", async () => {
+  it("reports why a message is waiting (HEADER_NOT_DUE) and that it has expired, then each message's status after delivery and a retry", async () => {
     await mined(home.gateway.setLimits(remote.chainId, { ...LIMITS, headerInterval: 60_000 }));
     const deadline = BigInt((await home.provider.getBlock("latest"))!.timestamp + 100);
     const ids = [
@@ -171,7 +171,7 @@ describe("Indexer: end to end", () => {
     expect(await scene.message(id)).to.include({ status: "sent", payload: "0x00bb" });
   });
 
-  it("lists L2 transactions by batch, owner and game session, as well as an owner's state leaves and a batch's certifiers", async () => {
+  it("lists L2 transactions by batch, owner and game session, an owner's state tree leaves, and the validators that certified a batch", async () => {
     const { rollup } = scene.layer2.fixture;
     const [, { hash, batch }] = await postPlayedBatches(scene.layer2);
     const digest = certificateDigest(
@@ -463,7 +463,7 @@ describe("Indexer: end to end", () => {
     );
   });
 
-  it("stores no logs that a quorum of RPC endpoints does not confirm, and reports no excess token supply while one chain lags [INDEXER-1]", async () => {
+  it("stores event logs only if a quorum of RPC endpoints confirms them, and reports no excess token supply while one chain lags [INDEXER-1]", async () => {
     const liar = await kept(FaultyEndpoint.before(scene.voted.url));
     const dead = await kept(FaultyEndpoint.before(scene.voted.url));
     liar.set({ kind: "partialLogs" });

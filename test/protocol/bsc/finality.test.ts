@@ -27,7 +27,7 @@ for (const [library, parseKeys] of libraries) {
       return finality;
     }
 
-    it("proves block N-2 final from the votes in each recorded header N, across a change from four validators to three", () => {
+    it("proves from the votes in each recorded header that the block two before it is final, even as four validators become three", () => {
       const finality = followed();
       expect(parseExtraData(at(3000)).announcement?.validators).to.have.length(4);
       expect(parseExtraData(at(4000)).announcement?.validators).to.have.length(3);
@@ -66,7 +66,7 @@ for (const [library, parseKeys] of libraries) {
       expect([by(4011, old), by(4011, next)]).to.deep.equal(["SIGNATURE_INVALID", "accepted"]);
     });
 
-    it("throws SET_UNKNOWN for votes from an epoch that it has not verified, and advances only to a finalized epoch header", () => {
+    it("throws SET_UNKNOWN for votes by a validator set that it has not verified, and takes a new set only from a finalized epoch header", () => {
       const finality = trusting(at(3000));
       expect(finality.finalBy(at(4048)).number).to.equal(4046);
       expect(outcome(() => finality.finalBy(at(4049)))).to.equal("SET_UNKNOWN");

@@ -16,7 +16,7 @@ const blockAt = (number: number, time: number): RpcHeader => timed({ ...at(4045)
 const trusting = (header: RpcHeader, ...forks: Omit<Fork, "name">[]): BscFinality =>
   new BscFinality(header, headerHash(header), parseBlsKeys, scheduleOf(forks.map((fork) => ({ name: "", ...fork }))));
 
-describe("BscFinality: hard fork schedule", () => {
+describe("BscFinality: hard forks that change the epoch length or the vote interval (blocks between finality votes)", () => {
   // The headers are from BSC's node, whose validator voted on every second block from block 3,063 on.
   it("verifies votes recorded from a real BSC node before and after a fork that changes the vote interval [CHAIN-12]", () => {
     const { epoch, before, after } = recorded;
@@ -36,7 +36,7 @@ describe("BscFinality: hard fork schedule", () => {
     return [outcome(() => finality.finalBy(carrier, source)), outcome(() => finality.prove(source, carrier))];
   }
 
-  it("selects the vote interval by the final block's timestamp, which an RPC endpoint cannot forge [CHAIN-12]", () => {
+  it("selects the vote interval by the timestamp of the block being proven final, which an RPC endpoint cannot forge [CHAIN-12]", () => {
     const finality = trusting(epochHeader(3_000, validators), { time: FORK_TIME, voteInterval: 2 });
     expect(skipping(finality, FORK_TIME, FORK_TIME)).to.deep.equal(["accepted", "accepted"]);
     expect(skipping(finality, FORK_TIME - 1, FORK_TIME)).to.deep.equal(["NOT_ADJACENT", "NOT_ADJACENT"]);
@@ -45,7 +45,7 @@ describe("BscFinality: hard fork schedule", () => {
     expect(outcome(() => finality.finalBy(carrier, blockAt(3_100, FORK_TIME)))).to.equal("NOT_ADJACENT");
   });
 
-  it("stops accepting a longer vote interval just before a fork shortens it", () => {
+  it("rejects votes that are two blocks apart in the last second before a fork that shortens the interval to one block", () => {
     const forks = [
       { time: 1, voteInterval: 2 },
       { time: FORK_TIME, voteInterval: 1 },
@@ -55,7 +55,7 @@ describe("BscFinality: hard fork schedule", () => {
     expect(skipping(finality, FORK_TIME - 1, 1)).to.deep.equal(["NOT_ADJACENT", "NOT_ADJACENT"]);
   });
 
-  it("expects epoch headers at both epoch lengths around a fork, and only at the new length afterward", () => {
+  it("expects an epoch to start at multiples of the old or the new length around a fork, and only of the new length a day later", () => {
     const ahead = (time: number): readonly number[] =>
       trusting(timed(epochHeader(3_000, validators), time), { time: FORK_TIME, epochLength: 2_500 }).epochsAhead(5);
     expect(ahead(FORK_TIME)).to.deep.equal([4_000, 5_000, 6_000, 7_000, 7_500]);

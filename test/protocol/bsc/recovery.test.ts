@@ -32,11 +32,11 @@ function later(set: readonly TestValidator[], { signers = set, voters = set.leng
 const keeping = (count: number): readonly TestValidator[] => [...trusted.slice(0, count), ...others].slice(0, 21);
 
 describe("verifyLaterSet: trusting a newer BSC validator set after a gap in finality votes", () => {
-  it("accepts the set if 15 of the 21 trusted keys voted, and rejects it with exactly two thirds [CHAIN-11]", () => {
+  it("accepts the new set if 15 of the 21 previously trusted keys voted, and rejects it if only 14 did [CHAIN-11]", () => {
     expect([21, 15, 14].map((count) => later(keeping(count)))).to.deep.equal(["accepted", "accepted", "UNTRUSTED_SET"]);
   });
 
-  it("rejects a set that just over a third of the trusted keys forged [CHAIN-11]", () => {
+  it("rejects a forged set that only 8 of the 21 previously trusted keys voted for [CHAIN-11]", () => {
     const attackers = trusted.slice(0, 8);
     expect(later(attackers)).to.equal("UNTRUSTED_SET");
     expect(later(keeping(8))).to.equal("UNTRUSTED_SET");
@@ -71,7 +71,7 @@ describe("verifyLaterSet: trusting a newer BSC validator set after a gap in fina
     expect(later(set, { signers: [attacker] })).to.equal("UNTRUSTED_SET");
   });
 
-  it("accepts a set with a previously unknown key if that key is not among the voters", () => {
+  it("accepts a set that adds an unknown key if that key did not vote", () => {
     const signers = trusted.slice(0, 20);
     expect(later([...signers, ...testValidators(100, 1)], { signers, voters: 20 })).to.equal("accepted");
   });

@@ -21,7 +21,7 @@ describe("parseDistribution: token allocation files", () => {
     expect(parse({ vestDays: "2" }).allocations[0]).to.include({ start: NOW, duration: 2 * DAY });
   });
 
-  it("halves the amount in each vesting phase, gives the remainder to the last phase, and applies the cliff to the first", () => {
+  it("vests half of the remaining amount in each phase and all the rest in the last, and applies the cliff only to the first phase", () => {
     expect(parse({ vestDays: "2", cliffDays: "1", phases: "3" }).allocations.map(Object.values)).to.deep.equal([
       ["Team 1/3", "ada", 50n, NOW, 2 * DAY, DAY],
       ["Team 2/3", "ada", 25n, NOW + 2 * DAY, 2 * DAY, 0],

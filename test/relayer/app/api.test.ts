@@ -54,7 +54,7 @@ describe("Relayer HTTP API", () => {
     await store.close();
   });
 
-  it("reports pruned messages and attestations in its responses and in the inspect command", async () => {
+  it("reports up to which point old messages and attestations were deleted, and the inspect command shows such a message as pruned", async () => {
     for (const seq of [1n, 2n, 3n]) {
       const header = headerAt(seq, seq, id(`acc ${seq}`));
       await store.blocks.record(LANE, { cursor: seq, messages: messagesUpTo(seq, seq), results: [], header });

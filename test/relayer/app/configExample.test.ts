@@ -86,7 +86,7 @@ describe("relayer/config.example.yaml", () => {
     expect(missing).to.deep.equal([]);
   });
 
-  it("leaves the sequencer's keys to the site's example and the specification", () => {
+  it("omits the sequencer's settings, which the site's example configuration and the specification document instead", () => {
     const example = uncommented(text);
     const repeated = keys.filter(({ path }) => placeOf(path).source !== text && found(example, path).length > 0);
     expect(repeated.map(({ path }) => path.join("."))).to.deep.equal([]);

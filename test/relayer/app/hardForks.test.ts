@@ -131,7 +131,7 @@ describe("Relayer: hard fork settings and quorumFallback (trusting an RPC quorum
     expect(await upcomingForks(chainOf(), signal)).to.deep.equal({ responses: 1, unknownAt: FORK_TIME });
   });
 
-  it("warns if no RPC endpoint supports eth_config", async () => {
+  it("warns that it cannot detect upcoming forks if no RPC endpoint supports eth_config", async () => {
     expect((await forkWarnings([chainOf()], signal)).join()).to.include("eth_config");
   });
 
@@ -171,7 +171,7 @@ describe("Relayer: hard fork settings and quorumFallback (trusting an RPC quorum
     expect(fallbackWarnings([chainOf()], (await watch(chainOf(), [[]])).metrics)).to.deep.equal([]);
   });
 
-  it("starts on BSC with quorumFallback, and warns in status until the process stops, even after the setting is removed", async () => {
+  it("shows a warning in the status command while a process started with quorumFallback runs, even if the setting was since removed", async () => {
     const settings = { roles: { watchtower: true }, api: { port: await freePort() } };
     const fallback = configOf({ quorumFallback: true, votes: undefined, contracts: { StateChannels: CONTRACT } });
     const config = { ...fallback, roles: { ...fallback.roles, ...settings.roles } };

@@ -97,7 +97,7 @@ describe("Relayer: rotating the signing key to a remote signer", () => {
     await time.increaseTo((await gateway.epochValidUntil((await gateway.currentEpoch()) - 1n)) + 1n);
   }
 
-  it("does not advise dropping a key that is in use when a third key has been registered", async () => {
+  it("advises keeping the second key, which is still in the signer set, if a third key has been registered", async () => {
     const summary = async () => (await readKeyRotation([new ChainAccess(config.chains[0]!)], keys, signal))?.summary;
     await register(namedWallet("a key that was registered by mistake"));
     expect(await summary()).to.contain("Set nextSigner to that key");
@@ -107,7 +107,7 @@ describe("Relayer: rotating the signing key to a remote signer", () => {
     expect(await summary()).to.contain(`${next.address} is still needed, so move the value of nextSigner to signer`);
   });
 
-  it("keeps the old key while a gateway has yet to reach the epochs that contain it", async () => {
+  it("does not report the rotation as complete while a gateway is still at an epoch from before the old key was replaced", async () => {
     await register(next);
     await publish();
     const home = new ChainAccess(config.chains[0]!);

@@ -639,7 +639,7 @@ describe("relayer configuration", () => {
     });
   });
 
-  it("gives a sequencer default quotas, and parses the fast table wagers (fastStakes) as whole-token amounts", () => {
+  it("gives a sequencer default quotas, and parses its wager caps for tables with short turns (fastStakes) as whole-token amounts", () => {
     const sequencerOf = (given: Record<string, unknown>) => {
       const document = minimal();
       sequence(document, given);

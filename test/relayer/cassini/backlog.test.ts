@@ -15,7 +15,7 @@ describe("Deliverer: message backlog", () => {
 
   afterEach(() => scene.operator.close());
 
-  it("tries a different batch after each revert, reports delivery_stuck if all of them revert, and resumes once one succeeds [CASSINI-8]", async () => {
+  it("tries other subsets of the backlog after a revert, reports delivery_stuck if all revert, and resumes once one succeeds [CASSINI-8]", async () => {
     const { here, there, operator, offered } = scene;
     for (let index = 0; index < 17; index++) here.send();
     there.send();

@@ -16,7 +16,7 @@ import { epochOf } from "../../support/scenes/operators";
 
 const GENESIS = epochOf(1n, ["a", "b", "c", "d"]);
 
-describe("advance: deriving lane headers from gateway logs", () => {
+describe("advance, which derives lane headers (the lane summaries that validators sign) from gateway logs", () => {
   let chain: FakeChain;
 
   beforeEach(() => {
@@ -62,7 +62,7 @@ describe("advance: deriving lane headers from gateway logs", () => {
     return headers;
   }
 
-  it("derives one header for each header interval in which the lane changed", async () => {
+  it("derives one header for each fixed interval of blocks in which the lane changed", async () => {
     for (const gap of [1, 1, 6, 0, 3, 9, 1]) {
       chain.send();
       if (gap === 0) chain.send();
@@ -98,7 +98,7 @@ describe("advance: deriving lane headers from gateway logs", () => {
     }
   });
 
-  it("stores with each header exactly the messages that it is the first to cover", async () => {
+  it("stores with each header exactly the messages that were sent since the previous header", async () => {
     chain.send();
     chain.mine(4);
     chain.send();
@@ -126,7 +126,7 @@ describe("advance: deriving lane headers from gateway logs", () => {
     expect(headersOf(await derive())).to.deep.equal([]);
   });
 
-  it("follows a change of the header interval", async () => {
+  it("applies a change to the header interval, the number of blocks between headers", async () => {
     chain.send();
     chain.mine(3);
     chain.setHeaderInterval(3n);
@@ -142,7 +142,7 @@ describe("advance: deriving lane headers from gateway logs", () => {
     expect(headers.map(({ toSeq }) => toSeq)).to.deep.equal([1n, 2n, 3n]);
   });
 
-  it("stops at the last complete header interval, so that every stored message is covered by a header", async () => {
+  it("stores no messages from a block interval that has not ended yet, because no header covers them", async () => {
     chain.settle();
     const aligned = chain.head;
     chain.send();

@@ -311,7 +311,7 @@ describe("Relayer messaging (runCassini): four relayers and two simulated chains
     await until("Alice signs", () => alice.count("signed") > 0, { details });
   });
 
-  it("derives the number of peers needed for signature recovery from the proven signer set, not from an unverified RPC response", async () => {
+  it("counts how many peers must return its earlier signatures from the proven signer set, not from an unverified RPC response", async () => {
     const [alice] = operators as [Operator];
     for (const peer of peers) peer.down = true;
     here.send();
@@ -362,7 +362,7 @@ describe("Relayer messaging (runCassini): four relayers and two simulated chains
     expect(alice.events.find(({ kind }) => kind === "recovered")).to.deep.include({ responded: 2 });
   });
 
-  it("stores as evidence a peer's copy of a signature by its own key that conflicts with its database", async () => {
+  it("stores evidence if a peer serves a signature by this relayer's own key that conflicts with one in the relayer's database", async () => {
     const [alice] = operators as [Operator];
     here.settle();
     const header = here.headerAt(here.head);

@@ -130,7 +130,7 @@ describe("Attestor: restoring from an online backup", () => {
     expect(adopted).to.deep.include({ adopted: all.length - 1 });
   });
 
-  it("reproduces identical signatures if no peer has the ones that it made after the backup", async () => {
+  it("recreates the signatures that it made after the backup, byte for byte, if no peer has a copy of them", async () => {
     const { restored, all } = await lostAfterBackup();
     // Operators of the same names with empty stores.
     await start(restored, [await opened("bob"), await opened("carol")]);

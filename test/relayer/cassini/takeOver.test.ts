@@ -91,7 +91,7 @@ describe("Deliverer: taking over from another process of the same operator", () 
     expect((await store.deliveries.ofMessage(THERE, 1n)).map(({ status }) => status)).to.deep.equal(["delivered"]);
   });
 
-  it("waits for the target chain to show the other process's mined delivery, and sends a new one only after a timeout", async () => {
+  it("does not resend a delivery that the other process recorded as mined but the target chain does not show, until a timeout passes", async () => {
     await process("is not shown").step(signal);
     await watch();
     const timeout = await process("sends").step(signal);

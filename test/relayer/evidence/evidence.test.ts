@@ -169,7 +169,7 @@ describe("Relayer: slashing evidence", () => {
       expect([lines.length, needs]).to.deep.equal([3, []]);
     });
 
-    it("proves lane headers invalid once it has read the lane's history, even after new messages and pruning", async () => {
+    it("proves signed lane headers false once it has read the lane's history, even if messages are then added and old ones deleted", async () => {
       const relayer = await scene.startRelayer({ submitEvidence: true });
       const [first, second, third, fourth] = attesters() as [Wallet, Wallet, Wallet, Wallet];
       serve(first, outbound(lane.early, { acc: FALSE }));
@@ -209,7 +209,7 @@ describe("Relayer: slashing evidence", () => {
       expect(await relayer.store.evidence.signersToCheck(2n ** 62n, 2n ** 62n)).to.deep.equal([OFFENDER.address]);
     });
 
-    it("verifies a limited number of new signatures per response, and the others in the next round", async () => {
+    it("verifies a limited number of new signatures from each peer response, and the rest at the next poll", async () => {
       const relayer = await scene.startRelayer();
       serve(OFFENDER, rotation(REMOTE));
       for (let index = 0; index < NEW_PER_RESPONSE; index++) serve(namedWallet(`stranger ${index}`), rotation(REMOTE));
@@ -463,7 +463,7 @@ describe("Relayer: slashing evidence", () => {
       expect(await statuses(relayer)).to.deep.equal(["expired"]);
     });
 
-    it("resends a slashing transaction that reverted on chain, but only in the next round of turns", async () => {
+    it("resends a slashing transaction that reverted on chain, but only after the other relayers have had their turn to send", async () => {
       let isTooLow = true;
       const { url } = await scene.startEndpoint((method, result) =>
         method === "eth_estimateGas" && isTooLow ? "0xc350" : result,
@@ -499,7 +499,7 @@ describe("Relayer: slashing evidence", () => {
       expect([await punished(), (await sent()) - before]).to.deep.equal([[OFFENCE.invalidRotation], 1]);
     });
 
-    it("sends nothing if the simulation shows a slash that is not final yet", async () => {
+    it("sends nothing if its simulation shows that someone else has already slashed the offender in a block that is not final yet", async () => {
       const lagging = await laggingEndpoint();
       const relayer = await scene.startRelayer({ submitEvidence: true, rpcUrls: [lagging.url] });
       await relayer.detect();
@@ -524,7 +524,7 @@ describe("Relayer: slashing evidence", () => {
     });
   });
 
-  it("expires evidence if the signed lane header later becomes correct, and still detects the offender's next offense", async () => {
+  it("expires evidence of a false lane header if later messages make that header true, and still detects the signer's next offense", async () => {
     const relayer = await scene.startRelayer();
     const header = { ...lane.late, toSeq: 260n, acc: "" };
     const snapshot = await network.provider.send("evm_snapshot", []);

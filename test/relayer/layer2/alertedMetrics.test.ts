@@ -14,7 +14,7 @@ const valuesOf = async (gauge: Gauge<string>, label: string): Promise<object> =>
   Object.fromEntries((await gauge.get()).values.map(({ labels, value }) => [labels[label], value]));
 
 describe("Relayer: metrics for the rollup alerts", () => {
-  it("sets the last-progress time at startup, so that a follower that never progresses still triggers the alert", async () => {
+  it("initializes the last-progress timestamp at startup, so that the stall alert fires even if no batch is ever processed", async () => {
     const metrics = new Metrics();
     rollupObserver({ log, metrics, clock, chainId: 1n });
     expect(await valuesOf(metrics.lastProgress, "part")).to.deep.equal({ rollup: 7 });

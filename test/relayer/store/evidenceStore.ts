@@ -46,7 +46,7 @@ export function shouldKeepEvidence(store: () => Store, another: () => Promise<St
       expect(await one.all()).to.deep.equal([{ ...newer, status: "slashed" }]);
     });
 
-    it("deletes old suspect signatures and closed evidence, but never open evidence", async () => {
+    it("deletes old signatures that were kept as possible evidence, and old closed cases, but never an open case", async () => {
       const repository = store().evidence;
       await repository.add(evidence);
       await repository.addCandidate(statementAt(1n), "peer");
@@ -60,7 +60,7 @@ export function shouldKeepEvidence(store: () => Store, another: () => Promise<St
       expect(await repository.all()).to.deep.equal([]);
     });
 
-    it("limits the suspect signatures stored per key and source, and evicts only those that were already checked", async () => {
+    it("caps the signatures kept as possible evidence per key and origin (peer or chain), and evicts only those already checked", async () => {
       const repository = store().evidence;
       for (let block = 1n; block <= MAX_CANDIDATES; block++) {
         await repository.addCandidate(statementAt(block), "peer");
@@ -82,7 +82,7 @@ export function shouldKeepEvidence(store: () => Store, another: () => Promise<St
         .and.not.include(digestOf(statementAt(1n)));
     });
 
-    it("never moves a chain's scan cursor backward", async () => {
+    it("never lowers the block number up to which a chain has been searched for evidence", async () => {
       for (const block of [5n, 9n, 7n]) await store().evidence.advance(1n, block);
       expect([await store().evidence.cursor(1n), await store().evidence.cursor(2n)]).to.deep.equal([9n, undefined]);
     });

@@ -139,7 +139,7 @@ export function shouldKeepARollup(store: () => Store, another: () => Promise<Sto
       salt: id(salt),
     });
 
-    it("keeps the first salt and segment for each batch and prover", async () => {
+    it("keeps the salt and disputed segment that were stored first for a batch and prover, and ignores later ones", async () => {
       const { rollup } = store();
       expect(await rollup.claimProof(ROLLUP, proof("first"))).to.deep.equal(proof("first"));
       expect(await (await another()).rollup.claimProof(ROLLUP, proof("second", 4))).to.deep.equal(proof("first"));

@@ -68,7 +68,7 @@ export function shouldLeaseAccounts(first: () => Store, open: () => Promise<Stor
       expect(await first().leases.renew(lease, 60_000)).to.equal(false);
     });
 
-    it("passes a lease on immediately when it is released or overruled", async () => {
+    it("grants a lease to another process immediately if its holder releases it or the other process forces a takeover", async () => {
       const lease = taken(await first().leases.take(ACCOUNT, claimant("one"), LONG));
       await first().leases.release(lease);
       const second = taken(await first().leases.take(ACCOUNT, claimant("two"), LONG));

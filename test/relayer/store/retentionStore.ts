@@ -152,7 +152,7 @@ export function shouldPrune(store: () => Store, another: () => Promise<Store>): 
       expect([await sign(2n, 9n), await sign(3n, 9n)]).to.deep.equal(["SIGNING_CONFLICT", "SIGNING_CONFLICT"]);
     });
 
-    it("still signs the next epoch after pruning against a gateway that reports a much later epoch", async () => {
+    it("still signs the rotation to the next epoch if old rotations were pruned based on a gateway epoch far in the future", async () => {
       await pruneTo(1_000n);
       expect(await sign(6n)).to.equal("signed");
     });
@@ -186,7 +186,7 @@ export function shouldPrune(store: () => Store, another: () => Promise<Store>): 
       expect([...(await rollup.entries(ROLLUP, 0n, last + 1n)).keys()]).to.deep.equal([last]);
     });
 
-    it("keeps no more progress markers than one retention period needs", async () => {
+    it("deletes its timestamped records of the L1 queue position once they are no longer needed to measure the retention period", async () => {
       for (const day of range(0n, 40n)) {
         await store().retention.pruneEntries(ROLLUP, { position: day, time: START + day * 86_400n });
       }

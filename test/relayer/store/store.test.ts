@@ -312,7 +312,7 @@ function shouldBehaveLikeAStore(
       expect(await again.next(REVERSE, 0n)).to.equal(undefined);
     });
 
-    it("deletes the oldest pages once they are verified, and the newest pages on request", async () => {
+    it("deletes the oldest pages of logs once they are verified, and can discard a given number of the newest pages", async () => {
       const { unprovenLogs } = store;
       for (let from = 1n; from <= 41n; from += 10n) {
         await unprovenLogs.keep(LANE, from, { logs: [logAt(from)], to: from + 9n });
@@ -366,7 +366,7 @@ function shouldBehaveLikeAStore(
       });
     }
 
-    it("returns a signer's attestations for another gateway on the same source chain, so that the signer can recover them", async () => {
+    it("still returns a signer's earlier attestations after the source gateway's address changes, so that the signer can recover them", async () => {
       const anew = { ...LANE, sourceGateway: SENDER };
       const lost = await store.attestations.sign(LANE, headerAt(10n, 3n, id("acc 3")), signer);
       const found = await store.attestations.bySigner(anew, signer.address, 0n, 10);
@@ -519,7 +519,7 @@ function shouldBehaveLikeAStore(
       plannedAt: 5,
     };
 
-    it("stores only the first plan and the first outcome for each delivery key", async () => {
+    it("does not overwrite a delivery's stored plan or outcome if a second one is stored under the same key", async () => {
       const planned = await store.deliveries.plan(LANE, plan);
       expect(planned).to.deep.include({ ...plan, status: "planned", transactionHash: undefined });
       expect(await store.deliveries.plan(LANE, { ...plan, last: 9n })).to.deep.equal(planned);
@@ -694,7 +694,7 @@ function shouldBehaveLikeAStore(
       expect(await transactions.addAttempt({ ...key, key: "b" }, attempt("five", 7n))).to.equal(false);
     });
 
-    it("marks a transaction as mined, reopens it, and moves it to another nonce while keeping its attempts", async () => {
+    it("returns a mined transaction to pending, as after a reorg, and keeps its earlier send attempts when it gets a new nonce", async () => {
       const { transactions } = store;
       const key = { ...ACCOUNT, key: "a" };
       await transactions.reserve(request("a"), 7n);
@@ -723,7 +723,7 @@ function shouldBehaveLikeAStore(
       expect((await transactions.open(ACCOUNT)).map((row) => row.key)).to.deep.equal(["b"]);
     });
 
-    it("keeps a transaction's blobs until it is mined or abandoned, and can store them again when it is reopened", async () => {
+    it("deletes a transaction's blobs once it is mined or abandoned, and can store them again if it returns to pending", async () => {
       const { transactions } = store;
       const bytes = (length: number, value: number): Uint8Array => new Uint8Array(length).fill(value);
       const blobs = [1, 2].map((n) => ({

@@ -53,7 +53,7 @@ describe("Watchtower: responding to state channel challenges", () => {
 
   afterEach(() => store.close());
 
-  it("sends nothing and polls rarely while there is no challenge", async () => {
+  it("sends no transaction, and reads a stored channel only once in 15 minutes, while there is no challenge", async () => {
     await keep(channel, 7n);
     await step();
     const { calls } = chain;
@@ -78,7 +78,7 @@ describe("Watchtower: responding to state channel challenges", () => {
     expect(kinds(events).filter((kind) => kind === "failed")).to.have.length(1);
   });
 
-  it("polls every channel directly if it is more than one page of logs behind the latest block", async () => {
+  it("finds a challenge by reading each channel's state if its log scan is 5,000 blocks behind the chain", async () => {
     await keep(channel, 7n);
     await step();
     chain.challenge(channel, 3n);

@@ -228,7 +228,7 @@ describe("Watchtower API: submitting channel states", () => {
     expect([reply.status, reply.body.error]).to.deep.equal([409, "RESPONSE_LIMIT_REACHED"]);
   });
 
-  it("rechecks on chain a channel that it saw as ended, and accepts a state only while the challenge period is open", async () => {
+  it("accepts a state for a channel that it had recorded as ended only if the chain shows a challenge period that is still open", async () => {
     await post(submission(channel, 7n));
     const kept = { channelId: channelId(channel, VENUE), version: 7n };
     await store.channels.recordPoll(VENUE, kept, { checkAt: 0, endedAt: now });

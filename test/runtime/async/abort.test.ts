@@ -7,7 +7,7 @@ const forever = (signal: AbortSignal): Promise<never> =>
   new Promise((_, reject) => signal.addEventListener("abort", () => reject(new Error("cut off")), { once: true }));
 
 describe("linkAbort", () => {
-  it("aborts with the caller's signal and reason, even if that signal was already aborted", () => {
+  it("returns a controller that aborts with the same reason as the given signal, even if that signal was already aborted", () => {
     const caller = new AbortController();
     const { controller } = linkAbort(caller.signal);
     expect(controller.signal.aborted).to.equal(false);

@@ -2,7 +2,7 @@ import { setTimeout as delay } from "node:timers/promises";
 import { expect } from "chai";
 import { Throttle } from "../../../runtime/async/throttle";
 
-describe("Throttle", () => {
+describe("Throttle: at most one value per key and interval", () => {
   let emitted: string[];
   let throttle: Throttle<number>;
   /** Timers of equal length fire in the order of their creation, so this outlasts every running interval. */
@@ -13,7 +13,7 @@ describe("Throttle", () => {
     throttle = new Throttle(1, (key, value) => emitted.push(`${key}${value}`));
   });
 
-  it("emits each key's first value immediately, and only the latest value of a burst afterward", async () => {
+  it("emits a key's first value immediately, and only the last of its further values when the interval ends", async () => {
     for (let value = 1; value <= 1_000; value++) throttle.pass("a", value);
     throttle.pass("b", 1);
     expect(emitted).to.deep.equal(["a1", "b1"]);

@@ -24,12 +24,12 @@ async function slicesBeside(othersMs: number): Promise<number[]> {
   return durations;
 }
 
-describe("TimeSlices", () => {
+describe("TimeSlices: making long-running work yield to the event loop", () => {
   it("yields after every millisecond if the thread has little other work", async () => {
     expect(await slicesBeside(0.25)).to.deep.equal(new Array(STEPS * STEP_MS).fill(1));
   });
 
-  it("runs each slice three times as long as the thread's other work took", async () => {
+  it("works for 6 ms between yields if the thread's other work takes 2 ms, which is three times as long", async () => {
     const [, ...later] = await slicesBeside(2);
     expect(new Set(later)).to.deep.equal(new Set([6]));
   });

@@ -133,7 +133,7 @@ describe("createBackup", () => {
     ]);
   });
 
-  it("leaves out rebuildable data, and warns about files that the backup plan does not list", async () => {
+  it("leaves out caches that can be rebuilt, and warns about a file in the data folder that it was not configured to include", async () => {
     const { folder, plan } = installation((at) => [rebuildable(join(at, "data/files/cache"))]);
     write(folder, { "data/files/cache/a": "a", "data/new/b": "b" });
     const file = join(temporaryFolder("backups-"), "backup");

@@ -42,7 +42,7 @@ describe("Backup and restore: power loss", () => {
       },
     }));
 
-  it("never leaves the configuration file without all other restored files, even if the restore was killed and repeated", async () => {
+  it("writes the configuration file only once all other files are restored, even if the restore was killed and repeated", async () => {
     const backup = await backUp(planBackup());
     const scenario: PowerLossScenario<Record<string, string> | undefined> = {
       initial: undefined,
@@ -59,7 +59,7 @@ describe("Backup and restore: power loss", () => {
     await expectToSurvivePowerLossAfterCrash(scenario, scenario.run);
   });
 
-  it("keeps the restore point that a service recorded after a restore", () =>
+  it("keeps a service's record of the point at which it resumed after a restore", () =>
     expectToSurvivePowerLoss<bigint | undefined>({
       initial: undefined,
       async run(disk) {

@@ -428,7 +428,7 @@ describe("EndpointQuorum", () => {
     }
   });
 
-  describe("fromBody: finding a block's transactions by their logs", () => {
+  describe("fromBody: reading the transactions of a block that emitted given logs", () => {
     const emitted = { address: EMITTER, topics: [id("Topic")] };
     const STRANGERS = 20;
     let number: bigint;

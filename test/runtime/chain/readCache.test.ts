@@ -3,7 +3,7 @@ import { ReadCache } from "../../../runtime/chain/readCache";
 import { rateLimited } from "../../../runtime/http/httpError";
 
 describe("ReadCache", () => {
-  it("shares an RPC failure among concurrent reads of a key, but not one client's rate limit error", async () => {
+  it("fails all concurrent reads of a key on an RPC error, but only the first caller's read on that caller's rate limit error", async () => {
     const outcomes = async (error: Error): Promise<string[]> => {
       const cache = new ReadCache<number>(1_000, { monotonic: () => 0 });
       const reads = [cache.get("key", () => Promise.reject(error)), cache.get("key", async () => 1)];

@@ -12,7 +12,7 @@ import { temporaryFolder } from "../../support/temporaryFolder";
 const IP = "203.0.113.7";
 const base64 = (value: object): string => Buffer.from(JSON.stringify(value)).toString("base64url");
 
-describe("clientOf", () => {
+describe("clientOf: identifying the client of an HTTP request by its token or IP address", () => {
   const secretFile = join(temporaryFolder("tokens-"), "secret");
   const secret = loadTokenSecret(secretFile);
   const tokens = new Tokens(secret);
@@ -62,7 +62,7 @@ describe("clientOf", () => {
     expect((await identify(bearer(signed("HS256", "sha256", claims)))).id).to.equal("client:a");
   });
 
-  it("identifies the same client when one service calls another on its behalf", async () => {
+  it("returns the original client for a request that one service forwards to another on that client's behalf", async () => {
     for (const client of [await identify(bearer(token)), await identify({})]) {
       expect(await identify(headersFor(client), "/", "127.0.0.1")).to.deep.equal(client);
     }

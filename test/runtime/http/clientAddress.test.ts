@@ -1,7 +1,7 @@
 import { expect } from "chai";
 import { clientIp } from "../../../runtime/http/clientIp";
 
-describe("clientIp", () => {
+describe('clientIp: one rate limit key per IPv4 address, and eight ("parts") per IPv6 /48', () => {
   for (const [address, client] of [
     ["203.0.113.7", "203.0.113.7"],
     ["::ffff:203.0.113.7", "203.0.113.7"],

@@ -3,7 +3,7 @@ import { FairCounter, FairRate } from "../../../runtime/http/fairShare";
 
 const clientAt = (address: number, id = 0) => ({ id: `client:${address}-${id}`, address: `${address}` });
 
-describe("FairRate", () => {
+describe("FairRate: a total request rate that is shared fairly among clients", () => {
   const PER_SECOND = 100;
   const BURST_SECONDS = 10;
   const SECONDS = 200;
@@ -38,14 +38,14 @@ describe("FairRate", () => {
     expect([rate.allows(clientAt(1)), rate.allows(clientAt(1, 1), 50)]).to.deep.equal([false, true]);
   });
 
-  it("applies only the total limit to work that has no client", () => {
+  it("limits requests that belong to no client only by the total rate, not by a per-client share", () => {
     const rate = new FairRate(PER_SECOND, BURST_SECONDS, { monotonic: () => 0 });
     expect([rate.allows(undefined, 1_000), rate.allows(undefined)]).to.deep.equal([true, false]);
   });
 });
 
-describe("FairCounter", () => {
-  it("evicts others to admit 30 clients behind one IP address when 32 IP addresses hold all the capacity", () => {
+describe("FairCounter: a limited resource that is shared fairly among clients", () => {
+  it("evicts flooding clients that hold all the capacity from 32 IP addresses, to admit 30 clients that share another address", () => {
     const counter = new FairCounter({ total: 2_000, perAddress: 256, perClient: 64 });
     const held = new Set<object>();
     const take = (client: ReturnType<typeof clientAt>): object => {
@@ -61,7 +61,7 @@ describe("FairCounter", () => {
     expect([pupils.every((pupil) => held.has(pupil)), held.size]).to.deep.equal([true, 2_000]);
   });
 
-  it("evicts no client for a newcomer that would hold an equal share, and ignores a repeated release", () => {
+  it("rejects a new client when full instead of evicting one that holds no more than it requests, and ignores a repeated release", () => {
     const counter = new FairCounter({ total: 4, perAddress: 4, perClient: 4 });
     const take = (address: number, units: number) => counter.acquire(clientAt(address), () => expect.fail(), units);
     const release = take(1, 2);

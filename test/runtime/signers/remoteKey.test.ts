@@ -74,7 +74,7 @@ describe("RemoteKey", () => {
     await key.requireTypedData("layer2", signal);
   });
 
-  it("explains the error if Clef rejects a signer set rotation, the validator key check, a wrong chain ID or a denied request", async () => {
+  it("throws an explanatory error if the Clef signer cannot sign a validator's message, uses another chain ID or denies a request", async () => {
     const key = await replaying("clefResponses.json");
     expect(await messageOf(key.signRotation(ROTATION, TARGET))).to.contain("Use Web3Signer");
     expect(await messageOf(key.requireTypedData("validator", signal))).to.contain("Use Web3Signer");

@@ -106,7 +106,7 @@ class Process {
   }
 }
 
-describe("LeasedTxManager", () => {
+describe("LeasedTxManager: processes that share an account, of which only the lease holder sends", () => {
   let folder: string;
   let stores: Store[];
   let processes: Process[];
@@ -135,7 +135,7 @@ describe("LeasedTxManager", () => {
       (error: unknown) => (error instanceof RelayerError ? error.code : error),
     );
 
-  it("holds the lease on the sending account only while the holdOnlyWhile condition is true", async () => {
+  it("holds the lease only while the callback passed to holdOnlyWhile returns true", async () => {
     let leader = "first";
     const first = start("first");
     const second = start("second");
@@ -254,7 +254,7 @@ describe("LeasedTxManager", () => {
     expect(first.kinds().filter((kind) => kind === "sending")).to.have.length(2);
   });
 
-  it("raises an alert if the process that holds the lease runs different relayer roles", async () => {
+  it("raises an alert if the lease holder runs other relayer roles than this process does", async () => {
     const first = start("first", "deliverer");
     await first.sends();
     const second = start("second", "challenger");

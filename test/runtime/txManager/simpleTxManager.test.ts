@@ -312,7 +312,7 @@ describe("SimpleTxManager", () => {
     expect((await executed()).map(({ to }) => to)).to.deep.equal([TARGET, TARGET]);
   });
 
-  it("moves a call to the next nonce without an alert if its own no-op transaction used the reserved nonce", async () => {
+  it("resends a call with the next nonce, without an alert, if one of the manager's own no-op transactions used the call's nonce", async () => {
     const account = { chainId: BigInt(CHAIN_ID), sender: wallet.address };
     const gap = { ...account, ...request("gap:0", wallet.address), createdAt: 0 };
     await store.reserveAt(gap, 0n);
@@ -339,7 +339,7 @@ describe("SimpleTxManager", () => {
     expect((await executed()).map(({ input }) => input)).to.deep.equal([id("a"), id("b")]);
   });
 
-  it("first sends a stored, unsent call whose lower nonce blocks a new one", async () => {
+  it("sends a stored but unsent call before a newly submitted call, which has the higher nonce", async () => {
     await store.reserve({ chainId: BigInt(CHAIN_ID), sender: wallet.address, ...request("left"), createdAt: 0 }, 0n);
     expect((await txManager().submit(request("later"), signal)).succeeded).to.equal(true);
     expect((await executed()).map(({ input }) => input)).to.deep.equal([id("left"), id("later")]);
@@ -397,7 +397,7 @@ describe("SimpleTxManager", () => {
     expect(events.filter(({ kind }) => kind === "moved")).to.have.length(2);
   });
 
-  it("raises an alert if the store shows the next nonce as mined but the chain does not", async () => {
+  it("raises an alert if its store records a transaction as mined although the chain shows that nonce as unused", async () => {
     await store.reserve({ ...idOf("mined"), ...request("mined"), createdAt: 0 }, 0n);
     await store.settleMined(idOf("mined"), { hash: id("mined"), succeeded: true, blockNumber: 1n, gasUsed: 1n });
     await store.reserve({ ...idOf("far"), ...request("far"), createdAt: 0 }, 5_000n);
@@ -470,7 +470,7 @@ describe("SimpleTxManager", () => {
     });
   }
 
-  it("abandons a transaction that nodes keep deferring if it blocks later transactions that they accept", async () => {
+  it("abandons a transaction that nodes keep rejecting with a temporary error if it blocks a later transaction that they accept", async () => {
     const to = getAddress(TARGET);
     endpoint.set({ kind: "error", method: "eth_sendRawTransaction", to, code: -32_005, message: "limit exceeded" });
     const one = txManager();

@@ -172,7 +172,7 @@ describe("BridgeRoute", () => {
 });
 
 describe("availableFrom", () => {
-  it("returns when an amount fits the bridge rate limit: after a refill, once a larger limit starts, or never", () => {
+  it("returns the time at which an amount fits the bridge rate limit: now, after a refill, once a higher limit starts, or never", () => {
     const limit = {
       available: 10n,
       capacity: 100n,

@@ -63,9 +63,9 @@ async function holding(
   };
 }
 
-describe("ChannelClient: consent", () => {
+describe("ChannelClient: a state channel update needs every participant's consent", () => {
   for (const host of [0, 1]) {
-    it(`starts no round if participant ${host} aborts its invitation before the peer accepts it [CLIENT-9]`, async () => {
+    it(`starts no round if the participant at index ${host} aborts its invitation before the peer accepts it [CLIENT-9]`, async () => {
       let agree = (_isAccepted: boolean): void => undefined;
       const acceptTerms = (): Promise<boolean> =>
         new Promise((resolve) => {
@@ -115,7 +115,7 @@ describe("ChannelClient: consent", () => {
     await until("the round with the lower stake begins", () => zero.state.stake === 1n);
   });
 
-  it("sets isSigned on the PEER_TIMEOUT of an aborted update that it already signed, which can still take effect", async () => {
+  it("throws PEER_TIMEOUT with isSigned set if the caller aborts an update after signing it, and the update still takes effect", async () => {
     const { parties, release } = await holding("signed");
     const [one, two] = clientsOf(parties);
     const given = new AbortController();
@@ -178,14 +178,14 @@ describe("ChannelClient: consent", () => {
     });
   }
 
-  it("proposes its own move once it has the turn, after first asking the peer to propose it", async () => {
+  it("applies both moves if two players move at once and the first move passes the turn to the second player", async () => {
     const [one, two] = clientsOf(await table(2, () => ({ rules: new SimultaneousRules() })));
     await one.begin(FREE);
     await Promise.all([one.play(take(1)), two.play(take(2))]);
     expect([two.state.version, heapOf(two.state.gameState)]).to.deep.equal([3n, 2]);
   });
 
-  it("starts no round on an expired acceptance, but starts one after a new acceptance [CLIENT-9]", async () => {
+  it("starts no round if the peer's acceptance of the invitation has expired, but starts one after a new acceptance [CLIENT-9]", async () => {
     let isWilling = true;
     const acceptTerms = (): boolean => isWilling;
     const { parties, held, release } = await holding("propose", () => ({ acceptanceMs: ACCEPTANCE_MS, acceptTerms }));

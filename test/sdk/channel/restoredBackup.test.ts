@@ -196,8 +196,8 @@ const moveOf = (player: number, count: number): { kind: "move"; player: number; 
   move: take(count),
 });
 
-describe("ChannelClient: syncing with all peers after a restore, before signing", () => {
-  it("repeats its earlier proposal, which a peer reports, before proposing a newly requested move", async () => {
+describe("ChannelClient: after a restore from a backup, waiting for every peer's latest state before signing", () => {
+  it("proposes the same state again if a peer shows that it proposed one before the restore, and only then proposes a new move", async () => {
     const { client, peers, heardOf } = await restoredTable(0);
     const [, one, two] = peers as [Stranger, Stranger, Stranger];
     // The third participant does not know of the second one's proposed move.
@@ -215,7 +215,7 @@ describe("ChannelClient: syncing with all peers after a restore, before signing"
     expect(client.state).to.deep.equal(taken(1));
   });
 
-  it("rejects a conflicting proposal with OLD_VERSION after a peer reports the state that it signed earlier", async () => {
+  it("rejects a proposal with OLD_VERSION if a peer shows that it signed a different state of that version before the restore", async () => {
     const { client, peers, heardOf } = await restoredTable(1);
     const [zero, , two] = peers as [Stranger, Stranger, Stranger];
     zero.say(await hello(BEGUN));
@@ -229,7 +229,7 @@ describe("ChannelClient: syncing with all peers after a restore, before signing"
     expect(client.state).to.deep.equal(taken(1));
   });
 
-  it("signs a proposal that arrived during the sync once every peer has reported its state", async () => {
+  it("signs a proposal that arrived while it was waiting, once every peer has reported its state", async () => {
     const { client, peers } = await restoredTable(1);
     const [zero, , two] = peers as [Stranger, Stranger, Stranger];
     zero.say(await hello(BEGUN));
@@ -284,7 +284,7 @@ describe("ChannelClient: out-of-order messages among three participants", () => 
     return { ...table, played };
   }
 
-  it("resends its move request with the latest state version when the proposer is restored from a backup", async () => {
+  it("resends its move, with the latest state version, to the participant that orders moves after that one restores a backup", async () => {
     const { client, peers } = await requesting();
     const [zero, , two] = peers as [Stranger, Stranger, Stranger];
     two.say(await hello(BEGUN, { proposer: 0, step: moveOf(2, 3), state: taken(3), by: [0] }));
@@ -294,7 +294,7 @@ describe("ChannelClient: out-of-order messages among three participants", () => 
     expect(await zero.next("request")).to.deep.include({ version: "2", step: moveOf(1, 1) });
   });
 
-  it("ignores a late rejection of its move request if it has already signed the state with that move", async () => {
+  it("ignores a peer's late rejection of its move if it has already signed the state that contains the move", async () => {
     const { client, peers, played, heardOf } = await requesting();
     const [zero, , two] = peers as [Stranger, Stranger, Stranger];
     two.say(await hello(BEGUN, { proposer: 0, step: moveOf(1, 1), state: taken(1), by: [0] }));
@@ -306,7 +306,7 @@ describe("ChannelClient: out-of-order messages among three participants", () => 
     expect(client.state).to.deep.equal(taken(1));
   });
 
-  it("signs a peer's cooperative close while its own proposal to void a state is still pending", async () => {
+  it("signs a peer's cooperative close while its own proposal to cancel an unwanted round start is still pending", async () => {
     const { peers, heardOf } = await restoredTable(1);
     const [zero, , two] = peers as [Stranger, Stranger, Stranger];
     two.say(await hello(INITIAL));

@@ -55,7 +55,7 @@ describe("cos-gamenet check", () => {
     expect(await rejection({ ...game, callGas: minGas - 1 })).to.contain(`${minGas}`);
   });
 
-  it("reports the rules' error for an unsupported player count, and rejects a gas limit too low to start with items", async () => {
+  it("reports the rules' error for an unsupported player count, and rejects a gas limit too low to start a game with equipped items", async () => {
     const heist = await artifacts.readArtifact("Heist");
     const meter = { used: 0n };
     const start = (seats: number, callGas: number): Promise<void> => {

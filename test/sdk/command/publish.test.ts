@@ -77,7 +77,7 @@ describe("cos-gamenet publish", () => {
     expect(await thief.wallet.getNonce()).to.equal(0);
   });
 
-  it("retries a failed registration even if another developer's fake version has taken the expected game ID", async () => {
+  it("registers a new version again after a failed attempt, even if another developer's game has taken the ID that it expected", async () => {
     const { studio, thief, folder, registry, firstId } = await published();
     saveVersions(studio, folder, [firstId, firstId + 1]);
     expect(await publishedVersions(studio, folder)).to.deep.equal([firstId]);
@@ -87,7 +87,7 @@ describe("cos-gamenet publish", () => {
     expect(await publishedVersions(studio, folder)).to.deep.equal([firstId, firstId + 2]);
   });
 
-  it("registers no duplicate if published.json is outdated, and no new version of a game that the site has not indexed", async () => {
+  it("does not register a version twice if published.json is outdated, and refuses a new version until the site has indexed the game", async () => {
     const { studio, folder, firstId, indexed } = await published();
     const second = await register(studio, folder, CHANGED, yes);
     indexed.push(second.id);
@@ -97,7 +97,7 @@ describe("cos-gamenet publish", () => {
     await expectRejection(register(studio, folder, { ...GAME, rakeBps: 1 }, yes));
   });
 
-  it("does not treat another game as its own if that game takes the ID of a reverted registration", async () => {
+  it("does not list a game as published if its registration reverted and another game then took the expected ID", async () => {
     const { studio } = await published();
     const folder = temporaryFolder("game-");
     await register(studio, folder, { ...GAME, rakeBps: 10_000 }, no).catch(() => undefined);
@@ -111,7 +111,7 @@ describe("cos-gamenet publish", () => {
     expect(await register(studio, folder, GAME, no)).to.deep.equal({ id: firstId, firstId });
   });
 
-  it("rejects a manifest that omits an already defined equipment item, but ignores other kinds of items", async () => {
+  it("rejects a manifest that omits an equipment item already defined on chain, but allows omitting other kinds of items", async () => {
     const { studio, folder, firstId } = await published();
     const terms = {
       unique: false,

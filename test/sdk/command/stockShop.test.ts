@@ -13,7 +13,7 @@ describe("stockOf: a shop's item stock on L2", () => {
     }),
   });
 
-  it("returns the account's largest holding of the item, even behind pages of unsolicited gifts", async () => {
+  it("returns the account's largest holding of an item, even if other holdings fill the earlier pages of its item list", async () => {
     const account = holding(item(1n, 1n), item(2n, 900n), item(3n, 0n), item(1n, 50n));
     expect(await stockOf(account, 1n)).to.deep.equal(item(1n, 50n));
     expect(await stockOf(account, 3n)).to.equal(undefined);

@@ -130,7 +130,7 @@ describe("botMove", () => {
     expect([sealed.size, thieves.size, thieves.has("none")]).to.deep.equal([7, 1, false]);
   });
 
-  it("stops searching within a call budget if the game never ends or has no one-byte move [BOTS-4]", async () => {
+  it("makes a bounded number of rules calls even if the game never ends or the rules reject every move that it tries [BOTS-4]", async () => {
     const real = await rulesOfCode(SAMPLE_RULES.TicTacToe);
     const position = { seat: 0, seats: 2, state: hexlify(new Uint8Array(3)), note: null, shares: null, canPlay: true };
     for (const [next, hasMove] of [

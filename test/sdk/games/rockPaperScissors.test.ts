@@ -84,7 +84,7 @@ describe("rockPaperScissors", () => {
     });
   }
 
-  it("reports a finished round's winner, and infers both choices from the first reveal", async () => {
+  it("reports a finished round's winner, and both players' choices if it saw at least one of them revealed", async () => {
     const rules = await rulesOf("RockPaperScissors");
     for (const [first, choice] of HANDS.entries()) {
       for (const [second, other] of HANDS.entries()) {

@@ -112,7 +112,7 @@ describe("L2Account", () => {
       expect(await L2Account.of(api, key)).to.deep.equal([]);
     }));
 
-  it("filters accounts by owner if other users have granted the same session key", () =>
+  it("finds every account that granted a session key, or only those of one owner if an owner is given", () =>
     withSequencer(async ({ api, account }) => {
       const secret = Wallet.createRandom();
       const key = keySigner(nobleSignatures.keyOf(secret.privateKey), VENUE);
@@ -126,7 +126,7 @@ describe("L2Account", () => {
       expect(await indices(secret.address)).to.deep.equal([]);
     }));
 
-  it("assigns four concurrently granted session keys their own slots, and a fifth only a specified or revoked slot", () =>
+  it("puts four concurrently granted session keys in separate slots, and rejects a fifth unless a slot is named or freed", () =>
     withSequencer(async ({ api, account }) => {
       const alice = await account(0);
       const [a, b, c, d, e, f] = [1, 2, 3, 4, 5, 6].map((number) => hexlify(player(10 + number).address));
@@ -142,7 +142,7 @@ describe("L2Account", () => {
       expect(await keys()).to.deep.equal([a, f, e, d]);
     }));
 
-  it("lets a session key move only after giveSeat assigns it the owner's seat, and charges the wager to its budget", () =>
+  it("lets a session key move only after the owner calls giveSeat for it, which deducts the wager from the key's budget", () =>
     withSequencer(async ({ api, account, game }) => {
       const alice = await account(0);
       const bob = await account(1);
@@ -241,7 +241,7 @@ describe("L2Account", () => {
       expect(await pay()).to.include({ nonce: 1n });
     }));
 
-  it("does not resend after an initial 429 response, or once resendMs has elapsed", () =>
+  it("does not resend a transaction if the first response is 429, and stops resending once the resendMs time limit has passed", () =>
     withSequencer(async ({ baseUrl }) => {
       const { alice, bodies, pay } = await troubled(baseUrl, [429, 503, 503, 503].map(respond));
       expect((await failure(pay())).context).to.include({ status: 429 });
@@ -251,7 +251,7 @@ describe("L2Account", () => {
       expect(bodies.length).to.be.at.most(3);
     }));
 
-  it("keeps resending a transaction with an unknown outcome while the rejections are temporary", () =>
+  it("keeps resending a transaction whose first response was lost while the sequencer returns temporary errors such as BUSY", () =>
     withSequencer(async ({ baseUrl, account }) => {
       const { pay } = await troubled(baseUrl, [
         loseResponse,

@@ -93,7 +93,7 @@ describe("Layer2 client: with real contracts and a sequencer", () => {
     expect(error).to.be.instanceOf(SdkError).and.to.have.property("code", "TRANSACTION_LOST");
   });
 
-  it("ignores a proof for a different withdrawal, and claims a withdrawal that a rollback moved to another leaf", async () => {
+  it("ignores a Merkle proof for another withdrawal, and still claims a withdrawal whose index changed in a sequencer rollback", async () => {
     const balance = (await account.balance(ASSET.BNB))!;
     const { exit: other } = await account.withdraw(balance, 1n);
     const { exit } = await account.withdraw(balance, 500n);
@@ -157,7 +157,7 @@ describe("Layer2 client: with real contracts and a sequencer", () => {
     expect((await layer2.account(bob))?.index).to.equal(found.index);
   });
 
-  it("does not deposit into an account whose balance slots an attacker filled before giving it to the user", async () => {
+  it("deposits into a new account instead of one that an attacker filled with empty balances and then transferred to the user", async () => {
     const bob = await funded();
     const stranger = await funded();
     const gift = await layer2.deposit(stranger, ASSET.BNB, 1n, deadline());

@@ -76,7 +76,7 @@ describe("L2Account and Layer2: games and items with a sequencer", () => {
       expect((await alice.items()).leaves).to.deep.equal([allowance]);
     }));
 
-  it("reuses a finished table's state leaf after an hour, without confusing the new table with the old one", () => {
+  it("gives a finished table's index to a new table after an hour, and throws TERMS_CHANGED for a move meant for the old table", () => {
     let skipped = 0;
     const clock = { ...systemClock, monotonic: () => systemClock.monotonic() + skipped };
     return withScene(

@@ -74,7 +74,7 @@ describe("MarketClient", () => {
     expect([await gold.balanceOf(bob), await gold.allowance(bob, market)]).to.deep.equal([before - 2n * PRICE, 0n]);
   });
 
-  it("funds bids with the missing deposit or an allowance, and approves the seller's assets", async () => {
+  it("tops up the buyer's deposit or token allowance when placing a bid, and approves the seller's items when filling it", async () => {
     const { client, list, assets, gold, alice, bob, potion } = await loadFixture(deployClient);
     await list(bob, { side: "bid", amount: 1n });
     const bids = [await list(bob, { side: "bid" }), await list(bob, { side: "bid", token: await gold.getAddress() })];

@@ -83,7 +83,7 @@ describe("WasmEvm and BigIntEvm: off-chain EVMs for game rules", () => {
     }
   });
 
-  describe("with pre-analyzed bytecode images", () => {
+  describe("with cached images, which hold bytecode together with its precomputed analysis", () => {
     const SLOTS = 32;
     const twin = new BigIntEvm();
     let analyzer: WasmEvm;
@@ -131,7 +131,7 @@ describe("WasmEvm and BigIntEvm: off-chain EVMs for game rules", () => {
       }
     });
 
-    it("reloads an evicted contract if the image that replaced it in the cache could not be read", () => {
+    it("still runs every cached contract correctly after loading another image into the cache fails partway", () => {
       const codes = Array.from({ length: SLOTS }, () => stored(assemble("0x01 PUSH0 RETURN")));
       for (const code of codes) evm.run(code, DATA, CALL_GAS);
       const readInto = (image: Uint8Array): void => {
@@ -147,7 +147,7 @@ describe("WasmEvm and BigIntEvm: off-chain EVMs for game rules", () => {
     });
   });
 
-  it("does not cache a basic block's partial analysis from a call that ran out of gas", async () => {
+  it("charges the correct gas on later calls if the first call of a contract ran out of gas in the middle of a basic block", async () => {
     const evm = await WasmEvm.create();
     const code = assemble(`0x03 JUMP JUMPDEST ${"PUSH0 POP ".repeat(50)}`);
     const used = [30, 212, 211, 1_000].map((gas) => evm.run(code, new Uint8Array(), gas));

@@ -81,7 +81,7 @@ describe("testRules", () => {
     await expectFailure(unfair.outcome(STATE, 2n), "MALFORMED_RESULT");
   });
 
-  it("provides the test game ID so that the rules recognize their own game's items", async () => {
+  it("runs the rules under TEST_GAME_ID, so that they treat items of that game ID differently from another game's items", async () => {
     const rules = await testRules(await artifacts.readArtifact("Heist"));
     const startWith = (game: number) => rules.startWithItems(NONE, [equipmentId(game, 1), 0n]);
     expect(await startWith(TEST_GAME_ID)).not.to.deep.equal(await startWith(TEST_GAME_ID + 1));

@@ -29,7 +29,7 @@ function rulesThat(isAccepted: Late, changes: Partial<Rules> = {}): Rules {
   };
 }
 
-describe("playTrials", () => {
+describe("playTrials: playing trial games to check that game rules reject moves after the end", () => {
   const cases: Readonly<Record<string, readonly [Late, string]>> = {
     "the last of 100 moves": [(end) => end === LENGTH, "0x00 of player 0 in the state 0x64"],
     "a missed deadline": [(end) => end === EXPIRED, "0x00 of player 0 in the state 0xff"],
@@ -42,7 +42,7 @@ describe("playTrials", () => {
     });
   }
 
-  it("passes rules that reject moves after the game ends, and lists the endings that it could not test", async () => {
+  it("reports no fault for correct rules, and lists the ways of ending a game that it could not test", async () => {
     const untried = async (changes: Partial<Rules>): Promise<readonly string[]> => {
       const { fault, summary } = await playTrials(rulesThat(() => false, changes));
       expect(fault).to.equal(undefined);

@@ -56,7 +56,7 @@ describe("SDK: proof-of-work client tokens", () => {
     expect(await askAll()).to.deep.equal(["t2", "t2", "t2"]);
   });
 
-  it("obtains a new token for each account that it opens", async () => {
+  it("obtains a separate token for each request to open an account", async () => {
     const { server } = site();
     const tokens = await Promise.all([1, 2, 3, 4].map(() => ask(server, "/account", {})));
     expect(tokens).to.have.members(["t1", "t2", "t3", "t4"]);
@@ -77,7 +77,7 @@ describe("SDK: proof-of-work client tokens", () => {
     expect(response.status).to.equal(200);
   });
 
-  it("sends the token to the site's sequencer and sockets, but not to other origins, anonymously or instead of a seat token [WEB-9]", async () => {
+  it("sends the token to the site's own APIs, but not to other origins, in anonymous mode or if a request has another token [WEB-9]", async () => {
     const { seen, server } = site();
     await ensureToken(server);
     seen.sent.length = 0;

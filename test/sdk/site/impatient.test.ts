@@ -1,7 +1,7 @@
 import { expect } from "chai";
 import { impatient } from "../../../sdk/site/impatient";
 
-describe("impatient: interruptible reads", () => {
+describe("impatient: a wrapper that stops a slow server read from holding up a running game", () => {
   function scene({ isHurried = true, hasNews = false }) {
     const responses: ((value: string) => void)[] = [];
     let onLate = (): void => undefined;
@@ -17,7 +17,7 @@ describe("impatient: interruptible reads", () => {
     return { responses, late, interrupt, finish, read: () => read().catch(() => "rejected") };
   }
 
-  it("rejects an interrupted read, and returns its late result to the next call", async () => {
+  it("rejects a call that is interrupted, and returns that read's result to the next call without a second request", async () => {
     const { read, interrupt, responses, late } = scene({});
     const first = read();
     interrupt();
@@ -26,7 +26,7 @@ describe("impatient: interruptible reads", () => {
     expect([await first, await read(), responses.length]).to.deep.equal(["rejected", "posted", 1]);
   });
 
-  it("returns a late result even if pending updates interrupt every read", async () => {
+  it("rejects calls at once while a move is waiting to be shown, but still returns the read's result once it has arrived", async () => {
     const { read, responses, late } = scene({ hasNews: true });
     expect([await read(), await read()]).to.deep.equal(["rejected", "rejected"]);
     responses[0]?.("posted");
@@ -34,7 +34,7 @@ describe("impatient: interruptible reads", () => {
     expect([await read(), responses.length]).to.deep.equal(["posted", 1]);
   });
 
-  it("waits for an interrupted read in finish(), and returns false if the server does not respond", async () => {
+  it("returns true from finish() once an interrupted read completes, and false if the server does not respond", async () => {
     const { read, interrupt, finish, responses } = scene({});
     expect(await finish()).to.equal(false);
     void read();
@@ -46,7 +46,7 @@ describe("impatient: interruptible reads", () => {
     expect([await finished, await read(), responses.length]).to.deep.equal([true, "posted", 1]);
   });
 
-  it("ignores an interruption while no game is running", async () => {
+  it("keeps waiting for a read despite an interruption if no game is running", async () => {
     const { read, interrupt, responses } = scene({ isHurried: false });
     const first = read();
     interrupt();

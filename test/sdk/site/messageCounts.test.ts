@@ -183,7 +183,7 @@ describe("SDK: network traffic of one tic-tac-toe game", () => {
   );
 
   it(
-    "include a request for a challenge only in each player's first game",
+    "requests a sign-in challenge from the lobby only in each player's first game",
     withSite(async ({ network, play }) => {
       for (let game = 0; game < 3; game++) await play();
       expect(network.sent.filter((text) => text === JSON.stringify({ type: "hello" }))).to.have.length(2);

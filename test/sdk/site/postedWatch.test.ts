@@ -5,7 +5,7 @@ import { PostedWatch } from "../../../sdk/site/postedWatch";
 
 const tableAt = (progress: bigint) => ({ progress, state: "0x00", moveSeconds: 7_200 }) as PostedTable;
 
-describe("PostedWatch: reading a table's L1 state from the sponsor instead of the indexer", () => {
+describe("PostedWatch: reading a table's state as posted on L1, from the sponsor service or the indexer", () => {
   let witness: () => Promise<PostedTable | undefined>;
   let watch: PostedWatch;
 
@@ -14,7 +14,7 @@ describe("PostedWatch: reading a table's L1 state from the sponsor instead of th
     await watch.read(false, false);
   });
 
-  it("keeps polling the sponsor service until it reports a game start that it had not processed at first", async () => {
+  it("queries the sponsor service again if it did not know the table at first, and then uses the state that it returns", async () => {
     witness = async () => undefined;
     await watch.callWitness();
     witness = async () => tableAt(2n);

@@ -99,7 +99,7 @@ const withPlayers = (test: (players: Players) => Promise<void>) =>
     await test(players).finally(() => players.leave());
   });
 
-describe("Table: using the sequencer's reserved connection for seated players", () => {
+describe("Table: using a seat token, which gives a seated player reserved access to the sequencer", () => {
   it(
     "finishes a game while the web server hangs and the sequencer serves only requests with a seat token [SEAT-2]",
     withPlayers(async (players) => {
@@ -127,7 +127,7 @@ describe("Table: using the sequencer's reserved connection for seated players", 
   );
 
   it(
-    "sends its move over HTTP if the WebSocket carries only noise and never a response",
+    "sends its move over HTTP if the WebSocket delivers only unrelated messages and never a response",
     withPlayers(async (players) => {
       const sockets: WebSocket[] = [];
       players.connect = (url) => {
@@ -149,7 +149,7 @@ describe("Table: using the sequencer's reserved connection for seated players", 
   );
 
   it(
-    "uses only its stored seat token after a reload, even without WebSockets, a correct clock or CORS preflights",
+    "sends every request with its stored token and no custom headers after a reload, even without WebSockets or a correct clock",
     withPlayers(async (players) => {
       players.connect = noSockets;
       players.seats.aheadMs = 3_600_000;

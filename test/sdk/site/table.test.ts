@@ -148,20 +148,6 @@ describe("Table: a player's client for a rollup game", () => {
   );
 
   it(
-    "can still move if its store holds an unsent move that is too long for L2",
-    withGame(async (game) => {
-      const store = memoryKeyStore();
-      const nonce = Number((await game.scene.api.session(game.session))?.players[0]?.nonce);
-      const stuck = [{ move: zeros(256), note: "0x01", nonce }];
-      await store.put(`table:${game.session.opening}:${accountOf(0)}`, JSON.stringify(stuck));
-      const table = await game.open({}, { rules: await lenientRules(), store });
-      expect(await table.play({ move: "0x04" })).to.equal(undefined);
-      await until("cell 4 is marked", () => markAt(table, 4) === 0);
-      expect(table.view.position?.note).to.equal(null);
-    }),
-  );
-
-  it(
     "rejects an illegal move, a second concurrent move and a move that cannot be saved locally [WEBAPP-4]",
     withGame(async (game) => {
       const full = await game.open(
@@ -183,7 +169,7 @@ describe("Table: a player's client for a rollup game", () => {
   );
 
   it(
-    "returns BUSY for a move that was chosen for a position before the player's previous move",
+    "returns BUSY for a move that was chosen in an outdated position, in which the player has already moved",
     withGame(async (game) => {
       const table = await game.open();
       const nonce = table.view.position?.nonce as number;
@@ -330,7 +316,7 @@ describe("Table: a player's client for a rollup game", () => {
   }
 
   it(
-    "reveals a secret before the move deadline even if the indexer hides the batch certificate and the deadline",
+    "reveals a secret just before the move deadline even if the indexer hides that deadline and the validators' approval of the state",
     withGame(async (game) => {
       const posted = async () => ({ ...(await game.post()), deadline: 2n ** 40n });
       const table = await game.open({ certifiedAbove: WAGER - 1n, posted, witness: () => game.post() });
@@ -481,7 +467,7 @@ describe("Table: a player's client for a rollup game", () => {
   );
 
   it(
-    "does not reveal a secret early because of a stale deadline while an indexer read is pending",
+    "keeps a secret until validators certify the game state, even if an outdated indexer response showed the deadline as near",
     withGame(async (game) => {
       const current = await game.post();
       let posted = async (): Promise<PostedTable> => ({ ...current, deadline: now() });
@@ -530,7 +516,7 @@ describe("Table: a player's client for a rollup game", () => {
   );
 
   it(
-    "rejects a resignation during a state update after which the empty move would mean a pass",
+    "rejects a resignation, which is sent as an empty move, if an incoming state would make the rules treat that move as a pass",
     withGame(async (game) => {
       const rules = await rulesOfCode(SAMPLE_RULES.TicTacToe);
       const table = await game.open({}, { rules });

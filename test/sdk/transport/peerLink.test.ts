@@ -60,7 +60,7 @@ describe("PeerLink", () => {
     expect(responses[0]?.body.code).to.equal("UNKNOWN_CHANNEL");
   });
 
-  it("replaces a channel's receiver when it joins again, and ignores the old receiver's leave call", async () => {
+  it("delivers messages only to the newer receiver if a channel joins twice, even after the older receiver leaves", async () => {
     const before = new End();
     const after = new End();
     const leave = link.join("0x01", before);

@@ -24,7 +24,7 @@ const THREE = fileOf("3");
 const LARGE = fileOf("abcdefg", 2 * BLOCK_BYTES + 1);
 const at = (x: number) => ({ parcel: [x, 0] }) as const;
 
-describe("File server", () => {
+describe("File server: storing the files of a virtual world's land parcels, creations and accounts", () => {
   let town = new FileServerScene();
   beforeEach(() => {
     town = new FileServerScene();
@@ -83,7 +83,7 @@ describe("File server", () => {
     ).to.include("PUT");
   });
 
-  it("does not let a parcel that declares a false file size block that file for others or raise its storage priority", async () => {
+  it("still accepts a file whose size another parcel declared falsely, and gives it no eviction priority from that parcel", async () => {
     const { put, refresh, statuses } = await town.start({ maxBytes: 30_000 });
     await put(town.build(1, [], BOB, [{ ...fileIdOf(ONE), size: 1 }]), at(1));
     expect([await put([ONE], at(1)), await put(town.build(3, [ONE]), at(3))]).to.deep.equal(["WRONG_BYTES", "OK"]);
@@ -120,7 +120,7 @@ describe("File server", () => {
     ).to.deep.equal([0, 0, 10]);
   });
 
-  it("evicts creations first, then accounts' listed files, then parcels' files from the farthest to the nearest", async () => {
+  it("evicts creations' files first when full, then files that accounts listed, then parcels' files, farthest from the center first", async () => {
     const { put, holds } = await town.start({ maxBytes: 29_000 });
     town.creations.push({ id: "7", creator: BOB, cid: fileIdOf(ONE).cid });
     town.list(BOB, TWO);
@@ -191,7 +191,7 @@ describe("File server", () => {
     expect(third.holds(ONE, TWO)).to.deep.equal([false, true]);
   });
 
-  it("does not pin a parcel buyer's files as the server owner's while the indexer has not yet reported the sale", async () => {
+  it("does not keep a buyer's files permanently if the server's owner sold the parcel and the indexer reports the sale late", async () => {
     const { put, refresh, holds } = await town.start({ owner: ALICE });
     town.build(1, []);
     await refresh();
@@ -303,7 +303,7 @@ describe("File server", () => {
     });
   }
 
-  it("neither serves a root block as the file nor loses track of a block if an upload finishes during a read", async () => {
+  it("does not return a file's IPFS root block as its content, or omit a block from its size records, if an upload ends during a read", async () => {
     const disk = diskBucket(temporaryFolder("host-"));
     const late: Pick<Bucket, "get" | "sizeOf"> = {
       get: (path) => disk.get(path).finally(() => store.put(blocksOf(LARGE))),
@@ -419,7 +419,7 @@ describe("File server", () => {
     expect(statuses).to.deep.equal([206, 206, 206, 429]);
   });
 
-  it("counts a range request as a large download if it touches several blocks", async () => {
+  it("applies the limit on concurrent large downloads to a range request only if it spans several IPFS blocks", async () => {
     const { host, statusOf } = await serveRanges();
     for (let count = 0; count < LARGE_DOWNLOADS.perClient; count++) {
       host.allowance.startDownload(anonymousClient("127.0.0.1"), () => undefined);
@@ -434,7 +434,7 @@ describe("File server", () => {
     expect(status).to.equal(431);
   });
 
-  it("limits the memory used by uploads, and interrupts a larger upload to admit one from another IP address", async () => {
+  it("rejects uploads with BUSY at its memory limit, but interrupts a larger upload to admit a smaller one from another IP address", async () => {
     const allowance = new Allowance(50, { monotonic: () => 0 });
     const interrupted = [] as string[];
     const upload = (ip: string, size: number, done = Promise.resolve()) =>

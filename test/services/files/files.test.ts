@@ -111,7 +111,7 @@ describe("File server: game files", () => {
     expect(await putWithBoardOf(2, 64_000_001)).to.equal(422);
   });
 
-  it("lists a game only with the manifest that the site operator approved, and keeps the approved UI after an update [FILES-4, FILES-5]", async () => {
+  it("lists a game only while its manifest is the one that the site operator approved, and keeps the approved UI stored [FILES-4, FILES-5]", async () => {
     const first = gameOf(100, 1);
     const second = gameOf(100, 2);
     await start({ listed: { 1: first.cid } });
@@ -130,7 +130,7 @@ describe("File server: game files", () => {
     });
   });
 
-  it("keeps the approved UI of a game that was copied from a peer if its developer uploads only a new manifest", async () => {
+  it("keeps a mirrored game's approved manifest and UI if its developer uploads a new manifest without the files it refers to", async () => {
     const first = gameOf(100, 1);
     const second = gameOf(100, 2);
     await start({ listed: { 1: first.cid } });
@@ -149,7 +149,7 @@ describe("File server: game files", () => {
     expect(await read("/games/1")).to.include({ isListed: false });
   });
 
-  it("evicts only files of superseded manifests, and accepts a listed game even when storage is full [FILES-3]", async () => {
+  it("frees space only by deleting files of replaced game manifests, and when full accepts only games that the operator lists [FILES-3]", async () => {
     const [old, older, next, stranger, listed] = [1, 2, 3, 4, 5].map((fill) => gameOf(100_000, fill)) as ReturnType<
       typeof gameOf
     >[];

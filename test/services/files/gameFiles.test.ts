@@ -49,7 +49,7 @@ describe("GameFiles", () => {
     expect(game.code).to.equal("0x00");
   });
 
-  it("keeps a game's cached metadata URI when another client's upload exceeds its rate limit", async () => {
+  it("still lists a game from its cache, without reading the chain, after a rate-limited upload for that game", async () => {
     await games.listed();
     await overLimit(() => games.admit(1, FILE));
     expect(await overLimit(() => games.listed())).to.have.lengthOf(1);
@@ -60,7 +60,7 @@ describe("GameFiles", () => {
     expect(outcome).to.have.property("code", "RATE_LIMITED");
   });
 
-  it("completes a read of a game while another client's upload replaces its cache entry", async () => {
+  it("returns a listed game to a reader while another client's upload for that game is being authorized", async () => {
     const [, game] = await Promise.all([games.admit(1, FILE), games.game(1)]);
     expect(game.isListed).to.equal(true);
   });

@@ -5,7 +5,7 @@ import { ALICE, BOB, CAROL, signal } from "../../support/fileServerScene";
 import { listen } from "../../support/endpoints/loopback";
 
 describe("File server: reading file listings from the indexer", () => {
-  it("finds the server owner's and stakers' files despite one account's flood, allotting result pages by stake", async () => {
+  it("finds the files of the server's owner and of a large staker, even if a small staker has listed 1,000 files ahead of them", async () => {
     const listed = (account: string, count: number) =>
       Array.from({ length: count }, (_, at) => ({ account, ...fileIdOf(Buffer.from(`${at}`)) }));
     const files = [...listed(CAROL, 1_000), ...listed(BOB, 150), ...listed(ALICE, 1)];

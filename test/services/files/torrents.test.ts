@@ -23,7 +23,7 @@ describe("File server: torrents", () => {
   });
   after(() => town.stop());
 
-  it("serves torrents with the info hash that aria2 verified, the site as web seed, and a tracker that lists only this server", async () => {
+  it("serves a file's torrent with the expected info hash and this site as web seed, and announces only this server as a peer", async () => {
     const read = async (path: string) => Buffer.from(await (await fetch(started.url + path)).arrayBuffer());
     const { magnet } = JSON.parse(`${await read(`/files/${cid}/servers`)}`) as FileAvailability;
     expect(magnet).to.include(`xt=urn:btih:${infoHash}&`);

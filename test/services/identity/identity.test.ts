@@ -331,7 +331,7 @@ describe("Identity service (OpenID Connect), tested with openid-client", () => {
     });
   }
 
-  it("links an Apple account only if both logins come from one browser, and never moves a link to another account [IDENTITY-5]", async () => {
+  it("links an Apple ID only if the wallet and Apple logins come from one browser, and never relinks it to another wallet [IDENTITY-5]", async () => {
     const ada = await proofOf(randomWallet());
     const thief = await proofOf(randomWallet());
     const own = await visit("apple", "eve");
@@ -352,7 +352,7 @@ describe("Identity service (OpenID Connect), tested with openid-client", () => {
     expect([statuses.includes(429), await from("192.0.2.2")]).to.deep.equal([true, 200]);
   });
 
-  it("runs with default settings, and keeps tokens and logins separate for each host name", async () => {
+  it("does not accept a token or show a login under another host name than the one that it was created under", async () => {
     const [at] = await startSite({ sqlite: join(temporaryFolder("identity-"), "identity.sqlite") }, {});
     const ada = randomWallet();
     const other = at.replace("127.0.0.1", "localhost");
@@ -365,7 +365,7 @@ describe("Identity service (OpenID Connect), tested with openid-client", () => {
     expect((await accountOf(await proofOf(ada, undefined, { at }), {}, at)).log).to.deep.equal([]);
   });
 
-  it("counts a request under a new host name against the login rate limit", async () => {
+  it("applies the login rate limit to any request whose host name the service has not seen before", async () => {
     const [, at] = await startSite({ sqlite: join(temporaryFolder("identity-"), "identity.sqlite") }, {});
     const statusOf = async (name: string, host: string): Promise<number> => {
       const headers = { "content-type": "application/json", "x-forwarded-host": host };

@@ -10,7 +10,7 @@ import { EAS_APP } from "../../../services/indexer/apps/eas/app";
 import { IndexerStore } from "../../../services/indexer/indexerStore";
 
 describe("Indexer: readAttestations", () => {
-  it("retries a failed EAS attestation read before a flood of later attestations", async () => {
+  it("retries an EAS attestation that it failed to read before it reads 40 newer attestations", async () => {
     const store = await IndexerStore.open({ sqlite: ":memory:" }, "", () => undefined, [EAS_APP]);
     const asked = [] as string[];
     const log = createLog({ operator: "test", level: "error" }, process.stdout);

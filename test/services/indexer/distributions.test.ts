@@ -7,7 +7,7 @@ import { LOCAL, paramsOf } from "../../support/contracts/qsc";
 import { startInProcessEndpoint, type InProcessEndpoint } from "../../support/endpoints/inProcessEndpoint";
 import { runIndexer, type RunningIndexer } from "../../support/scenes/runningIndexer";
 
-describe("Indexer: token distributions", () => {
+describe("Indexer: token distributions (allocations that an issuer declares before creating a token)", () => {
   let scene: Awaited<ReturnType<typeof deployDistributions>>;
   let endpoint: InProcessEndpoint;
   let indexer: RunningIndexer;
@@ -39,7 +39,7 @@ describe("Indexer: token distributions", () => {
     await endpoint.stop();
   });
 
-  it("shows the issuer's last declared allocations once the token's creation has funded them, despite later minting", async () => {
+  it("shows the last declared allocations as funded once the token is created with them, even if more is minted later", async () => {
     await declare("APP", [scene.locked]);
     const holdings = await declare("APP");
     expect(await get("APP")).to.deep.equal({ state: "none", allocations: [] });

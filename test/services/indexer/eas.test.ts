@@ -55,7 +55,7 @@ describe("Indexer and verifying reader: EAS attestations", () => {
     await endpoint.stop();
   });
 
-  it("hides a supply chain step whose attester was not designated by the previous step, and all steps after it [EAS-2]", async () => {
+  it("hides a supply chain step, and all later ones, if the previous step did not name its attester as the next one [EAS-2]", async () => {
     const { farm, mill, shop, stranger, step } = scene;
     const first = await step(farm, "茶 & 7", mill);
     const unnamed = await step(stranger, "茶 & 7", shop, first);
@@ -76,7 +76,7 @@ describe("Indexer and verifying reader: EAS attestations", () => {
     expect([(await examine(second)).listing, (await examine(second, [])).listing]).to.deep.equal(["whole", "behind"]);
   });
 
-  it("shows a forked supply chain trace from any of its steps, and shows a second start of the same lot as a fork [EAS-3]", async () => {
+  it("shows all branches of a product's supply chain from any step, including a second first step for the same product lot [EAS-3]", async () => {
     const { farm, mill, shop, step } = scene;
     const first = await step(farm, "honey", mill);
     const left = await step(mill, "honey", shop, first);
@@ -171,7 +171,7 @@ describe("Indexer and verifying reader: EAS attestations", () => {
     expect((await indexer.request("/attestations?lot=%00")).status).to.equal(400);
   });
 
-  it("keeps indexing after 17 unreadable attestations, and retries them later [EAS-6]", async () => {
+  it("indexes a new attestation while reads of 17 earlier ones fail, and indexes those once the reads succeed [EAS-6]", async () => {
     const { farm, mill, write, step } = scene;
     rejectedText = "Unreadable";
     const late: string[] = [];

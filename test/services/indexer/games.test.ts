@@ -80,7 +80,7 @@ describe("Indexer: games", () => {
   });
 
   for (const index of [together, separately]) {
-    it(`links two games as versions only if one developer owns both at registration (events indexed ${index.name}) [INDEXER-9]`, async () => {
+    it(`links a new game as a version of an older one only if its developer owns both (events indexed ${index.name}) [INDEXER-9]`, async () => {
       await index(
         register(1, "ada"),
         register(2, "ada", 1),
@@ -100,7 +100,7 @@ describe("Indexer: games", () => {
     });
   }
 
-  it("marks a version inactive while it is retired or if it stays with the game's former developer", async () => {
+  it("marks a game version inactive while it is retired, or if it was left out when the game moved to a new developer", async () => {
     const activeAfter = async (...steps: Step[]) => {
       await together(...steps);
       return (await describeVersions(store, [1]))[0]?.active;
@@ -127,7 +127,7 @@ describe("Indexer: games", () => {
   }
 
   for (const index of [together, separately]) {
-    it(`counts a quest claim toward the quest's game version, not the reward item's (events indexed ${index.name})`, async () => {
+    it(`shows a quest as claimed even if its reward item belongs to another version of the game (events indexed ${index.name})`, async () => {
       await index(...withQuests());
       const { quests, claimed } = await questsOf(store, 2, "bob");
       expect(quests.map(({ id, left }) => [id, left])).to.have.deep.members([
@@ -138,7 +138,7 @@ describe("Indexer: games", () => {
     });
   }
 
-  it("lists only the quests that the player has claimed if their game version is retired", async () => {
+  it("hides the quests of a retired game version, except those that the player has already claimed", async () => {
     const listed = async () => (await questsOf(store, 2, "bob")).quests.map(({ id }) => id);
     await together(...withQuests(), event("GameRetired", { gameId: 1 }));
     expect(await listed()).to.have.members([7, 8]);
@@ -154,7 +154,7 @@ describe("Indexer: games", () => {
     ]);
   });
 
-  it("shares ratings and the daily limit on rated games between versions, but not with another developer's fake version [INDEXER-9]", async () => {
+  it("shares player ratings and the daily limit on rated games among a game's versions, but not with another developer's game [INDEXER-9]", async () => {
     await together(register(1, "ada"), register(2, "ada", 1), register(3, "thief", 1));
     const last = win(2, "a", "b");
     await recordResults(store, [win(1, "a", "b"), win(2, "a", "b"), win(3, "b", "a")]);

@@ -98,7 +98,7 @@ for (const kind of ["SQLite", "PostgreSQL"]) {
       }
     });
 
-    it("returns no unrelated events if search terms collide in the page index", async () => {
+    it("returns only matching events even if the search index wrongly points every search term at every page of events", async () => {
       await store.query(
         "insert into indexer_terms select distinct term, id from indexer_terms, indexer_pages where true on conflict do nothing",
       );

@@ -265,7 +265,7 @@ describe("Indexer: a full BSC deployment", () => {
       expect(await indexer.get(`/addresses/${seller.address}/orders`)).to.deep.equal([]);
     });
 
-    it("hides orders that would fill only in a simulation, and does not let unfillable orders hide a fillable one", async () => {
+    it("rejects orders that no real buyer could fill, and still lists a valid order behind 12 cheaper ones that lost their approval", async () => {
       const { assets, marketplace: market } = deployment.games!;
       const [thief, honest] = (await ethers.getSigners()).slice(-4) as [HardhatEthersSigner, HardhatEthersSigner];
       const venue = { chainId: 31_337n, market: `${market.target}` };
@@ -447,7 +447,7 @@ describe("Indexer: a full BSC deployment", () => {
       expect(validators[0]).to.include({ operator, status: "slashed", deposit: "0" });
     });
 
-    it("keeps the original start time of the SIGNERS_FEW warning when it reads the validators again", async () => {
+    it("keeps the start time of the too-few-validators warning (SIGNERS_FEW) when it rereads the validators", async () => {
       const { time: since } = await newest();
       // Without an event they are read again after five minutes.
       await time.increase(300);
@@ -470,7 +470,7 @@ describe("Indexer: a full BSC deployment", () => {
       expect(await statusOf(slashing)).to.equal(200);
     });
 
-    it("shows both signer sets of a rotation equivocation, and responds with 404 if a contract submitted the proof", async () => {
+    it("shows two conflicting signer sets as a slashing's evidence, but responds with 404 if the proof was sent through a contract", async () => {
       const rotation = { epoch: 2n, validUntil: 1n, signers: [keys[1]!.address] };
       const both = [rotation, { ...rotation, validUntil: 2n }].map((each) => signedRotation(keys[1]!, each));
       await deployment.slashing!.proveRotations(LANE, both[0]!, both[1]!);

@@ -9,7 +9,7 @@ import { IndexerStore } from "../../../services/indexer/indexerStore";
 const block = { number: 9n, timestamp: 0n, hash: ZeroHash, parentHash: ZeroHash, stateRoot: ZeroHash };
 
 describe("Indexer: validator state", () => {
-  it("rereads all validator state after a delegation event, only uptime after a liveness event, and none after a gateway event", async () => {
+  it("rereads all validator data after a Delegation event, only uptimes after a Liveness event, and nothing after a Gateway event", async () => {
     const store = await IndexerStore.open({ sqlite: ":memory:" }, "", () => undefined);
     const asked: string[] = [];
     const responses = {

@@ -13,7 +13,7 @@ const HOLDER = `0x${"11".repeat(20)}`;
 const STRANGER = `0x${"22".repeat(20)}`;
 
 describe("Indexer: bridged items", () => {
-  it("still lists an account's own transfers and older items after an attacker's flood, and marks the list incomplete", async () => {
+  it("lists an account's own transfer and oldest item after an attacker sends it 120 items, and marks the list incomplete", async () => {
     const changes = new Changes();
     let key = 1_000;
     const emit = (name: string, args: Record<string, unknown>): void =>

@@ -35,7 +35,7 @@ describe("Indexer: .cos names", () => {
     await endpoint.stop();
   });
 
-  it("looks up a name in any notation, and reports an older name that it resembles", async () => {
+  it("resolves a name with or without .cos or as user@name, and reports an older look-alike name (billy for bi1ly)", async () => {
     expect(await get("/names/billy")).to.deep.equal({ name: "billy.cos", holder: ada });
     expect(await get("/names/bi1ly.cos")).to.deep.equal({ name: "bi1ly.cos", holder: bob, resembles: "billy.cos" });
     expect(await get("/names/b0b@billy")).to.deep.equal({ name: "b0b.billy.cos", resembles: "bob.billy.cos" });

@@ -35,7 +35,7 @@ describe("Indexer: player ratings", () => {
     expect(await ratings("a", "b", "c")).to.deep.equal([1_516, 1_484, undefined]);
   });
 
-  it("does not rate a game in which a seat was handed to another account", async () => {
+  it("does not rate a game whose winner is not one of the accounts that started it", async () => {
     const ending = win("a", "stranger");
     const changes = new Changes();
     changes.set("sitters", ending.sessionId, ["a", "b"]);
@@ -57,7 +57,7 @@ describe("Indexer: player ratings", () => {
     expect(ratingsAfter([1_900, 1_500], [5_000, 5_000], () => true)).to.deep.equal([1_887, 1_513]);
   });
 
-  it("rates at most three games a day between the same two players, however the games are batched", async () => {
+  it("rates at most three games a day between the same two players, whether the results are indexed together or one by one", async () => {
     await recordResults(
       store,
       Array.from({ length: 5 }, () => win("a", "b")),

@@ -181,7 +181,7 @@ describe("Indexer: virtual world", () => {
     expect(await all(`/files?account=${ada.address}`)).to.deep.equal(own);
   });
 
-  it("hides a blocked parcel's scene until the block expires, even after a new scene, a dismissed complaint or reindexing", async () => {
+  it("hides a parcel's scene until a moderation block expires, even after a new scene, a dismissed complaint or reindexing", async () => {
     const subject = toBeHex(land + 1n, 32);
     const until = await ruled(subject, true, 10);
     await world.connect(ada).build(1, 0, TWO, 7);

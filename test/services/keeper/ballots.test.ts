@@ -141,7 +141,7 @@ describe("Keeper: anonymous polls", () => {
     await reclaim(scene.ada, await read(poll.pollId));
   });
 
-  it("lets members pay their own gas when the keeper's balance is too low, but send a public vote only if they opt in", async () => {
+  it("lets members pay their own gas if the keeper has no funds, but sends a vote from a member's address only with consent", async () => {
     const members = voters();
     const poll = await read(await createPoll(scene.ada, draft));
     await setBalance(payee, 1);
@@ -181,7 +181,7 @@ describe("Keeper: anonymous polls", () => {
     expect([await post(second), await post(second)]).to.deep.equal(["OVERTAKEN", "RATE_LIMITED"]);
   });
 
-  it("uses its own RPC endpoints only for a call that it is about to send [KEEPER-6]", async () => {
+  it("uses its private RPC endpoints to simulate only a vote that it will send, and not underpaid or duplicate requests [KEEPER-6]", async () => {
     const { pollId, ballotOf } = await support.createPoll(polls, 5, 5, PAYS);
     const cheap = await support.createPoll(polls, 5, 0);
     const replay = (data: string) => Promise.all([1, 2, 3, 4].map((host) => post(data, `10.0.2.${host}`)));
@@ -195,7 +195,7 @@ describe("Keeper: anonymous polls", () => {
     expect(ownCalls).to.deep.equal(["eth_call", "eth_getBalance"]);
   });
 
-  it("lists polls through the indexer in separate lists, so that spam polls do not push out those of known creators", async () => {
+  it("lists a member's own polls, polls by creators of those, and all other polls separately, so that spam displaces none", async () => {
     const [member] = voters();
     const list = async (name: string, account = member.user.address): Promise<readonly string[]> => {
       await scene.settle();

@@ -144,7 +144,7 @@ describe("Keeper: scheduled Safe transactions", () => {
     expect([await nativeBalance(FRIEND), await sent()]).to.deep.equal([ONE, 1]);
   });
 
-  it("permanently bans a Safe whose call burns all gas after a successful simulation, but not for a last-moment cancellation [KEEPER-3]", async () => {
+  it("permanently bans a Safe whose call passes simulation but burns all gas on chain, and not one that cancels just before [KEEPER-3]", async () => {
     const { eve } = scene;
     const safe = await scene.save(eve);
     for (let count = 0; count < 3; count++) await scheduleTx(eve, safe, TRAP, 0n);

@@ -187,7 +187,7 @@ describe("Keeper: revenue forwarding", () => {
     await listed();
   });
 
-  it("forwards the World contract's income, and sends no transaction for the 1 wei that remains [KEEPER-7]", async () => {
+  it("forwards the virtual world's land sale income, and sends no transaction for the 1 wei that stays in the contract [KEEPER-7]", async () => {
     const { world, splitter, cos, alice } = await loadFixture(deployWorld);
     await startSite({ World: world });
     await world.connect(alice).claim(1, 0);
@@ -212,7 +212,7 @@ describe("Keeper: revenue forwarding", () => {
     expect(warnings).to.deep.equal([]);
   });
 
-  it("forwards only a token's 20 largest amounts per day, even across a restart, and the rest on the next day [KEEPER-8]", async () => {
+  it("forwards the rake of only the 20 highest-earning games per token and day, even across a restart, and the rest a day later [KEEPER-8]", async () => {
     const fixture = await startGames();
     const { engine, gold } = fixture;
     const small = Array<bigint>(20).fill(9n * RAKE);

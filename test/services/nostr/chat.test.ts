@@ -52,7 +52,7 @@ describe("Nostr chat: friends and messages", () => {
     expect(message).to.include({ from: vector.from, conversation: vector.from, text: vector.text });
   });
 
-  it("rejects messages from a chat key that no account has signed for, and returns no private events to other users [NOSTR-8]", async () => {
+  it("rejects messages from a Nostr key that no account has authorized, and returns no private events to other users [NOSTR-8]", async () => {
     const ann = await player();
     const bob = await player();
     const thief = keep(await openChat(relay.origin));
@@ -145,7 +145,7 @@ describe("Nostr chat: friends and messages", () => {
     for (const event of wraps) expect(openMessage({ event, number: 1 }, bob.secret, bob.key)).to.equal(undefined);
   });
 
-  it("marks another app's group message, so that it is not mistaken for a private one", async () => {
+  it("flags a received message that also has other recipients, so that it is not mistaken for a private one", async () => {
     const ann = await player();
     const bob = await player();
     const isMarked = (reader: typeof ann, recipients: string[]) => {

@@ -85,7 +85,7 @@ describe("NostrRelay", () => {
     expect(events).to.deep.equal([[["EVENT", "all", JSON.parse(JSON.stringify(event))]], []]);
   });
 
-  it("rate-limits one client's requests to a key server, but not the key server's responses [NOSTR-6]", () => {
+  it("rate-limits one client's requests to a server that hands out file decryption keys, but not that server's responses [NOSTR-6]", () => {
     const host = join("home");
     for (const source of ["a", "b", "c", "d", "e", "f", "g"]) {
       const asker = join(source);
@@ -100,7 +100,7 @@ describe("NostrRelay", () => {
     expect(host.state.isDropped).to.equal(false);
   });
 
-  it("requires a client token to send chat events, but not to receive them or to exchange events with a key server [NOSTR-13]", () => {
+  it("requires a proof-of-work token to send chat, but not to receive it or to request and return file decryption keys [NOSTR-13]", () => {
     start({ requiresToken: true });
     const anonymous = join();
     const holder = join("one", "client:1");

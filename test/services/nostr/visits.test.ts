@@ -84,7 +84,7 @@ describe("Visit (virtual world client)", () => {
     expect([ann.seen.chat.length, bob.seen.chat.length, ann.seen.near.length]).to.deep.equal([1, 0, 1]);
   });
 
-  it("shows a visitor's account only while that visitor shares it, and only for the key that the account signed for [NOSTR-4]", async () => {
+  it("shows a visitor's account only while the visitor shares it, and not for another visitor who copies the account's signature [NOSTR-4]", async () => {
     const [ann, bob] = await pair();
     await vouch(bob.visit, holder);
     bob.visit.show({ wears: "7" });
@@ -125,7 +125,7 @@ describe("Visit (virtual world client)", () => {
     expect(ann.seen.near.map(({ key }) => key)).to.deep.equal([bob.visit.key]);
   });
 
-  it("gets an encrypted file's key only if the account holds the ticket item, and not with a copy of a holder's signature [NOSTR-5]", async () => {
+  it("gets a file's decryption key only if the account holds the required item, and not with a copy of a holder's signature [NOSTR-5]", async () => {
     expect(await relayInfo(origin)).to.deep.equal({ keyServer, ...REALM });
     const file = await lockFile(CONTENT, { item: "7", keyServer });
     expect(file).to.have.length(CONTENT.length + LOCK_BYTES);
@@ -152,7 +152,7 @@ describe("Visit (virtual world client)", () => {
     expect(await codeOf(ann.visit.keyOf({ item: "7", keyServer }, foreign))).to.equal("BAD_LOCK");
   });
 
-  it("reaches a self-hosted key server once it joins the relay, under the same public key as before its restart", async () => {
+  it("reaches a self-hosted server for file decryption keys once that server has restarted and connected to the relay", async () => {
     const folder = temporaryFolder("home-");
     const first = await startTestRelay(folder);
     await first.close();

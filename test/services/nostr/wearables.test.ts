@@ -20,7 +20,7 @@ describe("Nostr relay: wearable item lookup route", () => {
     expect([await statusFor("192.0.2.1"), await statusFor("192.0.2.2")]).to.deep.equal([503, 200]);
   });
 
-  it("counts retries of a rate-limited lookup against the client's limit, so that concurrent requests cause few lookups", async () => {
+  it("makes at most 50 lookups for one client's 100 concurrent requests if every lookup fails with a rate limit error", async () => {
     const app = createHttpApi([], { error: () => undefined });
     const requests = 100;
     let arrived = 0;

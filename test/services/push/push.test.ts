@@ -155,7 +155,7 @@ for (const kind of ["SQLite", "PostgreSQL"]) {
         expect(await targetsOf(ADA)).to.deep.equal([]);
       });
 
-      it("keeps at most five subscriptions per account and per owner, even if the account's owner changes", async () => {
+      it("keeps at most five subscriptions per L2 account and five per owner address, even if the account changes owners", async () => {
         const owners = Array.from({ length: 7 }, (_, at) => `0x${at}`);
         for (const [at, owner] of owners.entries()) {
           await store.subscribe({ ...AS_ADA, owner }, new PushDevice().target, NOW + at);
@@ -219,7 +219,7 @@ for (const kind of ["SQLite", "PostgreSQL"]) {
         expect(JSON.parse(Buffer.from(claims, "base64url").toString()).aud).to.equal("https://fcm.googleapis.com");
       });
 
-      it("sends a turn notification only if a subscription matches both the account and its owner", async () => {
+      it("sends a turn notification only to a subscription with both the same L2 account and the same owner address", async () => {
         await store.subscribe(AS_ADA, new PushDevice().target, NOW);
         await send(201, "received account", { account: 9 });
         await send(201, "former account", { account: 1, owner: BOB });
@@ -371,7 +371,7 @@ for (const kind of ["SQLite", "PostgreSQL"]) {
         expect(await store.watched(10)).to.deep.equal([]);
       });
 
-      it("treats a player's own turn as a new notification if the previous turn was open to all players", async () => {
+      it("notifies a player again when the turn changes from one in which anyone may move to that player's own turn", async () => {
         const occasions = new Set<string>();
         const api = { session: () => sessionAfter([]) };
         const notify = ({ owner, occasion }: Notification) => owner === ADA && occasions.add(occasion);
@@ -396,7 +396,7 @@ for (const kind of ["SQLite", "PostgreSQL"]) {
         expect(notified.map(({ account }) => account)).to.deep.equal([1]);
       });
 
-      it("gives running tables priority over waiting ones, and orders running tables by wager", async () => {
+      it("watches running game tables before those that wait for players, and running tables with higher wagers first", async () => {
         const session = (await sessionAfter([])) as L2Session;
         await turns.watch({ ...session, index: 8, stake: 10n ** 30n, phase: "waiting" });
         await turns.watch({ ...session, index: 9, stake: 9n });

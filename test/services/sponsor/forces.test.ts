@@ -10,7 +10,7 @@ import { sponsorSettings } from "../../../services/sponsor/sponsorConfig";
 import type { SponsorDeps } from "../../../services/sponsor/sponsorDeps";
 import { GWEI, openTables } from "../../../services/sponsor/sponsorTables";
 
-describe("Sponsor: forced transactions", () => {
+describe("Sponsor: forced transactions (sent through the L1 queue to bypass the sequencer)", () => {
   it("resubmits a forced transaction under the same idempotency key in case a reorg dropped it, and charges for it once", async () => {
     const db = await openTables(openSqlite(":memory:"));
     const keys = [] as string[];
@@ -40,7 +40,7 @@ describe("Sponsor: forced transactions", () => {
     expect([keys, spent]).to.deep.equal([[keys[0], keys[0]], 7n]);
   });
 
-  it("retries submission to the sequencer after rate limits or failures, and keeps the L1 fallback scheduled regardless", async () => {
+  it("retries the sequencer after a rate limit or failure, and still schedules the transaction for the L1 queue", async () => {
     const limited = { error: "RATE_LIMITED" };
     const transaction = { kind: "SessionMove", session: 1, player: 0, move: new Uint8Array() } as const;
     const signed = hexlify(encodeSigned({ transaction, signature: new Uint8Array(64) }));
@@ -81,7 +81,7 @@ describe("Sponsor: forced transactions", () => {
   });
 });
 
-describe("Sponsor: gas budget for forced moves", () => {
+describe("Sponsor: gas budget for forcing players' moves through the L1 queue", () => {
   const WAGER = 3n * GWEI;
 
   /** The budget pays for twenty moves, each of which costs a third of the site's wager. */
@@ -124,14 +124,14 @@ describe("Sponsor: gas budget for forced moves", () => {
     return { seen, accepted };
   }
 
-  it("reserves half of the budget for tables with the site's standard wager, even if cheaper tables request it first [SPONSOR-7]", async () => {
+  it("spends at most half of the budget on games below the site's standard wager, and keeps the rest for games with that wager [SPONSOR-7]", async () => {
     const { accepted } = await scene();
     expect([await accepted(0n), await accepted(1n), await accepted(WAGER - 1n), await accepted(WAGER)]).to.deep.equal([
       5, 0, 5, 10,
     ]);
   });
 
-  it("applies the limit for zero-wager tables to a player whose forced moves have cost more than the wager [SPONSOR-7]", async () => {
+  it("treats a player's game as having no wager once forcing that player's moves has cost more gas than the wager is worth [SPONSOR-7]", async () => {
     const { accepted } = await scene();
     expect([await accepted(WAGER, "one seat"), await accepted(WAGER)]).to.deep.equal([5, 15]);
   });

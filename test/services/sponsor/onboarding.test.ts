@@ -57,7 +57,7 @@ describe("Sponsor: new player accounts and welcome gifts", () => {
       ]);
     }));
 
-  it("allows one account and one gift per client token, even across two processes [SPONSOR-3]", () =>
+  it("allows one account and one gift per proof-of-work client token, even across two sponsor processes [SPONSOR-3]", () =>
     funded(async (scene) => {
       const [one, other] = await twoProcesses(scene, 97n);
       const own = client();
@@ -74,7 +74,7 @@ describe("Sponsor: new player accounts and welcome gifts", () => {
       expect([await amountsOf(scene, ada), await amountsOf(scene, bob)]).to.deep.equal([[config.gift + 1n], [1n]]);
     }));
 
-  it("rejects a used client token with TOKEN_USED before it takes a place in the queue or requests a signature", () =>
+  it("rejects a used proof-of-work token with TOKEN_USED before it queues the request or signs anything", () =>
     funded(async (scene) => {
       const remote = await startRemoteSigner(walletOf(0));
       const [onboarding] = await twoProcesses(scene, 97n, {}, remote.key);
@@ -89,7 +89,7 @@ describe("Sponsor: new player accounts and welcome gifts", () => {
       expect([[...new Set(codes)], remote.requests - before]).to.deep.equal([["TOKEN_USED", undefined], 1]);
     }));
 
-  it("limits the requests of one IP address to its share of the queue", () =>
+  it("lets one IP address fill only its configured percentage of the queue of sign-up requests", () =>
     funded(async (scene) => {
       // This player has an account, so the requests take places in the queue without using the budget.
       const player = walletOf(0).address.toLowerCase();
@@ -300,7 +300,7 @@ describe("Sponsor: new player accounts and welcome gifts", () => {
     });
   }
 
-  it("reports its own low L1 balance instead of the vault's error once it cannot afford to refill its L2 balance", async () => {
+  it("reports its own low L1 balance instead of DepositsAreStopped once it could not afford a deposit to L2 anyway", async () => {
     const vault = { ...OPEN_VAULT, areDepositsStopped: true };
     let spare = FUNDS;
     const deps: unknown = {

@@ -19,7 +19,7 @@ const TERMS = { gameId: 1n, until: 2n ** 39n, claims: 9n, played: 0n, won: 1n, a
 const { signal } = new AbortController();
 const ownerOf = (player: number): string => `0x${`${player}`.padStart(40, "0")}`;
 
-describe("Sponsor: quests (PostgreSQL)", () => {
+describe("Sponsor: claiming quest rewards for players (PostgreSQL)", () => {
   let server: LocalPostgres;
   let engine: SqlEngine;
   let db: SponsorDb;
@@ -133,14 +133,14 @@ describe("Sponsor: quests (PostgreSQL)", () => {
     expect(responses.filter(({ status }) => status === "fulfilled")).to.have.length(1);
   });
 
-  it("charges the gas money for a quest reward to the requesting IP address at once, but not yet to the total budget", async () => {
+  it("charges the BNB gift that comes with a reward to the requesting IP address's budget in advance, but not to the total budget", async () => {
     const { sit, budget } = scene();
     await sit(100, "thief");
     expect(await budget.spent("quests")).to.equal(550_000n * GWEI);
     expect(await budget.spent("quests", "thief")).to.equal((550_000n + 800_002n) * GWEI);
   });
 
-  it("keeps tracking a player's table when an attacker registers many longer-running tables for that player", async () => {
+  it("still tracks a player's game for a quest after an attacker asks it to track 19 longer-running games for that player", async () => {
     const { sit } = scene();
     await sit(100);
     for (let leaf = 101; leaf < 120; leaf++) await sit(leaf, "thief").catch(() => undefined);
@@ -164,7 +164,7 @@ describe("Sponsor: quests (PostgreSQL)", () => {
     expect(claims()).to.deep.equal([2]);
   });
 
-  it("still claims a fifth player's quest while four other claims keep throwing", async () => {
+  it("still claims one player's reward while the claims of four other players keep failing", async () => {
     const { win, step, claims } = scene((key) => {
       if (!key.endsWith("5")) throw new Error("out of gas");
       return 100_000n;
@@ -202,7 +202,7 @@ describe("Sponsor: quests (PostgreSQL)", () => {
     expect(claims()).to.deep.equal([1]);
   });
 
-  it("rereads the tracked tables only after a new batch or a newly tracked player", async () => {
+  it("rereads the games that it tracks for quests only after a new rollup batch or a new tracking request", async () => {
     const { node, sit, step } = scene();
     const readsOfStep = async (): Promise<number> => {
       node.leafReads = 0;
@@ -219,7 +219,7 @@ describe("Sponsor: quests (PostgreSQL)", () => {
     expect(await readsOfStep()).to.equal(0);
   });
 
-  it("still claims the quest for a game that ends on day 89 of tracking and becomes final a week later", async () => {
+  it("still claims the reward if the game ends 89 days after the player's request and its batch becomes final a week later", async () => {
     const { world, win, step, claims } = scene();
     await win(1);
     world.now = world.now + 89 * DAY_MS;

@@ -161,7 +161,7 @@ describe("Sponsor service: end to end", () => {
     await Promise.all([relay.close(), layer2?.stop(), endpoint?.stop(), signer?.stop()]);
   });
 
-  it("reports its address while its balance is too low, and once funded lists its games on L2 and deposits only once", async () => {
+  it("reports the address to fund while its balance is low, then lists its games on L2 and deposits once despite a restart", async () => {
     await until(
       "the sponsor reports its low balance",
       async () => (await readiness()).reasons.join().includes(`balance is too low: send ${key.address}`),
@@ -212,7 +212,7 @@ describe("Sponsor service: end to end", () => {
     expect(await received(real)).to.equal(0n);
   });
 
-  it("claims withdrawals that it cannot fill early once they are final, and those without a fee only on request", async () => {
+  it("claims finalized withdrawals that it could not pay out early, but claims one that offers no fee only on request", async () => {
     const ada = await guest();
     const unasked = await withdraw(ada, "0.1", false);
     const asked = await withdraw(ada, "0.1", false);
@@ -407,7 +407,7 @@ describe("Sponsor service: end to end", () => {
     );
   });
 
-  it("first submits a forced transaction to the sequencer, and refunds its gas budget if the sequencer executes it", async () => {
+  it("offers a transaction to the sequencer before forcing it through L1, and releases the reserved gas budget if it is executed", async () => {
     const engine = openSqlite((site.sponsor.relayer.store as { readonly sqlite: string }).sqlite);
     const db = await openTables(engine);
     // The test says when the transaction is due.
@@ -491,7 +491,7 @@ describe("Sponsor service: end to end", () => {
     expect(await post("accounts", { address: randomWallet().address }, "2001:db8:0:4::1")).to.equal("OK");
   });
 
-  it("charges a reverted fill to a separate budget, and offers no fast withdrawals once that budget is exceeded [SPONSOR-4]", async () => {
+  it("stops offering fast withdrawals once the gas lost on reverted payouts exceeds a separate daily budget [SPONSOR-4]", async () => {
     const ada = await sharedGuest();
     await sponsor.stop();
     const engine = openSqlite((site.sponsor.relayer.store as { readonly sqlite: string }).sqlite);

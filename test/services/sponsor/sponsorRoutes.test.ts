@@ -52,7 +52,7 @@ describe("Sponsor: HTTP route limits", () => {
     }
   });
 
-  it("accepts force and claim requests without a client token, even from an IP address that is rate-limited on sign-ups [SPONSOR-7]", async () => {
+  it("accepts requests to force a transaction or claim a withdrawal without a client token, even from a rate-limited IP address [SPONSOR-7]", async () => {
     const { post, tokens } = scene();
     const flood = Array.from({ length: 500 }, (_, at) =>
       post("accounts", { address: ZeroAddress }, tokens.issue(`client:${at}`, 60)),

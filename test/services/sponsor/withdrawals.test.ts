@@ -30,13 +30,13 @@ describe("Sponsor: fast withdrawals", () => {
     return new Withdrawals(deps as unknown as SponsorDeps).max(new AbortController().signal);
   }
 
-  it("offers none if an old L1 queue entry would let anyone freeze the rollup before the latest batch is final [SPONSOR-1]", async () => {
+  it("offers no fast withdrawal if an overdue L1 queue entry could freeze the rollup before the latest batch is final [SPONSOR-1]", async () => {
     // The next entry can count as up to 60 seconds older than this one.
     const ages = [OPEN_SECONDS - 61n, OPEN_SECONDS - 60n, OPEN_SECONDS];
     expect(await Promise.all(ages.map((age) => maxWith(age)))).to.deep.equal([7n, 0n, 0n]);
   });
 
-  it("offers none if the rollup is frozen, or if the sponsor has not verified the latest batch", async () => {
+  it("offers no fast withdrawal if the rollup is frozen, or if the sponsor has not verified the latest batch", async () => {
     expect([await maxWith(0n, { frozen: true }), await maxWith(0n, { isCurrent: false })]).to.deep.equal([0n, 0n]);
   });
 });
@@ -93,7 +93,7 @@ describe("Sponsor: requests to claim a withdrawal", () => {
     expect(codes).to.deep.equal(["OK", "OK", "BUDGET_SPENT", "OK"]);
   });
 
-  it("reads a claimed withdrawal only once for concurrent requests, and reserves RPC calls for large withdrawals [SPONSOR-8]", async () => {
+  it("reads an already claimed withdrawal once for concurrent requests, and serves a large one while tiny ones are rate-limited [SPONSOR-8]", async () => {
     const { seen, claim } = await scene(true);
     await Promise.all([1, 1, 1].map(claim));
     expect(seen.reads).to.equal(1);

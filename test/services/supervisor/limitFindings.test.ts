@@ -44,7 +44,7 @@ describe("findingsOfLimits (connection limit checks)", () => {
     }
   });
 
-  it("reports the most heavily used of the proxy limits that proxy.connections controls", () => {
+  it("warns only about the HAProxy connection limit that is closest to full among those that proxy.connections sets", () => {
     const sample = (proxy: string, peak: number, limit: number): string =>
       `haproxy_server_max_sessions{proxy="${proxy}",server="a"} ${peak}\n` +
       `haproxy_server_limit_sessions{proxy="${proxy}",server="a"} ${limit}\n`;

@@ -79,7 +79,7 @@ describe("Site configuration: multiple machines", () => {
     expect(urlsOf(load("10.0.0.3", { machines: [MACHINES[0], MACHINES[2]] }))).to.deep.equal(["http://10.0.0.1:7482"]);
   });
 
-  it("divides the visitors' RPC budget among the web machines for services that are active on all of them", () => {
+  it("splits a service's RPC rate limit among the web machines if it runs on all of them at once, and not otherwise", () => {
     const { web, indexer, sponsor, nostr, keeper } = load("10.0.0.1", { web: { totalCallsPerSecond: 300 } });
     const totals = [web, indexer, sponsor.visitorRpc, nostr.visitorRpc, keeper?.visitorRpc];
     expect(totals.map((each) => each?.totalCallsPerSecond)).to.deep.equal([100, 100, 100, 300, 300]);

@@ -143,7 +143,7 @@ describe("prepareSite (site startup)", () => {
     expect(formatLaunch(await site(), { bond: 0n, games: [] })).to.contain("0.1 BNB a day");
   });
 
-  it("rejects game IDs on which the RPC endpoints disagree, and restarts from the stored IDs without any endpoint", async () => {
+  it("fails if RPC endpoints disagree on the sample games' IDs, and restarts offline with IDs that it stored earlier", async () => {
     const config = await site();
     await prepareSite(config, true, () => undefined);
     // It shows the deployer's games, which come first, as the sponsor's.

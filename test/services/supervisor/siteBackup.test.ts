@@ -216,7 +216,7 @@ describe("Site backup and restore", () => {
     ]);
   });
 
-  it("declares every data path that a service is configured with inside the site's directory", async () => {
+  it("has a backup inventory entry for every path inside the site's directory that a service is configured to use", async () => {
     const site = await newSite("http://127.0.0.1:1");
     const declared = siteData(site).flatMap((item) => ("path" in item ? [item.path] : []));
     // The indexer's directory is declared file by file.

@@ -48,7 +48,7 @@ describe("Site configuration file", () => {
     expect(all.sequencer).to.have.all.keys(Object.keys(sequencer.options[1].shape));
   });
 
-  it("assigns services the ports after the web server's, and uses PostgreSQL for the indexer and sponsor but not the sequencer", () => {
+  it("numbers service ports upward from web.port, and applies the postgres setting to the indexer and sponsor, not the sequencer", () => {
     const site = load({ web: { port: 8_000 }, postgres: "postgres://db/site" });
     expect([site.monitor.port, ...servicesOf(site).map(({ name, port }) => `${name} ${port}`)]).to.deep.equal([
       8_001,
@@ -111,7 +111,7 @@ describe("Site configuration file", () => {
     expect(rejected({ filesOrigin: "https://play-files.example" })).to.deep.equal(["origin"]);
   });
 
-  it("only warns if filesOrigin is missing, and passes origin to the identity service", () => {
+  it("warns but still loads if filesOrigin is not set, and passes the origin setting to the identity service", () => {
     const origin = "https://play.example";
     expect(originWarnings(load({ origin }))).to.have.lengthOf(1);
     expect(originWarnings(load({ origin, filesOrigin: "https://play-files.example" }))).to.deep.equal([]);

@@ -99,7 +99,7 @@ describe("Web server: JSON-RPC proxy", () => {
     expect(await results(["eth_call", "a"])).to.deep.equal([4]);
   });
 
-  it("responds with 502 to a batch that repeats a large cached response 50 times", async () => {
+  it("responds with 502 to a batch of 50 calls whose cached responses are too large in total", async () => {
     const long: Asked = ["eth_call", { result: "0".repeat(15_000) }];
     await post([long]);
     expect((await post(Array<Asked>(50).fill(long))).statusCode).to.equal(502);

@@ -1,8 +1,8 @@
 import { expect } from "chai";
 import { Challenges } from "../../../services/web/lobby/challenges";
 
-describe("Challenges", () => {
-  it("accepts an offered challenge for one ticket, and only on its own connection", () => {
+describe("Lobby: Challenges (one-time values that players sign to prevent replay)", () => {
+  it("returns a connection's challenge only once, and never for another connection", () => {
     const challenges = new Challenges();
     const offered = challenges.offer(1);
     expect(challenges.take(2)).to.equal(undefined);
@@ -10,7 +10,7 @@ describe("Challenges", () => {
     expect(challenges.take(1)).to.equal(undefined);
   });
 
-  it("replaces an offered challenge if the client requests one, and rejects a second request", () => {
+  it("replaces a connection's initial challenge when the client requests a new one, and refuses a second request", () => {
     const challenges = new Challenges();
     const offered = challenges.offer(1);
     const requested = challenges.request(1);

@@ -38,7 +38,7 @@ describe("Web server: change notifications over WebSocket", () => {
     return { socket, next: async () => JSON.parse(String((await messages.next()).value[0])) as string[] };
   }
 
-  it("notifies a client only of subscribed addresses that appear in indexer events, even if an address spans two chunks", async () => {
+  it("notifies a client when an address that it subscribed to appears in the indexer's stream, even split across two chunks", async () => {
     const asked = once(upstream, "request");
     const ada = await page([ADA]);
     const bob = await page([BOB, "indexer"]);

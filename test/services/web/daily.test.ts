@@ -60,7 +60,7 @@ const withSite = (test: (site: Awaited<ReturnType<typeof startSite>>) => Promise
     await test(site).finally(site.close);
   });
 
-describe("Daily challenge API", () => {
+describe("Daily challenge API (scores of single-player game runs)", () => {
   it(
     "publishes a run's score at once, but its moves only after the day has ended [DAILY-2]",
     withSite(async ({ time, ada, day, seed, read, submit }) => {
@@ -207,7 +207,7 @@ describe("Replayer (daily challenge verification) [DAILY-3]", () => {
     await Promise.all([...flood, replay("127.0.0.3")]);
   });
 
-  it("returns one shared score for retries of a queued run, and still accepts the player's next run", async () => {
+  it("returns one score for three submissions of the same queued game run, and still verifies a different run by that player", async () => {
     const retries = Array.from({ length: 3 }, () => replay("127.0.0.4"));
     expect(await codeOf(replay("127.0.0.4", PUTT, "0x"))).to.equal("RUN_UNFINISHED");
     expect(new Set(await Promise.all(retries)).size).to.equal(1);
@@ -291,7 +291,7 @@ for (const kind of ["SQLite", "PostgreSQL"]) {
       [1, 1],
       [2, 3],
     ] as const) {
-      it(`keeps a daily streak from game version ${version} if version 2 is played while the indexer is unavailable`, async () => {
+      it(`continues a streak begun in game version ${version} after a day on which version 2 was played without the list of versions`, async () => {
         for (const day of [1, 2]) await add("a", day, 1, "home", version);
         await store.add({ id: 2 }, { owner: "a", day: 3, score: 1, log: "", signer: "", signature: "" }, "home", 0);
         expect(await store.scores({ id: 2 }, 3, "a")).to.include({ streak: shown });
@@ -302,7 +302,7 @@ for (const kind of ["SQLite", "PostgreSQL"]) {
       });
     }
 
-    it("evicts the oldest runs of an IP address first, and then its lowest scores, when the store is over its limit", async () => {
+    it("deletes an IP address's game runs from earlier days first, then its lowest scores, when the store is over its limit", async () => {
       await add("a", 1, 99);
       for (const [owner, score] of Object.entries({ v: 1, w: 9, x: 7, y: 8, z: 2 })) await add(owner, 2, score);
       await store.sweep(2);

@@ -8,7 +8,7 @@ import { listen } from "../../support/endpoints/loopback";
 import { until } from "../../support/until";
 
 describe("Web server: file downloads", () => {
-  it("skips gzip while the max number of compressions is running, and resumes it when their connection closes", async () => {
+  it("serves a file uncompressed while all gzip slots are in use, and compresses again once the connection holding them closes", async () => {
     const service = await listen(({ url }, response) =>
       url?.endsWith("endless") ? response.write("a") : response.end("a"),
     );

@@ -84,7 +84,7 @@ describe("Web server: forwarding to backend services", () => {
     }
   });
 
-  it("responds with 502 if the upstream content type or status is not allowed, and logs only the first case", async () => {
+  it("responds with 502 if the backend's content type or status is not allowed, and logs only the first such response", async () => {
     const types = ["text/html", "text/javascript", "image/svg+xml", "application/pdf", "application/json, text/html"];
     const responses = [
       ...types.map((type) => [200, { "content-type": type }] as const),

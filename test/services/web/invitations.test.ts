@@ -193,7 +193,7 @@ for (const kind of ["SQLite", "PostgreSQL"]) {
       expect(await rows()).to.have.lengthOf(1);
     });
 
-    it("limits the invitations per host, including closed ones, and deletes closed ones first [INVITE-3]", async () => {
+    it("stores at most 12 invitations per host, and deletes the host's closed invitations before open ones [INVITE-3]", async () => {
       const kept = await create("ada");
       for (let count = 0; count < 15; count++) await act("leave", await create("ada"), "ada");
       expect([(await rows()).length, (await store!.get(kept)).state]).to.deep.equal([12, "open"]);
@@ -215,7 +215,7 @@ for (const kind of ["SQLite", "PostgreSQL"]) {
       expect((await rows()).length).to.be.within(19, 20);
     });
 
-    it("notifies players once all seats are taken, and then at most every five minutes each for the host and the guests [INVITE-6]", async () => {
+    it("notifies players when all seats are taken, and then lets the host and the guests each trigger one reminder per five minutes [INVITE-6]", async () => {
       const id = await create("ada", "home", 3);
       const calls = new Map<bigint, string>();
       const join = async (player: string) =>

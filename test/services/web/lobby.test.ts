@@ -79,7 +79,7 @@ describe("Lobby: matchmaking", () => {
     expect([tables().length, new Set(tables().join(" ").split(" ")).size]).to.deep.equal([50, 100]);
   });
 
-  it("pairs the longest-waiting player with the nearest rating, within a range of 100 that grows by 50 per second", async () => {
+  it("pairs the longest-waiting player with the closest-rated one, at most 100 rating points apart plus 50 per second waited", async () => {
     for (const [client, rating] of [1_500, 1_590, 1_450, 1_790].entries()) ticket(client, { rating });
     await pass(0);
     await pass(1_900);
@@ -88,7 +88,7 @@ describe("Lobby: matchmaking", () => {
     expect(tables()).to.deep.equal(["p0 p2", "p1 p3"]);
   });
 
-  it("matches only players with the same wager and room, and lets the first listed player open a rematch's table", async () => {
+  it("matches only players who request the same wager and room, and has the first player named in a rematch create the table", async () => {
     ticket(0);
     ticket(1, {}, { stake: "1" });
     ticket(2, {}, { room: "secret" });
@@ -98,7 +98,7 @@ describe("Lobby: matchmaking", () => {
     expect([lobby.waiting().map(({ stake }) => stake), lobby.waiting("secret").length]).to.deep.equal([["0", "1"], 1]);
   });
 
-  it("randomly picks the player who opens an invitation's table, and lets neither player opt out of that draw [INVITE-5]", async () => {
+  it("randomly picks who creates the table for an invitation, and makes no match if one player opts out of the random pick [INVITE-5]", async () => {
     const invitation = { id: "id", host: "p1", guests: ["p0"], settings: TICKET, state: "open", expires: 0 } as const;
     const invited = ticketOf({ ...invitation, players: ["p1", "p0"] });
     ticket(1, {}, { ...invited, drawsOpener: false });
@@ -139,7 +139,7 @@ describe("Lobby: matchmaking", () => {
   });
 
   for (const isConnected of [false, true]) {
-    it(`holds a player's new matchmaking ticket until the pending match on the player's ${isConnected ? "open" : "closed"} socket ends`, async () => {
+    it(`does not match a player again until the match pending on that player's earlier, ${isConnected ? "open" : "closed"} socket ends`, async () => {
       for (const client of [0, 1]) ticket(client);
       await pass(0);
       if (!isConnected) lobby.remove(1);
@@ -184,7 +184,7 @@ describe("Lobby: matchmaking", () => {
     ["leaves the table", undefined],
     ["replaces the table after the lobby has checked it", { opening: 2n, stake: 1n }],
   ] as const) {
-    it(`drops the player who opened the table, and requeues the opponent, if the opener ${title}`, async () => {
+    it(`drops the player who opened the table, and requeues the opponent, if the former ${title}`, async () => {
       for (const client of [0, 1]) ticket(client);
       await pass(0);
       await open(0, ["p1"]);
@@ -196,7 +196,7 @@ describe("Lobby: matchmaking", () => {
     });
   }
 
-  it("sends a player only to a table whose start deadline the client accepts, even with clock skew", async () => {
+  it("tells a player to join a table only if the client would accept its start deadline with a clock 5 s behind to 15 s ahead", async () => {
     const offered: bigint[] = [];
     for (let ahead = -5n; ahead <= 200n; ahead++) {
       for (const client of [0, 1]) ticket(client, {}, { room: `${ahead}` });
@@ -303,7 +303,7 @@ describe("Lobby: WebSocket", () => {
       },
     ));
 
-  it("rejects a ticket with a wager if the operator has turned wagers off, and still matches free ones", () =>
+  it("rejects a matchmaking request with a wager if the operator has turned wagers off, and still matches free games", () =>
     withScene(
       () => ({ state: new Uint8Array(3) }),
       1_000n,
@@ -365,7 +365,7 @@ describe("Lobby: WebSocket", () => {
       },
     ));
 
-  it("matches two players, and rejects tickets with a forged signature or a wager above the session key's budget [WEB-5]", () =>
+  it("matches two players, and rejects requests with a forged signature or a wager above the session key's budget [WEB-5]", () =>
     withScene(
       () => ({ state: new Uint8Array(3) }),
       1_000n,

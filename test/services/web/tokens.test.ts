@@ -99,7 +99,7 @@ describe("Web server: proof-of-work client tokens", () => {
     expect((await redeem({ challenge: [[[]]], solution })).error).to.equal("BAD_REQUEST");
   });
 
-  it("requires harder challenges once an IP range has used its daily token allowance, and rejects easy ones collected earlier [WEB-8]", async () => {
+  it("requires harder proof of work once an IP range has used its daily tokens, and rejects easy solutions stockpiled earlier [WEB-8]", async () => {
     const collected = [] as object[];
     const errors = [] as unknown[];
     const from = (at: number) => `2001:db8:0:${at}::1`;

@@ -187,7 +187,7 @@ describe("Web server", () => {
     expect(await seenBy(false, ["/rollup/games", "/keeper/polls"])).to.deep.equal([0]);
   });
 
-  it("responds with 404 NO_SEAT_LANE to a request for a seated player's priority token", async () => {
+  it("responds with 404 NO_SEAT_LANE to POST /rollup/seats, because it offers no priority connection for players in a game", async () => {
     const response = await web.inject({ method: "POST", url: "/rollup/seats", payload: {} });
     expect([response.statusCode, response.json<{ error: string }>().error]).to.deep.equal([404, "NO_SEAT_LANE"]);
   });

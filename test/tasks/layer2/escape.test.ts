@@ -162,7 +162,7 @@ describe("layer2:escape", () => {
     expect((await rollup.head()).frozen).to.equal(false);
   });
 
-  it("lets any account freeze a stalled rollup and pay out one account from L1 data alone, and then all others with --all", async () => {
+  it("lets anyone freeze a stalled rollup and pay out one account using only L1 data, and then pays the rest with --all", async () => {
     const { file, rollup, vault, user, other } = await loadFixture(dead);
     const balances = () => Promise.all([user, other].map((each) => ethers.provider.getBalance(each)));
     const [userBefore, otherBefore] = await balances();

@@ -217,7 +217,7 @@ describe("layer2:* tasks", () => {
       expect((await balanceOf(ALICE)) - before).to.equal(parseEther("0.5"));
     });
 
-    it("opens an invitation-only table with 60-second moves, and requires --fast from both players to accept the risk", async () => {
+    it("opens an invitation-only table with 60-second moves only with --fast, which the joining player must pass too", async () => {
       const terms = { game: TIC_TAC_TOE, moveTime: "60", guests: await address(BOB), allowItems: true, startIn: "500" };
       expect(await rejected("layer2:play", ALICE, terms)).to.contain("--fast");
       expect(await rejected("layer2:play", ALICE, { ...terms, fast: true, stake: "0.5" })).to.contain("0.01 BNB");
@@ -296,7 +296,7 @@ describe("layer2:* tasks", () => {
       expect(await rejected("layer2:revoke-key", ALICE, { key })).to.contain("no such key");
     });
 
-    it("lists all 40 accounts that someone else created for an owner, and transfers the one chosen with --account", async () => {
+    it("lists all 40 L2 accounts that another user's deposits created for an address, and changes the owner of the --account one", async () => {
       const owner = await address(ERIN);
       const newOwner = Wallet.createRandom().address;
       for (let count = 1n; count <= 40n; count++) await client.deposit(accounts[Number(BOB)]!, 0, count, owner);
@@ -430,7 +430,7 @@ describe("layer2:* tasks", () => {
       expect((await ethers.provider.getBalance(await address(DAVE))) - before).to.equal(parseEther("0.1"));
     });
 
-    it("executes a join and moves forced through the SDK, and produces evidence of the game that the quests contract accepts", async () => {
+    it("plays a whole game through the L1 queue with the SDK, and produces a proof of that game that the quests contract accepts", async () => {
       const { session } = await ask<L2Table>("layer2:play", ALICE, { game: TIC_TAC_TOE });
       const shown = (await api.session(session))!;
       const alice = accounts[Number(ALICE)]!;
@@ -537,7 +537,7 @@ describe("layer2:* tasks", () => {
   });
 
   describe("game:retire and layer2:close-game", () => {
-    it("closes a retired game on L2, in the same step as game:retire if a sequencer is given", async () => {
+    it("closes a retired game on L2 with layer2:close-game, or directly in game:retire if a sequencer URL is given", async () => {
       const { developer } = await fixture.deployment.games!.registry.gameOf(TIC_TAC_TOE);
       await ask("layer2:list-game", ALICE, { game: "2" });
       expect(await run(fixture.file, "game:retire", { from: developer, game: "2" })).to.deep.equal([]);

@@ -11,7 +11,7 @@ import { afresh, errorMessageOf, running, type TasksFixture } from "../support";
 
 const DAY = 86_400;
 
-describe("role:pending", () => {
+describe("role:pending (lists scheduled admin calls)", () => {
   let fixture: TasksFixture;
   let lines: string[];
   /** The oldest block for which a search has requested logs. */
@@ -50,7 +50,7 @@ describe("role:pending", () => {
   }
   const pass = (days: number) => mine(days * 144, { interval: 600 });
 
-  it("searches only logs within the longest timelock plus expiry, lists newest first, and suggests --all for older calls", async () => {
+  it("searches logs only as far back as the longest timelock plus a call's validity period, and finds older calls with --all", async () => {
     await schedule(100, 90);
     await pass(60);
     await schedule(200);
@@ -63,7 +63,7 @@ describe("role:pending", () => {
     expect(lines.join()).not.to.contain("--all");
   });
 
-  it("finds a far-future call that was scheduled between two runs, however far apart the runs are", async () => {
+  it("finds a call scheduled 90 days ahead even if 60 days have passed since the task last ran", async () => {
     expect(await fees()).to.deep.equal([]);
     await schedule(100, 90);
     await pass(60);
@@ -86,7 +86,7 @@ describe("role:pending", () => {
     expect(await fees()).to.deep.equal([100]);
   });
 
-  it("prints partial results and fails if the node has pruned logs, unless earlier runs covered those blocks", async () => {
+  it("prints partial results and fails if the RPC node has pruned old logs, unless an earlier run cached those blocks", async () => {
     await schedule(100);
     await mine(2_000);
     await fees();

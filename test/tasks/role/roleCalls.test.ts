@@ -123,7 +123,7 @@ async function openRound({ deployment }: TasksFixture): Promise<void> {
 const nameOf = ({ contract, fragment }: RestrictedFunction): string => `${contract}.${fragment.name}`;
 
 describe("role:call", () => {
-  it("executes every reachable role-restricted function, and verify:state and roles report no differences afterwards", async () => {
+  it("executes every role-restricted function that can succeed after deployment, and verify:state then reports no differences", async () => {
     const fixture = await afresh(running);
     const { deployment, file } = fixture;
     const { deploymentFile, parameters } = deployment;

@@ -162,7 +162,7 @@ describe("Chaos test checks: auditLedger (rollup)", () => {
     expect(auditLedger(LEDGER)).to.deep.equal([]);
   });
 
-  it("reports a transaction that the sequencer accepted but that is missing, posted twice or not applicable", () => {
+  it("reports a transaction that the sequencer accepted but that is in no batch, is posted twice, or fails when replayed", () => {
     const [first, last] = LEDGER.batches as [(typeof LEDGER.batches)[0], (typeof LEDGER.batches)[0]];
     const missing = ledger({ batches: [first] });
     expect(missing).to.deep.equal(["transaction y was acknowledged and is in no batch"]);
@@ -201,7 +201,7 @@ describe("Chaos test checks: auditLedger (rollup)", () => {
     expect(ledger({ forged: [] })).to.deep.equal(["batch lie was proven false, and nobody forged it"]);
   });
 
-  it("computes the same hashes for a segment's transactions as their receipts use", () => {
+  it("identifies each transaction in posted batch data by the keccak256 hash of its signed bytes, as receipts do", () => {
     const transfer = (to: number): Transaction => ({ kind: "Transfer", from: 2, to, amount: 1_000n });
     const signed = [4, 6].map((to) =>
       Uint8Array.from([...encodeTransaction(transfer(to)), ...new Uint8Array(64).fill(to)]),
@@ -303,7 +303,7 @@ describe("Chaos test checks: auditSignatures", () => {
 describe("Chaos test checks: auditProcesses", () => {
   const QUIET: ProcessFacts = { deaths: [], errors: new Map(), open: [], suffered: new Map(), invalidBatches: 0 };
 
-  it("matches only log messages that exist in the relayer's source code", () => {
+  it("looks only for log messages that really occur in the relayer's source code", () => {
     const files = ["relayer", "runtime"].flatMap((top) =>
       readdirSync(top, { recursive: true }).map((file) => `${top}/${file}`),
     );
@@ -329,7 +329,7 @@ describe("Chaos test checks: auditProcesses", () => {
     expect([found("files").length, found("identity").length]).to.deep.equal([0, 1]);
   });
 
-  it("tolerates a stuck-lane error only if the run held back deliveries", () => {
+  it("tolerates a relayer's stuck-lane error only if the test run deliberately blocked message deliveries", () => {
     const errors = new Map([[`operator-1: ${MESSAGES.laneStuck}`, 1]]);
     const found = (kind: "fullLanes" | "kill") =>
       processes({ errors, suffered: new Map([["operator-1", new Set([kind])]]) });

@@ -100,7 +100,7 @@ describe("Chaos test tool: SequencerPair (failover)", () => {
     expect(supervisor.deaths).to.deep.equal(["a"]);
   });
 
-  it("fails a run with a standby unless the standby took over from a killed leader at least once", () => {
+  it("reports a chaos run as failed if it has a standby sequencer that never took over from a killed leader", () => {
     const runs = [undefined, { kill: 1, halt: 0 }, { kill: 0, halt: 0 }, { kill: 0, halt: 1 }];
     expect(runs.map((takeovers) => auditTakeovers(takeovers).length)).to.deep.equal([0, 0, 1, 1]);
   });

@@ -61,7 +61,7 @@ describe("Chaos test tool: scheduleOf (fault schedule)", () => {
     expect(new Set(schedule.map(({ disturbance }) => nameOf(disturbance).split(" ")[0]))).to.include("reorg");
   });
 
-  it("adds a kill and a pause of the leader within two minutes if there is a standby, and leaves the other faults unchanged", () => {
+  it("adds one kill and one pause of the leading sequencer to a two-minute run with a standby, and changes no other fault", () => {
     for (let seed = 0; seed < 20; seed++) {
       const planned = scheduleOf(seed, 120_000, { ...CAST, hasStandby: true });
       const ways = planned.flatMap(({ disturbance }) => (disturbance.kind === "failover" ? [disturbance.by] : []));
@@ -84,7 +84,7 @@ describe("Chaos test tool: scheduleOf (fault schedule)", () => {
   const liarsOf = (kind: EndpointKind): ReadonlySet<number> =>
     new Set(ofKind(kind).map(({ faults }) => faults.filter((own) => own.length > 0).length));
 
-  it("makes one of three RPC endpoints return false data, and several only on the home chain, where finality is verified", () => {
+  it("makes only one of three RPC endpoints lie at a time, except on the home chain, where two or all three may collude", () => {
     for (const kind of ["lie", "wrongNonce", "lowPrice"] as const) {
       expect(liarsOf(kind), kind).to.deep.equal(new Set([1]));
     }

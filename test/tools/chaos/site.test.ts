@@ -3,7 +3,7 @@ import { auditIndexer } from "../../../tools/chaos/audit/indexed";
 import { Promises } from "../../../tools/chaos/site/promises";
 
 describe("Chaos test checks: site services", () => {
-  it("reports an acknowledged request whose result is wrong or unreadable, until the result is correct", async () => {
+  it("reports a request that a service confirmed for as long as reading its result back fails or gives the wrong value", async () => {
     const promises = new Promises();
     let coins = 0n;
     promises.add("gift", "for Ada", 5n, async () => coins);

@@ -58,7 +58,7 @@ describe("Web app: optional applications", () => {
     expect([nameServiceOn(home), remoteItemsOn(home)]).to.deep.equal([undefined, undefined]);
   });
 
-  it("hides only an application's own links if its contract is not deployed", () => {
+  it("hides the navigation links of an application that is not deployed, and keeps all other links", () => {
     for (const app of APPS) {
       const expected = linksWith(APPS).filter((path) => !pathsOf(app).includes(path));
       expect(linksWith(APPS.filter((other) => other !== app)), app.contract).to.have.members(expected);

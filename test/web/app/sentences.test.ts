@@ -36,7 +36,7 @@ describe("Web app: event descriptions in the explorer", () => {
     expect(wrong).to.deep.equal([]);
   });
 
-  it("uses separate descriptions for mints, burns, single-message deliveries, lifted suspensions and cleared flags", () => {
+  it("picks an event's description by its arguments, such as a burn for a Transfer to the zero address", () => {
     const account = `0x${"11".repeat(20)}`;
     for (const [name, args, key] of [
       ["TransferSingle", { from: ZERO_ADDRESS, to: account }, "TransferSingle:mint"],

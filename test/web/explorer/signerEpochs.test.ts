@@ -6,8 +6,8 @@ import { signDigest, signerWallets } from "../../support/contracts/crosschain";
 
 const TARGET = { chainId: 31_338n, gateway: `0x${"ca".repeat(20)}` };
 
-describe("followSigners", () => {
-  it("verifies signer set rotations by binary search, and requires signatures from two thirds of the trusted set", async () => {
+describe("followSigners (verifying the current validator signer set from an older, trusted one)", () => {
+  it("skips ahead through epochs by binary search, and accepts a newer set only if two thirds of the trusted set signed it", async () => {
     const wallets = signerWallets(14);
     const setOf = (epoch: number) => wallets.slice(epoch - 1, epoch + 5).map(({ address }) => address.toLowerCase());
     const asked: number[] = [];

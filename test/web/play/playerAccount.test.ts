@@ -215,8 +215,8 @@ function accountAt(scene: Scene, script: Script) {
   return { user, reviews, nativeToken: site.tokens[0] as Token };
 }
 
-describe("Web app: player account", () => {
-  it("loses at most one wager, and gets an error, if the sequencer executes each join but reports it as rejected [WEBAPP-8]", () =>
+describe("Web app: a player with an L2 account", () => {
+  it("loses at most one wager if a malicious sequencer executes its requests to join tables but reports them as rejected [WEBAPP-8]", () =>
     withScene(rules, FUNDS, async (scene) => {
       const accomplice = deviceOf(scene, 1);
       const tables = [await accomplice.open(), await accomplice.open(), await accomplice.open()];
@@ -254,7 +254,7 @@ describe("Web app: player account", () => {
       expect(await seek([join(table)])).to.include({ opening: table.opening });
     }));
 
-  it("joins only once if the lobby repeats its instruction, and still reaches the table if a response is lost", () =>
+  it("pays one wager if the lobby sends it to the same table three times, and can join a table despite a lost response", () =>
     withScene(rules, FUNDS, async (scene) => {
       const { open } = deviceOf(scene, 1);
       const { seek, signIn } = deviceOf(scene, 0, { losses: 1 });
@@ -288,7 +288,7 @@ describe("Web app: player account", () => {
       expect(await scene.api.sessionsOf(first.account.index)).to.have.length(3);
     }));
 
-  it("gets NONCE_MOVED on the next attempt if the sequencer executed a table opening that it reported as rejected", () =>
+  it("has its retry stopped with NONCE_MOVED if the sequencer opened its table but reported the request as rejected", () =>
     withScene(rules, FUNDS, async (scene) => {
       const script: Script = {};
       const { signIn, seek } = deviceOf(scene, 0, script);
@@ -300,7 +300,7 @@ describe("Web app: player account", () => {
       ]);
     }));
 
-  it("gets no wager budget for free play, and otherwise needs the owner key again only when the session key's budget is spent [WEBAPP-8]", () =>
+  it("cannot wager with a session key made for free play, and is asked to sign again only once a key's wager budget is spent [WEBAPP-8]", () =>
     withScene(rules, FUNDS, async (scene) => {
       const { owner, signIn, open, seek } = deviceOf(scene, 0);
       const first = await signIn(0n);
@@ -400,7 +400,7 @@ describe("Web app: player account", () => {
   }
 
   for (const isReloaded of [false, true]) {
-    it(`gets NONCE_MOVED on the first retry of a transfer whose receipt the sequencer withholds${isReloaded ? ", after a reload" : ""}`, () =>
+    it(`has its first retry of a transfer stopped with NONCE_MOVED if the sequencer withholds the receipt${isReloaded ? ", after a reload" : ""}`, () =>
       withScene(rules, FUNDS, async (scene) => {
         const script: Script = { drops: "responses" };
         let { user } = accountAt(scene, script);
@@ -429,13 +429,13 @@ describe("Web app: player account", () => {
       return { ...account, plan: plans[0]! };
     }
 
-    it("gets NOT_FUNDED if the withdrawal is still pending", () =>
+    it("gets NOT_FUNDED if the sequencer has not confirmed the withdrawal that should fund the action", () =>
       withScene(rules, FUNDS, async (scene) => {
         const { plan, reviews } = await withdrawalPlan(scene, { drops: "responses" });
         expect([await codeOf(plan.run(progress())), reviews]).to.deep.equal(["NOT_FUNDED", []]);
       }));
 
-    it("reviews the withdrawal again if a fast withdrawal is no longer available, and gets NOT_FUNDED instead of waiting", () =>
+    it("is asked to confirm again if only a slow withdrawal is still available, and then gets NOT_FUNDED instead of waiting", () =>
       withScene(rules, FUNDS, async (scene) => {
         const script: Script = {};
         const { plan, reviews } = await withdrawalPlan(scene, script);
@@ -443,7 +443,7 @@ describe("Web app: player account", () => {
         expect([await codeOf(plan.run(progress())), reviews.length]).to.deep.equal(["NOT_FUNDED", 1]);
       }));
 
-    it("signs no withdrawal after canceling, but can withdraw later", () =>
+    it("signs no withdrawal if it cancels the action, and can still make a withdrawal afterward", () =>
       withScene(rules, FUNDS, async (scene) => {
         const { plan, user, nativeToken } = await withdrawalPlan(scene, {});
         expect(await codeOf(plan.run(progress(AbortSignal.abort())))).to.equal("CANCELLED");
@@ -451,7 +451,7 @@ describe("Web app: player account", () => {
         expect(await scene.api.exitsOf(user.address.toLowerCase())).to.have.lengthOf(1);
       }));
 
-    it("waits for an earlier deposit before it sends another", () =>
+    it("waits for its earlier deposit to arrive on L2 instead of sending another", () =>
       withScene(rules, FUNDS, async (scene) => {
         const { user, nativeToken: token } = accountAt(scene, { wei: FUNDS });
         const values: Record<string, unknown> = { entry: 99, asset: 0, amount: 1 };

@@ -44,7 +44,7 @@ describe("Web app: translations", () => {
     expect(bare.filter(([file]) => !file.endsWith("ComponentsPage.tsx"))).to.deep.equal([]);
   });
 
-  it("stores a translation in an optional application's folder if and only if no other code uses it", () => {
+  it("keeps a text's translation in an optional application's folder exactly when only that application uses the text", () => {
     const ownerOf = (file: string): string => applicationOf(`web/src/${file}`) ?? "core";
     const owners = new Map<string, string>();
     for (const [file, text] of texts.marked) {

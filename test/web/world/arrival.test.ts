@@ -4,7 +4,7 @@ import type { Pose } from "../../../protocol/nostr/nostr";
 import { freePlace } from "../../../web/src/features/world/talk/arrival";
 
 describe("Virtual world: freePlace", () => {
-  it("gives each visitor who arrives at the same parcel a different position, until all 13 are taken", () => {
+  it("gives each visitor who arrives at a parcel a different position, until its 13 arrival positions are taken", () => {
     const middle = 3 * PITCH_METRES;
     const at = (east: number): Pose => [middle + east, 0, 9, 0];
     expect(freePlace(at(0), [at(2)])).to.equal(undefined);

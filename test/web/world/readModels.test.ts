@@ -68,7 +68,7 @@ describe("readModels", () => {
       expect(outcome([{ bytes: stack(model) }])).to.equal(expected));
   }
 
-  it("applies the limits to all of a parcel's models together after placement, and counts a repeated file's image once [WORLD-5]", () => {
+  it("applies the triangle, bounds and image limits to a parcel's models combined, and counts a reused file's image once [WORLD-5]", () => {
     const half = { bytes: stack({ count: 10_001, size: 0.1 }) };
     const textured = { bytes: stack({ image: png(8) }) };
     expect(outcome([half, half])).to.equal("TRIANGLES");
@@ -77,7 +77,7 @@ describe("readModels", () => {
     expect(outcome(times(5, () => ({ bytes: textured.bytes.slice() })))).to.equal("IMAGES");
   });
 
-  it("applies the stricter size, triangle, image and byte limits to a wearable item", () => {
+  it("applies stricter bounds, triangle, image and file size limits to a wearable item than to a parcel", () => {
     const worn = (model: Parameters<typeof stack>[0]) => outcome([{ bytes: stack({ size: 0.1, ...model }) }], WEARABLE);
     const models = [{}, { size: 0.6 }, { count: 2_001, size: 0.01 }, { image: png(257) }, { count: 8_000 }];
     expect(models.map(worn)).to.deep.equal([1, "BOX", "TRIANGLES", "IMAGE", "BYTES"]);

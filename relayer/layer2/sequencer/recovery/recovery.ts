@@ -343,7 +343,7 @@ export class Recovery {
     return { ...this.engineAt(state), time: state.time, sealed: [], log: { transactions, write } };
   }
 
-  /** Throws `refusal` unless the operator has confirmed a takeover. */
+  /** Throws `rejection` unless the operator has confirmed a takeover. */
   private requireConfirmation(attempt: Attempt, rejection: RelayerError): void {
     if (!this.isConfirmed) throw rejection;
     attempt.isTakeOver = true;

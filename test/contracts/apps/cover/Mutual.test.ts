@@ -58,7 +58,7 @@ describe("Mutual (mutual insurance clubs)", () => {
   });
 
   describe("claims", () => {
-    it("charges every other member 5 after votes of 0, 5, 8 and 10, emits each share, and settles only once [COVER-4]", async () => {
+    it("charges each other member the highest amount that a majority voted for or exceeded, and settles a claim only once [COVER-4]", async () => {
       const opening = f.by(2).openClaim(1, 10, DOCUMENT);
       await emits(opening, "ClaimOpened", 1, accountAt(2), 1, f.token, 10, 0b11011, DOCUMENT);
       const openedAt = await time.latest();
@@ -124,7 +124,7 @@ describe("Mutual (mutual insurance clubs)", () => {
       await claim(0);
     });
 
-    it("charges the members who were covered when the claim opened, even if membership or balances change afterward [COVER-5]", async () => {
+    it("splits a claim among the members who were insured when it opened, even if membership or balances change afterward [COVER-5]", async () => {
       await back("admit", 5, 0, 1, 2);
       await f.by(5).join(1);
       await f.by(5).deposit(1, CAP);
@@ -151,7 +151,7 @@ describe("Mutual (mutual insurance clubs)", () => {
       await rejected(f.by(0).openClaim(1, 1, DOCUMENT), "NotCovered", accountAt(0));
     });
 
-    it("reverts with TooFewPayers with fewer than three covered members, although such a club can still admit members", async () => {
+    it("reverts with TooFewPayers if a claim is opened with fewer than three insured members, but still admits new members", async () => {
       for (const index of [3, 4]) await f.by(index).giveNotice(1);
       await claim(0);
       await f.by(2).giveNotice(1);
@@ -176,13 +176,13 @@ describe("Mutual (mutual insurance clubs)", () => {
       f = await loadFixture(mostlyUncovered);
     });
 
-    it("reverts with TooFewPayers if a claim is opened while most members are not covered [COVER-4]", async () => {
+    it("reverts with TooFewPayers if a claim is opened while most members are uninsured, and so would not vote or pay [COVER-4]", async () => {
       await rejected(f.by(0).openClaim(1, CAP, DOCUMENT), "TooFewPayers", 3, 5);
       await time.increase(60 * DAY);
       await rejected(f.by(0).openClaim(1, CAP, DOCUMENT), "TooFewPayers", 3, 5);
     });
 
-    it("awards nothing if a claim is backed by a majority of the paying members but not of all members [COVER-4]", async () => {
+    it("awards nothing for a claim that is approved by a majority of the insured members but not of all members [COVER-4]", async () => {
       for (const index of [4, 5]) await f.by(index).deposit(1, 1);
       const { claimId } = await claim(0, { 1: 9, 2: 9, 3: 9, 4: 9 });
       expect(await f.mutual.awardOf(claimId)).to.equal(0);
@@ -192,7 +192,7 @@ describe("Mutual (mutual insurance clubs)", () => {
   });
 
   describe("attacks by a majority of the members", () => {
-    it("limits each member's payments to the club's cap in any 30-day window [COVER-2]", async () => {
+    it("limits each member's payments toward claims to the club's per-member cap in any 30-day window [COVER-2]", async () => {
       const first = await pay(60);
       const second = await pay(40);
       const left = [];
@@ -203,7 +203,7 @@ describe("Mutual (mutual insurance clubs)", () => {
       expect(left).to.deep.equal([0, 60, 60, 100]);
     });
 
-    it("charges a leaving member at most the club's cap however the claims are timed, and does not delay their withdrawal [COVER-3]", async () => {
+    it("takes at most the per-member cap from a leaving member, however claims are timed, and does not delay their withdrawal [COVER-3]", async () => {
       const gang = [0, 1, 2, 3];
       const votesFor = (claimant: number) => gang.filter((one) => one !== claimant).map((one) => [one, 70] as const);
       const claims = [];
@@ -222,7 +222,7 @@ describe("Mutual (mutual insurance clubs)", () => {
       await rejected(f.by(3).settle(4), "ClaimNotOpen", 4);
     });
 
-    it("reverts with AwardAboveRoom if an award exceeds the remaining 30-day cap, unless the claimant settles for less", async () => {
+    it("reverts with AwardAboveRoom if a claim would exceed the members' 30-day payment cap, unless the claimant settles for less", async () => {
       await pay(60);
       await rejected(pay(41), "AwardAboveRoom", 41, 40);
       await emits(f.by(0).settle(2), "ClaimSettled", 1, accountAt(0), 2, f.token, 160);
@@ -230,7 +230,7 @@ describe("Mutual (mutual insurance clubs)", () => {
   });
 
   describe("insurance cover", () => {
-    it("starts 30 days after a member's balance reaches the club's cap", async () => {
+    it("starts 30 days after a member has deposited the full required balance, so that an earlier claim reverts with NotCovered", async () => {
       await back("admit", 5, 0, 1, 2);
       await f.by(5).join(1);
       await f.by(5).deposit(1, CAP - 1n);
@@ -244,7 +244,7 @@ describe("Mutual (mutual insurance clubs)", () => {
       await claim(5);
     });
 
-    it("resumes immediately if a member tops up within 14 days of paying a claim, and otherwise after 30 days", async () => {
+    it("resumes immediately if a member refills their balance within 14 days of paying toward a claim, and otherwise after 30 days", async () => {
       for (const index of [3, 4]) await f.by(index).withdraw(1, 200, accountAt(index));
       const late = (await pay(1)) + 14 * DAY;
       await at(late - 1);
@@ -287,7 +287,7 @@ describe("Mutual (mutual insurance clubs)", () => {
       expect(await createClub(f.token, 1, "x".repeat(64), accountsAt(1, 63))).to.equal(2);
     });
 
-    it("reverts with NotClubMember if a non-member or a member who has given notice votes, deposits or gives notice", async () => {
+    it("reverts with NotClubMember if a non-member or a leaving member votes, deposits or gives notice to leave", async () => {
       const notice = await f.by(4).giveNotice(1);
       const leavesAt = (await time.latest()) + 14 * DAY;
       await emits(notice, "NoticeGiven", 1, accountAt(4), leavesAt);
@@ -314,7 +314,7 @@ describe("Mutual (mutual insurance clubs)", () => {
       await emits(passing, "MemberExpelled", 1, accountAt(5), leavesAt);
     });
 
-    it("ignores admission votes once the motion is 7 days old, and votes of a member who has given notice [COVER-6]", async () => {
+    it("does not count a vote to admit a member if voting on it began 7 days ago, or if the voter is leaving the club [COVER-6]", async () => {
       const endsAt = (await timeOf(f.by(0).admit(1, accountAt(5)))) + 7 * DAY;
       await at(endsAt - 1);
       await back("admit", 5, 1);
@@ -326,7 +326,7 @@ describe("Mutual (mutual insurance clubs)", () => {
       await expect(back("admit", 5, 0)).to.emit(f.mutual, "MemberInvited");
     });
 
-    it("reuses a former member's seat without transferring their balance, and treats a returning member as new", async () => {
+    it("gives a former member's seat, but not their balance, to a new member, and restarts a returning member's waiting period", async () => {
       await pay(1);
       for (const index of [0, 1, 2]) await f.by(index).giveNotice(1);
       await time.increase(14 * DAY);
@@ -357,7 +357,7 @@ describe("Mutual (mutual insurance clubs)", () => {
   });
 
   describe("deposits and withdrawals", () => {
-    it("lets a member withdraw the balance above the club's cap immediately, and reverts with AboveFreeBalance for more", async () => {
+    it("lets a member immediately withdraw any excess over the required balance, and reverts with AboveFreeBalance for more", async () => {
       await emits(f.by(0).deposit(1, 7), "CoverDeposited", 1, accountAt(0), f.token, 7);
       for (const amount of [208, 9_999]) {
         await rejected(f.by(0).withdraw(1, amount, accountAt(9)), "AboveFreeBalance", amount, 207);
@@ -376,7 +376,7 @@ describe("Mutual (mutual insurance clubs)", () => {
       await rejected(f.by(0).deposit(1, 2n ** 128n), "SafeCastOverflowedUintDowncast", 128, 2n ** 128n);
     });
 
-    it("reverts a deposit if the token charges a fee or the contract has a shortfall, but still allows withdrawals", async () => {
+    it("reverts a deposit if the token charges a fee or the contract holds less than it owes, but still allows withdrawals", async () => {
       await f.token.setFee(100);
       await rejected(f.by(0).deposit(1, 100), "DepositNotExact", 99, 100);
       await f.token.burn(f.mutual, 1);
@@ -419,7 +419,7 @@ describe("Mutual (mutual insurance clubs)", () => {
   });
 
   describe("with the max of 64 members", () => {
-    it("reverts with ClubFull for a 65th member, and pays a claim at the max cap that needs the 64th member's vote", async () => {
+    it("reverts with ClubFull for a 65th member, and pays a claim of the max amount when the 64th member casts the deciding vote", async () => {
       const { token, by, fund } = await deployMutual(65);
       const cap = 2n ** 96n - 1n;
       await by(0).createClub(token, cap, "Full", accountsAt(1, 63));

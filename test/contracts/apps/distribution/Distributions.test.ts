@@ -12,7 +12,7 @@ async function termsOf(address: string) {
   return [await wallet.owner(), await wallet.start(), await wallet.duration(), await wallet.cliff()];
 }
 
-describe("Distributions", function () {
+describe("Distributions (declared allocations and vesting of a new token)", function () {
   it("creates a vesting wallet with the declared schedule for each locked allocation [DIST-1]", async function () {
     const { of, distributions, token, free, locked } = await loadFixture(deployDistributions);
     const rows = [locked, free, { ...free, start: 1 }, { ...free, duration: 1, amount: 1n }];
@@ -28,7 +28,7 @@ describe("Distributions", function () {
     ]);
   });
 
-  it("vests the amounts that the lockedAt helper computes, around the start, the cliff and the end", async function () {
+  it("vests the same amounts on chain as the TypeScript helper lockedAt computes, around a schedule's start, cliff and end", async function () {
     const { of, factory, code, distributions, token, locked } = await loadFixture(deployDistributions);
     const rows = [locked, { ...locked, duration: 0, cliff: 0 }];
     await distributions.declare("CHAOS", rows);

@@ -116,7 +116,7 @@ describe("StakeGovernor", () => {
   });
 
   describe("voting power", () => {
-    it("sums the stake delegated to the voter, its own validator pool, and its delegations to the validators that it lists", async () => {
+    it("sums the stake delegated to the voter, the voter's own validator pool, and the voter's stake with validators named in the vote", async () => {
       await f.cosPool.connect(f.pia.signer).delegate(f.a.address);
       await f.delegation.connect(f.a.signer).delegate(f.b.address, millions(1));
       const moment = await now();
@@ -151,7 +151,7 @@ describe("StakeGovernor", () => {
   });
 
   describe("voting", () => {
-    it("subtracts a delegator's vote from its validators' votes, whichever of them votes first [GOV-2]", async () => {
+    it("subtracts a voting delegator's stake from the voting weight of its validators, whichever of them votes first [GOV-2]", async () => {
       const proposal = await opened();
       await expect(proposal.vote(f.eve, ABSTAIN, f.a))
         .to.emit(f.governor, "VoteCastWithParams")
@@ -241,7 +241,7 @@ describe("StakeGovernor", () => {
   });
 
   describe("voting deadline extension", () => {
-    it("extends voting by a day after each late change of the outcome, up to three days in total [GOV-3]", async () => {
+    it("extends voting by a day each time that a late vote flips the outcome, up to three days in total [GOV-3]", async () => {
       const proposal = await opened();
       const end = await f.governor.proposalDeadline(proposal.id);
       const turns = [
@@ -302,7 +302,7 @@ describe("StakeGovernor", () => {
       expect(await stateOf(proposal)).to.equal("executed");
     });
 
-    it("expires if it is not queued within a week of the vote, or not executed within a week of its delay [GOV-4]", async () => {
+    it("expires if it is not queued within a week after voting ends, or not executed within a week after its timelock ends [GOV-4]", async () => {
       const first = await passed();
       await time.increaseTo((await f.governor.proposalDeadline(first.id)) + WEEK - 1n);
       expect(await stateOf(first)).to.equal("succeeded");
@@ -362,7 +362,7 @@ describe("StakeGovernor", () => {
         .withArgs(f.a.address, id);
     };
 
-    it("reverts with ProposerHasLiveProposal from the creation of the proposer's previous proposal until its execution [GOV-7]", async () => {
+    it("reverts with ProposerHasLiveProposal while the account's previous proposal is pending, active, succeeded or queued [GOV-7]", async () => {
       const proposal = await proposing(f.a, 1);
       await isLimitedBy(proposal);
       await proposal.open();
@@ -386,7 +386,7 @@ describe("StakeGovernor", () => {
       await proposing(f.a);
     });
 
-    it("reverts with ProposerVotesTooRecent if the votes belonged to another account at the latest daily checkpoint [GOV-7]", async () => {
+    it("reverts with ProposerVotesTooRecent if the proposer received its voting power after the latest daily snapshot [GOV-7]", async () => {
       const checkpoint = await nextEpochStart();
       await time.increaseTo(checkpoint - 1n);
       await f.cosPool.connect(f.pia.signer).delegate(f.zoe.address);
@@ -399,7 +399,7 @@ describe("StakeGovernor", () => {
       await proposing(f.zoe);
     });
 
-    it("accepts a proposer who staked exactly the threshold one second before the daily checkpoint [GOV-7]", async () => {
+    it("accepts a proposal from an account that staked exactly the proposal threshold one second before the daily snapshot [GOV-7]", async () => {
       const checkpoint = await nextEpochStart();
       const threshold = await f.governor.proposalThreshold();
       await at(checkpoint - 1n);

@@ -33,7 +33,7 @@ async function staked() {
 }
 
 describe("StakeGovernor: attacks under the mainnet parameters", () => {
-  it("allows one proposal per day for the same stake, even if its votes are delegated to other accounts [GOV-7] [GOV-8]", async () => {
+  it("lets the same staked COS back only one new proposal per day, even if its voting power is delegated to other accounts [GOV-7] [GOV-8]", async () => {
     const { governor, staking, attacker, holder, proposing } = await loadFixture(staked);
     const first = await proposing(attacker);
     await expect(proposing(attacker, "again")).to.be.revertedWithCustomError(governor, "ProposerHasLiveProposal");

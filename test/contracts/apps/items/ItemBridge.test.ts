@@ -67,7 +67,7 @@ describe("ItemBridge", () => {
       expect(await bridged["totalSupply(uint256)"](potion)).to.equal(4n);
     });
 
-    it("sends a reclaimable message with the caller's deadline and a gas limit of at least 250,000", async () => {
+    it("sends a transfer as a message that is refundable on failure, with the caller's deadline and a gas limit of at least 250,000", async () => {
       for (const [deadline, named, gas] of [
         [0n, 249_999n, 250_000n],
         [1n, 250_001n, 250_001n],
@@ -132,7 +132,7 @@ describe("ItemBridge", () => {
     });
   });
 
-  describe("reclaim", () => {
+  describe("reclaim, which refunds a failed transfer", () => {
     it("refunds items once if the recipient rejected the transfer, in both bridge directions [ITEM-2]", async () => {
       const { lockbox, bridged, alice, potion, manager: rejecter } = f;
       await leave(potion, 5n);
@@ -148,7 +148,7 @@ describe("ItemBridge", () => {
       expect([await bridged.balanceOf(alice, potion), await lockbox.locked(REMOTE, potion)]).to.deep.equal([5n, 5n]);
     });
 
-    it("refunds only if the message status is FailedFinal and the sender, chain, item and amount match the transfer [ITEM-2]", async () => {
+    it("refunds only if the gateway reports a permanent failure and the sender, chain, item and amount match the transfer [ITEM-2]", async () => {
       const { lockbox, alice, bob, potion } = f;
       const sendId = await leave(potion, 2n, f.manager);
       for (const [from, chainId, id, amount] of [
@@ -170,7 +170,7 @@ describe("ItemBridge", () => {
       }
     });
 
-    it("reverts with NotItemSender unless the original sender is the one who redirects the refund to another address [ITEM-2]", async () => {
+    it("lets only the original sender redirect a refund to another address, and reverts with NotItemSender for anyone else [ITEM-2]", async () => {
       const { lockbox, alice, bob, potion } = f;
       const args = [await leave(potion, 2n, f.manager), alice, REMOTE, potion, 2n, bob] as const;
       await expect(lockbox.connect(bob).reclaim(...args))
@@ -245,7 +245,7 @@ describe("ItemBridge", () => {
     });
   });
 
-  describe("rate limits", () => {
+  describe("inbound limit on how many units of an item can arrive from a chain", () => {
     it("reverts with ItemAmountOutOfRange if the amount sent is zero or above the item's inbound limit", async () => {
       for (const amount of [0n, 1_001n]) {
         await expect(sendOut(f.potion, amount))
@@ -276,13 +276,13 @@ describe("ItemBridge", () => {
       expect(await roomAtHome(f.hero)).to.equal(19n);
     });
 
-    it("refills the inbound limit by no more than the quantity that is sent out", async () => {
+    it("frees one unit of the inbound limit, not all of it, when one item is sent out", async () => {
       for (const move of [leave, comeBack]) for (const serial of [1n, 2n]) await move(f.hero + serial, 1n);
       await leave(f.hero + 1n, 1n);
       expect(await roomAtHome(f.hero)).to.equal(19n);
     });
 
-    it("leaves the inbound limit unchanged overall after a failed transfer is reclaimed", async () => {
+    it("takes back the inbound allowance that an outgoing transfer freed, once that transfer fails and is refunded", async () => {
       const { lockbox, alice, hero } = f;
       const fail = (serial: bigint) => leave(hero + serial, 1n, f.manager);
       await leave(hero + 1n, 1n);
@@ -300,7 +300,7 @@ describe("ItemBridge", () => {
       await expect(lockbox.reclaim(overLimit, alice, REMOTE, f.potion, 900n, alice)).to.emit(lockbox, "ItemReclaimed");
     });
 
-    it("reverts a reclaim with ItemLimitExceeded while a forged arrival has used up the limit that the failed transfer freed [ITEM-5]", async () => {
+    it("reverts a refund with ItemLimitExceeded while a forged incoming transfer has used up the item's inbound limit [ITEM-5]", async () => {
       const { lockbox, alice, potion } = f;
       for (const amount of [1_000n, 1_000n]) await sendOut(potion, amount);
       await forge(payloadOf(potion, 1_000n));

@@ -36,7 +36,7 @@ async function funded() {
 
 describe("ConsumptionMining (payment rewards)", () => {
   describe("daily rewards", () => {
-    it("lets the payer claim 10 reward tokens for a commission of 10 COS, once and only after the day ends [MINING-2]", async () => {
+    it("lets a payer claim the reward tokens that their payments earned, only once and only after the day ends [MINING-2]", async () => {
       const { mining, token, payer, shop, day, pay, at, claims, rejects } = await loadFixture(funded);
       await pay(400);
       await pay(600);
@@ -52,7 +52,7 @@ describe("ConsumptionMining (payment rewards)", () => {
       await expect(mining.settle(token, payer)).not.to.emit(mining, "MiningDayClosed");
     });
 
-    it("shares the daily issuance pro rata, so a commission of 10 earns 2.5 tokens when a self-paying account adds 1,990 [MINING-2]", async () => {
+    it("divides a day's reward tokens in proportion to the commissions paid, including those of an account that pays itself [MINING-2]", async () => {
       const { payer, dealer, pay, at, claims } = await loadFixture(funded);
       await pay(1_000);
       await pay(199_000, dealer, dealer);
@@ -61,7 +61,7 @@ describe("ConsumptionMining (payment rewards)", () => {
       await claims(dealer, whole(995));
     });
 
-    it("issues no more than the funded amount, releases the operator's reserve pro rata, then reverts with NothingToMine [MINING-2]", async () => {
+    it("pays out no more reward tokens than were funded, and then reverts payments with NothingToMine until more are added [MINING-2]", async () => {
       const { mining, token, operator, payer, pay, at, claims, collects, stateOf, rejects } = await loadFixture(funded);
       await pay(100_000);
       await at(1n);
@@ -88,7 +88,7 @@ describe("ConsumptionMining (payment rewards)", () => {
     /** A payment whose commission streams 0.01 COS a second. */
     const PAYMENT = 108_000;
 
-    it("pays one second of commissions for a one-second lock, and pays the campaign operator while nothing is locked [MINING-3]", async () => {
+    it("pays a one-second lock only that second's commissions, and pays them to the campaign operator while nothing is locked [MINING-3]", async () => {
       const { mining, token, operator, locker, pay, at, collects, rejects } = await loadFixture(funded);
       await pay(PAYMENT);
       await at(1n, 100n);
@@ -121,7 +121,7 @@ describe("ConsumptionMining (payment rewards)", () => {
       await rejects(mining.connect(locker).unlock(token, unit + 1n, false), "UnlockExceedsLocked", unit + 1n, unit);
     });
 
-    it("holds only rounding dust after everyone has unlocked, claimed and collected [MINING-1]", async () => {
+    it("leaves only rounding dust in the contract after everyone has withdrawn their locked tokens, rewards and commissions [MINING-1]", async () => {
       const { mining, cos, token, operator, payer, shop, dealer, locker, pay, at } = await loadFixture(funded);
       await mining.connect(locker).lock(token, whole(7));
       for (const days of [1n, 9n]) {
@@ -169,7 +169,7 @@ describe("ConsumptionMining (payment rewards)", () => {
     });
   });
 
-  describe("reward campaigns", () => {
+  describe("campaigns, which fund the rewards in one token", () => {
     it("lets only the token's owner create its campaign, only once, and only with nonzero parameters [MINING-5]", async () => {
       const { mining, cos, other, operator, dealer, rejects } = await loadFixture(funded);
       const revertsWithCaller = toBeHex(0xbad, 20);
@@ -208,7 +208,7 @@ describe("ConsumptionMining (payment rewards)", () => {
   });
 
   describe("non-standard reward tokens", () => {
-    it("rejects deposits of a fee-on-transfer token with TokenTookFee, and unlocks it only if the caller accepts the fee [MINING-6]", async () => {
+    it("reverts deposits of a fee-on-transfer token with TokenTookFee, and withdrawals too unless the caller accepts the fee [MINING-6]", async () => {
       const { mining, token, operator, rejects } = await loadFixture(funded);
       await mining.lock(token, 100);
       await token.setFee(100);

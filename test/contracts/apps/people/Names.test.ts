@@ -53,7 +53,7 @@ describe("Names (.cos name service)", () => {
       .withArgs(ADA);
   });
 
-  it("allows registration only from 10 seconds to a day after the commitment, which cannot be renewed in that time", async () => {
+  it("registers a name only from 10 seconds to a day after the buyer commits to its hash, and ignores a repeated commit in that time", async () => {
     const { names, alice, bob } = await loaded();
     const commitment = commitmentOf("ada", bob.address);
     const buyer = names.connect(bob);

@@ -47,7 +47,7 @@ async function agreed() {
 }
 
 describe("SavingsModule (Safe module)", () => {
-  it("lets a Safe choose one of its owners as savings key, and reverts if the delay or inactivity period is out of range", async () => {
+  it("lets a Safe make one of its owners the spending (savings) key, and reverts if the delay or inactivity period is out of range", async () => {
     const { module, asSafe, safe, alice, bob, since } = await loadFixture(deploySavings);
     const joint = module.connect(asSafe);
     expect(await module.accountOf(safe)).to.deep.equal([alice.address, DELAY, IDLE, since, 0]);
@@ -67,7 +67,7 @@ describe("SavingsModule (Safe module)", () => {
     expect(await module.allowanceOf(safe, ZeroAddress)).to.deep.equal([PER_DAY, PER_DAY]);
   });
 
-  it("lets only the savings key pay, schedule and check in, and only while it is an owner of the Safe", async () => {
+  it("lets only the owner chosen as savings key pay, schedule or reset the inactivity timer, and only while it is still an owner", async () => {
     const { module, key, safe, own, alice, bob } = await loadFixture(deploySavings);
     const acts = (by: typeof key) => [
       () => by.pay(safe, ZeroAddress, SHOP, 1),
@@ -130,8 +130,8 @@ describe("SavingsModule (Safe module)", () => {
     });
   });
 
-  describe("scheduled transactions", () => {
-    it("lets anyone execute a transaction for its tip, only once, only when it is due and only with the scheduled call [SAVINGS-2]", async () => {
+  describe("delayed transactions that one designated owner (the savings key) schedules", () => {
+    it("lets anyone execute a scheduled transaction and earn its tip, only once, only when it is due and only with the same call [SAVINGS-2]", async () => {
       const { module, safe, admin, rentAt } = await loadFixture(planned);
       const run = (call = RENT) => module.connect(admin).run(safe, 1, call);
       await expect(at(rentAt - 1, run))
@@ -154,7 +154,7 @@ describe("SavingsModule (Safe module)", () => {
       expect(await module.scheduledTxOf(safe, 1)).to.deep.equal([0, 0]);
     });
 
-    it("repeats a recurring transaction from its start time, and skips the runs that were missed", async () => {
+    it("repeats a recurring transaction at fixed intervals from its start time, and skips executions that were missed", async () => {
       const { module, key, safe, alice, since } = await loadFixture(deploySavings);
       const first = since + 3 * DAY;
       expect(await key.schedule.staticCall(safe, RENT, first, MONTH, 5)).to.equal(1);
@@ -206,7 +206,7 @@ describe("SavingsModule (Safe module)", () => {
       expect((await module.scheduledTxOf(safe, 1)).runs).to.equal(1);
     });
 
-    it("lets the savings key cancel any transaction, and a recovery partner any except calls to the Safe or the module [SAVINGS-3]", async () => {
+    it("lets the savings key cancel any transaction, and the Safe's other owners any except calls to the Safe or the module [SAVINGS-3]", async () => {
       const { module, key, safe, admin, alice, bob, open } = await loadFixture(planned);
       const partner = module.connect(bob);
       await expect(module.connect(admin).cancel(safe, 1))
@@ -220,7 +220,7 @@ describe("SavingsModule (Safe module)", () => {
       expect(await open(2)).to.deep.equal([false]);
     });
 
-    it("cancels every transaction in cancelAll, but keeps calls to the Safe if the caller is a recovery partner", async () => {
+    it("cancels every transaction if the savings key calls cancelAll, but keeps calls to the Safe itself if another owner does", async () => {
       const { module, key, safe, bob, open } = await loadFixture(planned);
       await key.schedule(safe, RENT, 0, 0, 1);
       await expect(module.connect(bob).cancelAll(safe)).to.emit(module, "AllScheduledTxsCancelled").withArgs(safe, bob);
@@ -231,7 +231,7 @@ describe("SavingsModule (Safe module)", () => {
       expect(await open(2, 4, 5)).to.deep.equal([false, false, true]);
     });
 
-    it("lets the savings key remove a recovery partner from the Safe even if that partner calls cancelAll [SAVINGS-3]", async () => {
+    it("lets the savings key remove another owner from the Safe even if that owner calls cancelAll [SAVINGS-3]", async () => {
       const { module, key, safe, own, alice, bob, carol, parting, partingAt } = await loadFixture(planned);
       await module.connect(bob).cancelAll(safe);
       const ran = await at(partingAt, () => key.run(safe, 2, parting));
@@ -281,8 +281,8 @@ describe("SavingsModule (Safe module)", () => {
     });
   });
 
-  describe("recovery of an inactive savings key", () => {
-    it("accepts a vote only from a recovery partner, after the inactivity period, and for a new owner outside the Safe [SAVINGS-4]", async () => {
+  describe("recovery, in which the other owners replace an inactive owner (the savings key)", () => {
+    it("accepts a vote only from another Safe owner, after the inactivity period, and for a replacement that is not yet an owner [SAVINGS-4]", async () => {
       const { module, safe, admin, alice, bob, carol, since } = await loadFixture(deploySavings);
       const partner = module.connect(bob);
       const idleAt = since + IDLE;
@@ -304,7 +304,7 @@ describe("SavingsModule (Safe module)", () => {
       }
     });
 
-    it("reverts with KeyNotIdle while a partner's removal is pending, even with the min inactivity period and max delay [SAVINGS-5]", async () => {
+    it("reverts a vote with KeyNotIdle while the key has an owner's removal pending, even with the shortest inactivity period [SAVINGS-5]", async () => {
       const { module, key, safe, asSafe, alice, bob, parting } = await loadFixture(planned);
       await module
         .connect(asSafe)
@@ -319,7 +319,7 @@ describe("SavingsModule (Safe module)", () => {
       await expect(key.run(safe, 4, parting)).to.emit(module, "ScheduledTxExecuted");
     });
 
-    it("does not let a partner's removal be scheduled so late that it could overlap with a recovery [SAVINGS-5]", async () => {
+    it("reverts if the key schedules an owner's removal for so late that a recovery could start before the removal expires [SAVINGS-5]", async () => {
       const { module, key, safe, bob, parting } = await loadFixture(planned);
       const now = (await time.latest()) + 10;
       const latest = (scheduledAt: number) => scheduledAt + IDLE - WINDOW;
@@ -332,7 +332,7 @@ describe("SavingsModule (Safe module)", () => {
       expect((await module.scheduledTxOf(safe, 4)).runs).to.equal(0);
     });
 
-    it("is canceled when the savings key schedules a partner's removal, and cannot restart while that removal is pending [SAVINGS-5]", async () => {
+    it("is canceled when the key schedules the removal of an owner, and cannot restart while that removal is pending [SAVINGS-5]", async () => {
       const { module, key, safe, bob, carol, parting } = await loadFixture(planned);
       await time.increase(IDLE);
       for (const partner of [bob, carol]) await module.connect(partner).voteForRecovery(safe, NEW_OWNER);
@@ -367,7 +367,7 @@ describe("SavingsModule (Safe module)", () => {
       );
     });
 
-    it("requires all recovery partners to vote for the same new owner, and lets each change or withdraw their vote [SAVINGS-4]", async () => {
+    it("requires all other owners to vote for the same replacement, and lets each change or withdraw their vote [SAVINGS-4]", async () => {
       const { module, safe, bob, carol } = await loadFixture(agreed);
       await time.increase(NOTICE);
       for (const partner of [bob, carol]) {
@@ -384,7 +384,7 @@ describe("SavingsModule (Safe module)", () => {
       }
     });
 
-    it("replaces the key 7 days after the last partner's vote, and a repeated vote does not restart that delay [SAVINGS-4]", async () => {
+    it("replaces the key 7 days after the last of the other owners votes, and a repeated vote does not restart that delay [SAVINGS-4]", async () => {
       const { module, safe, own, bob, carol, readyAt } = await loadFixture(agreed);
       await expect(module.connect(bob).voteForRecovery(safe, NEW_OWNER))
         .to.emit(module, "RecoveryVoteCast")
@@ -400,7 +400,7 @@ describe("SavingsModule (Safe module)", () => {
     });
 
     for (const place of [1, 2]) {
-      it(`replaces a key that is at index ${place} of the Safe's owner list`, async () => {
+      it(`replaces the inactive key if it is at index ${place} of the Safe's owner list`, async () => {
         const { module, safe, own, asSafe, alice, bob, carol } = await loadFixture(deploySavings);
         const owners = [alice, bob, carol];
         await module.connect(asSafe).configure(owners[place] ?? "", DELAY, IDLE);
@@ -417,7 +417,7 @@ describe("SavingsModule (Safe module)", () => {
       });
     }
 
-    it("is canceled by any action of the savings key, but not by a recovery partner's cancelAll [SAVINGS-4]", async () => {
+    it("is canceled by any action of the savings key, but not if another owner calls cancelAll [SAVINGS-4]", async () => {
       const { module, key, safe, bob, readyAt } = await loadFixture(agreed);
       await module.connect(bob).cancelAll(safe);
       expect(await module.recoveryOf(safe)).to.deep.equal([NEW_OWNER, readyAt]);
@@ -437,7 +437,7 @@ describe("SavingsModule (Safe module)", () => {
       }
     });
 
-    it("discards a partner's vote if the savings key checks in later in the same block", async () => {
+    it("discards an owner's vote if the savings key proves that it is active later in the same block", async () => {
       const { module, key, safe, bob } = await loadFixture(agreed);
       await ethers.provider.send("evm_setAutomine", [false]);
       try {

@@ -127,7 +127,7 @@ describe("Polls (anonymous ring-signature voting)", () => {
   });
 
   describe("register", () => {
-    it("adds one voting key per member to the ring, and pays the registration fee to the payee", async () => {
+    it("adds one voting key per member to the poll, and pays the gas reimbursement to the payee named in the registration", async () => {
       const { polls, pollId, fifth, terms, ringOf, registrationOf } = await loadFixture(fourOfSix);
       expect(await polls.register.staticCall(pollId, fifth)).to.equal(3);
       const sent = await polls.register(pollId, fifth);
@@ -144,7 +144,7 @@ describe("Polls (anonymous ring-signature voting)", () => {
       }
     });
 
-    it("reverts with NoMemberConsent unless the member signed both the voting key and the payee [POLL-2]", async () => {
+    it("reverts with NoMemberConsent unless the member signed both the voting key and the payee of the gas reimbursement [POLL-2]", async () => {
       const { polls, pollId, fifth, terms, registrationOf } = await loadFixture(fourOfSix);
       const other = await registrationOf(4, { secret: 7n });
       for (const change of [{ consent: "0x" }, { consent: other.consent }, { payee: ZeroAddress }]) {
@@ -182,7 +182,7 @@ describe("Polls (anonymous ring-signature voting)", () => {
       expect(await polls.stageOf(pollId)).to.equal(VOTING);
     });
 
-    it("closes at the registration deadline, which ends a poll that has only four voting keys [POLL-3]", async () => {
+    it("reverts after the registration deadline, at which a poll with only four registered keys ends without a vote [POLL-3]", async () => {
       const { polls, pollId, fifth, ballots, registersUntil } = await loadFixture(fourOfSix);
       await time.increaseTo(registersUntil - 1n);
       await expectStage(polls.vote.staticCall(pollId, ballots[0] as never), polls, REGISTRATION, VOTING);
@@ -192,7 +192,7 @@ describe("Polls (anonymous ring-signature voting)", () => {
   });
 
   describe("vote", () => {
-    it("counts each ballot, pays the same fee for each, and ends the poll once every key has voted [POLL-4]", async () => {
+    it("counts each ballot, pays the same gas reimbursement for each, and ends the poll once every registered key has voted [POLL-4]", async () => {
       const { polls, pollId, ballots, ballot } = await voting();
       expect(await polls.vote.staticCall(pollId, ballot)).to.equal(100);
       for (const each of ballots) {
@@ -215,7 +215,7 @@ describe("Polls (anonymous ring-signature voting)", () => {
       await expectStage(polls.vote(pollId, ballot), polls, ENDED, VOTING);
     });
 
-    it("counts a ballot even if its payee rejects the fee, and keeps that fee for the poll's creator [POLL-4]", async () => {
+    it("counts a ballot even if its payee rejects the gas reimbursement, and keeps that amount for the poll's creator [POLL-4]", async () => {
       const { polls, pollId, ballot } = await voting();
       await setCode(PAYEE, REVERTING);
       expect(await polls.vote.staticCall(pollId, ballot)).to.equal(0);

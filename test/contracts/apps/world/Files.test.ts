@@ -86,7 +86,7 @@ describe("Files (file pinning registry)", () => {
       expect([await files.blockedUntil(DIGEST), await staking.stakedOf(alice)]).to.deep.equal([UNTIL, MINIMUM]);
     });
 
-    it("keeps a block and pays the fee to the treasury if an appeal is dismissed, and lifts the block if it is upheld [PIN-1, PIN-2]", async () => {
+    it("keeps a file blocked and pays the fee to the treasury if an appeal is dismissed, and unblocks it if an appeal is upheld [PIN-1, PIN-2]", async () => {
       const { files, cos, treasury, alice } = await loaded();
       for (const reason of ["An appeal.", "A better one."]) await files.connect(alice).complain(DIGEST, reason);
       await time.increase(7n * DAY);

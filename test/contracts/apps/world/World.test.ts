@@ -34,7 +34,7 @@ async function sold(): Promise<WorldFixture> {
   return fixture;
 }
 
-describe("World", () => {
+describe("World (virtual land and user-created items)", () => {
   describe("land parcels", () => {
     it("mints a parcel for the land price on each of the four sides of the central plaza", async () => {
       const { world, assets, cos, land, alice } = await loaded();
@@ -50,7 +50,7 @@ describe("World", () => {
       expect(await assets.supplyOf(land)).to.equal(SIDES.length);
     });
 
-    it("reverts a claim with ParcelTaken if the parcel is claimed, and with NoNeighbour if no adjacent parcel is [WORLD-1]", async () => {
+    it("reverts a claim with ParcelTaken for an owned parcel, and with NoNeighbour for a parcel that borders no claimed land [WORLD-1]", async () => {
       const { world, alice, bob } = await loaded();
       await expect(world.claim(0, 0)).to.be.revertedWithCustomError(world, "ParcelTaken").withArgs(0, 0);
       await expect(world.claim(1, 1)).to.be.revertedWithCustomError(world, "NoNeighbour").withArgs(1, 1);
@@ -78,7 +78,7 @@ describe("World", () => {
       expect((await registry.gameOf(game)).rakeBps).to.equal(0);
     });
 
-    it("mints parcels only through claim, so that the admin cannot mint them and they cannot be bought as creations [WORLD-1]", async () => {
+    it("mints parcels only through claim, and reverts if the admin mints one or a user buys one like a user-created item [WORLD-1]", async () => {
       const { world, assets, registry, game, land, admin, alice } = await loaded();
       for (const sent of [() => assets.mint(admin, land, 1), () => assets.defineItem(game, params())]) {
         await expect(sent()).to.be.revertedWithCustomError(assets, "NotAuthorizedForGame").withArgs(game, admin);

@@ -59,7 +59,7 @@ describe("GameAssets: consent, equipment, transfers and burns", () => {
     });
   });
 
-  describe("setConsentFor", () => {
+  describe("setConsentFor, which lets a game manage a holder's items by signature", () => {
     const signed = async (change: { readonly given?: boolean; readonly chainId?: bigint } = {}) => {
       const fixture = await loadFixture(withItems);
       const { assets, alice } = fixture;
@@ -357,7 +357,7 @@ describe("GameAssets: consent, equipment, transfers and burns", () => {
     });
   });
 
-  describe("locked", () => {
+  describe("locked (ERC-5192)", () => {
     it("reverts with UnknownAsset for a token ID that was never minted", async () => {
       const { assets, soul, potion } = await loadFixture(withItems);
       for (const unknown of [soul + 1n, potion + 1n, idOf("item", 99n)]) {
@@ -383,7 +383,7 @@ describe("GameAssets: consent, equipment, transfers and burns", () => {
     });
   });
 
-  describe("consume", () => {
+  describe("consume, by which a game burns a holder's items", () => {
     it("reverts with NotAuthorizedForGame if the caller is neither the game's developer nor its operator", async () => {
       const { assets, rival, alice, potion } = await loadFixture(withHoldings);
       await expect(assets.connect(rival).consume(GAME, alice, [potion], [1n]))

@@ -117,7 +117,7 @@ describe("GameAssets: items", () => {
       expect(await assets.uri(id)).to.equal(given.uri);
     });
 
-    it("emits Locked when a non-transferable item is defined as stackable, but not when it is defined as unique", async () => {
+    it("emits ERC-5192's Locked when a soulbound item is defined as fungible (stackable), but not as non-fungible (unique)", async () => {
       const { assets, operator } = await loadFixture(deployAssets);
       await expect(assets.connect(operator).defineItem(GAME, params({ bound: true })))
         .to.emit(assets, "Locked")
@@ -163,7 +163,7 @@ describe("GameAssets: items", () => {
         .withArgs(GAME, alice.address);
     });
 
-    it("reverts with UnknownAsset for an undefined item, or for the ID of a single token of a unique item", async () => {
+    it("reverts with UnknownAsset for an undefined item, or if given one NFT's token ID instead of its item type's ID", async () => {
       const { assets, operator, hero } = await loadFixture(withItems);
       for (const unknown of [idOf("item", 99n), hero + 1n]) {
         await expect(assets.connect(operator).setURI(unknown, "ipfs://new"))
@@ -338,7 +338,7 @@ describe("GameAssets: items", () => {
       for (const { key: name } of attributes) expect(await assets.attributeOf(potion, name)).to.equal(ZeroHash);
     });
 
-    it("applies an item's attribute to all of its tokens that have no value of their own", async () => {
+    it("uses an attribute that is set on an item type as the default for its tokens, unless a token has its own value", async () => {
       const fixture = await loadFixture(withItems);
       const { assets, operator, hero, alice } = fixture;
       const first = await mint(fixture, alice, hero, 2n);

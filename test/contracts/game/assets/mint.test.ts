@@ -44,7 +44,7 @@ async function sign(assets: GameAssets, by: HardhatEthersSigner, voucher: Vouche
   return by.signTypedData(await assetDomain(assets), VOUCHER_TYPES, voucher);
 }
 
-describe("GameAssets: mint", () => {
+describe("GameAssets: minting", () => {
   it("still allows defineItem, mint, mintBatch and redeem after the developer has retired the game [ASSET-6]", async () => {
     const { assets, registry, developer, operator, alice, potion, voucher, signature } = await loadFixture(withVoucher);
     await registry.connect(developer).retire(GAME);
@@ -78,7 +78,7 @@ describe("GameAssets: mint", () => {
         .withArgs(GAME);
     });
 
-    it("reverts with UnknownAsset for an undefined item, or for the ID of a single token of a unique item", async () => {
+    it("reverts with UnknownAsset for an undefined item, or if given one NFT's token ID instead of its item type's ID", async () => {
       const fixture = await loadFixture(withItems);
       const { assets, operator, alice, hero } = fixture;
       const tokenId = await mint(fixture, alice, hero);
@@ -229,7 +229,7 @@ describe("GameAssets: mint", () => {
         .withArgs(potion, 1_000_000n, 999_996n);
     });
 
-    it("calls the receiver's batch hook even for one item, while mint calls the single hook when it mints one token ID", async () => {
+    it("calls onERC1155BatchReceived even for one item, whereas mint calls onERC1155Received if it mints one token ID", async () => {
       const { assets, operator, potion, hero } = await loadFixture(withItems);
       const receiver = await ethers.deployContract("AssetReceiverMock");
       await assets.connect(operator).mintBatch(GAME, receiver, [potion], [1n]);
@@ -243,7 +243,7 @@ describe("GameAssets: mint", () => {
     });
   });
 
-  describe("redeem", () => {
+  describe("redeem, which mints items for a signed voucher", () => {
     it("reverts when the voucher has expired", async () => {
       const { assets, bob, operator, voucher, signature } = await loadFixture(withVoucher);
       await time.setNextBlockTimestamp(voucher.expiry);

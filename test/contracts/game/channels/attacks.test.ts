@@ -19,7 +19,7 @@ import {
 } from "../../../support/contracts/stateChannels";
 
 describe("StateChannels: attacks", () => {
-  it("does not let a withheld signed state override a move that was already played on chain", async () => {
+  it("rejects a newer signed state that an attacker withheld until a move had been played on chain", async () => {
     const fixture = await loadFixture(deployChannels);
     const bout = await Bout.funded(fixture);
     // The cheat withholds version 2, which the victim has signed, and disputes version 1.
@@ -39,7 +39,7 @@ describe("StateChannels: attacks", () => {
       .withArgs(bout.id, [DEPOSIT + 100n, DEPOSIT - 100n]);
   });
 
-  it("reverts moves with WindowOpen during the challenge period, so that they cannot preempt a newer signed state", async () => {
+  it("reverts on-chain moves with WindowOpen during the challenge period, so that a newer signed state can still be submitted", async () => {
     const fixture = await loadFixture(deployChannels);
     const bout = await Bout.funded(fixture);
     const free = puppet(ANYONE, MODE.runs, [0, 0]);
@@ -83,7 +83,7 @@ describe("StateChannels: attacks", () => {
     await expect(bout.conclude(state)).to.emit(fixture.channels, "ChannelClosed").withArgs(bout.id, [DEPOSIT, DEPOSIT]);
   });
 
-  it("pays the winner of a finished game that everyone signed, even if the dispute is concluded hours after its deadline", async () => {
+  it("pays the winner of a finished game whose final state everyone signed, even hours after the dispute's deadline", async () => {
     const fixture = await loadFixture(deployChannels);
     const bout = await Bout.funded(fixture);
     const won = bout.state({ gameState: puppet(1, MODE.over, [10_000, 0]) });

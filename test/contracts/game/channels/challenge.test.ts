@@ -124,7 +124,7 @@ for (const [way, { prepare, bring }] of Object.entries(WAYS)) {
       }
     });
 
-    it("reverts with NotSignedBy if the signatures are for another channel, contract, chain or version, or for a close", async () => {
+    it("reverts with NotSignedBy if the signatures are for another channel, contract, chain or state version, or for a cooperative close", async () => {
       const { fixture, bout } = await ready();
       const other = await Bout.funded(fixture);
       const state = bout.state();
@@ -153,7 +153,7 @@ for (const [way, { prepare, bring }] of Object.entries(WAYS)) {
   });
 }
 
-describe("StateChannels: challenge", () => {
+describe("StateChannels: challenge, which starts a dispute", () => {
   it("reverts with WrongChannelPhase before the channel is fully funded, during a dispute and after it is closed", async () => {
     const fixture = await loadFixture(deployChannels);
     const bout = new Bout(fixture, await newChannel(fixture));
@@ -180,7 +180,7 @@ describe("StateChannels: challenge", () => {
       .withArgs(await fixture.outsider.getAddress());
   });
 
-  it("reverts if a version 0 state differs from the initial deposits, or comes with signatures", async () => {
+  it("reverts if the opening state (version 0) differs from the initial deposits, or is submitted with signatures", async () => {
     const fixture = await loadFixture(deployChannels);
     const bout = await Bout.funded(fixture);
     for (const state of [
@@ -222,7 +222,7 @@ describe("StateChannels: challenge", () => {
   });
 });
 
-describe("StateChannels: respond", () => {
+describe("StateChannels: respond, which submits a newer signed state in a dispute", () => {
   it("reverts with WrongChannelPhase if the channel is not in a dispute", async () => {
     const fixture = await loadFixture(deployChannels);
     const bout = await Bout.funded(fixture);
@@ -269,7 +269,7 @@ describe("StateChannels: respond", () => {
     expect(await bout.status()).to.deep.equal([PHASE.disputed, 3, 9, before.deadline, before.end, hashOf(newer)]);
   });
 
-  it("accepts no response after a state with the max uint64 version, but still allows a cooperative close", async () => {
+  it("reverts with StateNotNewer once the disputed state has the max uint64 version, but still allows a cooperative close", async () => {
     const fixture = await loadFixture(deployChannels);
     const bout = await Bout.funded(fixture);
     await bout.challenge(bout.initial);

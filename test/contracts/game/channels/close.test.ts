@@ -16,7 +16,7 @@ import {
   puppet,
 } from "../../../support/contracts/stateChannels";
 
-describe("StateChannels: close", () => {
+describe("StateChannels: cooperative close", () => {
   it("reverts with WrongChannelPhase if the channel is not fully funded, is canceled or is already closed", async () => {
     const fixture = await loadFixture(deployChannels);
     const bout = new Bout(fixture, await newChannel(fixture));
@@ -97,7 +97,7 @@ describe("StateChannels: close", () => {
     }
   });
 
-  it("reverts with NotSignedBy if the signatures are for another channel, contract, chain, version or balances, or for a state", async () => {
+  it("reverts with NotSignedBy if the signatures are for another channel, contract, chain, version or payout, or for a state update", async () => {
     const fixture = await loadFixture(deployChannels);
     const bout = await Bout.funded(fixture);
     const other = await Bout.funded(fixture);

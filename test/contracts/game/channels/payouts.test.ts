@@ -186,7 +186,7 @@ describe("StateChannels: payouts", () => {
     expect(await channels.owed(accounts[0]!, token)).to.equal(DEPOSIT);
   });
 
-  it("reverts with NotEnoughGasToPay, so that a caller cannot make a payout fail by supplying too little gas", async () => {
+  it("reverts a close with NotEnoughGasToPay if it has too little gas, so that a caller cannot make a payout fail on purpose", async () => {
     const fixture = await loadFixture(deployChannels);
     const { channels } = fixture;
     const bout = await Bout.funded(fixture);
@@ -205,7 +205,7 @@ describe("StateChannels: payouts", () => {
       .withArgs(CHANNEL_BNB);
   });
 
-  it("does not defer a payout of zero, even if its recipient rejects BNB", async () => {
+  it("does not hold a payout of zero for later withdrawal, even if its recipient rejects BNB", async () => {
     const fixture = await loadFixture(deployChannels);
     const bout = await withContract(fixture);
     await fixture.party.setBehaviour(TAKES.reject);
@@ -224,7 +224,7 @@ describe("StateChannels: payouts", () => {
   });
 });
 
-describe("BoundedPayment", () => {
+describe("BoundedPayment (gas-limited BNB and token transfers)", () => {
   const TRUE = toBeHex(1, 32);
 
   for (const [title, returnData, reverts, paid] of [
@@ -237,7 +237,7 @@ describe("BoundedPayment", () => {
     ["revert data that encodes true", TRUE, true, false],
     ["empty revert data", "0x", true, false],
   ] as const) {
-    it(`judges a token transfer's success as OpenZeppelin's SafeERC20 does if the token returns ${title}`, async () => {
+    it(`agrees with OpenZeppelin's SafeERC20 on whether a transfer succeeded if the token returns ${title}`, async () => {
       const token = await deployContract<NoReturnTokenMock>("NoReturnTokenMock");
       const mock = await deployContract<ChannelLibrariesMock>("ChannelLibrariesMock");
       await token.setReturnData(returnData, reverts);
@@ -260,7 +260,7 @@ describe("BoundedPayment", () => {
     expect(await mock.pushed()).to.equal(true);
   });
 
-  it("requires enough gas to forward 30,000 to a BNB recipient and 400,000 to a token", async () => {
+  it("requires the caller to have enough gas to give a BNB recipient 30,000 gas and a token contract 400,000 gas", async () => {
     const mock = await deployContract<ChannelLibrariesMock>("ChannelLibrariesMock");
     await expectPaymentGas(mock, 30_000n, (options) => mock.push.staticCall(CHANNEL_BNB, mock, 1, options));
     await expectPaymentGas(mock, 400_000n, (options) => mock.push.staticCall(mock, mock, 1, options));

@@ -31,7 +31,7 @@ async function playable(
   return { fixture, bout, state };
 }
 
-describe("StateChannels: play", () => {
+describe("StateChannels: play, which makes a move on chain during a dispute", () => {
   it("reverts with WindowOpen through the last second of the challenge period, and accepts a move afterward", async () => {
     const fixture = await loadFixture(deployChannels);
     const bout = await Bout.funded(fixture);
@@ -137,7 +137,7 @@ describe("StateChannels: play", () => {
     ).to.be.revertedWithCustomError(fixture.channels, "NotEnoughGas");
   });
 
-  it("rejects expire at the first move's deadline, and one second later rejects the move with ChannelMoveTooLate", async () => {
+  it("does not time out the first on-chain move at its deadline, and reverts that move with ChannelMoveTooLate one second later", async () => {
     const { fixture, bout, state } = await playable();
     const deadline = (await bout.status()).deadline + HOUR;
     await time.setNextBlockTimestamp(deadline);
@@ -153,7 +153,7 @@ describe("StateChannels: play", () => {
     expect(await bout.phase()).to.equal(PHASE.closed);
   });
 
-  it("accepts a later move exactly at its deadline, and reverts with ChannelMoveTooLate one second after a deadline", async () => {
+  it("accepts the second on-chain move exactly at its deadline, and reverts the third with ChannelMoveTooLate if it is one second late", async () => {
     const { fixture, bout, state } = await playable();
     await bout.play(state, 0, NEXT);
     const { deadline } = await bout.status();
@@ -241,7 +241,7 @@ describe("StateChannels: play", () => {
   }
 });
 
-describe("StateChannels: expire", () => {
+describe("StateChannels: expire, which handles a missed move deadline in a dispute", () => {
   /** A dispute in the first second after its first move's deadline. */
   async function late(changes: Partial<ChannelState> = {}): ReturnType<typeof playable> {
     const made = await playable(changes);
@@ -314,7 +314,7 @@ describe("StateChannels: expire", () => {
   });
 });
 
-describe("StateChannels: conclude", () => {
+describe("StateChannels: conclude, which ends a dispute and pays out", () => {
   it("reverts if the channel is not in a dispute, is still in the challenge period or is already closed", async () => {
     const fixture = await loadFixture(deployChannels);
     const bout = await Bout.funded(fixture);
@@ -353,7 +353,7 @@ describe("StateChannels: conclude", () => {
     expect(await bout.phase()).to.equal(PHASE.closed);
   });
 
-  it("settles a missed first move as a loss after the max game duration, instead of refunding the wager [CHANNEL-5]", async () => {
+  it("settles the game as a loss for a player who missed the first on-chain move, even after the max game duration [CHANNEL-5]", async () => {
     const { fixture, bout, state } = await playable();
     await time.setNextBlockTimestamp((await bout.status()).end + 1n);
     const concluded = bout.conclude(state);
@@ -365,7 +365,7 @@ describe("StateChannels: conclude", () => {
       .withArgs(bout.id, [DEPOSIT - 100n, DEPOSIT + 100n]);
   });
 
-  it("settles a missed later move as a loss after the max game duration, instead of refunding the wager", async () => {
+  it("settles the game as a loss for a player who missed the second on-chain move, even after the max game duration", async () => {
     const { fixture, bout, state } = await playable();
     await bout.play(state, 0, NEXT);
     await time.setNextBlockTimestamp((await bout.status()).end + 1n);

@@ -200,7 +200,7 @@ describe("Marketplace: attacks", () => {
       );
     });
 
-    it("blocks only that token's royalty and fee payouts while the marketplace's own balance is frozen [MARKET-5]", async () => {
+    it("blocks royalty and fee payouts in this token, but not in BNB, while the marketplace's own balance is frozen [MARKET-5]", async () => {
       const fixture = await loadFixture(withQSC);
       const { market, qsc, freezer, venue, alice, bob, artist } = fixture;
       const order = await orderOf(fixture, { token: await qsc.getAddress() });

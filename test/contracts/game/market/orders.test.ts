@@ -169,7 +169,7 @@ describe("Marketplace: orders", () => {
         .withArgs(0n, 1n);
     });
 
-    it("reverts with CounterMismatch if the order was signed for a future value of the maker's counter", async () => {
+    it("reverts with CounterMismatch if the order was signed for a future value of the maker's cancellation counter", async () => {
       const { market, bob, order, signature } = await listedWith({ counter: 1n });
       await expect(fill({ market }, bob, order, signature, 1n))
         .to.be.revertedWithCustomError(market, "CounterMismatch")
@@ -423,7 +423,7 @@ describe("Marketplace: orders", () => {
   });
 
   describe("raiseCounter", () => {
-    it("increments and returns the caller's order counter, without invalidating other makers' orders", async () => {
+    it("increments and returns the caller's cancellation counter, without invalidating other makers' orders", async () => {
       const { market, alice, bob, order, signature } = await listed();
       expect(await market.connect(bob).raiseCounter.staticCall()).to.equal(1n);
       await market.connect(bob).raiseCounter();

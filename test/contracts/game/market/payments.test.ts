@@ -317,7 +317,7 @@ describe("Marketplace: payments", () => {
       expect(await held(fixture, gold)).to.equal(await market.feesOf(GAME, gold));
     });
 
-    it("leaves the maker's order counter unchanged", async () => {
+    it("leaves the caller's order cancellation counter unchanged", async () => {
       const { market, alice } = await loadFixture(deployMarket);
       await market.connect(alice).raiseCounter();
       await market.connect(alice).deposit({ value: 5n });
@@ -326,7 +326,7 @@ describe("Marketplace: payments", () => {
     });
   });
 
-  describe("creditRevenue", () => {
+  describe("creditRevenue, which pays out a game's accrued trading fees", () => {
     it("reverts when there are no fees", async () => {
       const { market, gold } = await loadFixture(deployMarket);
       for (const token of [BNB, await gold.getAddress()]) {
@@ -357,7 +357,7 @@ describe("Marketplace: payments", () => {
       await expect(market.creditRevenue(OTHER_GAME, BNB)).to.be.revertedWithCustomError(market, "NoFees");
     });
 
-    it("holds the fees and blocks new fills while the token is disallowed, but still pays out royalties", async () => {
+    it("keeps the fees and blocks new trades in a token that the revenue splitter has disallowed, but still pays out royalties", async () => {
       const { market, splitter, admin, gold, artist, bob, order, signature } = await asked();
       await fill({ market }, bob, order, signature, 2n);
       await splitter.connect(admin).setTokenAllowed(gold, false);

@@ -187,7 +187,7 @@ describe("Certifier (validators' approval of rollup batches)", () => {
     expect(await store.rollup.certificates(target, 0n, { own: false, limit: 9 })).to.deep.equal([]);
   });
 
-  it("forgets a batch's collected signatures once it is certified, and collects them again if it becomes pending again", async () => {
+  it("collects peers' signatures for a batch again if the batch was certified and that certification is later undone", async () => {
     const { fixture } = await loadFixture(twoBatches);
     const rig = await ChallengerRig.start(fixture);
     await rig.node.step(rig.signal);
@@ -218,7 +218,7 @@ describe("Certifier (validators' approval of rollup batches)", () => {
     expect(collected).to.deep.equal([2, 1]);
   });
 
-  it("rejects signing a second batch with the same number with SIGNING_CONFLICT, in any epoch [FOLLOWER-5, STORE-5]", async () => {
+  it("throws SIGNING_CONFLICT for a batch whose number it has already signed with another hash, in any epoch [FOLLOWER-5, STORE-5]", async () => {
     const store = await Store.open({ sqlite: ":memory:" });
     const target = { chainId: 31_337n, rollup: `0x${"cd".repeat(20)}` };
     const signer = new KeySigner(Wallet.createRandom().privateKey);

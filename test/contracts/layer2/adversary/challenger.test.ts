@@ -54,7 +54,7 @@ describe("Rollup challenger", () => {
     ]);
   });
 
-  it("withdraws a second reward even if its follower sees the rollback before the fraud proof's receipt arrives", async () => {
+  it("withdraws the reward for a second fraud proof even if it sees the batch rolled back before that proof's receipt arrives", async () => {
     const scene = await openScene();
     const { fixture, layer2, draft, body } = scene;
     const { rollup, sequencer } = fixture;
@@ -94,7 +94,7 @@ describe("Rollup challenger", () => {
     expect(late.node.replica.at.hash).to.equal(posted.hash);
   });
 
-  it("freezes the rollup once no batch has been posted for the open-posting delay plus a full challenge period", async () => {
+  it("freezes the rollup once no batch has been posted for the delay after which anyone may post, plus a challenge period", async () => {
     const { fixture, layer2 } = await openScene();
     const { rollup } = fixture;
     const rig = await ChallengerRig.start(fixture);

@@ -92,7 +92,7 @@ async function expectForbidden(scene: Scene, draft: Draft, result: number): Prom
   await expectCaught(scene, await scene.layer2.post(Layer2.conceal(draft)), 0);
 }
 
-describe("Rollup: a transaction that fails", () => {
+describe("Rollup: an L2 transaction that fails, which a batch may contain only if it was forced", () => {
   for (const [name, failure] of Object.entries(FAILURES)) {
     const result = RESULT[name as keyof typeof FAILURES];
     // For instrumented code, the gas limit of a proof that calls rules exceeds that of a block.
@@ -143,7 +143,7 @@ describe("Rollup: a transaction that fails", () => {
     await expectValid(scene, await scene.layer2.post(draft));
   });
 
-  it("makes postBatch revert with BatchRateLimitExceeded if the sequencer includes it and claims the correct state [WORK-2]", async () => {
+  it("makes postBatch revert with BatchRateLimitExceeded if the sequencer includes it and reports its work counter truthfully [WORK-2]", async () => {
     const { scene, body } = await failing(FAILURES.WrongAmount);
     await time.increase(2n * HOUR);
     const draft = await scene.draft([body]);
@@ -182,7 +182,7 @@ describe("Rollup: a batch with a forged signature", () => {
     await expectCaught(scene, await scene.layer2.post(Layer2.lie(await pretending(scene), 2)), 1);
   });
 
-  it("is proven invalid at the last segment if only that segment's claimed state hides the failed transaction [WORK-2]", async () => {
+  it("is proven invalid at its last segment if earlier claimed states record the failed transaction and the last one hides it [WORK-2]", async () => {
     const scene = await openScene();
     const draft = await scene.draft(segmentsBy(scene, FORGER));
     expect(draft.segments.map(({ after }) => after.work >= FORBIDDEN)).to.deep.equal([false, true, true]);
@@ -190,7 +190,7 @@ describe("Rollup: a batch with a forged signature", () => {
   });
 });
 
-describe("Rollup: the sequencer's gas limit for a call to a game's rules", () => {
+describe("Rollup: the gas limit that the sequencer sets for a transaction's call to a game's rules contract", () => {
   const ENOUGH = 1_000 * LIMIT_STEP;
   const TOO_LOW = LIMIT_STEP;
 
@@ -198,7 +198,7 @@ describe("Rollup: the sequencer's gas limit for a call to a game's rules", () =>
     Uint8Array.from([0, ...limitedTo(gasLimit, body.subarray(1))]);
   const callRules = (call: RulesCall): RulesResult => (call.callGas === TOO_LOW ? undefined : resultOf(call));
 
-  it("changes only the work counter, not the state root, if the call succeeds within the limit [WORK-3]", async () => {
+  it("lowers the execution work charged to the batch, without changing the state root, if the call succeeds within the limit [WORK-3]", async () => {
     const scene = await openScene();
     const body = scene.body([ALICE.number, MOVE, 0n]);
     const unlimited = await scene.draft([body]);

@@ -106,7 +106,7 @@ describe("Rollup: scheduled halt of game moves", () => {
     await expectValid(scene, posted);
   });
 
-  it("treats a batch that applies moves and joins after the halt as valid", async () => {
+  it("treats a batch as valid if it applies a move and a player's join after the halt has ended", async () => {
     const scene = await beforeHalt();
     const { layer2, to, body, moving } = scene;
     await time.increaseTo(to);
@@ -147,7 +147,7 @@ describe("Rollup: scheduled halt of game moves", () => {
       ["before the halt starts", (scene: Halted) => scene.from - 60n],
       ["after the halt ends", (scene: Halted) => scene.to],
     ] as const) {
-      it(`accepts a fraud proof against a batch that wrongly applies the halt to a player's join ${when}`, async () => {
+      it(`accepts a fraud proof against a batch that rejects a player's join as if moves were halted, ${when}`, async () => {
         const scene = await beforeHalt();
         const { layer2, body } = scene;
         await time.increaseTo(halted(scene));

@@ -85,7 +85,7 @@ describe("Rollup: a sequencer that tries to overload the challenger", () => {
     await expectProven(layer2, rig);
   });
 
-  it("cannot trigger an RPC request by calling a long-listed game, whose code the challenger has already stored", async () => {
+  it("cannot make the challenger fetch a game's rules code over RPC during re-execution, because it was stored when the game was listed", async () => {
     const layer2 = new Layer2(await deployRollup());
     const { address } = await deployFurnace(1);
     await layer2.enqueue({

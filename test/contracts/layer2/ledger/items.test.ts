@@ -95,7 +95,7 @@ describe("L2 ledger (Solidity and TypeScript): items", () => {
     expect(scene.leaf(NEXT, "Item")).to.include({ account: 3, id: SWORD, amount: 20n });
   });
 
-  it("rejects an item transfer whose target is its own source leaf or a mint allowance for the same item", async () => {
+  it("rejects an item transfer into the leaf that it comes from, or into a leaf that holds a mint allowance for that item", async () => {
     const scene = await Scene.open();
     const transfer = { kind: "ItemTransfer", item: SWORDS, to: 1, amount: 1n } as const;
     await scene.expectAll([

@@ -185,7 +185,7 @@ describe("L2 ledger (Solidity and TypeScript): session keys and account owners",
     expect(await scene.run([scene.signed(transferOf({ signerSlot: 2 })).fill(0, -64)])).to.deep.equal([NotAuthorized]);
   });
 
-  it("lets a session key move only at seats that it took, even after its expiry, until it is revoked or replaced", async () => {
+  it("lets a session key make moves only at table seats that it holds, even after it expires, until it is revoked or replaced", async () => {
     const scene = await Scene.open();
     await scene.apply(grantOf({ expiry: TIME + 1n }), grantOf({ slot: 2, key: addressOf(EMIL) }));
     await scene.start(NOTHING, KEY);
@@ -205,7 +205,7 @@ describe("L2 ledger (Solidity and TypeScript): session keys and account owners",
     ]);
   });
 
-  it("lets the owner assign a seat to an eligible session key with GiveSeat, charging its budget, and take the seat back", async () => {
+  it("lets the owner hand a seat in a game to a session key with GiveSeat, charging the wager to the key's budget, and take it back", async () => {
     const scene = await Scene.open();
     await scene.start();
     await scene.expectAll([

@@ -39,7 +39,7 @@ describe("L2 ledger (Solidity and TypeScript): sequencer outages and halts of mo
     expect(scene.leaf(NEXT, "Session")).to.include({ deadline: scene.time + TURN, endsBy: scene.time + LIFE - TURN });
   });
 
-  it("applies a timeout up to 15 minutes after the deadline, and after that restarts the turn and extends the game's end", async () => {
+  it("enforces a timeout posted within 15 minutes of the move deadline, while a later one restarts the turn and extends the game", async () => {
     const scene = await Scene.open();
     const prompt = await scene.start(ALICES_TURN);
     const late = await scene.start(ALICES_TURN);
@@ -55,7 +55,7 @@ describe("L2 ledger (Solidity and TypeScript): sequencer outages and halts of mo
     });
   });
 
-  it("gives the player time to move after an outage of 16 minutes, two days or a month, despite timeouts forced meanwhile", async () => {
+  it("gives a player a new move deadline after an outage of 16 minutes, two days or a month, even if timeouts were forced meanwhile", async () => {
     const scene = await Scene.open();
     for (const [delay, left] of [
       [960n, TURN],
@@ -77,7 +77,7 @@ describe("L2 ledger (Solidity and TypeScript): sequencer outages and halts of mo
     }
   });
 
-  it("restarts a turn at most three times for late timeouts, so that a poster cannot postpone a timeout forever", async () => {
+  it("restarts a turn at most three times because its timeout was posted late, so that a poster cannot postpone the timeout forever", async () => {
     const scene = await Scene.open();
     for (const isForced of [true, false]) {
       const session = await scene.start(ALICES_TURN);
@@ -117,7 +117,7 @@ describe("L2 ledger (Solidity and TypeScript): sequencer outages and halts of mo
     ]);
   });
 
-  it("accepts the sequencer's timeout at a fast table after a minute, but a forced timeout only after an hour", async () => {
+  it("accepts the sequencer's timeout after a minute at a table with one-minute turns, but a forced timeout only after an hour", async () => {
     const scene = await Scene.open();
     const posted = await scene.start(ALICES_TURN, FAST);
     const forced = await scene.start(ALICES_TURN, FAST);

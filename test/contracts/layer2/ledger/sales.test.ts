@@ -152,7 +152,7 @@ describe("L2 ledger (Solidity and TypeScript): item sales", () => {
     expect(await scene.do(buyOf())).to.equal(WrongTime);
   });
 
-  it("accepts a forced sale offer without the optional context hash that binds it to the current state", async () => {
+  it("accepts a forced sale offer that omits the optional hash of the state that it was made for", async () => {
     const scene = await Scene.open();
     expect(await scene.consume(scene.queued(forcedBytes(offerOf()), ALICE))).to.deep.equal([Applied]);
     await scene.apply(buyOf());

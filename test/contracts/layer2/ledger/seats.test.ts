@@ -146,7 +146,7 @@ describe("L2 ledger (Solidity and TypeScript): opening, joining and leaving tabl
     expect([scene.ledger.committedLeaf(NEXT), ...scene.amounts()]).to.deep.equal([undefined, FUNDS, FUNDS]);
   });
 
-  it("rejects the join that starts a game while L1 queue entries are pending or the queue lags by over two minutes", async () => {
+  it("rejects the last player's join while the batch has L1 queue entries left to process, or is over two minutes behind the queue", async () => {
     const scene = await Scene.open();
     await scene.apply(openOf(), openOf());
     const join = scene.signed(joinOf());
@@ -156,7 +156,7 @@ describe("L2 ledger (Solidity and TypeScript): opening, joining and leaving tabl
     expect(await scene.run([scene.signed(joinOf({ session: NEXT + 1 }))], { lag: 120n })).to.deep.equal([Applied]);
   });
 
-  it("accepts forced joins, and joins that do not fill the table, however far the L1 queue lags", async () => {
+  it("accepts forced joins, and joins that do not fill the table, even if the batch is far behind the L1 queue", async () => {
     const scene = await Scene.open();
     await scene.apply(openOf({ players: 3 }));
     expect(await scene.run([scene.signed(joinOf())], { lag: 3_000n })).to.deep.equal([Applied]);
@@ -215,7 +215,7 @@ describe("L2 ledger (Solidity and TypeScript): opening, joining and leaving tabl
     expect(hexlify(scene.leaf(NEXT, "Session").state)).to.equal(scripted("nothing", "nothing", [0, 7, 0]));
   });
 
-  it("accepts a joining player's item at a table opened without an item only if the opener set allowsItems", async () => {
+  it("lets a joining player bring an item to a table whose creator brought none only if the creator set allowsItems", async () => {
     const scene = await Scene.open();
     await scene.expectAll([
       [openOf({ allowsItems: 1, setup: Uint8Array.of(0, 0) }), Applied],
@@ -259,7 +259,7 @@ describe("L2 ledger (Solidity and TypeScript): opening, joining and leaving tabl
     expect(scene.amounts()).to.deep.equal([0n, 0n]);
   });
 
-  it("seats an invited player even if the table's setup bytes look like a seat that this player already has", async () => {
+  it("lets an invited player join even if the table's setup data is crafted to look like a seat that this player already holds", async () => {
     const scene = await Scene.open();
     await scene.apply(
       openOf({ players: 3, guests: guestsOf(BOB, CAROL), setup: new Uint8Array(33).fill(1) }),

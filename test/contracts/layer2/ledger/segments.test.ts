@@ -45,7 +45,7 @@ describe("L2 ledger (Solidity and TypeScript): where the execution of a segment 
     expect(scene.amounts()).to.deep.equal([FUNDS - 1n, FUNDS + 1n]);
   });
 
-  it("stops at an amount that is not in canonical form because a smaller exponent could encode it", async () => {
+  it("stops at a transaction whose amount (mantissa and exponent) is not encoded with the smallest possible exponent", async () => {
     const scene = await Scene.open();
     const signed = scene.signed(transferOf({ from: 6, amount: 34_359_738_370n }));
     // The mantissa before it, 3,435,973,836, fits into 35 bits ten times.
@@ -113,7 +113,7 @@ describe("L2 ledger (Solidity and TypeScript): where the execution of a segment 
     }
   });
 
-  it("stops at an amount that has a small mantissa and a nonzero exponent", async () => {
+  it("stops at a transaction whose amount is encoded non-canonically, with a small mantissa and a nonzero exponent", async () => {
     const scene = await Scene.open();
     for (const exponent of [1, 2, 4, 8, 16]) {
       const bytes = Buffer.from(scene.signed(transferOf()));

@@ -82,7 +82,7 @@ describe("L2 ledger (Solidity and TypeScript): authorization of signed and force
     }
   });
 
-  it("accepts an unsigned forced transaction only if the owner sent it on L1 and its context hash, if any, matches", async () => {
+  it("accepts an unsigned forced transaction only if the owner sent it on L1 and its optional hash of the expected state matches", async () => {
     const scene = await Scene.open();
     const bare = forcedBytes(transferOf());
     const [zero, other] = [0, 1].map((byte) => forcedBytes(transferOf(), undefined, new Uint8Array(32).fill(byte)));
@@ -95,7 +95,7 @@ describe("L2 ledger (Solidity and TypeScript): authorization of signed and force
     expect(await scene.consume(...entries)).to.deep.equal([NotAuthorized, NotAuthorized, Applied, Applied]);
   });
 
-  it("rejects a forced join, leave, move or GiveSeat that has no context hash to bind it to the table", async () => {
+  it("rejects an unsigned forced join, leave, move or GiveSeat that omits the hash that ties it to one specific table", async () => {
     const scene = await Scene.open();
     await scene.apply(openOf());
     const session = await scene.start();
@@ -141,7 +141,7 @@ describe("L2 ledger (Solidity and TypeScript): authorization of signed and force
     expect(scene.leaf(1, "Account").nonce).to.equal(3n + 2n ** 32n);
   });
 
-  it("accepts a forced move whose nonce was used elsewhere, but not a second move with that nonce at the same seat", async () => {
+  it("accepts a forced move with a nonce that the account has already used, but only once per seat at a table", async () => {
     const scene = await Scene.open();
     const first = await scene.start();
     const second = await scene.start();

@@ -88,7 +88,7 @@ describe("L2 ledger (Solidity and TypeScript): transfers, deposits and withdrawa
     expect(scene.amounts()).to.deep.equal([FUNDS - 20n, FUNDS]);
   });
 
-  it("rejects a signed or forced withdrawal whose fill deadline is more than 12 hours ahead [ROLLUP-14]", async () => {
+  it("rejects a signed or forced fast withdrawal whose deadline for being paid out early is more than 12 hours ahead [ROLLUP-14]", async () => {
     const scene = await Scene.open();
     const [latest, tooLate] = [43_200n, 43_201n].map((ahead) => withdrawalOf({ fillDeadline: TIME + ahead }));
     await scene.expectAll([

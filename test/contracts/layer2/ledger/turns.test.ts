@@ -65,7 +65,7 @@ describe("L2 ledger (Solidity and TypeScript): moves, timeouts and payouts", () 
     expect(scene.leaf(scene.ledger.nextLeaf - 1, "FeeExit")).to.include({ gameId: 1n, asset: 0, amount: 10n });
   });
 
-  it("lets the game rules decide a timeout only once the L1 queue's timestamp is past the move deadline", async () => {
+  it("applies a timeout through the game rules only once the batch has processed the L1 queue up to a time past the move deadline", async () => {
     const scene = await Scene.open();
     await scene.start(scripted("nothing", "finish", [10_000, 0]));
     scene.time = DEADLINE + 1n;
@@ -136,7 +136,7 @@ describe("L2 ledger (Solidity and TypeScript): moves, timeouts and payouts", () 
     }
   });
 
-  it("lets the game rules decide a missed turn that began before the game's maximum duration ended", async () => {
+  it("applies a timeout through the game rules, instead of refunding, if the missed turn began within the game's maximum duration", async () => {
     const scene = await Scene.open();
     await scene.start(scripted("nothing", "finish", [10_000, 0]));
     scene.edit(NEXT, { endsBy: TIME + 1n });

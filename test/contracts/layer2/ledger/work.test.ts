@@ -71,11 +71,11 @@ async function attempt(scene: Scene, ...segment: Parameters<Scene["compare"]>) {
 
 const callGasOf = (scene: Scene): number => scene.leaf(GAME, "Game").callGas;
 
-describe("workOfChanges", () => {
+describe("workOfChanges: the estimated cost of rehashing the state tree's changed leaves", () => {
   const workAt = (...indices: readonly number[]): number =>
     workOfChanges(indices.map((index) => ({ index, before: undefined, after: Uint8Array.of(1) })));
 
-  it("charges each changed leaf for the tree levels that it does not share with the previous leaf, in any input order", () => {
+  it("charges each leaf only for the part of its Merkle path that it does not share with the next lower leaf, in any input order", () => {
     const leaf = workAt(1);
     const level = workAt(2) - leaf;
     expect(level).to.be.above(0);
@@ -87,7 +87,7 @@ describe("workOfChanges", () => {
   });
 });
 
-describe("L2 ledger (Solidity and TypeScript): execution work counter", () => {
+describe("L2 ledger (Solidity and TypeScript): the counter of execution work (estimated re-execution cost)", () => {
   it("counts nothing for a segment that executes nothing [WORK-1]", async () => {
     const scene = await Scene.open();
     const truncated = scene.signed(transferOf()).subarray(0, -1);
@@ -137,7 +137,7 @@ describe("L2 ledger (Solidity and TypeScript): execution work counter", () => {
     expect(visit).to.deep.include({ results: [Applied, Applied], changed: [1], stepWork: 2 * SIGNED_WORK });
   });
 
-  it("counts the longer encoding of a leaf that grows, shrinks or is removed [WORK-1]", async () => {
+  it("charges a leaf that grows, shrinks or is removed by the larger of its old and new sizes [WORK-1]", async () => {
     const scene = await Scene.open();
     await scene.start();
     const workOfMove = async (bytes: number): Promise<number> => {
@@ -160,7 +160,7 @@ describe("L2 ledger (Solidity and TypeScript): execution work counter", () => {
     expect(scene.ledger.committedLeaf(NEXT)).to.equal(undefined);
   });
 
-  it("reaches the same states in BatchReplay if several segments rewrite the same leaf [WORK-1]", async () => {
+  it("matches the states that BatchReplay computes when it re-executes several segments that rewrite the same leaf [WORK-1]", async () => {
     const scene = await Scene.open();
     await scene.start();
     const { ledger, twins } = scene;
@@ -194,7 +194,7 @@ describe("L2 ledger (Solidity and TypeScript): execution work counter", () => {
   });
 });
 
-describe("L2 ledger (Solidity and TypeScript): the forbidden flag, which makes a state invalid", () => {
+describe("L2 ledger (Solidity and TypeScript): the state's forbidden flag, which marks its batch as invalid", () => {
   it("is set if any transaction that the sequencer posted is rejected, while the segment keeps executing [WORK-2]", async () => {
     const scene = await Scene.open();
     const good = scene.signed(transferOf());
@@ -299,9 +299,9 @@ const nameOf = (call: TracedCall): string =>
 const unanswered = (calls: readonly TracedCall[]): readonly string[] =>
   calls.filter(({ answer }) => answer === undefined).map(nameOf);
 
-describe("L2 ledger (Solidity and TypeScript): a transaction's gas limit for game rules calls", () => {
+describe("L2 ledger (Solidity and TypeScript): the optional gas limit that the sequencer sets for a transaction's game rules calls", () => {
   for (const { title, call, starved, prepare } of CALLERS) {
-    it(`lets ${title} succeed at the lowest limit that covers its ${call} call, and makes the state invalid at the next lower limit [WORK-3]`, async () => {
+    it(`lets ${title} succeed if it just covers the rules' ${call} call, and makes the batch invalid if it is any lower [WORK-3]`, async () => {
       const scene = await Scene.open();
       const transaction = await prepare(scene);
       const signed = scene.signed(transaction);
@@ -326,7 +326,7 @@ describe("L2 ledger (Solidity and TypeScript): a transaction's gas limit for gam
     });
   }
 
-  it("is capped at the game's callGas [WORK-3]", async () => {
+  it("is capped at the gas limit that the game is listed with (callGas) [WORK-3]", async () => {
     const scene = await Scene.open();
     await scene.start();
     const callGas = callGasOf(scene);
@@ -336,7 +336,7 @@ describe("L2 ledger (Solidity and TypeScript): a transaction's gas limit for gam
     }
   });
 
-  it("makes the state invalid if the rules call fails, whereas the same failure without an explicit limit does not [WORK-3]", async () => {
+  it("makes the batch invalid if the rules call fails, whereas the same failure without an explicit limit does not [WORK-3]", async () => {
     const scene = await Scene.open();
     await scene.apply(openOf({ setup: getBytes(deed("revert")) }));
     const join = scene.signed(joinOf());
@@ -349,7 +349,7 @@ describe("L2 ledger (Solidity and TypeScript): a transaction's gas limit for gam
     expect(limited).to.deep.include({ results: [Applied], root, isForbidden: true });
   });
 
-  it("leaves the state valid if a timeout refunds the wagers because expire returned an unchanged game state [WORK-3]", async () => {
+  it("leaves the batch valid if a timeout refunds the wagers because the rules' expire function left the game state unchanged [WORK-3]", async () => {
     const scene = await Scene.open();
     await scene.start();
     scene.time = DEADLINE + 1n;
@@ -366,7 +366,7 @@ describe("L2 ledger (Solidity and TypeScript): a transaction's gas limit for gam
     expect(both).to.deep.include({ results: [Applied, Applied], isForbidden: false, stepWork });
   });
 
-  it("ends the segment if it is zero, truncated or given twice, or if no transaction follows it", async () => {
+  it("stops the segment's execution if the limit is zero, truncated or given twice, or if no transaction follows it", async () => {
     const scene = await Scene.open();
     const first = scene.signed(transferOf());
     const second = scene.signed(transferOf(), ALICE, 1n);
@@ -378,7 +378,7 @@ describe("L2 ledger (Solidity and TypeScript): a transaction's gas limit for gam
     }
   });
 
-  it("is accepted before the leaf index prefix of a SessionOpen, but ends the segment if it comes after that prefix", async () => {
+  it("must be encoded before the prefix that picks a SessionOpen's state tree leaf, or the segment's execution stops", async () => {
     const scene = await Scene.open();
     await scene.apply(openOf(), leaveOf());
     const open = scene.signed(openOf());

@@ -389,7 +389,7 @@ describe("RollupVault: deposits", () => {
         .withArgs(bankAddress);
     });
 
-    it("rely on the ERC-1155 receiver interface, which supportsInterface reports", async () => {
+    it("are supported by the vault reporting the ERC-1155 receiver interface in supportsInterface", async () => {
       const { bank } = await load(deployed);
       expect(await bank.supportsInterface("0x01ffc9a7")).to.equal(true);
       expect(await bank.supportsInterface("0x4e2312e0")).to.equal(true);

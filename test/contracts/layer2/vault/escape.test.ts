@@ -42,7 +42,7 @@ async function frozen() {
   return { ...fixture, batch };
 }
 
-describe("RollupVault: escape", () => {
+describe("RollupVault: escape, which pays out L2 balances and items after the rollup is frozen", () => {
   it("reverts with RollupIsNotFrozen before the rollup is frozen", async () => {
     const { rollup, bank, bankOf } = await load(posted);
     await bankOf.finalize();
@@ -168,7 +168,7 @@ describe("RollupVault: escape", () => {
     expect(await assets.balanceOf(alice.address, sword)).to.equal(20);
   });
 
-  it("reverts with WrongLeafKind for a pending withdrawal, which claimExit still pays exactly once", async () => {
+  it("reverts with WrongLeafKind for a pending withdrawal, which must be claimed with claimExit instead and is paid only once", async () => {
     const { bank, bankOf, batch } = await load(frozen);
     const exit = bankOf.proof(7);
     await expect(bank.claimExit(batch, exit)).to.changeEtherBalance(alice.address, 100);

@@ -208,7 +208,7 @@ describe("RollupVault: claimExit (withdrawals)", () => {
     expect(await bank.heldOf(GOLD_ASSET)).to.equal(800);
   });
 
-  it("pays the full amount to the withdrawal's receiver, without the fast withdrawal fee, if nobody filled it", async () => {
+  it("pays the receiver the full amount, without deducting the fast withdrawal fee, if nobody paid the withdrawal out early", async () => {
     const { bank, bankOf, assets, sword } = await load(withExits);
     const bob = somebody(1).address;
     const { batch } = await bankOf.post(

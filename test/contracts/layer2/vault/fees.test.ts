@@ -110,7 +110,7 @@ describe("RollupVault: claimFees", () => {
     expect(await bank.heldOf(BNB_ASSET)).to.equal(2n * WAGER - RAKE);
   });
 
-  it("repays no more than batch posting has cost, and reserves the rest of the share for later batches", async () => {
+  it("reimburses no more than posting batches has cost so far, and keeps the rest of the fees set aside for that for later batches", async () => {
     const { bank, bankOf, batch, rollup, games } = await load(collectedMuch);
     const cost = async (): Promise<bigint> => (await rollup.rateLimitState()).postingGwei * 10n ** 9n;
     const rake = 10n ** 18n;
@@ -168,7 +168,7 @@ describe("RollupVault: claimFees", () => {
       .withArgs(5);
   });
 
-  it("reverts with NotTheLastFinal for uncollected fees in a state older than the frozen one, so they are not paid twice", async () => {
+  it("reverts with NotTheLastFinal for uncollected fees proven against a batch older than the one at which the rollup froze", async () => {
     const { bank, bankOf, rollup } = await load(settledBnb);
     const older = bankOf.layer2.latest.batch;
     const leaf = bankOf.proof(5);

@@ -53,7 +53,7 @@ async function final(bankOf: Bank, ...transactions: Signed[]) {
   return batch;
 }
 
-describe("RollupVault: fillExit (fast withdrawals)", () => {
+describe("RollupVault: fillExit, with which anyone (the filler) pays out a pending withdrawal early for a fee", () => {
   it("pays the receiver immediately, minus the fee, and repays the filler in full once the withdrawal is final", async () => {
     const { bank, bankOf, paying, payer } = await load(funded);
     const hash = keccak256(exitOf());
@@ -78,7 +78,7 @@ describe("RollupVault: fillExit (fast withdrawals)", () => {
     await expect(claim).to.changeTokenBalances(games.gold, parties, [AMOUNT, 0, -AMOUNT]);
   });
 
-  it("repays the filler once, even if a rollback moves the withdrawal to another leaf, and not from a later equal withdrawal", async () => {
+  it("repays the filler even if a rollback moves the withdrawal to another leaf, but not again from a later withdrawal of the same amount", async () => {
     const { bank, bankOf, paying, payer } = await load(funded);
     await paying.fillExit(exitOf(), { value });
     await bankOf.lieAndProve(bankOf.body([alice.key, toBob(2), 0n]));
@@ -88,7 +88,7 @@ describe("RollupVault: fillExit (fast withdrawals)", () => {
     await expect(bank.claimExit(batch, bankOf.proof(7))).to.changeEtherBalances([payer, bob.address], [0, AMOUNT]);
   });
 
-  it("leaves the loss with the filler alone if the withdrawal never becomes final", async () => {
+  it("causes a loss only to the filler, not to the vault or the user, if the withdrawal never becomes final", async () => {
     const { bank, bankOf, paying } = await load(funded);
     await expect(paying.fillExit(exitOf(), { value })).to.changeEtherBalance(bank, 0);
     await bankOf.lieAndProve(bankOf.body([alice.key, toBob(2), 0n]));
@@ -97,7 +97,7 @@ describe("RollupVault: fillExit (fast withdrawals)", () => {
     expect(await bank.heldOf(BNB_ASSET)).to.equal(0);
   });
 
-  it("does not let a fill with any altered withdrawal field block the real fill or receive its repayment", async () => {
+  it("does not let a caller who alters any field of the withdrawal block the real filler or take that filler's repayment", async () => {
     const { bank, bankOf, paying, payer, stranger } = await load(funded);
     const thief = bytesOf(await payer.getAddress());
     for (const [change, paid] of [
@@ -156,7 +156,7 @@ describe("RollupVault: fillExit (fast withdrawals)", () => {
       .withArgs(fillDeadline);
   });
 
-  it("reverts with FillDeadlinePassed just before and at finality, so that the receiver gets the full amount [ROLLUP-14]", async () => {
+  it("reverts with FillDeadlinePassed if the withdrawal is final or about to be, so that the receiver gets the full amount [ROLLUP-14]", async () => {
     const { bank, bankOf, paying, payer, rollup } = await load(funded);
     const { batch } = await bankOf.post([alice.key, toBob(2), 0n]);
     const finalAt = batch.postedAt + (await rollup.CHALLENGE_SECONDS());

@@ -116,7 +116,7 @@ describe("RollupVault: L2 item markets", () => {
     await expect(claim()).to.be.revertedWithCustomError(bank, "LeafClaimed");
   });
 
-  it("pays royalties and marks a market without fees as claimed, even if the revenue splitter disallows the asset", async () => {
+  it("pays the royalties of a market that has no fees and marks it as claimed, even if the revenue splitter disallows the asset", async () => {
     const { bank, bankOf, games } = await sold(0);
     await games.splitter.setTokenAllowed(ZeroAddress, false);
     await expect(bank.claimFees(await bankOf.freeze(), bankOf.proof(MARKET))).to.changeEtherBalance(artist, ROYALTY);

@@ -80,7 +80,7 @@ describe("RollupVault: escapeSession, which pays out game tables after a freeze"
     );
   });
 
-  it("reverts with WrongLeafKind for a balance leaf, as escape does for a table leaf", async () => {
+  it("reverts with WrongLeafKind if given a balance instead of a table, as escape does if given a table instead of a balance", async () => {
     const { bank, bankOf, batch } = await load(running);
     const proof = (index: number) => bankOf.proof(index);
     const balances = BALANCES.map(proof);
@@ -174,12 +174,12 @@ describe("RollupVault: escapeSession, which pays out game tables after a freeze"
     await expect(escape(fixture)).to.changeEtherBalances([alice.address, bob.address], [WAGER, WAGER]);
   });
 
-  it("refunds the opener's wager of a table that is still waiting for players", async () => {
+  it("refunds the wager of the player who opened a table that is still waiting for players", async () => {
     const fixture = await load(waiting);
     await expect(escape(fixture, 1)).to.changeEtherBalances([fixture.bank, alice.address], [-WAGER, WAGER]);
   });
 
-  it("refunds the wagers of a table that has not started, even if its setup looks like a game that the opener has won", async () => {
+  it("refunds the wagers of a table that has not started, even if its setup data looks like a game that its creator has won", async () => {
     const fixture = await left(scripted("finish", "nothing", [10_000, 0]), true, 3);
     await expect(escape(fixture)).to.changeEtherBalances([alice.address, bob.address], [WAGER, WAGER]);
   });

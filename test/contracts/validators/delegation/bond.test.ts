@@ -238,7 +238,7 @@ describe("Delegation: delegating and undelegating COS", () => {
       expect((await delegation.positionOf(validator.address, ann.address)).unbondings).to.equal(3n);
     });
 
-    it("lets delegators exit even if the pool is closed and the AccessManager has closed the contract [BOND-7]", async () => {
+    it("lets delegators withdraw even if the pool is closed and the admin has called setTargetClosed on the contract [BOND-7]", async () => {
       const { delegation, token, manager, address, close, claim, undelegate, withdraw, ann, validator, readyAt } =
         await loadFixture(unbonding);
       await close(validator);
@@ -302,7 +302,7 @@ describe("Delegation: delegating and undelegating COS", () => {
       }
     });
 
-    it("return only the final state of a block with several changes", async () => {
+    it("return the amounts after the last change if one block changed them several times", async () => {
       const { delegation, delegate, undelegate, ann, validator } = await loadFixture(bonded);
       const before = await now();
       await network.provider.send("evm_setAutomine", [false]);

@@ -52,7 +52,7 @@ async function bonded() {
 }
 
 describe("Delegation: rewards", () => {
-  describe("fund", () => {
+  describe("fund (adds COS that is paid out at a constant rate until an end time)", () => {
     it("reverts for anybody but the vault", async () => {
       const { delegation, registry, vault } = await loadFixture(deployed);
       await expect(delegation.connect(registry.signer).fund(1, (await now()) + DAY))
@@ -60,7 +60,7 @@ describe("Delegation: rewards", () => {
         .withArgs(registry.address, vault.address);
     });
 
-    it("reverts with EmissionEndTooEarly if the end of rewards is not in the future", async () => {
+    it("reverts with EmissionEndTooEarly if the end time is not in the future", async () => {
       const { delegation, fund } = await loadFixture(deployed);
       const timestamp = (await now()) + 5n;
       await at(timestamp);
@@ -69,7 +69,7 @@ describe("Delegation: rewards", () => {
         .withArgs(timestamp, timestamp + 1n);
     });
 
-    it("reverts with EmissionEndTooEarly if the new end of rewards is earlier than the current one", async () => {
+    it("reverts with EmissionEndTooEarly if the new end time is earlier than the current one", async () => {
       const { delegation, fund, start } = await loadFixture(funded);
       await expect(fund(cos(1), start + 100n * DAY - 1n))
         .to.be.revertedWithCustomError(delegation, "EmissionEndTooEarly")
@@ -95,7 +95,7 @@ describe("Delegation: rewards", () => {
         .withArgs(RATE * DAY, RATE, end, 0);
     });
 
-    it("counts the remainder of dividing the amount by the duration as undistributed", async () => {
+    it("rounds the reward rate per second down, and records the leftover COS as undistributed", async () => {
       const { delegation, fund } = await loadFixture(deployed);
       const timestamp = (await now()) + 5n;
       await at(timestamp);
@@ -134,7 +134,7 @@ describe("Delegation: rewards", () => {
     });
   });
 
-  describe("credit", () => {
+  describe("credit (adds a one-time reward)", () => {
     it("reverts with ZeroFunding for an amount of zero", async () => {
       const { delegation, ann } = await loadFixture(deployed);
       await expect(delegation.connect(ann.signer).credit(0)).to.be.revertedWithCustomError(delegation, "ZeroFunding");
@@ -161,7 +161,7 @@ describe("Delegation: rewards", () => {
     });
   });
 
-  describe("settle", () => {
+  describe("settle (distributes a period's rewards to the validators' pools)", () => {
     it("reverts with WrongCaller for an unauthorized caller", async () => {
       const { delegation, one } = await loadFixture(deployed);
       await expect(delegation.connect(one.signer).settle(1, ZeroAddress, [], []))
@@ -237,7 +237,7 @@ describe("Delegation: rewards", () => {
         .withArgs(start / DAY + 1n, 0, 0, 0);
     });
 
-    it("gives 4% to the elected proposer's pool, and splits the rest by bond among the validators that signed [BOND-4]", async () => {
+    it("gives a 4% bonus to the validator elected as proposer, and splits the rest by delegated COS among validators that signed [BOND-4]", async () => {
       const { delegation, settle, delegate, one, two, three, ann, start, epoch } = await loadFixture(bonded);
       await delegate(ann, three, cos(50));
       await at(start + DAY);
@@ -272,7 +272,7 @@ describe("Delegation: rewards", () => {
       expect((await delegation.positionOf(two.address, two.address)).reward).to.equal(two48 / 10n);
     });
 
-    it("gives the proposer's 4% bonus to the community pool if there is no proposer or the proposer did not sign", async () => {
+    it("gives the 4% proposer bonus to the community pool if no validator was elected for it or the elected one did not sign", async () => {
       const { delegation, settle, one, two, start, epoch } = await loadFixture(bonded);
       await at(start + DAY);
       await expect(settle(epoch, undefined, [one, two]))
@@ -285,7 +285,7 @@ describe("Delegation: rewards", () => {
       expect(await delegation.unsweptCommunity()).to.equal((DAILY * 8n) / 100n);
     });
 
-    it("leaves the whole reward undistributed if no validator that signed has any bond", async () => {
+    it("leaves the whole reward undistributed if none of the validators that signed has any delegated COS", async () => {
       const { delegation, settle, three, four, ann, start, epoch } = await loadFixture(bonded);
       await at(start + DAY);
       await expect(settle(epoch, ann, [three, four, ann]))
@@ -294,7 +294,7 @@ describe("Delegation: rewards", () => {
         .and.not.to.emit(delegation, "RewardCredited");
     });
 
-    it("credits nothing to a fully slashed pool, even if its validator is the proposer", async () => {
+    it("credits nothing to a fully slashed pool, even if its validator was elected for the proposer bonus", async () => {
       const { delegation, settle, slash, one, two, start, epoch } = await loadFixture(bonded);
       await slash(one, 10_000n);
       await at(start + DAY);
@@ -304,7 +304,7 @@ describe("Delegation: rewards", () => {
       expect((await delegation.positionOf(one.address, one.address)).reward).to.equal(0n);
     });
 
-    it("pays a proposer without delegators only its commission, and the rest of its bonus to the community pool", async () => {
+    it("pays a validator without delegators only the commission on its proposer bonus, and the rest to the community pool", async () => {
       const { delegation, settle, three, two, start, epoch } = await loadFixture(bonded);
       await at(start + DAY);
       const commission = (DAILY * 4n) / 1_000n;
@@ -314,7 +314,7 @@ describe("Delegation: rewards", () => {
       expect((await delegation.positionOf(three.address, three.address)).reward).to.equal(commission);
     });
 
-    it("pays the delegators' whole reward to the only delegator of a pool with a single share", async () => {
+    it("pays a pool's whole reward, less commission, to its only delegator even if the delegation is just 1 wei", async () => {
       const { delegation, claim, delegate, settle, three, ann, start, epoch } = await loadFixture(bonded);
       await delegate(ann, three, 1n);
       await at(start + DAY);
@@ -350,7 +350,7 @@ describe("Delegation: rewards", () => {
         .withArgs(start / DAY, DAY, dust, 0);
     });
 
-    it("weights shares by the time until they were undelegated, and by their value after a slash", async () => {
+    it("reduces a pool's part of the reward if its COS is undelegated or slashed during the period", async () => {
       const { delegation, settle, slash, undelegate, one, two, ann, bob, start, epoch } = await loadFixture(bonded);
       await inOneBlock(
         start + DAY / 2n,
@@ -378,7 +378,7 @@ describe("Delegation: rewards", () => {
       return streaming(fixture);
     }
 
-    it("pays a sole pool at most 50% of its bond per year, including commission, and leaves the rest undistributed [BOND-9]", async () => {
+    it("pays a pool at most 50% of its delegated COS per year, including commission, and leaves the excess undistributed [BOND-9]", async () => {
       const { delegation, settle, vault, one, two, ann, start, epoch } = await loadFixture(capped);
       await delegation.connect(vault.signer).credit(cos(62_500_000));
       const reward = cos(62_500_000) + 100n * DAILY;
@@ -391,7 +391,7 @@ describe("Delegation: rewards", () => {
       expect(await delegation.undistributed()).to.equal(reward - cos(500));
     });
 
-    it("applies to each bond only for the time it was delegated, and does not carry unused rewards over to later periods", async () => {
+    it("counts COS only for the time it was delegated, and does not pay rewards above the cap in a later period", async () => {
       const { delegation, delegate, settle, one, two, ann, start, epoch } = await loadFixture(capped);
       await at(start + DAY - 864n);
       await delegate(ann, two, cos(73_000));
@@ -425,7 +425,7 @@ describe("Delegation: rewards", () => {
     const rewardOf = async (delegation: Delegation, validator: Account, delegator: Account): Promise<bigint> =>
       (await delegation.positionOf(validator.address, delegator.address)).reward;
 
-    it("pays both a validator that was replaced seconds before the settlement and its successor for their active time", async () => {
+    it("pays a validator that is replaced just before a settlement, and its replacement, each for its own time in the active set", async () => {
       const fixture = await loadFixture(deployed);
       const { delegation, delegate, updateActiveSet, settle, one, two, three, ann, bob } = fixture;
       await updateActiveSet(three, undefined);
@@ -478,7 +478,7 @@ describe("Delegation: rewards", () => {
       });
     }
 
-    it("adds up the active time of a validator that leaves and returns, and lists it only once as departed", async () => {
+    it("adds up the active time of a validator that leaves twice in one period, and lists it only once in departed()", async () => {
       const { delegation, updateActiveSet, settle, one, two, ann, bob, start, epoch } = await loadFixture(bonded);
       for (const [leaving, entering, timestamp] of [
         [two, undefined, start + DAY / 4n],
@@ -495,7 +495,7 @@ describe("Delegation: rewards", () => {
       expect(await rewardOf(delegation, one, ann)).to.be.closeTo((part(2n, 3n) * 4n) / 10n, 1n);
     });
 
-    it("pays the proposer's bonus pro rata for its active time, and the remainder to the community pool", async () => {
+    it("scales a validator's 4% proposer bonus by its time in the active set, and gives the remainder to the community pool", async () => {
       const { delegation, updateActiveSet, settle, one, two, start, epoch } = await loadFixture(bonded);
       await at(start + DAY / 4n);
       await updateActiveSet(two, undefined);
@@ -505,7 +505,7 @@ describe("Delegation: rewards", () => {
         .withArgs(epoch, DAILY, (((DAILY * 4n) / 100n) * 3n) / 4n, 0);
     });
 
-    it("forfeits the time of a period in which the validator did not sign, and does not pay it later", async () => {
+    it("pays nothing for a period in which the validator did not sign, neither then nor in the next settlement", async () => {
       const { delegation, settle, one, two, ann, bob, start, epoch } = await loadFixture(bonded);
       await at(start + DAY);
       await settle(epoch, undefined, [one], [two]);
@@ -516,7 +516,7 @@ describe("Delegation: rewards", () => {
       expect(await rewardOf(delegation, one, ann)).to.be.closeTo(((part(1n, 1n) + part(1n, 2n)) * 4n) / 10n, 1n);
     });
 
-    it("tracks at most 42 departed validators, and pays any further one after it becomes active again", async () => {
+    it("lists at most 42 validators that left the active set for the next settlement, and pays a 43rd only after it rejoins", async () => {
       const fixture = await loadFixture(deployed);
       const { delegation, registry, delegate, updateActiveSet, settle, ann } = fixture;
       const many = Array.from({ length: 43 }, (_, index) => ({
@@ -543,7 +543,7 @@ describe("Delegation: rewards", () => {
       expect(await rewardOf(delegation, missing, ann)).to.be.closeTo((DAILY * 96n) / 100n, 1n);
     });
 
-    it("returns from averageBondOf the bond averaged over time, counting only time in the active set", async () => {
+    it("makes averageBondOf return a pool's delegated COS averaged over time, counting time outside the active set as zero", async () => {
       const { delegation, delegate, updateActiveSet, one, three, ann, start } = await loadFixture(bonded);
       expect(await delegation.averageBondOf(one.address)).to.equal(cos(100));
       await at(start + 99n);

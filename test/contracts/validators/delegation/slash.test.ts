@@ -167,7 +167,7 @@ describe("Delegation: slashing", () => {
     expect(await delegation.bondOf(validator.address)).to.equal(cos(100));
   });
 
-  it("counts as slashed the exact drop in the pool's value, including a fractional wei rounded up", async () => {
+  it("rounds the slashed amount up to a whole wei, so that it equals the drop in the pool's value", async () => {
     const { delegation, delegate, undelegate, slash, ann, other } = await loadFixture(bonded);
     await delegate(ann, other, 10n);
     await undelegate(ann, other, 3n);

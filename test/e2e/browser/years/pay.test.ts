@@ -10,7 +10,7 @@ const DAY_SECONDS = 86_400;
 
 /** It moves the clocks by a day without a batch, which freezes layer 2. */
 describe("Web app: payment links and rewards", () => {
-  it("lets a customer pay a shop by link and claim rewards the next day, and shows the shop an underpayment", async () => {
+  it("lets a customer pay a shop by link and claim token rewards the next day, and shows the shop if a bill is underpaid", async () => {
     const browser = await startBrowser();
     const { webApp, network, tokens, seed } = await playgroundForTimeTravel({ stopsRelayers: true });
     try {

@@ -79,7 +79,7 @@ describe("Web app: single-player games", () => {
     await visitor.leave();
   });
 
-  it("ranks a score at once in a game made from the SDK template, without yet publishing its replay", async () => {
+  it("ranks a daily challenge score at once in a game made from the SDK template, but does not yet offer its replay to others", async () => {
     const { page } = player;
     await page.goto(`/play/${id}`);
     await link(page, "Play today’s challenge").click();

@@ -10,7 +10,7 @@ describe("Site: RPC limits under load", () => {
     for (const { close } of closables.splice(0)) await close();
   });
 
-  it("sends visitor-triggered RPC calls only to the visitors' RPC URL, within each service's share of the rate limit [WEB-4]", async () => {
+  it("sends RPC calls caused by visitors only to a separate RPC URL, and keeps each service within its share of the rate limit [WEB-4]", async () => {
     const totalCallsPerSecond = 20;
     const began = performance.now();
     const started = await startSite(closables, { web: { totalCallsPerSecond } });
@@ -27,7 +27,7 @@ describe("Site: RPC limits under load", () => {
     expect(sharedEndpointWarnings(site)).to.deep.equal([]);
   });
 
-  it("still limits visitor-triggered RPC calls if there is no separate RPC URL for visitors, and makes doctor warn [WEB-4]", async () => {
+  it("still limits RPC calls caused by visitors if they have no separate RPC URL, and the doctor command warns about that setup [WEB-4]", async () => {
     const began = performance.now();
     const started = await startSite(closables, { hasVisitorUrl: false, web: { totalCallsPerSecond: 20 } });
     await Promise.all(times(200, (n) => FLOODS.indexer?.(started)(started.from(n % 40), n)));

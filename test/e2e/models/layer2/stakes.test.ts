@@ -393,12 +393,12 @@ async function holdsFor(play: (world: World) => void | Promise<void>) {
 }
 
 describe("Rollup wagers: simulation with a cheating opponent, an attacker and a stolen session key", () => {
-  it("limits a winning player's loss to the stolen key's budget under a malicious sequencer, if the player forces its moves via L1 [ROLLUP-11, ROLLUP-12]", async () => {
+  it("costs a player who wins every game at most the stolen key's budget under a malicious sequencer, if moves are forced via L1 [ROLLUP-11, ROLLUP-12]", async () => {
     const { extensions } = await holdsFor(playAgainstSequencer);
     expect(extensions[1], "the sequencer has put the opponent's time-out off").to.equal(MAX_EXTENSIONS);
   });
 
-  it("limits a winning player's loss to the stolen key's budget despite sequencer outages, if the player moves on time [ROLLUP-11, SEQ-8]", async () => {
+  it("costs a player who wins every game at most the stolen key's budget despite sequencer outages, if the player moves on time [ROLLUP-11, SEQ-8]", async () => {
     const { extensions } = await holdsFor(playThroughOutages);
     expect(extensions[0], "an outage has covered the player's deadline").to.be.above(0);
   });

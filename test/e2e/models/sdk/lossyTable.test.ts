@@ -74,7 +74,7 @@ async function codeOf(work: Promise<unknown>): Promise<string> {
 }
 
 describe("ChannelClient: three players on a lossy network", () => {
-  it("resolves play only once the move is in the agreed state, even if a lost signature has to be recovered from a peer", async () => {
+  it("resolves play() only once all players have signed the move, even if a lost signature has to be recovered from a peer", async () => {
     let lost = 0;
     let isLossy = false;
     // The second participant's signature does not reach the others, so the third learns the state by a record.

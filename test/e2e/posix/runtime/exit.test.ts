@@ -32,7 +32,7 @@ describe("Process exit: a program that leaves a timer running", () => {
     expect(code).to.equal(1);
   });
 
-  it("ignores errors from requests that the shutdown cancels", async () => {
+  it("exits with code 0 and prints no error if the shutdown cancels pending requests", async () => {
     expect(await run("cancelsRequests")).to.deep.equal({ code: 0, output: "running\n" });
   });
 

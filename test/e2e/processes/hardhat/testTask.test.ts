@@ -36,7 +36,7 @@ describe("npx hardhat test", () => {
   });
 
   for (const [mode, flags] of Object.entries({ serial: [], parallel: ["--parallel"] })) {
-    it(`runs the root hooks before each file of a ${mode} run`, async () => {
+    it(`runs Mocha's root hooks before each test file of a ${mode} run`, async () => {
       const { code, output } = await hardhat(["test", "--no-compile", ...flags, ...SAMPLES], {});
       expect(code, output).to.equal(0);
       expect(output).to.contain("3 passing");

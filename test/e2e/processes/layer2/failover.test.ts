@@ -86,7 +86,7 @@ describe("Sequencer failover", () => {
     await Promise.all([rollup?.stop(), database?.stop()]);
   });
 
-  it("keeps receipts and quota delegations after a move from files to PostgreSQL, and refuses to start from the old files", async () => {
+  it("keeps receipts and delegated transaction quotas after migrating from files to PostgreSQL, and refuses to start from the old files", async () => {
     expect(moveOutput.whileRunning).to.contain("MOVE_FAILED");
     expect([moveOutput.first, moveOutput.second].join()).not.to.contain("FAILED");
     const { leader } = await cluster.roles();
@@ -99,7 +99,7 @@ describe("Sequencer failover", () => {
     expect(await verdict()).to.deep.equal(ALL_KEPT);
   });
 
-  it("loses no receipt and no quota delegation when the leader is killed", async () => {
+  it("loses no transaction receipt and no delegated transaction quota when the leading sequencer is killed", async () => {
     expect(await lendAll(lenders.onPostgres, await cluster.leader())).to.equal("OK");
     await failOver(cluster, load, FAULTS.kill);
     expect(await lendAll(lenders.onPostgres, await cluster.leader())).to.equal("LOAN_REJECTED");
@@ -125,7 +125,7 @@ describe("Sequencer failover", () => {
     expect(await verdict()).to.deep.equal(ALL_KEPT);
   });
 
-  it("stops a leader that is cut off from the database from serving, and loses no receipt when its delayed writes arrive", async () => {
+  it("stops a leader from serving when it loses its database connection, and loses no receipt when its delayed writes arrive", async () => {
     let isServing: boolean | undefined;
     await failOver(cluster, load, {
       begin: FAULTS.partition.begin,
@@ -168,7 +168,7 @@ describe("Sequencer failover", () => {
     expect([await term(), ...cluster.nodes.map((node) => node.isRunning())]).to.deep.equal([before, true, true]);
   });
 
-  it("fails over when the leader cannot reach L1, even if the log was pruned while the standby was following it", async () => {
+  it("promotes the standby when the leader cannot reach L1, even after old entries of their shared transaction log were pruned", async () => {
     const oldest = async () =>
       (await database.query<{ first: string }>("select min(position) as first from sequencer_frames", DATABASE))[0];
     await cluster.roles();

@@ -222,7 +222,7 @@ describe("Sequencer process: crashes and duplicate instances", function () {
     });
   });
 
-  it("refuses to run as a second instance with the same key until a takeover is confirmed, and posts pending payments on SIGTERM", async () => {
+  it("refuses to start a second instance with the same key unless the operator confirms a takeover, and posts pending payments on SIGTERM", async () => {
     const { keys } = layer1;
     const nodes = await layer1.observer();
     const payments = new Payments();

@@ -12,7 +12,7 @@ describe("Sequencer process: first start long after the deployment", function ()
   });
   after(() => layer1?.stop());
 
-  it("posts the first batch and processes a deposit, because a challenger does not freeze a rollup that has not launched", async () => {
+  it("posts its first batch and processes a deposit, and no relayer freezes the rollup for having been idle before that batch", async () => {
     const { fixture, layer2, keys } = layer1;
     await layer1.pass(PARAMS.openSeconds + PARAMS.challengeSeconds + HOUR);
     const challenger = await layer1.observer(keys.other);

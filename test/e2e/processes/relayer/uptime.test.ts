@@ -137,7 +137,7 @@ describe("Relayer: automatic liveness checks", () => {
 
   const explain = (): string => [...operators.values()].join("\n");
 
-  it("opens a liveness check, adds a late validator's signature, closes the period and settles its rewards", async () => {
+  it("records on chain which validators are signing, adds one that starts late, then closes the reward period and settles it", async () => {
     const { liveness, delegation, registry } = contracts();
     // The period of the deployment, in which no relayer ran, is closed first: there was nothing to sign.
     const period = await liveness.openPeriod();

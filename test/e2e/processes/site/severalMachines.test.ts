@@ -220,7 +220,7 @@ describe("A site on two machines behind a load balancer, with one site.yaml", fu
     for (const stop of stops.reverse()) await stop();
   });
 
-  it("passes the doctor command's peer checks, except for the missing shared file bucket", async () => {
+  it("fails none of the doctor command's checks except the one for shared file storage, which this site lacks", async () => {
     expect(await failedChecks()).to.deep.equal(["files"]);
   });
 

@@ -134,7 +134,7 @@ describe("moveToPostgres: moving a site's data from files to PostgreSQL", () => 
   });
   after(() => server.stop());
 
-  it("fails with TAKEOVER_REQUIRED for a restored or copied sequencer log unless the operator confirms a takeover [SEQ-3]", async () => {
+  it("fails with TAKEOVER_REQUIRED if the sequencer's log is a copy or a restored backup, unless the operator confirms a takeover [SEQ-3]", async () => {
     for (const [file, text] of [
       [RESTORE_MARKER, ""],
       ["identity", "1 1"],
@@ -159,7 +159,7 @@ describe("moveToPostgres: moving a site's data from files to PostgreSQL", () => 
     expect(await codeOf(readManifest(logOf(onFiles)))).to.equal("DATA_MOVED");
   });
 
-  it("can be rerun after an interruption, and changes nothing once the site has used the database", async () => {
+  it("can be rerun after an interruption, and does not overwrite data that the site has since written to PostgreSQL", async () => {
     const { onPostgres, paths } = await stoppedSite();
     await move(onPostgres);
     for (const path of paths.slice(1)) rmSync(movedMarker(path));

@@ -171,7 +171,7 @@ for (const [name, start] of Object.entries({ Chromium: startChromium, Firefox: s
       expect(statuses).to.deep.equal([403, 403]);
     });
 
-    it("unloads the board while the recovery phrase field is open, and then restores its game state and secret note [WEBAPP-16]", async () => {
+    it("unloads the board while the recovery phrase field is open, then restores the game state and the board's private move data [WEBAPP-16]", async () => {
       await call("ask", [{ type: "play", move: "0x04", note: "0x5ec7" }]);
       const position = await report("table", 2);
       expect(position).to.include({ note: "0x5ec7" });

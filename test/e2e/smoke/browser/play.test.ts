@@ -124,7 +124,7 @@ describe("Web app: two players without a wallet", () => {
     await button(bob.page, "Replay").waitFor();
   });
 
-  it("see quest progress update by polling while the sponsor service is still counting games", async () => {
+  it("see their quest progress update without a reload once the server has counted a pending game", async () => {
     await local.stockShop();
     const page = await bob.context.newPage();
     let responses = 0;
@@ -216,7 +216,7 @@ describe("Web app: two players without a wallet", () => {
     await page.close();
   });
 
-  it("receive fast withdrawals on L1, to another address or to their own, which the sponsor later claims", async () => {
+  it("receive withdrawals on L1 early, at any address, from the sponsor service, which claims them from the vault once they are final", async () => {
     const { provider, deployment } = local.network.home;
     const anywhere = Wallet.createRandom().address;
     const amounts = [await withdraw(ada.page, anywhere), await withdraw(bob.page)].map(([amount]) => amount);

@@ -41,7 +41,7 @@ describe("Ledger (the rollup's L2 state)", () => {
     expect([ledger.nextLeaf, ledger.leaf(6)]).to.deep.equal([5, undefined]);
   });
 
-  it("encodes its largest possible leaf in fewer bytes than a bottom page of the state tree, whose buffer a store may reuse", () => {
+  it("encodes its largest possible leaf in fewer bytes than one lowest-level storage page of the state tree", () => {
     const longest = encodeLeaf({
       kind: "Session",
       game: 1,

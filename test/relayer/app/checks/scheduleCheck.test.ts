@@ -91,7 +91,7 @@ describe("Relayer health check: admin calls scheduled in the timelock", () => {
     expect(await read()).to.deep.equal({ problems: [WARNING], alerts: [WARNING, WARNING, WARNING] });
   });
 
-  it("raises a critical alert for a padded or nested admitByRecovery call, and for role changes that could bypass its delay", async () => {
+  it("raises a critical alert for a disguised emergency validator admission (admitByRecovery), and for role changes that bypass its delay", async () => {
     const calls = manager().interface;
     const address = await registry().getAddress();
     const { selector } = registry().interface.getFunction("admitByRecovery");
@@ -108,7 +108,7 @@ describe("Relayer health check: admin calls scheduled in the timelock", () => {
     expect(await read()).to.deep.equal({ problems: [CRITICAL], alerts: Array(6).fill(CRITICAL) });
   });
 
-  it("raises a critical alert if an ADMIN other than the multisig schedules admitByRecovery", async () => {
+  it("raises a critical alert if an ADMIN other than the multisig schedules an emergency validator admission (admitByRecovery)", async () => {
     const governor = await fundedAccount("governor");
     const grant = manager().interface.encodeFunctionData("grantRole", [0, governor.address, DAY]);
     await executeDelayed(mainnet, mainnet.multisig, [manager(), grant]);
@@ -157,7 +157,7 @@ describe("Relayer health check: admin calls scheduled in the timelock", () => {
     expect((await read()).alerts).to.deep.equal([CRITICAL]);
   });
 
-  it("changes the alert's label if a canceled call is scheduled again [SCHEDULE-1]", async () => {
+  it("gives the alert a new metric label, so that it fires again, if a canceled call is rescheduled [SCHEDULE-1]", async () => {
     const labels = async () => (await metrics.scheduledCall.get()).values.map(({ labels }) => labels.operation);
     const id = await manager().hashOperation(mainnet.multisig, registry(), admission());
     await schedule(registry(), admission());
@@ -201,7 +201,7 @@ describe("Relayer health check: admin calls scheduled in the timelock", () => {
     }
   });
 
-  it("raises a critical alert for admitByRecovery even if an RPC endpoint first served that operation with forged calldata [SCHEDULE-1]", async () => {
+  it("raises a critical alert for an emergency validator admission even if an RPC endpoint first served forged calldata [SCHEDULE-1]", async () => {
     const { selector } = registry().interface.getFunction("admitByRecovery");
     await schedule(registry(), admission());
     falsify = (_, result) => JSON.parse(JSON.stringify(result).replaceAll(selector.slice(2), "12345678")) as unknown;
@@ -272,7 +272,7 @@ describe("Relayer health check: admin calls scheduled in the timelock", () => {
     expect((await read()).alerts).to.deep.equal([CRITICAL, WARNING]);
   });
 
-  it("reports an admitByRecovery call amid a flood of other calls, with a bounded number of eth_call requests [SCHEDULE-2]", async () => {
+  it("reports an emergency validator admission amid a flood of other calls, with a bounded number of eth_call requests [SCHEDULE-2]", async () => {
     const gateway = await mainnet.deployment.gateway.getAddress();
     const flood = (first: number) =>
       Array.from({ length: MAX_CHECKED_CALLS }, (_, index) =>
@@ -290,7 +290,7 @@ describe("Relayer health check: admin calls scheduled in the timelock", () => {
     expect(calls).to.equal(MAX_CHECKED_CALLS);
   });
 
-  it("raises critical alerts for the whole timelock delay while ADMIN and two of five validators add accomplices to gain a quorum", async () => {
+  it("raises critical alerts throughout the timelock delay if ADMIN schedules admissions that would give colluding validators a quorum", async () => {
     const { deployment, operators } = mainnet;
     const nodes = deployment.nodeStaking!.connect(operators[0]);
     while (!(await nodes.coreOpen())) await nodes.pledge(0, 0, { value: parseEther("1") });

@@ -155,7 +155,7 @@ describe("relayer doctor command: rollup checks", () => {
     expect(neither("has the sender's bond")).to.include({ ok: false, detail: "0.0 of 1.0 BNB" });
   });
 
-  it("fails the bond check if the sequencer has called announceLeaving", async () => {
+  it("fails the bond check if the sequencer has given up its right to post batches (announceLeaving)", async () => {
     const fixture = await loadFixture(posted);
     await fixture.rollup.connect(fixture.sequencer).announceLeaving();
     const of = await findings(fixture);

@@ -18,7 +18,7 @@ describe("providerWarnings: too few independent RPC providers", () => {
     expect([warns(56n, ONE), warns(56n, ONE, "https://one.test/b"), warns(56n, ...named)]).not.to.include(false);
   });
 
-  it("warns about two providers only if both must agree for the quorum", () => {
+  it("warns about a chain with exactly two RPC providers, unless it is BSC, whose finality votes the relayer verifies", () => {
     expect([warns(56n, ONE, TWO), warns(1n, ONE, TWO), warns(1n, ONE, TWO, THREE)]).to.deep.equal([false, true, false]);
   });
 

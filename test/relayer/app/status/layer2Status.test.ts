@@ -119,7 +119,7 @@ describe("relayer status command: rollup", () => {
     expect(needs(all).filter((line) => line.endsWith(PAY_BOND))).to.have.length(1);
   });
 
-  it("flags a sequencer that has called announceLeaving", async () => {
+  it("flags a sequencer that has given up its right to post batches (announceLeaving)", async () => {
     const fixture = await loadFixture(posted);
     const ofSequencer = async () =>
       needs(await lines(fixture, { roles: { sequencer: true } })).filter((line) => line.includes("sequencer"));

@@ -102,7 +102,7 @@ describe("relayer status command: the operator's own validator", () => {
     expect(problems).to.deep.equal(["SignerNotInSet", "ValidatorNotActive"]);
   });
 
-  it("reports missed liveness checks before the contract counts them, and while they approach its limit", async () => {
+  it("reports LivenessChecksMissed after three misses in the current period, or after one if earlier periods had many", async () => {
     const deployment = await loadFixture(deployRunningHome);
     const liveness = deployment.liveness!;
     const set = attesters().toSorted((a, b) => (BigInt(a.address) < BigInt(b.address) ? -1 : 1));

@@ -132,13 +132,13 @@ describe("batchesOf: planning message deliveries", () => {
     }
   });
 
-  it("delivers only the older of a message and the pending acknowledgments if the message needs all the gas", () => {
+  it("delivers either a message that needs all the gas or the pending acknowledgments, whichever has waited longer", () => {
     const waiting = { messages: 1, results: 64, gasLimit: 16_220_000n };
     expect(shapes(waiting)[0]).to.deep.equal([1, 0]);
     expect(shapes({ ...waiting, resultsOlder: true })[0]).to.deep.equal([0, 64]);
   });
 
-  it("starts with messages or acknowledgments, whichever are older, if the hashes of both do not fit in one transaction", () => {
+  it("delivers only messages or only acknowledgments, whichever have waited longer, if the backlog is too large to prove both at once", () => {
     const waiting = { messages: 2_048, results: 2_048 };
     expect(shapes(waiting)[0]).to.deep.equal([256, 0]);
     expect(shapes({ ...waiting, resultsOlder: true })[0]).to.deep.equal([0, 64]);

@@ -105,7 +105,7 @@ describe("RotationAttestor", () => {
     expect(events).to.deep.equal([]);
   });
 
-  it("signs a rotation only if its key was in one of the last EPOCHS_BACK signer sets", async () => {
+  it("signs a rotation only if its own key was in one of the previous 32 signer sets", async () => {
     const away = ["bob", "carol", "dave", "erin"];
     home.epoch = epochOf(100n, away);
     home.earlier.set(100n - EPOCHS_BACK - 1n, signersOf(NAMES));

@@ -108,7 +108,7 @@ describe("LivenessKeeper", () => {
 
   const names = (): readonly string[] => home.sent.map(({ name }) => name);
 
-  describe("opening a liveness check", () => {
+  describe("opening a liveness check, which records on chain which validators signed a recent lane header", () => {
     const rejected: readonly (readonly [string, Header, readonly string[]])[] = [
       ["that was signed by fewer validators than the quorum", headerOf(990n), ["alice", "bob"]],
       ["that might be too old by the time the transaction is mined", headerOf(808n), NAMES],
@@ -170,7 +170,7 @@ describe("LivenessKeeper", () => {
       expect(home.sent).to.have.length(NAMES.length);
     });
 
-    it("waits one extra turn if a validator's signature is still missing", async () => {
+    it("delays the check by one turn of the relayers' sending order if a validator's signature is still missing", async () => {
       for (const name of NAMES) await know(name, headerOf(990n), ["alice", "bob", "carol"]);
       const all = await keepers();
       const step = async (): Promise<void> => {
@@ -183,7 +183,7 @@ describe("LivenessKeeper", () => {
       expect(home.sent.map(({ args }) => args[2])).to.deep.equal([bitsOf(["alice", "bob", "carol"])]);
     });
 
-    it("opens a check even if every time slot ends before the relayer's turn comes", async () => {
+    it("eventually opens a check even if each check's time slot ends before this relayer's turn to send comes", async () => {
       opens();
       await know("alice", headerOf(990n), ["alice", "bob", "carol"]);
       const keeper = await keeperOf("alice");
@@ -214,7 +214,7 @@ describe("LivenessKeeper", () => {
       expect(names()).to.deep.equal([]);
     });
 
-    it("adds its own signature, and bounds its reads, even if an RPC endpoint first reported a huge number of time slots", async () => {
+    it("adds its signature after an RPC endpoint reported a huge number of time slots to scan, and makes under 1,000 calls for that scan", async () => {
       checked(headerOf(990n), ["alice", "bob"]);
       await know("dave", headerOf(990n), NAMES);
       const keeper = await keeperOf("dave");
@@ -271,7 +271,7 @@ describe("LivenessKeeper", () => {
       expect(names()).to.deep.equal(["addSignatures"]);
     });
 
-    it("adds a signature to an earlier check of the open period, but not to a check of a closed period", async () => {
+    it("adds a signature to a past check in the current liveness period, but not to a check in a period that is already closed", async () => {
       for (const slot of [11n, 12n]) {
         const digest = headerDigest(headerOf(980n + slot), TARGET);
         home.checks.set(slot, { digest, epoch: 7n, signed: bitsOf(["alice", "bob", "carol"]) });

@@ -206,7 +206,7 @@ describe("Watcher: deriving lane headers from finalized blocks", () => {
   });
   afterEach(() => store.close());
 
-  it("derives the correct headers while the header interval changes, whichever block is the latest final one", async () => {
+  it("derives the correct headers as blocks become final one by one, even if the configured number of blocks per header changes", async () => {
     const logs = new SharedLogs(LANE.sourceGateway, chain);
     const deps = { reader: chain, logs, store, emit: () => undefined, startBlock: 0n, logAttempts: 1 };
     const watcher = new Watcher(LANE, deps);
@@ -268,7 +268,7 @@ describe("Watcher: deriving lane headers from finalized blocks", () => {
   }
 });
 
-describe("SharedLogs", () => {
+describe("SharedLogs: one eth_getLogs request for several lanes", () => {
   it("shares one log request among lanes that read the same range at the same time, but not with a later reader", async () => {
     const asked: bigint[] = [];
     const logs = new SharedLogs(LANE.sourceGateway, {
@@ -288,7 +288,7 @@ describe("SharedLogs", () => {
     expect(asked).to.have.length(20);
   });
 
-  it("sends a new request instead of reusing the cached page when the attempt number changes", async () => {
+  it("sends a new request when a reader retries a block range, instead of returning the cached logs", async () => {
     let count = 0;
     const logs = new SharedLogs(LANE.sourceGateway, {
       logs: async ({ to }) => {

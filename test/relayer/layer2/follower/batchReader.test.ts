@@ -96,11 +96,11 @@ class Chain implements Reader {
   }
 }
 
-describe("BatchReader", () => {
+describe("BatchReader: reading the rollup's posted batches from L1", () => {
   const prover = { commit: async (blob: Uint8Array) => blob.slice(0, 48), verify: async () => true };
   const toTheFirst = ({ number }: BatchPlace): boolean => number === 0n;
 
-  it("resumes its walk back through parent batches after a failed request, even with a minimal cache", async () => {
+  it("resumes tracing batches from the latest to the first after a failed request, without refetching blocks, even with a minimal cache", async () => {
     const chain = new Chain((number) => number);
     chain.fails = true;
     const batches = new BatchReader(CONTRACT, { reader: chain, crypto, prover }, 1);

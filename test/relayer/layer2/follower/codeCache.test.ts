@@ -18,7 +18,7 @@ function expectImage(code: AnalyzedCode | undefined, expected: Uint8Array): void
   expect(Buffer.compare(image, expected)).to.equal(0);
 }
 
-describe("CodeCache", () => {
+describe("CodeCache: the bytecode of games' rules contracts", () => {
   let directory: string;
   beforeEach(() => {
     directory = mkdtempSync(join(tmpdir(), "code-cache-"));

@@ -11,7 +11,7 @@ const COUNT = 20;
 const OPEN = 3;
 
 describe("Follower: syncing from the rollup's first batch", () => {
-  it("finalizes batches while it syncs, so that it never holds more than one challenge period of them [FOLLOWER-8]", async () => {
+  it("marks old batches as final while it catches up, so that it keeps at most one challenge period of batches [FOLLOWER-8]", async () => {
     const { signal } = new AbortController();
     const batches = await ScriptedBatches.of(5, COUNT);
     const journal = new MemoryJournal(batches.first);

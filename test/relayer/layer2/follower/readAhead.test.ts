@@ -50,7 +50,7 @@ class Source {
 }
 
 describe("readAhead: prefetching rollup batches", () => {
-  it("yields batches in order with their L1 queue entries and move halt period, and queries the halt once per timestamp", async () => {
+  it("yields batches in order with their L1 queue entries and any scheduled pause of game moves, which it reads once per timestamp", async () => {
     const source = new Source();
     const found = [];
     for await (const { posted, inputs } of source.from(20)) found.push([posted.batch.number, inputs]);

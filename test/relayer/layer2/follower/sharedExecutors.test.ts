@@ -58,7 +58,7 @@ describe("sharedExecutors: game rules results cached between the sequencer and i
     expect(meter.used).to.equal(3 * GAS_USED);
   });
 
-  it("evicts a result after 2,048 other expensive calls, but not after rejected or cheap ones", async () => {
+  it("evicts a cached result after 2,048 other expensive calls, not counting calls that are rejected or use little gas", async () => {
     const { ofSequencer, ofFollower } = countingRules();
     const submit = async (changed: Partial<RulesCall>): Promise<void> => {
       for (let player = 1; player <= 2_048; player++) {

@@ -30,7 +30,7 @@ describe("RoleMonitor: sequencer leadership", () => {
     expect([await gauges(), stepDowns, monitor.status.lostFrames]).to.deep.equal([[0, 0, 1, 2], [false], 1]);
   });
 
-  it("lets a recovering process send fraud proofs only while it holds the lease on the shared log", () => {
+  it("lets a sequencer that is still recovering its state send fraud proofs only while it holds the leader lease", () => {
     const clock = { now: () => 0, monotonic: () => 0, sleep: async () => undefined };
     const monitor = new RoleMonitor({ log, metrics: new Metrics(), clock }, () => undefined);
     for (const holdsLease of [true, false]) {

@@ -45,7 +45,7 @@ class CountingRows implements PageRows {
   }
 }
 
-describe("PageCache", () => {
+describe("PageCache: the write-back cache for database pages of the L2 state", () => {
   let directory: string;
   let rows: CountingRows;
   let cache: PageCache;

@@ -63,7 +63,7 @@ describe("Replica: re-executing rollup batches", () => {
     }
   });
 
-  it("adopts the result of a batch executed elsewhere only if the supplied leaves produce the batch's state root", async () => {
+  it("applies a batch from precomputed state leaves, without executing it, only if those leaves produce the batch's state root", async () => {
     const { crypto, first, made } = await ScriptedBatches.of(13, 1);
     const [batch] = made as [ScriptedBatch];
     const create = () => new Replica({ ledger: new Ledger(crypto), crypto, digests, rules }, new MemoryJournal(first));

@@ -215,7 +215,7 @@ describe("ReplicaFile: the follower's L2 state on disk", () => {
     expect(Math.max(...sizes)).to.be.at.most(statSync(join(directory, "state.sqlite")).size * 2);
   });
 
-  it("rebuilds the final state from the journal when provesFinal is turned on, and drops it when provesFinal is turned off", async () => {
+  it("rebuilds the last finalized state when it is reopened with provesFinal (proofs of that state) on, and drops it with that option off", async () => {
     const without = fileOf({ provesFinal: false });
     const replica = begin(without);
     await batches.follow(replica, 9n);
@@ -232,7 +232,7 @@ describe("ReplicaFile: the follower's L2 state on disk", () => {
     expect(reopened(fileOf({ provesFinal: false })).settled).to.equal(undefined);
   });
 
-  it("keeps the saved state when it is cleared, until the next save", async () => {
+  it("reopens at the last saved state if it was reset to an empty state but not saved since", async () => {
     const file = fileOf();
     const replica = begin(file);
     await batches.follow(replica, 6n);

@@ -132,7 +132,7 @@ describeOnBothLogs("Sequencer", () => {
     expect(sizes()).to.deep.equal([1, 1, 3]);
   });
 
-  it("throws from requireTaking after it has stopped, because it no longer accepts transactions", async () => {
+  it("fails its check for whether it accepts transactions (requireTaking) once it has stopped", async () => {
     await funded();
     expect(() => running.sequencer.requireTaking()).not.to.throw();
     await running.stop();
@@ -176,7 +176,7 @@ describeOnBothLogs("Sequencer", () => {
     expect(replayed).to.have.nested.property("rejected.nonce", 1n);
   });
 
-  it("stops diagnosing wrong nonces for a client that floods it with bad signatures, but still accepts its valid transactions", async () => {
+  it("responds with FORGED instead of NONCE_AHEAD to a client that floods it with bad signatures, but accepts its valid transactions", async () => {
     await funded({ clock: stoppedClock() });
     const { intake } = running.sequencer;
     const transfer = { kind: "Transfer", from: balanceOf(0), to: balanceOf(1), amount: 1n } as const;

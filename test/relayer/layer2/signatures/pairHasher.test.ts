@@ -7,7 +7,7 @@ import { Random } from "../../../support/random";
 
 const hash = (bytes: Uint8Array): Uint8Array => getBytes(keccak256(bytes));
 
-describe("PairHasher", () => {
+describe("PairHasher: hashing many pairs of Merkle tree nodes at once", () => {
   let hasher: PairHasher;
   before(async () => {
     hasher = await createPairHasher();
@@ -41,7 +41,7 @@ describe("PairHasher", () => {
     }
   });
 
-  it("computes the same Merkle root as ethers if more leaves change than its capacity holds", () => {
+  it("produces the correct Merkle root if more leaves change than it can hash in one call", () => {
     const random = new Random(2);
     const tree = new LedgerTree(hash, undefined, hasher);
     const indices = Array.from({ length: 2 * hasher.capacity + 3 }, (_, i) => i + 1);

@@ -63,7 +63,7 @@ describe("L2 signature recovery", () => {
     });
   }
 
-  it("reuses the sequencer's recovered signers for its follower, but never for a different signature", async () => {
+  it("lets the follower reuse a signer that the sequencer has recovered, but only for the same digest and signature", async () => {
     const crypto = await createLedgerCrypto();
     const asked: SignatureItem[] = [];
     const recover: SignatureRecovery["recover"] = async (items) => {
@@ -87,7 +87,7 @@ describe("L2 signature recovery", () => {
     expect(asked).to.deep.equal([...own, foreign, otherKey]);
   });
 
-  describe("AssumedSignatures", () => {
+  describe("AssumedSignatures, which verifies signatures in background jobs while execution assumes they are valid", () => {
     /** Enough signatures for two full jobs and a partial one. */
     const COUNT = 70;
     let items: readonly SignatureItem[];
@@ -182,7 +182,7 @@ describe("L2 signature recovery", () => {
     expect(again).to.equal("rejected");
   });
 
-  it("uses each cached signer once, and recovers the signer itself if the signature differs or was evicted", () => {
+  it("removes a signer from the cache once it is used, and runs ecrecover if a signature is not in the cache", () => {
     let asked = 0;
     const counting: LedgerCrypto = {
       ...slow,

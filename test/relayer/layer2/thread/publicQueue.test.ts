@@ -29,7 +29,7 @@ describe("PublicQueue: client messages waiting for the L2 worker thread", () => 
     return sent;
   }
 
-  it("forwards at most 16 messages, or one large one, until the thread has read them [SEAT-2]", async () => {
+  it("forwards at most 16 small messages or one large message at a time, then waits until the thread has read them [SEAT-2]", async () => {
     add("small", "a", 32);
     expect([sent.length, (await round()).length]).to.deep.equal([16, 16]);
     add("large", "a", 3, 200_000);

@@ -12,7 +12,7 @@ const CONTRACT = `0x${"c0".repeat(20)}`;
 const { signal } = new AbortController();
 const thrown = (error: unknown): unknown => error;
 
-describe("HeadReader", () => {
+describe("HeadReader: polling for the finalized block, less often while watched contracts emit no logs", () => {
   let endpoints: FaultyEndpoint[];
   let poll: number;
   /** Blocks with a log of the contract. */
@@ -95,7 +95,7 @@ describe("HeadReader", () => {
     });
   }
 
-  it("stops reading the finalized block on every poll a few blocks after the last watched log", async () => {
+  it("goes back to infrequent reads of the finalized block a few blocks after the last log", async () => {
     logged = [103];
     const heads = reader();
     await run(heads, 5);
@@ -124,7 +124,7 @@ describe("HeadReader", () => {
     expect(await run(reader(), 10)).to.deep.equal(Array.from({ length: 10 }, (_, at) => 98 + at));
   });
 
-  it("reads again on the next poll if the periodic read finds that finality has not advanced", async () => {
+  it("reads the finalized block again on the next poll if a periodic read returns the same block as before", async () => {
     const heads = reader();
     await run(heads, PERIOD_POLLS);
     behind += PERIOD_POLLS;
@@ -149,7 +149,7 @@ describe("HeadReader", () => {
     expect((await heads.newest(signal)).number).to.equal(98n);
   });
 
-  it("repeats a cached call after a failure or a new log, and on the next RPC endpoint after three refresh periods", async () => {
+  it("refetches a cached RPC response after a failure or a new log, and from the next endpoint once the cache entry expires", async () => {
     const heads = reader(false);
     const asked: [poll: number, period: number][] = [];
     logged = [105];

@@ -116,7 +116,7 @@ describe("EndpointQuorum: finality from BSC validator votes", () => {
     expect((await chain.block(3n, signal)).hash).to.equal(await hashOf(3));
   });
 
-  it("proves every block across BSC epochs when votes arrive late, whichever block it starts at", async () => {
+  it("finds the finalized block when votes arrive late around a BSC epoch change, both while running and after a fresh start", async () => {
     await mine(EPOCH_LENGTH);
     const chain = await reader();
     const running: bigint[] = [];
@@ -135,7 +135,7 @@ describe("EndpointQuorum: finality from BSC validator votes", () => {
     }
   });
 
-  it("queries one RPC endpoint while its blocks are recent, and the others once it falls behind", async () => {
+  it("queries only one RPC endpoint while that endpoint's blocks are recent, and the others once it falls behind", async () => {
     await mine(10);
     const asked = (): number[] => proxies.map((proxy) => proxy.count("eth_getBlockByNumber"));
     // Slow endpoints would be hedged, and a slow machine would make blocks old.
@@ -362,7 +362,7 @@ describe("EndpointQuorum: finality from BSC validator votes", () => {
     });
   });
 
-  it("runs a call on the newest finalized state if nodes have pruned the requested one, ignoring one endpoint's bogus proof", async () => {
+  it("runs a call on the newest finalized state if nodes have pruned the requested state, even if one endpoint sends a bad proof", async () => {
     await mine(10);
     const chain = await reader();
     const block = await chain.finalized(signal);
@@ -395,7 +395,7 @@ describe("EndpointQuorum: finality from BSC validator votes", () => {
     expect(BigInt(dataSlice(seen, 192, 224))).to.equal(77n);
   });
 
-  describe("after a pause in voting", () => {
+  describe("after BSC validators stop voting for a while", () => {
     /** Mines two epochs without votes. Voting resumes with the validators from `first` on. */
     async function pause(first = 0): Promise<void> {
       await commandValidators(node, { first, offline: 2 });
@@ -405,7 +405,7 @@ describe("EndpointQuorum: finality from BSC validator votes", () => {
     }
     const single = (): Promise<EndpointQuorum> => reader(0, { endpoints: [proxies[0]?.url as string], quorum: 1 });
 
-    it("recovers both while running and after a restart during or after the pause [CHAIN-11]", async () => {
+    it("finds the finalized block again, whether it kept running or restarted from a state saved before or after the pause [CHAIN-11]", async () => {
       await mine(EPOCH_LENGTH + 5);
       const running = await reader();
       await running.finalized(signal);
@@ -424,7 +424,7 @@ describe("EndpointQuorum: finality from BSC validator votes", () => {
       expect(await running.timestampOf(45n, signal)).to.equal(BigInt(timestamp));
     });
 
-    it("recovers if the pause covered only the validator set change", async () => {
+    it("finds the finalized block again if votes were missing only around a validator set change", async () => {
       await mine(EPOCH_LENGTH - 4);
       await commandValidators(node, { offline: 2 });
       await mine(14);
@@ -433,7 +433,7 @@ describe("EndpointQuorum: finality from BSC validator votes", () => {
       expect((await (await single()).finalized(signal)).number).to.equal(BigInt(EPOCH_LENGTH + 14));
     });
 
-    it("accepts a changed validator set with a key that it last saw before a restart", async () => {
+    it("accepts a new validator set that brings back a validator key that it last saw before a restart", async () => {
       await commandValidators(node, { first: 1 });
       await mine(3 * EPOCH_LENGTH + 5);
       await (await single()).finalized(signal);
@@ -450,7 +450,7 @@ describe("EndpointQuorum: finality from BSC validator votes", () => {
       expect((await (await reader(2 * EPOCH_LENGTH)).finalized(signal)).number).to.equal(53n);
     });
 
-    it("skips no BSC epoch if some RPC endpoints fake a pause and another one serves the votes", async () => {
+    it("still proves the blocks of a BSC epoch whose votes two RPC endpoints withhold, if a third endpoint serves them", async () => {
       await mine(3 * EPOCH_LENGTH + 10);
       const withholding: Script = async (method, [block], truth) =>
         method === "eth_getBlockByNumber" && Number(block) > EPOCH_LENGTH && Number(block) < 2 * EPOCH_LENGTH
@@ -464,14 +464,14 @@ describe("EndpointQuorum: finality from BSC validator votes", () => {
       expect((await chain.block(30n, signal)).hash).to.equal(await hashOf(30));
     });
 
-    it("throws TRUST_EXPIRED instead of recovering if the trusted block is over five days old", async () => {
+    it("throws TRUST_EXPIRED instead of resuming if the configured trusted block is over five days old", async () => {
       await mine(5);
       await pause();
       clockAhead = 6 * DAY_MS;
       expect(await codeOf((await single()).finalized(signal))).to.equal("TRUST_EXPIRED");
     });
 
-    it("rejects an epoch header that has the right keys but is not an ancestor of the final block", async () => {
+    it("rejects a forged BSC epoch header that lists the real validator keys but is not an ancestor of the finalized block", async () => {
       await mine(5);
       await pause();
       const script: Script = async (_, [block], truth) => {
@@ -542,7 +542,7 @@ describe("EndpointQuorum: finality from BSC validator votes", () => {
     });
   });
 
-  it("throws FINALITY_UNPROVEN for a block older than the trusted block, but reads its timestamp from an RPC quorum", async () => {
+  it("throws FINALITY_UNPROVEN for a block before the configured trusted block, but reads its timestamp from an RPC quorum", async () => {
     await mine(3 * EPOCH_LENGTH);
     const chain = await reader(2 * EPOCH_LENGTH);
     expect(await codeOf(chain.block(5n, signal))).to.equal("FINALITY_UNPROVEN");

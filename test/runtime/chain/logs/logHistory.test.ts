@@ -59,7 +59,7 @@ describe("LogHistory", () => {
   });
 
   for (const percent of [10, 25, 35]) {
-    it(`keeps its requests large if ${percent}% of them fail at random with an unknown error`, async () => {
+    it(`reads all logs without shrinking to tiny block ranges if ${percent}% of requests fail at random with an unknown error`, async () => {
       const chain = new LimitedChain(30_000, 70, { blocks: 300 });
       let seed = 1;
       let requests = 0;
@@ -132,7 +132,7 @@ describe("LogHistory", () => {
     expect([from > 9_995_000n, failure]).to.deep.equal([true, undefined]);
   });
 
-  it("finds a block by its timestamp, and returns an earlier bound if headers are pruned", async () => {
+  it("finds a block by its timestamp, or a range of blocks that contains it if the node has pruned those headers", async () => {
     const chain = new LimitedChain(HEAD, 10);
     expect(await new LogHistory(chain.ask, 0).blockBefore(500n, 7n)).to.equal(2_500n);
     expect(await new LogHistory(chain.ask, 0).blockBefore(5_000n, 7n)).to.equal(7n);

@@ -24,7 +24,7 @@ describe("LogReader and LogPager: RPC provider limits", () => {
     return () => pager.page(FILTER, { from: 1n, to: 5_000n }, "oldest first", signal);
   }
 
-  it("applies the address limit learned from paged queries to queries for the latest logs", async () => {
+  it("stays within a provider's limit on addresses per query when reading the latest logs, after hitting it on older logs", async () => {
     const chain = new LimitedChain(200, 1, { addresses: 10 });
     const reader = await readerOf(chain);
     await reader.page({ ...FILTER, from: 1n, to: 200n, attempt: 0 }, signal);
@@ -44,7 +44,7 @@ describe("LogReader and LogPager: RPC provider limits", () => {
     );
   });
 
-  it("counts logs without data toward a page's size limit when the page is split into several requests", async () => {
+  it("counts even logs with empty data toward the byte limit of a block range that it reads in several requests", async () => {
     const chain = new LimitedChain(5_000, 7, { addresses: 10 });
     const allowed = [] as number[];
     const ask: LogSource["ask"] = (method, params, _, maxBytes = 0) => {
@@ -55,7 +55,7 @@ describe("LogReader and LogPager: RPC provider limits", () => {
     expect(allowed[0]! - allowed.at(-1)!).to.be.greaterThan(200);
   });
 
-  it("sends one request per page during an outage, and full-size ranges right after it", async () => {
+  it("makes only one request per attempt while every log query fails, and reads a full block range as soon as queries work again", async () => {
     const chain = new LimitedChain(5_000, 7, { blocks: 0 });
     const page = pagesOf(chain);
     await page().catch(() => undefined);
@@ -66,7 +66,7 @@ describe("LogReader and LogPager: RPC provider limits", () => {
     expect([(await page()).to, chain.requests]).to.deep.equal([1_000n, 3]);
   });
 
-  it("finishes a page that needs more requests than the rate limit allows in a row", async () => {
+  it("returns all logs of a block range even if the provider's rate limit interrupts the requests for that range", async () => {
     const chain = new LimitedChain(5_000, 7, { addresses: 10 });
     const page = pagesOf(chain);
     await page();

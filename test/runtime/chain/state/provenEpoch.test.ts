@@ -53,7 +53,7 @@ describe("EndpointQuorum.currentEpoch", () => {
     });
   });
 
-  it("reports the epoch as restored if its number is above the last elected epoch", async () => {
+  it("marks the signer set as restored if its epoch number is higher than that of the last set that validators elected", async () => {
     await node.rpc("hardhat_setStorageAt", [GATEWAY, QUORUM_SLOT, toBeHex((6n << 192n) | 7n, 32)]);
     expect(await reader.currentEpoch(GATEWAY, await latest(), signal)).to.include({ epoch: 7n, restored: true });
   });

@@ -41,7 +41,7 @@ describe("marketFees and bumpedFees", () => {
     expect(cheap).to.deep.equal({ legacy: false, maxFeePerGas: 203n, maxPriorityFeePerGas: 3n });
   });
 
-  it("leaves room above the price cap for calls to bump a canceling no-op transaction twice", () => {
+  it("allows two more fee bumps for a no-op that cancels a call, after the call itself has reached its price cap", () => {
     const market = marketFees(prices(0n, 9_000n, 0n), policy);
     expect(bumpedFees(market, market, policy, "call")).to.equal(undefined);
     const first = bumpedFees(market, market, policy, "noop");
@@ -117,7 +117,7 @@ describe("marketBlobFees and bumpedFees: blob transactions", () => {
     expect(free?.maxPriorityFeePerGas).to.equal(1n);
   });
 
-  it("returns no bump if any fee would exceed its cap, and leaves room to bump a canceling no-op twice [CHAIN-7]", () => {
+  it("returns no bump for a call if any fee would exceed its cap, but allows two more bumps for a no-op that cancels it [CHAIN-7]", () => {
     const market = marketBlobFees(prices(0n, 10n, 0n), 50n, blobs);
     const expensive = { maxFeePerGas: 10n, maxPriorityFeePerGas: 10n, maxFeePerBlobGas: 501n };
     expect(bumpedFees(expensive, market, blobs, "call")).to.equal(undefined);
@@ -131,7 +131,7 @@ describe("marketBlobFees and bumpedFees: blob transactions", () => {
   });
 });
 
-describe("classifyRejection and minPriceOf: transaction pool errors", () => {
+describe("classifyRejection and minPriceOf: sorting transaction pool errors into categories such as underpriced or busy", () => {
   /** Error messages by program; BSC shares most of geth's. */
   const words: readonly (readonly [string, string])[] = [
     // BSC 1.7.3
@@ -209,7 +209,8 @@ describe("classifyRejection and minPriceOf: transaction pool errors", () => {
     ["request timed out", "busy"],
   ];
   for (const [message, kind] of words) {
-    it(`classifies the node error "${message}"`, () => expect(classifyRejection(new Error(message))).to.equal(kind));
+    it(`returns the expected category for the node error "${message}"`, () =>
+      expect(classifyRejection(new Error(message))).to.equal(kind));
   }
 
   it("treats Besu's permanent errors as permanent, although providers use the same codes for rate limits", () => {

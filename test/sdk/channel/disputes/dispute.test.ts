@@ -65,7 +65,7 @@ async function kindOf(step: Promise<DisputeStep>): Promise<string> {
   return (await step).kind;
 }
 
-describe("Dispute", () => {
+describe("Dispute: settling a state channel on chain", () => {
   it("continues a stalled channel game on chain, and awards the wager if the opponent misses the move deadline", async () => {
     const it = await scene();
     const [first, second] = it.seats;
@@ -101,7 +101,7 @@ describe("Dispute", () => {
     expect(first.client.state.version).to.equal(3n);
   });
 
-  it("responds to a challenge with an old state, then submits the cooperative close that both players signed", async () => {
+  it("responds to a challenge that uses an outdated state, then submits the cooperative close that both players signed", async () => {
     const it = await scene();
     const [first, second] = it.seats;
     await play(it, FIRST_WINS);
@@ -120,7 +120,7 @@ describe("Dispute", () => {
     expect(await it.contract.payouts()).to.deep.equal([DEPOSIT + WAGER, DEPOSIT - WAGER]);
   });
 
-  it("responds to a challenge with an old state and concludes the channel automatically while guard runs", async () => {
+  it("automatically responds to a challenge that uses an outdated state, and concludes the channel, while guard() runs", async () => {
     const it = await scene();
     const [first, second] = it.seats;
     await play(it, FIRST_WINS);

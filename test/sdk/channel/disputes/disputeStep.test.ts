@@ -41,7 +41,7 @@ async function stepAt(moment: Moment, rules: Rules = new CountdownRules()): Prom
   return step.kind;
 }
 
-describe("disputeStep", () => {
+describe("disputeStep: choosing a player's next on-chain action in a state channel dispute", () => {
   it("returns no action for a channel that is not in dispute", async () => {
     for (const phase of ["none", "funding", "open", "cancelled"] as const) {
       expect(await stepAt({ phase, time: 1n, agreed: 9n }), phase).to.equal("none");
@@ -49,7 +49,7 @@ describe("disputeStep", () => {
     expect(await stepAt({ phase: "closed", time: 1n, agreed: 9n })).to.equal("closed");
   });
 
-  it("responds to a challenge with an old state until the last second of the challenge period, but not later", async () => {
+  it('returns "respond" for a challenge with an outdated state until the last second of the challenge period, but not later', async () => {
     expect(await stepAt({ time: DEADLINE, agreed: 6n })).to.deep.equal(["respond", DEADLINE]);
     expect(await stepAt({ time: DEADLINE + 1n, agreed: 6n })).to.deep.equal(["move", DEADLINE + WINDOW]);
     expect(await stepAt({ phase: "playing", time: DEADLINE, agreed: 6n })).to.deep.equal(["move", DEADLINE]);
@@ -61,7 +61,7 @@ describe("disputeStep", () => {
     expect(await stepAt({ time: 1n, state: OVER })).to.deep.equal(["wait", DEADLINE + 1n]);
   });
 
-  it("returns a move step until the move deadline if it is this player's turn or anyone may move", async () => {
+  it('returns "move" until the move deadline if it is this player\'s turn or anyone may move', async () => {
     const last = DEADLINE + WINDOW;
     expect(await stepAt({ time: last })).to.deep.equal(["move", last]);
     expect(await stepAt({ time: last, me: 0 })).to.deep.equal(["wait", last + 1n]);
@@ -69,21 +69,21 @@ describe("disputeStep", () => {
     expect(await stepAt({ phase: "playing", time: DEADLINE, me: 0 })).to.deep.equal(["wait", DEADLINE + 1n]);
   });
 
-  it("returns an expire step one second after a missed move deadline, for either player", async () => {
+  it('returns "expire" for either player one second after a missed move deadline', async () => {
     for (const me of [0, 1]) {
       expect(await stepAt({ time: DEADLINE + WINDOW + 1n, me })).to.equal("expire");
       expect(await stepAt({ phase: "playing", time: DEADLINE + 1n, me })).to.equal("expire");
     }
   });
 
-  it("returns a conclude step if the round is over, no round is running or the channel's lifetime has ended", async () => {
+  it('returns "conclude" if the round is over, no round is running or the channel\'s lifetime has ended', async () => {
     expect(await stepAt({ time: DEADLINE + 1n, state: OVER })).to.equal("conclude");
     expect(await stepAt({ time: DEADLINE + 1n, state: IDLE })).to.equal("conclude");
     expect(await stepAt({ phase: "playing", time: END + 1n })).to.equal("conclude");
     expect(await stepAt({ phase: "playing", time: END })).to.equal("expire");
   });
 
-  it("returns a conclude step for a signed state for which the rules give no valid outcome, as the contract does", async () => {
+  it('returns "conclude" for a signed state for which the game rules give no valid outcome, as the contract does', async () => {
     const broken = Object.assign(new CountdownRules(), { outcome: async () => undefined });
     expect(await stepAt({ time: DEADLINE + 1n }, broken)).to.equal("conclude");
     // After a move on chain the contract pays such a state at once, so here the rules have failed in this process alone.

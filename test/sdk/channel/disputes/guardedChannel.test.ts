@@ -291,7 +291,7 @@ describe("ChannelClient: automatic dispute handling", () => {
     expect(await scene.payouts()).to.deep.equal([2n * DEPOSIT, 0n]);
   });
 
-  it("wins a round on chain after the peer withheld its signature on the first state, and declines a close that undoes it", async () => {
+  it("plays out and wins a round on chain that the peer started with a withheld signature, and refuses to close at the old balances", async () => {
     scene = await Scene.open();
     await scene.withholdBegin();
     await scene.contract.challenge(scene.accounts[1], scene.mallory.agreed);
@@ -313,7 +313,7 @@ describe("ChannelClient: automatic dispute handling", () => {
     await scene.alice.leaveChannel();
   });
 
-  it("keeps close() and leaveChannel() pending while a peer's challenge with a withheld state preempts the signed close [CLIENT-11]", async () => {
+  it("resolves close() and leaveChannel() only after the dispute ends if the peer's challenge is mined before the signed close [CLIENT-11]", async () => {
     scene = await Scene.open();
     const { accounts, alice, contract, mallory } = scene;
     await scene.withholdBegin();

@@ -131,7 +131,7 @@ describe("ChannelClient: malicious peers", () => {
     expect(await rejectedWith(await proposal(0, { ...MOVE, move: take(4) }, state))).to.equal("ILLEGAL_MOVE");
   });
 
-  it("voids a proposed move that the peer falsely attributes to this client, instead of signing it [CLIENT-4]", async () => {
+  it("cancels, instead of signing, a proposed move that the peer falsely attributes to this client [CLIENT-4]", async () => {
     const { voids, client } = await running("0x0901");
     const state = { ...client.state, version: 2n, gameState: "0x06ff0200" };
     await voids(await proposal(0, { ...MOVE, player: 1 }, state));
@@ -214,7 +214,7 @@ describe("ChannelClient: malicious peers", () => {
     expect(await rejectedWith(begin)).to.equal("CLOSING");
   });
 
-  it("rejects a proposal with NOT_THE_PROPOSER if its proposer is not entitled to propose the next state", async () => {
+  it("rejects a new state with NOT_THE_PROPOSER if it comes from a participant who is not entitled to propose it", async () => {
     const { client, rejectedWith } = await running();
     const state = { ...client.state, ...NEXT };
     expect(await rejectedWith(await proposal(1, MOVE, state))).to.equal("NOT_THE_PROPOSER");
@@ -238,7 +238,7 @@ describe("ChannelClient: malicious peers", () => {
     expect(await rejectedWith(await proposal(0, { kind: "settle" }, state))).to.equal("NOT_OVER");
   });
 
-  it("voids a proposal to start a round on terms that it has not accepted", async () => {
+  it("cancels, instead of signing, a proposal to start a round on terms that it has not accepted", async () => {
     const { voids, peer } = await scene();
     const begun = { ...initialState(channel, VENUE), version: 1n, stake: WAGER, gameState: "0x09000200" };
     const step = { kind: "begin", stake: WAGER, setup: "0x09" };
@@ -259,7 +259,7 @@ describe("ChannelClient: malicious peers", () => {
     expect(await rejectedWith(await message(0, { ...invitation, stake: WAGER + 1n }))).to.equal("SUPERSEDED");
   });
 
-  it("rejects a request to propose a move with NOT_THE_PROPOSER if it is not the first participant", async () => {
+  it("rejects a peer's request to propose a move with NOT_THE_PROPOSER, because only the first participant handles such requests", async () => {
     const { rejectedWith } = await running("0x0901");
     const request = { type: "request", version: 1n, step: MOVE } as UnsignedMessage;
     expect(await rejectedWith(await message(0, request))).to.equal("NOT_THE_PROPOSER");
@@ -332,7 +332,7 @@ describe("ChannelClient: malicious peers, when this client proposes states", () 
     peer.say(toWire({ type: "signed", version: state.version, signature: await signed(1, state) }));
   }
 
-  it("proposes a round only after the peer accepts exactly the invited terms", async () => {
+  it("proposes the first state of a round only after the peer accepts exactly the wager and setup in the invitation", async () => {
     const { client, peer } = await proposing();
     void client.begin(terms);
     await peer.next("invite");
@@ -345,7 +345,7 @@ describe("ChannelClient: malicious peers, when this client proposes states", () 
     expect((await peer.next("propose")).step).to.deep.equal(toWire({ kind: "begin", ...terms }));
   });
 
-  it("rejects the peer's attempt to void this client's pending move with CONFLICT", async () => {
+  it("rejects the peer's attempt to cancel this client's pending move with CONFLICT", async () => {
     const it = await proposing();
     const { client, peer } = it;
     const begun = client.begin({ ...terms, setup: "0x09" });

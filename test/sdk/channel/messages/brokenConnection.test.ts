@@ -105,7 +105,7 @@ describe("ChannelClient: dropped WebSocket connections", () => {
 
   for (const [participant, types] of MESSAGES.entries()) {
     for (const type of types) {
-      it(`completes two rounds and closes if the connection drops just as participant ${participant} sends its ${type} message`, async () => {
+      it(`completes two rounds and closes the channel if the connection drops as the player at index ${participant} sends its "${type}" message`, async () => {
         const cutter = new Cutter(type);
         const cutting: Wrap = (socket) => cutter.wrap(socket);
         const [parties] = (await seated(participant === 0 ? [cutting, asItIs] : [asItIs, cutting])) as [Party[]];

@@ -71,7 +71,7 @@ describe("advance: state channel transitions", () => {
     expect(await codeOf(RUNNING, MOVE, endingWith(undefined)), "nobody plays on").to.equal("ROUND_OVER");
   });
 
-  it("changes only the version on a void step, skipping the version of the voided state", async () => {
+  it('keeps the state but raises its version by two on a "void" step, which cancels a proposed state', async () => {
     for (const state of [IDLE, RUNNING]) expect(await after(state, VOID)).to.deep.equal({ ...state, version: 9n });
   });
 });

@@ -37,7 +37,7 @@ function withInbox(end: Transport) {
   };
 }
 
-describe("ChannelClient: aborting a call whose rejection is already queued", () => {
+describe("ChannelClient: aborting a call after the peer's rejection has arrived but before it is processed", () => {
   let inbox: ReturnType<typeof withInbox>;
   let first: ChannelClient;
   let second: ChannelClient;

@@ -94,7 +94,7 @@ describe("ChannelClient: rounds", () => {
     await all(parties, 2n);
   });
 
-  it("throws ILLEGAL_MOVE if the proposer rejects a requested move, and accepts the player's later legal moves", async () => {
+  it("throws ILLEGAL_MOVE if the participant that orders moves rejects a move, and accepts the player's later legal moves", async () => {
     const parties = await table(2);
     const [one, two] = clientsOf(parties);
     await one.begin({ stake: 1n, setup: ANYONE_SETUP });

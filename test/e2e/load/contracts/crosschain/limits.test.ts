@@ -72,7 +72,7 @@ describe("Gateway: lane limits under the transaction gas cap [gas]", () => {
     ["uses all of its gas and succeeds", PAYLOAD.consumeGas, 0n],
     ["runs out of gas", PAYLOAD.burnGas, 1n],
   ] as const) {
-    it(`delivers the largest allowed message from a full lane in one transaction, to a recipient that ${behaviour}`, async () => {
+    it(`delivers a max-size message in one transaction while the lane's backlog is at its limit, if the recipient ${behaviour}`, async () => {
       for (const { maxBytes, maxGas } of extremes) {
         const { gateway, remote, wallets } = await deployGatewayFrom(owner, 21);
         const receiver = await deploy<ReceiverMock>("ReceiverMock", [], owner);
@@ -114,7 +114,7 @@ describe("Gateway: lane limits under the transaction gas cap [gas]", () => {
     await (await gateway.deliver(packed, { gasLimit: TX_GAS })).wait();
   });
 
-  it("processes the first acknowledgment of a full lane in one transaction, even if each message was delivered separately", async () => {
+  it("processes the first acknowledgment of a lane's maximum backlog in one transaction, even if each message was delivered separately", async () => {
     const { gateway, remote, wallets } = await deployGatewayFrom(owner, 21);
     const burst = await ethers.deployContract("BurstSenderMock", [], owner);
     await burst.waitForDeployment();

@@ -2,7 +2,7 @@ import { expect } from "chai";
 import { BacklogScene } from "../../../../relayer/cassini/support/backlogScene";
 import { until } from "../../../../support/until";
 
-describe("Deliverer: a full lane", () => {
+describe("Deliverer (the relayer role that submits messages): a lane with the maximum backlog", () => {
   let scene: BacklogScene;
 
   beforeEach(() => {

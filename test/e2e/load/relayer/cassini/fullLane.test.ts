@@ -21,7 +21,7 @@ const MAX_GAS = 10_186_000;
 const largest = (): Promise<GatewayFixture> => deployGateway(21);
 
 describe("Relayer delivery planning against the Gateway contract [gas]", () => {
-  it("drains a lane that is full in both directions and starts with a message of maximum size and gas [MSG-13]", async () => {
+  it("delivers a maximum backlog of both messages and acknowledgments, even if the first message has the maximum size and gas [MSG-13]", async () => {
     const fixture = await load(largest);
     const { gateway, remote } = fixture;
     await gateway.setLimits(REMOTE_CHAIN, { ...LIMITS, maxBytes: MAX_BYTES, maxGas: MAX_GAS });

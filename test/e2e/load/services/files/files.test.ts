@@ -16,7 +16,7 @@ describe("File server: game files under load", () => {
   });
   after(() => site.stop());
 
-  it("still serves IPFS blocks of a 64 MB game board after a client's stalled downloads reach their limit", async () => {
+  it("responds with 503 once a client has too many stalled downloads of a 64 MB file, but still serves the file's IPFS blocks", async () => {
     const { origin, publish } = site;
     const game = gameOf(64_000_000, "abcdefg");
     expect(await publish(1, game)).to.deep.equal([200, 200, 200]);

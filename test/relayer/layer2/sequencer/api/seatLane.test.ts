@@ -102,7 +102,7 @@ describe("Sequencer API: a move that is executed but not yet written to the log"
 
 describe("Sequencer API: a move submitted with a client-chosen gas limit", () => {
   it(
-    "is rejected on every route, and is then accepted without the limit [WORK-4]",
+    "is rejected over HTTP and WebSocket, although the same move without a gas limit is accepted [WORK-4]",
     withSeats(async (seats) => {
       const move = await moveOf(seats, 0, Uint8Array.of(4));
       const bytes = limitedTo(16, getBytes(move));
@@ -185,7 +185,7 @@ describe("Sequencer API: seat tokens (priority access for players at a table)", 
   );
 
   it(
-    "rejects a token of an earlier table at the same index, and a token whose player has left the table [SEAT-1]",
+    "rejects a token for an ended table whose ID a new table has reused, and a token whose player has left the table [SEAT-1]",
     withSeats(async (seats) => {
       const { index, opening } = seats.session;
       const earlier = seats.tokens.issue(seatSubject(index, opening + 1n, getBytes(walletOf(0).address)), 60);

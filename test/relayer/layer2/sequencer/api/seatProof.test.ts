@@ -35,9 +35,9 @@ const whileUnposted = (test: (seats: SeatScene) => Promise<void>) =>
     await test(seats).finally(resume);
   });
 
-describe("Sequencer API: issuing a seat token with the receipt for joining a table", () => {
+describe("Sequencer API: issuing a seat token (priority access) to a player who joins a table and signs a token request", () => {
   it(
-    "includes the session and a token for the key that signed the seat proof, also when the request is retried",
+    "returns the table and a token for the request's signer with the join's receipt, also when the request is retried",
     whileUnposted(async (seats) => {
       const { session, signed, proofBy } = await signedJoin(seats);
       const subject = seatSubject(session.index, session.opening, Buffer.from(walletOf(1).address.slice(2), "hex"));
@@ -62,7 +62,7 @@ describe("Sequencer API: issuing a seat token with the receipt for joining a tab
   );
 
   it(
-    "includes no token once the transaction is posted to L1, so that a leaked seat proof is useless at a later table",
+    "issues no token once the join is posted to L1, so that a leaked token request is useless at a later table",
     withSeats(async (seats) => {
       const { signed, proofBy } = await signedJoin(seats);
       const { batch } = await submit(seats.origin, signed);
@@ -98,7 +98,7 @@ describe("Sequencer API: issuing a seat token with the receipt for joining a tab
   );
 
   it(
-    "responds with BAD_REQUEST and does not execute the join if the seat proof is malformed",
+    "responds with BAD_REQUEST and does not execute the join if the token request is malformed",
     withSeats(async (seats) => {
       const { session, signed } = await signedJoin(seats);
       const body = JSON.stringify({ transactions: [hexlify(signed)] });

@@ -141,7 +141,7 @@ describe("Sequencer API: state queries", () => {
     expect((await api.inject(`${ACTIVITY_PATH}?exclude=bot`)).statusCode).to.equal(400);
   });
 
-  it("lists an account first among its owner's accounts, and under its session key, only while that key is granted", () => {
+  it("lists an account first among its owner's accounts, and finds it by session key, only while the account has that session key", () => {
     const key = player(5).address;
     const last = own.account - 2;
     const granted = { address: key, expiry: 9n, scope: 1, gameId: 0n, asset: 0, budget: 0n, nonce: 0n };
@@ -152,7 +152,7 @@ describe("Sequencer API: state queries", () => {
     expect(lists()).to.deep.equal([[own.account, 1], []]);
   });
 
-  it("tracks an owner's account with the highest balance as balances change, and lists it only under its new owner after a transfer", () => {
+  it("lists an owner's richest account first as balances change, and lists an account only under its new owner if the owner changes", () => {
     const newOwner = player(1).address;
     const lists = () => [VICTIM, newOwner].map((owner) => index.mainAccountsOf(owner, 1));
     change(own.balance - 2, { amount: 1_000n });

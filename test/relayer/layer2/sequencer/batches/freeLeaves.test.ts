@@ -19,8 +19,8 @@ const OPEN: Transaction = {
   startBy: now() + 86_400n,
 };
 
-describe("Sequencer: reusing freed state leaves for new game sessions", () => {
-  it("rejects a client-chosen leaf, and keeps its own choice when it replays the log unless that leaf is occupied", async () => {
+describe("Sequencer: storing a new table in a state leaf that an ended table has freed", () => {
+  it("rejects a transaction that picks the leaf itself, and assigns the same leaf again after a restart unless it is occupied", async () => {
     const chain = new MemoryChain();
     const directory = newDirectory();
     fund(chain, 1);

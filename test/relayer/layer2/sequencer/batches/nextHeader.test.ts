@@ -21,7 +21,7 @@ describe("NextHeader: the sequencer's prefetched batch header", () => {
     expect(next.known(PARENT, MAX)).to.nested.include({ number: 5n, "entries.length": 2 });
   });
 
-  it("is not used for a parent batch with a different number, timestamp or L1 queue position", () => {
+  it("is discarded if the parent batch's number, timestamp or L1 queue position differs from the one it was prefetched for", () => {
     for (const other of [{ number: 5n }, { time: 1_001n }, { queue: 2n }]) {
       expect(next.known({ ...PARENT, ...other }, MAX)).to.equal(undefined);
     }

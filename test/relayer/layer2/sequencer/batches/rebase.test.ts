@@ -174,12 +174,12 @@ describeOnBothLogs("Sequencer: recovery from restarts, rejected batches and L1 r
     await third.stop();
   });
 
-  describe("when rebuilt batches give a state leaf to another owner", () => {
+  describe("when rebuilding unposted batches gives a state index to another owner", () => {
     /** Signature of a transaction over the present leaves. */
     const signedNow = ({ sequencer }: Running, ...[transaction, who, nonce]: Parameters<typeof signed>): Uint8Array =>
       signed(transaction, who, nonce, { committedLeaf: (index) => sequencer.state?.leaf(index) });
 
-    it("drops a signed transfer whose recipient balance now belongs to someone else", async () => {
+    it("drops a signed transfer whose recipient index now refers to someone else's balance", async () => {
       const chain = funded();
       const directory = newDirectory();
       const first = await begin(directory, chain, { send: false });
@@ -198,7 +198,7 @@ describeOnBothLogs("Sequencer: recovery from restarts, rejected batches and L1 r
       await second.stop();
     });
 
-    it("rejects such a transfer with FORGED if its signature was still being verified during the rebuild", async () => {
+    it("rejects a transfer to that index with FORGED if its signature was still being verified during the rebuild", async () => {
       const chain = funded();
       let isVerifying = false;
       let callRules = (): void => undefined;
@@ -237,7 +237,7 @@ describeOnBothLogs("Sequencer: recovery from restarts, rejected batches and L1 r
     });
 
     for (const stake of [1n, 1_000_000n]) {
-      it(`drops a signed join whose leaf now holds another player's table with a wager of ${stake}`, async () => {
+      it(`drops a signed request to join a table if that index now holds another player's table, whose wager is ${stake}`, async () => {
         const chain = funded();
         const directory = newDirectory();
         const game = 7;

@@ -57,7 +57,7 @@ class StoppedChain extends MemoryChain {
   }
 }
 
-describe("Sequencer: the Rollup contract's rate limits on work and state growth", () => {
+describe("Sequencer: the Rollup contract's rate limits on execution time and state growth", () => {
   let chain: StoppedChain;
   let directory: string;
   let running: Running;
@@ -145,7 +145,7 @@ describe("Sequencer: the Rollup contract's rate limits on work and state growth"
     );
   });
 
-  it("accepts up to a minute of work beyond the rate limit, also across a restart, and posts it unchanged once the limit allows [SEQ-7]", async () => {
+  it("accepts moves worth up to a minute of the execution rate limit in advance, and posts them once the limit allows [SEQ-7]", async () => {
     await drained();
     const before = chain.latest.batch;
     expect(await pay(FREE)).to.equal("BUSY");
@@ -180,7 +180,7 @@ describe("Sequencer: the Rollup contract's rate limits on work and state growth"
     await postAll();
   });
 
-  it("includes only the required 128 L1 queue entries per batch while the rate limit is exhausted, and more once it refills", async () => {
+  it("includes only the mandatory minimum of 128 L1 queue entries per batch while the rate limit is exhausted, and more once it refills", async () => {
     await drained({ rates: { ...TERMS.rates, gasPerMicro: 20n }, challengeSeconds: 604_800n });
     const sizes = async (): Promise<readonly (number | undefined)[]> => {
       const { length } = chain.batches;

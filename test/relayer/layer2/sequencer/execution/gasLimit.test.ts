@@ -72,7 +72,7 @@ function keyOf(call: RulesCall): string {
   return values.map((value) => (value instanceof Uint8Array ? hexlify(value) : String(value))).join(" ");
 }
 
-describe("Sequencer: gas limits posted for calls to game rules", () => {
+describe("Sequencer: the gas limit that it posts to L1 with each transaction that calls a game's rules contract", () => {
   const executor = new RulesBookExecutor(new RuleBook(ethers.provider));
   let layer2: Layer2;
   let scene: SequencerScene;
@@ -158,7 +158,7 @@ describe("Sequencer: gas limits posted for calls to game rules", () => {
     return receipt!;
   }
 
-  it("posts 150% of the gas used, rounded up to a multiple of 16, and no limit if the rules are not called [WORK-4]", async () => {
+  it("is 150% of the gas used, rounded up to a multiple of 16, and is omitted if the rules are not called [WORK-4]", async () => {
     await begin();
     const session = await scene.table(0, 1, { game: FURNACE });
     const wanted: number[] = [];
@@ -172,7 +172,7 @@ describe("Sequencer: gas limits posted for calls to game rules", () => {
     expect(limitsOf("SessionOpen")).to.deep.equal([undefined]);
   });
 
-  it("posts no limit if 150% of the gas used exceeds the game's callGas [WORK-4]", async () => {
+  it("is omitted if 150% of the gas used exceeds the game's max gas per call [WORK-4]", async () => {
     await begin();
     const session = await scene.table(0, 1, { game: FURNACE });
     await play(session, hashing(3_000));
@@ -181,7 +181,7 @@ describe("Sequencer: gas limits posted for calls to game rules", () => {
     expect(limitsOf("SessionMove")).to.deep.equal([undefined]);
   });
 
-  it("posts no limit if the game's start function reverts or runs out of gas [WORK-4]", async () => {
+  it("is omitted if the game's start function reverts or runs out of gas [WORK-4]", async () => {
     await begin();
     for (const deed of [REVERT, BURN_GAS]) {
       const session = await scene.created(0, scene.opening(0, { setup: Uint8Array.of(deed) }));
@@ -192,7 +192,7 @@ describe("Sequencer: gas limits posted for calls to game rules", () => {
     expect(limitsOf("SessionJoin")).to.deep.equal([undefined, undefined]);
   });
 
-  it("posts no limit if the game's outcome function reverts during a settlement [WORK-4]", async () => {
+  it("is omitted if the game's outcome function reverts during a settlement [WORK-4]", async () => {
     await begin();
     const session = await scene.table(0, 1, { setup: scripted(REVERT, NOTHING) });
     expect(await scene.submit(encodeTransaction({ kind: "SessionSettle", session }))).to.equal("taken");
@@ -210,20 +210,20 @@ describe("Sequencer: gas limits posted for calls to game rules", () => {
     return calls.slice(1, 3);
   }
 
-  it("posts no limit for a timeout if the game's expire function reverts after outcome succeeded [WORK-4]", async () => {
+  it("is omitted for a timeout if the game's expire function reverts after its outcome function succeeded [WORK-4]", async () => {
     const [outcome, expire] = await timeOut(REVERT);
     expect(outcome?.result).to.include({ over: false });
     expect(expire).to.include({ result: undefined });
     expect(limitsOf("SessionTimeout")).to.deep.equal([undefined]);
   });
 
-  it("posts a limit that covers the more expensive of a timeout's two calls, even with a zero margin [WORK-4]", async () => {
+  it("covers the more expensive of a timeout's two calls to the rules, even with no safety margin [WORK-4]", async () => {
     const gasUsed = (await timeOut(FINISH)).map((call) => call.gasUsed);
     expect(new Set(gasUsed.map(roundedUp)).size).to.equal(2);
     expect(limitsOf("SessionTimeout")).to.deep.equal([roundedUp(Math.max(...gasUsed))]);
   });
 
-  it("posts no limits if gasMarginPercent is false [WORK-4]", async () => {
+  it("is always omitted if the gasMarginPercent setting is false [WORK-4]", async () => {
     await begin(withMargin(false));
     const session = await scene.table(0, 1);
     await play(session, scripted(FINISH, NOTHING));
@@ -232,7 +232,7 @@ describe("Sequencer: gas limits posted for calls to game rules", () => {
     expect(postedTransactions().map(({ gasLimit }) => gasLimit)).to.deep.equal(Array(4).fill(undefined));
   });
 
-  it("keeps the logged limits and receipts after a restart with a different margin [WORK-4]", async () => {
+  it("stays the same for accepted transactions, as do their receipts, after a restart with a changed gasMarginPercent [WORK-4]", async () => {
     await begin();
     const session = await scene.table(0, 1);
     const receipt = await play(session, Uint8Array.of(NOTHING));
@@ -245,7 +245,7 @@ describe("Sequencer: gas limits posted for calls to game rules", () => {
     expect(limitsOf("SessionMove")).to.deep.equal([limit, undefined]);
   });
 
-  it("recomputes a logged limit that becomes too low when its batch is rebuilt, and keeps the receipt's hash [WORK-4]", async () => {
+  it("is recomputed if it becomes too low when its batch is rebuilt, without changing the receipt's hash [WORK-4]", async () => {
     await begin();
     const session = await scene.table(0, 1);
     await expectValidBatches();
@@ -276,7 +276,7 @@ describe("Sequencer: gas limits posted for calls to game rules", () => {
   describe("with a standby sequencer", () => {
     const database = withLogDatabase();
 
-    it("keeps the logged limits and receipts when a standby with a different margin takes over [WORK-4]", async () => {
+    it("stays the same, as does the receipt, when a standby with another gasMarginPercent takes over [WORK-4]", async () => {
       const scope = randomUUID();
       const openLog = () => new PostgresLogStore(database.url, scope, UNHURRIED);
       await begin({ logs: openLog() });

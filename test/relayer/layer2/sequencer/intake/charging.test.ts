@@ -34,7 +34,7 @@ describe("Sequencer: charging transactions against quotas", () => {
     await scene.posted();
   }
 
-  it("rate-limits expensive moves from free clients, and executes a staker's transfer before their second moves", async () => {
+  it("rate-limits expensive moves from players without a stake, and executes a staker's transfer after at most one move from each", async () => {
     const attackers = 6;
     const staked = 6;
     const order: string[] = [];
@@ -135,7 +135,7 @@ describe("Sequencer: charging transactions against quotas", () => {
     expect(tally(await scene.repeat(0, scene.paying(0), 5))).to.deep.equal({ taken: 5 });
   });
 
-  it("serves only stakers, their quota delegates and players of a staking developer once the daily L1 gas budget is spent", async () => {
+  it("serves only stakers, accounts they delegated quota to, and players of a staker's game once the daily L1 gas budget is spent", async () => {
     const free = 0;
     const staker = 1;
     const borrower = 2;
@@ -166,7 +166,7 @@ describe("Sequencer: charging transactions against quotas", () => {
     expect(tally(await scene.repeat(0, scene.moving(session), 10))).to.deep.equal({ taken: 10 });
   });
 
-  it("accepts one move from a seated player every half turn, even while attackers flood the sequencer [SEQ-5]", async () => {
+  it("accepts a player's move every 30 seconds at a table with one-minute turns, even while attackers flood the sequencer [SEQ-5]", async () => {
     const victim = 0;
     const thieves = [1, 2, 3];
     // The free half is used up after a few moves, and twenty transactions fill the memory.
@@ -204,7 +204,7 @@ describe("Sequencer: charging transactions against quotas", () => {
     expect([...seen]).to.include.members(["taken", "RATE_LIMITED", "FORGED"]);
   });
 
-  it("does not use up a player's reserved move if it responds with BUSY, and keeps the reservation across a restart", async () => {
+  it("still accepts the one move that a seated player is guaranteed per half turn, after a restart and an attempt that failed with BUSY", async () => {
     let isBroken = false;
     const callRules: typeof counting = (call) => {
       if (isBroken) throw new Error("the code cannot be fetched");

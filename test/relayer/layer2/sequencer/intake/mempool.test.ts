@@ -57,7 +57,7 @@ describe("Sequencer Mempool", () => {
     expect(taken.filter(({ isSeated }) => isSeated === true)).to.have.lengthOf(4);
   });
 
-  it("gives senders with a paid quota every other turn, no matter how many free senders are waiting", () => {
+  it("takes every second transaction from staked or sponsored senders, no matter how many free senders are waiting", () => {
     const pool = new Mempool<Item>(LIMITS);
     for (let line = 0; line < 60; line++) pool.add(item(`free${line}`, `free${line}`));
     for (const each of many("staked", 10, { favoured: true })) pool.add(each);
@@ -65,7 +65,7 @@ describe("Sequencer Mempool", () => {
     expect(taken.filter((name) => name.startsWith("staked"))).to.have.length(10);
   });
 
-  it("serves senders with a paid quota first until they have had as much time as an expensive free move took", () => {
+  it("gives staked or sponsored senders priority after a free sender's expensive move, to make up for the time it took", () => {
     const pool = new Mempool<Item>(LIMITS);
     for (let line = 0; line < 12; line++) pool.add(item(`heavy${line}`, `heavy${line}`));
     take(pool, 1, () => 476);

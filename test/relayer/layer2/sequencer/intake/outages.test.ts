@@ -10,7 +10,7 @@ import { type StartOptions } from "../../../../support/layer2/sequencer";
 import { SequencerScene, gameLeaf, runningSession } from "../../../../support/layer2/sequencerScene";
 import { until } from "../../../../support/until";
 
-describe("Sequencer Reachability", () => {
+describe("Sequencer Reachability: whether the sequencer can be reached at its public URL", () => {
   it("reports reachable after three successful probes in a row, until a probe fails or is overdue", () => {
     let now = 0;
     const reachability = new Reachability({ monotonic: () => now });
@@ -50,12 +50,12 @@ describe("Sequencer: grace period for move timeouts after an outage", () => {
     return at;
   }
 
-  it("eventually times out an idle player even if the proxy is down for 12 of every 37 seconds [SEQ-8]", async () => {
+  it("eventually times out an idle player even if the sequencer is unreachable for 12 of every 37 seconds [SEQ-8]", async () => {
     // The sequencer is available for 22 seconds of each period, so a minute takes until the third period.
     expect(await timedOutAt(60, (second) => second % 37 >= 12)).to.be.within(60 + 2 * 37, 60 + 3 * 37);
   });
 
-  it("eventually times out an idle player at a protected table even if the proxy is down once in every grace period [SEQ-8]", async () => {
+  it("eventually times out an idle player at a table with one-hour turns, even if a short outage recurs every 15 minutes [SEQ-8]", async () => {
     expect(await timedOutAt(3_600, (second) => second % 900 >= 12)).to.be.within(3_600 + 960, 3_600 + 1_020);
   });
 
@@ -63,7 +63,7 @@ describe("Sequencer: grace period for move timeouts after an outage", () => {
     expect(await timedOutAt(60, (second) => second !== 59)).to.be.above(120);
   });
 
-  it("does not elapse while a table's moves are being rejected, but does if they are rejected only occasionally", async () => {
+  it("postpones a timeout for as long as a table's moves are constantly rejected, but only briefly if rejections are occasional", async () => {
     const rejecting = (isNow: (second: number) => boolean) =>
       timedOutAt(60, (second, timeouts) => {
         if (isNow(second)) timeouts.rejected(1);
@@ -112,7 +112,7 @@ describe("Sequencer: outages at a table with one-minute turns", () => {
     await scene.reaches(session, { kind: "FinishedSession" });
   });
 
-  it("rejects timeouts with WRONG_TIME while the proxy is down for 70 seconds, and grants another turn afterward [SEQ-8]", async () => {
+  it("rejects timeouts with WRONG_TIME while the sequencer is unreachable for 70 seconds, and grants another turn afterward [SEQ-8]", async () => {
     await begin({ isProbed: true });
     await probe(70, false);
     expect([scene.running.sequencer.probed(false), await timeOut()]).to.deep.equal(["unreachable", "WRONG_TIME"]);
@@ -170,7 +170,7 @@ describe("Sequencer: outages at a table with one-minute turns", () => {
     await expectGrace();
   });
 
-  it("grants another turn after a player's reserved move was dropped from the full mempool [SEQ-8]", async () => {
+  it("gives a player another turn before a timeout if their move was rejected with BUSY because the mempool was full [SEQ-8]", async () => {
     const mempool = { transactions: 16, bytes: 4_096 };
     await begin({ mempool });
     await probe(58, true);

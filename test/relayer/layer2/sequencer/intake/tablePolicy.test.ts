@@ -17,7 +17,7 @@ describe("Sequencer: policy for opening and joining tables", () => {
 
   const open = (terms: Parameters<SequencerScene["opening"]>[1]) => scene.send(0, scene.opening(0, terms));
 
-  it("rejects a wager above the cap at a fast table with STAKE_TOO_HIGH, even if opened through L1, but not at a protected table", async () => {
+  it("rejects a wager above the cap with STAKE_TOO_HIGH only if turns are shorter than an hour, even at a table opened through L1", async () => {
     const high = { moveSeconds: 3_599, stake: 101n };
     const session = scene.game + 1;
     scene.chain.enqueue({ kind: "Forced", sender: player(0).address, body: encodeTransaction(scene.opening(0, high)) });

@@ -51,7 +51,7 @@ async function round(
 const ending = (session: number): readonly string[] => [`SessionTimeout ${session}`, `SessionSettle ${session}`];
 
 describe("Sequencer Timeouts: automatically timing out idle players", () => {
-  it("submits a timeout only after the deadline, and at most once per player if the game never ends", async () => {
+  it("submits no timeout before the deadline, and only a limited number of them for a game that never ends", async () => {
     const timeouts = await overdue(10_000);
     expect(await round(timeouts, DEADLINE)).to.deep.equal([]);
     for (const expected of [ending(1), ending(1), []]) {
@@ -59,7 +59,7 @@ describe("Sequencer Timeouts: automatically timing out idle players", () => {
     }
   });
 
-  it("times out cheap games first, and only one of the most expensive games per round", async () => {
+  it("times out games with low gas costs first, and only one game with the max gas cost in each pass over the tables", async () => {
     expect(await round(await overdue(1_000_000, 1_000_000, 10_000), DEADLINE + 1n)).to.deep.equal([
       ...ending(3),
       ...ending(1),
@@ -77,7 +77,7 @@ describe("Sequencer Timeouts: automatically timing out idle players", () => {
   const isHeldFrom = (timeouts: Timeouts, time: bigint): boolean =>
     !timeouts.allows(1, headerAt(time + 60n)) && timeouts.allows(1, headerAt(time + 61n));
 
-  it("waits an extra turn after an outage that began in the middle of a round of timeouts [SEQ-8]", async () => {
+  it("delays timeouts by one turn after an outage that began during a pass over the overdue tables [SEQ-8]", async () => {
     const timeouts = await overdue(10_000);
     await round(timeouts, DEADLINE + 1n, "RULES_REJECTED", () => {
       clock = { now: 2_000_000, monotonic: 11_000 };
@@ -92,7 +92,7 @@ describe("Sequencer Timeouts: automatically timing out idle players", () => {
     expect(isHeldFrom(timeouts, 2_000n)).to.equal(true);
   });
 
-  it("waits an extra turn only at the table where a player's reserved move was rejected [SEQ-8]", async () => {
+  it("delays the timeout by one turn only at the table where the sequencer was too busy to accept a player's move [SEQ-8]", async () => {
     const timeouts = await overdue(10_000, 10_000);
     await round(timeouts, DEADLINE);
     timeouts.rejected(1);

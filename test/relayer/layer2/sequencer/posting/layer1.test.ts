@@ -113,7 +113,7 @@ describe("Sequencer's L1 client against the Rollup contract", () => {
     expect(rig.reader.finalCalls).to.equal(calls);
   });
 
-  it("reads the move halt period that applies to a given timestamp", async () => {
+  it("reads the scheduled pause of game moves (movesHalt) that applies at a given timestamp", async () => {
     const { layer1, signal, rollup } = await begin();
     const now = BigInt(await time.latest());
     const from = now + PARAMS.challengeSeconds + 2n * DAY;

@@ -134,7 +134,7 @@ describe("Poster: posting batches to L1", () => {
     }
   });
 
-  it("switches between blobs and calldata if a batch that was sealed before a mode change does not fit the configured mode", async () => {
+  it("posts a batch as calldata if it is too large for blobs, and in blobs if it has too many segments for calldata, whatever the mode", async () => {
     const toBlobs = new Bench("blobs");
     const toCalldata = new Bench("calldata");
     await toBlobs.post(sealed(segment(MAX_BLOB_BODY)));
@@ -218,7 +218,7 @@ describe("hardLimits: batch size limits", () => {
     ).to.equal(false);
   });
 
-  it("leaves one segment for transactions after the max number of worst-case L1 queue entries", () => {
+  it("caps a batch's L1 queue entries so that one segment remains for other transactions, even if every entry has the max cost", () => {
     for (const route of ["calldata", "blobs", "cheapest"] as const) {
       const { entries, segments } = hardLimits(route, 1);
       // A segment's meter allows three of the heaviest entries, time-outs.

@@ -9,7 +9,7 @@ const COST = 10_000;
 const SPONSORED = { id: 7n, quotas: [] };
 const SEAT = { key: "seat", everyMs: 30_000 };
 
-describe("Sequencer Quotas", () => {
+describe("Sequencer Quotas: allowances that pay for players' transactions", () => {
   let time: number;
   let quotas: Quotas;
   let strangers: number;
@@ -69,7 +69,7 @@ describe("Sequencer Quotas", () => {
     for (let i = 0; i < 10; i++) expect(flood()).to.deep.equal(expected);
   });
 
-  it("charges a player's transactions to the game's staked quota and then to its sponsorship, each within its limit", () => {
+  it("charges a player's transactions to the game's stake-backed quota, then to the operator's quota for sponsored games, up to each limit", () => {
     paidBy(500, stranger);
     const one = stranger({ game: SPONSORED });
     expect(paidBy(30, () => one)).to.deep.equal({ game: 20, nobody: 10 });
@@ -116,7 +116,7 @@ describe("Sequencer Quotas", () => {
     ["a game developer's small staking quota", { game: { id: 9n, quotas: [stake(0.001)] } }, "game"],
     ["the free quota", {}, "free"],
   ] as const) {
-    it(`charges waiting transactions to the next available quota, while one remains, if they were admitted under ${name}`, () => {
+    it(`pays for queued transactions only while some quota has room at execution, even if they were admitted under ${name}`, () => {
       const waiting = Array.from({ length: 600 }, () => stranger(more)).map((payer) => ({
         payer,
         taken: quotas.take(payer, COST)!,

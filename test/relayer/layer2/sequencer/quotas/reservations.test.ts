@@ -31,12 +31,12 @@ describe("Sequencer Reservations: capacity reserved for tables' moves", () => {
     }
   }
 
-  it("caps reservations at 3.1% of capacity per anonymous IP address, 25% in total, 40% with sponsored games and 50% with stakers", () => {
+  it("lets tables reserve 3.1% of capacity per anonymous IP address and 25% in total, or up to 40% if sponsored and 50% for stakers", () => {
     expect([fill({ source: "one" }), fill(), fill({ isSponsored: true })]).to.deep.equal([12, 88, 60]);
     expect([fill({ stakes: [["1 %", 5_000]] }), fill({ stakes: [["99 %", 495_000]] })]).to.deep.equal([2, 38]);
   });
 
-  it("gives each identified client three tables, even after anonymous users have used up their shared IP address's allowance", () => {
+  it("lets a client with a client token reserve three tables, even after anonymous users at its IP address have used up their allowance", () => {
     const source = "school";
     expect([fill({ source }), fill({ source, client: "client:a" })]).to.deep.equal([12, 3]);
     reservations.update([{ index: tables, after: undefined }]);
@@ -59,12 +59,12 @@ describe("Sequencer Reservations: capacity reserved for tables' moves", () => {
     expect([booked.indexOf(false), fill({ source: "school", isSponsored: true })]).to.deep.equal([40, 0]);
   });
 
-  it("caps a whole IPv6 /48 at a quarter of the capacity that anyone may reserve", () => {
+  it("limits a whole IPv6 /48 to a quarter of the capacity that is open to users without a stake", () => {
     const booked = [1, 2, 3, 4].map((network) => fill({ source: clientIp(`2001:db8:1:${network}00::1`) }));
     expect(booked).to.deep.equal([12, 12, 1, 0]);
   });
 
-  it("counts a slow table as if its turns were four minutes long, to bound the load if all moves arrive at once", () => {
+  it("reserves as much for a table with very long turns as for one with four-minute turns, in case all moves arrive at once", () => {
     const applicant = { source: "one", isSponsored: false, stakes: [] };
     const loads = [60, 240, 77_760].map(
       (moveSeconds) => reservations.offer({ ...TABLE, moveSeconds }, applicant)?.load,
@@ -86,7 +86,7 @@ describe("Sequencer Reservations: capacity reserved for tables' moves", () => {
     expect(["one loan", "the next"].map((loan) => fill({ stakes: [[loan, 5_000, whole]] }))).to.deep.equal([2, 0]);
   });
 
-  it("restores running tables first, then tables that must start within a day, and keeps the stakers' share free", () => {
+  it("restores reservations after a restart for running tables first, then for tables due to start within a day, up to 40% of capacity", () => {
     const waiting: SessionLeaf = { ...TABLE, phase: WAITING, startBy: 86_400n };
     const restored = (running: number): readonly boolean[] => {
       const sessions = [waiting, { ...waiting, startBy: 100_000n }, ...Array<SessionLeaf>(running).fill(TABLE)];

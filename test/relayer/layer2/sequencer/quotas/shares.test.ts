@@ -109,7 +109,7 @@ describe("Sequencer Shares: delegating a staker's transaction quota", () => {
     expect(Math.min(...shares.ofOwner(BORROWER).map(([, perSecond]) => perSecond))).to.equal(51);
   });
 
-  it("does not grant extra quota if a new delegation is made every second", async () => {
+  it("gives the recipient no more than the staker's own quota if the staker makes a new delegation every second", async () => {
     const quotas = new Quotas(DEFAULTS.quotas, { monotonic: () => 1_000 * seconds });
     let used = 0;
     for (; seconds <= 20; seconds++) {

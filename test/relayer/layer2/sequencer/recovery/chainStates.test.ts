@@ -8,7 +8,7 @@ import { Mutex } from "../../../../../sdk/mutex";
 import { crypto } from "../../../../support/layer2/ledger";
 
 describe("ChainStates: copying the follower's L2 state for the sequencer", () => {
-  it("returns a consistent copy of one batch's state and the earlier posters, even while the follower keeps executing batches", async () => {
+  it("returns a consistent copy of one batch's state and the accounts that posted batches, even while the follower executes more", async () => {
     const ledger = new Ledger(crypto);
     const balance = { kind: "Balance", account: 1, asset: 0, amount: 0n } as const;
     const index = ledger.append(balance);

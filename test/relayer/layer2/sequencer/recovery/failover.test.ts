@@ -343,7 +343,7 @@ describe("Sequencer: leader failover with a shared log", () => {
     await becomes(standby, "leader");
   });
 
-  it("restarts its takeover and reposts if L1 has rolled back batches that the standby no longer has in memory", async () => {
+  it("retries a standby's takeover and posts the batches again if L1 has rolled back batches that the standby no longer has in memory", async () => {
     const leader = await nodeAs("leader");
     const standby = await nodeAs("standby");
     chain.unsettled = 0;
@@ -460,7 +460,7 @@ describe("Sequencer: leader failover with a shared log", () => {
     expect(chain.latest.sealed?.transactions).to.equal(1);
   });
 
-  it("reports that it holds the lease while an invalid batch blocks its recovery, until the lease expires", async () => {
+  it("reports that it holds the leader lease until the lease expires, even while an invalid batch keeps it from rebuilding its state", async () => {
     let now = 0;
     const leaseClock = new PausableClock().pause();
     leaseClock.monotonic = () => now;

@@ -81,7 +81,7 @@ async function overtaken(poster?: Uint8Array) {
 }
 
 describeOnBothLogs("Sequencer: takeovers and restarts", () => {
-  it("adopts another account's batch automatically, and reapplies its own acknowledged transactions on top [SEQ-4]", async () => {
+  it("builds on a batch that another account posted, without operator action, and reapplies the transactions it acknowledged [SEQ-4]", async () => {
     const { one, hash } = await overtaken(player(98).address);
     const { sequencer, events } = one;
     await Promise.race([
@@ -105,7 +105,7 @@ describeOnBothLogs("Sequencer: takeovers and restarts", () => {
     expect(again).to.have.property("code", "FOREIGN_BATCH");
   });
 
-  it("continues from another sequencer's batch after a confirmed takeover, and keeps its own acknowledged transactions", async () => {
+  it("builds on another sequencer process's batch once the operator confirms the takeover, and keeps the transactions it acknowledged", async () => {
     const { chain, directory, states, one, hash } = await overtaken();
     await one.ended.catch(() => undefined);
     const { number } = chain.latest.batch;
@@ -142,7 +142,7 @@ describeOnBothLogs("Sequencer: takeovers and restarts", () => {
     await again.stop();
   });
 
-  it("throws TAKEOVER_REQUIRED if its log is empty but its key has already posted batches, unless a takeover is confirmed [SEQ-3]", async () => {
+  it("throws TAKEOVER_REQUIRED if its log is empty but its key has posted batches, unless the operator confirms a takeover [SEQ-3]", async () => {
     const chain = new MemoryChain();
     const directory = newDirectory();
     fund(chain, 3);

@@ -94,7 +94,7 @@ describeOnBothLogs("Sequencer's write-ahead log storage", () => {
     expect(log.checkpoints.map(({ batch }) => batch)).to.deep.equal([0n, 5n]);
   });
 
-  it("replaces the log only when the new log is complete", async () => {
+  it("keeps the old log across a restart until a replacement log has been written completely", async () => {
     await write(log, "a");
     await restart();
     await session.create(7n, bytesOf("abandoned"));

@@ -80,7 +80,7 @@ describe("Sequencer data directory: power loss", () => {
       }),
     ));
 
-  it("keeps a record that was acknowledged to a caller that arrived during a flush [SEQ-1]", () =>
+  it("keeps a record that was appended during another flush and then acknowledged [SEQ-1]", () =>
     expectToSurvivePowerLoss<readonly string[]>({
       initial: [],
       ignored: LOCK_FILES,
@@ -119,7 +119,7 @@ describe("Sequencer data directory: power loss", () => {
     });
   });
 
-  it("keeps the marker that the log was imported into PostgreSQL until the directory is taken into use again [SEQ-3]", () =>
+  it("keeps the directory's imported-into-PostgreSQL marker once it is written, and does not restore it once it is removed [SEQ-3]", () =>
     expectToSurvivePowerLoss({
       initial: false,
       async run(disk) {

@@ -70,7 +70,7 @@ describe("Sequencer WriteAheadLog", () => {
     expect(await kept(directory)).to.deep.equal(["a", "b", "c", "d"]);
   });
 
-  it("starts no concurrent flush for a caller that arrives between two flushes", async () => {
+  it("lets a write that arrives just before a queued disk flush share that flush, instead of starting a concurrent one", async () => {
     const directory = newDirectory();
     const log = await logWith(directory);
     log.append(bytes("a"));

@@ -21,7 +21,7 @@ describe("KzgThreads", () => {
     expect(await threads.commit(blob)).to.deep.equal(kzg.blobToKzgCommitment(blob));
   });
 
-  it("returns the same opening proof for a blob segment as the single-threaded code", async () => {
+  it("returns the same KZG proof for a rollup segment in a blob as the single-threaded code", async () => {
     expect(await threads.open([blob], 0)).to.deep.equal(openBlobSegment(kzg, [blob], 0));
   });
 });
