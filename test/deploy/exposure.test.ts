@@ -41,7 +41,7 @@ describe("checkExposure: COS that the token plan unlocks soon after launch", () 
 
   const excessive: Readonly<Record<string, Environment>> = {
     "vesting that started half a year ago": { COS_START: daysAgo(180n) },
-    "validator rewards that started two years ago": { RELEASE_START: daysAgo(730n) },
+    "validator rewards whose start is backdated by two years": { RELEASE_START: daysAgo(730n) },
     "an airdrop that is unlocked at launch": { AIRDROP_RESERVE: "200000000:0:1460" },
     "a reserve that vests in a month": { ECOSYSTEM_RESERVE: "0:100000000:30" },
     "node staking rewards that are paid out within a month": { NODE_REWARDS: "90000000:30" },

@@ -35,10 +35,8 @@ export async function seedAttestations({ network: { home }, fund }: Seeding): Pr
     return attestedIn(receipt?.logs ?? [], eas, await writer.getAddress());
   };
 
-  const [tea, honey] = [
-    { kind: "trace", lot: "TEA-7" },
-    { kind: "trace", lot: "HONEY-3" },
-  ] as const;
+  const tea = { kind: "trace", lot: "TEA-7" } as const;
+  const honey = { kind: "trace", lot: "HONEY-3" } as const;
   const picked = await write(farm, { ...tea, text: "Picked, 400 kg", document: CERTIFICATE }, mill);
   const packed = await write(mill, { ...tea, text: "Dried and packed", refersTo: picked }, shop);
   await write(shop, { ...tea, text: "On the shelf", refersTo: packed });

@@ -306,7 +306,7 @@ describe("StateChannels: expire, which handles a missed move deadline in a dispu
       .withArgs(end + 1n, end);
   });
 
-  it("settles a missed move in the last second of the max game duration", async () => {
+  it("still closes the channel if it is called in the last second of the max game duration", async () => {
     const { bout, state } = await playable();
     await time.setNextBlockTimestamp((await bout.status()).end);
     await bout.expire(state);
