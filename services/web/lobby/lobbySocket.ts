@@ -84,8 +84,9 @@ export function addLobby(
   const reads = new LobbyReads(app, config, clock);
   const subscriptions = changes?.subscriptions((client, text) => sockets.send([client], text));
   const send = (client: number, response: FromLobby): void => {
-    if (response.type === "begun") occupancy.begun(client);
-    const challenge = response.type === "begun" ? challenges.offer(client) : undefined;
+    // A game can begin after its player's connection has closed, and nothing would remove that connection's challenge.
+    const isSeated = response.type === "begun" && occupancy.begun(client);
+    const challenge = isSeated ? challenges.offer(client) : undefined;
     const time = response.type === "open" || response.type === "join" ? reads.estimatedTime() : undefined;
     sockets.send([client], JSON.stringify({ time, challenge, ...response }));
   };

@@ -32,9 +32,11 @@ export class Occupancy {
     this.neededAt.set(connection, this.clock.monotonic());
   }
 
-  /** Records that a connection's player has got a table. */
-  begun(connection: number): void {
-    if (this.neededAt.delete(connection)) this.seated.add(connection);
+  /** Records that a connection's player has got a table. Returns false if the connection has closed meanwhile. */
+  begun(connection: number): boolean {
+    const isOpen = this.neededAt.delete(connection);
+    if (isOpen) this.seated.add(connection);
+    return isOpen;
   }
 
   closed(connection: number): void {
