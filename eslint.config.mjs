@@ -8,7 +8,7 @@ const { APPLICATION_LISTS } = require("./tools/lint/applications.ts", import.met
 /** Compressed forms that put several steps on one line. */
 const COMPRESSED_SYNTAX = [
   {
-    selector: "SpreadElement > :matches(ObjectExpression, ArrayExpression)",
+    selector: ":matches(SpreadElement, JSXSpreadAttribute) > :matches(ObjectExpression, ArrayExpression)",
     message: "List these items directly. Spreading a literal turns off the check for unknown properties.",
   },
   {

@@ -80,7 +80,18 @@ function Board(props: Props) {
     const isOpen = showdown ? !isCalling || player === table.seat : known.length > 0;
     const isLoser = !isCalling && player === showdown?.loser;
     const isDue = !showdown && view.phase === "bid" && view.turn === player;
-    return <Seat key={player} {...{ table, player, hand, isOpen, isLoser, isDue }} face={bid?.face} />;
+    return (
+      <Seat
+        key={player}
+        table={table}
+        player={player}
+        hand={hand}
+        isOpen={isOpen}
+        isLoser={isLoser}
+        isDue={isDue}
+        face={bid?.face}
+      />
+    );
   });
   // The opponents sit in the order in which they bid after the player.
   const others = [...seats.slice((table.seat ?? -1) + 1), ...seats.slice(0, table.seat ?? 0)];

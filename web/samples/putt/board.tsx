@@ -131,5 +131,5 @@ connect((table) => {
   document.documentElement.lang = table.language;
   setMuted(table.isMuted === true);
   if (table.shares !== null) void table.summarize({ animationMs: view.path.length * TICK_MS + RESULT_MS });
-  render(<Board {...{ table, view, before }} />, document.body);
+  render(<Board table={table} view={view} before={before} />, document.body);
 });

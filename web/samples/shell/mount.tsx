@@ -53,7 +53,13 @@ export function mount<View, Choice>(
     if (table.shares !== null && summaryOf !== undefined) void table.summarize(summaryOf(view));
     const choices = table.canPlay ? game.choices(view, table.seat ?? -1) : [];
     render(
-      <Board {...{ table, view, seen, choices }} choose={(choice) => void choose(game, table, choice)} />,
+      <Board
+        table={table}
+        view={view}
+        seen={seen}
+        choices={choices}
+        choose={(choice) => void choose(game, table, choice)}
+      />,
       document.body,
     );
   });

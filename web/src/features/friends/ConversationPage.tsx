@@ -44,7 +44,7 @@ export function ConversationPage({ id }: { readonly id: string }) {
       <WithChat>
         {(chat) =>
           conversation !== undefined ? (
-            <Conversation {...{ chat, conversation, team }} />
+            <Conversation chat={chat} conversation={conversation} team={team} />
           ) : isAccount ? (
             <Empty text={t("This player is not your friend yet.")}>
               <Act label={t("Add friend")} action={() => chat.befriend(id)} />

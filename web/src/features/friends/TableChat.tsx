@@ -76,7 +76,7 @@ export function TableChat({ table, owners }: TableProps) {
   }, [last]);
   const show = () =>
     showSheet(t("Chat"), (done) => (
-      <WithChat>{(chat) => talk && <Talk {...{ chat, talk, revision, done }} />}</WithChat>
+      <WithChat>{(chat) => talk && <Talk chat={chat} talk={talk} revision={revision} done={done} />}</WithChat>
     ));
   return (
     <>

@@ -13,7 +13,7 @@ import { explained } from "./errorMessages";
  * the player dismisses the prompt.
  */
 export const editTeam = (chat: Chat, team?: Team): Promise<void> =>
-  showSheet(team ? t("Edit team") : t("Create team"), (done) => <TeamForm {...{ chat, team, done }} />);
+  showSheet(team ? t("Edit team") : t("Create team"), (done) => <TeamForm chat={chat} team={team} done={done} />);
 
 function TeamForm({ chat, team, done }: ChatProps & { readonly team: Team | undefined; done(): void }) {
   const present = team?.members.filter((key) => key !== chat.key) ?? [];

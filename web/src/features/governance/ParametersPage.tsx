@@ -14,7 +14,7 @@ import { GovernFrame, useGoverned, type SiteProps } from "./parts";
 type Props = SiteProps & { readonly parameter: Parameter };
 
 const All = ({ site }: SiteProps) =>
-  PARAMETERS.map((parameter) => <Card key={parameter.action} {...{ site, parameter }} />);
+  PARAMETERS.map((parameter) => <Card key={parameter.action} site={site} parameter={parameter} />);
 
 export const ParametersPage = () => <GovernFrame title={t("Governance")} Content={All} />;
 

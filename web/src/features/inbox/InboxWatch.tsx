@@ -24,7 +24,7 @@ export const InboxWatch = ({ account }: Pick<SourceProps, "account">) => (
   <>
     {chatNote() !== null && <Lazy isQuiet load={chatEntries} props={{}} />}
     {useInboxSources()?.map(([name, source]) => (
-      <Watch key={name} {...{ name, source, account }} />
+      <Watch key={name} name={name} source={source} account={account} />
     ))}
   </>
 );

@@ -67,7 +67,7 @@ function Market({ games }: { readonly games: readonly HostedGame[] }) {
         <Inventory
           owner={user.address.toLowerCase()}
           games={games}
-          actions={(item, catalogueItem) => <Owned {...{ user, item, catalogueItem }} />}
+          actions={(item, catalogueItem) => <Owned user={user} item={item} catalogueItem={catalogueItem} />}
         />
       )}
       {user && <OnLayer1 user={user} catalogue={catalogue} />}

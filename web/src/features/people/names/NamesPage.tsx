@@ -56,7 +56,7 @@ function Names({ site }: { readonly site: Site }) {
     <div class="column">
       <TextField label={t("Search for a name")} value={typed} placeholder={t("a to z, digits and hyphens")} />
       {text.trim() !== "" && text === settled.value ? (
-        <Offers {...{ site, text, free, shown }} />
+        <Offers site={site} text={text} free={free} shown={shown} />
       ) : (
         <p class="muted">
           {t("A name is shown instead of your address, and others can send payments to it. It never expires.")}{" "}
@@ -186,7 +186,7 @@ function Own({ user, shown }: AccountProps & { readonly shown: string }) {
     <Section title={t("Your names")}>
       <ul class="rows">
         {names.map((name) => (
-          <Held key={name} {...{ user, name, shown }} />
+          <Held key={name} user={user} name={name} shown={shown} />
         ))}
       </ul>
       <Age of={query} source={t("The indexer")} />

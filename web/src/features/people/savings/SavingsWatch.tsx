@@ -13,7 +13,7 @@ export function SavingsWatch({ account }: { readonly account: string }) {
     if (safes.length === 0) return null;
     const { Banner } = await import("./Banner");
     const notes = notesOf(account);
-    return safes.map((safe) => <Banner key={safe} {...{ account, safe }} known={notes[safe] ?? []} />);
+    return safes.map((safe) => <Banner key={safe} account={account} safe={safe} known={notes[safe] ?? []} />);
   });
   return <>{value}</>;
 }

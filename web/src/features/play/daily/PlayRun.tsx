@@ -81,13 +81,19 @@ function Attempt({ game: newest, again }: { readonly game: GameWithRules; again(
   );
   return (
     <Stage
-      {...{ game, play, seat: 0, players: [{ name: t("You") }], record: undefined }}
+      game={game}
+      play={play}
+      seat={0}
+      players={[{ name: t("You") }]}
+      record={undefined}
       back={`/play/${game.path}`}
       badge={run ? dateOf(day) : t("Loading…")}
       position={run && positionOf(run)}
       status={t("Daily challenge")}
       actions={<button onClick={again}>{t("Restart")}</button>}
-      result={run?.score !== undefined && <RunResult {...{ game, day, saving, again }} score={run.score} />}
+      result={
+        run?.score !== undefined && <RunResult game={game} day={day} saving={saving} again={again} score={run.score} />
+      }
     >
       <Failure problem={problem.value} />
     </Stage>

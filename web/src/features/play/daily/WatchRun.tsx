@@ -68,14 +68,12 @@ export function WatchRun(props: WatchProps) {
   );
   return (
     <Stage
-      {...{
-        game,
-        badge: dateOf(day),
-        players: [{ name: nameOf(owner) }],
-        seat: undefined,
-        record: undefined,
-        result: null,
-      }}
+      game={game}
+      badge={dateOf(day)}
+      players={[{ name: nameOf(owner) }]}
+      seat={undefined}
+      record={undefined}
+      result={null}
       back={`/play/${game.path}?day=${day}`}
       position={positionsAt(history, shown.value, { seat: null, seats: 1 }).position}
       status={isValid && verdict}

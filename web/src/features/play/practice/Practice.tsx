@@ -37,7 +37,7 @@ export function Practice({ game, back, level }: PracticeProps) {
   const again = (next: BotLevel | undefined): void => {
     round.value = { count: round.value.count + 1, level: next };
   };
-  return <Round key={round.value.count} {...{ game, back, again }} level={round.value.level} />;
+  return <Round key={round.value.count} game={game} back={back} again={again} level={round.value.level} />;
 }
 
 interface RoundProps extends Pick<PracticeProps, "game" | "back"> {
@@ -103,7 +103,12 @@ function Round({ game, back, level, again }: RoundProps) {
   );
   return (
     <Stage
-      {...{ game, back, badge: t("Practice"), players: [{ name: t("You") }, ...bots], seat: 0, record: table }}
+      game={game}
+      back={back}
+      badge={t("Practice")}
+      players={[{ name: t("You") }, ...bots]}
+      seat={0}
+      record={table}
       due={shares ? [] : [isTheirs ? Number(turn) : 0]}
       position={positions[0]}
       play={async (move) => table?.play(0, move)}

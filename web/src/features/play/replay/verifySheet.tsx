@@ -12,7 +12,7 @@ export function showVerification(record: GameRecord, shown: Outcome): void {
   showSheet(t("Verify this game"), (done) => (
     <>
       <div role="status">
-        <WithHistory record={record}>{(history) => <Verdict {...{ history, shown }} />}</WithHistory>
+        <WithHistory record={record}>{(history) => <Verdict history={history} shown={shown} />}</WithHistory>
       </div>
       {typeof record === "string" ? (
         <>

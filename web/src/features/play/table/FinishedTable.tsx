@@ -44,9 +44,11 @@ function Result({ result }: { readonly result: GameResult }) {
   const position = { seat: seat ?? null, seats: seats.length, state, note: null, shares, canPlay: false };
   return (
     <Stage
-      {...{ ...onlineTable(game, seats, result), seat, position }}
+      {...onlineTable(game, seats, result)}
+      seat={seat}
+      position={position}
       record={sessionId}
-      result={<Ending {...{ game, result, seat }} isPaid />}
+      result={<Ending game={game} result={result} seat={seat} isPaid />}
     />
   );
 }

@@ -95,7 +95,9 @@ export function LiveTable({ game, session: first, playerAccount }: LiveTableProp
   );
   return (
     <Stage
-      {...{ ...onlineTable(game, owners, session, extra), seat, board }}
+      {...onlineTable(game, owners, session, extra)}
+      seat={seat}
+      board={board}
       due={isPlaying ? due : []}
       position={
         position && { ...position, canPlay: position.canPlay && isArmed, ...(isPlaying && !result && { clock }) }
@@ -108,7 +110,9 @@ export function LiveTable({ game, session: first, playerAccount }: LiveTableProp
       result={
         result && (
           <Ending
-            {...{ game, result, seat }}
+            game={game}
+            result={result}
+            seat={seat}
             isPaid={view?.isPaid === true}
             isProvisional={view?.isProvisional !== false}
             isFresh={hasRun.current}

@@ -95,7 +95,8 @@ export function Stage(props: StageProps) {
             names={players.map(({ name }) => name)}
             board={props.board ?? game.manifest.board.cid}
             {...(replayed.value ?? { position: position && { ...position, isFirstGame } })}
-            {...{ onSummary, ...(play && { play }) }}
+            onSummary={onSummary}
+            {...(play && { play })}
           />
         </div>
         {props.cover}
@@ -110,7 +111,8 @@ export function Stage(props: StageProps) {
         <div class="table-status" hidden={isCovered}>
           {view.value === "replay" && record !== undefined && (
             <Replay
-              {...{ record, seat }}
+              record={record}
+              seat={seat}
               seats={players.length}
               onShow={(shown) => {
                 replayed.value = shown;

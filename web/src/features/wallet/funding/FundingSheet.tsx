@@ -47,7 +47,7 @@ export async function fund(user: ConnectedAccount, shortfall: Shortfall): Promis
       });
       outcome.then(done, done);
     };
-    return <Content {...{ user, shortfall, choices, status, choose }} leave={done} />;
+    return <Content user={user} shortfall={shortfall} choices={choices} status={status} choose={choose} leave={done} />;
   }).finally(() => closed.abort());
   if (outcome === undefined) throw new UserFacingError("CANCELLED", t("Cancelled."));
   return outcome;

@@ -90,11 +90,16 @@ function Tools({ world, draft, onEnd }: BuilderProps & { readonly draft: Draft }
   return (
     <section class="panel builder" aria-label={t("Build")}>
       <Palette
-        {...{ world, onModel, onTable }}
+        world={world}
+        onModel={onModel}
+        onTable={onTable}
         creations={creations.filter(({ isHeld, creation }) => isHeld || !creation.model?.lock)}
       />
       <SelectedObject
-        {...{ world, draft, chosen, run }}
+        world={world}
+        draft={draft}
+        chosen={chosen}
+        run={run}
         tickets={creations.filter(({ creation }) => creation.kind === "ticket")}
       />
       <Failure problem={problem} />
