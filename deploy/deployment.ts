@@ -47,6 +47,17 @@ export async function deploy(given: DeploymentOptions): Promise<Deployment> {
   return handOver(options);
 }
 
+/** Counts the steps of a full deployment that creates this many contracts. Each step is one transaction. */
+export function stepCountOf({ games, lanes }: DeploymentParameters, contractCount: number): number {
+  const rolesAndHandover = 2;
+  const laneSteps = lanes.length + lanes.filter(hasFees).length;
+  return contractCount + (games?.samples.length ?? 0) + laneSteps + rolesAndHandover;
+}
+
+function hasFees({ fees = NO_FEES }: LaneParameters): boolean {
+  return fees.base + fees.perGas + fees.perByte > 0n;
+}
+
 async function deploymentOf(run: Run): Promise<Deployment> {
   const { parameters, signer } = run.options;
   return { parameters, ...(await connectContracts(run.deploymentFile, signer, run.artifacts)) };
@@ -96,12 +107,16 @@ async function addLane(run: Run, lane: LaneParameters): Promise<void> {
 }
 
 /** Sets a lane's fees, which start at zero. After the handover, only the multisig changes them. */
-async function setFees(run: Run, { chainId, fees = NO_FEES }: LaneParameters): Promise<void> {
+async function setFees(run: Run, lane: LaneParameters): Promise<void> {
   if (run.deploymentFile.handedOver) return;
+  const { chainId, fees = NO_FEES } = lane;
+  const step = `fees of lane ${chainId}`;
   const gateway = await run.contract("Gateway");
   const { base, perGas, perByte } = await gateway.laneFees(chainId);
-  if (base === fees.base && perGas === fees.perGas && perByte === fees.perByte) return;
-  const step = `fees of lane ${chainId}`;
+  if (base === fees.base && perGas === fees.perGas && perByte === fees.perByte) {
+    if (hasFees(lane)) await run.observe({ step, phase: "done" });
+    return;
+  }
   await requireAdmin(run, step);
   const data = gateway.interface.encodeFunctionData("setFees", [chainId, fees]);
   await run.send(step, { to: await gateway.getAddress(), data });

@@ -34,5 +34,11 @@ export const isLocalChain = (chainId: bigint): boolean =>
 /** Returns true for chains whose native token has no value, which are BSC's testnet and local chains. */
 export const isTestChain = (chainId: bigint): boolean => chainId === 97n || isLocalChain(chainId);
 
+/** Returns the symbol of a chain's native token for messages, or `native tokens` if the chain is unknown. */
+export function nativeSymbolOf(chainId: bigint): string {
+  if (chainId === 97n) return "tBNB";
+  return isBsc(chainId) || isLocalChain(chainId) ? "BNB" : "native tokens";
+}
+
 /** Returns a chain's minimum gas price in wei, or 0 if the chain is unknown. */
 export const defaultMinGasPrice = (chainId: bigint): bigint => BSC.get(chainId)?.defaultMinGasPrice ?? 0n;

@@ -1,0 +1,104 @@
+import { formatEther } from "ethers";
+import { buildCompilations } from "../../deploy/build/compilation";
+import { deploy, stepCountOf, type Deployment } from "../../deploy/deployment";
+import {
+  deploymentFilePath,
+  fileDeploymentStore,
+  memoryDeploymentStore,
+  type DeploymentFile,
+} from "../../deploy/deploymentFile/deploymentFile";
+import { withDeploymentLock } from "../../deploy/deploymentFile/deploymentLock";
+import { buildOrigin } from "../../deploy/deploymentFile/origin";
+import { deployerOf } from "../../deploy/deploymentRun";
+import type { DeploymentParameters } from "../../deploy/parameters";
+import { checkExposure } from "../../deploy/parameters/exposure";
+import { preflight, type Preflight } from "../../deploy/preflight";
+import { readRoleTable } from "../../deploy/roles/roleTable";
+import { feesOf, noMoreThan } from "../../deploy/transactions/gasPrice";
+import { withExplainedErrors, type Session } from "../session";
+import type { TaskSigner } from "../signers/accounts";
+import { TaskError } from "../taskError";
+import { briefQuestion, describePlan, fullQuestion } from "./describePlan";
+import { DeploymentProgress } from "./deploymentProgress";
+
+export interface DeploymentRequest {
+  /** The deployer, which pays for every transaction and keeps no role. */
+  readonly account: TaskSigner;
+  readonly parameters: DeploymentParameters;
+  /** Omits the cautions, the account notes, the exposure and the address table, for parameters that nobody chose. */
+  readonly isBrief?: boolean;
+}
+
+/**
+ * Checks a deployment, asks for confirmation, sends the steps that are still missing, and checks the resulting roles.
+ * Returns the deployment file.
+ *
+ * @throws TaskError if a check fails, if the user declines, or if a step fails. Calling it again resumes the deployment.
+ */
+export function runDeployment(session: Session, request: DeploymentRequest): Promise<DeploymentFile> {
+  return withExplainedErrors(session, async () => {
+    const { account, parameters, isBrief = false } = request;
+    const { artifacts, provider, say } = session;
+    // Set fees explicitly on a local chain too, where Hardhat would raise the gas price with each transaction, far
+    // above the estimate shown.
+    const fees = session.fees ?? (() => feesOf(provider, session.chainId));
+    const plan = await preflight({ deployer: account.address, provider, parameters, artifacts, fees });
+    await confirmPlan(session, request, plan);
+
+    const signer = deployerOf({ signer: account, parameters });
+    const path = session.deploymentPath;
+    // The in-process chain is discarded when this command ends, so a saved deployment file would be stale.
+    const isTemporary = session.network === "hardhat" && path === deploymentFilePath("hardhat");
+    const progress = new DeploymentProgress(say, stepCountOf(parameters, plan.missing.length + plan.present.length));
+    const run = (): Promise<Deployment> =>
+      deploy({
+        signer,
+        parameters,
+        deploymentStore: isTemporary ? memoryDeploymentStore() : fileDeploymentStore(path),
+        artifacts,
+        observe: (event) => progress.observe(event),
+        origin: buildOrigin(buildCompilations(session.hre.config.paths.artifacts)),
+        fees: noMoreThan(plan.gasPrice, fees),
+      });
+    const { deploymentFile } = await (isTemporary ? run() : withDeploymentLock(path, run));
+
+    if (!isBrief) for (const line of addressTable(deploymentFile)) say(line);
+    await checkRoles({ ...session, provider: signer.provider ?? provider }, parameters, deploymentFile);
+    say(
+      `${progress.gasUsed} gas used, ${formatEther(progress.paid)} native tokens paid. Deployer ` +
+        `${deploymentFile.deployer} holds no role.`,
+    );
+    say(isTemporary ? "Not saved: the in-process chain is temporary" : `Deployment saved to ${path}`);
+    await session.said();
+    return deploymentFile;
+  });
+}
+
+/** Prints the plan, and asks for confirmation unless nothing remains to be sent. */
+async function confirmPlan(session: Session, request: DeploymentRequest, plan: Preflight): Promise<void> {
+  const { account, parameters, isBrief = false } = request;
+  if (!isBrief) for (const line of describePlan(plan, parameters)) session.say(`  ${line}`);
+  if (plan.gas === 0n) return;
+  const exposure = checkExposure(parameters, await session.time());
+  if (!isBrief) for (const line of exposure) session.say(`  ${line}`);
+  await session.confirm(isBrief ? briefQuestion(plan, parameters) : fullQuestion(plan, parameters, account.address));
+}
+
+function addressTable({ contracts }: DeploymentFile): readonly string[] {
+  const width = Math.max(...Object.keys(contracts).map((name) => name.length));
+  return Object.entries(contracts).map(([name, { address }]) => `${name.padEnd(width)} ${address}`);
+}
+
+async function checkRoles(
+  { provider, artifacts, say }: Session,
+  parameters: DeploymentParameters,
+  deploymentFile: DeploymentFile,
+): Promise<void> {
+  const { rows, complete } = await readRoleTable({ provider, parameters, deploymentFile, artifacts });
+  const different = rows.filter(({ verdict }) => verdict !== "same");
+  if (different.length > 0) {
+    const list = different.map(({ verdict, role, ability, member }) => `${verdict}: ${role}, ${ability}, ${member}`);
+    throw new TaskError(`The roles on chain differ from deploy/roles/roles.ts and the parameters:\n${list.join("\n")}`);
+  }
+  if (!complete) say("This RPC endpoint does not serve logs. Run `roles` and `verify:state` with one that does.");
+}
