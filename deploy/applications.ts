@@ -2,6 +2,7 @@ import type { Application } from "./application";
 import { COVER_APP } from "./apps/cover";
 import { DISTRIBUTION_APP } from "./apps/distribution";
 import { EAS_APP } from "./apps/eas";
+import { ECHO_APP } from "./apps/echo";
 import { GOVERNANCE_APP } from "./apps/governance";
 import { ITEMS_APP } from "./apps/items";
 import { MINING_APP } from "./apps/mining";
@@ -24,6 +25,7 @@ const LIST = [
   DISTRIBUTION_APP,
   SWAP_APP,
   EAS_APP,
+  ECHO_APP,
 ] as const;
 
 /** The exact type of any application in the list. */

@@ -16,6 +16,7 @@ export type AbiName =
   | "Delegation"
   | "Distributions"
   | "EAS"
+  | "Echo"
   | "Files"
   | "GameAssets"
   | "GameEngine"

@@ -16,6 +16,7 @@ import type { CouncilAccessManagerAbi } from "./councilAccessManager";
 import type { DelegationAbi } from "./delegation";
 import type { DistributionsAbi } from "./distributions";
 import type { EASAbi } from "./eas";
+import type { EchoAbi } from "./echo";
 import type { FilesAbi } from "./files";
 import type { GameAssetsAbi } from "./gameAssets";
 import type { GameEngineAbi } from "./gameEngine";
@@ -89,6 +90,7 @@ export interface Abis {
   Delegation: DelegationAbi;
   Distributions: DistributionsAbi;
   EAS: EASAbi;
+  Echo: EchoAbi;
   Files: FilesAbi;
   GameAssets: GameAssetsAbi;
   GameEngine: GameEngineAbi;
