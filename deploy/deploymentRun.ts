@@ -5,7 +5,8 @@ import { DeploymentError } from "./deploymentError";
 import type { Fees } from "./transactions/gasPrice";
 import type { DeploymentParameters } from "./parameters";
 import type { DeploymentFile, Origin, DeploymentStore } from "./deploymentFile/deploymentFile";
-import { awaitPending, sendAndWait, type Sending } from "./transactions/transactions";
+import type { SendOptions } from "./transactions/sendAndConfirm";
+import { awaitPending, sendStep } from "./transactions/transactions";
 import { validateParameters } from "./validateParameters";
 
 /** A progress event. If the observer throws, the run stops, and the next run resumes from that point. */
@@ -31,6 +32,8 @@ export interface DeploymentOptions {
   /** Returns the compiler version and Git commit of a contract, which are stored with it in the deployment file. */
   readonly origin?: (name: ContractName) => Promise<Origin>;
   readonly observe?: (event: DeploymentEvent) => void | Promise<void>;
+  /** Prints the hash of each transaction as soon as it is sent, and what a long wait is for. */
+  readonly say?: SendOptions["say"];
   /** Returns the gas fees to offer for each transaction. If omitted, the signer chooses them. */
   readonly fees?: () => Promise<Fees>;
 }
@@ -74,7 +77,7 @@ export class Run {
     const deploymentFile = (await deploymentStore.load()) ?? empty;
     const run = new Run(options, options.artifacts ?? buildArtifacts(), provider, deployer, deploymentFile);
     await run.checkDeploymentFile(empty);
-    if (parameters.live) await awaitPending(run.sending());
+    if (parameters.live) await awaitPending(options.signer, run.sending());
     return run;
   }
 
@@ -123,7 +126,7 @@ export class Run {
   ): Promise<TransactionReceipt | undefined> {
     await this.observe({ step, phase: "sending" });
     const onRetry = (reason: string): Promise<void> => this.observe({ step, phase: "retrying", reason });
-    const receipt = await sendAndWait({ ...this.sending(), onRetry }, step, transaction).catch(
+    const receipt = await sendStep(this.options.signer, step, transaction, { ...this.sending(), onRetry }).catch(
       async (error: unknown) => {
         if (!(await done())) throw error;
         return undefined;
@@ -134,10 +137,10 @@ export class Run {
     return receipt;
   }
 
-  private sending(): Sending {
-    const { signer, fees, parameters } = this.options;
+  private sending(): SendOptions {
+    const { say, fees, parameters } = this.options;
     const { confirmations, pollMs } = parameters;
-    return { signer, provider: this.provider, confirmations, pollMs, ...(fees && { fees }) };
+    return { say, fees, confirmations, pollMs };
   }
 
   async contract<Name extends ContractName>(name: Name): Promise<ContractTypes[Name]> {

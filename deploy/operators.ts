@@ -1,9 +1,11 @@
-import { SigningKey, type BaseWallet, type ContractTransactionReceipt, type Provider, type Signer } from "ethers";
-import { NODE_STAKING } from "../protocol/abi/nodeStaking";
+import { SigningKey, type BaseWallet, type Provider, type Signer, type TransactionReceipt } from "ethers";
 import type { Rotation } from "../protocol/crosschain/header";
 import type { ContractTypes } from "./contracts";
 import { DeploymentError } from "./deploymentError";
 import { withGasMargin } from "../protocol/gasMargin";
+import { NodeStakingClient } from "../sdk/staking/nodeStakingClient";
+import { providerOf, type Request, type SendOptions } from "./transactions/sendAndConfirm";
+import { awaitPending, pollFor, sendStep } from "./transactions/transactions";
 
 type Registry = ContractTypes["ValidatorRegistry"];
 
@@ -37,22 +39,31 @@ export interface OperatorRegistration {
   readonly attester: BaseWallet;
   /** The public URL at which the validator's relayer serves its signatures. */
   readonly publicUrl: string;
-  /** The position ID of the operator's existing core node. By default, a new core node is staked. */
+  /** The position ID of the operator's existing core node. By default, it is searched for, or a new one is staked. */
   readonly position?: bigint;
   readonly commission?: CommissionTerms;
 }
 
-/** Registers an operator. A genesis operator becomes a validator immediately, and anyone else a candidate. */
+/**
+ * Registers an operator. A genesis operator becomes a validator immediately, and anyone else a candidate.
+ *
+ * It is safe to call this again after an interruption. It waits for the operator's pending transactions, reuses a core
+ * node that the operator already holds, and sends nothing if the operator is already registered with this signing key.
+ * @throws `DeploymentError` if a transaction does not succeed.
+ */
 export async function registerOperator(
   { validatorRegistry, nodeStaking }: ValidatorContracts,
   registration: OperatorRegistration,
-): Promise<ContractTransactionReceipt | null> {
+  options: SendOptions = {},
+): Promise<void> {
   if (validatorRegistry === undefined || nodeStaking === undefined) {
     throw new DeploymentError("This chain has no validator registry. Register validators on the home chain.");
   }
   const { operator, attester, publicUrl, commission = DEFAULT_COMMISSION } = registration;
   const account = await operator.getAddress();
-  const position = registration.position ?? (await stakeCoreNode(nodeStaking, operator));
+  await awaitPending(operator, options);
+  if ((await validatorRegistry.operatorOf(account)).signer === attester.address) return;
+  const position = registration.position ?? (await ensureCoreNode(await nodeStaking.getAddress(), operator, options));
   const terms = {
     position,
     signer: attester.address,
@@ -60,9 +71,8 @@ export async function registerOperator(
     publicUrl,
     consent: await consentOf(validatorRegistry, account, attester),
   };
-  const { register } = validatorRegistry.connect(operator);
-  const sent = await register(terms, { gasLimit: withGasMargin(await register.estimateGas(terms)) });
-  return sent.wait();
+  const call = await validatorRegistry.register.populateTransaction(terms);
+  await sendWithMargin(operator, `register ${account}`, call, options);
 }
 
 /** Returns a signature with which the signing key `attester` consents to being registered to the operator `account`. */
@@ -71,29 +81,73 @@ export async function consentOf(registry: Registry, account: string, attester: B
   return new SigningKey(attester.privateKey).sign(digest).compactSerialized;
 }
 
-async function stakeCoreNode(nodes: ContractTypes["NodeStaking"], operator: Signer): Promise<bigint> {
-  const value = await nodes.priceOf(CORE_NODE);
-  const { pledge } = nodes.connect(operator);
-  const gasLimit = withGasMargin(await pledge.estimateGas(CORE_NODE, 0n, { value }));
-  const sent = await pledge(CORE_NODE, 0n, { value, gasLimit });
-  const receipt = await sent.wait();
-  for (const log of receipt?.logs ?? []) {
-    const event = NODE_STAKING.parseLog(log);
-    if (event?.name === "NodePledged") return event.args.position;
+/** Returns the position of the operator's core node in the pool at `address`, and stakes one if it has none. */
+async function ensureCoreNode(address: string, operator: Signer, options: SendOptions): Promise<bigint> {
+  const nodes = new NodeStakingClient(providerOf(operator), { contract: () => ({ address }) });
+  const hasSent = (await operator.getNonce()) > 0;
+  const held = hasSent ? await findCoreNode(nodes, await operator.getAddress()) : undefined;
+  if (held !== undefined) return held;
+  const receipt = await sendWithMargin(operator, "stake a core node", await nodes.prepareStake("core"), options);
+  const opened = nodes.openedPosition(receipt);
+  if (opened === undefined) {
+    throw new DeploymentError(`The staking transaction ${receipt.hash} did not open a core node.`);
   }
-  throw new DeploymentError(`The staking transaction ${sent.hash} did not open a core node.`);
+  return opened.id;
+}
+
+/**
+ * How many of the newest positions to search for an account's core node. Each takes one call, because public RPC
+ * endpoints do not serve logs.
+ */
+const SEARCHED = 500n;
+
+/**
+ * Returns the newest core node that `account` holds among the last `searched` positions.
+ * @throws `DeploymentError` if it finds none and older positions remain unchecked.
+ */
+export async function findCoreNode(
+  nodes: NodeStakingClient,
+  account: string,
+  searched = SEARCHED,
+): Promise<bigint | undefined> {
+  const last = await nodes.lastPositionId();
+  for (let position = last; position > 0n; position--) {
+    if (last - position === searched) {
+      throw new DeploymentError(
+        `${account} has no core node among the last ${searched} staking positions. Pass --position with the ID of ` +
+          "an older core node, or of a new one that you create with node:pledge.",
+      );
+    }
+    if ((await nodes.ownerOf(position)) !== account) continue;
+    if ((await nodes.kindOf(position)) === "core" && (await nodes.stateOf(position)) === "held") return position;
+  }
+  return undefined;
+}
+
+async function sendWithMargin(
+  signer: Signer,
+  step: string,
+  { to, data = "0x", value = 0n }: Request,
+  options: SendOptions,
+): Promise<TransactionReceipt> {
+  const gasLimit = withGasMargin(await signer.estimateGas({ to, data, value }));
+  return sendStep(signer, step, { to, data, value, gasLimit }, options);
 }
 
 /**
  * Publishes the registered operators' signing keys as the next epoch (signer set) of the home chain's gateway. Anyone
- * can do this.
+ * can do this, but the registry rejects it if the last epoch is too recent.
+ * @throws `DeploymentError` if the transaction does not succeed.
  */
-export async function publishEpoch(registry: Registry, caller: Signer): Promise<Rotation> {
-  const sent = await registry.connect(caller).publishEpoch();
-  await sent.wait();
-  const epoch = await registry.latestEpoch();
-  const { validUntil, signers } = await registry.epochRecord(epoch);
-  return { epoch, validUntil, signers: [...signers] };
+export async function publishEpoch(registry: Registry, caller: Signer, options: SendOptions = {}): Promise<Rotation> {
+  const call = await registry.publishEpoch.populateTransaction();
+  const { blockNumber: blockTag } = await sendWithMargin(caller, "publish the epoch", call, options);
+  const read = async (): Promise<Rotation> => {
+    const epoch = await registry.latestEpoch({ blockTag });
+    const { validUntil, signers } = await registry.epochRecord(epoch, { blockTag });
+    return { epoch, validUntil, signers: [...signers] };
+  };
+  return pollFor("the RPC endpoint to return the published epoch", read, options);
 }
 
 /** The longest time for which a gateway allows an epoch to be valid. */

@@ -1,3 +1,4 @@
+import { createRequire } from "node:module";
 import { createInterface } from "node:readline/promises";
 import { parseUnits, type Provider } from "ethers";
 import type { HardhatRuntimeEnvironment } from "hardhat/types";
@@ -7,17 +8,20 @@ import { EnvironmentReader, type Environment } from "../deploy/parameters/enviro
 import { feesOf, type Fees } from "../deploy/transactions/gasPrice";
 import { isLocalChain } from "../deploy/parameters";
 import { deploymentFilePath } from "../deploy/deploymentFile/deploymentFile";
+import { TRIAL_NETWORK, trialPaths } from "../deploy/trial/trialNetwork";
 import type { LogSearch } from "../runtime/chain/logs/logHistory";
+import { counted } from "../protocol/counted";
 import { printable } from "../sdk/printable";
 import { accountsOf, namesAccount, type TaskSigner } from "./signers/accounts";
 import { compile, taskArtifacts } from "./artifacts";
 import { NamedAccounts } from "./namedAccounts";
 import { TaskError } from "./taskError";
 import { explain } from "./explain";
-import { NoWalletResponseError } from "./signers/noResponse";
 import { lostEndpoint } from "../deploy/rpcErrors";
 import type { BuildArgs, LogArgs } from "./taskParams";
 import { parseAccount } from "./parseValues";
+import type * as OpenTrial from "./trial/openTrial";
+import { waitForOf, type WaitFor } from "./waitFor";
 
 /**
  * Handles a check that is incomplete because the RPC endpoint does not serve logs. Prints a warning if `--without-logs`
@@ -74,6 +78,8 @@ export interface Session {
   /** Returns the timestamp of the pending block, in Unix seconds. Falls back to the latest block. */
   time(): Promise<bigint>;
   say(line: string): void;
+  /** Wrap every wait that can take more than a few seconds in this function, except a prompt. */
+  readonly waitFor: WaitFor;
   /**
    * Resolves when all output has been flushed. Hardhat exits without waiting for a slow reader of stdout, which would
    * truncate the output.
@@ -86,8 +92,14 @@ export interface Session {
   confirm(what: string): Promise<void>;
 }
 
+/** Loads the trial's code, which no other network needs. */
+const loadTrial = (): typeof OpenTrial => createRequire(__filename)("./trial/openTrial") as typeof OpenTrial;
+
 export async function openSession(hre: HardhatRuntimeEnvironment, args: BuildArgs): Promise<Session> {
-  const { chainId } = await reaching(hre, () => hre.ethers.provider.getNetwork());
+  const waitFor = waitForOf(args);
+  const trial = hre.network.name === TRIAL_NETWORK ? loadTrial() : undefined;
+  const connecting = reaching(hre, () => trial?.connectTrial(hre) ?? hre.ethers.provider.getNetwork());
+  const { chainId } = await waitFor(`the RPC endpoint of ${hre.network.name}`, connecting);
   const live = !isLocalChain(chainId);
   const say = (line: string): void => {
     if (args.quiet !== true) console.log(printable(line));
@@ -95,7 +107,8 @@ export async function openSession(hre: HardhatRuntimeEnvironment, args: BuildArg
   // The accounts are cached, so that the user is prompted for a keystore's password only once.
   let accounts: Promise<readonly TaskSigner[]> | undefined;
   const signers = (): Promise<readonly TaskSigner[]> => {
-    accounts ??= accountsOf(hre, live, chainId, process.env);
+    const usesTrialKey = trial !== undefined && !namesAccount(process.env);
+    accounts ??= usesTrialKey ? trial.trialSigners(hre) : accountsOf(hre, live, chainId, process.env);
     return accounts;
   };
   const deploymentPath = args.deployment ?? deploymentPathOf(hre.network.name);
@@ -109,13 +122,13 @@ export async function openSession(hre: HardhatRuntimeEnvironment, args: BuildArg
     chainId,
     live,
     provider: hre.ethers.provider,
-    artifacts: taskArtifacts(hre, args.noCompile === true),
+    artifacts: taskArtifacts(hre, args.noCompile === true, args),
     deploymentPath,
     account: (key, value) => named.resolve(key, value),
     accountOrSender: async (key, value) => (value === undefined ? (await signer()).address : named.resolve(key, value)),
     signer,
     async signerAtHand() {
-      if (live && !namesAccount(process.env)) return undefined;
+      if (live && trial === undefined && !namesAccount(process.env)) return undefined;
       if (from === undefined) return chooseSigner(hre, await signers(), args.from);
       return (await signers()).find(({ address }) => address === from);
     },
@@ -135,6 +148,7 @@ export async function openSession(hre: HardhatRuntimeEnvironment, args: BuildArg
       return BigInt(block?.timestamp ?? 0);
     },
     say,
+    waitFor,
     said: () => new Promise((done) => process.stdout.write("", () => done())),
     async confirm(what) {
       say(what);
@@ -162,7 +176,7 @@ async function askToSend(hre: HardhatRuntimeEnvironment, chainId: bigint): Promi
  * deploy contracts or compare bytecode use this, because they must not rely on prebuilt (packed) artifacts.
  */
 export async function openBuildSession(hre: HardhatRuntimeEnvironment, args: BuildArgs): Promise<Session> {
-  if (args.noCompile !== true) await compile(hre);
+  if (args.noCompile !== true) await compile(hre, args);
   return openSession(hre, { ...args, noCompile: true });
 }
 
@@ -197,6 +211,7 @@ export function deploymentPathOf(network: string): string {
     localhost: process.env.LOCALHOST_DEPLOYMENT,
     bscTestnet: process.env.BSC_TESTNET_DEPLOYMENT,
     custom: process.env.CUSTOM_DEPLOYMENT,
+    [TRIAL_NETWORK]: trialPaths(process.env).deployment,
   };
   const file = elsewhere[network] ?? "";
   return file === "" ? deploymentFilePath(network) : file;
@@ -218,7 +233,7 @@ function chooseSigner(
     const found = signers[Number(from)];
     if (found === undefined) {
       throw new TaskError(
-        `--from ${from}: there is no account with this index. The network has ${signers.length} accounts, ` +
+        `--from ${from}: there is no account with this index. The network has ${counted(signers.length, "account")}, ` +
           "numbered from 0.",
       );
     }
@@ -258,13 +273,6 @@ export async function withExplainedErrors<Result>(session: Session, action: () =
   } catch (error) {
     if (error instanceof TaskError) throw error;
     if (error instanceof DeploymentError) throw new TaskError(error.message, error);
-    if (error instanceof NoWalletResponseError) {
-      throw new TaskError(
-        `The wallet did not respond (${error.message}), but the transaction may still be sent. Check the ` +
-          "account's transactions before you run this command again.",
-        error,
-      );
-    }
     const lost = lostEndpoint(error);
     if (lost !== undefined) {
       throw new TaskError(

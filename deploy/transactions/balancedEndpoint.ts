@@ -9,13 +9,13 @@ import {
   type Provider,
   type Signer,
   type TransactionRequest,
-  type TransactionResponse,
   type TypedDataDomain,
   type TypedDataField,
 } from "ethers";
 import { setTimeout as delay } from "node:timers/promises";
 import { DeploymentError } from "../deploymentError";
 import { nodeErrorOf } from "../rpcErrors";
+import { signOrSend, type Signed, type SignsOrSends } from "./signOrSend";
 
 /**
  * The maximum time to wait for the slowest node behind a load-balanced RPC endpoint to receive a block that another
@@ -49,7 +49,7 @@ interface Requests {
  * `latest` with the highest block that any node has reported, so that a read never returns state from before the
  * account's last transaction.
  */
-class BalancedProvider extends JsonRpcApiProvider {
+export class BalancedProvider extends JsonRpcApiProvider {
   private head = 0;
   private lookedAt = Number.NEGATIVE_INFINITY;
   private chain: Promise<Network> | undefined;
@@ -101,17 +101,15 @@ class BalancedProvider extends JsonRpcApiProvider {
   }
 
   private saw(block: unknown): void {
-    if (typeof block === "string") this.head = Math.max(this.head, Number(block));
+    if (typeof block === "string" && Number(block) > this.head) this.head = Number(block);
   }
 }
 
 /**
- * A signer for a load-balanced RPC endpoint. It tracks its own nonce, so that a lagging node's transaction count cannot
- * make it reuse one.
+ * A signer for a load-balanced RPC endpoint. Its next nonce counts every transaction whose receipt it has seen, so that
+ * a lagging node cannot make it reuse one.
  */
-export class BalancedSigner extends AbstractSigner<BalancedProvider> {
-  private nextNonce = 0;
-
+export class BalancedSigner extends AbstractSigner<BalancedProvider> implements SignsOrSends {
   private constructor(
     private readonly signer: Signer,
     provider: BalancedProvider,
@@ -138,16 +136,13 @@ export class BalancedSigner extends AbstractSigner<BalancedProvider> {
 
   override async getNonce(blockTag?: BlockTag): Promise<number> {
     const count = await super.getNonce(blockTag);
-    return blockTag === "pending" ? Math.max(this.nextNonce, count) : count;
+    return blockTag === "pending" ? Math.max(count, await super.getNonce("latest")) : count;
   }
 
-  override async sendTransaction(request: TransactionRequest): Promise<TransactionResponse> {
+  async signOrSend(request: TransactionRequest): Promise<Signed> {
     const from = await this.getAddress();
-    const nonce = request.nonce ?? (await this.getNonce("pending"));
     const gasLimit = request.gasLimit ?? (await this.provider.estimateGas({ ...request, from }));
-    const sent = await this.signer.sendTransaction({ ...request, nonce, gasLimit });
-    this.nextNonce = nonce + 1;
-    return sent;
+    return signOrSend(this.signer, { ...request, gasLimit });
   }
 
   override connect(provider: Provider | null): Signer {

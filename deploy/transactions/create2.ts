@@ -10,7 +10,9 @@ import {
 } from "ethers";
 import { CREATE2_PROXY } from "../../protocol/chains";
 import { hexToBytes } from "../../protocol/hex";
+import { awaitReceipt } from "../../sdk/chain/awaitReceipt";
 import { DeploymentError } from "../deploymentError";
+import { LOCAL_POLL_MS, sendStep } from "./transactions";
 
 /** The presigned transaction that deploys the proxy. Nobody has the private key of its sender. */
 const PROXY_CREATION =
@@ -44,15 +46,16 @@ export function create2Call(salt: string, initCode: string): { readonly to: stri
 /** Checks that the CREATE2 proxy exists. On a local chain, deploys it if it is missing. */
 export async function ensureCreate2Proxy(signer: Signer, provider: Provider, live: boolean): Promise<void> {
   if ((await provider.getCode(CREATE2_PROXY)) !== "0x") return;
-  const creator = Transaction.from(PROXY_CREATION).from;
+  const creator = Transaction.from(PROXY_CREATION).from as string;
   if (live) {
     throw new DeploymentError(
       `This chain has no deterministic deployment proxy at ${CREATE2_PROXY}. Fund its creator ${creator} ` +
         `with 0.01 native tokens, broadcast the proxy's published deployment transaction, then run the command again.`,
     );
   }
-  const funding = await signer.sendTransaction({ to: creator, value: parseEther("0.01") });
-  await funding.wait();
-  const creation = await provider.broadcastTransaction(PROXY_CREATION);
-  await creation.wait();
+  const pollMs = LOCAL_POLL_MS;
+  await sendStep(signer, "fund the proxy's creator", { to: creator, value: parseEther("0.01") }, { pollMs });
+  const afterBlock = await provider.getBlockNumber();
+  const { hash, from, nonce, to, data, value } = await provider.broadcastTransaction(PROXY_CREATION);
+  await awaitReceipt(provider, { hash, from, nonce, to, data, value, afterBlock }, { pollMs });
 }

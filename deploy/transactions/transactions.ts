@@ -1,76 +1,84 @@
-import type { TransactionReceipt } from "ethers";
+import { setTimeout as delay } from "node:timers/promises";
+import type { Signer, TransactionReceipt } from "ethers";
+import { POLL_MS, TIMEOUT_MS, UnconfirmedError, type WaitOptions } from "../../sdk/chain/awaitReceipt";
 import { DeploymentError } from "../deploymentError";
-import type { Fees } from "./gasPrice";
-import { TransactionRejected, sendOnce, type SendOptions } from "./sendOnce";
+import { TransactionRejected, providerOf, sendAndConfirm, type Request, type SendOptions } from "./sendAndConfirm";
 
-export interface Sending extends SendOptions {
-  /** Number of confirmations to wait for. */
-  readonly confirmations: number;
-  /** Returns the gas fees to offer. If omitted, the signer chooses them. */
-  readonly fees?: () => Promise<Fees>;
-}
+/** The polling interval for a local chain, in milliseconds. */
+export const LOCAL_POLL_MS = 20;
 
-const TIMEOUT_MS = 10 * 60_000;
-
-/** Sends a transaction and waits for its confirmations. Throws if it is rejected for good or reverts. */
-export async function sendAndWait(
-  sending: Sending,
+/**
+ * Calls {@link sendAndConfirm} for one step of a command that resumes when it is run again.
+ * @throws `DeploymentError` that names the step and says how to resume, if the transaction does not succeed.
+ */
+export function sendStep(
+  signer: Signer,
   step: string,
-  transaction: { readonly to: string; readonly data: string },
+  request: Request,
+  options: SendOptions = {},
 ): Promise<TransactionReceipt> {
-  const { signer, provider, confirmations, pollMs, fees } = sending;
-  const request = { ...transaction, ...(await fees?.()), nonce: await signer.getNonce("pending") };
-  const { hash } = await sendOnce(sending, request).catch((error: unknown) => {
-    throw error instanceof TransactionRejected ? explained(step, error) : error;
+  return sendAndConfirm(signer, request, options).catch((error: unknown) => {
+    if (error instanceof TransactionRejected) throw rejected(step, error);
+    if (!(error instanceof UnconfirmedError)) throw error;
+    throw new DeploymentError(`${step}: ${error.message} ${OUTCOME_ADVICE[error.outcome]}`, { cause: error });
   });
-  // Poll directly, because ethers only polls every 4 seconds.
-  const receipt = await until(
-    pollMs,
-    async () => {
-      const found = await provider.getTransactionReceipt(hash);
-      if (found === null || confirmations === 1) return found ?? undefined;
-      return (await provider.getBlockNumber()) - found.blockNumber + 1 >= confirmations ? found : undefined;
-    },
-    `${step}: the transaction ${hash} was not mined within 10 minutes. Run the command again once it is mined.`,
-  );
-  if (receipt.status !== 1) throw new DeploymentError(`${step}: the transaction ${hash} reverted`);
-  return receipt;
 }
 
-/** Waits for transactions that an earlier run left pending, so that they are not sent and paid for twice. */
-export async function awaitPending({ signer, provider, pollMs }: Sending): Promise<void> {
+/**
+ * Waits for transactions that an earlier run left pending, so that they are not sent and paid for twice.
+ * @throws `DeploymentError` if some are still pending at the deadline.
+ */
+export async function awaitPending(signer: Signer, options: WaitOptions = {}): Promise<void> {
+  const provider = providerOf(signer);
   const account = await signer.getAddress();
-  await until(
-    pollMs,
-    async () => {
-      const mined = await provider.getTransactionCount(account, "latest");
-      const sent = await provider.getTransactionCount(account, "pending");
-      return sent <= mined ? true : undefined;
-    },
-    `${account} still has pending transactions after 10 minutes. Run the command again once they are mined ` +
-      `or replaced.`,
-  );
+  const isSettled = async (): Promise<true | undefined> => {
+    const sent = await provider.getTransactionCount(account, "pending");
+    return sent <= (await provider.getTransactionCount(account, "latest")) || undefined;
+  };
+  await pollFor(`the pending transactions of ${account} to be mined`, isSettled, options);
 }
 
-async function until<Result>(pollMs: number, look: () => Promise<Result | undefined>, late: string): Promise<Result> {
-  const deadline = performance.now() + TIMEOUT_MS;
-  for (;;) {
-    const found = await look();
-    if (found !== undefined) return found;
-    if (performance.now() > deadline) throw new DeploymentError(late);
-    await new Promise((resolve) => setTimeout(resolve, pollMs));
+/**
+ * Polls `read` through any errors until it returns a value, and says what it waits for if the first poll does not.
+ * @throws `DeploymentError` at the deadline.
+ */
+export async function pollFor<Result>(
+  what: string,
+  read: () => Promise<Result | undefined>,
+  { say, pollMs = POLL_MS, timeoutMs = TIMEOUT_MS }: WaitOptions,
+): Promise<Result> {
+  const deadline = performance.now() + timeoutMs;
+  let cause: unknown;
+  for (let polls = 0; ; polls++) {
+    try {
+      const found = await read();
+      if (found !== undefined) return found;
+    } catch (error) {
+      cause = error;
+    }
+    if (performance.now() > deadline) {
+      throw new DeploymentError(`Timed out waiting for ${what}. Run the command again to continue.`, { cause });
+    }
+    if (polls === 0) say?.(`  waiting for ${what}`);
+    await delay(pollMs);
   }
 }
 
-const ADVICE: Partial<Record<TransactionRejected["kind"], string>> = {
-  nonceUsed:
-    "Another transaction from this account used the same nonce. Make sure that no other deployment is " +
-    "running, then try again.",
-  underpriced: "Set GAS_PRICE to the price that the RPC endpoint requires, in gwei.",
-  insufficientFunds: "Fund the deployer account, then try again.",
+const ONE_DEPLOYMENT = "Make sure that no other deployment is running, then try again.";
+
+const OUTCOME_ADVICE: Readonly<Record<UnconfirmedError["outcome"], string>> = {
+  reverted: "Look it up in a block explorer for the reason.",
+  replaced: ONE_DEPLOYMENT,
+  unknown: "Look it up in a block explorer, then run the command again. It does not repeat a step that was mined.",
 };
 
-function explained(step: string, { kind, message, cause }: TransactionRejected): DeploymentError {
+const ADVICE: Partial<Record<TransactionRejected["kind"], string>> = {
+  nonceUsed: `Another transaction from this account used the same nonce. ${ONE_DEPLOYMENT}`,
+  underpriced: "Set GAS_PRICE to the price that the RPC endpoint requires, in gwei.",
+  insufficientFunds: "Fund the sending account, then try again.",
+};
+
+function rejected(step: string, { kind, message, cause }: TransactionRejected): DeploymentError {
   const advice = ADVICE[kind] ?? "Repeating it did not help. Run the command again later, or use another RPC endpoint.";
   const options = { cause, ...(kind === "underpriced" && { key: "GAS_PRICE" }) };
   return new DeploymentError(`${step}: the RPC endpoint rejected the transaction (${message}). ${advice}`, options);

@@ -6,25 +6,19 @@ import {
   toUtf8Bytes,
   type Provider,
   type TransactionRequest,
-  type TransactionResponse,
   type TypedDataDomain,
   type TypedDataField,
 } from "ethers";
-import { setTimeout as delay } from "node:timers/promises";
+import type { Signed, SignsOrSends } from "../../deploy/transactions/signOrSend";
 import { TaskError } from "../taskError";
-import { NoWalletResponseError } from "./noResponse";
 import { WalletEndpoint } from "./walletEndpoint";
-
-/** How long to wait for a transaction that the wallet sent to appear on the network's RPC endpoint. */
-const APPEARS_WITHIN_MS = 60_000;
-const LOOK_MS = 500;
 
 /**
  * A signer whose key is held by an external wallet with a JSON-RPC endpoint, such as a hardware wallet's companion app.
  * The wallet signs each transaction, and also sends it if it cannot sign without sending. All reads go to the network's
  * own RPC endpoint.
  */
-export class EndpointSigner extends AbstractSigner {
+export class EndpointSigner extends AbstractSigner implements SignsOrSends {
   private constructor(
     readonly address: string,
     private readonly wallet: WalletEndpoint,
@@ -47,7 +41,7 @@ export class EndpointSigner extends AbstractSigner {
     return new EndpointSigner(this.address, this.wallet, provider);
   }
 
-  override async sendTransaction(request: TransactionRequest): Promise<TransactionResponse> {
+  async signOrSend(request: TransactionRequest): Promise<Signed> {
     const { to, data, value, gasLimit, nonce, chainId, ...fees } = await this.populateTransaction(request);
     const price =
       fees.maxFeePerGas == null
@@ -63,26 +57,11 @@ export class EndpointSigner extends AbstractSigner {
       chainId: quantity(chainId),
       ...price,
     };
-    const signed = await this.wallet.sign(transaction);
-    if ("raw" in signed) return this.connected().broadcastTransaction(signed.raw);
-    const { hash } = signed;
-    const deadline = performance.now() + APPEARS_WITHIN_MS;
-    for (;;) {
-      const sent = await this.connected().getTransaction(hash);
-      if (sent !== null) return sent;
-      if (performance.now() > deadline) {
-        throw new NoWalletResponseError(
-          `the wallet sent transaction ${hash}, but the network's RPC endpoint has not seen it yet`,
-        );
-      }
-      await delay(LOOK_MS);
-    }
+    return this.wallet.sign(transaction);
   }
 
   override signTransaction(): Promise<string> {
-    return Promise.reject(
-      new TaskError("The SIGNER_RPC signer does not support signing a transaction without sending it."),
-    );
+    return Promise.reject(new TaskError("The SIGNER_RPC signer sends transactions only through `sendAndConfirm`."));
   }
 
   override signMessage(message: string | Uint8Array): Promise<string> {
@@ -96,13 +75,6 @@ export class EndpointSigner extends AbstractSigner {
     value: Record<string, unknown>,
   ): Promise<string> {
     return this.wallet.signTypedData(this.address, TypedDataEncoder.getPayload(domain, types, value));
-  }
-
-  private connected(): Provider {
-    if (this.provider === null) {
-      throw new TaskError("The SIGNER_RPC signer is not connected to a provider for the network.");
-    }
-    return this.provider;
   }
 }
 

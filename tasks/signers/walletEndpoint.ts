@@ -1,4 +1,6 @@
 import { Transaction, type TransactionLike } from "ethers";
+import { NoWalletResponseError, type Signed } from "../../deploy/transactions/signOrSend";
+import { classifyRejection } from "../../protocol/broadcastError";
 import { RpcError } from "../../runtime/chain/endpoints/rpc";
 import { RelayerError, describeError } from "../../runtime/errors";
 import {
@@ -10,16 +12,10 @@ import {
 } from "../../runtime/signers/signerClient";
 import { signerUrlProblem } from "../../runtime/signers/signerUrl";
 import { TaskError } from "../taskError";
-import { NoWalletResponseError } from "./noResponse";
+import { announceWait } from "../../sdk/announceWait";
 
 /** A transaction in JSON-RPC format, in which every field is a hex-encoded quantity or byte string. */
 export type WalletTransaction = Readonly<Record<string, string | undefined>>;
-
-/**
- * A wallet's response to a transaction request: the hash if the wallet sent the transaction, or the raw signed
- * transaction for the caller to broadcast.
- */
-export type Signed = { readonly hash: string } | { readonly raw: string };
 
 /** How long the user has to approve a request in the wallet. The wallet may time out earlier. */
 const DECISION_MS = 60 * 60_000;
@@ -34,6 +30,8 @@ const SIGNS = [...TRANSACTION_METHODS, SENDS];
 const SIGNS_TYPED_DATA = ["eth_signTypedData_v4", ...TYPED_DATA_METHODS];
 
 const TIMED_OUT = /timed? ?-?out/i;
+/** Errors that a wallet passes on from its own node, which may have the transaction all the same. */
+const IN_DOUBT: ReadonlySet<string> = new Set(["known", "nonceUsed", "busy"]);
 const NEVER = new AbortController().signal;
 
 /** Client for a wallet's JSON-RPC endpoint. It uses whichever methods the wallet supports. */
@@ -140,9 +138,13 @@ export class WalletEndpoint {
   }
 }
 
-/** Waits for a request to the wallet, and turns its failure into a one-line error that says what to do. */
+/**
+ * Waits for a request to the wallet, and turns its failure into a one-line error that says what to do. Like a prompt,
+ * the notice that it is waiting appears even with `--quiet`, because the user may have to act.
+ */
 function explained<Result>(url: string, request: Promise<Result>): Promise<Result> {
-  return request.catch((error: unknown) => Promise.reject(rejectionOf(url, error)));
+  const waiting = announceWait(`the wallet at ${url}, where you may have to approve a request`, request);
+  return waiting.catch((error: unknown) => Promise.reject(rejectionOf(url, error)));
 }
 
 function rejectionOf(url: string, error: unknown): Error {
@@ -150,7 +152,7 @@ function rejectionOf(url: string, error: unknown): Error {
   const method = isRejected ? error.method : error instanceof RelayerError ? error.context.method : undefined;
   const reason = describeError(error).replace(`${url}: `, "");
   const isLate = isRejected && TIMED_OUT.test(reason);
-  if (method === SENDS && (!isRejected || isLate)) {
+  if (method === SENDS && (!isRejected || isLate || IN_DOUBT.has(classifyRejection({ message: reason })))) {
     return new NoWalletResponseError(`the wallet at ${url}: ${reason}`, { cause: error });
   }
   if (!isRejected) {

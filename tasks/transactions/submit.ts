@@ -1,13 +1,14 @@
 import { formatEther, type BaseContract, type TransactionReceipt } from "ethers";
 import type { AbiTypes, ContractAbi, Decoded, EventFields, EventName } from "../../protocol/contractAbi";
 import { priceOf } from "../../deploy/transactions/gasPrice";
-import { TransactionRejected, sendOnce } from "../../deploy/transactions/sendOnce";
+import { TransactionRejected, sendAndConfirm } from "../../deploy/transactions/sendAndConfirm";
+import { LOCAL_POLL_MS } from "../../deploy/transactions/transactions";
 import { withGasMargin } from "../../protocol/gasMargin";
+import { UnconfirmedError, type WaitOptions } from "../../sdk/chain/awaitReceipt";
 import { TaskError } from "../taskError";
 import type { TaskSigner } from "../signers/accounts";
 import { withExplainedErrors, type Session } from "../session";
-import { NoWalletResponseError } from "../signers/noResponse";
-import { lostEndpoint, nodeErrorOf } from "../../deploy/rpcErrors";
+import { requireFunds } from "./requireFunds";
 
 export interface Call {
   readonly to: string;
@@ -20,8 +21,7 @@ export interface Call {
   readonly minGasLimit?: bigint;
 }
 
-const LIVE_POLL_MS = 500;
-const LOCAL_POLL_MS = 20;
+const LOCAL_WAIT: WaitOptions = { pollMs: LOCAL_POLL_MS, timeoutMs: 60_000 };
 
 /** Extracts the transaction fields of a call, dropping any extra fields that an SDK client added. */
 const requestOf = ({ to, data, value, gasLimit }: Call): Call => ({
@@ -37,6 +37,7 @@ const requestOf = ({ to, data, value, gasLimit }: Call): Call => ({
  */
 export async function submit(session: Session, what: string, call: Call): Promise<TransactionReceipt> {
   const signer = await session.signer();
+  await requireFunds(session, [call]);
   await rehearse(session, signer.address, call);
   return withExplainedErrors(session, async () => {
     const { gasLimit = await estimated(signer, call) } = call;
@@ -45,24 +46,15 @@ export async function submit(session: Session, what: string, call: Call): Promis
       fees === undefined ? "" : `; its gas costs at most ${formatEther(gasLimit * priceOf(fees))} in the native token`;
     await session.confirm(`${what}\n  as ${signer.address} on ${session.network} (chain ${session.chainId})${cost}`);
     const nonce = await session.nonce(signer);
-    const receipt = await onceOnly(what, nonce, async () => {
-      let isRepeated = false;
-      const onRetry = (reason: string): void => {
-        isRepeated = true;
-        session.say(`  not accepted yet (${reason}), so sending it again`);
-      };
-      const options = { signer, provider: session.provider, pollMs: session.live ? LIVE_POLL_MS : LOCAL_POLL_MS };
-      const transaction = { ...requestOf(call), ...fees, gasLimit, nonce };
-      const sent = await sendOnce({ ...options, onRetry }, transaction).catch((error: unknown) => {
-        if (error instanceof TransactionRejected && error.kind !== "insufficientFunds") {
-          throw rejected(what, nonce, error);
-        }
-        // Whatever ended the last attempt, an earlier one may have reached the pool.
-        throw isRepeated ? uncertain(what, nonce, nodeErrorOf(error).message, error) : error;
-      });
-      return sent.wait();
-    });
-    if (receipt === null) throw new TaskError("The transaction was not mined.");
+    const options = { ...(!session.live && LOCAL_WAIT), say: session.say, fees: fees && (async () => fees) };
+    const receipt = await sendAndConfirm(signer, { ...requestOf(call), gasLimit, nonce }, options).catch(
+      (error: unknown) => {
+        if (error instanceof UnconfirmedError) throw unconfirmed(what, nonce, error);
+        throw error instanceof TransactionRejected && error.kind !== "insufficientFunds"
+          ? rejected(what, nonce, error)
+          : error;
+      },
+    );
     session.say(`  mined in block ${receipt.blockNumber}, ${receipt.gasUsed} gas: ${receipt.hash}`);
     return receipt;
   });
@@ -74,11 +66,15 @@ export interface PlannedCall {
   readonly call: Call;
 }
 
-/** Submits several independent calls. Sends none of them if any fails in simulation. */
+/** Submits several independent calls. Sends none of them if the balance is too low or any fails in simulation. */
 export async function submitAll(
   session: Session,
   calls: readonly PlannedCall[],
 ): Promise<readonly TransactionReceipt[]> {
+  await requireFunds(
+    session,
+    calls.map(({ call }) => call),
+  );
   for (const { what, call } of calls) {
     const { address } = await session.signer();
     await rehearse(session, address, call).catch((error: unknown) => {
@@ -92,26 +88,15 @@ export async function submitAll(
   return receipts;
 }
 
-/**
- * Sends a transaction. If the connection fails and the outcome is unknown, throws an error that explains how to retry
- * without sending it twice.
- */
-async function onceOnly<Result>(what: string, nonce: number, send: () => Promise<Result>): Promise<Result> {
-  try {
-    return await send();
-  } catch (error) {
-    if (error instanceof TaskError) throw error;
-    const reason = error instanceof NoWalletResponseError ? error.message : lostEndpoint(error);
-    throw reason === undefined ? error : uncertain(what, nonce, reason, error);
-  }
-}
-
-function uncertain(what: string, nonce: number, reason: string, error: unknown): TaskError {
-  return new TaskError(
-    `The transaction may or may not have been sent (${reason}): ${what}. To retry safely, run this command again ` +
-      `with --nonce ${nonce}, because only one transaction with that nonce can be mined.`,
-    error,
-  );
+function unconfirmed(what: string, nonce: number, error: UnconfirmedError): TaskError {
+  const advice = {
+    reverted: "It paid only for gas. Look it up in a block explorer for the reason.",
+    replaced: "It had no effect. Make sure that no other program uses this account, and run this command again.",
+    unknown:
+      `Look it up in a block explorer. If it is not there, run this command again with --nonce ${nonce}, which is ` +
+      "safe because only one transaction with that nonce can be mined.",
+  };
+  return new TaskError(`${what}: ${error.message} ${advice[error.outcome]}`, error);
 }
 
 function rejected(what: string, nonce: number, error: TransactionRejected): TaskError {

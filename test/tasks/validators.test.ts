@@ -11,7 +11,8 @@ import type { MeasureMachine } from "../../relayer/layer2/speed/judgeMachine";
 import { writeKeystore } from "../../runtime/config/keystore";
 import { NodeStakingClient } from "../../sdk/staking/nodeStakingClient";
 import { addressesOf } from "../../tasks/openDeployment";
-import { heldBy } from "../../tasks/node/coreNode";
+import { findCoreNode } from "../../deploy/operators";
+import { rejection } from "../support/expectError";
 import { openSession, type Session } from "../../tasks/session";
 import { register } from "../../tasks/validator/register";
 import { requireFastMachine } from "../../tasks/validator/speedCheck";
@@ -152,8 +153,8 @@ describe("validator:* tasks", () => {
       const nodes = fixture.deployment.nodeStaking!;
       const { address, args } = await newcomer(fixture, 13);
       const client = new NodeStakingClient(ethers.provider, addressesOf(fixture.deployment.deploymentFile));
-      expect(await heldBy(client, address, await nodes.lastPosition())).to.equal(undefined);
-      expect(await errorMessageOf(heldBy(client, address, 2n))).to.contain("--position");
+      expect(await findCoreNode(client, address, await nodes.lastPosition())).to.equal(undefined);
+      expect((await rejection(findCoreNode(client, address, 2n))).message).to.contain("--position");
       await ethers.provider.send("evm_setAutomine", [false]);
       try {
         await nodes.connect(await ethers.getSigner(address)).pledge(CORE_NODE, 0, { value: parseEther("100") });
@@ -170,10 +171,10 @@ describe("validator:* tasks", () => {
       const { deployment, candidate, position } = await loadFixture(running);
       const nodes = deployment.nodeStaking!;
       const client = new NodeStakingClient(ethers.provider, addressesOf(deployment.deploymentFile));
-      expect(await heldBy(client, candidate)).to.equal(position);
+      expect(await findCoreNode(client, candidate)).to.equal(position);
       await time.increaseTo(await nodes.withdrawableAt(position));
       await nodes.connect(await ethers.getSigner(candidate)).withdraw(position, candidate);
-      expect(await heldBy(client, candidate)).to.equal(undefined);
+      expect(await findCoreNode(client, candidate)).to.equal(undefined);
     });
 
     it("reports the account to fund and the price of a core node if the balance is too low", async () => {

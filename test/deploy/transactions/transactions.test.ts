@@ -1,15 +1,13 @@
 import { expect } from "chai";
 import { ethers, network } from "hardhat";
-import { VoidSigner, Wallet, id, makeError, parseEther, type Provider, type Signer } from "ethers";
-import { awaitPending, sendAndWait, type Sending } from "../../../deploy/transactions/transactions";
+import { VoidSigner, Wallet, id, makeError, parseEther, type Signer } from "ethers";
+import { awaitPending, sendStep } from "../../../deploy/transactions/transactions";
 import { rejection } from "../../support/expectError";
 
 const payee = new Wallet(id("a payee of a step")).address;
 const call = { to: payee, data: "0x" };
 
-async function sendingAs(signer: Signer): Promise<Sending> {
-  return Promise.resolve({ signer, provider: signer.provider as Provider, confirmations: 1, pollMs: 1 });
-}
+const FAST = { pollMs: 1 };
 
 /** A signer whose node answers a transaction with this error. */
 function rejecting(error: unknown): Signer {
@@ -19,12 +17,11 @@ function rejecting(error: unknown): Signer {
 
 const poolError = (message: string): Error => Object.assign(new Error(message), { code: -32_000 });
 
-describe("sendAndWait: deployment transactions", () => {
+describe("sendStep: deployment transactions", () => {
   it("uses the configured gas price and returns the receipt once the transaction is mined", async () => {
     const [signer] = await ethers.getSigners();
     const gasPrice = 5_000_000_000n;
-    const sending = { ...(await sendingAs(signer as Signer)), fees: () => Promise.resolve({ gasPrice }) };
-    const receipt = await sendAndWait(sending, "a step", call);
+    const receipt = await sendStep(signer as Signer, "a step", call, { fees: () => Promise.resolve({ gasPrice }) });
     expect(receipt.status).to.equal(1);
     expect(receipt.gasPrice).to.equal(gasPrice);
   });
@@ -35,7 +32,7 @@ describe("sendAndWait: deployment transactions", () => {
       message: "transaction gas price below minimum: gas tip cap 1, minimum needed 2",
     };
     const wrapped = makeError("could not coalesce error", "UNKNOWN_ERROR", { error: underpriced });
-    const low = await rejection(sendAndWait(await sendingAs(rejecting(wrapped)), "a step", call));
+    const low = await rejection(sendStep(rejecting(wrapped), "a step", call, FAST));
     expect(low.key).to.equal("GAS_PRICE");
     expect(low.message).to.contain(underpriced.message);
     const [other] = (await ethers.getSigners()) as unknown as [Signer];
@@ -44,19 +41,19 @@ describe("sendAndWait: deployment transactions", () => {
         sendTransaction: () =>
           other.sendTransaction({ to: payee, data: "0x01" }).then(() => Promise.reject(poolError(message))),
       });
-      const late = await rejection(sendAndWait(await sendingAs(overtaken), "a step", call));
+      const late = await rejection(sendStep(overtaken, "a step", call, FAST));
       expect(late.key).to.equal(undefined);
       expect(late.message).to.contain("no other deployment");
     }
     const underfunded = rejecting(poolError("insufficient funds for gas * price + value"));
-    expect((await rejection(sendAndWait(await sendingAs(underfunded), "a step", call))).message).to.contain(
-      "Fund the deployer",
+    expect((await rejection(sendStep(underfunded, "a step", call, FAST))).message).to.contain(
+      "Fund the sending account",
     );
   });
 
   it("rethrows an unrecognized error unchanged", async () => {
     const error = new Error("the line is dead");
-    const caught = await sendAndWait(await sendingAs(rejecting(error)), "a step", call).catch((e: unknown) => e);
+    const caught = await sendStep(rejecting(error), "a step", call, FAST).catch((e: unknown) => e);
     expect(caught).to.equal(error);
   });
 
@@ -68,7 +65,7 @@ describe("sendAndWait: deployment transactions", () => {
     try {
       await wallet.sendTransaction({ to: payee, value: 1n, gasLimit: 21_000n });
       let settled = false;
-      const waiting = awaitPending(await sendingAs(wallet)).then(() => {
+      const waiting = awaitPending(wallet, FAST).then(() => {
         settled = true;
       });
       await new Promise((resolve) => setTimeout(resolve, 20));

@@ -5,6 +5,7 @@ import hre, { ethers } from "hardhat";
 import { Wallet, id, parseEther, verifyMessage, verifyTypedData } from "ethers";
 import type { Environment } from "../../../deploy/parameters/environment";
 import { writeKeystore } from "../../../runtime/config/keystore";
+import { sendAndConfirm } from "../../../deploy/transactions/sendAndConfirm";
 import { accountsOf, type TaskSigner } from "../../../tasks/signers/accounts";
 import type { Listening } from "../../support/endpoints/loopback";
 import { startSignerStub } from "../../support/scenes/signerStub";
@@ -66,8 +67,8 @@ describe("accountsOf (signers for Hardhat tasks)", () => {
       expect(offered.map(({ address }) => address)).to.deep.equal(own.map(({ address }) => address));
       const signer = offered[3] as TaskSigner;
       const to = new Wallet(id("a payee")).address;
-      const sent = await signer.sendTransaction({ to, value: 5n });
-      expect(await sent.wait()).to.include({ from: signer.address, status: 1 });
+      const receipt = await sendAndConfirm(signer, { to, value: 5n });
+      expect(receipt).to.include({ from: signer.address, status: 1 });
       expect(await ethers.provider.getBalance(to)).to.equal(5n);
       const types = { Order: [{ name: "price", type: "uint256" }] };
       const domain = { name: "Market", chainId: CHAIN };
@@ -110,7 +111,7 @@ describe("accountsOf (signers for Hardhat tasks)", () => {
         signer = await startSignerStub(wallet, dialect, { rejection: "request denied" });
         const [account] = await live({ SIGNER_RPC: signer.url });
         const request = { to, value: 1n, gasLimit: 100_000n, data: `0x${"12".repeat(10_000)}` };
-        expect(await errorMessageOf(account?.sendTransaction(request) ?? Promise.resolve())).to.equal(
+        expect(await errorMessageOf(sendAndConfirm(account!, request))).to.equal(
           "The wallet rejected the request: request denied",
         );
       });
@@ -124,8 +125,8 @@ describe("accountsOf (signers for Hardhat tasks)", () => {
         expect(account?.address).to.equal(wallet.address);
         const before = await ethers.provider.getBalance(to);
         for (const value of [3n, 4n]) {
-          const sent = await account?.sendTransaction({ to, value, data: "0x1234" });
-          expect(await sent?.wait()).to.include({ from: wallet.address, status: 1 });
+          const receipt = await sendAndConfirm(account!, { to, value, data: "0x1234" });
+          expect(receipt).to.include({ from: wallet.address, status: 1 });
         }
         expect(await ethers.provider.getBalance(to)).to.equal(before + 7n);
       });
@@ -135,9 +136,7 @@ describe("accountsOf (signers for Hardhat tasks)", () => {
       signer = await startSignerStub(wallet, "web3signer", { change: { to: wallet.address } });
       const [account] = await live({ SIGNER_RPC: signer.url });
       const before = await ethers.provider.getTransactionCount(wallet.address);
-      expect(await errorMessageOf(account?.sendTransaction({ to, value: 1n }) ?? Promise.resolve())).to.contain(
-        "a different transaction",
-      );
+      expect(await errorMessageOf(sendAndConfirm(account!, { to, value: 1n }))).to.contain("a different transaction");
       expect(await ethers.provider.getTransactionCount(wallet.address)).to.equal(before);
     });
   });
