@@ -1,7 +1,7 @@
-import { Command, InvalidArgumentError } from "commander";
+import { Command, InvalidArgumentError, Option } from "commander";
 import { hexlify, isAddress, isHexString, randomBytes } from "ethers";
 import { readFileSync } from "node:fs";
-import { withInitOptions, type InitOptions } from "./app/init/initOptions";
+import { RELAYER_ROLES, withInitOptions, type RelayerInitOptions } from "./app/init/initOptions";
 import { loadConfig } from "./app/loadConfig";
 import type { RelayerConfig } from "./config/config";
 import { RelayerError } from "../runtime/errors";
@@ -9,6 +9,8 @@ import { addBackupCommands } from "../runtime/backup/backupCommands";
 import { runCommand, serve } from "../runtime/command";
 import { addMoveCommand } from "../runtime/move/moveCommand";
 import { addressOf, keystoreAddress, terminalPrompt, writeKeystore, type KeyOptions } from "../runtime/config/keystore";
+import { announceWait } from "../sdk/announceWait";
+import { Mutex } from "../sdk/mutex";
 
 const out = (line: string): void => void process.stdout.write(`${line}\n`);
 
@@ -32,19 +34,32 @@ async function run(config: RelayerConfig): Promise<number> {
 async function doctor(config: RelayerConfig, skipsSpeedCheck: boolean): Promise<number> {
   const { diagnose, reportFindings } = await import("./app/doctor/doctor");
   const warnings = [...(await import("./app/doctor/providerWarnings")).providerWarnings(config.chains)];
+  // A notice is held back while a password prompt is open, because it would overwrite the prompt.
+  const terminal = new Mutex();
+  const notify = (line: string): void => void terminal.runExclusive(async () => console.error(line));
+  const prompt = terminalPrompt();
   const keys: KeyOptions = {
-    prompt: terminalPrompt(),
+    prompt: prompt && ((question) => terminal.runExclusive(() => prompt(question))),
     warn: (message, context) => warnings.push(`! ${String(context.path)}: ${message}`),
   };
   const { signal } = new AbortController();
-  warnings.push(...(await (await import("./app/hardForks")).forkWarnings(config.chains, signal)));
+  const { forkWarnings } = await import("./app/hardForks");
   const { logDatabaseWarnings } = await import("./app/doctor/logDatabaseWarnings");
-  warnings.push(...(await logDatabaseWarnings(config.rollup?.sequencer?.postgres)));
-  const findings = await diagnose(config, keys, signal);
+  const check = async () => {
+    warnings.push(...(await forkWarnings(config.chains, signal)));
+    warnings.push(...(await logDatabaseWarnings(config.rollup?.sequencer?.postgres)));
+    return diagnose(config, keys, signal);
+  };
+  const findings = await announceWait("the checks of the RPC endpoints, keys and peers", check(), notify);
   if (skipsSpeedCheck) return reportFindings(findings, warnings);
   const { speedFindings } = await import("./app/doctor/speedFindings");
   const { measureMachine } = await import("./layer2/speed/measureMachine");
-  return reportFindings([...findings, ...(await speedFindings(config, measureMachine, signal))], warnings);
+  const { MEASURING } = await import("./layer2/speed/judgeMachine");
+  const measure: typeof measureMachine = (rates) => {
+    console.error(MEASURING);
+    return measureMachine(rates);
+  };
+  return reportFindings([...findings, ...(await speedFindings(config, measure, signal))], warnings);
 }
 
 async function status(config: RelayerConfig): Promise<number> {
@@ -59,7 +74,8 @@ async function status(config: RelayerConfig): Promise<number> {
       nextSigner: signing && config.nextSigner && (await addressOf(config.nextSigner)),
       sender: config.sender && (await addressOf(config.sender)),
     };
-    const lines = await describeStatus(config, store, accounts, new AbortController().signal);
+    const reading = describeStatus(config, store, accounts, new AbortController().signal);
+    const lines = await announceWait("the RPC endpoints and peers", reading);
     lines.forEach(out);
     return lines.at(-1) === NOTHING_NEEDED ? 0 : 1;
   } finally {
@@ -80,7 +96,8 @@ async function inspect(config: RelayerConfig, words: readonly string[]): Promise
   }
   const store = await Store.openReadOnly(config.store);
   try {
-    for (const line of await describeMessage(config, store, found.lane, found.seq)) out(line);
+    const lines = await announceWait("the message's status", describeMessage(config, store, found.lane, found.seq));
+    lines.forEach(out);
   } finally {
     await store.close();
   }
@@ -194,11 +211,16 @@ function keysCommand(): Command {
 }
 
 function initCommand(): Command {
+  const role = new Option("--role <role>", "a validator stakes and signs, and a deliverer only delivers messages");
   return withInitOptions(withConfig(new Command("init")), 7_400)
-    .requiredOption("--public-url <url>", "public URL at which other relayers fetch this relayer's signatures")
-    .action(async (options: InitOptions & { readonly publicUrl: string }) => {
+    .addOption(role.choices(RELAYER_ROLES).default("validator"))
+    .option("--public-url <url>", "for a validator: public URL at which other relayers fetch its signatures")
+    .option("--remote <path>", "for a deliverer: path of the remote chain's deployment file")
+    .option("--remote-rpc <urls...>", "for a deliverer: RPC URLs for the remote chain, from two or more providers")
+    .action(async (options: RelayerInitOptions) => {
       const { initRelayer } = await import("./app/init/initRelayer");
-      (await initRelayer(options, new AbortController().signal)).forEach(out);
+      const setup = initRelayer(options, new AbortController().signal);
+      (await announceWait("the checks of the RPC endpoints and the encryption of the keys", setup)).forEach(out);
     });
 }
 

@@ -10,6 +10,7 @@ import type { SiteInitOptions } from "./supervisor/initSite";
 import { SERVICES } from "./supervisor/services";
 import { loadSiteConfig, type SiteConfig } from "./supervisor/siteConfig";
 import { originWarnings } from "./supervisor/siteOrigins";
+import { announceWait } from "../sdk/announceWait";
 
 // Entry point of `npm run site`.
 
@@ -38,9 +39,11 @@ withInitOptions(withConfig("init"), 7_480)
   .option("--domain <host>", "domain at which players reach the site, such as play.example")
   .option("--files-domain <host>", "second domain, which serves game boards and uploaded files")
   .option("--email <address>", "contact for the certificate authority (default: hostmaster at the domain)")
-  .action(async (options: SiteInitOptions) =>
-    (await (await import("./supervisor/initSite")).initSite(options, signal)).forEach(out),
-  );
+  .action(async (options: SiteInitOptions) => {
+    const { initSite } = await import("./supervisor/initSite");
+    const setup = initSite(options, signal);
+    (await announceWait("the checks of the RPC endpoints and the encryption of the keys", setup)).forEach(out);
+  });
 
 withConfig("proxy")
   .description("run the reverse proxy (HAProxy), and obtain and renew its TLS certificate (lego)")
@@ -78,15 +81,20 @@ add("doctor", "check the site's ports, RPC endpoints, contracts, keys, balances 
   const warn = (message: string, { path }: Readonly<Record<string, unknown>>): void =>
     void warnings.push(`! ${String(path)}: ${message}`);
   const { databaseWarnings, doctorFindings, sharedEndpointWarnings } = await import("./supervisor/siteFindings");
-  const findings = await doctorFindings(site, { prompt: undefined, warn }, signal);
-  warnings.push(...sharedEndpointWarnings(site), ...(await databaseWarnings(site)));
-  warnings.push(...(await import("../relayer/app/doctor/providerWarnings")).providerWarnings(site.chains));
-  warnings.push(...(await (await import("../relayer/app/hardForks")).forkWarnings(site.chains, signal)));
+  const check = async () => {
+    const findings = await doctorFindings(site, { prompt: undefined, warn }, signal);
+    warnings.push(...sharedEndpointWarnings(site), ...(await databaseWarnings(site)));
+    warnings.push(...(await import("../relayer/app/doctor/providerWarnings")).providerWarnings(site.chains));
+    warnings.push(...(await (await import("../relayer/app/hardForks")).forkWarnings(site.chains, signal)));
+    return findings;
+  };
+  const findings = await announceWait("the checks of the services, RPC endpoints and keys", check());
   return (await import("../relayer/app/doctor/doctor")).reportFindings(findings, warnings);
 });
 
 add("status", "show the health of the services, balances, disks, the rollup and the quorum", async (site) => {
-  const findings = await (await import("./supervisor/siteFindings")).statusFindings(site, signal);
+  const { statusFindings } = await import("./supervisor/siteFindings");
+  const findings = await announceWait("the services and RPC endpoints", statusFindings(site, signal));
   return (await import("../relayer/app/doctor/doctor")).reportFindings(findings);
 });
 

@@ -2,6 +2,8 @@ import { HARDHAT_NETWORK_NAME } from "hardhat/plugins";
 import type { Artifacts } from "hardhat/types";
 import { compiledName, type ArtifactSource, type ContractArtifact, type ContractName } from "../deploy/contracts";
 import { presentArtifacts } from "../deploy/build/packedArtifacts";
+import type { CommonArgs } from "./taskParams";
+import { waitForOf } from "./waitFor";
 
 /** The subset of the Hardhat runtime environment that is needed to compile contracts and read their artifacts. */
 export interface BuildEnvironment {
@@ -31,8 +33,8 @@ export function clearArtifactCache(artifacts: BuildEnvironment["artifacts"]): vo
 }
 
 /** Compiles the contracts, and clears the cached artifacts of the previous build. */
-export async function compile(hre: BuildEnvironment): Promise<void> {
-  await hre.run("compile", { quiet: true });
+export async function compile(hre: BuildEnvironment, args: CommonArgs = {}): Promise<void> {
+  await waitForOf(args)("the contracts to compile", hre.run("compile", { quiet: true }));
   clearArtifactCache(hre.artifacts);
 }
 
@@ -41,13 +43,13 @@ export async function compile(hre: BuildEnvironment): Promise<void> {
  * so that a task that only needs ABIs does not trigger a compilation. Otherwise, it compiles once and uses the build
  * output.
  */
-export function taskArtifacts(hre: BuildEnvironment, useBuildAsIs: boolean): ArtifactSource {
+export function taskArtifacts(hre: BuildEnvironment, useBuildAsIs: boolean, args: CommonArgs = {}): ArtifactSource {
   const build = hardhatArtifacts(hre.artifacts);
   // The in-process chain runs this process's build, which differs from the sources during coverage or mutation testing.
   if (useBuildAsIs || hre.network.name === HARDHAT_NETWORK_NAME) return build;
   let present: Promise<ArtifactSource> | undefined;
   return async (name) => {
-    present ??= presentArtifacts(build, () => compile(hre), hre.config.paths.root);
+    present ??= presentArtifacts(build, () => compile(hre, args), hre.config.paths.root);
     return (await present)(name);
   };
 }

@@ -35,7 +35,7 @@ export async function loadOtherDeployment(session: Session, chainId: bigint): Pr
  * URL.
  */
 export async function onOtherChain<Result>(
-  { hre }: Session,
+  { hre, waitFor }: Session,
   { key, named, chainId }: { readonly key: string; readonly named: string; readonly chainId: bigint },
   action: (provider: JsonRpcProvider) => Promise<Result>,
 ): Promise<Result> {
@@ -46,7 +46,7 @@ export async function onOtherChain<Result>(
   }
   const options = { staticNetwork: true, batchMaxCount: 1, cacheTimeout: -1 } as const;
   const provider = new JsonRpcProvider(url, Network.from(chainId), options);
-  try {
+  const read = async (): Promise<Result> => {
     const served = BigInt((await provider.send("eth_chainId", [])) as string);
     if (served !== chainId) {
       throw new TaskError(
@@ -54,7 +54,10 @@ export async function onOtherChain<Result>(
           `${chainId}.`,
       );
     }
-    return await action(provider);
+    return action(provider);
+  };
+  try {
+    return await waitFor(`the RPC endpoint of chain ${chainId}`, read());
   } finally {
     provider.destroy();
   }

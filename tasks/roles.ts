@@ -26,9 +26,10 @@ withLogParam(
     const deploymentFile = await loadDeployed(session);
     const parameters = await networkParameters(session);
     const { provider, artifacts, say } = session;
-    const table = await withExplainedErrors(session, () =>
+    const reading = withExplainedErrors(session, () =>
       readRoleTable({ provider, artifacts, parameters, deploymentFile }),
     );
+    const table = await session.waitFor("the roles and their history from the chain", reading);
     const { rows, complete } = table;
     const { accessManager } = await connectContracts(deploymentFile, provider, artifacts);
     const members = rows.map(({ account }) => account).filter((account) => account !== "");

@@ -4,6 +4,7 @@ import { configError } from "../../runtime/config/settings";
 import { openKey } from "../../runtime/signers/openKey";
 import { RemoteKey } from "../../runtime/signers/remoteKey";
 import type { RelayerConfig } from "../config/config";
+import { announceWait } from "../../sdk/announceWait";
 
 const CLAIM_TYPES = {
   SignerClaim: [
@@ -33,8 +34,11 @@ export async function signConsent(
   }
   const key = await openKey(source, options);
   // A registration cannot be undone, so make sure first that the signer can do the key's work.
-  if (key instanceof RemoteKey) await key.requireTypedData("validator", new AbortController().signal);
+  if (key instanceof RemoteKey) {
+    await announceWait("the remote signer", key.requireTypedData("validator", new AbortController().signal));
+  }
   const domain = { name: "ValidatorRegistry", version: "1", chainId: home.chainId, verifyingContract: home.registry };
-  const signature = await key.signTypedData(domain, CLAIM_TYPES, { operator, signer: key.address });
+  const signing = key.signTypedData(domain, CLAIM_TYPES, { operator, signer: key.address });
+  const signature = await announceWait("the signer to sign the consent", signing);
   return { signer: key.address, consent: Signature.from(signature).compactSerialized };
 }

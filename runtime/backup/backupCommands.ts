@@ -3,6 +3,7 @@ import type { Command } from "commander";
 import { terminalPrompt } from "../config/keystore";
 import { RelayerError, describeError } from "../errors";
 import type { BackupPlan } from "./createBackup";
+import { announceWait } from "../../sdk/announceWait";
 
 /** The parts of `backup` and `restore` that differ between the relayer and the site. */
 export interface BackedUpProgram {
@@ -66,7 +67,11 @@ async function report(
   const stop = new AbortController();
   for (const signal of ["SIGINT", "SIGTERM"]) process.once(signal, () => stop.abort());
   try {
-    process.stdout.write(`${(await work(stop.signal)).join("\n")}\n`);
+    const lines = await announceWait(
+      code === "BACKUP_FAILED" ? "the backup to be written" : "the backup to be read",
+      work(stop.signal),
+    );
+    process.stdout.write(`${lines.join("\n")}\n`);
   } catch (cause) {
     if (stop.signal.aborted) throw new RelayerError(code, "The command was interrupted. Run it again.", { cause });
     if ((cause as NodeJS.ErrnoException).syscall === undefined) throw cause;

@@ -1,5 +1,6 @@
 import type { Command } from "commander";
 import type { Move } from "./moveToPostgres";
+import { announceWait } from "../../sdk/announceWait";
 
 /**
  * Adds the command `move-to-postgres` to a program, and returns it.
@@ -17,6 +18,7 @@ export function addMoveCommand<Options extends { readonly config: string }>(
     .option("-c, --config <path>", "path of the configuration file", `${program.name()}.yaml`)
     .action(async (options: Options) => {
       const { moveToPostgres } = await import("./moveToPostgres");
-      await moveToPostgres(await plan(options), (line) => void process.stdout.write(`${line}\n`));
+      const moving = moveToPostgres(await plan(options), (line) => void process.stdout.write(`${line}\n`));
+      await announceWait("the data to be copied and verified", moving);
     });
 }

@@ -11,6 +11,7 @@ import { apiOf } from "../site/siteL2";
 import { FileStore } from "../store/fileStore";
 import { CommandError } from "./commandError";
 import { networkOf, serverAt, waitFor } from "./studio";
+import { announceWait } from "../announceWait";
 
 const MAX_BYTES = 8_192;
 
@@ -30,7 +31,7 @@ export interface BridgeOptions {
  * `signal` aborts. Returns the WebSocket URL.
  */
 export async function bridge({ site, game: path, data, port, say, signal }: BridgeOptions): Promise<string> {
-  const network = await networkOf(serverAt(site));
+  const network = await announceWait("the site", networkOf(serverAt(site)), say);
   const game = await ask<GameWithRules>(serverAt(site), `/games/${path}`).catch((cause: unknown): never => {
     throw new CommandError(
       `Could not load game ${path} from ${site}. Check the game's ID or path, and that it is published on ` +
@@ -56,7 +57,7 @@ export async function bridge({ site, game: path, data, port, say, signal }: Brid
   if ((await granted()) === undefined) {
     say(`To authorize the bridge to play for you, open ${server.origin}/account/grant?key=${address}&game=${game.id}`);
   }
-  const { owner, index } = await waitFor("the player to authorize the bridge", granted);
+  const { owner, index } = await waitFor("the player to authorize the bridge", granted, say);
   await store.put(keyName(network, owner), key.privateKey);
   const player = await returning(server, network, owner, store, { account: index });
   if (player === undefined) {

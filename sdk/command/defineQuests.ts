@@ -61,7 +61,7 @@ export async function defineQuests(
       await registry.write(wallet, "setOperator", [firstId, contract.address, true]);
     }
     await contract.write(wallet, "defineQuest", [terms]);
-    await waitFor("the quest to appear on the site", isShown);
+    await waitFor("the quest to appear on the site", isShown, say);
     say(`Created a quest that rewards item ${item}. It is open until ${quest.until}.`);
   }
 }

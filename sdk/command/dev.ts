@@ -11,6 +11,7 @@ import { readRules } from "./checkRules";
 import { CommandError } from "./commandError";
 import type { DevGame } from "./devGame";
 import { bundle, packGame } from "./packGame";
+import { announceWait } from "../announceWait";
 
 /** Debounce delay between a file change and the rebuild. */
 const SETTLE_MS = 100;
@@ -35,10 +36,11 @@ export async function dev(
   let board = new Uint8Array() as Uint8Array;
   let timer = undefined as NodeJS.Timeout | undefined;
   let isUncompiled = false;
+  const compile = () => promisify(exec)("npm run --silent compile", { cwd: folder });
   const rebuild = async (): Promise<void> => {
     const before = JSON.stringify(game);
     try {
-      if (isUncompiled) await promisify(exec)("npm run --silent compile", { cwd: folder });
+      if (isUncompiled) await announceWait("the rules to compile", compile(), say);
       isUncompiled = false;
       const { source, manifest, files } = await packGame(folder);
       const { abi, code, callGas } = readRules(join(folder, source.contract));

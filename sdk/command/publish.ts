@@ -5,6 +5,7 @@ import { MAX_ITEMS } from "../../protocol/game/manifest";
 import { creationOf, withGameId } from "../../protocol/game/ownItems";
 import { isSinglePlayer } from "../../protocol/api/hostedGames";
 import { MAX_VERSIONS, gameUri } from "../../protocol/game/versions";
+import type { UnconfirmedError } from "../chain/awaitReceipt";
 import { ContractClient } from "../chain/contractClient";
 import type { SdkError } from "../errors";
 import { uploadFiles } from "../files/uploadFiles";
@@ -15,6 +16,7 @@ import { CommandError } from "./commandError";
 import { GAME_FILE, packGame, type PackedGame } from "./packGame";
 import { publishedVersions, requireDeveloper, requireIndexed, saveVersions, versionsAt } from "./published";
 import { waitFor, type Studio } from "./studio";
+import { announceWait } from "../announceWait";
 
 /** The values that the game should have in the registry. */
 interface Rules {
@@ -54,7 +56,8 @@ export async function publish(studio: Studio, folder: string, confirm: Confirm =
       ASSET.BNB,
     );
   }
-  await uploadFiles(server.origin, [...game.files.values()], { game: id }).catch((cause: Error) => {
+  const upload = uploadFiles(server.origin, [...game.files.values()], { game: id });
+  await announceWait("the site to accept the game's files", upload, say).catch((cause: Error) => {
     throw new CommandError(
       `Could not upload the game's files (${cause.message}): ${cause.cause}. Run the command again.`,
       { cause },
@@ -62,13 +65,12 @@ export async function publish(studio: Studio, folder: string, confirm: Confirm =
   });
   say("Uploaded the game's files.");
   if (usesLayer2) {
-    say("Waiting for the game to appear on layer 2...");
-    await waitFor("the game to appear on layer 2", async () =>
-      (await apiOf(server).games()).some((each) => each.gameId === gameId),
-    );
+    const isListed = async () => (await apiOf(server).games()).some((each) => each.gameId === gameId);
+    await waitFor("the game to appear on layer 2", isListed, say);
   }
   if (id !== firstId) {
-    await waitFor("the site to index the new version", async () => (await versionsAt(server, id))[0] === firstId);
+    const isIndexed = async () => (await versionsAt(server, id))[0] === firstId;
+    await waitFor("the site to index the new version", isIndexed, say);
     say(`If the site lists an earlier version, the link leads there until it lists ${server.origin}/play/${id}.`);
   }
   if (network.filesOrigin === undefined) {
@@ -130,7 +132,9 @@ export async function register(studio: Registrar, folder: string, game: Release,
     .write(wallet, "registerGame", [rules, game.rakeBps, game.callGas, gameUri(game.cid, firstId), id])
     .catch((error: SdkError) => {
       // Forget the ID unless the transaction may still succeed, because another game will take it.
-      if (error.code !== "CHAIN_FAILED" || error.cause instanceof CommandError) saveVersions(studio, folder, versions);
+      const { cause } = error;
+      const isFinal = cause instanceof CommandError && (cause.cause as UnconfirmedError)?.outcome !== "unknown";
+      if (error.code !== "CHAIN_FAILED" || isFinal) saveVersions(studio, folder, versions);
       throw error;
     });
   say(`Registered version ${versions.length + 1} of the game with ID ${id}.`);

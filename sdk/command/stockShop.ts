@@ -9,6 +9,7 @@ import { CommandError } from "./commandError";
 import { defineQuests } from "./defineQuests";
 import { GAME_FILE, type GameSource } from "./packGame";
 import { waitFor, type Studio } from "./studio";
+import { announceWait } from "../announceWait";
 
 /** The studio's royalty on resales, in basis points. */
 const ROYALTY_BPS = 500;
@@ -34,9 +35,9 @@ export async function stockShop(studio: Studio, versionId: number, { items, ques
   const uri = await studio.registry.read("metadataOf", [versionId]);
   const gameId = firstIdIn(uri) ?? versionId;
   const layer2 = await Layer2.connect(network.rollup, server.origin, provider, fetch);
+  const openAccount = () => layer2.deposit(wallet, ASSET.BNB, FIRST_DEPOSIT, AbortSignal.timeout(DEPOSIT_MS));
   const account =
-    (await layer2.account(wallet)) ??
-    (await layer2.deposit(wallet, ASSET.BNB, FIRST_DEPOSIT, AbortSignal.timeout(DEPOSIT_MS)));
+    (await layer2.account(wallet)) ?? (await announceWait("the first deposit to layer 2", openAccount(), say));
   const marketOf = async (id: bigint) =>
     (await layer2.sequencer.marketsOf(id)).find(({ asset }) => asset === ASSET.BNB);
   let entry = -1n;
@@ -49,10 +50,11 @@ export async function stockShop(studio: Studio, versionId: number, { items, ques
   await waitFor(
     "the items to be deposited to layer 2",
     async () => (await layer2.sequencer.info()).pending.queue > entry,
+    say,
   );
   for (const { number, price } of items) {
     const id = equipmentId(gameId, number);
-    const market = await waitFor("the item's market to open on layer 2", () => marketOf(id));
+    const market = await waitFor("the item's market to open on layer 2", () => marketOf(id), say);
     const stock = await stockOf(account, id);
     const receive = await account.balance(ASSET.BNB);
     if (stock !== undefined) {

@@ -2,13 +2,15 @@ import { existsSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { isDeepStrictEqual } from "node:util";
 import {
-  type JsonRpcProvider,
+  JsonRpcProvider,
   MaxUint256,
+  Transaction,
   Wallet,
   formatEther,
   isHexString,
   parseEther,
   type TransactionRequest,
+  type TransactionResponse,
 } from "ethers";
 import { WebSocket } from "ws";
 import { GAME_ASSETS, type GameAssetsAbi } from "../../protocol/abi/gameAssets";
@@ -16,12 +18,14 @@ import { GAME_REGISTRY, type GameRegistryAbi } from "../../protocol/abi/gameRegi
 import type { OnchainConfig } from "../../protocol/api/onchainConfig";
 import type { Network, ReadyNetwork } from "../../protocol/api/siteNetwork";
 import { isLocalChain } from "../../protocol/chains";
+import { awaitReceipt, type SentTransaction } from "../chain/awaitReceipt";
 import { ContractClient } from "../chain/contractClient";
 import { pause } from "../chain/pause";
+import { UNFUNDED } from "../chain/preparedCall";
 import { SdkError } from "../errors";
 import { ask, type Server } from "../site/server";
-import { ReceiptProvider } from "../chain/receiptProvider";
 import { CommandError } from "./commandError";
+import { announceWait } from "../announceWait";
 
 const KEY_FILE = "studio.key";
 export const MAX_SPEND = "0.05";
@@ -65,10 +69,19 @@ export async function networkOf(server: Server): Promise<ReadyNetwork> {
 
 /**
  * Polls `read` until it returns something other than `undefined` or `false`, and returns that value.
- * @param what What is being waited for, which is used in the timeout message.
+ * @param what What is being waited for. It is passed to `say` if the wait is long, and appears in the timeout message.
  * @throws `CommandError` after five minutes.
  */
-export async function waitFor<Value>(what: string, read: () => Promise<Value | undefined | false>): Promise<Value> {
+export function waitFor<Value>(
+  what: string,
+  read: () => Promise<Value | undefined | false>,
+  say: Studio["say"],
+): Promise<Value> {
+  return announceWait(what, poll(what, read), say);
+}
+
+/** Like `waitFor`, but prints nothing. Use it inside another wait that is already announced. */
+export async function poll<Value>(what: string, read: () => Promise<Value | undefined | false>): Promise<Value> {
   for (const limit = AbortSignal.timeout(TIMEOUT_MS); !limit.aborted; await pause(POLL_MS, limit)) {
     const value = await read();
     if (value !== undefined && value !== false) return value;
@@ -126,13 +139,38 @@ class LimitedWallet extends Wallet {
     provider: JsonRpcProvider,
     private leftWei: bigint,
     private readonly payee: string | undefined,
+    private readonly say: Studio["say"],
   ) {
     super(key, provider);
   }
 
+  /**
+   * Broadcasts a transaction, and returns a response that has only `wait`, which is all that the clients use. That
+   * method decides the outcome with {@link awaitReceipt}, even if the broadcast has failed.
+   */
+  override async sendTransaction(request: TransactionRequest): Promise<TransactionResponse> {
+    const provider = this.provider as JsonRpcProvider;
+    const afterBlock = await provider.getBlockNumber();
+    const raw = await this.signTransaction(await this.populateTransaction(request));
+    const { hash, from, nonce, to, data, value } = Transaction.from(raw);
+    let error: unknown;
+    try {
+      await provider.send("eth_sendRawTransaction", [raw]);
+    } catch (cause) {
+      if (UNFUNDED.test(`${cause}`)) throw cause;
+      error = cause;
+    }
+    const sent = { hash, from, nonce, to, data, value, afterBlock, error } as SentTransaction;
+    const wait = (confirmations = 1) =>
+      awaitReceipt(provider, sent, { say: this.say, confirmations }).catch((cause: Error) => {
+        throw new CommandError(`${cause.message} Run the command again to continue where it stopped.`, { cause });
+      });
+    return { wait } as TransactionResponse;
+  }
+
   override async signTransaction(request: TransactionRequest): Promise<string> {
     const { to, data, gasLimit, gasPrice, maxFeePerGas } = request;
-    const value = this.payee !== undefined && to === this.payee && data === "0x" ? 0 : request.value;
+    const value = this.payee !== undefined && to === this.payee && (data ?? "0x") === "0x" ? 0 : request.value;
     const wei = BigInt(value ?? 0) + BigInt(gasLimit ?? 0) * BigInt(maxFeePerGas ?? gasPrice ?? 0);
     this.leftWei -= wei;
     if (this.leftWei >= 0n) return super.signTransaction(request);
@@ -162,6 +200,17 @@ function pinContracts(folder: string, { chainId, rollup }: ReadyNetwork, contrac
   }
 }
 
+/** Gets funds from a local network's faucet, which runs each request as a job that can fail. */
+async function askFaucet(server: Server, address: string, say: Studio["say"]): Promise<void> {
+  const { job } = await ask<{ job: number }>(server, "/local/faucet", { address });
+  const isPaid = async (): Promise<boolean> => {
+    const { isDone, failure } = await ask<{ isDone: boolean; failure?: string }>(server, `/local/jobs/${job}`);
+    if (failure !== undefined) throw new CommandError(`The faucet failed (${failure}). Run the command again.`);
+    return isDone;
+  };
+  await waitFor("funds from the faucet", isPaid, say);
+}
+
 /**
  * Connects to a site's home chain, runs `work`, and disconnects. On a local network, an account without funds is topped
  * up from the faucet.
@@ -171,36 +220,36 @@ export async function withStudio<Result>(
   work: (studio: Studio) => Promise<Result>,
 ): Promise<Result> {
   const server = serverAt(site);
-  const network = await networkOf(server);
+  const network = await announceWait("the site", networkOf(server), say);
   const {
     chains: [home],
     contracts,
   } = network.onchain as OnchainConfig;
   const isLocal = isLocalChain(BigInt(network.chainId));
   if (!isLocal) pinContracts(folder, network, contracts);
-  const provider = new ReceiptProvider(rpc ?? home?.walletRpc, BigInt(network.chainId), {
-    pollingInterval: POLL_MS,
+  const provider = new JsonRpcProvider(rpc ?? home?.walletRpc, BigInt(network.chainId), {
     cacheTimeout: -1,
     staticNetwork: true,
   });
   try {
-    const wallet = new LimitedWallet(key, provider, isLocal ? MaxUint256 : parseEther(spend), to);
+    const wallet = new LimitedWallet(key, provider, isLocal ? MaxUint256 : parseEther(spend), to, say);
     const assets = new ContractClient(contracts.GameAssets, GAME_ASSETS, provider);
     const registry = new ContractClient(await assets.read("REGISTRY", []), GAME_REGISTRY, provider);
-    const isFunded = async (): Promise<boolean> => (await provider.getBalance(wallet.address)) > 0n;
-    if (!isReadOnly && !(await isFunded())) {
+    if (!isReadOnly && (await provider.getBalance(wallet.address)) === 0n) {
       if (!isLocal) {
         throw new CommandError(
           `The studio account has no funds for gas. Send about 0.01 ${home?.nativeSymbol} on ${home?.name} ` +
             `to ${wallet.address}, then run the command again.`,
         );
       }
-      await ask(server, "/local/faucet", { address: wallet.address });
-      await waitFor("funds from the faucet", isFunded);
+      await askFaucet(server, wallet.address, say);
     }
+    // The commands skip the steps that are done, but a step that an earlier run left pending does not look done.
+    const isSettled = async () => isReadOnly || (await wallet.getNonce("pending")) <= (await wallet.getNonce());
+    await waitFor("the account's pending transactions", isSettled, say);
     return await work({ server, network, provider, wallet, registry, assets, contracts, say });
   } catch (error) {
-    // ContractClient wraps the spending limit error in an SdkError, so unwrap it.
+    // ContractClient wraps the wallet's errors in an SdkError, so unwrap it.
     throw error instanceof SdkError && error.cause instanceof CommandError ? error.cause : error;
   } finally {
     provider.destroy();

@@ -7,6 +7,7 @@ import { launch, formatLaunch, planLaunch } from "./launch";
 import type { SiteConfig } from "./siteConfig";
 import { storedFacts, siteFacts } from "./siteFacts";
 import { chainFindings, machineFindings } from "./siteFindings";
+import { announceWait } from "../../sdk/announceWait";
 
 /**
  * Runs a site's startup checks. On the first start, it also pays the sequencer bond and registers the games.
@@ -20,7 +21,8 @@ export async function prepareSite(site: SiteConfig, yes: boolean, say: (line: st
   const { signal } = new AbortController();
   demand(await machineFindings(site));
   const warn = (message: string, { path }: Readonly<Record<string, unknown>>) => say(`! ${String(path)}: ${message}`);
-  const findings = await chainFindings(site, { prompt: undefined, warn }, signal);
+  const checking = chainFindings(site, { prompt: undefined, warn }, signal);
+  const findings = await announceWait("the checks of the RPC endpoints and keys", checking);
   const forLaunch = findings.filter(({ check }) => check !== HAS_BOND);
   const planning = storedFacts(site) === undefined ? planLaunch(site, signal) : undefined;
   const plan = await planning?.catch((error: unknown) => {
@@ -41,7 +43,7 @@ export async function prepareSite(site: SiteConfig, yes: boolean, say: (line: st
       "The first start was not confirmed, so nothing was sent. Answer yes in a terminal, or pass --yes.",
     );
   }
-  await launch(site, say, signal);
+  await announceWait("the transactions of the first start", launch(site, say, signal));
 }
 
 function demand(findings: readonly Finding[]): void {

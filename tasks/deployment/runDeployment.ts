@@ -25,8 +25,11 @@ export interface DeploymentRequest {
   /** The deployer, which pays for every transaction and keeps no role. */
   readonly account: TaskSigner;
   readonly parameters: DeploymentParameters;
-  /** Omits the cautions, the account notes, the exposure and the address table, for parameters that nobody chose. */
-  readonly isBrief?: boolean;
+  /**
+   * Omits the cautions, the account notes, the exposure and the address table, because nobody chose the parameters. It
+   * also omits the contracts' origin, because the packed build does not record one.
+   */
+  readonly isTrial?: boolean;
 }
 
 /**
@@ -37,12 +40,13 @@ export interface DeploymentRequest {
  */
 export function runDeployment(session: Session, request: DeploymentRequest): Promise<DeploymentFile> {
   return withExplainedErrors(session, async () => {
-    const { account, parameters, isBrief = false } = request;
+    const { account, parameters, isTrial = false } = request;
     const { artifacts, provider, say } = session;
     // Set fees explicitly on a local chain too, where Hardhat would raise the gas price with each transaction, far
     // above the estimate shown.
     const fees = session.fees ?? (() => feesOf(provider, session.chainId));
-    const plan = await preflight({ deployer: account.address, provider, parameters, artifacts, fees });
+    const checking = preflight({ deployer: account.address, provider, parameters, artifacts, fees });
+    const plan = await session.waitFor("the preflight checks and the cost estimate", checking);
     await confirmPlan(session, request, plan);
 
     const signer = deployerOf({ signer: account, parameters });
@@ -57,12 +61,13 @@ export function runDeployment(session: Session, request: DeploymentRequest): Pro
         deploymentStore: isTemporary ? memoryDeploymentStore() : fileDeploymentStore(path),
         artifacts,
         observe: (event) => progress.observe(event),
-        origin: buildOrigin(buildCompilations(session.hre.config.paths.artifacts)),
+        say: session.live ? say : undefined,
+        ...(!isTrial && { origin: buildOrigin(buildCompilations(session.hre.config.paths.artifacts)) }),
         fees: noMoreThan(plan.gasPrice, fees),
       });
     const { deploymentFile } = await (isTemporary ? run() : withDeploymentLock(path, run));
 
-    if (!isBrief) for (const line of addressTable(deploymentFile)) say(line);
+    if (!isTrial) for (const line of addressTable(deploymentFile)) say(line);
     await checkRoles({ ...session, provider: signer.provider ?? provider }, parameters, deploymentFile);
     say(
       `${progress.gasUsed} gas used, ${formatEther(progress.paid)} native tokens paid. Deployer ` +
@@ -76,12 +81,12 @@ export function runDeployment(session: Session, request: DeploymentRequest): Pro
 
 /** Prints the plan, and asks for confirmation unless nothing remains to be sent. */
 async function confirmPlan(session: Session, request: DeploymentRequest, plan: Preflight): Promise<void> {
-  const { account, parameters, isBrief = false } = request;
-  if (!isBrief) for (const line of describePlan(plan, parameters)) session.say(`  ${line}`);
+  const { account, parameters, isTrial = false } = request;
+  if (!isTrial) for (const line of describePlan(plan, parameters)) session.say(`  ${line}`);
   if (plan.gas === 0n) return;
   const exposure = checkExposure(parameters, await session.time());
-  if (!isBrief) for (const line of exposure) session.say(`  ${line}`);
-  await session.confirm(isBrief ? briefQuestion(plan, parameters) : fullQuestion(plan, parameters, account.address));
+  if (!isTrial) for (const line of exposure) session.say(`  ${line}`);
+  await session.confirm(isTrial ? briefQuestion(plan, parameters) : fullQuestion(plan, parameters, account.address));
 }
 
 function addressTable({ contracts }: DeploymentFile): readonly string[] {
@@ -90,11 +95,12 @@ function addressTable({ contracts }: DeploymentFile): readonly string[] {
 }
 
 async function checkRoles(
-  { provider, artifacts, say }: Session,
+  { provider, artifacts, say, waitFor }: Session,
   parameters: DeploymentParameters,
   deploymentFile: DeploymentFile,
 ): Promise<void> {
-  const { rows, complete } = await readRoleTable({ provider, parameters, deploymentFile, artifacts });
+  const reading = readRoleTable({ provider, parameters, deploymentFile, artifacts });
+  const { rows, complete } = await waitFor("the check of the roles", reading);
   const different = rows.filter(({ verdict }) => verdict !== "same");
   if (different.length > 0) {
     const list = different.map(({ verdict, role, ability, member }) => `${verdict}: ${role}, ${ability}, ${member}`);

@@ -22,7 +22,7 @@ async function codeOf(hre: HardhatRuntimeEnvironment, args: CheckArgs): Promise<
   if (args.rules.startsWith("0x")) {
     return getBytes(await hre.ethers.provider.getCode(parseAccount("rules", args.rules)));
   }
-  if (args.noCompile !== true) await compile(hre);
+  if (args.noCompile !== true) await compile(hre, args);
   if (!(await hre.artifacts.artifactExists(args.rules))) {
     throw new TaskError(`--rules ${args.rules}: expected an address or the name of a compiled contract.`);
   }

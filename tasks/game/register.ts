@@ -51,7 +51,7 @@ withCommonParams(task("game:register", "Registers a game, with the sender as its
     if ((args.rules === undefined) === (args.contract === undefined)) {
       throw new TaskError("Specify the game's rules with either --rules or --contract.");
     }
-    if (args.contract !== undefined && args.noCompile !== true) await compile(hre);
+    if (args.contract !== undefined && args.noCompile !== true) await compile(hre, args);
     const session = await openSession(hre, args);
     const { registry } = await openGames(session);
     const rakeBps = parseBps("rake", args.rake, await registry.MAX_RAKE_BPS());

@@ -91,7 +91,7 @@ export async function openLayer2(session: Session, args: SequencerArgs): Promise
   if (baseUrl === undefined) {
     throw new TaskError("No sequencer is configured. Pass its URL as --sequencer, or set SEQUENCER_URL.");
   }
-  const sequencer = new SequencerApi(baseUrl, fetch);
+  const sequencer = sequencerAt(session, baseUrl);
   const { chainId, rollup } = await onLayer2(() => sequencer.info());
   const own = (await contracts.rollup.getAddress()).toLowerCase();
   if (chainId !== session.chainId || rollup !== own) {
@@ -101,6 +101,11 @@ export async function openLayer2(session: Session, args: SequencerArgs): Promise
     );
   }
   return { contracts, sequencer };
+}
+
+/** Returns a client for the sequencer at `baseUrl`, without checking which rollup it serves. */
+export function sequencerAt({ waitFor }: Session, baseUrl: string): SequencerApi {
+  return new SequencerApi(baseUrl, (url, request) => waitFor("a response from the sequencer", fetch(url, request)));
 }
 
 /** Returns the sequencer's URL from `--sequencer` or `SEQUENCER_URL`, or undefined if neither is set. */

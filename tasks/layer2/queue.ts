@@ -1,4 +1,3 @@
-import { setTimeout as delay } from "node:timers/promises";
 import { formatEther } from "ethers";
 import { ROLLUP } from "../../protocol/abi/rollup";
 import type { RollupContracts } from "../../deploy/deploymentFile/deployedContracts";
@@ -10,8 +9,7 @@ import { ROLLUP_VAULT } from "../../protocol/abi/rollupVault";
 import { ContractClient } from "../../sdk/chain/contractClient";
 import { checkDeposit, type DepositCheck } from "../../sdk/layer2/checkDeposit";
 import { onLayer2 } from "./onLayer2";
-
-const POLL_MS = 500;
+import { poll } from "../waitFor";
 
 /**
  * A call that adds an entry to the L1 queue. Its `value` includes a margin above the current fee (`price`), and the
@@ -61,11 +59,6 @@ export async function arrival(
   entry: bigint,
   seconds: number,
 ): Promise<boolean> {
-  if (seconds > 0) session.say("  waiting for layer 2 to process the entry");
-  for (const end = performance.now() + 1_000 * seconds; ;) {
-    const { pending } = await onLayer2(() => sequencer.info());
-    if (pending.queue > entry) return true;
-    if (performance.now() >= end) return false;
-    await delay(POLL_MS);
-  }
+  const isExecuted = async (): Promise<boolean> => (await onLayer2(() => sequencer.info())).pending.queue > entry;
+  return session.waitFor(`layer 2 to process entry ${entry}`, poll(isExecuted, seconds));
 }

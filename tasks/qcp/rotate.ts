@@ -76,7 +76,7 @@ async function rotate(session: Session, { gateway }: DeployedContracts, list?: s
   for (const peerUrl of peerUrls) {
     let responses: readonly RotationAttestation[];
     try {
-      responses = await ask(peerUrl, target.chainId, current);
+      responses = await session.waitFor(`the relayer at ${peerUrl}`, ask(peerUrl, target.chainId, current));
     } catch (error) {
       unavailable.push(`${peerUrl} (${error instanceof Error ? error.message : String(error)})`);
       continue;

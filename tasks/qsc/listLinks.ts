@@ -16,10 +16,11 @@ export async function listLinks(session: Session, args: LogArgs, { token, bridge
   const gateway = (await fileDeploymentStore(session.deploymentPath).load())?.contracts.Gateway;
   const first = gateway !== undefined && gateway.address === (await bridge.GATEWAY()) ? gateway.block : 0;
   const event = bridge.interface.getEvent("LinkRegistered");
-  const { logs, failure } = await logHistoryOf(session.provider).search(
+  const search = logHistoryOf(session.provider).search(
     { address: await bridge.getAddress(), topics: [event.topicHash] },
     { from: BigInt(first) },
   );
+  const { logs, failure } = await session.waitFor("the search for links in the logs", search);
   const unit = await unitOf(token);
   for (const { data } of logs) {
     const [, counterpart] = bridge.interface.decodeEventLog(event, data);

@@ -46,17 +46,18 @@ export async function importAdminTxByHash(session: Session, hash: string): Promi
  * The search stops at the call's newest event. Throws if the RPC endpoint does not serve the logs that far back.
  */
 export async function findExecution(
-  { provider, network }: Session,
+  { provider, network, waitFor }: Session,
   deploymentFile: DeploymentFile,
   manager: Manager,
   { operation, nonce }: { readonly operation: string; readonly nonce: bigint },
 ): Promise<string | undefined> {
   const events = ["OperationExecuted", "OperationCanceled", "OperationScheduled"] as const;
   const topics = events.map((event) => manager.interface.getEvent(event).topicHash);
-  const { logs } = await logHistoryOf(provider).search(
+  const search = logHistoryOf(provider).search(
     { address: await manager.getAddress(), topics: [topics, operation, toBeHex(nonce, 32)] },
     { from: firstBlockOf(deploymentFile, "AccessManager"), until: (page) => page.length > 0 },
   );
+  const { logs } = await waitFor("the search for the scheduled call in the logs", search);
   const last = logs.at(-1);
   if (last !== undefined) return last.topics[0] === topics[0] ? last.transactionHash : undefined;
   throw new TaskError(

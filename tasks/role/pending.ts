@@ -35,7 +35,8 @@ withCommonParams(
   .setAction(async (args: HistoryArgs, hre): Promise<readonly PendingCall[]> => {
     const session = await openSession(hre, args);
     const deployment = await openDeployment(session);
-    return withExplainedErrors(session, () => listPending(session, deployment, args.all === true));
+    const listing = withExplainedErrors(session, () => listPending(session, deployment, args.all === true));
+    return session.waitFor("the search for scheduled calls in the logs", listing);
   });
 
 /**

@@ -1,10 +1,8 @@
-import { setTimeout as delay } from "node:timers/promises";
 import { openGateway } from "../openGateway";
 import { parseWhole } from "../parseValues";
 import type { Session } from "../session";
 import { TaskError } from "../taskError";
-
-const POLL_MS = 500;
+import { poll } from "../waitFor";
 
 /**
  * Parses `--deadline`, which is Unix seconds or `+seconds` from now. Returns 0, meaning no deadline, if it is omitted.
@@ -21,19 +19,19 @@ export async function parseDeadline(session: Session, deadline: string | undefin
  */
 export async function requireArrived(session: Session, reclaim: string, id: string, seconds: number): Promise<void> {
   const gateway = await openGateway(session);
-  session.say("  waiting for the transfer to arrive");
-  for (const end = performance.now() + 1_000 * seconds; ;) {
+  const outcome = async () => {
     const status = await gateway.status(id);
-    if (status === "succeeded") return session.say("  arrived");
-    if (status !== "pending") {
-      throw new TaskError(`The transfer failed on the other chain. To get a refund, run: ${reclaim}`);
-    }
-    if (performance.now() >= end) {
-      throw new TaskError(
-        `The transfer has not arrived within ${seconds} s, but it still may. Do not send it again. Check it with ` +
-          "qcp:status.",
-      );
-    }
-    await delay(POLL_MS);
+    return status !== "pending" && status;
+  };
+  const status = await session.waitFor("the transfer to arrive", poll(outcome, seconds));
+  if (status === false) {
+    throw new TaskError(
+      `The transfer has not arrived within ${seconds} s, but it still may. Do not send it again. Check it with ` +
+        "qcp:status.",
+    );
   }
+  if (status !== "succeeded") {
+    throw new TaskError(`The transfer failed on the other chain. To get a refund, run: ${reclaim}`);
+  }
+  session.say("  arrived");
 }

@@ -1,5 +1,5 @@
 import { createRequire } from "node:module";
-import { judgeMachine, type MeasureMachine } from "../../relayer/layer2/speed/judgeMachine";
+import { MEASURING, judgeMachine, type MeasureMachine } from "../../relayer/layer2/speed/judgeMachine";
 import type * as measureModule from "../../relayer/layer2/speed/measureMachine";
 import { openDeployment } from "../openDeployment";
 import type { Session } from "../session";
@@ -34,7 +34,7 @@ export async function requireFastMachine(
     );
     return;
   }
-  session.say("Measuring whether this machine can follow the rollup. This takes about ten seconds.");
+  session.say(MEASURING);
   const verdict = judgeMachine(await measure(await rollup.rollup.workRates()), session.chainId);
   if (verdict.kind === "failure") {
     throw new TaskError(

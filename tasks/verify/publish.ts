@@ -4,6 +4,7 @@ import { buildCompilations } from "../../deploy/build/compilation";
 import { EnvironmentReader } from "../../deploy/parameters/environment";
 import { Explorer } from "../../deploy/publish/explorer";
 import { publishSources, type PublishedSource, type SourceSubject } from "../../deploy/publish/publishSources";
+import { explorerUrlOf } from "../../protocol/chains";
 import { TaskError } from "../taskError";
 import { withExplainedErrors, type Session } from "../session";
 import { withCommonParams, type BuildArgs } from "../taskParams";
@@ -17,8 +18,6 @@ export const DEFAULT_PUBLISH_ARGS: PublishArgs = { minutes: 5, rate: 2.5 };
 
 const POLL_MS = 3_000;
 const MINUTE_MS = 60_000;
-/** Block explorer URLs, by chain ID. They are used to link to verified sources. */
-const PAGES: Readonly<Record<string, string>> = { "56": "https://bscscan.com", "97": "https://testnet.bscscan.com" };
 
 export function withPublishParams(definition: ConfigurableTaskDefinition): ConfigurableTaskDefinition {
   return withCommonParams(definition)
@@ -51,7 +50,7 @@ export async function publish(
   const published = await withExplainedErrors(session, async () => {
     const apiKey = read.required("ETHERSCAN_API_KEY", "an etherscan.io API key, which works for all of its chains");
     const url = read.optional("ETHERSCAN_API_URL");
-    return publishSources({
+    const publishing = publishSources({
       provider,
       subjects: await subjects(),
       compilations: buildCompilations(hre.config.paths.artifacts),
@@ -60,10 +59,11 @@ export async function publish(
       pollMs: POLL_MS,
       observe: (name, what) => say(`  ${name}: ${what}`),
     });
+    return session.waitFor("the block explorer to verify the source code", publishing);
   });
 
   const width = Math.max(...published.map(({ name }) => name.length));
-  const page = PAGES[chainId.toString()];
+  const page = explorerUrlOf(chainId);
   for (const { name, address, outcome, reason } of published) {
     const where = page === undefined ? address : `${page}/address/${address}#code`;
     say(`${outcome.padEnd(16)} ${name.padEnd(width)} ${where}${reason === undefined ? "" : `  ${reason}`}`);

@@ -16,7 +16,8 @@ withPublishParams(
   const { provider, say } = session;
   return publish(session, args, async () => {
     const { deploymentFile, qscFactory } = await openDeployment(session);
-    const { created, missing } = await tokenCreations(qscFactory, deploymentFile, provider);
+    const search = tokenCreations(qscFactory, deploymentFile, provider);
+    const { created, missing } = await session.waitFor("the search for tokens in the logs", search);
     if (missing > 0) {
       say(
         `Tokens were skipped (${missing}) because the RPC endpoint does not serve the factory's logs. Run ` +

@@ -24,9 +24,10 @@ withLogParam(
     const { provider, artifacts } = session;
     const compilations = buildCompilations(hre.config.paths.artifacts);
     const commit = await checkedOut();
-    const findings = await withExplainedErrors(session, () =>
+    const reading = withExplainedErrors(session, () =>
       verifyState({ provider, artifacts, compilations, parameters, deploymentFile, ...(commit && { commit }) }),
     );
+    const findings = await session.waitFor("the contracts' state and history from the chain", reading);
 
     const width = Math.max(...findings.map(({ subject }) => subject.length));
     for (const each of findings) {

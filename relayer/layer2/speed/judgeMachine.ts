@@ -44,3 +44,6 @@ export function judgeMachine({ share, cores, hasNativeRecovery }: Machine, chain
   const detail = `${needs} After an hour offline, it may need ${hours} hours to catch up.`;
   return { kind: "warning", detail, remedy: USE_FASTER_MACHINE };
 }
+
+/** What a command prints before it measures. A measurement blocks all timers, so a delayed notice would not appear. */
+export const MEASURING = "Measuring whether this machine can follow the rollup. This takes about ten seconds.";

@@ -37,7 +37,11 @@ export async function openEas(session: Session, site?: string): Promise<EasReade
     now: Number(await session.time()),
     call: (to, data) => session.provider.call({ to, data }),
     list: origin
-      ? (query) => ask<EasAttestationPage>({ origin, fetcher: fetch }, `/api/attestations?${query}`)
+      ? (query) =>
+          session.waitFor(
+            `the site at ${origin}`,
+            ask<EasAttestationPage>({ origin, fetcher: fetch }, `/api/attestations?${query}`),
+          )
       : undefined,
   });
 }

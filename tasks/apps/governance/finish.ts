@@ -29,7 +29,10 @@ for (const [step, description] of Object.entries(STEPS) as [keyof typeof STEPS, 
       const { id, calls } = proposal;
       const state = await governance.state(id);
       if (step === "execute" && state === "executed") {
-        return enter(session, await executionOf(session, governed, proposal));
+        return enter(
+          session,
+          await session.waitFor("the search for the execution in the logs", executionOf(session, governed, proposal)),
+        );
       }
       if (step !== "cancel" && state !== (step === "queue" ? "succeeded" : "queued")) {
         throw new TaskError(

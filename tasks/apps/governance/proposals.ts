@@ -75,12 +75,13 @@ async function lifetimeOf(session: Session, governed: Governed): Promise<bigint>
 
 /** Reads the proposals that are recent enough to still be live, or with `all`, every proposal since the deployment. */
 export function proposalsOf(session: Session, governed: Governed, all = false): Promise<Proposals> {
-  return withExplainedErrors(session, async () => {
+  const search = withExplainedErrors(session, async () => {
     const first = firstBlockOf(governed.deploymentFile, "StakeGovernor");
     if (all) return proposalsIn(session, governed, { from: first });
     const from = await logHistoryOf(session.provider).blockBefore(await lifetimeOf(session, governed), first);
     return proposalsIn(session, governed, { from });
   });
+  return session.waitFor("the search for proposals in the logs", search);
 }
 
 /** Reads the blocks in which a proposal was created. Returns undefined if `name` is not the full ID of a proposal. */
@@ -96,7 +97,8 @@ async function createdWith(session: Session, governed: Governed, name: string): 
 
 /** Finds a proposal of any age by its ID, or a recent proposal by the first digits of its ID. */
 export async function findProposal(session: Session, governed: Governed, name: string): Promise<Proposal> {
-  const created = await withExplainedErrors(session, () => createdWith(session, governed, name));
+  const reading = withExplainedErrors(session, () => createdWith(session, governed, name));
+  const created = await session.waitFor("the search for the proposal in the logs", reading);
   const search = created ?? (await proposalsOf(session, governed));
   const [found, other] = search.proposals.filter(({ id }) => `${id}`.startsWith(name));
   // A short prefix could also match a proposal in the missing logs.

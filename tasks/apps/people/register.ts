@@ -54,7 +54,9 @@ withCommonParams(
     const commitment = nameCommitment(label, holder, secret);
     const data = names.interface.encodeFunctionData("commit", [commitment]);
     await submit(session, `Commit to ${name} without revealing it`, { to, data });
-    await waitUntil(session, (await names.committedAt(commitment)) + (await names.MIN_COMMITMENT_SECONDS()));
+    const delaySeconds = await names.MIN_COMMITMENT_SECONDS();
+    const readyAt = (await names.committedAt(commitment)) + delaySeconds;
+    await session.waitFor(`the commitment to be ${delaySeconds} seconds old`, waitUntil(session, readyAt));
     const call = { to, data: names.interface.encodeFunctionData("register", [label, holder, secret]) };
     await submitPaid(session, `Register ${name} for ${holder}`, call, await cos.getAddress(), price);
     return name;

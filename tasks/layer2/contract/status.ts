@@ -1,8 +1,7 @@
 import { formatEther } from "ethers";
 import { task } from "hardhat/config";
-import { openRollup, sequencerUrl, type SequencerArgs } from "../layer2";
+import { openRollup, sequencerAt, sequencerUrl, type SequencerArgs } from "../layer2";
 import { onLayer2 } from "../onLayer2";
-import { SequencerApi } from "../../../sdk/layer2/sequencerApi";
 import { MICROS } from "../../../protocol/layer2/batches/batchRateLimiter";
 import { servedAt } from "../../../relayer/layer2/contract/servedAt";
 import { formatTime } from "../../explain";
@@ -76,7 +75,7 @@ withCommonParams(
 
     const baseUrl = sequencerUrl(args);
     if (baseUrl !== undefined) {
-      const info = await onLayer2(() => new SequencerApi(baseUrl, fetch).info());
+      const info = await onLayer2(() => sequencerAt(session, baseUrl).info());
       say(`Sequencer ${baseUrl}: ${info.pending.transactions} transactions in batch ${info.pending.batch}`);
       say(`  posted ${info.posted}, certified ${info.certified}, final ${info.final}; data in ${info.mode}`);
     }

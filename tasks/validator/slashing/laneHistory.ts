@@ -105,7 +105,10 @@ export class LaneHistory {
       return isEnough();
     };
     const filter = { address: this.lane.sourceGateway, topics: LANE_TOPICS };
-    const search = await this.history.search(filter, { ...range, until });
+    const search = await this.session.waitFor(
+      "the lane's history from the logs",
+      this.history.search(filter, { ...range, until }),
+    );
     if (search.failure === undefined) return search;
     throw new TaskError(`Cannot build this proof because ${missingLogs(this.session, search)}.`);
   }

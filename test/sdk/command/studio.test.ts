@@ -2,7 +2,6 @@ import { once } from "node:events";
 import { createServer, type Server } from "node:http";
 import type { AddressInfo } from "node:net";
 import { json } from "node:stream/consumers";
-import { setImmediate } from "node:timers/promises";
 import { expect } from "chai";
 import { Transaction, id, parseEther, toBeHex } from "ethers";
 import { CommandError } from "../../../sdk/command/commandError";
@@ -27,18 +26,19 @@ const BLOCK = {
 
 describe("withStudio: protecting the developer's key from a malicious site", () => {
   let server: Server, site: string, folder: string;
-  let told: { chainId: number; contracts: object; price: bigint; gasPrice: bigint };
+  let told: { chainId: number; contracts: object; price: bigint; gasPrice: bigint; balance: bigint };
   /** Values of the transactions that the site has got signed. */
   let signed: bigint[];
 
   function respond({ id, method, params }: { id: number; method: string; params: string[] }): object {
     if (method === "eth_sendRawTransaction") {
       signed.push(Transaction.from(params[0]).value);
-      return { id, error: { message: "kept for later" } };
+      return { id, error: { message: "insufficient funds" } };
     }
     const results: Record<string, unknown> = {
       eth_call: toBeHex(told.price, 32),
       eth_gasPrice: toBeHex(told.gasPrice),
+      eth_getBalance: toBeHex(told.balance),
       eth_getBlockByNumber: BLOCK,
     };
     return { id, result: results[method] ?? "0x1" };
@@ -51,11 +51,13 @@ describe("withStudio: protecting the developer's key from a malicious site", () 
     new RollupClient({ rollup: THIEF, vault: THIEF }, provider).listGame(wallet, 1n, 0);
 
   beforeEach(async () => {
-    told = { chainId: 56, contracts: CONTRACTS, price: 1n, gasPrice: 1n };
+    told = { chainId: 56, contracts: CONTRACTS, price: 1n, gasPrice: 1n, balance: 1n };
     signed = [];
     folder = temporaryFolder("studio-");
     server = createServer(async (request, reply) => {
       const onchain = { chains: [{ walletRpc: site }], contracts: told.contracts };
+      if (request.url === "/local/faucet") return reply.end(JSON.stringify({ job: 0 }));
+      if (request.url === "/local/jobs/0") return reply.end(JSON.stringify({ isDone: true, failure: "nonce too low" }));
       if (request.method === "GET") {
         return reply.end(JSON.stringify({ state: "ready", chainId: told.chainId, rollup: HONEST, onchain }));
       }
@@ -86,14 +88,11 @@ describe("withStudio: protecting the developer's key from a malicious site", () 
     expect(signed).to.deep.equal([value]);
   });
 
-  it("leaves no unhandled rejection if the command ends while polling for a receipt", async () => {
-    const unhandled: unknown[] = [];
-    const hear = (error: unknown): number => unhandled.push(error);
-    process.prependListener("unhandledRejection", hear);
-    await run(({ provider }) => provider.once(id("transaction"), () => undefined));
-    await setImmediate();
-    process.off("unhandledRejection", hear);
-    expect(unhandled).to.deep.equal([]);
+  it("reports the cause instead of waiting for funds if the local faucet fails", async () => {
+    told.chainId = 31_337;
+    told.balance = 0n;
+    const error = await run(async () => "done");
+    expect(error).to.be.instanceOf(CommandError).with.property("message").that.contains("nonce too low");
   });
 
   it("rejects contract addresses that differ from those first seen on that chain, and rejects chain ID 0", async () => {
