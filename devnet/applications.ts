@@ -15,10 +15,11 @@ import type { LocalApplication } from "./seeding";
 
 /** The optional applications that `npm start` deploys, in the order in which they are seeded with example data. */
 export const LOCAL_APPLICATIONS: readonly LocalApplication[] = [
-  { name: "world", seed: ({ site }) => seedTown(site), isConcurrent: true },
+  { name: "world", seed: seedTown, isConcurrent: true },
   { name: "people", sponsorSettings: { domain: DOMAIN }, seed: giveDomain, isConcurrent: true },
   { name: "governance", beforeHandover: (_, home) => fundGrants(home), seed: seedGovernance, isConcurrent: true },
   { name: "polls" },
+  { name: "echo" },
   {
     name: "swap",
     homeParameters: async (signer) => ({ swap: { address: await createSwapRouter(signer) } }),

@@ -10,7 +10,7 @@ export interface Seeding {
   readonly site: string;
   /** The path of the home chain's deployment file. */
   readonly deploymentPath: string;
-  /** Sends an address test funds from the faucet. */
+  /** Sends an address test funds. Use it instead of the faucet's HTTP route, so that users' requests come first. */
   fund(address: string): Promise<void>;
   /** Resolves once this many seconds have passed on the home chain. */
   pass(seconds: bigint): Promise<void>;

@@ -1,4 +1,5 @@
 import { parseEther, toQuantity } from "ethers";
+import { Mutex } from "../../sdk/mutex";
 import { AMPLE_GAS } from "../economy";
 import { ACCOUNTS, type LocalChains } from "../network";
 import type { LocalTokens } from "../tokens";
@@ -46,4 +47,17 @@ export async function giveTestFunds(
     await frost.home.connect(atHome).transfer(to, GIFT.token, AMPLE_GAS),
   ];
   await Promise.all(sent.map((transaction) => transaction.wait()));
+}
+
+type Give = (address: string) => Promise<void>;
+
+/**
+ * Makes the faucet serve one request at a time, because its transactions share a nonce. Requests for example data enter
+ * the queue one by one, so a user waits for at most one of them.
+ */
+export function queueRequests(give: Give): { readonly forUser: Give; readonly forExamples: Give } {
+  const all = new Mutex();
+  const examples = new Mutex();
+  const forUser: Give = (address) => all.runExclusive(() => give(address));
+  return { forUser, forExamples: (address) => examples.runExclusive(() => forUser(address)) };
 }

@@ -14,7 +14,7 @@ import { freePort } from "../nodes/nodes";
 import { placeSafeContracts } from "../safeContracts";
 import type { LocalApplication, Seeding } from "../seeding";
 import { createLocalTokens, type LocalTokens } from "../tokens";
-import { fillFaucet, giveTestFunds } from "./faucet";
+import { fillFaucet, giveTestFunds, queueRequests } from "./faucet";
 import { startFront, type Front } from "./front";
 import { startLocalSite, type LocalSite, type SiteSettings } from "./localSite";
 import { passTime, until } from "./passTime";
@@ -104,10 +104,9 @@ export async function startPlayground({ artifacts, front, ...given }: Playground
     // Once its services are running, the site mostly waits for blocks. The relayers start during that wait.
     await site.listening();
     const [network] = await Promise.all([deployed.start(), site.ready()]);
-    const gifts = new Mutex();
-    const fund = (address: string): Promise<void> => gifts.runExclusive(() => giveTestFunds(network, tokens, address));
+    const faucet = queueRequests((address) => giveTestFunds(network, tokens, address));
     await webApp.open(site, {
-      giveTestFunds: fund,
+      giveTestFunds: faucet.forUser,
       passDays: (days) => passTime(network, days * 86_400, webApp.moved),
     });
     onProgress(`${webApp.url}: ready for players`);
@@ -120,10 +119,10 @@ export async function startPlayground({ artifacts, front, ...given }: Playground
       tokens,
       stop,
       stockShop: () => {
-        stocked ??= stockHeist(webApp.url, shopkeeper.privateKey);
+        stocked ??= faucet.forExamples(shopkeeper.address).then(() => stockHeist(webApp.url, shopkeeper.privateKey));
         return stocked;
       },
-      seed: seederOf(apps, { network, tokens, fund, site: webApp.url, deploymentPath }),
+      seed: seederOf(apps, { network, tokens, fund: faucet.forExamples, site: webApp.url, deploymentPath }),
     };
   } catch (error) {
     await stop();

@@ -4,7 +4,7 @@ import { NAMES } from "../../../protocol/abi/names";
 import { requireContract } from "../../../protocol/api/onchainConfig";
 import { nameCommitment } from "../../../protocol/apps/people/nameClaims";
 import { ContractClient } from "../../../sdk/chain/contractClient";
-import { waitFor, withStudio } from "../../../sdk/command/studio";
+import { poll, withStudio } from "../../../sdk/command/studio";
 import { ACCOUNTS } from "../../network";
 import type { Seeding } from "../../seeding";
 
@@ -15,8 +15,10 @@ export const DOMAIN = "guest";
  * Registers the site's domain for its sponsor account in the same way as an operator would, using a new key funded by
  * the faucet.
  */
-export const giveDomain = ({ site, network }: Seeding): Promise<void> =>
-  withStudio({ site, key: Wallet.createRandom().privateKey, say: () => undefined }, async (studio) => {
+export async function giveDomain({ site, network, fund }: Seeding): Promise<void> {
+  const buyer = Wallet.createRandom();
+  await fund(buyer.address);
+  await withStudio({ site, key: buyer.privateKey, say: () => undefined }, async (studio) => {
     const { wallet, provider, contracts } = studio;
     const address = requireContract(contracts, "Names");
     const names = new ContractClient(address, NAMES, provider);
@@ -27,6 +29,7 @@ export const giveDomain = ({ site, network }: Seeding): Promise<void> =>
     await names.write(wallet, "commit", [commitment]);
     await cos.write(wallet, "approve", [address, await names.read("priceOf", [DOMAIN])]);
     const from = (await names.read("committedAt", [commitment])) + (await names.read("MIN_COMMITMENT_SECONDS", []));
-    await waitFor("the time to buy the domain", async () => (await names.time()) >= from);
+    await poll("the time to buy the domain", async () => (await names.time()) >= from);
     await names.write(wallet, "register", [DOMAIN, sponsor, secret]);
   });
+}

@@ -7,11 +7,12 @@ import { requireContract } from "../../../protocol/api/onchainConfig";
 import { fileIdOf } from "../../../protocol/files/blocks";
 import { digestOf } from "../../../protocol/files/cid";
 import { jsonFile, type UserCreation } from "../../../protocol/files/scene";
-import { waitFor, withStudio, type Studio } from "../../../sdk/command/studio";
+import { withStudio, type Studio } from "../../../sdk/command/studio";
 import { uploadFiles } from "../../../sdk/files/uploadFiles";
 import { lockFile } from "../../../sdk/nostr/lock";
 import { relayInfo } from "../../../sdk/nostr/relayInfo";
 import { CROWN, TOP_HAT, TREASURE, townPlan } from "./townPlan";
+import type { Seeding } from "../../seeding";
 
 /**
  * A fixed gas limit that is enough for every call. Estimating gas would fail while the previous transaction is still
@@ -34,8 +35,11 @@ const CREATIONS: readonly (Omit<UserCreation, "model"> & { readonly model?: Uint
  * Builds the example town of a local network in the same way as any user could, with a new key, funds from the faucet,
  * and the site's upload API.
  */
-export const seedTown = (site: string): Promise<void> =>
-  withStudio({ site, key: Wallet.createRandom().privateKey, say: () => undefined }, build);
+export async function seedTown({ site, fund }: Seeding): Promise<void> {
+  const builder = Wallet.createRandom();
+  await fund(builder.address);
+  await withStudio({ site, key: builder.privateKey, say: () => undefined }, build);
+}
 
 async function build({ server: { origin }, network, wallet, provider, contracts }: Studio): Promise<void> {
   const worldAddress = requireContract(contracts, "World");
@@ -60,7 +64,6 @@ async function build({ server: { origin }, network, wallet, provider, contracts 
     const sent = await send(world, "publish", `ipfs://${fileIdOf(metadata).cid}`, 1_000, false, 500, parseEther(price));
     creations.push({ sent, files: model ? [metadata, model] : [metadata] });
   }
-  await waitFor("the faucet's COS", async () => (await cos.read("balanceOf", [wallet.address])) > 0n);
   await send(cos, "approve", worldAddress, MaxUint256);
   const ids: string[] = [];
   for (const { sent, files } of creations) {
