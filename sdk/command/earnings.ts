@@ -6,6 +6,7 @@ import { CommandError } from "./commandError";
 import { findCredits, findFees, findSales, type Income } from "./income";
 import { requireDeveloper, requireIndexed } from "./published";
 import type { Studio } from "./studio";
+import { announceWait } from "../announceWait";
 
 const KINDS = [
   ["sales", "Shop sales"],
@@ -33,8 +34,12 @@ export async function earnings(studio: Studio, gameId: number, to?: string): Pro
   say(`Items sold: ${itemsSold} for ${formatEther(salesWei)} ${symbol}, including resales\n`);
 
   const minWei = PAYOUT_GAS * ((await provider.getFeeData()).gasPrice ?? 0n);
-  const found = await findSales(studio, layer2);
-  for (const id of versions) found.push(...(await findFees(studio, layer2, id, minWei)));
+  const search = async (): Promise<Income[]> => {
+    const all = await findSales(studio, layer2);
+    for (const id of versions) all.push(...(await findFees(studio, layer2, id, minWei)));
+    return all;
+  };
+  const found = await announceWait("the site to list your income", search(), say);
   const incomes = found.filter(({ asset }) => !asset);
   say(formatIncome(`Unpaid ${symbol}`, [...incomes, ...(await findCredits(studio))]));
   if (found.some((income) => income.asset && totalOf(income) > 0n)) {
@@ -42,10 +47,7 @@ export async function earnings(studio: Studio, gameId: number, to?: string): Pro
   }
   if (to === undefined) return say("To withdraw, run this command with --to <address>.");
 
-  const run = { to, symbol, say, minWei };
-  // Credits come last and are read again, because the other steps add to them.
-  const failures = [...(await advanceAll(incomes, run)), ...(await advanceAll(await findCredits(studio), run))];
-  if (failures.length > 0) throw new CommandError(`${failures.join("\n")}\nNothing is lost. Run the command again.`);
+  await payOut(incomes, () => findCredits(studio), { to, symbol, say, minWei });
 }
 
 function formatIncome(title: string, incomes: readonly Income[]): string {
@@ -70,24 +72,39 @@ interface Run extends Pick<Studio, "say"> {
   readonly minWei: bigint;
 }
 
-/** Takes the next step for each income, and describes the steps that failed. One failure does not stop the others. */
-export async function advanceAll(incomes: readonly Income[], { to, symbol, minWei, say }: Run): Promise<string[]> {
+/**
+ * Takes the next step for each income, and then for each credit. It ends by printing the total that it has paid.
+ * @param readCredits Reads the credits. It is called last, because the other steps add to them.
+ * @throws `CommandError` at the end if a step failed. One failure does not stop the others.
+ */
+export async function payOut(
+  incomes: readonly Income[],
+  readCredits: () => Promise<readonly Income[]>,
+  { to, symbol, minWei, say }: Run,
+): Promise<void> {
+  const show = (wei: bigint): string => `${formatEther(wei)} ${symbol}`;
   const failures: string[] = [];
-  for (const income of incomes.filter((each) => totalOf(each) > 0n)) {
-    const amount = `${formatEther(totalOf(income))} ${symbol}`;
+  let paidWei = 0n;
+  const advance = async (income: Income): Promise<void> => {
+    const wei = totalOf(income);
+    const amount = show(wei);
+    if (wei === 0n) return;
+    if (wei < minWei) return say(`Skipped ${amount}, which is worth less than the gas to pay it out.`);
+    if (income.stage === "waiting") return say(`${amount} is still in its challenge period.`);
     try {
-      if (totalOf(income) < minWei) say(`Skipped ${amount}, which is worth less than the gas to pay it out.`);
-      else if (income.stage === "waiting") say(`${amount} is still in its challenge period.`);
-      else {
-        const paid = await income.advance(to);
-        if (income.stage === "layer2") say(`Started to withdraw ${amount}. Run this again after the challenge period.`);
-        else say(paid ? `Paid ${amount} to ${paid}.` : `Claimed ${amount}.`);
-      }
+      const payment = await income.advance(to);
+      if (income.stage === "layer2") say(`Started to withdraw ${amount}. Run this again after the challenge period.`);
+      if (!payment?.wei) return;
+      paidWei += payment.wei;
+      say(`Paid ${show(payment.wei)} to ${payment.to}.`);
     } catch (error) {
-      // ContractClient wraps the error of the spending limit.
+      // ContractClient wraps the wallet's errors.
       const { message, cause } = error as Error;
       failures.push(`Could not withdraw ${amount}: ${cause instanceof CommandError ? cause.message : message}`);
     }
-  }
-  return failures;
+  };
+  for (const income of incomes) await advance(income);
+  for (const credit of await readCredits()) await advance(credit);
+  say(`Total paid: ${show(paidWei)}`);
+  if (failures.length > 0) throw new CommandError(`${failures.join("\n")}\nNothing is lost. Run the command again.`);
 }

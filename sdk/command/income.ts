@@ -13,7 +13,7 @@ import { walletSigner } from "../layer2/l2Signer";
 import type { Layer2 } from "../layer2/layer2";
 import { ASSET } from "../layer2/rollupClient";
 import { ask } from "../site/server";
-import { waitFor, type Studio } from "./studio";
+import { poll, type Studio } from "./studio";
 
 /** Limits how long a faulty site can keep the command reading. */
 const MAX_PAGES = 1_000;
@@ -32,8 +32,14 @@ export interface Income {
   readonly royalties?: bigint;
   /** The asset's number on layer 2, unless it is the native token. Such income is reported but not withdrawn. */
   readonly asset?: number;
-  /** Takes the next step toward the address `to`, and resolves to the address that it has paid, if any. */
-  advance(to: string): Promise<string | void>;
+  /** Takes the next step toward the address `to`, and resolves to the payment that this step has made, if any. */
+  advance(to: string): Promise<Payment | void>;
+}
+
+/** Money that has reached its final recipient. */
+interface Payment {
+  readonly to: string;
+  readonly wei: bigint;
 }
 
 /** Finds the proceeds of the shop, which are the studio key's balances on layer 2 and its unpaid withdrawals. */
@@ -49,7 +55,8 @@ export async function findSales({ wallet }: Studio, layer2: Layer2): Promise<Inc
   }
   for (const exit of await layer2.unpaid(wallet.address)) {
     const proof = await finalProof(layer2, exit.index);
-    const advance = async () => proof && (await contracts.claimExit(wallet, proof)) && exit.receiver;
+    const payment = { to: exit.receiver, wei: exit.amount };
+    const advance = async () => proof && (await contracts.claimExit(wallet, proof)) && payment;
     const stage = proof?.leaf === exitBytes(exit) ? "available" : "waiting";
     found.push({ stage, asset: exit.asset, sales: exit.amount, advance });
   }
@@ -93,7 +100,7 @@ export async function findFees(studio: Studio, layer2: Layer2, gameId: number, m
     if (await layer2.contracts.isClaimed(index)) continue;
     const proof = await finalProof(layer2, index);
     const royalties = await ownRoyalties(BigInt(item), BigInt(amounts.royalties));
-    const advance = async (to: string): Promise<void> => {
+    const advance = async (to: string): Promise<Payment> => {
       const receipt = proof && (await layer2.contracts.claimFees(wallet, proof));
       // The vault pays royalties to the studio's own account, so they are forwarded from there.
       const value = (receipt?.logs ?? []).reduce((sum, log) => {
@@ -102,6 +109,7 @@ export async function findFees(studio: Studio, layer2: Layer2, gameId: number, m
         return isOwn && Number(event.args.asset) === ASSET.BNB ? sum + event.args.amount : sum;
       }, 0n);
       if (value > 0n && to !== wallet.address) await (await wallet.sendTransaction({ to, value })).wait();
+      return { to, wei: value };
     };
     const stage = proof === undefined ? "waiting" : "available";
     found.push({ stage, asset, fees: shareOf(BigInt(amounts.fees)), royalties, advance });
@@ -123,8 +131,10 @@ export function findCredits({ wallet, provider, contracts }: Studio): Promise<In
   return Promise.all(
     Object.entries(holders).map(async ([kind, address]): Promise<Income> => {
       const contract = new ContractClient(address, STUDIO_REVENUE, provider);
-      const advance = async (to: string) => (await contract.write(wallet, "withdraw", [ZeroAddress, to])) && to;
-      return { stage: "available", [kind]: await contract.read("owed", [wallet.address, ZeroAddress]), advance };
+      const wei = await contract.read("owed", [wallet.address, ZeroAddress]);
+      const advance = async (to: string) =>
+        (await contract.write(wallet, "withdraw", [ZeroAddress, to])) && { to, wei };
+      return { stage: "available", [kind]: wei, advance };
     }),
   );
 }
@@ -132,7 +142,7 @@ export function findCredits({ wallet, provider, contracts }: Studio): Promise<In
 /** Returns the proof of a leaf once its batch is final. It waits while the sequencer is busy or limits the request rate. */
 async function finalProof({ sequencer }: Layer2, index: number) {
   const isTemporary = ({ context }: SdkError): boolean => context.status === 503 || context.status === 429;
-  const [proof] = await waitFor("a proof from the sequencer", () =>
+  const [proof] = await poll("a proof from the sequencer", () =>
     sequencer.proof(index, "final").then(
       (found) => [found],
       (error: SdkError) => (isTemporary(error) ? undefined : Promise.reject(error)),

@@ -1,13 +1,13 @@
 import { ZeroAddress, getAddress, keccak256 } from "ethers";
 import { task } from "hardhat/config";
 import { exitBytes, fillOffer } from "../../sdk/layer2/exit";
-import type { SequencerApi } from "../../sdk/layer2/sequencerApi";
 import { TaskError } from "../taskError";
 import { openSession, type Session } from "../session";
 import { withCommonParams } from "../taskParams";
 import { submitAll, type PlannedCall } from "../transactions/submit";
 import { assetOf, openLayer2, parseLeaf, type Layer2, openSpending, withSpending, type SpendingArgs } from "./layer2";
 import { onLayer2 } from "./onLayer2";
+import { formatTotal, itemAmount, type Amount } from "../payouts/total";
 
 interface WithdrawArgs extends SpendingArgs {
   readonly amount?: string;
@@ -83,10 +83,12 @@ async function claim(session: Session, layer2: Layer2, which: string): Promise<W
   const { contracts, sequencer } = layer2;
   const exits = which === "all" ? await unpaid(session, layer2) : [parseLeaf("claim", which)];
   const paid: number[] = [];
+  const amounts: Amount[] = [];
   const calls: PlannedCall[] = [];
   for (const exit of exits) {
     if (await contracts.vault.isClaimed(exit)) throw new TaskError(`Withdrawal ${exit} has already been paid.`);
-    const what = await describeWithdrawal(session, layer2, sequencer, exit);
+    const withdrawal = await readWithdrawal(session, layer2, exit);
+    const what = `withdrawal ${exit}, ${withdrawal.show(withdrawal.amount)} to ${withdrawal.to}`;
     const evidence = await onLayer2(() => sequencer.proof(exit, "final"));
     if (evidence === undefined) {
       const message = `Cannot claim ${what}: its batch is not final yet`;
@@ -99,8 +101,10 @@ async function claim(session: Session, layer2: Layer2, which: string): Promise<W
     const data = contracts.vault.interface.encodeFunctionData("claimExit", proof as never);
     calls.push({ what: `Pay ${what}`, call: { to: await contracts.vault.getAddress(), data } });
     paid.push(exit);
+    amounts.push(withdrawal);
   }
   await submitAll(session, calls);
+  if (amounts.length > 0) session.say(`Paid a total of ${formatTotal(amounts)}.`);
   if (exits.length === 0) session.say("There are no unclaimed withdrawals.");
   return { exits: paid };
 }
@@ -113,18 +117,17 @@ async function unpaid(session: Session, { contracts, sequencer }: Layer2): Promi
   return exits.filter((_, i) => claimed[i] !== true);
 }
 
-async function describeWithdrawal(
+/** Returns the amount of a withdrawal, and a description of its recipient. */
+async function readWithdrawal(
   session: Session,
-  { contracts }: Layer2,
-  sequencer: SequencerApi,
+  { contracts, sequencer }: Layer2,
   exit: number,
-): Promise<string> {
+): Promise<Amount & { readonly to: string }> {
   const leaf = await onLayer2(() => sequencer.leaf(exit));
-  if (leaf?.kind === "ItemExit") {
-    return `withdrawal ${exit}, ${leaf.amount} of item ${leaf.id} to ${getAddress(leaf.receiver)}`;
-  }
+  if (leaf?.kind === "ItemExit") return { ...itemAmount(leaf.id, leaf.amount), to: getAddress(leaf.receiver) };
   if (leaf?.kind !== "Exit") throw new TaskError(`--claim ${exit}: leaf ${exit} is not a withdrawal.`);
   const { payer } = await contracts.vault.fillOf(keccak256(exitBytes(leaf)));
   const to = payer === ZeroAddress ? getAddress(leaf.receiver) : `${payer}, who filled it`;
-  return `withdrawal ${exit}, ${(await assetOf(session, contracts, leaf.asset)).show(leaf.amount)} to ${to}`;
+  const { address, show } = await assetOf(session, contracts, leaf.asset);
+  return { asset: address, amount: leaf.amount, show, to };
 }

@@ -4,13 +4,11 @@ import { RECENT_SECONDS, firstBlockOf, logHistoryOf } from "../../deploy/logHist
 import { openCurrency } from "../currency";
 import { missingLogs, type Session } from "../session";
 import type { Call } from "../transactions/submit";
+import { itemAmount, type Amount } from "./total";
 
 /** An amount that a contract owes to an account, and the call that withdraws it. */
-export interface Payout {
+export interface Payout extends Amount {
   readonly source: string;
-  readonly amount: bigint;
-  /** The amount with its unit. */
-  readonly shown: string;
   readonly call: Call;
 }
 
@@ -87,25 +85,25 @@ export async function findPayouts(
       const amount = await contract.owed(account, token);
       if (amount === 0n) continue;
       const call = await contract.withdraw.populateTransaction(token, to);
-      found.push({ source, amount, shown: await showAmount(session, token, amount), call });
+      found.push({ source, asset: token, amount, show: await formatterOf(session, token), call });
     }
   }
   if (rollup === undefined) return found;
   for (const id of items) {
     const amount = await rollup.vault.owedItems(account, id);
     const call = await rollup.vault.withdrawOwedItems.populateTransaction(id, to);
-    if (amount > 0n) found.push({ source: "exits of layer 2", amount, shown: `${amount} of item ${id}`, call });
+    if (amount > 0n) found.push({ ...itemAmount(id, amount), source: "exits of layer 2", call });
   }
   return found;
 }
 
 /**
- * Formats a token amount. Falls back to base units, because a game channel can use any token, including one without a
- * symbol or decimals.
+ * Returns a function that formats a token's amounts. It falls back to base units, because a game channel can use any
+ * token, including one without a symbol or decimals.
  */
-function showAmount(session: Session, token: string, amount: bigint): Promise<string> {
+function formatterOf(session: Session, token: string): Promise<Amount["show"]> {
   return openCurrency(session, token).then(
-    ({ show }) => show(amount),
-    () => `${amount} units of ${token}`,
+    ({ show }) => show,
+    () => (amount) => `${amount} units of ${token}`,
   );
 }

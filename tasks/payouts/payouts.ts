@@ -7,6 +7,7 @@ import { withExplainedErrors, openSession, type Session } from "../session";
 import { rehearse, submit } from "../transactions/submit";
 import { withCommonParams, type HistoryArgs } from "../taskParams";
 import { findHoldings, findPayouts, type Payout } from "./findPayouts";
+import { formatTotal } from "./total";
 
 interface PayoutsArgs extends HistoryArgs {
   readonly withdraw?: boolean;
@@ -30,14 +31,17 @@ withCommonParams(task("payouts", "Lists everything that the contracts owe an acc
     const payouts = await withExplainedErrors(session, async () => {
       const holdings =
         args.token === undefined
-          ? await findHoldings(session, deployment, { account, all: args.all === true })
+          ? await session.waitFor(
+              "the search for payouts in the logs",
+              findHoldings(session, deployment, { account, all: args.all === true }),
+            )
           : { tokens: [await tokenAddress(session, args.token)], items: [] };
-      return findPayouts(session, deployment, { ...holdings, account, to });
+      return session.waitFor("the contracts' balances", findPayouts(session, deployment, { ...holdings, account, to }));
     });
     session.say(`${account} is owed${payouts.length === 0 ? " nothing" : ":"}`);
-    for (const { shown, source } of payouts) session.say(`  ${shown} from ${source}`);
+    for (const { amount, show, source } of payouts) session.say(`  ${show(amount)} from ${source}`);
     if (args.withdraw === true) await withdrawAll(session, payouts, to);
-    else if (payouts.length > 0) session.say("Add --withdraw to withdraw these amounts.");
+    else if (payouts.length > 0) session.say(`Add --withdraw to withdraw the total of ${formatTotal(payouts)}.`);
     return payouts;
   });
 
@@ -52,11 +56,19 @@ async function tokenAddress(session: Session, name: string): Promise<string> {
 async function withdrawAll(session: Session, payouts: readonly Payout[], to: string): Promise<void> {
   const { address } = await session.signer();
   const failures: string[] = [];
-  for (const { shown, source, call } of payouts) {
+  const paid: Payout[] = [];
+  for (const payout of payouts) {
+    const { amount, show, source, call } = payout;
+    const what = `${show(amount)} from ${source}`;
     const failure = await rehearse(session, address, call).catch((error: Error) => error);
-    if (failure instanceof Error) failures.push(`${shown} from ${source}: ${failure.message}`);
-    else await submit(session, `Pay ${shown} from ${source} to ${to}`, call);
+    if (failure instanceof Error) {
+      failures.push(`${what}: ${failure.message}`);
+      continue;
+    }
+    await submit(session, `Pay ${what} to ${to}`, call);
+    paid.push(payout);
   }
+  if (paid.length > 0) session.say(`Paid a total of ${formatTotal(paid)} to ${to}.`);
   if (failures.length > 0) {
     throw new TaskError(`Some payouts could not be withdrawn and are still owed: ${failures.join("; ")}`);
   }

@@ -1,10 +1,10 @@
 import { loadFixture, time } from "@nomicfoundation/hardhat-network-helpers";
 import { expect } from "chai";
 import { ethers } from "hardhat";
-import { MaxUint256, Wallet, ZeroAddress } from "ethers";
+import { MaxUint256, Wallet, ZeroAddress, formatEther, formatUnits } from "ethers";
 import type { Payout } from "../../tasks/payouts/findPayouts";
 import { parts } from "../support/scenes/deployment";
-import { errorMessageOf, run, running } from "./support";
+import { errorMessageOf, recordingSay, run, running } from "./support";
 
 /** The first account is owed BNB by the engine and the market, and by the engine and the splitter a token that only logs name. */
 async function owing() {
@@ -49,6 +49,14 @@ describe("payouts task", () => {
     await amounts({ withdraw: true, to });
     expect([await ethers.provider.getBalance(to), await token.balanceOf(to)]).to.deep.equal([12n, 73n]);
     expect(await amounts()).to.deep.equal([]);
+  });
+
+  it("ends with the total of each token that it has paid", async () => {
+    const { token, amounts, to } = await loadFixture(owing);
+    const { lines } = await recordingSay(() => amounts({ withdraw: true, to, quiet: false }));
+    const [native, tokens] = lines.at(-1)?.split(", ") ?? [];
+    expect(native).to.contain(`${formatEther(12)} BNB`);
+    expect(tokens).to.contain(formatUnits(73, await token.decimals()));
   });
 
   it("still withdraws the other amounts if one token's transfer fails, and then throws", async () => {

@@ -1,6 +1,12 @@
 import { expect } from "chai";
-import { advanceAll } from "../../../sdk/command/earnings";
+import { parseEther } from "ethers";
+import { CommandError } from "../../../sdk/command/commandError";
+import { payOut } from "../../../sdk/command/earnings";
 import type { Income } from "../../../sdk/command/income";
+import { errorOf } from "../../support/expectError";
+
+const RUN = { to: "0x01", symbol: "BNB", minWei: 10n, say: () => undefined };
+const FAILING: Income = { stage: "available", fees: 50n, advance: () => Promise.reject(new Error("reverted")) };
 
 describe("cos-gamenet earnings", () => {
   it("collects only earnings that are due and worth the gas, and continues after one step fails", async () => {
@@ -10,15 +16,40 @@ describe("cos-gamenet earnings", () => {
       fees,
       advance: async () => void advanced.push(fees),
     });
-    const failing = { ...income("available", 50n), advance: () => Promise.reject(new Error("reverted")) };
     const incomes = [
-      failing,
+      FAILING,
       income("available", 9n),
       income("available", 10n),
       income("waiting", 20n),
       income("layer2", 30n),
     ];
-    const failures = await advanceAll(incomes, { to: "0x", symbol: "BNB", minWei: 10n, say: () => undefined });
-    expect([advanced, failures.length]).to.deep.equal([[10n, 30n], 1]);
+    const readCredits = async () => [income("available", 40n)];
+    await errorOf(payOut(incomes, readCredits, RUN), CommandError);
+    expect(advanced).to.deep.equal([10n, 30n, 40n]);
+  });
+
+  it("ends with a total that includes royalties, counts claimed fees once and leaves out failed steps", async () => {
+    const sales = parseEther("4");
+    const fees = parseEther("2");
+    const royalties = parseEther("1");
+    let owed = 0n;
+    const sale: Income = { stage: "available", sales, advance: async (to) => ({ to, wei: sales }) };
+    // Claiming a market's withdrawal pays the royalties, but only credits the fees.
+    const market: Income = {
+      stage: "available",
+      fees,
+      royalties,
+      async advance(to) {
+        owed += fees;
+        return { to, wei: royalties };
+      },
+    };
+    const readCredits = async (): Promise<Income[]> => [
+      { stage: "available", fees: owed, advance: async (to) => ({ to, wei: owed }) },
+    ];
+    const lines: string[] = [];
+    const say = (line: string): void => void lines.push(line);
+    await errorOf(payOut([sale, FAILING, market], readCredits, { ...RUN, say }), CommandError);
+    expect(lines.map((line) => /\S+ BNB/.exec(line)?.[0])).to.deep.equal(["4.0 BNB", "1.0 BNB", "2.0 BNB", "7.0 BNB"]);
   });
 });

@@ -16,7 +16,7 @@ import type { Withdrawn } from "../../../tasks/layer2/withdraw";
 import type { RollupStatus } from "../../../tasks/layer2/contract/status";
 import { startLayer2, type RunningLayer2 } from "../../support/scenes/layer2";
 import { coreParameters, parts } from "../../support/scenes/deployment";
-import { deployed, errorMessageOf, run, running, type TasksFixture } from "../support";
+import { deployed, errorMessageOf, run, running, type TasksFixture, recordingSay } from "../support";
 import { temporaryFolder } from "../../support/temporaryFolder";
 import { questEvidence } from "../../../sdk/layer2/questEvidence";
 import { RollupClient } from "../../../sdk/layer2/rollupClient";
@@ -283,6 +283,7 @@ describe("layer2:* tasks", () => {
       expect(await rejected("layer2:grant-key", ALICE, { key, scope: "all" })).to.contain("--scope all");
       expect(await rejected("layer2:grant-key", ALICE, { key, scope: "items", game: "1" })).to.contain("--scope items");
       expect(await rejected("layer2:grant-key", ALICE, { key, slot: "5" })).to.contain("--slot 5");
+      expect(await rejected("layer2:grant-key", ALICE, { key, game: "999" })).to.contain("--game 999");
       await ask("layer2:grant-key", ALICE, { key, budget: "0.003", game: TIC_TAC_TOE, slot: "1" });
       await ask("layer2:play", DAVE, { account, game: TIC_TAC_TOE, stake: "0.002" });
       expect(await rejected("layer2:play", DAVE, { account, game: TIC_TAC_TOE, stake: "0.002" })).to.contain("BUDGET");
@@ -411,7 +412,11 @@ describe("layer2:* tasks", () => {
       expect(JSON.parse(await readFile(out, "utf8"))).to.deep.include({ index: exit, hash: proof.hash });
 
       const vaultHad = await ethers.provider.getBalance(vault);
-      expect(await ask<Withdrawn>("layer2:withdraw", ALICE, { claim: "all" })).to.deep.equal({ exits });
+      const claimed = await recordingSay(() =>
+        ask<Withdrawn>("layer2:withdraw", ALICE, { claim: "all", quiet: false }),
+      );
+      expect(claimed.exits).to.deep.equal(exits);
+      expect(claimed.lines.at(-1)).to.contain("total of 0.5 BNB");
       expect(vaultHad - (await ethers.provider.getBalance(vault))).to.equal(parseEther("0.5"));
       expect(await rejected("layer2:withdraw", ALICE, { claim: `${exit}` })).to.contain("has already been paid");
       expect(await ask<Withdrawn>("layer2:withdraw", ALICE, { claim: "all" })).to.deep.equal({ exits: [] });
