@@ -17,6 +17,7 @@ import {
   type SpendingArgs,
 } from "./layer2";
 import { onLayer2 } from "./onLayer2";
+import { registeredGame } from "../game/knownIds";
 
 interface GrantArgs extends SpendingArgs {
   readonly key: string;
@@ -46,7 +47,7 @@ withSpending(
     const key = parseAccount("key", args.key);
     const scope = parseScope(args.scope);
     const budget = asset.parse("budget", args.budget);
-    const gameId = args.game === undefined ? 0n : parseNumber("game", args.game);
+    const gameId = args.game === undefined ? 0n : await registeredGame(session, args.game);
     const hasItems = (scope & SCOPE.Items) !== 0;
     if (gameId !== 0n && hasItems) {
       throw new TaskError(

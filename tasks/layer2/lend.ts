@@ -1,8 +1,8 @@
 import { ZeroAddress, getAddress } from "ethers";
 import { task } from "hardhat/config";
-import { openDeployment } from "../openDeployment";
-import { parseBps, parseNumber } from "../parseValues";
-import { openSession, type Session } from "../session";
+import { registeredGame } from "../game/knownIds";
+import { parseBps } from "../parseValues";
+import { openSession } from "../session";
 import { TaskError } from "../taskError";
 import { withCommonParams } from "../taskParams";
 import { LOAN_TYPES, type Loan, type OwnerLoans } from "../../protocol/layer2/loan";
@@ -67,14 +67,3 @@ withSequencer(
     if (given.length + received.length === 0) session.say(`${owner} has no active quota delegations`);
     return { given, received };
   });
-
-/** Parses `--game`, and throws if no game has that ID. */
-async function registeredGame(session: Session, text: string): Promise<bigint> {
-  const gameId = parseNumber("game", text);
-  const { games } = await openDeployment(session);
-  const count = (await games?.registry.gameCount()) ?? 0n;
-  if (gameId === 0n || gameId > count) {
-    throw new TaskError(`--game ${text}: this game does not exist. Check the game ID, or register the game first.`);
-  }
-  return gameId;
-}

@@ -93,6 +93,8 @@ describe("asset:* tasks: bridging items", () => {
   });
 
   it("raise an item's inbound limit, and reject transfers that would fail on the target chain with readable errors", async () => {
+    const unknown = { item: `${POTION + (1_000n << 128n)}`, limit: "1500" };
+    expect(await errorMessageOf(task("asset:limit", unknown))).to.contain(`--item ${unknown.item}`);
     await decide("asset:limit", { limit: "1500" });
     expect(await task("asset:limit")).to.deep.equal({ capacity: 1_500n, available: 1_500n });
     for (const [args, words] of [

@@ -70,6 +70,12 @@ describe("world:* and files:* tasks", () => {
     const { files, world } = fixture.deployment;
     const parcel = (await world!.LAND()) + 1n;
     expect(await errorMessageOf(ask("files:complain", { subject: "7", reason: "" }))).to.contain("--subject 7");
+    for (const unknown of [parcel, parcel + (1_000n << 128n), parcel + (1_000n << 192n)]) {
+      const message = await errorMessageOf(ask("files:complain", { subject: `${unknown}`, reason: "" }));
+      expect(message).to.contain(`--subject ${unknown}`);
+    }
+    await ask("world:claim", { at: "0,-1" });
+    const balance = await cosOf(account);
     for (const subject of [fileAt(sha256(SCENE), 1).cid, `${parcel}`]) {
       await ask("files:complain", { subject, reason: "stolen" });
     }
@@ -83,6 +89,6 @@ describe("world:* and files:* tasks", () => {
     expect(await errorMessageOf(ask("files:expire-complaint", { complaint: "2" }))).to.contain("Complaint too young");
     await time.increase(38 * DAY);
     await ask("files:expire-complaint", { complaint: "2" });
-    expect(await cosOf(account)).to.equal(parseEther("1000"));
+    expect(await cosOf(account)).to.equal(balance);
   });
 });

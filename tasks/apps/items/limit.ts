@@ -3,6 +3,7 @@ import { parseChainId, parseWhole } from "../../parseValues";
 import { actForRole, withRoleParams, type RoleArgs } from "../../role/act";
 import { openSession } from "../../session";
 import { openBridge, parseItemAmount } from "./openBridge";
+import { requireItem } from "../../game/knownIds";
 
 interface LimitArgs extends RoleArgs {
   readonly chain: string;
@@ -24,6 +25,7 @@ withRoleParams(
     const chainId = parseChainId("chain", args.chain);
     const id = parseWhole("item", args.item);
     const { deploymentFile, address, end } = await openBridge(session);
+    await requireItem(session, "item", id);
     const { capacity, available } = await end.inboundLimit(chainId, id);
     session.say(`Daily limit from chain ${chainId}: ${capacity} items, of which ${available} are available now`);
     if (args.limit === undefined) return { capacity, available };

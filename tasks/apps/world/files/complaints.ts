@@ -8,6 +8,7 @@ import { withCommonParams, type CommonArgs } from "../../../taskParams";
 import { submitPaid } from "../../../transactions/allowance";
 import { submit, eventIn } from "../../../transactions/submit";
 import { openWorld } from "../openWorld";
+import { requireItem } from "../../../game/knownIds";
 
 type Args<Name extends string> = CommonArgs & Readonly<Record<Name, string>>;
 
@@ -19,6 +20,7 @@ withCommonParams(task("files:complain", "Asks the arbiter to block or unblock a 
     const { files, cos } = await openWorld(session);
     const subject = parseSubject(args.subject);
     if (subject === undefined) throw new TaskError(`--subject ${args.subject}: expected a CID or an item ID.`);
+    if (/^\d+$/.test(args.subject)) await requireItem(session, "subject", BigInt(subject));
     const data = files.interface.encodeFunctionData("complain", [subject, args.reason]);
     const to = await files.getAddress();
     const fee = await files.COMPLAINT_FEE();
