@@ -36,3 +36,11 @@ export function nodeErrorOf(error: unknown): NodeError {
   const message = String(wrapper.shortMessage ?? wrapper.message ?? error);
   return typeof wrapper.code === "number" ? { code: wrapper.code, message } : { message };
 }
+
+/**
+ * Returns true if the contract or the account caused an error, so that repeating the request cannot help. Any other
+ * error may pass, or come from a node that does not have the block yet.
+ */
+export function isRejectedCall(error: unknown): boolean {
+  return /revert|out of gas|opcode|funds|allowance/i.test(nodeErrorOf(error).message);
+}

@@ -21,6 +21,7 @@ import { lostEndpoint } from "../deploy/rpcErrors";
 import type { BuildArgs, LogArgs } from "./taskParams";
 import { parseAccount } from "./parseValues";
 import type * as OpenTrial from "./trial/openTrial";
+import { persistentProvider, runOf } from "./transactions/taskRun";
 import { waitForOf, type WaitFor } from "./waitFor";
 
 /**
@@ -115,13 +116,14 @@ export async function openSession(hre: HardhatRuntimeEnvironment, args: BuildArg
   const named = new NamedAccounts(hre.ethers.provider, deploymentPath, say);
   const from = args.from === undefined || /^\d+$/.test(args.from) ? undefined : await named.resolve("from", args.from);
   const signer = async (): Promise<TaskSigner> => chooseSigner(hre, await signers(), from ?? args.from);
+  const provider = persistentProvider(hre);
   let expected = args.nonce;
   return {
     hre,
     network: hre.network.name,
     chainId,
     live,
-    provider: hre.ethers.provider,
+    provider,
     artifacts: taskArtifacts(hre, args.noCompile === true, args),
     deploymentPath,
     account: (key, value) => named.resolve(key, value),
@@ -137,9 +139,11 @@ export async function openSession(hre: HardhatRuntimeEnvironment, args: BuildArg
       const next = await account.getNonce("pending");
       if (expected !== undefined && next !== expected) throw new TaskError(otherNonce(account.address, expected, next));
       expected = undefined;
-      return next;
+      // A node behind a load balancer may not have seen this run's last transaction yet.
+      const last = runOf(hre).mined.findLast((each) => each.from === account.address);
+      return Math.max(next, (last?.nonce ?? -1) + 1);
     },
-    fees: live ? () => feesOf(hre.ethers.provider, chainId, chosenGasPrice(process.env)) : undefined,
+    fees: live ? () => feesOf(provider, chainId, chosenGasPrice(process.env)) : undefined,
     async time() {
       // Use raw JSON-RPC, because ethers rejects a pending block that has no number.
       const read = async (tag: string): Promise<{ readonly timestamp: string } | null> =>
@@ -182,9 +186,9 @@ export async function openBuildSession(hre: HardhatRuntimeEnvironment, args: Bui
 
 function otherNonce(account: string, expected: number, next: number): string {
   return next > expected
-    ? `--nonce ${expected}: ${account} has already used this nonce, so the earlier transaction stands and ` +
-        "nothing was sent now. If that transaction was only a preliminary step, such as an approval, run this " +
-        "command again without --nonce."
+    ? `--nonce ${expected}: ${account} has already used this nonce, so nothing was sent now. Look up its ` +
+        "transaction in a block explorer, because it may still be pending. Run this command again without --nonce " +
+        "only if that transaction failed, or was a preliminary step such as an approval."
     : `--nonce ${expected}: the next nonce of ${account} is ${next}, so nothing was sent. Check --nonce and --from.`;
 }
 
@@ -275,11 +279,9 @@ export async function withExplainedErrors<Result>(session: Session, action: () =
     if (error instanceof DeploymentError) throw new TaskError(error.message, error);
     const lost = lostEndpoint(error);
     if (lost !== undefined) {
-      throw new TaskError(
-        `Lost the connection to the RPC endpoint of ${session.network} (${lost}). Run this command again when ` +
-          "the endpoint is available.",
-        error,
-      );
+      const hasPaid = runOf(session.hre).mined.length > 0;
+      const advice = hasPaid ? "" : " Run this command again when the endpoint is available.";
+      throw new TaskError(`Lost the connection to the RPC endpoint of ${session.network} (${lost}).${advice}`, error);
     }
     const explanation = await explain(error, session.artifacts);
     if (explanation === undefined) throw error;

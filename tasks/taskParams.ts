@@ -1,5 +1,6 @@
 import { types } from "hardhat/config";
 import type { ConfigurableTaskDefinition } from "hardhat/types";
+import { trackRun } from "./transactions/taskRun";
 
 /** Parameters of every task. */
 export interface CommonArgs {
@@ -40,9 +41,12 @@ export function withCommonParams(definition: ConfigurableTaskDefinition): Config
 
 /**
  * Adds the parameters of {@link CommonArgs} except `nonce`. A task does not need `--nonce` if it can detect its earlier
- * transactions on chain.
+ * transactions on chain. The action that is set afterwards runs in {@link trackRun}.
  */
 export function withSessionParams(definition: ConfigurableTaskDefinition): ConfigurableTaskDefinition {
+  const setAction = definition.setAction.bind(definition);
+  definition.setAction = (action) =>
+    setAction<Parameters<typeof action>[0]>((args, hre, runSuper) => trackRun(hre, () => action(args, hre, runSuper)));
   return definition
     .addOptionalParam(
       "deployment",

@@ -14,7 +14,7 @@ import {
 } from "ethers";
 import { setTimeout as delay } from "node:timers/promises";
 import { DeploymentError } from "../deploymentError";
-import { nodeErrorOf } from "../rpcErrors";
+import { isRejectedCall } from "../rpcErrors";
 import { signOrSend, type Signed, type SignsOrSends } from "./signOrSend";
 
 /**
@@ -32,12 +32,6 @@ const BLOCK_AT: Readonly<Record<string, number>> = {
   eth_getTransactionCount: 1,
   eth_getStorageAt: 2,
 };
-
-/**
- * Matches errors that are caused by the contract or the account, which are not retried. Any other error may come from a
- * node that does not have the block yet.
- */
-const FINAL = /revert|out of gas|opcode|funds|allowance/i;
 
 /** A provider that can send raw JSON-RPC requests. */
 interface Requests {
@@ -82,7 +76,7 @@ export class BalancedProvider extends JsonRpcApiProvider {
       try {
         return await this.endpoint.send(method, [...params.slice(0, at), toQuantity(this.head)]);
       } catch (error) {
-        if (FINAL.test(nodeErrorOf(error).message) || performance.now() > deadline) throw error;
+        if (isRejectedCall(error) || performance.now() > deadline) throw error;
         await delay(this.pollMs);
         // Refresh the block number, because nodes also prune old state.
         await this.newest();

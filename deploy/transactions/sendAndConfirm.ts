@@ -2,6 +2,7 @@ import { setTimeout as delay } from "node:timers/promises";
 import {
   NonceManager,
   isError,
+  isHexString,
   keccak256,
   type JsonRpcApiProvider,
   type Provider,
@@ -107,7 +108,10 @@ async function broadcast(
     try {
       if (raw === undefined) {
         const signed = await signOrSend(signer, transaction);
-        if (!("raw" in signed)) return { hash: signed.hash.toLowerCase(), nonce: signed.nonce ?? transaction.nonce };
+        if (!("raw" in signed)) {
+          hash = isHexString(signed.hash, 32) ? signed.hash.toLowerCase() : undefined;
+          return { hash, nonce: signed.nonce ?? transaction.nonce };
+        }
         raw = signed.raw;
         hash = keccak256(raw);
       }

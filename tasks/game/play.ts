@@ -11,6 +11,7 @@ import { TaskError } from "../taskError";
 import { withExplainedErrors, openSession, type Session } from "../session";
 import { withCommonParams, type CommonArgs } from "../taskParams";
 import { submit, eventIn } from "../transactions/submit";
+import { runOf } from "../transactions/taskRun";
 import type { Board, Position } from "./board";
 import { boardOf } from "./boards";
 import { openGames } from "./openGames";
@@ -130,6 +131,7 @@ async function open(session: Session, games: GameContracts, gameId: bigint, args
   await allowPayment(session, wagerOf(token, stake, to), { to, data, value });
   const receipt = await submit(session, what, { to, data, value });
   const sessionId = eventIn(receipt, engine, GAME_ENGINE, "SessionCreated").sessionId;
+  runOf(session.hre).resume = `The session is open, so continue with --session ${sessionId} instead of --game.`;
   session.say(
     `  Opened session ${sessionId}. Other players join from their own accounts with: npx hardhat game:play ` +
       `--network ${session.network} --session ${sessionId} --from 1`,

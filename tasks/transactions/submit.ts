@@ -8,6 +8,7 @@ import { UnconfirmedError, type WaitOptions } from "../../sdk/chain/awaitReceipt
 import { TaskError } from "../taskError";
 import type { TaskSigner } from "../signers/accounts";
 import { withExplainedErrors, type Session } from "../session";
+import { runOf } from "./taskRun";
 import { requireFunds } from "./requireFunds";
 
 export interface Call {
@@ -33,7 +34,7 @@ const requestOf = ({ to, data, value, gasLimit }: Call): Call => ({
 
 /**
  * Simulates a call, asks for confirmation if required, sends it and waits until it is mined. Reverts are decoded into
- * readable errors.
+ * readable errors. If the outcome is still unknown at the deadline, the error says how to retry without paying twice.
  */
 export async function submit(session: Session, what: string, call: Call): Promise<TransactionReceipt> {
   const signer = await session.signer();
@@ -55,6 +56,7 @@ export async function submit(session: Session, what: string, call: Call): Promis
           : error;
       },
     );
+    runOf(session.hre).mined.push({ what, hash: receipt.hash, from: signer.address, nonce });
     session.say(`  mined in block ${receipt.blockNumber}, ${receipt.gasUsed} gas: ${receipt.hash}`);
     return receipt;
   });

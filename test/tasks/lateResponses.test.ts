@@ -7,15 +7,13 @@ import { accountsOf } from "../../tasks/signers/accounts";
 import type { TaskSigner } from "../../tasks/signers/accounts";
 import { openSession, type Session } from "../../tasks/session";
 import { submit } from "../../tasks/transactions/submit";
-import { NoWalletResponseError } from "../../tasks/signers/noResponse";
 import { businessParameters, optionsFor } from "../support/scenes/deployment";
 import { startInProcessEndpoint, type InProcessEndpoint } from "../support/endpoints/inProcessEndpoint";
 import { afresh, errorMessageOf, running } from "./support";
-import { errorOf } from "../support/expectError";
 
 const CHAIN = 31_337n;
 
-describe("Hardhat tasks: retry after the wallet times out", () => {
+describe("Hardhat tasks: a wallet that times out but sends the transaction", () => {
   let wallet: InProcessEndpoint;
   let signer: TaskSigner;
   let isLate = true;
@@ -35,7 +33,7 @@ describe("Hardhat tasks: retry after the wallet times out", () => {
     signer: () => Promise.resolve(signer),
   });
 
-  it("does not send a staking transaction twice if the task is rerun with the --nonce from the error message", async () => {
+  it("finds the staking transaction on chain, and sends nothing if the task is rerun with its --nonce", async () => {
     const { deployment, file } = await afresh(running);
     const pool = deployment.nodeStaking;
     if (pool === undefined) throw new Error("no nodes here");
@@ -46,8 +44,7 @@ describe("Hardhat tasks: retry after the wallet times out", () => {
     };
     const nonce = await signer.getNonce();
     const balance = await ethers.provider.getBalance(signer.address);
-    const words = await errorMessageOf(submit(await sessionOf(file), "Pledge", call));
-    expect(words).to.contain("request timed out").and.to.contain(`--nonce ${nonce}`);
+    await submit(await sessionOf(file), "Pledge", call);
     expect(await errorMessageOf(submit(await sessionOf(file, nonce), "Pledge", call))).to.contain(
       "has already used this nonce",
     );
@@ -57,7 +54,7 @@ describe("Hardhat tasks: retry after the wallet times out", () => {
       .and.lessThan(2n * call.value);
   });
 
-  it("finds the timed-out transaction on chain when deploy is rerun, without needing a --nonce option", async () => {
+  it("finds the timed-out transaction of a deployment on chain, without needing a --nonce option", async () => {
     const sent: string[] = [];
     const observe = ({ step, phase }: DeploymentEvent): void => {
       if (phase !== "sending") return;
@@ -66,8 +63,6 @@ describe("Hardhat tasks: retry after the wallet times out", () => {
     };
     isLate = false;
     const options = { ...(await optionsFor(await businessParameters())), signer, observe };
-    await errorOf(deploy(options), NoWalletResponseError);
-    expect(sent.at(-1)).to.equal("hand over");
     const { deploymentFile } = await deploy(options);
     expect(deploymentFile.handedOver).to.equal(true);
     expect(sent.filter((step) => step === "hand over")).to.have.lengthOf(1);

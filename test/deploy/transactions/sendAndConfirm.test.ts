@@ -101,6 +101,12 @@ describe("sendAndConfirm", () => {
       }
     }
 
+    it("pays once if a wallet sends it but returns no hash", async () => {
+      const signer = await sendingWallet();
+      endpoint.inject("eth_sendTransaction", (pass) => pass().then(() => null));
+      await expectPaidOnce(signer);
+    });
+
     it("pays once if the connection breaks first before and then after the node receives it", async () => {
       endpoint.inject(RAW, refusing(HANG_UP));
       endpoint.inject(RAW, losing(HANG_UP));

@@ -4,6 +4,8 @@ import { network } from "hardhat";
 import { text } from "node:stream/consumers";
 import { listen, type RpcCall } from "./loopback";
 
+type RpcRequest = RpcCall & { readonly id: unknown };
+
 /** Answers a request in place of the chain. `pass` returns the chain's answer. */
 export type Fault = (pass: () => Promise<unknown>, params: readonly unknown[]) => Promise<unknown>;
 
@@ -49,15 +51,21 @@ export async function startUnreliableEndpoint(): Promise<UnreliableEndpoint> {
     next.times -= 1;
     return next.fault(pass, params);
   };
+  const respond = (call: RpcRequest): Promise<object> =>
+    answer(call).then(
+      (result) => ({ jsonrpc: "2.0", id: call.id, result }),
+      (error: Error) => {
+        if (error === HANG_UP || error === BAD_GATEWAY) throw error;
+        return { jsonrpc: "2.0", id: call.id, error: { code: -32_000, message: error.message } };
+      },
+    );
   const server = await listen(async (request, response) => {
-    const call = JSON.parse(await text(request)) as RpcCall & { readonly id: number };
-    const reply = (outcome: object) => response.end(JSON.stringify({ jsonrpc: "2.0", id: call.id, ...outcome }));
+    const calls = JSON.parse(await text(request)) as RpcRequest | RpcRequest[];
     try {
-      reply({ result: await answer(call) });
+      response.end(JSON.stringify(await (Array.isArray(calls) ? Promise.all(calls.map(respond)) : respond(calls))));
     } catch (error) {
       if (error === HANG_UP) response.destroy();
-      else if (error === BAD_GATEWAY) response.writeHead(502).end(BAD_GATEWAY.message);
-      else reply({ error: { code: -32_000, message: (error as Error).message } });
+      else response.writeHead(502).end(BAD_GATEWAY.message);
     }
   });
   const options = { staticNetwork: true, cacheTimeout: -1, batchMaxCount: 1 };

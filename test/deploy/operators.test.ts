@@ -1,0 +1,39 @@
+import { expect } from "chai";
+import { ethers } from "hardhat";
+import { registerOperator } from "../../deploy/operators";
+import { attesters, deployHome, parts } from "../support/scenes/deployment";
+
+const GAS_PRICE = 5_000_000_000n;
+
+async function scene() {
+  const deployment = await deployHome();
+  const operator = (await parts()).operators[0]!;
+  const registration = { operator, attester: attesters()[0]!, publicUrl: "https://example.org" };
+  return { deployment, operator, registration };
+}
+
+describe("registerOperator", () => {
+  it("reuses the core node if it was interrupted between staking and registering", async () => {
+    const { deployment, operator, registration } = await scene();
+    let transactions = 0;
+    const fees = async () => {
+      if (++transactions === 2) throw new Error("the machine stopped");
+      return { gasPrice: GAS_PRICE };
+    };
+    await expect(registerOperator(deployment, registration, { fees })).to.be.rejectedWith("the machine stopped");
+    const staked = await deployment.nodeStaking!.lastPosition();
+    await registerOperator(deployment, registration);
+    expect(await deployment.nodeStaking!.lastPosition()).to.equal(staked);
+    expect(await deployment.nodeStaking!.boundPosition(operator)).to.equal(staked);
+  });
+
+  it("offers the given fees, and sends nothing once the operator is registered", async () => {
+    const { deployment, operator, registration } = await scene();
+    await registerOperator(deployment, registration, { fees: async () => ({ gasPrice: GAS_PRICE }) });
+    const block = await ethers.provider.getBlock("latest");
+    expect((await block!.getTransaction(0)).gasPrice).to.equal(GAS_PRICE);
+    const nonce = await operator.getNonce();
+    await registerOperator(deployment, registration);
+    expect(await operator.getNonce()).to.equal(nonce);
+  });
+});

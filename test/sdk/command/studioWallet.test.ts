@@ -1,0 +1,65 @@
+import { expect } from "chai";
+import { toBeHex, type Wallet } from "ethers";
+import { ethers, network } from "hardhat";
+import { CommandError } from "../../../sdk/command/commandError";
+import { withStudio, type Studio } from "../../../sdk/command/studio";
+import { listen, type Listening } from "../../support/endpoints/loopback";
+import {
+  BAD_GATEWAY,
+  losing,
+  refusing,
+  startUnreliableEndpoint,
+  type UnreliableEndpoint,
+} from "../../support/endpoints/unreliableEndpoint";
+import { errorOf } from "../../support/expectError";
+
+const CONTRACT = toBeHex(0xc0de, 20);
+const RAW = "eth_sendRawTransaction";
+
+describe("withStudio: paying through an unreliable RPC endpoint", () => {
+  let endpoint: UnreliableEndpoint;
+  let site: Listening;
+  let account: Wallet;
+  let lines: string[];
+
+  before(async () => {
+    endpoint = await startUnreliableEndpoint();
+    const onchain = { chains: [{ walletRpc: endpoint.url }], contracts: { GameAssets: CONTRACT } };
+    site = await listen((_, reply) => reply.end(JSON.stringify({ state: "ready", chainId: 31_337, onchain })));
+  });
+  beforeEach(async () => {
+    endpoint.reset();
+    endpoint.inject("eth_call", async () => toBeHex(CONTRACT, 32));
+    account = await endpoint.newWallet();
+    lines = [];
+  });
+  after(() => Promise.all([site.stop(), endpoint.stop()]));
+
+  const run = <Result>(work: (studio: Studio) => Promise<Result>) =>
+    withStudio({ site: site.url, key: account.privateKey, say: (line) => lines.push(line) }, work);
+  const pay = async ({ wallet }: Studio) => (await wallet.sendTransaction({ to: CONTRACT, value: 1n })).wait();
+  const direct = () => account.connect(ethers.provider);
+
+  it("prints the hash and pays once if the broadcast and a request for the receipt fail", async () => {
+    endpoint.inject(RAW, losing(BAD_GATEWAY));
+    endpoint.inject("eth_getTransactionReceipt", refusing("transaction indexing is in progress"));
+    const receipt = await run(pay);
+    expect(lines.join()).to.contain(receipt?.hash);
+    expect(await direct().getNonce()).to.equal(1);
+  });
+
+  it("throws a CommandError if another transaction takes the nonce", async () => {
+    endpoint.inject(RAW, async () => (await direct().sendTransaction({ to: CONTRACT })).hash);
+    expect((await errorOf(run(pay), CommandError)).cause).to.include({ outcome: "replaced" });
+  });
+
+  it("starts its work only after an earlier run's transaction is mined", async () => {
+    await network.provider.send("evm_setAutomine", [false]);
+    await direct()
+      .sendTransaction({ to: CONTRACT })
+      .finally(() => network.provider.send("evm_setAutomine", [true]));
+    endpoint.inject("eth_getTransactionCount", (pass) => pass(), 2);
+    endpoint.inject("eth_getTransactionCount", (pass) => network.provider.send("evm_mine").then(pass));
+    expect(await run(() => direct().getNonce())).to.equal(1);
+  });
+});

@@ -1,0 +1,97 @@
+import { expect } from "chai";
+import { hexlify, randomBytes, type Provider, type Wallet } from "ethers";
+import hre, { ethers } from "hardhat";
+import type { HardhatRuntimeEnvironment } from "hardhat/types";
+import { openSession, withExplainedErrors, type Session } from "../../../tasks/session";
+import { submit } from "../../../tasks/transactions/submit";
+import { trackRun } from "../../../tasks/transactions/taskRun";
+import {
+  losing,
+  refusing,
+  startUnreliableEndpoint,
+  type UnreliableEndpoint,
+} from "../../support/endpoints/unreliableEndpoint";
+import { afresh, errorMessageOf, run, running } from "../support";
+
+const RAW = "eth_sendRawTransaction";
+
+describe("a task with an unreliable RPC endpoint", () => {
+  let endpoint: UnreliableEndpoint;
+  let wallet: Wallet;
+  let to: string;
+
+  before(async () => {
+    endpoint = await startUnreliableEndpoint();
+  });
+  beforeEach(async () => {
+    endpoint.reset();
+    wallet = await endpoint.newWallet();
+    to = hexlify(randomBytes(20));
+  });
+  after(() => endpoint.stop());
+
+  /** Runs `action` as the body of a task that reads from the endpoint, and sends with `wallet`. */
+  function runTask<Result>(action: (session: Session) => Promise<Result>, nonce?: number): Promise<Result> {
+    const provider: Provider = endpoint.provider;
+    const environment = { ...hre, ethers: { ...ethers, provider } } as HardhatRuntimeEnvironment;
+    return trackRun(environment, async () => {
+      const session = await openSession(environment, { quiet: true, ...(nonce !== undefined && { nonce }) });
+      return action({ ...session, signer: async () => wallet });
+    });
+  }
+  const pay = (session: Session) => submit(session, "Pay", { to, data: "0x", value: 5n });
+  const paid = () => ethers.provider.getBalance(to);
+
+  it("succeeds and pays once if the broadcast, a request for the receipt and a later read all fail", async () => {
+    endpoint.inject(RAW, refusing("txpool is full"));
+    endpoint.inject(RAW, losing("already known"));
+    endpoint.inject("eth_getTransactionReceipt", refusing("transaction indexing is in progress"));
+    const balance = await runTask(async (session) => {
+      await pay(session);
+      endpoint.inject("eth_getBalance", refusing("header not found"), 2);
+      return session.provider.getBalance(to);
+    });
+    expect(balance).to.equal(5n);
+  });
+
+  it("does not reuse a nonce if a lagging node has not seen its first transaction", async () => {
+    endpoint.inject("eth_getTransactionCount", async () => "0x0", Infinity);
+    await runTask((session) => pay(session).then(() => pay(session)));
+    expect(await paid()).to.equal(10n);
+  });
+
+  it("names the payment, and does not advise a rerun, if the connection is lost after it", async () => {
+    let hash = "none";
+    const lost = Object.assign(new Error("socket hang up"), { code: "ECONNRESET" });
+    const failing = runTask(async (session) => {
+      ({ hash } = await pay(session));
+      await withExplainedErrors(session, () => Promise.reject(lost));
+    });
+    expect(await errorMessageOf(failing))
+      .to.contain(hash)
+      .and.not.to.contain("Run this command again");
+  });
+
+  it("names the first transaction and the nonce of the second if the second one's outcome is unknown", async () => {
+    let hash = "none";
+    const failing = runTask(async (session) => {
+      ({ hash } = await pay(session));
+      endpoint.inject(RAW, refusing("internal error"));
+      await pay(session);
+    });
+    expect(await errorMessageOf(failing))
+      .to.contain(hash)
+      .and.to.contain("--nonce 1");
+    await runTask(pay, 1);
+    await errorMessageOf(runTask(pay, 1));
+    expect(await paid()).to.equal(10n);
+  });
+
+  it("says to continue with --session if game:play fails after it has paid the wager", async () => {
+    const { file } = await afresh(running);
+    const game = { contract: "TicTacToe", callGas: "200000", noCompile: true };
+    const { gameId } = await run<{ gameId: bigint }>(file, "game:register", game);
+    const playing = run(file, "game:play", { game: String(gameId), stake: "0.01", move: "no move" });
+    expect(await errorMessageOf(playing)).to.match(/--session \d+ instead of --game/);
+  });
+});
