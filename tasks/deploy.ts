@@ -1,17 +1,21 @@
 import { task } from "hardhat/config";
 import type { DeploymentFile } from "../deploy/deploymentFile/deploymentFile";
+import { TRIAL_NETWORK } from "../deploy/trial/trialNetwork";
+import { compile } from "./artifacts";
+import { cautionAboutEndpoint } from "./deployment/endpointCaution";
+import { openLaunch } from "./deployment/openLaunch";
 import { runDeployment } from "./deployment/runDeployment";
-import { networkParameters } from "./networkParameters";
-import { openBuildSession } from "./session";
 import { withSessionParams, type BuildArgs } from "./taskParams";
+import { deployTrial } from "./trial/deployTrial";
 
 withSessionParams(
   task("deploy", "Deploys all contracts, opens the lanes and transfers the roles. Resumes an interrupted deployment"),
 )
   .addFlag("noCompile", "Skip compilation and use the existing build artifacts")
   .setAction(async (args: BuildArgs, hre): Promise<DeploymentFile> => {
-    const session = await openBuildSession(hre, args);
-    const account = await session.signer();
-    const parameters = await networkParameters(session);
+    if (hre.network.name === TRIAL_NETWORK) return deployTrial(hre, args);
+    const { session, account, parameters } = await openLaunch(hre, args);
+    if (args.noCompile !== true) await compile(hre, args);
+    await cautionAboutEndpoint(session);
     return runDeployment(session, { account, parameters });
   });

@@ -3,9 +3,12 @@ import { decodeCallResult } from "../../runtime/chain/callResult";
 import { GATEWAY, type GatewayAbi } from "../../protocol/abi/gateway";
 import { VALIDATOR_REGISTRY } from "../../protocol/abi/validatorRegistry";
 import { isLocalChain } from "../../protocol/chains";
+import { posterCodeProblem } from "../../protocol/layer2/posterCode";
 import { OPERATOR_STATUS, operatorView } from "../cassini/operatorStatus";
 import { fields, quantity } from "../../runtime/chain/endpoints/quantity";
 import { RpcClient } from "../../runtime/chain/endpoints/rpc";
+import { rejectionOf } from "../../runtime/chain/logs/logRejection";
+import { RelayerError } from "../../runtime/errors";
 import type { ChainReader } from "../../runtime/ports";
 import type { ChainConfig } from "../config/config";
 
@@ -53,7 +56,9 @@ export class ChainAccess {
       try {
         return await endpoint.request(method, params, signal);
       } catch (error) {
-        failure = error;
+        // Keep an earlier error that says more, such as a limit on log requests to which the caller can adapt.
+        const saysNothing = error instanceof RelayerError && rejectionOf(error) === "failed";
+        if (failure === undefined || !saysNothing) failure = error;
       }
     }
     throw failure;
@@ -116,6 +121,11 @@ export class ChainAccess {
 
   async balance(account: string, signal: AbortSignal): Promise<bigint> {
     return BigInt((await this.request("eth_getBalance", [account, "latest"], signal)) as string);
+  }
+
+  /** Explains why the rollup would reject an account's batches because it has code. Returns undefined if it has none. */
+  async posterCodeProblem(account: string, signal: AbortSignal): Promise<string | undefined> {
+    return posterCodeProblem(account, (await this.request("eth_getCode", [account, "latest"], signal)) as string);
   }
 
   /** Returns the public URLs that active validators have registered in the validator registry. */

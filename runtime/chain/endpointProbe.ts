@@ -3,7 +3,7 @@ import { builtInForks } from "../../protocol/bsc/forks";
 import { CREATE2_PROXY, isBsc } from "../../protocol/chains";
 import { laneSlots } from "../../protocol/crosschain/laneStorage";
 import { configError } from "../config/settings";
-import { describeError } from "../errors";
+import { describeError, failureCode } from "../errors";
 import type { LogFilter, VerifiedBlock } from "../ports";
 import { systemClock } from "../systemClock";
 import { EndpointQuorum } from "./endpointQuorum";
@@ -23,12 +23,21 @@ export interface ProbeOptions extends EpochBlockOptions {
   readonly finality?: Finality;
   /** The maximum number of blocks per `eth_getLogs` request. Defaults to 5,000. */
   readonly logRange?: number;
-  /** The gateway and its log topics. Defaults to the CREATE2 proxy, so that nothing has to be deployed yet. */
-  readonly contract?: { readonly address: string; readonly topics: LogFilter["topics"] };
+  /**
+   * The gateway, its log topics and the block of its deployment. Defaults to the CREATE2 proxy, so that nothing has to
+   * be deployed yet.
+   */
+  readonly contract?: { readonly address: string; readonly topics: LogFilter["topics"]; readonly startBlock?: bigint };
 }
 
-/** What a program needs from RPC endpoints. Every endpoint must serve the first two, and some endpoint each other. */
-export type EndpointService = "chain" | "blocks" | "proofs" | "logs";
+/**
+ * What a program needs from RPC endpoints.
+ * - `chain` and `blocks`: the right chain ID and final blocks, which every endpoint must serve.
+ * - `proofs` and `logs`: storage proofs and recent logs, which may come from different endpoints.
+ * - `history`: the logs of `contract.startBlock`, which only a program without a database needs. It is checked only if
+ *   that block is older than the recent logs.
+ */
+export type EndpointService = "chain" | "blocks" | "proofs" | "logs" | "history";
 
 /** The result of requesting one service from one endpoint. */
 export interface ProbeCheck {
@@ -65,7 +74,7 @@ const PROOF_AGE_BLOCKS = 3n;
 /** A failed check is repeated once after this pause, because a program also outlasts a rate limit or a lagging node. */
 const RETRY_MS = 500;
 
-/** Thrown when an endpoint's response is wrong in a way that asking again cannot change. */
+/** Thrown when an endpoint's response is wrong in a way that makes the whole endpoint unusable. */
 class WrongResponse extends Error {}
 
 /**
@@ -90,36 +99,36 @@ export function serving(endpoints: readonly EndpointReport[], service: EndpointS
   );
 }
 
-/** Returns one line for each failed check, which names the endpoint, the RPC method and the cause. */
-export function probeFailures(endpoints: readonly EndpointReport[]): readonly string[] {
-  return endpoints.flatMap(({ name, checks }) =>
-    checks.filter(({ ok }) => !ok).map(({ method, detail }) => `${name}: ${method} failed: ${detail}`),
-  );
-}
-
 /**
  * Probes RPC endpoints, and throws unless a relayer can work with them.
  * @param setting The option or variable that holds the URLs, such as `--rpc`. The error names it.
- * @returns The usable URLs, and a line to print for each thing that an endpoint lacks.
+ * @returns The usable URLs, a line to print for each thing that an endpoint lacks, and the reports of all endpoints.
  * @throws `CONFIG_INVALID` if an endpoint serves another chain, or if none serves a method that is needed.
  */
 export async function requireEndpoints(
   options: ProbeOptions,
   setting: string,
   signal: AbortSignal,
-): Promise<{ readonly urls: readonly string[]; readonly warnings: readonly string[] }> {
+): Promise<Pick<Probe, "endpoints"> & { readonly urls: readonly string[]; readonly warnings: readonly string[] }> {
   if (!options.urls.every((url) => URL.canParse(url) && /^https?:/i.test(url))) {
     throw configError([`${setting}: every RPC URL must be an HTTP or HTTPS URL.`]);
   }
   const { endpoints, suffices } = await probeEndpoints(options, signal);
+  const failures = endpoints.flatMap(({ name, checks, isUsable }) =>
+    checks
+      .filter(({ ok }) => !ok)
+      .map(({ service, method, detail }) => ({ service, isUsable, text: `${name}: ${method} failed: ${detail}` })),
+  );
   if (!suffices) {
-    throw configError([`${setting}: ${remedyFor(endpoints, options.chainId)}`, ...probeFailures(endpoints)]);
+    const causes = failures.map(({ text }) => text);
+    throw configError([`${setting}: ${remedyFor(endpoints, options.chainId)}`, ...causes]);
   }
-  const warnings = endpoints.flatMap((endpoint) => {
-    const outcome = endpoint.isUsable ? "Another endpoint serves this method." : "This endpoint is left out.";
-    return probeFailures([endpoint]).map((failure) => `${failure}. ${outcome}`);
+  const warnings = failures.map(({ text, service, isUsable }) => {
+    if (!isUsable) return `${text}. This endpoint is left out.`;
+    if (serving(endpoints, service).length > 0) return `${text}. Another endpoint serves this.`;
+    return `${text}. Add an endpoint that keeps older logs, because a first start reads all since the deployment.`;
   });
-  return { urls: endpoints.filter(({ isUsable }) => isUsable).map(({ url }) => url), warnings };
+  return { urls: endpoints.filter(({ isUsable }) => isUsable).map(({ url }) => url), warnings, endpoints };
 }
 
 /** Says why a list of endpoints does not suffice, and what to do. */
@@ -150,6 +159,8 @@ class EndpointProber {
   /** The service for which the endpoint gave a wrong response, if any. */
   private wrong: EndpointService | undefined;
   private blocks: { readonly final: VerifiedBlock; readonly proven: VerifiedBlock } | undefined;
+  /** The first block of the range whose logs the endpoint has returned. */
+  private logsFrom: bigint | undefined;
 
   constructor(
     private readonly url: string,
@@ -171,6 +182,10 @@ class EndpointProber {
       await this.check("proofs", () => this.readProof(blocks.proven));
       await this.check("logs", () => this.readLogs(blocks.final.number));
     }
+    const { startBlock } = this.contract;
+    if (startBlock !== undefined && this.logsFrom !== undefined && startBlock < this.logsFrom) {
+      await this.check("history", () => this.readHistory(startBlock));
+    }
     const isUsable = blocks !== undefined && this.wrong === undefined;
     return { url, name: rpc.name, checks, isWrongChain: this.wrong === "chain", isUsable };
   }
@@ -179,8 +194,7 @@ class EndpointProber {
   private async check(service: EndpointService, read: () => Promise<string>): Promise<boolean> {
     const { signal } = this;
     try {
-      const detail = await read().catch(async (error: unknown) => {
-        if (error instanceof WrongResponse) throw error;
+      const detail = await read().catch(async () => {
         await delay(RETRY_MS, undefined, { signal });
         return read();
       });
@@ -214,7 +228,7 @@ class EndpointProber {
     if (hasVotes) {
       reader = new EndpointQuorum({ ...settings, votes: await this.votes() });
       this.method = "eth_getBlockByNumber";
-      final = await reader.finalized(signal);
+      final = await reader.finalized(signal).catch(explainExpiry);
     }
     const proven = await reader.block(atLeastZero(final.number - PROOF_AGE_BLOCKS), signal);
     this.blocks = { final, proven };
@@ -241,20 +255,49 @@ class EndpointProber {
   }
 
   private async readLogs(final: bigint): Promise<string> {
-    const { endpoint, contract, pager, signal } = this;
+    const { contract, pager, signal } = this;
     this.method = "eth_getLogs";
     // Without this request, a second attempt could be answered from receipts.
     await pager.probe(contract, final, signal);
     const { logs, from } = await pager.page(contract, { from: 0n, to: final }, "newest first", signal);
-    const ask = (method: string, params: readonly unknown[]) => endpoint.ask(method, params, signal);
-    if (logs.length === 0 && (await isPruned(ask, atLeastZero(final - PROOF_AGE_BLOCKS), final))) {
-      throw new WrongResponse("the endpoint returns no logs for a recent block that has some");
+    if (logs.length === 0) {
+      // On an idle chain, the deployment may be the only recent block with logs.
+      const { startBlock = -1n } = contract;
+      const samples = [atLeastZero(final - PROOF_AGE_BLOCKS), ...(startBlock >= from ? [startBlock] : [])];
+      for (const block of samples) {
+        if (await this.lacksLogs(block)) {
+          throw new WrongResponse("the endpoint returns no logs for blocks that have some");
+        }
+      }
     }
+    this.logsFrom = from;
     return `${logs.length} logs in a request for ${final - from + 1n} blocks`;
+  }
+
+  private async readHistory(block: bigint): Promise<string> {
+    await this.pager.probe(this.contract, block, this.signal);
+    if (await this.lacksLogs(block)) throw new Error(`the node has pruned the logs of block ${block}`);
+    return `block ${block}`;
+  }
+
+  /** Returns true if the endpoint has no logs for a block from `first` on whose header shows that it has some. */
+  private lacksLogs(first: bigint): Promise<boolean> {
+    const last = this.blocks?.final.number ?? first;
+    return isPruned((method, params) => this.endpoint.ask(method, params, this.signal), first, last);
   }
 }
 
 const atLeastZero = (number: bigint): bigint => (number < 0n ? 0n : number);
+
+/** Rewords `TRUST_EXPIRED`, whose advice to set another trusted block does not apply to the newest one. */
+function explainExpiry(error: unknown): never {
+  if (failureCode(error) !== "TRUST_EXPIRED") throw error;
+  throw new Error(
+    "the newest usable epoch block cannot be trusted. The node is not synced, voting has paused, or the chain is " +
+      "new and has not completed its first epoch",
+    { cause: error },
+  );
+}
 
 /** Returns the only endpoint's own error message, without the summary that a reader of several endpoints adds. */
 function reasonOf(error: unknown): string {

@@ -6,13 +6,14 @@ import { PAGE_PATHS_FILE } from "../../protocol/api/siteNetwork";
 import { ChainAccess } from "../../relayer/app/chainAccess";
 import { codeFinding } from "../../relayer/app/doctor/contractFindings";
 import { diagnose, reserveFinding } from "../../relayer/app/doctor/doctor";
-import { chainIdFinding } from "../../relayer/app/doctor/endpointFindings";
+import { endpointFindings } from "../../relayer/app/doctor/endpointFindings";
 import { fail, find, type Finding } from "../../relayer/app/doctor/finding";
 import { keyFindings } from "../../relayer/app/doctor/keyFindings";
 import { layer2Findings } from "../../relayer/app/doctor/layer2Findings";
 import { logDatabaseWarnings } from "../../relayer/app/doctor/logDatabaseWarnings";
 import { listedFinding, transactionFinding, typedDataFinding } from "../../relayer/app/doctor/remoteKeyFindings";
 import { fallbackWarnings } from "../../relayer/app/hardForks";
+import { endpointOf } from "../../runtime/config/endpointRules";
 import type { KeyOptions } from "../../runtime/config/keystore";
 import { requireMoved } from "../../runtime/files/movedData";
 import type { Listening } from "../../runtime/http/listen";
@@ -21,7 +22,7 @@ import { limitFindings } from "./limitFindings";
 import { peerFindings } from "./peerFindings";
 import { servicesOf } from "./services";
 import { checkFindings } from "./siteChecks";
-import { urlOf, type SiteConfig } from "./siteConfig";
+import { urlOf, type SiteChain, type SiteConfig } from "./siteConfig";
 import { siteMoves } from "./siteMoves";
 import { ask, type SiteReport } from "./supervise";
 import { probeFinding, readTimeoutStatus, timeoutsFinding } from "./timeoutFindings";
@@ -95,18 +96,12 @@ async function tryPort({ host, port }: Listening): Promise<string> {
 /** Checks the RPC endpoints, deployment files, rollup, keys, balances and databases. */
 export async function chainFindings(site: SiteConfig, keys: KeyOptions, signal: AbortSignal): Promise<Finding[]> {
   const { sequencer, sponsor, chains } = site;
-  const [own, others] = await Promise.all([
-    diagnose(sponsor.relayer, keys, signal),
-    Promise.all(
-      chains
-        .slice(1)
-        .flatMap((chain) => [
-          ...chain.endpoints.map(({ url }) => chainIdFinding(chain, url, signal)),
-          codeFinding(chain, "gateway", signal),
-        ]),
-    ),
+  const [own, ...others] = await Promise.all([
+    diagnose(sponsor.relayer, keys, signal, "site"),
+    ...chains.slice(1).map((chain) => remoteChainFindings(chain, signal)),
+    ...chains.map((chain) => visitorFindings(chain, signal)),
   ]);
-  const findings = [...naming("sponsor", own), ...others, ...(await remoteKeyFindings(site, signal))];
+  const findings = [...naming("sponsor", own), ...others.flat(), ...(await remoteKeyFindings(site, signal))];
   if (sequencer === undefined) return findings;
   const [ofLayer2, ofKey] = await Promise.all([
     Promise.all(layer2Findings(sequencer, signal)),
@@ -114,6 +109,20 @@ export async function chainFindings(site: SiteConfig, keys: KeyOptions, signal: 
   ]);
   const more = ofLayer2.filter(({ check }) => !own.some((each) => each.check === check));
   return [...findings, ...naming("sequencer", [...more, ...ofKey])];
+}
+
+/** Checks a chain that only the indexer reads. */
+async function remoteChainFindings(chain: SiteChain, signal: AbortSignal): Promise<readonly Finding[]> {
+  const { findings } = await endpointFindings(chain, "site", signal);
+  return [...findings, await codeFinding(chain, "gateway", signal)];
+}
+
+/** Checks a chain's separate RPC endpoint for visitors, which no other endpoint stands in for. */
+async function visitorFindings(chain: SiteChain, signal: AbortSignal): Promise<readonly Finding[]> {
+  const { name, visitorRpcUrl, endpoints } = chain;
+  if (visitorRpcUrl === undefined || endpoints.some(({ url }) => url === visitorRpcUrl)) return [];
+  const visited = { ...chain, name: `${name} visitorRpcUrl`, endpoints: [endpointOf(visitorRpcUrl)] };
+  return (await endpointFindings(visited, "visitors", signal)).findings;
 }
 
 /** Checks the uses of remote keys that a relayer does not have: the sponsor's layer 2 transfers, and the keeper. */

@@ -1,10 +1,10 @@
 import { getAddress } from "ethers";
-import { isBsc } from "../../../protocol/chains";
 import type { LaneEnds } from "../../../protocol/crosschain/hashChain";
 import { chainOf, type ChainConfig, type RelayerConfig } from "../../config/config";
 import type { StoreLocation } from "../../../runtime/sql/sqlEngine";
 import { isoTime } from "../../../runtime/isoTime";
 import { ChainAccess, FIRST_EPOCH, renewedBeforeSeconds } from "../chainAccess";
+import { isVoted } from "./endpointFindings";
 import { fail, find, wrongDeploymentHint, type Finding } from "./finding";
 import { trustedBlockFinding } from "./trustedBlockFinding";
 
@@ -16,11 +16,10 @@ export function contractFindings(chain: ChainConfig, store: StoreLocation, signa
   const keys = (["gateway", "registry", "liveness", "stateChannels"] as const).filter(
     (key) => chain[key] !== undefined,
   );
-  const isVoted = !chain.quorumFallback && (chain.votes !== undefined || isBsc(chain.chainId));
   return [
     ...keys.map((key) => codeFinding(chain, key, signal)),
     epochFinding(chain, signal),
-    ...(isVoted ? [trustedBlockFinding(chain, store, signal)] : []),
+    ...(isVoted(chain) ? [trustedBlockFinding(chain, store, signal)] : []),
   ];
 }
 

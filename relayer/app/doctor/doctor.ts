@@ -3,7 +3,7 @@ import { inspectStore } from "../../store/inspectStore";
 import { ChainAccess } from "../chainAccess";
 import { contractFindings, laneFinding } from "./contractFindings";
 import { diskSpaceFindings } from "./diskSpaceFindings";
-import { chainIdFinding, endpointFindings, withoutEndpoints } from "./endpointFindings";
+import { clockFindings, endpointFindings, withChains, type ChainUser } from "./endpointFindings";
 import { fail, find, type Finding } from "./finding";
 import { keyFindings, knownAddress } from "./keyFindings";
 import { peersFinding } from "./peersFinding";
@@ -62,16 +62,19 @@ export function reserveFinding(
 }
 
 /**
- * Checks this validator's registration, the health of the quorum and the reachability of its peers. Returns no findings
- * if the process has no signing role.
+ * Checks this validator's registration, the health of the quorum and the reachability of its peers. A deliverer without
+ * a signing role needs only the peers, and for other processes without one there are no findings.
  */
 async function operatorFindings(config: RelayerConfig, signal: AbortSignal): Promise<readonly Finding[]> {
   const { signer, roles, chains, api } = config;
   const own = signer === undefined ? undefined : await knownAddress(signer);
-  if (own === undefined || !(roles.attestor || roles.certifier)) return [];
+  const access = new Map(chains.map((chain) => [chain.chainId, new ChainAccess(chain)]));
+  if (!roles.attestor && !roles.certifier) {
+    return roles.deliverer && config.lanes.length > 0 ? [await peersFinding(config, access, [], signal)] : [];
+  }
+  if (own === undefined) return [];
   const nextSigner = config.nextSigner && (await knownAddress(config.nextSigner));
   const ownKeys = nextSigner === undefined ? [own] : [own, nextSigner];
-  const access = new Map(chains.map((chain) => [chain.chainId, new ChainAccess(chain)]));
   const home = chains.find(({ registry }) => registry !== undefined);
   const registered =
     home?.registry === undefined
@@ -93,28 +96,19 @@ export async function diagnose(
   configured: RelayerConfig,
   keys: KeyOptions,
   signal: AbortSignal,
+  user: ChainUser = "relayer",
 ): Promise<readonly Finding[]> {
+  const probed = await Promise.all(configured.chains.map((chain) => endpointFindings(chain, user, signal)));
   // Skip further checks of RPC endpoints that fail the chain ID check, because their results would be misleading.
-  const ill = new Set<string>();
-  const chainIds = configured.chains.flatMap((chain) =>
-    chain.endpoints.map(async ({ url }) => {
-      const finding = await chainIdFinding(chain, url, signal);
-      if (!finding.ok) ill.add(`${chain.name} ${url}`);
-      return finding;
-    }),
-  );
-  const first = await Promise.all(chainIds);
-  const config = withoutEndpoints(configured, ill);
-  const endpoints = config.chains.flatMap((chain) => {
-    const remote = config.lanes.find(({ sourceChainId }) => sourceChainId === chain.chainId)?.targetChainId ?? 0n;
-    return chain.endpoints.flatMap(({ url }) => endpointFindings(chain, url, remote, signal));
-  });
+  const reachable = probed.map((each) => each.reachable);
+  const config = withChains(configured, reachable);
+  const clocks = config.chains.flatMap((chain) => clockFindings(chain, signal));
   const contracts = config.chains.flatMap((chain) => contractFindings(chain, config.store, signal));
   const lanes = config.lanes.map((lane) => laneFinding(lane, config, signal));
-  const remote = await Promise.all([...endpoints, ...contracts, ...lanes, ...layer2Findings(config, signal)]);
+  const remote = await Promise.all([...clocks, ...contracts, ...lanes, ...layer2Findings(config, signal)]);
   const { publicUrl } = config.api;
   return [
-    ...first,
+    ...probed.flatMap(({ findings }) => findings),
     ...configured.chains.flatMap(trustFindings),
     ...remote,
     ...(await keyFindings(config, keys, signal)),

@@ -6,6 +6,7 @@ import { batchHash } from "../../../protocol/layer2/batch";
 import {
   chainOf,
   followsRollup,
+  onlyDelivers,
   type RelayerConfig,
   type RollupConfig,
   type SequencerConfig,
@@ -14,7 +15,9 @@ import { MANIFEST } from "../../layer2/sequencer/storage/logManifest";
 import { inspectStore } from "../../store/inspectStore";
 import { requireMoved } from "../../../runtime/files/movedData";
 import { whyNot } from "../../../runtime/files/unusableFile";
-import { wholeBody } from "../../../runtime/chain/blocks/blockBody";
+import { BlockData } from "../../../runtime/chain/blocks/blockData";
+import { EndpointPool } from "../../../runtime/chain/endpoints/endpointPool";
+import type { BlockBody } from "../../../runtime/ports";
 import { fields } from "../../../runtime/chain/endpoints/quantity";
 import type { Ask } from "../../../runtime/chain/endpoints/rpc";
 import { blobsOf } from "../../../runtime/chain/blocks/transactionBlobs";
@@ -45,12 +48,27 @@ const writableFolder = (folder: string): string => {
   return why === undefined ? folder : fail(why);
 };
 
+/** Returns the reader of a running follower, which asks the next endpoint if one lacks a transaction or a blob. */
+function blockDataOf({ config }: ChainAccess): BlockData {
+  const { chainId, endpoints, requestTimeoutMs } = config;
+  return new BlockData(chainId, new EndpointPool({ chainId, endpoints, timeoutMs: requestTimeoutMs }));
+}
+
+/** Reads the block that contains the rollup's latest batch. */
+async function latestBatch(access: ChainAccess, rollup: string, signal: AbortSignal) {
+  const { number, blockNumber } = await access.view(ROLLUP, rollup, "head", [], signal);
+  const accept = (body: BlockBody): BlockBody | undefined =>
+    number === 0n || body.calls.some(({ to }) => to === rollup) ? body : undefined;
+  return { number, body: await blockDataOf(access).fromBody(blockNumber, accept, signal) };
+}
+
 /** Checks that the sender may post batches and that its log is writable. */
 function sequencerFindings(
   subject: string,
   sender: KeySource,
   { directory, postgres }: SequencerConfig,
   view: Views<RollupAbi>,
+  codeProblemOf: (account: string) => Promise<string | undefined>,
 ): Promise<Finding>[] {
   const poster = async (): Promise<PosterView & { readonly address: string }> => {
     const address = await addressOf(sender);
@@ -64,6 +82,16 @@ function sequencerFindings(
         ? address
         : fail(`${address} is not an admitted sequencer, so it can post only while posting is open to everyone`);
     }),
+    find(
+      subject,
+      "has a sender without code",
+      "See SequencerCannotPost in docs/guides/operate/runbook.md.",
+      async () => {
+        const address = await addressOf(sender);
+        const problem = await codeProblemOf(address);
+        return problem === undefined ? address : fail(problem);
+      },
+    ),
     find(subject, HAS_BOND, `Pay the bond from the sender account: ${PAY_BOND}`, async () => {
       const { address, bond, leavingAt } = await poster();
       const required = await view("BOND");
@@ -117,15 +145,17 @@ function blobFindings(
     findings.push(
       find(subject, "serves the blobs of batches", remedy, async () => {
         if (!(await hasBlobs())) return "the chain does not support blobs";
-        const { blockNumber } = await access.view(ROLLUP, address, "head", [], signal);
-        const { calls } = await wholeBody(ask, blockNumber);
-        const latest = calls.findLast(({ to, blobHashes }) => to === address && blobHashes.length > 0);
-        // Without a blob transaction, the zero hash is enough to test whether the RPC method is supported.
-        const blobs = await blobsOf(ask, latest?.hash ?? ZeroHash);
-        if (latest === undefined) return "the RPC method is supported (the latest batch uses calldata)";
-        return blobs === undefined
-          ? fail(`no blobs were returned for transaction ${latest.hash}`)
-          : `fetched ${blobs.length} blobs of the latest batch`;
+        const { body } = await latestBatch(access, address, signal);
+        const latest = body.calls.findLast(({ to, blobHashes }) => to === address && blobHashes.length > 0);
+        if (latest === undefined) {
+          // Without a blob transaction, the zero hash is enough to test whether the RPC method is supported.
+          await blobsOf(ask, ZeroHash);
+          return "the RPC method is supported (the latest batch uses calldata)";
+        }
+        const { length } = latest.blobHashes;
+        const accept = async (blobs: readonly unknown[]) => (blobs.length === length ? blobs : undefined);
+        await blockDataOf(access).fromBlobs(latest.hash, accept, signal);
+        return `fetched ${length} blobs of the latest batch`;
       }),
     );
   }
@@ -143,12 +173,11 @@ function servedFinding(access: ChainAccess, rollup: string, signal: AbortSignal)
 /** Checks the rollup contract, its start block, the availability of its latest batch, and the roles that use it. */
 export function layer2Findings(config: RelayerConfig, signal: AbortSignal): Promise<Finding>[] {
   const { rollup } = config;
-  if (rollup === undefined) return [];
+  if (rollup === undefined || onlyDelivers(config)) return [];
   const chain = chainOf(config, rollup.chainId);
   const subject = `${chain.name} rollup`;
   const access = new ChainAccess(chain);
   const view = access.views(ROLLUP, rollup.address, signal);
-  const ask: Ask = (method, params) => access.request(method, params, signal);
   return [
     find(subject, "is a rollup of this chain", wrongDeploymentHint(chain), async () => {
       const expected = TypedDataEncoder.hashDomain(rollupDomain({ chainId: rollup.chainId, rollup: rollup.address }));
@@ -156,7 +185,7 @@ export function layer2Findings(config: RelayerConfig, signal: AbortSignal): Prom
       return separator === expected ? getAddress(rollup.address) : fail("the contract's EIP-712 domain does not match");
     }),
     find(subject, "was deployed in the configured block", FIRST_BLOCK, async () => {
-      const block = await wholeBody(ask, rollup.startBlock);
+      const block = await blockDataOf(access).fromBody(rollup.startBlock, (body) => body, signal);
       const { keccak256 } = await createLedgerCrypto();
       const hash = hexlify(batchHash({ keccak256, recover: () => undefined }, firstBatch(block)));
       return hash === (await view("batchHashOf", 0))
@@ -164,17 +193,16 @@ export function layer2Findings(config: RelayerConfig, signal: AbortSignal): Prom
         : fail("the rollup was deployed in a different block");
     }),
     find(subject, "has its latest batch in a block", "Use an RPC endpoint that serves full block bodies.", async () => {
-      const { number, blockNumber } = await view("head");
-      const body = await wholeBody(ask, blockNumber);
-      const isThere = number === 0n || body.calls.some(({ to }) => to === rollup.address);
-      if (!isThere) fail(`block ${blockNumber} from the RPC endpoint does not contain batch ${number}`);
-      return `batch ${number} in block ${blockNumber}`;
+      const { number, body } = await latestBatch(access, rollup.address, signal);
+      return `batch ${number} in block ${body.number}`;
     }),
     servedFinding(access, rollup.address, signal),
     ...blobFindings(config, rollup, access, signal),
     ...(rollup.sequencer === undefined || config.sender === undefined
       ? []
-      : sequencerFindings(subject, config.sender, rollup.sequencer, view)),
+      : sequencerFindings(subject, config.sender, rollup.sequencer, view, (account) =>
+          access.posterCodeProblem(account, signal),
+        )),
     ...(followsRollup(config)
       ? [
           find("layer 2", "can write its state", "Check rollup.directory and its permissions.", async () => {

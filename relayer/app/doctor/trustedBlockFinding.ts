@@ -1,22 +1,14 @@
-import { isHexString } from "ethers";
-import { commonEpochLength, scheduleOf } from "../../../protocol/bsc/forks";
 import type { ChainConfig } from "../../config/config";
 import type { StoreLocation } from "../../../runtime/sql/sqlEngine";
 import { RelayerError } from "../../../runtime/errors";
 import { systemClock } from "../../../runtime/systemClock";
 import { EndpointQuorum } from "../../../runtime/chain/endpointQuorum";
-import { fields, toQuantity } from "../../../runtime/chain/endpoints/quantity";
-import { RpcClient } from "../../../runtime/chain/endpoints/rpc";
+import { recentEpochBlock } from "../../../runtime/chain/finality/recentEpochBlock";
 import type { EpochMemory } from "../../../runtime/chain/finality/validatorSets";
 import { Store } from "../../store/store";
-import { ChainAccess } from "../chainAccess";
+import { probeOptionsOf } from "./endpointFindings";
 import { fail, find, type Finding } from "./finding";
 
-/**
- * The number of blocks after a BSC epoch block before the new validator set starts voting, rounded up from 177 blocks
- * for 21 validators. An epoch block that is at least this old can be verified immediately.
- */
-const SETTLED_BLOCKS = 200;
 const CHECK_FOR_FORK =
   "Check the RPC endpoints and votes.trustedBlock. If they are correct, BSC has paused voting or activated a hard " +
   "fork. See docs/guides/operate/hard-forks.md";
@@ -72,33 +64,6 @@ function memoryIn(location: StoreLocation, chainId: bigint): EpochMemory {
 }
 
 async function candidate(chain: ChainConfig, signal: AbortSignal): Promise<string> {
-  const { number, hash } = await candidateBlock(chain, signal);
+  const { number, hash } = await recentEpochBlock(probeOptionsOf(chain), signal);
   return `your RPC endpoints report ${hash} as the hash of block ${number}`;
-}
-
-export interface CandidateBlock {
-  readonly number: number;
-  readonly hash: string;
-}
-
-/**
- * Returns a recent BSC epoch block that the operator can verify and then configure as the trusted block. Throws unless
- * all RPC endpoints report the same hash for it.
- */
-export async function candidateBlock(chain: ChainConfig, signal: AbortSignal): Promise<CandidateBlock> {
-  const epochLength = commonEpochLength(scheduleOf(chain.forks, chain.votes?.epochLength));
-  const head = Number(await new ChainAccess(chain).request("eth_blockNumber", [], signal));
-  const number = Math.max(0, Math.floor((head - SETTLED_BLOCKS) / epochLength) * epochLength);
-  const [hash, ...others] = await Promise.all(
-    chain.endpoints.map(async ({ url }) => {
-      const rpc = new RpcClient(url, chain.requestTimeoutMs);
-      return fields(await rpc.request("eth_getBlockByNumber", [toQuantity(BigInt(number)), false], signal), "block")
-        .hash;
-    }),
-  );
-  if (isHexString(hash, 32) && others.every((other) => other === hash)) return { number, hash };
-  return fail(
-    `The RPC endpoints disagree on the hash of block ${number}. Compare each with a block explorer, and ` +
-      `replace any that is wrong.`,
-  );
 }

@@ -169,6 +169,19 @@ describe("Relayer messaging (runCassini): end to end between an Anvil and a Hard
     await expectEachOnce({ remote: [6n] });
   });
 
+  it("signs lane headers if one RPC endpoint serves no logs and the other serves no proofs", async () => {
+    const [alice] = operators as [Operator];
+    const noLogs: Fault = { kind: "error", method: "eth_getLogs", code: -32_005, message: "limit exceeded" };
+    for (const [first, second] of [endpoints, endpoints.toReversed()]) {
+      first?.set(noLogs);
+      second?.set({ kind: "noProofs" });
+      await home.send(remote, 2);
+      await untilSigned(alice);
+    }
+    for (const endpoint of endpoints) endpoint.set();
+    await untilRelayed();
+  });
+
   const faults: readonly (readonly [string, Fault])[] = [
     ["returns forged block headers", { kind: "forgedHeader" }],
     ["returns invalid proofs", { kind: "wrongProof" }],

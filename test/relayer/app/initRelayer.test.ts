@@ -3,25 +3,25 @@ import { ZeroHash, computeAddress, concat, id, parseEther, toBeHex } from "ether
 import { copyFileSync, mkdirSync, readFileSync, readdirSync, statSync } from "node:fs";
 import { join } from "node:path";
 import { networkSettings } from "../../../deploy/networkFile";
+import { BscEndpoint } from "../../../devnet/bsc/endpoint";
+import { nodeRpc } from "../../../devnet/nodes/nodes";
 import { enrol } from "../../../relayer/app/init/enrol";
 import { initRelayer } from "../../../relayer/app/init/initRelayer";
 import { loadConfig } from "../../../relayer/app/loadConfig";
 import { addressOf, loadPrivateKey, writeKeystore, type LocalKeySource } from "../../../runtime/config/keystore";
 import { RelayerError } from "../../../runtime/errors";
-import { startCannedEndpoint } from "../../support/endpoints/cannedEndpoint";
+import { mineBlocks } from "../../support/endpoints/hardhatNode";
+import { startInProcessNode } from "../../support/endpoints/inProcessNode";
+import { listenForRpc } from "../../support/endpoints/loopback";
 import { writeDeploymentFile } from "../../support/deploymentFile";
 import { temporaryFolder } from "../../support/temporaryFolder";
 import { privateFileMode } from "../../support/privateFileMode";
 
 const CONTRACT = `0x${"cc".repeat(20)}`;
 const HOME = { ValidatorRegistry: CONTRACT, NodeStaking: CONTRACT, Rollup: CONTRACT };
-const HASH = id("block 4000");
-/** Answers of BSC's testnet, on which a core node costs 0.1. */
-const TESTNET = {
-  eth_chainId: "0x61",
+/** Responses in place of the contracts, according to which a core node costs 0.1. */
+const DEPLOYED = {
   eth_getCode: "0x00",
-  eth_blockNumber: toBeHex(5_100),
-  eth_getBlockByNumber: { hash: HASH },
   eth_call: concat([toBeHex(parseEther("0.1"), 32), ZeroHash, ZeroHash, ZeroHash]),
 };
 
@@ -31,14 +31,32 @@ describe("relayer init command", () => {
   const endpoints: { stop(): Promise<void> }[] = [];
   let folder: string;
   let config: string;
+  const servers: { stop(): Promise<void> }[] = [];
+  /** The URLs of two different chains that both look like BSC's testnet. */
+  const testnets: string[] = [];
+  before(async () => {
+    for (const baseFee of [0, 1]) {
+      const node = await startInProcessNode({ chainId: 97, baseFee });
+      await mineBlocks(node, 8);
+      const bsc = await BscEndpoint.before(node.client);
+      servers.unshift(bsc, node);
+      testnets.push(bsc.url);
+    }
+  });
+  after(async () => {
+    for (const server of servers) await server.stop();
+  });
   beforeEach(() => {
     folder = temporaryFolder("init-");
     config = join(folder, "relayer.yaml");
   });
   afterEach(() => Promise.all(endpoints.splice(0).map((endpoint) => endpoint.stop())));
 
-  async function rpc(change: object = {}): Promise<string> {
-    const endpoint = await startCannedEndpoint({ ...TESTNET, ...change });
+  async function rpc(change: object = {}, testnet = testnets[0] as string): Promise<string> {
+    const responses: Readonly<Record<string, unknown>> = { ...DEPLOYED, ...change };
+    const endpoint = await listenForRpc(
+      async ({ method, params }) => responses[method] ?? nodeRpc(testnet, method, params),
+    );
     endpoints.push(endpoint);
     return endpoint.url;
   }
@@ -64,17 +82,18 @@ describe("relayer init command", () => {
     mkdirSync(join(folder, "keys"));
     const owner = await writeKeystore(join(folder, "keys/owner.json"), id("owner"), "by heart", { light: true });
     const said = await init();
+    const { hash } = await nodeRpc<{ hash: string }>(await rpc(), "eth_getBlockByNumber", ["0x0", false]);
     const { roles, send, chains, signer, sender, peers, api } = loadConfig(config, {});
     expect(api).to.deep.include({ host: "127.0.0.1", proxies: ["127.0.0.1"] });
     expect(roles).to.include({ attestor: true, deliverer: true, certifier: true, challenger: true });
-    expect([send, peers.fromRegistry, chains[0]?.votes?.trustedBlock]).to.deep.equal([true, true, HASH]);
+    expect([send, peers.fromRegistry, chains[0]?.votes?.trustedBlock]).to.deep.equal([true, true, hash]);
     const key = await loadPrivateKey(signer as LocalKeySource, {
       prompt: undefined,
       warn: (message) => expect.fail(message),
     });
     expect(computeAddress(key)).to.equal(await addressOf(signer!));
     expect(statSync(config).mode).to.equal(privateFileMode());
-    expect(said).to.contain("block 4000 ").and.contain(HASH).and.not.contain("owner.password");
+    expect(said).to.contain("block 0 ").and.contain(hash).and.not.contain("owner.password");
     expect(said).to.contain(`0.1075 to the owner ${owner}`);
     expect(said).to.contain(`0.05 to the sender ${await addressOf(sender!)}`);
     expect(await rejected({})).to.equal("--config");
@@ -100,8 +119,9 @@ describe("relayer init command", () => {
     expect(await rejected({ deployment: writeDeploymentFile(5_611, HOME) })).to.equal("--deployment");
     expect(await rejected({ rpc: [await rpc({ eth_getCode: "0x" })] })).to.equal("--deployment");
     expect(await rejected({ deployment: writeDeploymentFile(56, HOME) })).to.equal("--rpc");
-    const liar = await rpc({ eth_getBlockByNumber: { hash: id("another block") } });
+    const liar = await rpc({}, testnets[1]);
     expect(await rejected({ rpc: [liar, await rpc()] })).to.equal("--rpc");
+    expect(await rejected({ rpc: [await rpc({ eth_getProof: {} })] })).to.equal("--rpc");
     expect(await rejected({ publicUrl: "relayer.one.net" })).to.equal("--public-url");
     expect(readdirSync(folder)).to.deep.equal([]);
   });

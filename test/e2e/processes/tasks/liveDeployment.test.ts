@@ -93,6 +93,8 @@ describe("deploy task: on a chain with BSC's rules", () => {
     expect(underpriced.output).to.contain(
       "GAS_PRICE: create AccessManager: the RPC endpoint rejected the transaction (transaction gas price below minimum",
     );
+    expect(underpriced.output).to.contain("does not serve eth_getLogs");
+    expect(underfunded.output).to.not.contain("does not serve");
     expect(strict.rejected).to.have.lengthOf(1);
     expect(await provider.getTransactionCount(deployer.address)).to.equal(0);
 

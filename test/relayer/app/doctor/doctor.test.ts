@@ -9,6 +9,7 @@ import type { Finding } from "../../../../relayer/app/doctor/finding";
 import { freePort } from "../../../../devnet/nodes/nodes";
 import { writeDeploymentFile } from "../../../support/deploymentFile";
 import { temporaryFolder } from "../../../support/temporaryFolder";
+import { mineBlocks } from "../../../support/endpoints/hardhatNode";
 import { startInProcessNode, type InProcessNode } from "../../../support/endpoints/inProcessNode";
 
 const KEY = id("an operator");
@@ -24,6 +25,8 @@ describe("relayer doctor command", () => {
     directory = temporaryFolder("relayer-doctor-");
     await left.rpc("hardhat_setCode", [gateway, "0x00"]);
     await left.rpc("hardhat_setBalance", [new Wallet(KEY).address, "0x3635c9adc5dea00000"]);
+    // Only later blocks have state roots that cover these changes.
+    await mineBlocks(left, 4);
   });
 
   after(async () => {
@@ -79,7 +82,7 @@ describe("relayer doctor command", () => {
     const config = configured({}, { deployment: writeDeploymentFile(31339) });
     const found = of(await findings(config), "left", /chain id/);
     expect(found.ok).to.equal(false);
-    expect(found.detail).to.equal("chain 31337, but the deployment file is for chain 31339");
+    expect(found.detail).to.include("chain 31337").and.include("chain 31339");
     expect(found.remedy).to.include("deployment");
   });
 
@@ -114,9 +117,7 @@ describe("relayer doctor command", () => {
   it("reports only the chain ID mismatch, and no follow-up failures, if a chain's only RPC endpoint serves another chain", async () => {
     const all = await findings(configured({}, { rpcUrls: [right.url] }));
     const wrong = all.filter(({ subject, ok }) => subject.startsWith("left") && !ok);
-    expect(wrong.map(({ detail }) => detail)).to.deep.equal([
-      "chain 31338, but the deployment file is for chain 31337",
-    ]);
+    expect(wrong.map(({ check }) => check)).to.deep.equal(["returns the expected chain id"]);
   });
 
   it("reports an unreachable public URL and a missing keystore file", async () => {

@@ -1,4 +1,4 @@
-import { loadFixture, time } from "@nomicfoundation/hardhat-network-helpers";
+import { loadFixture, setCode, time } from "@nomicfoundation/hardhat-network-helpers";
 import { expect } from "chai";
 import { getAddress } from "ethers";
 import { writeFile } from "node:fs/promises";
@@ -10,7 +10,8 @@ import type { Finding } from "../../../../relayer/app/doctor/finding";
 import { DAY, Layer2, bodyOf, deployRollup } from "../../../support/layer2/rollup";
 import { startInProcessEndpoint, type InProcessEndpoint } from "../../../support/endpoints/inProcessEndpoint";
 import { accountOf } from "../../../support/localAccounts";
-import { writeRollupDeployment } from "../../../support/deploymentFile";
+import { startInProcessNode } from "../../../support/endpoints/inProcessNode";
+import { writeDeploymentFile, writeRollupDeployment } from "../../../support/deploymentFile";
 import { temporaryFolder } from "../../../support/temporaryFolder";
 
 /** The fixture's account of the sequencer. */
@@ -42,7 +43,7 @@ describe("relayer doctor command: rollup checks", () => {
     readonly rollup?: Record<string, unknown>;
     /** Changes the rollup's entry in the record. */
     readonly record?: Record<string, unknown>;
-    readonly url?: string;
+    readonly url?: string | readonly string[];
     readonly roles?: Record<string, boolean>;
   }
 
@@ -56,7 +57,12 @@ describe("relayer doctor command: rollup checks", () => {
       roles: { sequencer: true, ...roles },
       send: true,
       chains: [
-        { name: "home", deployment: await writeRollupDeployment(fixture, record), rpcUrls: [url], finality: "latest" },
+        {
+          name: "home",
+          deployment: await writeRollupDeployment(fixture, record),
+          rpcUrls: [url].flat(),
+          finality: "latest",
+        },
       ],
       rollup: { snapshots: "snapshots", sequencer: { directory: "log" }, ...change },
       sender: { privateKey: accountOf(account).privateKey },
@@ -110,6 +116,21 @@ describe("relayer doctor command: rollup checks", () => {
     expect(await served()).to.include({ ok: false, detail: "FROZEN at batch 2" });
   });
 
+  it("checks the peers instead of the rollup for a relayer that only delivers messages", async () => {
+    const fixture = await loadFixture(posted);
+    const other = await startInProcessNode({ chainId: 31_338 });
+    const chains = [
+      { name: "home", deployment: await writeRollupDeployment(fixture), rpcUrls: [endpoint.url], finality: "latest" },
+      { name: "other", deployment: writeDeploymentFile(31_338), rpcUrls: [other.url] },
+    ];
+    const config = { operator: "deliverer", roles: { deliverer: true }, chains, lanes: [["home", "other"]] };
+    const keys = { prompt: undefined, warn: () => undefined };
+    const { signal } = new AbortController();
+    const all = await diagnose(parseConfig(stringify(config), directory), keys, signal).finally(() => other.stop());
+    expect(all.filter(({ subject }) => subject.includes("rollup"))).to.deep.equal([]);
+    expect(all.find(({ subject }) => subject === "peers")).to.include({ ok: false });
+  });
+
   it("fails if the configured rollup address belongs to another contract", async () => {
     const fixture = await loadFixture(posted);
     const of = await findings(fixture, { record: { address: await fixture.gateway.getAddress() } });
@@ -144,6 +165,18 @@ describe("relayer doctor command: rollup checks", () => {
     }
   });
 
+  it("finds the latest batch through a second RPC endpoint if the first one's blocks lack it", async () => {
+    const pruned = await startInProcessEndpoint((method, result) =>
+      method === "eth_getBlockByNumber" ? { ...(result as object), transactions: [] } : result,
+    );
+    try {
+      const of = await findings(await loadFixture(posted), { url: [pruned.url, endpoint.url] });
+      expect(of("has its latest batch in a block").ok).to.equal(true);
+    } finally {
+      await pruned.stop();
+    }
+  });
+
   it("reports separately whether the sequencer's account is admitted and whether it has paid its bond", async () => {
     const fixture = await loadFixture(posted);
     const bonded = await findings(fixture, { account: OTHER });
@@ -153,6 +186,15 @@ describe("relayer doctor command: rollup checks", () => {
     const neither = await findings(fixture, { account: STRANGER });
     expect(neither("admits the sender").ok).to.equal(false);
     expect(neither("has the sender's bond")).to.include({ ok: false, detail: "0.0 of 1.0 BNB" });
+  });
+
+  it("fails if the sequencer's account has an EIP-7702 delegation", async () => {
+    const fixture = await loadFixture(posted);
+    const { address } = accountOf(SEQUENCER);
+    expect((await findings(fixture))("has a sender without code").ok).to.equal(true);
+    await setCode(address, `0xef0100${accountOf(OTHER).address.slice(2)}`);
+    const of = await findings(fixture).finally(() => setCode(address, "0x"));
+    expect(of("has a sender without code")).to.include({ ok: false }).and.property("detail").contains("EIP-7702");
   });
 
   it("fails the bond check if the sequencer has given up its right to post batches (announceLeaving)", async () => {
