@@ -1,5 +1,5 @@
 # Example relayer configuration that documents every setting of a validator. To generate a short file with only the
-# necessary settings, run `npm run relayer -- init`.
+# necessary settings, run `npm run relayer -- init`. Add `--role deliverer` for a relayer that only delivers messages.
 #
 # A sequencer normally runs as part of a site, so its settings are in services/config.example.yaml. To run one in a
 # relayer instead, see docs/specification/relayer.md#sequencer-settings.
@@ -14,7 +14,8 @@ operator: example-operator
 roles:
   # Verifies cross-chain messages and signs their lane headers.
   attestor: true
-  # Collects a quorum of signatures and delivers the messages to their target chain.
+  # Collects a quorum of signatures and delivers the messages to their target chain. This role needs no stake and no
+  # `signer`, so it can run on its own.
   deliverer: true
   # Stores the latest channel states that players submit, and responds to disputes for players who are offline.
   # Requires `send` and `sender`.
@@ -52,15 +53,15 @@ chains:
     # therefore requires at least two providers, or only your own nodes, which you mark with `own`:
     #   - { url: http://127.0.0.1:8545, operator: example-operator, own: true }
     #
-    # Endpoints must support eth_getProof and eth_getLogs, which `relayer doctor` checks. The two providers below
-    # advertise both methods for BSC, and require an API key. BNB Chain's public endpoints (bnbchain.org, defibit.io
-    # and ninicoin.io, which are one provider) reject eth_getLogs. The relayer does not start until you replace the
+    # The endpoints must serve eth_getLogs, and eth_getProof by block number, which `relayer doctor` checks. The two
+    # providers below document both for BSC and require an account, but neither has been tried on the public testnet
+    # or on mainnet. See docs/guides/deploy/rpc-providers.md. The relayer does not start until you replace the
     # placeholders in angle brackets and the host names that end in .example.
     rpcUrls:
-      - url: https://nd-123-456-789.p2pify.com/<key>
-        operator: chainstack
+      - url: https://go.getblock.io/<key>
+        operator: getblock
         # own: false
-      - { url: "https://site1.moralis-nodes.com/bsc/<key>", operator: moralis }
+      - { url: "https://your-endpoint.bsc.quiknode.pro/<key>", operator: quicknode }
     # Number of RPC providers that must agree. Defaults to more than half of them.
     quorum: 2
     # Block tag that counts as final, either `finalized` or `safe`. Local chains also accept `latest`. A validator must

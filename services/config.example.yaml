@@ -58,7 +58,9 @@ chains:
   - name: bsc
     deployment: deploy/deployments/bscTestnet.json
     # With only one RPC provider, its outage stops all games, and `doctor` warns. The indexer needs a majority of the
-    # providers, so it takes three to keep it running too.
+    # providers, so it takes three to keep it running too. That majority must serve eth_getLogs, and at least one
+    # provider must serve eth_getProof by block number. docs/guides/deploy/rpc-providers.md lists providers that
+    # document both. None of them has been tried on the public testnet.
     rpcUrls: [https://rpc.one.example, https://rpc.two.example]
     votes: { trustedBlock: "0xcccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccc" }
     # RPC endpoint for the calls that visitors cause, through any service. A separate endpoint prevents them from using
