@@ -31,7 +31,7 @@ const GUIDES_AND_CONCEPTS: Item[] = [
     text: "Introduction",
     items: [page("README"), ...pagesIn("introduction"), page("WHITEPAPER"), page("project/changelog")],
   },
-  group("Tutorials", pagesIn("tutorials", "local-network first-game first-message")),
+  group("Tutorials", pagesIn("tutorials", "local-network testnet-trial first-game first-message")),
   group("How-to guides", [
     group(
       "Deploy and administer",
@@ -44,7 +44,7 @@ const GUIDES_AND_CONCEPTS: Item[] = [
       "Operate",
       pagesIn(
         "guides/operate",
-        "run-validator host-site reverse-proxy several-machines failover remote-signers maintenance backup upgrade monitoring runbook hard-forks " +
+        "run-deliverer run-validator host-site reverse-proxy several-machines failover remote-signers maintenance backup upgrade monitoring runbook hard-forks " +
           "gas-repricing capacity report-validator recover-validators",
       ),
     ),

@@ -169,6 +169,10 @@ export interface RelayerConfig {
 export const followsRollup = ({ roles }: Pick<RelayerConfig, "roles">): boolean =>
   roles.certifier || roles.challenger || roles.sequencer;
 
+/** True if delivering messages is this process's only role, so that the state of the rollup does not concern it. */
+export const onlyDelivers = ({ roles: { deliverer, ...others } }: Pick<RelayerConfig, "roles">): boolean =>
+  deliverer && !Object.values(others).includes(true);
+
 /**
  * Returns the configuration of a chain that a lane or the rollup refers to. Configuration loading guarantees that such
  * a chain exists.

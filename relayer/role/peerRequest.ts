@@ -1,6 +1,6 @@
 import { isTestChain } from "../../protocol/chains";
 import { within } from "../../runtime/async/abort";
-import { httpRequest, publicRequest } from "../../runtime/http/httpRequest";
+import { httpRequest, isLoopback, publicRequest } from "../../runtime/http/httpRequest";
 import type { ChainConfig, RelayerConfig } from "../config/config";
 
 /** Timeout for a peer's response. */
@@ -24,13 +24,15 @@ export interface PeerSettings extends Pick<RelayerConfig, "peers"> {
  *
  * A validator can register any URL, so hosts on private networks are blocked unless the operator has configured them. A
  * host counts as configured if it is a static peer, is listed in `more`, is this relayer's own public URL, or is an RPC
- * node in a setup that uses only test chains.
+ * node in a setup that uses only test chains. If such a node is on this machine, every loopback name counts.
  */
 export function peerRequest({ peers, api, chains }: PeerSettings, more: readonly string[] = []): PeerRequest {
   const isTrial = chains.every(({ chainId }) => isTestChain(BigInt(chainId)));
   const nodes = isTrial ? chains.flatMap(({ endpoints }) => endpoints.map(({ url }) => url)) : [];
   const named = [peers.static, more, api?.publicUrl ?? [], nodes].flat().map((url) => new URL(url).hostname);
-  return (url, signal) => (named.includes(url.hostname) ? httpRequest : publicRequest)(url, signal);
+  const hasLocalNode = nodes.some((url) => isLoopback(new URL(url).hostname));
+  const isAllowed = ({ hostname }: URL): boolean => named.includes(hostname) || (hasLocalNode && isLoopback(hostname));
+  return (url, signal) => (isAllowed(url) ? httpRequest : publicRequest)(url, signal);
 }
 
 /**

@@ -38,11 +38,8 @@ const ANYWHERE = clientsWith(CONNECTIONS);
  * skips the DNS lookup that enforces this.
  */
 const PUBLIC = clientsWith({ ...CONNECTIONS, lookup: publicLookup });
-/**
- * Matches hosts on this machine, from which compression is not requested. It would only cost time on both ends, as a
- * BSC node compresses every response when asked to.
- */
-const LOOPBACK = /^(localhost|127(\.\d+){3}|\[::1\])$/;
+/** True if a URL's host name refers to this machine. */
+export const isLoopback = (hostname: string): boolean => /^(localhost|127(\.\d+){3}|\[::1\])$/.test(hostname);
 /** Maximum number of bytes by which a compressed body may exceed its decompressed content. */
 const MAX_SURPLUS_BYTES = 4 * 1024 * 1024;
 /**
@@ -86,7 +83,8 @@ function send(
 ): Promise<HttpResponse> {
   const upload = typeof given === "string" ? { headers: { "content-type": "application/json" }, body: given } : given;
   const { request, agent } = url.protocol === "https:" ? secure : plain;
-  const isLocal = LOOPBACK.test(url.hostname);
+  // Compression would only cost time on this machine, as a BSC node compresses every response when asked to.
+  const isLocal = isLoopback(url.hostname);
   // Some providers' firewalls reject requests without a user agent. A site's services use their process title.
   const agentName = /^cos-gamenet-\w+$/.test(process.title) ? process.title : "cos-gamenet-relayer";
   const headers = { "user-agent": agentName, ...(!isLocal && { "accept-encoding": "gzip" }) };

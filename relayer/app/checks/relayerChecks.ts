@@ -1,4 +1,4 @@
-import type { RelayerConfig } from "../../config/config";
+import { onlyDelivers, type RelayerConfig } from "../../config/config";
 import type { ChainAccess } from "../chainAccess";
 import { balanceCheck, type BalanceDeps } from "./balanceCheck";
 import { dataDirectories, diskChecks } from "./diskChecks";
@@ -31,7 +31,7 @@ export function relayerChecks(config: RelayerConfig, deps: RelayerCheckDeps): re
       if (liveness !== undefined) checks.push(livenessCheck(access, { registry, liveness }, signers));
     }
     if (sender !== undefined && config.send) checks.push(balanceCheck(access, sender, deps));
-    if (config.rollup?.chainId !== chainId) continue;
+    if (config.rollup?.chainId !== chainId || onlyDelivers(config)) continue;
     checks.push(rollupCheck(access, config.rollup.address));
     if (sender !== undefined && config.roles.sequencer) {
       checks.push(sequencerCheck(access, config.rollup.address, sender));

@@ -6,8 +6,8 @@ import { respondsOk, peerRequest } from "../../role/peerRequest";
 import { fail, find, type Finding } from "./finding";
 
 /**
- * Checks that enough peers respond to form a quorum together with this validator. An attestor does not start signing
- * until that many peers have responded.
+ * Checks that enough peers respond to form a quorum together with `ownKeys`. An attestor does not start signing until
+ * that many peers have responded, and a deliverer has nothing to deliver without their signatures.
  */
 export function peersFinding(
   config: RelayerConfig,

@@ -13,6 +13,23 @@ export interface InitOptions {
   readonly config: string;
 }
 
+/** The kinds of relayer that `relayer init` sets up. */
+export const RELAYER_ROLES = ["validator", "deliverer"] as const;
+
+export type RelayerRole = (typeof RELAYER_ROLES)[number];
+
+/** Options of `relayer init`. */
+export interface RelayerInitOptions extends InitOptions {
+  /** Default: `validator`. */
+  readonly role?: RelayerRole;
+  /** The URL at which other relayers fetch a validator's signatures. */
+  readonly publicUrl?: string;
+  /** The path of the deployment file of the remote chain that a deliverer serves. */
+  readonly remote?: string;
+  /** The RPC URLs for that chain. */
+  readonly remoteRpc?: readonly string[];
+}
+
 function parsePort(value: string): number {
   if (!/^[1-9]\d{0,4}$/.test(value) || Number(value) > 65_535) {
     throw new InvalidArgumentError("The port must be an integer from 1 to 65535.");
@@ -23,10 +40,10 @@ function parsePort(value: string): number {
 export const withInitOptions = (command: Command, port: number): Command =>
   command
     .description("generate keys and a configuration file, and print the next steps")
-    .requiredOption("--network <name>", "network name: bsc or bscTestnet")
+    .requiredOption("--network <name>", "network name, as for Hardhat tasks, such as bsc or bscTestnet")
     .requiredOption(
       "--rpc <urls...>",
-      "RPC URLs from two or more providers, which must support eth_getProof and eth_getLogs",
+      "RPC URLs for BSC that support eth_getProof and eth_getLogs, preferably from two or more providers",
     )
     .option("--port <number>", "local port to listen on", parsePort, port)
     .option("--deployment <path>", "path of the deployment file (default: deploy/deployments/<network>.json)");

@@ -1,65 +1,39 @@
-import { formatEther } from "ethers";
-import { NODE_STAKING } from "../../../protocol/abi/nodeStaking";
 import { configError } from "../../../runtime/config/settings";
-import { httpUrl } from "../../config/configSchema";
-import type { InitOptions } from "./initOptions";
-import { gasMoney, initialize, shown, taskOptions, type Initializer } from "./initialize";
+import { initDeliverer } from "./initDeliverer";
+import type { RelayerInitOptions, RelayerRole } from "./initOptions";
+import { initValidator } from "./initValidator";
 
-/** Gas that covers an owner's staking and registration transactions. */
-const REGISTRATION_GAS = 1_500_000n;
+/** The options that one role requires and that the other rejects. */
+const ROLE_OPTIONS = [
+  {
+    key: "publicUrl",
+    option: "--public-url",
+    role: "validator",
+    meaning: "the URL at which other relayers fetch its signatures",
+  },
+  { key: "remote", option: "--remote", role: "deliverer", meaning: "the path of the remote chain's deployment file" },
+  { key: "remoteRpc", option: "--remote-rpc", role: "deliverer", meaning: "the RPC URLs of the remote chain" },
+] as const;
 
 /**
- * Implements the `relayer init` command with {@link initialize}. `publicUrl` is the URL at which peers can reach this
- * relayer.
+ * Implements the `relayer init` command, and returns the next steps as lines to print.
+ * @throws CONFIG_INVALID, before anything is written, if an option does not fit the role or a check fails.
  */
-export async function initRelayer(
-  options: InitOptions & { readonly publicUrl: string },
-  signal: AbortSignal,
-): Promise<readonly string[]> {
-  const { publicUrl, port, config } = options;
-  if (!httpUrl.safeParse(publicUrl).success) {
-    throw configError([
-      "--public-url: Expected the http:// or https:// URL at which other relayers fetch this relayer's signatures.",
-    ]);
+export async function initRelayer(options: RelayerInitOptions, signal: AbortSignal): Promise<readonly string[]> {
+  const { role = "validator", publicUrl = "", remote = "", remoteRpc = [] } = options;
+  requireOptionsOf(role, options);
+  if (role === "validator") return initValidator({ ...options, publicUrl }, signal);
+  return initDeliverer({ ...options, remote, remoteRpc }, signal);
+}
+
+function requireOptionsOf(chosen: RelayerRole, options: RelayerInitOptions): void {
+  const problems: string[] = [];
+  for (const { key, option, role, meaning } of ROLE_OPTIONS) {
+    const isGiven = options[key] !== undefined;
+    if (role === chosen && !isGiven) problems.push(`${option}: A ${role} needs this option. Pass ${meaning}.`);
+    if (role !== chosen && isGiven) {
+      problems.push(`${option}: This option is only for a ${role}. Remove it, or pass --role ${role}.`);
+    }
   }
-  const prepare: Initializer["prepare"] = async ({ access, contracts, keyOf }) => {
-    const staking = contracts.NodeStaking?.address as string;
-    const price = await access.view(NODE_STAKING, staking, "CORE_PRICE", [], signal);
-    const owner = await keyOf("owner");
-    const signer = await keyOf("signer");
-    const sender = await keyOf("sender");
-    const register = [
-      `KEYSTORE=${shown(owner.keystore)}`,
-      ...(owner.passwordFile === undefined ? [] : [`KEYSTORE_PASSWORD_FILE=${shown(owner.passwordFile)}`]),
-      `npx hardhat validator:register ${taskOptions(options)} --public-url ${publicUrl} --keystore ${shown(signer.keystore)}`,
-      ...(signer.passwordFile === undefined ? [] : [`--password-file ${shown(signer.passwordFile)}`]),
-    ];
-    const stakeAndGas = price + access.config.maxGasPrice * REGISTRATION_GAS;
-    return {
-      settings: {
-        operator: "operator",
-        send: true,
-        roles: { attestor: true, deliverer: true },
-        signer: signer.source,
-        sender: sender.source,
-        store: { sqlite: "data/relayer.sqlite" },
-        // Only a reverse proxy on this machine can reach that address. Without trusting it, all peers and strangers
-        // would share one rate limit.
-        api: { host: "127.0.0.1", port, publicUrl, proxies: ["127.0.0.1"] },
-        peers: { fromRegistry: true },
-      },
-      funds: [
-        { key: owner, wei: stakeAndGas, use: `a stake of ${formatEther(price)} BNB, locked for two years, plus gas` },
-        { key: sender, wei: gasMoney(access), use: "gas" },
-      ],
-      steps: [
-        `Stake and register as a validator, then move the owner's key off this machine:\n${register.join(" ")}`,
-        `Start the relayer within four days, and check its setup:\nnpm run relayer -- run --config ${config}\n` +
-          `npm run relayer -- doctor --config ${config}`,
-      ],
-    };
-  };
-  const example = "relayer/config.example.yaml";
-  const enrols = { key: "owner", as: "GENESIS_OPERATORS" };
-  return initialize({ name: "relayer", example, enrols, prepare }, options, signal);
+  if (problems.length > 0) throw configError(problems);
 }

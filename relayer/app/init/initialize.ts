@@ -1,20 +1,17 @@
 import { existsSync } from "node:fs";
 import { writeFile } from "node:fs/promises";
 import { dirname, join, relative, resolve } from "node:path";
-import { formatEther } from "ethers";
+import { ZeroHash, formatEther } from "ethers";
 import { stringify } from "yaml";
 import { isBsc } from "../../../protocol/chains";
+import { recentEpochBlock } from "../../../runtime/chain/finality/recentEpochBlock";
 import { configError } from "../../../runtime/config/settings";
-import type { ChainConfig } from "../../config/config";
 import { readDeploymentFile, type Deployed } from "../../config/deploymentFile";
 import { ChainAccess } from "../chainAccess";
-import { codeFinding } from "../doctor/contractFindings";
-import { chainIdFinding } from "../doctor/endpointFindings";
-import type { Finding } from "../doctor/finding";
-import { providerWarnings } from "../doctor/providerWarnings";
-import { candidateBlock, type CandidateBlock } from "../doctor/trustedBlockFinding";
-import { parseConfig } from "../loadConfig";
+import { probeOptionsOf } from "../doctor/endpointFindings";
 import { RESERVE_GAS } from "../checks/balanceCheck";
+import { checkChain, type CheckedChain } from "./checkChain";
+import { shown, taskOptions } from "./commandText";
 import { enrol } from "./enrol";
 import { initKey, type InitKey } from "./initKey";
 import type { InitOptions } from "./initOptions";
@@ -26,18 +23,22 @@ export interface Initializer {
   readonly example: string;
   /**
    * The key whose address must be known before the contracts are deployed (`key`), and the network setting under which
-   * that address is listed (`as`).
+   * that address is listed (`as`). Without one, the contracts must be deployed already.
    */
-  readonly enrols: { readonly key: string; readonly as: string };
+  readonly enrols?: { readonly key: string; readonly as: string };
+  /** Returns settings of the home chain that replace the defaults. */
+  readonly homeSettings?: (chainId: bigint) => object;
   /**
    * Returns the remaining configuration settings, the amount of BNB that each key needs, and the steps that the
-   * operator must take after funding the keys.
+   * operator must take after funding the keys. It must finish any checks of its own before it calls `keyOf`.
    */
   readonly prepare: (setting: {
     readonly access: ChainAccess;
     readonly contracts: Deployed["contracts"];
     readonly keyOf: (name: string) => Promise<InitKey>;
   }) => Promise<{
+    /** The chains to configure besides the home chain. */
+    readonly remotes?: readonly CheckedChain[];
     readonly settings: object;
     readonly funds: readonly { readonly key: InitKey; readonly wei: bigint; readonly use: string }[];
     readonly steps: readonly string[];
@@ -47,22 +48,20 @@ export interface Initializer {
 /** Returns the recommended gas balance in wei, which is twice the minimum that `doctor` requires. */
 export const gasMoney = ({ config }: ChainAccess): bigint => 2n * RESERVE_GAS * config.maxGasPrice;
 
-/** Formats a path for display, relative to the working directory. */
-export const shown = (path: string): string => relative(".", path);
-
-/** Returns the command-line options that a Hardhat task needs to find the deployment file. */
-export const taskOptions = ({ network, deployment }: InitOptions): string =>
-  `--network ${network}${deployment === undefined ? "" : ` --deployment ${deployment}`}`;
+/** Writes the amount of wei that each key needs to a file that the `fund` task reads. */
+export function writeFundingList(path: string, funds: readonly { key: InitKey; wei: bigint }[]): Promise<void> {
+  return writeFile(path, JSON.stringify(Object.fromEntries(funds.map(({ key, wei }) => [key.address, `${wei}`]))));
+}
 
 /**
  * Sets up a relayer or a site, and returns the next steps as lines to print. It sends no transactions.
  *
  * If the contracts are not deployed yet, it generates the key that the deployment needs and adds its address to the
  * network's settings. Otherwise it checks the deployment file against the RPC endpoints, generates any missing keys and
- * writes a configuration for BSC only. If a check fails, it throws CONFIG_INVALID before writing anything.
+ * writes a configuration file. If a check fails, it throws CONFIG_INVALID before writing anything.
  */
 export async function initialize(
-  { name, example, enrols, prepare }: Initializer,
+  { name, example, enrols, homeSettings, prepare }: Initializer,
   options: InitOptions,
   signal: AbortSignal,
 ): Promise<readonly string[]> {
@@ -76,7 +75,7 @@ export async function initialize(
   const keyOf = (key: string): Promise<InitKey> => initKey(folder, key);
   const keys = join(folder, "keys");
   const values = `deploy/networks/${network}.yaml`;
-  if (options.deployment === undefined && !existsSync(deployment) && existsSync(values)) {
+  if (enrols !== undefined && options.deployment === undefined && !existsSync(deployment) && existsSync(values)) {
     const { address } = await keyOf(enrols.key);
     await enrol(values, enrols.as, address);
     return [
@@ -92,22 +91,27 @@ export async function initialize(
         `deployment file, or copy ${example} and edit it by hand.`,
     ]);
   }
-  const chainWith = (trustedBlock: string) => ({
+  const entryOf = (rpcUrls: readonly string[]) => ({
     name: "bsc",
     deployment: relative(folder, deployment),
-    rpcUrls: rpc,
-    votes: { trustedBlock },
+    rpcUrls,
+    votes: { trustedBlock: ZeroHash },
+    ...homeSettings?.(BigInt(chainId)),
   });
-  const draft = { operator: name, chains: [chainWith(`0x${"0".repeat(64)}`)] };
-  const chain = parseConfig(stringify(draft), folder).chains[0] as ChainConfig;
-  const block = await checkedBlock(chain, signal);
+  const given = { urls: rpc, entryOf, folder, rpcOption: "--rpc", fileOption: "--deployment", user: name };
+  const home = await checkChain(given, signal);
+  const block = await recentEpochBlock(probeOptionsOf(home.chain), signal).catch((error: Error) => {
+    throw configError([`--rpc: ${error.message}`], error);
+  });
 
-  const { settings, funds, steps } = await prepare({ access: new ChainAccess(chain), contracts, keyOf });
+  const access = new ChainAccess(home.chain);
+  const { remotes = [], settings, funds, steps } = await prepare({ access, contracts, keyOf });
+  const chains = [{ ...home.entry, votes: { trustedBlock: block.hash } }, ...remotes.map(({ entry }) => entry)];
   const list = join(keys, `${name}-funds.json`);
-  await writeFile(list, JSON.stringify(Object.fromEntries(funds.map(({ key, wei }) => [key.address, `${wei}`]))));
+  await writeFundingList(list, funds);
   const text = `# Written by \`${name} init\`. ${example} explains every key.\n`;
   // Make the file private, because an RPC URL may contain an API key.
-  await writeFile(config, text + stringify({ chains: [chainWith(block.hash)], ...settings }), {
+  await writeFile(config, text + stringify({ chains, ...settings }), {
     flag: "wx",
     mode: 0o600,
   });
@@ -125,25 +129,6 @@ export async function initialize(
   return [
     `Wrote ${config}. Back up ${shown(keys)}, and store the passwords separately from the keystores. Next steps:`,
     ...all.map((step, index) => `${index + 1}. ${step.replaceAll("\n", "\n     ")}`),
-    ...providerWarnings([chain]),
+    ...[home, ...remotes].flatMap(({ warnings }) => warnings),
   ];
-}
-
-/**
- * Returns a BSC block to use as the trusted block. Throws CONFIG_INVALID unless all RPC endpoints serve the deployment
- * file's chain and agree on the block's hash, and the gateway is deployed.
- */
-async function checkedBlock(chain: ChainConfig, signal: AbortSignal): Promise<CandidateBlock> {
-  const demand = (findings: readonly Finding[], key: string, remedy: string): void => {
-    const failed = findings.filter(({ ok }) => !ok);
-    if (failed.length > 0) {
-      throw configError(failed.map(({ subject, detail }) => `${key}: ${subject}: ${detail}. ${remedy}`));
-    }
-  };
-  const chainIds = await Promise.all(chain.endpoints.map(({ url }) => chainIdFinding(chain, url, signal)));
-  demand(chainIds, "--rpc", `Use a working RPC URL for chain ${chain.chainId}, or another deployment file.`);
-  demand([await codeFinding(chain, "gateway", signal)], "--deployment", "Use this chain's deployment file.");
-  return candidateBlock(chain, signal).catch((error: Error) => {
-    throw configError([`--rpc: ${error.message}`], error);
-  });
 }

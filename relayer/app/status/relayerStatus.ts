@@ -2,7 +2,7 @@ import type { LaneEnds } from "../../../protocol/crosschain/hashChain";
 import { ChainAccess } from "../chainAccess";
 import { relayerChecks } from "../checks/relayerChecks";
 import { runCheck, unknownState } from "../checks/stateCheck";
-import { chainOf, type ChainConfig, type RelayerConfig, type RollupConfig } from "../../config/config";
+import { chainOf, onlyDelivers, type ChainConfig, type RelayerConfig, type RollupConfig } from "../../config/config";
 import { isoTime } from "../../../runtime/isoTime";
 import { systemClock } from "../../../runtime/systemClock";
 import { staleFinality } from "../monitor";
@@ -69,7 +69,7 @@ export async function describeStatus(
   const evidence = describeEvidence(await store.evidence.all(), config);
   lines.push(...evidence.lines);
   needs.push(...evidence.needs);
-  if (config.rollup !== undefined) await describeLayer2(status, config.rollup, process);
+  if (config.rollup !== undefined && !onlyDelivers(config)) await describeLayer2(status, config.rollup, process);
   await describeChecks(status);
   return [...lines, ...(needs.length === 0 ? [NOTHING_NEEDED] : needs.map((need) => `! ${need}`))];
 }

@@ -44,6 +44,15 @@ describe("peerRequest: SSRF protection for URLs that validators register", () =>
     ]);
   });
 
+  it("allows a loopback peer if a test chain's RPC node is on this machine under another name", async () => {
+    const chainAt = (chainId: bigint, url: string) => ({ chainId, endpoints: [{ url, operator: "one", own: false }] });
+    const second = chainAt(31_340n, "http://localhost:1");
+    const withHome = (chainId: bigint) => [chainAt(chainId, "https://rpc.one.invalid"), second];
+    expect(await outcome("127.0.0.1", { chains: withHome(97n) })).to.equal("reached");
+    expect(await outcome("127.0.0.1", { chains: withHome(56n) })).to.equal("PrivateIpError");
+    expect(await outcome("127.0.0.1", { chains: withHome(97n).slice(0, 1) })).to.equal("PrivateIpError");
+  });
+
   it("blocks private addresses for both HttpPeer and NodePeer", async () => {
     const list = new PeerList(NONE);
     list.announce([urlOf("127.0.0.1")]);

@@ -57,16 +57,20 @@ describe("relayer status command: rollup", () => {
 
   async function lines(
     fixture: Awaited<ReturnType<typeof posted>>,
-    { sender = SEQUENCER, roles = {} as Record<string, boolean>, follows = true } = {},
+    { sender = SEQUENCER, roles = {} as Record<string, boolean>, follows = true, hasLane = false } = {},
   ): Promise<readonly string[]> {
     const { port } = own.address() as AddressInfo;
     const deployment = follows ? await writeRollupDeployment(fixture) : writeDeploymentFile(31_337);
+    const remotes = hasLane
+      ? [{ name: "other", deployment: writeDeploymentFile(31_338), rpcUrls: [endpoint.url] }]
+      : [];
     const config = {
       operator: "one",
       roles,
       send: true,
       api: { port },
-      chains: [{ name: "home", deployment, rpcUrls: [endpoint.url], finality: "latest" }],
+      chains: [{ name: "home", deployment, rpcUrls: [endpoint.url], finality: "latest" }, ...remotes],
+      lanes: remotes.map(({ name }) => ["home", name]),
       signer: { privateKey: accountOf(STRANGER).privateKey },
       sender: { privateKey: accountOf(sender).privateKey },
       store: { sqlite: "unused.sqlite" },
@@ -133,6 +137,15 @@ describe("relayer status command: rollup", () => {
     await time.increase(30n * DAY);
     await fixture.rollup.freeze(fixture.layer2.latest.batch, fixture.beginning);
     expect(needs(await lines(fixture)).filter((line) => line.includes("RollupFrozen"))).to.have.length(1);
+  });
+
+  it("prints nothing about a frozen rollup for a relayer that only delivers messages", async () => {
+    const fixture = await loadFixture(posted);
+    await time.increase(30n * DAY);
+    await fixture.rollup.freeze(fixture.layer2.latest.batch, fixture.beginning);
+    const roles = { deliverer: true };
+    const aboutRollup = (all: readonly string[]) => all.filter((line) => /rollup|layer 2/i.test(line));
+    expect(aboutRollup(await lines(fixture, { roles, hasLane: true }))).to.deep.equal([]);
   });
 
   it("shows why the running relayer is not ready", async () => {
