@@ -1,18 +1,22 @@
-import { isError, type Provider } from "ethers";
+import { ZeroAddress, isError, type Provider } from "ethers";
 import { SAFE_CONTROL } from "../protocol/abi/safeControl";
 import { COS_TOKEN } from "../protocol/abi/cosToken";
+import { posterCodeProblem } from "../protocol/layer2/posterCode";
 import { SENTINEL } from "../protocol/safe";
-import { throwInvalid } from "./deploymentError";
 import type { DeploymentParameters } from "./parameters";
 import type { AccountRules } from "./parameters/accounts";
 import { BSC_CHAIN_ID } from "./parameters/localChain";
+import type { Report } from "./parameters/problems";
 import { VESTING_GROUPS } from "./parameters/token";
 
 /** What the configured accounts are on the chain, for the deployer to review before anything is sent. */
 export interface AccountReport {
-  /** One line for each setting, such as `MULTISIG 0x…: a Safe that needs 3 of 5 owners: …`. */
+  /**
+   * A line for each account that needs a review, such as `MULTISIG 0x…: a Safe that needs 3 of 5 owners (…)`, and then
+   * one line for all other settings.
+   */
   readonly descriptions: readonly string[];
-  /** Findings that may be intentional but are risky. */
+  /** Findings that may be intentional but are risky. Accounts with the same finding share a line. */
   readonly cautions: readonly string[];
 }
 
@@ -38,8 +42,9 @@ type Located = Account & { readonly address: string };
  * - `multisig`: No single key may control it.
  * - `permanent`: It receives funds and can never be replaced.
  * - `replaceable`: A mistake can be corrected after the deployment.
+ * - `key`: It is replaceable, and usually a key that `init` has just created.
  */
-type Need = "multisig" | "permanent" | "replaceable";
+type Need = "multisig" | "permanent" | "replaceable" | "key";
 
 interface Setting {
   readonly key: string;
@@ -47,11 +52,20 @@ interface Setting {
   readonly need: Need;
 }
 
+/** A setting whose account has been looked up. */
+interface Checked extends Setting {
+  readonly account: Located;
+  /** A risk that the account carries, phrased so that it can follow a list of accounts. */
+  readonly caution: string | undefined;
+}
+
 /** The code of an EOA with an EIP-7702 delegation starts with these bytes. */
 const DELEGATION_PREFIX = "0xef0100";
 const MAX_LISTED_MODULES = 10;
 /** How many levels of Safes that own other Safes are followed. The limit also ends cycles. */
 const MAX_NESTING = 3;
+
+const EOA_REMEDY = "On a test network, you can set ALLOW_EOA_MULTISIG to true instead.";
 
 const KINDS = {
   eoa: "an externally owned account",
@@ -65,7 +79,7 @@ const KINDS = {
  * Looks up every configured account on the chain, because roles and funds that go to an address that nobody controls
  * are lost. This catches mistakes, such as a Safe that exists only on another chain, but not a deliberate imitation.
  *
- * @throws DeploymentError if an account is not what its setting needs.
+ * Each account that is not what its setting needs goes to `rules.report`, which throws by default.
  */
 export async function checkAccounts(
   provider: Provider,
@@ -79,22 +93,22 @@ export async function checkAccounts(
     accounts.set(address, account);
     return account;
   };
-  const descriptions: string[] = [];
-  const cautions: string[] = [];
-  for (const { key, address, need } of settings) {
-    const isKnown = accounts.has(address);
-    const account = await locate(address);
-    for (const signer of keysOf(account)) rules.requireSecret(key, signer);
-    const caution = judge({ key, address, need }, account, parameters);
-    if (caution !== undefined && !isKnown) cautions.push(`${key} ${address} ${caution}`);
-    descriptions.push(`${key} ${address}: ${describe(account)}`);
+  const checked: Checked[] = [];
+  for (const setting of settings) {
+    const account = await locate(setting.address);
+    for (const signer of keysOf(account)) rules.requireSecret(setting.key, signer);
+    const objection = await objectionTo(setting, account, provider, parameters, rules);
+    if (objection !== undefined) rules.report(setting.key, objection.message, objection.dependsOn);
+    checked.push({ ...setting, account, caution: cautionAbout(setting, account) });
   }
   const administrators = {
     MULTISIG: await locate(parameters.multisig),
     GUARDIAN: await locate(parameters.guardian),
     SECURITY_COUNCIL: await locate(parameters.council),
   };
-  return { descriptions, cautions: [...cautions, ...checkIndependence(administrators, parameters)] };
+  const sharedKeys = checkIndependence(administrators, parameters, rules.report);
+  const { descriptions, cautions } = summarize(checked);
+  return { descriptions, cautions: [...cautions, ...sharedKeys] };
 }
 
 /** Applies the checks of {@link checkAccounts} to an account that is to become the security council later. */
@@ -108,10 +122,10 @@ export function checkCouncil(
   return checkAccounts(provider, { ...parameters, council }, rules, [setting]);
 }
 
-/** Lists the settings that name an account. Those with the strictest needs come first. */
+/** Lists the settings that name an account, without placeholders. Those with the strictest needs come first. */
 function settingsOf({ multisig, council, guardian, token, registry, delegation, rollup }: DeploymentParameters) {
   const all = (need: Need, key: string, ...addresses: (string | undefined)[]): Setting[] =>
-    addresses.flatMap((address) => (address === undefined ? [] : [{ key, address, need }]));
+    addresses.flatMap((address) => (address === undefined || address === ZeroAddress ? [] : [{ key, address, need }]));
   return [
     ...all("multisig", "MULTISIG", multisig),
     ...all("multisig", "SECURITY_COUNCIL", council),
@@ -119,47 +133,85 @@ function settingsOf({ multisig, council, guardian, token, registry, delegation, 
     ...all("replaceable", "GUARDIAN", guardian),
     ...all("replaceable", "TREASURY", registry?.treasury),
     ...all("replaceable", "COMMUNITY", delegation?.community),
-    ...all("replaceable", "SEQUENCER", rollup?.sequencer),
+    ...all("key", "SEQUENCER", rollup?.sequencer),
     ...all("replaceable", "POSTING_RECEIVER", rollup?.repaid),
-    ...all("replaceable", "GENESIS_OPERATORS", ...(registry?.genesisOperators ?? [])),
+    ...all("key", "GENESIS_OPERATORS", ...(registry?.genesisOperators ?? [])),
   ];
 }
 
-/** Throws if the account cannot serve for the setting. Otherwise returns a caution about it, if there is one. */
-function judge({ key, address, need }: Setting, account: Located, parameters: DeploymentParameters) {
-  const reject = (advice: string): never =>
-    throwInvalid(key, `On chain ${parameters.chainId}, ${address} is ${describe(account)}. ${advice}`);
-  if (account.kind === "token") reject("It could never use what it receives. Enter an account that you control.");
-  if (need === "multisig") {
-    if (account.kind === "contract") reject("Enter the address of a Safe.");
-    if (keysOf(account).some((signer) => isControlledBy(account, [signer]))) {
-      if (parameters.allowEoaMultisig) return "is not a multisig, so one private key controls it.";
-      reject(
-        "One private key controls it. Create a Safe on this chain that needs at least two independent keys. On a " +
-          "test network, you can set ALLOW_EOA_MULTISIG to true instead.",
-      );
-    }
+/** Returns the reason why the account cannot serve for the setting, or undefined if it can. */
+async function objectionTo(
+  { key, address, need }: Setting,
+  account: Located,
+  provider: Provider,
+  parameters: DeploymentParameters,
+  { deployer }: AccountRules,
+): Promise<{ readonly message: string; readonly dependsOn?: readonly string[] } | undefined> {
+  const isMainnet = parameters.chainId === BSC_CHAIN_ID;
+  const because = (advice: string) => ({
+    message: `On chain ${parameters.chainId}, ${address} is ${describe(account)}. ${advice}`,
+  });
+  if (account.kind === "token")
+    return because("It could never use what it receives. Enter an account that you control.");
+  if (need === "multisig" && account.kind === "contract") return because("Enter the address of a Safe.");
+  if (need === "multisig" && hasSingleKey(account) && !allowsSingleKeys(parameters)) {
+    const advice = "One private key controls it. Create a Safe on this chain that needs at least two independent keys.";
+    return isMainnet ? because(advice) : { ...because(`${advice} ${EOA_REMEDY}`), dependsOn: ["ALLOW_EOA_MULTISIG"] };
   }
-  if (account.kind === "unused") {
-    if (need === "permanent" && parameters.chainId === BSC_CHAIN_ID) {
-      reject("It can never be replaced, so first create its Safe on this chain, or send a transaction from it.");
-    }
-    return "has never been used on this chain. If it is a Safe, create it here first.";
+  if (need === "permanent" && account.kind === "unused" && isMainnet) {
+    return because("It can never be replaced, so first create its Safe on this chain, or send a transaction from it.");
   }
-  if (account.kind === "contract") return "is a contract that is not a Safe. Check that it can send transactions.";
+  if (!hasCode(account)) return undefined;
+  if (key === "TREASURY" && !(await acceptsTransfers(provider, address, deployer))) {
+    return because("It rejects plain transfers, so it could not receive its BNB. Enter an account that accepts them.");
+  }
+  const message = key === "SEQUENCER" ? posterCodeProblem(address, await provider.getCode(address)) : undefined;
+  return message === undefined ? undefined : { message };
+}
+
+function cautionAbout({ need }: Setting, account: Located): string | undefined {
+  if (need === "multisig" && hasSingleKey(account)) return "not a multisig, so one private key has full control.";
+  if (account.kind === "unused" && need !== "key")
+    return "never used on this chain. A Safe must be created here first.";
+  if (account.kind === "contract") return "a contract that is not a Safe. Check that it can send transactions.";
   if (account.kind === "safe" && account.modules.length > 0) {
-    return `has modules, which can act without the owners' signatures: ${account.modules.join(", ")}.`;
+    return `a Safe with modules, which can act without the owners' signatures: ${account.modules.join(", ")}.`;
   }
   return undefined;
 }
 
+/** Mentions each account only under its first setting, and folds the settings that need no review into one line. */
+function summarize(checked: readonly Checked[]): AccountReport {
+  const distinct = checked.filter((each) => each === checked.find(({ address }) => address === each.address));
+  const risks = new Set(distinct.flatMap(({ caution }) => caution ?? []));
+  const cautions = [...risks].map((risk) => {
+    const affected = distinct.filter(({ caution }) => caution === risk);
+    return `${affected.map(({ key, address }) => `${key} ${address}`).join(", ")}: ${risk}`;
+  });
+  const described = distinct.filter(
+    ({ account, need, caution }) => hasCode(account) || (need === "permanent" && caution === undefined),
+  );
+  const descriptions = described.map(({ key, address, account }) => `${key} ${address}: ${describe(account)}`);
+  const mentioned = [...described, ...distinct.filter(({ caution }) => caution !== undefined)];
+  const routine = checked.filter((each) => !mentioned.includes(each));
+  if (routine.length === 0) return { descriptions, cautions };
+  const labels = routine.map((each) => {
+    const first = distinct.find(({ address }) => address === each.address);
+    if (first !== each) return `${each.key} (same as ${first?.key})`;
+    const isNew = routine.some(({ key, account }) => key === each.key && account.kind === "unused");
+    return isNew ? `${each.key} (new)` : each.key;
+  });
+  return { descriptions: [...descriptions, `also checked: ${[...new Set(labels)].join(", ")}`], cautions };
+}
+
 /**
- * Checks the accounts that are meant to restrain each other. Throws if the keys of one suffice to control the other, and
- * returns a caution for each pair that shares a key.
+ * Checks the accounts that are meant to restrain each other. Reports a security council if the keys that it shares with
+ * another account suffice to control either one, and returns a caution for each pair that shares a key.
  */
 function checkIndependence(
   accounts: Readonly<Record<"MULTISIG" | "GUARDIAN" | "SECURITY_COUNCIL", Located>>,
-  { allowEoaMultisig }: DeploymentParameters,
+  parameters: DeploymentParameters,
+  report: Report,
 ): readonly string[] {
   const pairs = [
     ["SECURITY_COUNCIL", "MULTISIG"],
@@ -173,12 +225,28 @@ function checkIndependence(
     if (shared.length === 0) return [];
     const problem = `is not independent of ${otherKey}, because they share these keys: ${shared.join(", ")}.`;
     const isCaptured = isControlledBy(account, shared) || isControlledBy(other, shared);
-    if (key === "SECURITY_COUNCIL" && isCaptured && !allowEoaMultisig) {
-      throwInvalid(key, `${problem} Use other owners.`);
+    if (key === "SECURITY_COUNCIL" && isCaptured && !allowsSingleKeys(parameters)) {
+      const isMainnet = parameters.chainId === BSC_CHAIN_ID;
+      const dependsOn = isMainnet ? [] : ["ALLOW_EOA_MULTISIG"];
+      // If the two are one account that must be replaced anyway, saying that they share keys adds nothing.
+      if (account === other) dependsOn.push(key);
+      report(key, `${problem} Use other owners.${isMainnet ? "" : ` ${EOA_REMEDY}`}`, dependsOn);
     }
     // Identical accounts already have a caution of their own.
     return account === other ? [] : [`${key} ${problem}`];
   });
+}
+
+function allowsSingleKeys({ allowEoaMultisig, chainId }: DeploymentParameters): boolean {
+  return allowEoaMultisig && chainId !== BSC_CHAIN_ID;
+}
+
+function hasSingleKey(account: Located): boolean {
+  return keysOf(account).some((signer) => isControlledBy(account, [signer]));
+}
+
+function hasCode({ kind }: Account): boolean {
+  return kind !== "eoa" && kind !== "unused";
 }
 
 /** Lists the addresses that ultimately sign for an account, following Safes that own other Safes. */
@@ -228,10 +296,26 @@ async function readSafe(provider: Provider, to: string, nesting: number): Promis
   return { kind: "safe", owners: await Promise.all(located), threshold, modules: [...page.modules] };
 }
 
+/** Simulates a transfer of one wei from the deployer, or of nothing if there is no deployer with a balance yet. */
+async function acceptsTransfers(provider: Provider, to: string, from: string | undefined): Promise<boolean> {
+  const isFunded = from !== undefined && (await provider.getBalance(from)) > 0n;
+  try {
+    await provider.call(isFunded ? { from, to, value: 1n } : { to });
+    return true;
+  } catch (error) {
+    if (isRevert(error)) return false;
+    throw error;
+  }
+}
+
+function isRevert(error: unknown): boolean {
+  return isError(error, "CALL_EXCEPTION") || /revert|invalid opcode/i.test(String(error));
+}
+
 /** Returns undefined if the call reverts or its result cannot be decoded. Other errors, such as timeouts, are thrown. */
 async function tryCall<Value>(provider: Provider, to: string, data: string, decode: (returned: string) => Value) {
   const returned = await provider.call({ to, data }).catch((error: unknown) => {
-    if (isError(error, "CALL_EXCEPTION") || /revert|invalid opcode/i.test(String(error))) return "0x";
+    if (isRevert(error)) return "0x";
     throw error;
   });
   try {

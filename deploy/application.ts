@@ -67,7 +67,7 @@ export interface Application<Parameters = object> {
   readonly keys: readonly string[];
   /** Returns the setting that has no default, if there is one. `APPS=all` skips the application while it is unset. */
   requiredKey?(isHome: boolean): string | undefined;
-  /** Reads the parameters from the settings. Throws a `DeploymentError` if a value is invalid. */
+  /** Reads the parameters from the settings. Passes each invalid value to `read.report`, and continues. */
   read(read: EnvironmentReader, isHome: boolean): Parameters;
   /** Fixed parameters for a local chain, which replace the settings. */
   readonly local?: Parameters;

@@ -10,8 +10,8 @@ import { PEOPLE_APP } from "./apps/people";
 import { POLLS_APP } from "./apps/polls";
 import { SWAP_APP } from "./apps/swap";
 import { WORLD_APP } from "./apps/world";
-import { throwInvalid } from "./deploymentError";
 import type { EnvironmentReader } from "./parameters/environment";
+import type { Report } from "./parameters/problems";
 
 /** The optional applications, in creation order. Their contracts are created after the core's. */
 const LIST = [
@@ -55,32 +55,34 @@ interface ChainKind {
  * or `all`, which means every application that can run on this chain with the given settings. The default is `none` on
  * BSC's mainnet and on a live remote chain, and `all` elsewhere.
  *
- * @throws DeploymentError if a name is unknown, or if an application lacks the home chain or a required setting.
+ * Reports an unknown name, and an application that lacks the home chain or a required setting.
  */
 export function readApplications(read: EnvironmentReader, { isHome, isLive, isMainnet }: ChainKind): AppParameters {
   const choice = read.optional(KEY) ?? (isMainnet || (isLive && !isHome) ? "none" : "all");
-  const named = choice === "all" ? undefined : parseNames(choice);
-  validateApplications(named ?? [], isHome);
+  const named = choice === "all" ? undefined : parseNames(choice, read.report);
+  validateApplications(named ?? [], isHome, read.report);
   const entries = APPLICATIONS.filter((app) => canRun(app, isHome)).flatMap((app) => {
     const key = app.requiredKey?.(isHome);
     const isConfigured = key === undefined || read.optional(key) !== undefined;
     const isChosen = named?.includes(app.name) ?? isConfigured;
     if (key !== undefined && isChosen && !isConfigured) {
-      throwInvalid(key, `is required by the ${app.name} application. Set it, or remove ${app.name} from ${KEY}.`);
+      read.report(key, `is required by the ${app.name} application. Set it, or remove ${app.name} from ${KEY}.`, [key]);
+      return [];
     }
     if (key !== undefined && !isChosen && isConfigured) {
-      throwInvalid(key, `is set, but ${KEY} does not include ${app.name}. Add ${app.name}, or remove this value.`);
+      const message = `is set, but ${KEY} does not include ${app.name}. Add ${app.name}, or remove this value.`;
+      read.report(key, message, [KEY]);
     }
     return isChosen ? [[app.name, (isLive ? undefined : app.local) ?? app.read(read, isHome)] as const] : [];
   });
   return Object.fromEntries(entries);
 }
 
-/** Throws a `DeploymentError` if one of the named applications cannot run on this chain. */
-export function validateApplications(names: readonly string[], isHome: boolean): void {
+/** Reports each of the named applications that cannot run on this chain. */
+export function validateApplications(names: readonly string[], isHome: boolean, report: Report): void {
   for (const app of APPLICATIONS) {
     if (names.includes(app.name) && !canRun(app, isHome)) {
-      throwInvalid(KEY, `${app.name} needs the home chain's contracts, but this is a remote chain. Remove it.`);
+      report(KEY, `${app.name} needs the home chain's contracts, but this is a remote chain. Remove it.`);
     }
   }
 }
@@ -89,12 +91,11 @@ function canRun(app: Application, isHome: boolean): boolean {
   return isHome || app.supportsRemoteChains === true;
 }
 
-function parseNames(list: string): readonly string[] {
+function parseNames(list: string, report: Report): readonly string[] {
   const known: readonly string[] = APPLICATIONS.map(({ name }) => name);
   const names = list === "none" ? [] : list.split(",").map((name) => name.trim());
-  const unknown = names.find((name) => !known.includes(name));
-  if (unknown !== undefined) {
-    throwInvalid(KEY, `"${unknown}" is not an application. Use all, none, or a list of: ${known.join(", ")}.`);
+  for (const unknown of names.filter((name) => !known.includes(name))) {
+    report(KEY, `"${unknown}" is not an application. Use all, none, or a list of: ${known.join(", ")}.`);
   }
   return names;
 }

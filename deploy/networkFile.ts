@@ -1,9 +1,10 @@
 import { existsSync, readFileSync } from "node:fs";
-import { resolve } from "node:path";
+import { basename, resolve } from "node:path";
 import { parse } from "yaml";
 import { APPLICATION_KEYS } from "./applications";
-import { DeploymentError } from "./deploymentError";
+import { DeploymentError, throwInvalid } from "./deploymentError";
 import type { Environment } from "./parameters/environment";
+import type { Report } from "./parameters/problems";
 
 /** Settings that a network's file may contain. Private keys, RPC URLs and passwords are not allowed. */
 export const NETWORK_KEYS: readonly string[] = [
@@ -72,15 +73,24 @@ export interface NetworkSettings {
   readonly overridden: readonly Override[];
 }
 
-/** Loads a network's settings from its YAML file. Non-empty environment variables override the file. */
+/** The folder of the network files, each of which is named after its Hardhat network. */
+export const NETWORKS_FOLDER = resolve(__dirname, "./networks");
+
+/**
+ * Loads a network's settings from its YAML file. Non-empty environment variables override the file.
+ *
+ * @param report Receives each unknown key and each nested value.
+ * @throws DeploymentError if the file is not a YAML map.
+ */
 export function networkSettings(
   network: string,
   environment: Environment,
-  folder = resolve(__dirname, "./networks"),
+  folder = NETWORKS_FOLDER,
+  report: Report = throwInvalid,
 ): NetworkSettings {
   const file = resolve(folder, `${network}.yaml`);
   if (!existsSync(file)) return { settings: environment, file: undefined, overridden: [] };
-  const values = readValues(file);
+  const values = readValues(file, report);
   const set = Object.entries(environment).flatMap(([key, value = ""]) =>
     value.trim() === "" ? [] : [{ key, value: value.trim(), inFile: values[key] ?? "" }],
   );
@@ -89,7 +99,7 @@ export function networkSettings(
   return { settings, file, overridden };
 }
 
-function readValues(file: string): Readonly<Record<string, string>> {
+function readValues(file: string, report: Report): Readonly<Record<string, string>> {
   const reject = (message: string, cause?: unknown): never => {
     throw new DeploymentError(`${file}: ${message}`, { cause });
   };
@@ -106,13 +116,14 @@ function readValues(file: string): Readonly<Record<string, string>> {
   const values: Record<string, string> = {};
   for (const [key, value] of Object.entries(content)) {
     if (!NETWORK_KEYS.includes(key)) {
-      reject(`${key} is not a setting that a network file can contain. Check its spelling.`);
+      report(key, `is not a setting that ${basename(file)} can contain. Check its spelling.`);
+      continue;
     }
     if (typeof value === "string") values[key] = value.trim();
     // An empty value counts as unset, and the default is to deploy all applications.
     else if (key === "APPS" && Array.isArray(value) && value.length === 0) values[key] = "none";
     else if (Array.isArray(value) && value.every((entry) => typeof entry === "string")) values[key] = value.join(",");
-    else reject(`${key} must be a single value or a list of values.`);
+    else report(key, `must be a single value or a list of values in ${basename(file)}.`);
   }
   return values;
 }

@@ -9,6 +9,7 @@ import type { CoreParameters } from "./parameters/coreParameters";
 import { LOCAL_GAMES, readGames } from "./parameters/games";
 import { LANE_FEES, LANE_LIMITS, LOCAL_LANE_LIMITS, NO_FEES, readLanes, type LaneParameters } from "./parameters/lanes";
 import { localRollup, readRollup, type RollupParameters } from "./parameters/layer2";
+import { Problems } from "./parameters/problems";
 import { LOCAL_COS_STAKING, MAX_YEARLY_BPS, localRevenue, readCosStaking, readRevenue } from "./parameters/staking";
 import { DAY, HOUR, MINUTE } from "./parameters/time";
 import { LOCAL_START, localToken, readToken } from "./parameters/token";
@@ -115,14 +116,26 @@ export function localParameters(choice: LocalChoice): DeploymentParameters {
 /**
  * Returns the deployment parameters for a public chain. Values that differ between deployments are read from the
  * environment.
+ *
+ * @throws DeploymentError with a line for each value that is missing or malformed.
  */
 export function liveParameters(network: string, chainId: bigint, environment: Environment): DeploymentParameters {
-  const read = new EnvironmentReader(environment);
+  const problems = new Problems();
+  const parameters = readLiveParameters(network, chainId, new EnvironmentReader(environment, problems.unreadable));
+  problems.throwIfAny();
+  return parameters;
+}
+
+/** Like {@link liveParameters}, but leaves it to the reader what happens to a missing or malformed value. */
+export function readLiveParameters(network: string, chainId: bigint, read: EnvironmentReader): DeploymentParameters {
   const home = read.flag("HOME_CHAIN", network !== "custom");
   const salt = read.optional("DEPLOYMENT_SALT");
   const multisig = read.address("MULTISIG", "the multisig that holds the roles after the deployment");
-  const registry = home ? readRegistry(read, multisig) : undefined;
-  const parameters = {
+  const guardian = read.address("GUARDIAN", "the account that may pause lanes without a delay");
+  const council = read.address("SECURITY_COUNCIL", "the multisig that may cancel any scheduled call");
+  const readByKind = read.dependingOn("HOME_CHAIN");
+  const registry = home ? readRegistry(readByKind, multisig) : undefined;
+  return {
     ...LIVE,
     network,
     chainId,
@@ -130,22 +143,20 @@ export function liveParameters(network: string, chainId: bigint, environment: En
     salt: salt === undefined ? LIVE.salt : id(salt),
     minSigners: read.integer("MIN_SIGNERS", LIVE.minSigners),
     registry,
-    token: home ? readToken(read) : undefined,
+    token: home ? readToken(readByKind) : undefined,
     cosStaking: home ? readCosStaking(read) : undefined,
     delegation: home ? readDelegation(read, multisig) : undefined,
     revenue: home ? readRevenue(read, multisig) : undefined,
     games: home ? readGames(read) : undefined,
     rollup: registry && withUsualBond(readRollup(read, multisig), read, registry),
-    apps: readApplications(read, { isHome: home, isLive: true, isMainnet: chainId === BSC_CHAIN_ID }),
-    genesis: home ? NO_GENESIS : readGenesis(read),
+    apps: readApplications(readByKind, { isHome: home, isLive: true, isMainnet: chainId === BSC_CHAIN_ID }),
+    genesis: home ? NO_GENESIS : readGenesis(readByKind),
     multisig,
     allowEoaMultisig: read.flag("ALLOW_EOA_MULTISIG", false),
-    guardian: read.address("GUARDIAN", "the account that may pause lanes without a delay"),
-    council: read.address("SECURITY_COUNCIL", "the multisig that may cancel any scheduled call"),
+    guardian,
+    council,
     lanes: readLanes(read, LANE_LIMITS, LANE_FEES),
   };
-  read.requireAll();
-  return parameters;
 }
 
 /** A sequencer's bond is the price of a core node, unless `SEQUENCER_BOND` is set. */
@@ -167,16 +178,15 @@ export interface LocalAccounts {
 
 /**
  * Returns the deployment parameters for a Hardhat network. A local chain gets the local defaults, and any other chain
- * gets its values from the environment.
+ * gets its values from `read`.
  */
 export function parametersOf(
   network: string,
   chainId: bigint,
-  environment: Environment,
+  read: EnvironmentReader,
   accounts: LocalAccounts,
 ): DeploymentParameters {
-  if (!isLocalChain(chainId)) return liveParameters(network, chainId, environment);
-  const read = new EnvironmentReader(environment);
+  if (!isLocalChain(chainId)) return readLiveParameters(network, chainId, read);
   const home = read.flag("HOME_CHAIN", read.optional("GENESIS_EPOCH") === undefined);
   const multisig = readAccount(read, "MULTISIG", accounts.multisig);
   const choice = {
@@ -190,7 +200,6 @@ export function parametersOf(
     lanes: readLanes(read, LOCAL_LANE_LIMITS, NO_FEES),
   };
   const apps = readApplications(read, { isHome: home, isLive: false });
-  read.requireAll();
   return { ...localParameters(choice), apps };
 }
 

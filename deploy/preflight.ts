@@ -1,6 +1,7 @@
 import { dataLength, formatEther, formatUnits, isError, type Provider } from "ethers";
 import { MAX_TRANSACTION_GAS, CREATE2_PROXY } from "../protocol/chains";
-import { checkAccounts, type AccountReport } from "./accountChecks";
+import type { AccountReport } from "./accountChecks";
+import { checkOnChain, requireValidGenesis } from "./chainChecks";
 import {
   buildArtifacts,
   connect,
@@ -12,14 +13,14 @@ import {
 import { create2Address, saltOf, joinHex } from "./transactions/create2";
 import { creationGasOf, repricingFactorOf } from "./transactions/creationGas";
 import { creationsOf } from "./creations";
-import { DeploymentError } from "./deploymentError";
+import { DeploymentError, throwInvalid } from "./deploymentError";
 import { feesOf, priceOf, type Fees } from "./transactions/gasPrice";
 import type { DeploymentParameters } from "./parameters";
 import { AccountRules } from "./parameters/accounts";
-import { DAY } from "./parameters/time";
-import { checkExternal } from "./deploymentFile/external";
+import { withoutInherited } from "./parameters/inheritedValues";
+import { Problems } from "./parameters/problems";
 import { ADMIN_ROLE } from "./roles/roles";
-import { validateParameters } from "./validateParameters";
+import { applyRules } from "./validateParameters";
 
 export interface PreflightOptions {
   readonly deployer: string;
@@ -54,9 +55,6 @@ export interface Preflight {
 const MAX_CODE_BYTES = 24_576;
 const MAX_INIT_CODE_BYTES = 49_152;
 
-/** The longest time for which an epoch can be valid, in seconds. Mirrors `Quorum.MAX_VALIDITY`. */
-const MAX_VALIDITY = 7n * DAY;
-
 /** Gas budget for setting up roles, the token plan and layer 2, and for the handover. */
 const STEPS_GAS = 4_000_000n;
 const LANE_GAS = 400_000n;
@@ -69,15 +67,17 @@ const LANE_MEASURED_GAS = 280_000n;
 export async function preflight(options: PreflightOptions): Promise<Preflight> {
   const { deployer, provider, parameters } = options;
   const artifacts = options.artifacts ?? buildArtifacts();
-  validateParameters(parameters, deployer);
   const { chainId } = await provider.getNetwork();
   if (chainId !== parameters.chainId) {
     throw new DeploymentError(
       `The RPC endpoint serves chain ${chainId}, not ${parameters.chainId}. Check the RPC URL.`,
     );
   }
-  const accounts = await checkAccounts(provider, parameters, new AccountRules(deployer, parameters.live));
-  await checkExternal(provider, parameters.apps);
+  const problems = new Problems();
+  const rules = new AccountRules(deployer, parameters.live, withoutInherited(problems.invalid, parameters));
+  applyRules(parameters, rules);
+  const accounts = await checkOnChain(provider, parameters, rules);
+  problems.throwIfAny();
   const addresses: Partial<Record<ContractName, string>> = {};
   const missing: ContractName[] = [];
   const present: ContractName[] = [];
@@ -109,7 +109,7 @@ export async function preflight(options: PreflightOptions): Promise<Preflight> {
     expectedGas += expected;
   }
   if (missing.length > 0) await requireProxy(provider, parameters.live);
-  if (missing.includes("Gateway")) await requireValidGenesis(provider, parameters);
+  if (missing.includes("Gateway")) await requireValidGenesis(provider, parameters, throwInvalid);
   const manager = missing.includes("AccessManager") ? undefined : addresses.AccessManager;
   if (manager === undefined || (await isAdmin(manager, deployer, provider, artifacts))) {
     const lanes = BigInt(parameters.lanes.length);
@@ -173,19 +173,6 @@ function requireAtMost(name: ContractName, what: string, bytes: number, limit: n
   if (bytes > limit) {
     throw new DeploymentError(`Cannot deploy: the ${what} of ${name} has ${bytes} bytes, but the limit is ${limit}.`);
   }
-}
-
-/** Applies the gateway's own check: the epoch must not have expired or exceed the maximum validity period. */
-async function requireValidGenesis(provider: Provider, { registry, genesis }: DeploymentParameters): Promise<void> {
-  if (registry !== undefined) return;
-  const now = BigInt((await provider.getBlock("latest"))?.timestamp ?? 0);
-  if (genesis.validUntil > now && genesis.validUntil <= now + MAX_VALIDITY) return;
-  const why = genesis.validUntil > now ? "more than 7 days ahead" : "in the past";
-  throw new DeploymentError(
-    `${genesis.validUntil} is ${why} on this chain, where the current time is ${now}. ` +
-      "Run `qcp:status` on the home chain, and use the values of its current epoch.",
-    { key: "GENESIS_VALID_UNTIL" },
-  );
 }
 
 async function requireProxy(provider: Provider, live: boolean): Promise<void> {

@@ -1,80 +1,113 @@
+import { isTestChain } from "../protocol/chains";
+import { counted } from "../protocol/counted";
 import { validateApplications } from "./applications";
-import { throwInvalid } from "./deploymentError";
-import { isLocalChain, type DeploymentParameters } from "./parameters";
+import { LIVE_DELAYS, isLocalChain, type DeploymentParameters } from "./parameters";
 import { AccountRules } from "./parameters/accounts";
-import { requireFollowable } from "./parameters/followerShare";
+import { requireFollowable, savedBenchmarks } from "./parameters/followerShare";
+import { withoutInherited } from "./parameters/inheritedValues";
 import { BSC_CHAIN_ID } from "./parameters/localChain";
 import { validateGames } from "./parameters/games";
 import { validateRollup } from "./parameters/layer2";
+import { Problems, type Report } from "./parameters/problems";
 import { validateRevenue } from "./parameters/staking";
 import { validateToken } from "./parameters/token";
 import { SAFE_ADMISSION_BPS, validateRegistry, validateNodeTerms, validateDelegation } from "./parameters/validators";
 
 const MIN_LIVE_SIGNERS = 4n;
 
-/** Throws if the parameters would make the deployment unusable or, on a live network, insecure. */
+/**
+ * Checks whether the parameters would make the deployment unusable or, on a live network, insecure.
+ *
+ * @throws DeploymentError with a line for each problem.
+ */
 export function validateParameters(parameters: DeploymentParameters, deployer: string): void {
-  const { live, multisig, guardian, minSigners, genesis, registry, token, delegation, revenue, games, rollup } =
-    parameters;
-  const accounts = new AccountRules(deployer, live);
+  const problems = new Problems();
+  const report = withoutInherited(problems.invalid, parameters);
+  applyRules(parameters, new AccountRules(deployer, parameters.live, report));
+  problems.throwIfAny();
+}
+
+/** Applies the rules of {@link validateParameters}, and passes each problem to `accounts.report`. */
+export function applyRules(parameters: DeploymentParameters, accounts: AccountRules): void {
+  const { live, chainId, registry, token, delegation, revenue, games, rollup } = parameters;
+  const { report } = accounts;
   accounts.requireSecretDeployer();
-  accounts.require("MULTISIG", multisig);
-  accounts.require("GUARDIAN", guardian);
+  accounts.require("MULTISIG", parameters.multisig);
+  accounts.require("GUARDIAN", parameters.guardian);
   accounts.require("SECURITY_COUNCIL", parameters.council);
-  requireSeparatePowers(parameters);
-  if (live && minSigners < MIN_LIVE_SIGNERS) {
-    throwInvalid(
-      "MIN_SIGNERS",
-      `must be at least ${MIN_LIVE_SIGNERS} to tolerate one faulty signer, but is ${minSigners}.`,
+  requireSeparatePowers(parameters, report);
+  requireLiveDelays(parameters, report);
+  validateSigners(parameters, accounts);
+  requireWholeHomeChain(parameters, report);
+  validateApplications(Object.keys(parameters.apps), registry !== undefined, report);
+  if (registry !== undefined) validateNodeTerms(registry.nodes, chainId, report);
+  if (delegation !== undefined) validateDelegation(delegation, accounts);
+  if (token !== undefined) validateToken(token, accounts, report);
+  if (games !== undefined) validateGames(games, live, report);
+  if (revenue !== undefined) validateRevenue(revenue, report);
+  if (rollup !== undefined) validateRollup(rollup, accounts, report);
+  if (rollup !== undefined && !isLocalChain(chainId)) requireFollowable(rollup.rates, savedBenchmarks(), report);
+  validateLanes(parameters, report);
+}
+
+/** Only a chain whose tokens have no value may shorten the time that users have to react to an admin's call. */
+function requireLiveDelays({ live, chainId, delays }: DeploymentParameters, report: Report): void {
+  if (!live || isTestChain(chainId)) return;
+  for (const name of ["admin", "lanes", "timelock"] as const) {
+    if (delays[name] >= LIVE_DELAYS[name]) continue;
+    report(
+      `delays.${name}`,
+      `must be at least ${LIVE_DELAYS[name]} seconds on chain ${chainId}, which is not a test chain, but is ` +
+        `${delays[name]}.`,
     );
   }
-  if (registry === undefined) {
-    if (genesis.epoch === 0n) {
-      throwInvalid("GENESIS_EPOCH", "must not be 0 on a remote chain. Set it to the home chain's current epoch.");
-    }
-    const size = BigInt(genesis.signers.length);
-    if (size < minSigners) {
-      throwInvalid(
-        "GENESIS_SIGNERS",
-        `lists ${size} signers, but MIN_SIGNERS requires ${minSigners}. Use the home chain's current signer set.`,
-      );
-    }
-    for (const signer of genesis.signers) accounts.requireSecret("GENESIS_SIGNERS", signer);
-  } else {
+}
+
+/** Validates the first signer set, which comes from the registry on the home chain and is copied on a remote chain. */
+function validateSigners({ live, minSigners, genesis, registry }: DeploymentParameters, accounts: AccountRules): void {
+  const { report } = accounts;
+  const isTooLow = live && minSigners < MIN_LIVE_SIGNERS;
+  if (isTooLow) {
+    report("MIN_SIGNERS", `must be at least ${MIN_LIVE_SIGNERS} to tolerate one faulty signer, but is ${minSigners}.`);
+  }
+  const needed = isTooLow ? MIN_LIVE_SIGNERS : minSigners;
+  if (registry !== undefined) {
     if (genesis.epoch !== 0n) {
-      throwInvalid("GENESIS_EPOCH", "must not be set on the home chain, where the validator registry creates epoch 1.");
+      report("GENESIS_EPOCH", "must not be set on the home chain, where the validator registry creates epoch 1.");
     }
-    validateRegistry(registry, minSigners, accounts);
-    validateNodeTerms(registry.nodes, parameters.chainId);
+    validateRegistry(registry, needed, accounts, report);
+    return;
   }
-  if ((token === undefined) !== (registry === undefined)) {
-    throwInvalid("HOME_CHAIN", "COS and the validator registry must be deployed together.");
+  const { epoch, signers } = genesis;
+  const remedy = "Use the home chain's current signer set.";
+  if (epoch === 0n) {
+    report("GENESIS_EPOCH", "must not be 0 on a remote chain. Set it to the home chain's current epoch.");
   }
-  if ((delegation === undefined) !== (registry === undefined)) {
-    throwInvalid("HOME_CHAIN", "delegation and COS must be deployed together.");
+  if (signers.length < needed) {
+    report(
+      "GENESIS_SIGNERS",
+      `lists ${counted(signers.length, "signer")}, but a signer set needs at least ${needed} (MIN_SIGNERS). ${remedy}`,
+    );
   }
-  if ((revenue === undefined) !== (token === undefined)) {
-    throwInvalid("HOME_CHAIN", "revenue sharing and COS must be deployed together.");
-  }
-  if ((games === undefined) !== (revenue === undefined)) {
-    throwInvalid("HOME_CHAIN", "games and revenue sharing must be deployed together.");
-  }
-  if ((rollup === undefined) !== (games === undefined)) {
-    throwInvalid("HOME_CHAIN", "the rollup and games must be deployed together.");
-  }
-  validateApplications(Object.keys(parameters.apps), registry !== undefined);
-  if (delegation !== undefined) validateDelegation(delegation, accounts);
-  if (token !== undefined) validateToken(token, accounts);
-  if (games !== undefined) validateGames(games, live);
-  if (revenue !== undefined) validateRevenue(revenue);
-  if (rollup !== undefined) validateRollup(rollup, accounts);
-  if (rollup !== undefined && !isLocalChain(parameters.chainId)) requireFollowable(rollup.rates);
+  if (new Set(signers).size !== signers.length) report("GENESIS_SIGNERS", `lists the same signer twice. ${remedy}`);
+  for (const signer of signers) accounts.requireSecret("GENESIS_SIGNERS", signer);
+}
+
+function requireWholeHomeChain(parameters: DeploymentParameters, report: Report): void {
+  const { registry, token, delegation, revenue, games, rollup } = parameters;
+  const parts = [registry, token, delegation, revenue, games, rollup];
+  if (parts.every((part) => (part === undefined) === (registry === undefined))) return;
+  report(
+    "HOME_CHAIN",
+    "the validator registry, COS, delegation, revenue sharing, games and the rollup must be deployed together.",
+  );
+}
+
+function validateLanes({ chainId: own, lanes }: DeploymentParameters, report: Report): void {
   const reached = new Set<bigint>();
-  for (const { chainId } of parameters.lanes) {
-    if (chainId === parameters.chainId) {
-      throwInvalid("LANES", `cannot include chain ${chainId}, because that is the chain being deployed.`);
-    }
-    if (reached.has(chainId)) throwInvalid("LANES", `lists chain ${chainId} twice. Each chain can have only one lane.`);
+  for (const { chainId } of lanes) {
+    if (chainId === own) report("LANES", `cannot include chain ${chainId}, because that is the chain being deployed.`);
+    if (reached.has(chainId)) report("LANES", `lists chain ${chainId} twice. Each chain can have only one lane.`);
     reached.add(chainId);
   }
 }
@@ -103,12 +136,12 @@ function sharedPowers({ multisig, guardian, council }: DeploymentParameters): re
 }
 
 /** On BSC's mainnet, rejects the shortcuts that a test network may take with the administrators' accounts. */
-function requireSeparatePowers(parameters: DeploymentParameters): void {
+function requireSeparatePowers(parameters: DeploymentParameters, report: Report): void {
   if (parameters.chainId !== BSC_CHAIN_ID) return;
   if (parameters.allowEoaMultisig) {
-    throwInvalid("ALLOW_EOA_MULTISIG", "must be false on BSC's mainnet, where no single key may hold the roles.");
+    report("ALLOW_EOA_MULTISIG", "must be false on BSC's mainnet, where no single key may hold the roles.");
   }
-  for (const [key, problem] of sharedPowers(parameters)) throwInvalid(key, problem);
+  for (const [key, problem] of sharedPowers(parameters)) report(key, problem);
 }
 
 /** Returns warnings for a live deployment, about settings that may be intentional but are risky. */
@@ -117,7 +150,7 @@ export function cautionsOf(parameters: DeploymentParameters): readonly string[] 
   if (!live) return [];
   const cautions = sharedPowers(parameters).map(([key, problem]) => `${key} ${problem}`);
   const count = registry?.genesisOperators.length ?? 0;
-  if (registry !== undefined && BigInt(count) <= minSigners) cautions.push(noSpareOperator(count));
+  if (registry !== undefined && BigInt(count) === minSigners) cautions.push(noSpareOperator(count));
   if (registry !== undefined && registry.admissionBps < SAFE_ADMISSION_BPS) {
     cautions.push(lowAdmissionThreshold(registry.admissionBps));
   }
@@ -135,7 +168,7 @@ function lowAdmissionThreshold(bps: bigint): string {
 
 function noSpareOperator(count: number): string {
   return (
-    `GENESIS_OPERATORS lists only ${count} accounts, the minimum size of the signer set. If one leaves, or is jailed ` +
+    `GENESIS_OPERATORS lists only ${counted(count, "account")}, the minimum size of the signer set. If one leaves, or is jailed ` +
     "or slashed, no new epoch can be published, and all lanes stop 7 days after the last one. Nobody can " +
     "replace it until core nodes open to everyone (CORE_OPENS_AT). Add spare accounts, which the others can admit later."
   );

@@ -1,7 +1,6 @@
 import type { StakeGovernor, VestingFactory } from "../../typechain-types";
 import type { Application } from "../application";
 import { typechain, type ContractTable } from "../contractTable";
-import { throwInvalid } from "../deploymentError";
 import { finding } from "../finding";
 import type { EnvironmentReader } from "../parameters/environment";
 import { DAY, MINUTE } from "../parameters/time";
@@ -51,7 +50,7 @@ function readGovernance(read: EnvironmentReader): GovernorRules {
   const { threshold, quorum, wait, vote, delay } = given;
   const areDays = [wait, vote, delay].every((days) => days >= 1n && days <= 30n);
   if (!areDays || threshold === 0n || threshold > quorum || quorum * COS > MAX_QUORUM) {
-    throwInvalid(
+    read.report(
       "GOVERNOR_RULES",
       "must satisfy 0 < threshold <= quorum <= 300000000 COS. The voting delay, voting period and execution " +
         "delay must each be 1 to 30 days.",

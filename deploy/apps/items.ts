@@ -3,9 +3,8 @@ import type { BridgedItems, ItemLockbox } from "../../typechain-types";
 import type { Application } from "../application";
 import { typechain, type ContractTable } from "../contractTable";
 import { CORE_CONTRACTS } from "../coreContracts";
-import { throwInvalid } from "../deploymentError";
 import { finding } from "../finding";
-import { parseAddress, parseInteger, type EnvironmentReader } from "../parameters/environment";
+import type { EnvironmentReader } from "../parameters/environment";
 
 export interface ItemParameters {
   /**
@@ -21,9 +20,10 @@ function readItems(read: EnvironmentReader, isHome: boolean): ItemParameters {
   if (isHome) return {};
   const [chainId, address, rest] = read.optional(KEY)?.split(":") ?? [];
   if (chainId === undefined || address === undefined || rest !== undefined) {
-    throwInvalid(KEY, "must be the home chain's ItemLockbox as chainId:address.");
+    read.report(KEY, "must be the home chain's ItemLockbox as chainId:address.");
+    return {};
   }
-  return { lockbox: { chainId: parseInteger(KEY, chainId), address: parseAddress(KEY, address) } };
+  return { lockbox: { chainId: read.parseInteger(KEY, chainId) ?? 0n, address: read.parseAddress(KEY, address) } };
 }
 
 const CONTRACTS = {

@@ -1,7 +1,6 @@
 import type { ConsumptionMining } from "../../typechain-types";
 import type { Application } from "../application";
 import { typechain, type ContractTable } from "../contractTable";
-import { throwInvalid } from "../deploymentError";
 import { finding } from "../finding";
 import type { EnvironmentReader } from "../parameters/environment";
 
@@ -17,7 +16,7 @@ const KEY = "MINING_COMMISSION_BPS";
 function readMining(read: EnvironmentReader): MiningParameters {
   const commissionBps = read.integer(KEY, DEFAULTS.commissionBps);
   if (commissionBps === 0n || commissionBps > 1_000n) {
-    throwInvalid(KEY, `must be from 1 to 1000 basis points, but is ${commissionBps}.`);
+    read.report(KEY, `must be from 1 to 1000 basis points, but is ${commissionBps}.`);
   }
   return { commissionBps };
 }

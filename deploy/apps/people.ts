@@ -1,7 +1,6 @@
 import type { Names, SavingsModule } from "../../typechain-types";
 import type { Application } from "../application";
 import { typechain, type ContractTable } from "../contractTable";
-import { throwInvalid } from "../deploymentError";
 import { finding } from "../finding";
 import type { EnvironmentReader } from "../parameters/environment";
 import { COS } from "../parameters/token";
@@ -18,7 +17,7 @@ const KEY = "NAME_PRICES";
 function readPeople(read: EnvironmentReader): PeopleParameters {
   const given = read.integers(KEY, "three", "four", "more");
   const namePrices = given === undefined ? DEFAULTS.namePrices : Object.values(given).map((whole) => whole * COS);
-  if (namePrices.includes(0n)) throwInvalid(KEY, "each price must be at least 1 COS.");
+  if (namePrices.includes(0n)) read.report(KEY, "each price must be at least 1 COS.");
   return { namePrices };
 }
 

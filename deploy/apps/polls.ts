@@ -1,7 +1,6 @@
 import type { Polls } from "../../typechain-types";
 import type { Application } from "../application";
 import { typechain, type ContractTable } from "../contractTable";
-import { throwInvalid } from "../deploymentError";
 import { finding } from "../finding";
 import type { EnvironmentReader } from "../parameters/environment";
 import { DAY, HOUR } from "../parameters/time";
@@ -18,7 +17,7 @@ const KEY = "POLL_SECONDS";
 function readPolls(read: EnvironmentReader): PollParameters {
   const pollSeconds = Object.values(read.integers(KEY, "registration", "voting") ?? DEFAULTS.pollSeconds);
   if (pollSeconds.some((each) => each < HOUR || each > 30n * DAY)) {
-    throwInvalid(KEY, "each period must be from 3600 seconds (1 hour) to 2592000 seconds (30 days).");
+    read.report(KEY, "each period must be from 3600 seconds (1 hour) to 2592000 seconds (30 days).");
   }
   return { pollSeconds };
 }

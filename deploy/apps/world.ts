@@ -2,7 +2,6 @@ import type { Files, World } from "../../typechain-types";
 import type { Application } from "../application";
 import { typechain, type ContractTable } from "../contractTable";
 import { CORE_CONTRACTS } from "../coreContracts";
-import { throwInvalid } from "../deploymentError";
 import { finding } from "../finding";
 import type { EnvironmentReader } from "../parameters/environment";
 import { COS } from "../parameters/token";
@@ -24,7 +23,7 @@ const LAND_URI = `data:application/json,${encodeURIComponent(JSON.stringify({ na
 function readWorld(read: EnvironmentReader): WorldParameters {
   const amount = (key: string, usual: bigint): bigint => {
     const whole = read.integer(key, usual / COS);
-    if (whole === 0n) throwInvalid(key, "must be at least 1 COS, to discourage spam.");
+    if (whole === 0n) read.report(key, "must be at least 1 COS, to discourage spam.");
     return whole * COS;
   };
   return {

@@ -1,8 +1,9 @@
 import { dataLength, dataSlice, isError, type Provider } from "ethers";
 import type { ExternalContract, ExternalParameters } from "../application";
 import { APPLICATIONS, type AppParameters, type ExternalName } from "../applications";
-import { DeploymentError } from "../deploymentError";
+import { throwInvalid } from "../deploymentError";
 import { finding, type Finding } from "../finding";
+import type { Report } from "../parameters/problems";
 import type { DeploymentFile } from "./deploymentFile";
 
 /** Lists the applications' external contracts. The address is undefined if the application is left out. */
@@ -29,6 +30,15 @@ async function isOfKind(provider: Provider, { views }: ExternalContract, to: str
   return true;
 }
 
+/** Reports each configured address that is not a contract of the expected kind. */
+export async function validateExternal(provider: Provider, apps: AppParameters, report: Report): Promise<void> {
+  for (const external of externalsOf(apps)) {
+    const { key, address, description } = external;
+    if (address === undefined || (await isOfKind(provider, external, address))) continue;
+    report(key, `${address} is not a valid ${description} on this chain. Correct the address, or leave it empty.`);
+  }
+}
+
 /**
  * Checks the external contracts that the parameters specify, and returns the `external` section of the deployment file.
  * @param recorded The entries from an earlier run. A contract whose address is unchanged keeps its block number.
@@ -39,14 +49,11 @@ export async function checkExternal(
   apps: AppParameters,
   recorded: DeploymentFile["external"] = {},
 ): Promise<NonNullable<DeploymentFile["external"]>> {
+  await validateExternal(provider, apps, throwInvalid);
   const entries = [];
   for (const external of externalsOf(apps)) {
-    const { name, key, address } = external;
+    const { name, address } = external;
     if (address === undefined) continue;
-    if (!(await isOfKind(provider, external, address))) {
-      const description = `${address} is not a valid ${external.description} on this chain. Correct the address, or leave it empty.`;
-      throw new DeploymentError(description, { key });
-    }
     const known = recorded[name];
     entries.push([
       name,

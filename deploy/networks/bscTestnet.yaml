@@ -37,7 +37,8 @@ LANE_FEES: 10000000:100:6400
 # epoch is 7 days old.
 GENESIS_OPERATORS: []
 # Stake required for a cellular node, in wei. Nodes are BNB stakes, not software. A core node, which every validator
-# needs, costs 100 times as much. The prices here are 0.001 and 0.1 tBNB, so that a faucet can cover them.
+# needs, costs 100 times as much. The prices here are 0.001 and 0.1 tBNB. Four validators therefore stake 0.4 tBNB,
+# which is more than the 0.3 tBNB that the official faucet gives in a day.
 CELLULAR_PRICE: 1000000000000000
 # Maximum number of cellular nodes.
 CELLULAR_CAP: 10000

@@ -1,6 +1,7 @@
 import { HDNodeWallet, Mnemonic, ZeroAddress } from "ethers";
-import { DeploymentError, throwInvalid } from "../deploymentError";
+import { throwInvalid } from "../deploymentError";
 import type { EnvironmentReader } from "./environment";
+import type { Report } from "./problems";
 
 /** The well-known mnemonic from which all development nodes derive their accounts. */
 export const DEV_MNEMONIC = "test test test test test test test test test test test junk";
@@ -17,9 +18,14 @@ let devAccounts: ReadonlySet<string> | undefined;
 export class AccountRules {
   private readonly known: ReadonlySet<string>;
 
+  /**
+   * @param deployer Undefined if no key is configured yet, which skips the rules that concern the deployer.
+   * @param report Receives each problem, and throws a `DeploymentError` by default.
+   */
   constructor(
-    private readonly deployer: string,
+    readonly deployer: string | undefined,
     live: boolean,
+    readonly report: Report = throwInvalid,
   ) {
     if (live) {
       devAccounts ??= deriveDevAccounts();
@@ -30,13 +36,14 @@ export class AccountRules {
   }
 
   /**
-   * Validates an account that will receive roles or funds. Throws if it is the zero address, the deployer or, on a live
+   * Validates an account that will receive roles or funds. Rejects the zero address, the deployer and, on a live
    * network, a development account.
    */
   require(key: string, account: string): void {
-    if (account === ZeroAddress) throwInvalid(key, "must not be the zero address.");
-    if (account === this.deployer) {
-      throwInvalid(
+    if (account === ZeroAddress) {
+      this.report(key, "must not be the zero address.");
+    } else if (account === this.deployer) {
+      this.report(
         key,
         `must not be the deployer ${account}, which keeps no roles or funds from the deployment. Use another account.`,
       );
@@ -44,19 +51,15 @@ export class AccountRules {
     this.requireSecret(key, account);
   }
 
-  /** Throws if the network is live and the account is a development account, whose private key is public. */
+  /** Rejects a development account on a live network, because its private key is public. */
   requireSecret(key: string, account: string): void {
-    if (this.known.has(account)) {
-      throw new DeploymentError(
-        `${account} is a development account whose private key is public. Use another account.`,
-        { key },
-      );
-    }
+    if (!this.known.has(account)) return;
+    this.report(key, `${account} is a development account whose private key is public. Use another account.`);
   }
 
   requireSecretDeployer(): void {
-    if (!this.known.has(this.deployer)) return;
-    throw new DeploymentError("is a publicly known development key. Generate your own key.", { key: "DEPLOYER_KEY" });
+    if (this.deployer === undefined || !this.known.has(this.deployer)) return;
+    this.report("DEPLOYER_KEY", "is a publicly known development key. Generate your own key.");
   }
 }
 

@@ -1,106 +1,99 @@
 import { ZeroAddress, getAddress, isAddress } from "ethers";
-import { DeploymentError, throwInvalid } from "../deploymentError";
+import { throwInvalid } from "../deploymentError";
+import type { Report } from "./problems";
 
 export type Environment = Readonly<Record<string, string | undefined>>;
 
-/**
- * Reads settings from environment variables. Errors include the name of the missing or invalid setting. An empty value
- * counts as not set.
- */
+/** Reads settings from environment variables. An empty value counts as not set. */
 export class EnvironmentReader {
-  /** The error message for each required setting that is missing, keyed by the setting's name. */
-  private readonly missing = new Map<string, string>();
+  /**
+   * @param report Receives each missing or malformed value, and throws a `DeploymentError` by default. If it returns,
+   * the reader continues with the setting's default, or else with a placeholder such as the zero address.
+   */
+  constructor(
+    private readonly environment: Environment,
+    readonly report: Report = throwInvalid,
+  ) {}
 
-  constructor(private readonly environment: Environment) {}
+  /** Returns a reader for settings that matter only for some values of `choice`. It is silent if `choice` is invalid. */
+  dependingOn(choice: string): EnvironmentReader {
+    return new EnvironmentReader(this.environment, (key, message, dependsOn = []) =>
+      this.report(key, message, [...dependsOn, choice]),
+    );
+  }
 
   optional(key: string): string | undefined {
     const value = this.environment[key]?.trim();
     return value === undefined || value === "" ? undefined : value;
   }
 
+  /** Reads a required value. Its placeholder is the empty string. */
   required(key: string, purpose: string): string {
     const value = this.optional(key);
-    if (value === undefined) throw new DeploymentError(missingValueMessage(purpose), { key });
-    return value;
+    // A value that the network file's parser has rejected is absent here, but the user did set it.
+    if (value === undefined) this.report(key, `is missing: set it to ${purpose}`, [key]);
+    return value ?? "";
   }
 
-  /** Reads a required address. If it is missing, this returns the zero address, and `requireAll` throws later. */
+  /** Reads a required address. */
   address(key: string, purpose: string): string {
-    const value = this.expected(key, purpose);
-    return value === undefined ? ZeroAddress : parseAddress(key, value);
+    const value = this.required(key, purpose);
+    return value === "" ? ZeroAddress : this.parseAddress(key, value);
   }
 
-  /**
-   * Reads a required list of comma-separated addresses. If it is missing, this returns an empty list, and `requireAll`
-   * throws later.
-   */
+  /** Reads a required list of comma-separated addresses. The result omits malformed entries. */
   addresses(key: string, purpose: string): readonly string[] {
-    const list = this.expected(key, `${purpose}, separated by commas`);
-    return list?.split(",").map((entry) => parseAddress(key, entry.trim())) ?? [];
+    const list = this.required(key, `${purpose}, separated by commas`);
+    const entries = list === "" ? [] : list.split(",");
+    return entries.map((entry) => this.parseAddress(key, entry.trim())).filter((each) => each !== ZeroAddress);
   }
 
   /**
    * Reads a non-negative integer.
-   * @param unset Either the default value, or a description of the setting, which makes it required. If a required
-   * setting is missing, this returns 0, and `requireAll` throws later.
+   * @param unset Either the default value, or a description of the setting, which makes it required.
    */
   integer(key: string, unset: bigint | string): bigint {
-    const value = typeof unset === "string" ? this.expected(key, unset) : this.optional(key);
-    if (value !== undefined) return parseInteger(key, value);
-    return typeof unset === "string" ? 0n : unset;
+    const value = typeof unset === "string" ? this.required(key, unset) : this.optional(key);
+    const parsed = value ? this.parseInteger(key, value) : undefined;
+    return parsed ?? (typeof unset === "string" ? 0n : unset);
   }
 
-  /** Reads colon-separated integers, one for each of `names`. Returns undefined if the setting is not set. */
+  /** Reads colon-separated integers, one for each of `names`. Returns undefined if the setting is unset or malformed. */
   integers<Name extends string>(key: string, ...names: Name[]): Readonly<Record<Name, bigint>> | undefined {
     const value = this.optional(key);
     if (value === undefined) return undefined;
-    const numbers = value.split(":").map((part) => parseInteger(key, part.trim()));
-    if (numbers.length !== names.length) throwInvalid(key, `"${value}" is not of the form ${names.join(":")}`);
+    const parts = value.split(":");
+    if (parts.length !== names.length) {
+      this.report(key, `"${value}" is not of the form ${names.join(":")}`);
+      return undefined;
+    }
+    const numbers = parts.map((part) => this.parseInteger(key, part.trim()));
+    if (numbers.includes(undefined)) return undefined;
     return Object.fromEntries(names.map((name, index) => [name, numbers[index]])) as Record<Name, bigint>;
-  }
-
-  /**
-   * Throws one error that lists every missing required setting, so that the user can fix them all before the next run.
-   */
-  requireAll(): void {
-    const [first, ...others] = this.missing;
-    if (first === undefined) return;
-    const [key, message] = first;
-    throw new DeploymentError([message, ...others.map((each) => each.join(": "))].join("\n"), { key });
-  }
-
-  private expected(key: string, purpose: string): string | undefined {
-    const value = this.optional(key);
-    if (value === undefined) this.missing.set(key, missingValueMessage(purpose));
-    return value;
   }
 
   flag(key: string, fallback: boolean): boolean {
     const value = this.optional(key);
-    if (value === undefined) return fallback;
-    if (value !== "true" && value !== "false") {
-      throw new DeploymentError(`must be true or false, but is "${value}".`, { key });
+    if (value === "true" || value === "false") return value === "true";
+    if (value !== undefined) this.report(key, `must be true or false, but is "${value}".`);
+    return fallback;
+  }
+
+  /** Parses an address that is part of the setting `key`. Returns the zero address if it is malformed. */
+  parseAddress(key: string, value: string): string {
+    if (!isAddress(value)) {
+      this.report(key, `"${value}" is not an address. Check that it has 40 hex digits and a valid checksum.`);
+      return ZeroAddress;
     }
-    return value === "true";
+    const address = getAddress(value);
+    if (address === ZeroAddress) this.report(key, "must not be the zero address.");
+    return address;
   }
-}
 
-function missingValueMessage(purpose: string): string {
-  return `is missing: set it to ${purpose}`;
-}
-
-export function parseAddress(key: string, value: string): string {
-  if (!isAddress(value)) {
-    throw new DeploymentError(`"${value}" is not an address. Check that it has 40 hex digits and a valid checksum.`, {
-      key,
-    });
+  /** Parses a non-negative integer that is part of the setting `key`. Returns undefined if it is malformed. */
+  parseInteger(key: string, value: string): bigint | undefined {
+    if (/^\d+$/.test(value)) return BigInt(value);
+    this.report(key, `"${value}" is not a whole number`);
+    return undefined;
   }
-  const address = getAddress(value);
-  if (address === ZeroAddress) throw new DeploymentError("must not be the zero address.", { key });
-  return address;
-}
-
-export function parseInteger(key: string, value: string): bigint {
-  if (!/^\d+$/.test(value)) throw new DeploymentError(`"${value}" is not a whole number`, { key });
-  return BigInt(value);
 }

@@ -1,7 +1,17 @@
 import { throwInvalid } from "../deploymentError";
 import type { CoreParameters } from "./coreParameters";
+import type { Report } from "./problems";
 import { DAY } from "./time";
-import { COS, COS_SUPPLY, RESERVES, STREAMS, STREAM_KEYS, VESTING_GROUPS, groupShareOf } from "./token";
+import {
+  COS,
+  COS_SUPPLY,
+  RESERVES,
+  STREAMS,
+  STREAM_KEYS,
+  TOKEN_PLAN_KEYS,
+  VESTING_GROUPS,
+  groupShareOf,
+} from "./token";
 import type { ReleaseParameters, TokenParameters } from "./token";
 import { BSC_CHAIN_ID } from "./localChain";
 
@@ -51,15 +61,22 @@ export function exposureOf(token: TokenParameters, deployedAt: bigint, seconds: 
 
 /**
  * Checks the token plan for a deployment at the Unix time `now`, and returns the lines to print about its exposure.
- * Throws if a reward stream would already be over, or if the exposure exceeds the limit on BSC mainnet. Other live
- * networks get a caution instead.
+ * Reports a reward stream that would already be over, and an exposure above the limit on BSC mainnet. Other live
+ * networks get a caution about the exposure instead.
  */
-export function checkExposure({ token, live, chainId }: CoreParameters, now: bigint): readonly string[] {
+export function checkExposure(
+  { token, live, chainId }: CoreParameters,
+  now: bigint,
+  report: Report = throwInvalid,
+): readonly string[] {
   if (token === undefined) return [];
   for (const name of STREAMS) {
     const { amount, start, duration } = token.streams[name];
     if (amount > 0n && start + duration <= now) {
-      throwInvalid(STREAM_KEYS[name], "ends in the past. Choose a later COS_START or a longer duration.");
+      report(STREAM_KEYS[name], "ends in the past. Choose a later COS_START or a longer duration.", [
+        "COS_START",
+        STREAM_KEYS[name],
+      ]);
     }
   }
   const { total } = exposureOf(token, now, EXPOSURE_SECONDS);
@@ -71,7 +88,7 @@ export function checkExposure({ token, live, chainId }: CoreParameters, now: big
     `the token plan unlocks ${total / COS} COS in the first ${EXPOSURE_SECONDS / DAY} days, but the limit is ` +
     `${MAX_EXPOSURE / COS}. Check that COS_START and RELEASE_START are not in the past, unlock less in ` +
     "ECOSYSTEM_RESERVE and AIRDROP_RESERVE, or choose longer schedules.";
-  if (chainId === BSC_CHAIN_ID) throwInvalid("COS_START", problem);
+  if (chainId === BSC_CHAIN_ID) report("COS_START", problem, TOKEN_PLAN_KEYS);
   return [summary, `caution: ${problem}`];
 }
 

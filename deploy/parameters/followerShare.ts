@@ -2,7 +2,8 @@ import { readFileSync } from "node:fs";
 import { resolve } from "node:path";
 import * as z from "zod";
 import type { WorkRates } from "../../protocol/layer2/batches/batchRateLimiter";
-import { DeploymentError } from "../deploymentError";
+import { throwInvalid } from "../deploymentError";
+import type { Report } from "./problems";
 
 const RESULTS = resolve(__dirname, "../../tools/bench/results/layer2.json");
 /**
@@ -69,28 +70,33 @@ export function derivedRates(results: unknown): { segmentMicros: number; gasPerM
   return { segmentMicros, gasPerMicro };
 }
 
+/** Reads the committed results of `npm run bench -- layer2`. */
+export function savedBenchmarks(): unknown {
+  return JSON.parse(readFileSync(RESULTS, "utf8"));
+}
+
 /**
- * Throws if the rates would let batches use more than `MAX_SHARE` of a follower's time, because a batch poster could
+ * Reports rates that would let batches use more than `MAX_SHARE` of a follower's time, because a batch poster could
  * then outrun the followers. This uses saved benchmark results and does not measure anything itself.
  */
 export function requireFollowable(
   rates: WorkRates,
-  results: unknown = JSON.parse(readFileSync(RESULTS, "utf8")),
+  results: unknown = savedBenchmarks(),
+  report: Report = throwInvalid,
 ): void {
   const shares = followerShares(rates, results);
   if (shares === undefined) {
-    throw new DeploymentError("cannot be checked without follower benchmarks. Run npm run bench -- layer2 first.", {
-      key: "rates",
-    });
+    report("rates", "cannot be checked without follower benchmarks. Run npm run bench -- layer2 first.");
+    return;
   }
   for (const [part, share] of Object.entries(shares)) {
     if (share <= MAX_SHARE) continue;
-    throw new DeploymentError(
+    report(
+      `rates.${part}`,
       `would let batches use ${share.toPrecision(3)} of a follower's time, according to ` +
         `tools/bench/results/layer2.json. The limit is ${MAX_SHARE}. ` +
         `${part === "batch" || part === "blob" ? "Raise this rate in" : "Copy the benchmark's derivedRates to"} ` +
         "WORK_RATES in protocol/layer2/batches/batchRateLimiter.ts.",
-      { key: `rates.${part}` },
     );
   }
 }

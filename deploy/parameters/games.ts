@@ -1,6 +1,6 @@
 import type { SAMPLE_CALL_GAS } from "../../protocol/game/sampleCallGas";
-import { DeploymentError } from "../deploymentError";
 import type { EnvironmentReader } from "./environment";
+import type { Report } from "./problems";
 
 /** The parameters of the game contracts on the home chain. */
 export interface GameParameters {
@@ -48,23 +48,15 @@ export function readGames(read: EnvironmentReader): GameParameters {
 }
 
 /**
- * Throws if the revenue shares do not add up to 100%, if the marketplace fee exceeds its maximum, or if a live network
- * would get sample games.
+ * Reports revenue shares that do not add up to 100%, a marketplace fee above its maximum, and sample games on a live
+ * network.
  */
-export function validateGames(games: GameParameters, live: boolean): void {
+export function validateGames(games: GameParameters, live: boolean, report: Report): void {
+  const { marketFeeBps, samples } = games;
   const whole = games.developerBps + games.stakersBps + games.treasuryBps;
-  if (whole !== 10_000n) {
-    throw new DeploymentError(`must add up to 10000 basis points, but add up to ${whole}.`, { key: "GAME_SHARES" });
+  if (whole !== 10_000n) report("GAME_SHARES", `must add up to 10000 basis points, but add up to ${whole}.`);
+  if (marketFeeBps > MAX_MARKET_FEE_BPS) {
+    report("MARKET_FEE_BPS", `must be at most ${MAX_MARKET_FEE_BPS} basis points (10%), but is ${marketFeeBps}.`);
   }
-  if (games.marketFeeBps > MAX_MARKET_FEE_BPS) {
-    throw new DeploymentError(
-      `must be at most ${MAX_MARKET_FEE_BPS} basis points (10%), but is ${games.marketFeeBps}.`,
-      {
-        key: "MARKET_FEE_BPS",
-      },
-    );
-  }
-  if (live && games.samples.length > 0) {
-    throw new DeploymentError("sample games cannot be deployed on a live network.", { key: "games.samples" });
-  }
+  if (live && samples.length > 0) report("games.samples", "sample games cannot be deployed on a live network.");
 }

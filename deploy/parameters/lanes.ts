@@ -1,5 +1,4 @@
-import { DeploymentError } from "../deploymentError";
-import { parseAddress, parseInteger, type EnvironmentReader } from "./environment";
+import type { EnvironmentReader } from "./environment";
 
 export interface LaneLimits {
   /** The header interval, in blocks. The lane can have at most one header per interval. */
@@ -65,12 +64,15 @@ export function readLanes(read: EnvironmentReader, limits: LaneLimits, defaults:
   const fees = readFees(read, defaults);
   const list = read.optional("LANES");
   if (list === undefined) return [];
-  return list.split(",").map((entry) => {
-    const [chainId, gateway, rest] = entry.trim().split(":");
-    if (chainId === undefined || gateway === undefined || rest !== undefined) {
-      throw new DeploymentError(`"${entry}" is not of the form chainId:gateway`, { key: "LANES" });
+  return list.split(",").flatMap((entry) => {
+    const [chain, address, rest] = entry.trim().split(":");
+    if (chain === undefined || address === undefined || rest !== undefined) {
+      read.report("LANES", `"${entry}" is not of the form chainId:gateway`);
+      return [];
     }
-    return { chainId: parseInteger("LANES", chainId), gateway: parseAddress("LANES", gateway), limits, fees };
+    const chainId = read.parseInteger("LANES", chain);
+    const gateway = read.parseAddress("LANES", address);
+    return chainId === undefined ? [] : [{ chainId, gateway, limits, fees }];
   });
 }
 
@@ -83,7 +85,7 @@ function readFees(read: EnvironmentReader, defaults: LaneFees): LaneFees {
     [perByte, 32n],
   ] as const) {
     if (amount >> bits !== 0n) {
-      throw new DeploymentError(`${amount} mwei is too large. It must fit in ${bits} bits.`, { key: "LANE_FEES" });
+      read.report("LANE_FEES", `${amount} mwei is too large. It must fit in ${bits} bits.`);
     }
   }
   return { base, perGas, perByte };

@@ -1,7 +1,7 @@
 import { parseEther } from "ethers";
-import { throwInvalid } from "../deploymentError";
 import type { EnvironmentReader } from "./environment";
 import { readAccount, type AccountRules } from "./accounts";
+import type { Report } from "./problems";
 import { DAY, MINUTE } from "./time";
 import { WORK_RATES, type WorkRates } from "../../protocol/layer2/batches/batchRateLimiter";
 
@@ -103,46 +103,43 @@ export function readRollup(read: EnvironmentReader, multisig: string): RollupPar
 }
 
 /**
- * Throws if the rollup would have no bond or no challenge period, if a value exceeds a sanity limit or the contracts'
- * limits, or if an account is not allowed.
+ * Reports a rollup without a bond or a challenge period, values above a sanity limit or the contracts' limits, and
+ * accounts that are not allowed.
  */
-export function validateRollup(rollup: RollupParameters, accounts: AccountRules): void {
+export function validateRollup(rollup: RollupParameters, accounts: AccountRules, report: Report): void {
   const { bond, challengeSeconds, l1QueueGasPrice, sequencer, repaid, repaymentBps } = rollup;
   if (bond === 0n) {
-    throwInvalid("SEQUENCER_BOND", "must be above 0, or posting an invalid batch would carry no penalty.");
+    report("SEQUENCER_BOND", "must be above 0, or posting an invalid batch would carry no penalty.");
   }
   if (bond > MAX_BOND) {
-    throwInvalid(
+    report(
       "SEQUENCER_BOND",
       `must be at most ${MAX_BOND / parseEther("1")} (in whole BNB, not wei), but is ${bond / parseEther("1")}.`,
     );
   }
   if (challengeSeconds > MAX_CHALLENGE_SECONDS) {
-    throwInvalid(
-      "CHALLENGE_DAYS",
-      `must be at most ${MAX_CHALLENGE_SECONDS / DAY} days, but is ${challengeSeconds / DAY}.`,
-    );
+    report("CHALLENGE_DAYS", `must be at most ${MAX_CHALLENGE_SECONDS / DAY} days, but is ${challengeSeconds / DAY}.`);
   }
   if (challengeSeconds === 0n) {
-    throwInvalid("CHALLENGE_DAYS", "must be above 0, or nobody could challenge an invalid batch.");
+    report("CHALLENGE_DAYS", "must be above 0, or nobody could challenge an invalid batch.");
   }
   if (l1QueueGasPrice > MAX_L1_QUEUE_GAS_PRICE) {
-    throwInvalid("L1_QUEUE_GAS_PRICE", `must be at most ${MAX_L1_QUEUE_GAS_PRICE} wei, but is ${l1QueueGasPrice}.`);
+    report("L1_QUEUE_GAS_PRICE", `must be at most ${MAX_L1_QUEUE_GAS_PRICE} wei, but is ${l1QueueGasPrice}.`);
   }
   if (repaymentBps > MAX_REPAYMENT_BPS) {
-    throwInvalid("POSTING_REPAYMENT_BPS", `must be at most ${MAX_REPAYMENT_BPS} basis points, but is ${repaymentBps}.`);
+    report("POSTING_REPAYMENT_BPS", `must be at most ${MAX_REPAYMENT_BPS} basis points, but is ${repaymentBps}.`);
   }
-  validateDepositCap("BNB", rollup.bnbDepositCap);
-  validateDepositCap("COS", rollup.cosDepositCap);
+  validateDepositCap("BNB", rollup.bnbDepositCap, report);
+  validateDepositCap("COS", rollup.cosDepositCap, report);
   if (sequencer !== undefined) accounts.require("SEQUENCER", sequencer);
   accounts.require("POSTING_RECEIVER", repaid);
 }
 
-function validateDepositCap(symbol: "BNB" | "COS", cap: bigint): void {
+function validateDepositCap(symbol: "BNB" | "COS", cap: bigint, report: Report): void {
   const key = `${symbol}_DEPOSIT_CAP` as const;
-  if (cap === 0n) throwInvalid(key, `must be above 0, or nobody could deposit ${symbol} to layer 2.`);
+  if (cap === 0n) report(key, `must be above 0, or nobody could deposit ${symbol} to layer 2.`);
   if (cap > MAX_DEPOSIT_CAP) {
     const max = MAX_DEPOSIT_CAP / parseEther("1");
-    throwInvalid(key, `must be at most ${max} (in whole ${symbol}, not wei), but is ${cap / parseEther("1")}.`);
+    report(key, `must be at most ${max} (in whole ${symbol}, not wei), but is ${cap / parseEther("1")}.`);
   }
 }

@@ -1,7 +1,7 @@
 import { parseEther } from "ethers";
-import { DeploymentError } from "../deploymentError";
 import type { EnvironmentReader } from "./environment";
 import { readAccount } from "./accounts";
+import type { Report } from "./problems";
 import { DAY, HOUR, MINUTE } from "./time";
 
 /** The parameters of COS staking on the home chain. The contracts call a staking position a pledge. */
@@ -58,13 +58,13 @@ export function readCosStaking(read: EnvironmentReader): CosStakingParameters {
   return { ...LIVE_COS_STAKING, maxYearlyBps: readYearlyBps(read) };
 }
 
-/** Reads the maximum yearly reward rate for COS staking and delegation. Throws if it is zero or above 100%. */
+/** Reads the maximum yearly reward rate for COS staking and delegation. It must be above 0 and at most 100%. */
 export function readYearlyBps(read: EnvironmentReader): bigint {
   const bps = read.integer("MAX_YEARLY_BPS", MAX_YEARLY_BPS);
-  if (bps > 0n && bps <= 10_000n) return bps;
-  throw new DeploymentError(`must be from 1 to 10000 basis points (100% a year), but is ${bps}.`, {
-    key: "MAX_YEARLY_BPS",
-  });
+  if (bps === 0n || bps > 10_000n) {
+    read.report("MAX_YEARLY_BPS", `must be from 1 to 10000 basis points (100% a year), but is ${bps}.`);
+  }
+  return bps;
 }
 
 /**
@@ -86,9 +86,7 @@ export function readRevenue(read: EnvironmentReader, multisig: string): RevenueP
   };
 }
 
-export function validateRevenue({ nodeShareBps }: RevenueParameters): void {
+export function validateRevenue({ nodeShareBps }: RevenueParameters, report: Report): void {
   if (nodeShareBps <= 10_000n) return;
-  throw new DeploymentError(`must be at most 10000 basis points (100%), but is ${nodeShareBps}.`, {
-    key: "NODE_SHARE_BPS",
-  });
+  report("NODE_SHARE_BPS", `must be at most 10000 basis points (100%), but is ${nodeShareBps}.`);
 }

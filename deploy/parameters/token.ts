@@ -1,7 +1,7 @@
 import { parseEther } from "ethers";
-import { throwInvalid } from "../deploymentError";
 import type { EnvironmentReader } from "./environment";
 import type { AccountRules } from "./accounts";
+import type { Report } from "./problems";
 import { DAY, isStart } from "./time";
 
 /** COS that vests over time, and its beneficiary. */
@@ -120,6 +120,16 @@ const RELEASE_BUDGET = parseEther("250000000");
 
 export const STREAM_KEYS = { nodes: "NODE_REWARDS", cos: "COS_STAKING_REWARDS" } as const;
 const RESERVE_KEYS = { ecosystem: "ECOSYSTEM_RESERVE", airdrop: "AIRDROP_RESERVE" } as const;
+const REWARD_KEYS = ["RELEASE_BUDGET", ...Object.values(STREAM_KEYS)];
+
+/** The settings that determine how much COS is unlocked at a given time. */
+export const TOKEN_PLAN_KEYS: readonly string[] = [
+  "COS_START",
+  "RELEASE_START",
+  ...REWARD_KEYS,
+  ...Object.values(RESERVE_KEYS),
+  ...VESTING_GROUPS.map((group) => `${group.toUpperCase()}_VESTING`),
+];
 
 /** The default staking rewards, in whole COS. The two pools share them 60 to 40, as they share revenue. */
 const DEFAULT_STREAMS = {
@@ -169,19 +179,19 @@ export function readToken(read: EnvironmentReader): TokenParameters {
   };
 }
 
-/** Throws if a schedule is implausible, or if the plan does not assign exactly the whole supply. */
-export function validateToken(token: TokenParameters, accounts: AccountRules): void {
+/** Reports implausible schedules, and a plan that does not assign exactly the whole supply. */
+export function validateToken(token: TokenParameters, accounts: AccountRules, report: Report): void {
   const { vesting, release } = token;
   for (const group of VESTING_GROUPS) {
     const { beneficiary, start, cliff, duration } = vesting[group];
     const key = group.toUpperCase();
     accounts.require(key, beneficiary);
-    if (!isStart(start)) throwInvalid("COS_START", `must be a Unix timestamp in seconds, but is ${start}.`);
+    if (!isStart(start)) report("COS_START", `must be a Unix timestamp in seconds, but is ${start}.`);
     if (duration > MAX_DURATION) {
-      throwInvalid(`${key}_VESTING`, `must last at most ${MAX_DURATION / DAY} days, but lasts ${duration / DAY} days.`);
+      report(`${key}_VESTING`, `must last at most ${MAX_DURATION / DAY} days, but lasts ${duration / DAY} days.`);
     }
     if (duration === 0n || cliff > duration) {
-      throwInvalid(
+      report(
         `${key}_VESTING`,
         `has a cliff of ${cliff} s and a duration of ${duration} s. The duration must be above 0 and at least ` +
           `as long as the cliff.`,
@@ -191,40 +201,42 @@ export function validateToken(token: TokenParameters, accounts: AccountRules): v
   const { budget, start } = release;
   const max = shareOf("EcosystemVault");
   if (budget > max) {
-    throwInvalid(
+    report(
       "RELEASE_BUDGET",
       `is ${budget / COS}, which is out of range. Enter whole COS, up to the ${max / COS} that the ecosystem ` +
         `vault holds.`,
     );
   }
-  if (!isStart(start)) throwInvalid("RELEASE_START", `must be a Unix timestamp in seconds, but is ${start}.`);
-  validatePlan(token);
+  if (!isStart(start)) report("RELEASE_START", `must be a Unix timestamp in seconds, but is ${start}.`);
+  validatePlan(token, report);
 }
 
-function validatePlan({ release, streams, reserves }: TokenParameters): void {
-  for (const name of STREAMS) requireDuration(STREAM_KEYS[name], streams[name].duration);
-  for (const name of RESERVES) requireDuration(RESERVE_KEYS[name], reserves[name].duration);
+function validatePlan({ release, streams, reserves }: TokenParameters, report: Report): void {
   const rewards = release.budget + streams.nodes.amount + streams.cos.amount;
   const parts = {
-    ecosystem: { others: rewards, share: shareOf("EcosystemVault") },
-    airdrop: { others: 0n, share: shareOf("AirdropVault") },
+    ecosystem: { others: rewards, share: shareOf("EcosystemVault"), dependsOn: REWARD_KEYS },
+    airdrop: { others: 0n, share: shareOf("AirdropVault"), dependsOn: [] },
   };
   for (const name of RESERVES) {
-    const { others, share } = parts[name];
+    const { others, share, dependsOn } = parts[name];
     const sum = others + reserves[name].unlocked + reserves[name].vesting;
     if (sum === share) continue;
     const including = others === 0n ? "" : ` together with RELEASE_BUDGET, ${Object.values(STREAM_KEYS).join(" and ")}`;
-    throwInvalid(
+    report(
       RESERVE_KEYS[name],
       `adds up to ${sum / COS} COS${including}, but the ${name} allocation is ${share / COS}. Change the amounts so ` +
         "that they assign exactly that much.",
+      dependsOn,
     );
   }
+  // The sums come first, because a wrong duration would otherwise hide a wrong amount in the same setting.
+  for (const name of STREAMS) requireDuration(STREAM_KEYS[name], streams[name].duration, report);
+  for (const name of RESERVES) requireDuration(RESERVE_KEYS[name], reserves[name].duration, report);
 }
 
-function requireDuration(key: string, duration: bigint): void {
+function requireDuration(key: string, duration: bigint, report: Report): void {
   if (duration > 0n && duration <= MAX_DURATION) return;
-  throwInvalid(key, `must last from 1 to ${MAX_DURATION / DAY} days, but lasts ${duration / DAY} days.`);
+  report(key, `must last from 1 to ${MAX_DURATION / DAY} days, but lasts ${duration / DAY} days.`);
 }
 
 /** Reads a setting such as `NODE_REWARDS=90000000:2920`, which is an amount in whole COS and a duration in days. */

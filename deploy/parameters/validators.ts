@@ -1,8 +1,9 @@
 import { parseEther, parseUnits } from "ethers";
-import { DeploymentError, throwInvalid } from "../deploymentError";
+import { counted } from "../../protocol/counted";
 import type { EnvironmentReader } from "./environment";
 import { readAccount, type AccountRules } from "./accounts";
 import { BSC_CHAIN_ID } from "./localChain";
+import type { Report } from "./problems";
 import { readYearlyBps } from "./staking";
 import { DAY, HOUR, MINUTE } from "./time";
 
@@ -160,37 +161,45 @@ export function readDelegation(read: EnvironmentReader, multisig: string): Deleg
 }
 
 /**
- * Throws if the genesis operators and node caps could not form a first signer set, or if the admission threshold is out
- * of range. A low threshold would let a minority admit validators.
+ * Reports genesis operators and node caps that could not form a first signer set, and an admission threshold that is
+ * out of range. A low threshold would let a minority admit validators.
  */
-export function validateRegistry(registry: RegistryParameters, minSigners: bigint, accounts: AccountRules): void {
+export function validateRegistry(
+  registry: RegistryParameters,
+  minSigners: bigint,
+  accounts: AccountRules,
+  report: Report,
+): void {
   const { nodes, admissionBps, genesisOperators } = registry;
   const count = BigInt(genesisOperators.length);
   if (count < minSigners) {
-    throwInvalid(
+    report(
       "GENESIS_OPERATORS",
-      `lists ${count} accounts, but MIN_SIGNERS requires ${minSigners}. Add more operators.`,
+      `lists ${counted(count, "account")}, but a signer set needs at least ${minSigners} (MIN_SIGNERS). Add more operators.`,
     );
   }
   if (new Set(genesisOperators).size !== genesisOperators.length) {
-    throwInvalid("GENESIS_OPERATORS", "lists the same account twice. Remove the duplicate.");
+    report("GENESIS_OPERATORS", "lists the same account twice. Remove the duplicate.");
   }
   for (const operator of genesisOperators) accounts.requireSecret("GENESIS_OPERATORS", operator);
   for (const [key, cap] of [
     ["CELLULAR_CAP", nodes.cellularCap],
     ["CORE_CAP", nodes.coreCap],
   ] as const) {
-    if (cap > MAX_NODE_CAP) throwInvalid(key, `must be at most ${MAX_NODE_CAP}, but is ${cap}.`);
+    if (cap > MAX_NODE_CAP) report(key, `must be at most ${MAX_NODE_CAP}, but is ${cap}.`);
   }
-  if (nodes.cellularCap === 0n) throwInvalid("CELLULAR_CAP", "must be at least 1.");
+  if (nodes.cellularCap === 0n) report("CELLULAR_CAP", "must be at least 1.");
   if (nodes.coreOpensAt > nodes.cellularCap) {
-    throwInvalid("CORE_OPENS_AT", `must not exceed CELLULAR_CAP (${nodes.cellularCap}), but is ${nodes.coreOpensAt}.`);
+    report("CORE_OPENS_AT", `must not exceed CELLULAR_CAP (${nodes.cellularCap}), but is ${nodes.coreOpensAt}.`, [
+      "CELLULAR_CAP",
+    ]);
   }
-  if (nodes.coreCap < count) {
-    throwInvalid("CORE_CAP", `must be at least ${count}, the number of genesis operators, but is ${nodes.coreCap}.`);
+  const operators = Math.max(new Set(genesisOperators).size, Number(minSigners));
+  if (nodes.coreCap < operators) {
+    report("CORE_CAP", `must be at least ${operators}, one for each genesis operator, but is ${nodes.coreCap}.`);
   }
   if (admissionBps < MIN_ADMISSION_BPS || admissionBps > MAX_ADMISSION_BPS) {
-    throwInvalid(
+    report(
       "ADMISSION_BPS",
       `must be from ${MIN_ADMISSION_BPS} to ${MAX_ADMISSION_BPS} basis points, but is ${admissionBps}.`,
     );
@@ -198,22 +207,22 @@ export function validateRegistry(registry: RegistryParameters, minSigners: bigin
 }
 
 /**
- * Throws if the cellular node price is out of range, which catches values that the contract would reject or that are in
- * the wrong unit. Also throws if `minTakenBps` exceeds 100%.
+ * Reports a cellular node price that is out of range, which catches values that the contract would reject or that are
+ * in the wrong unit. Also reports a `minTakenBps` above 100%.
  */
-export function validateNodeTerms({ cellularPrice, minTakenBps }: NodeParameters, chainId: bigint): void {
+export function validateNodeTerms(
+  { cellularPrice, minTakenBps }: NodeParameters,
+  chainId: bigint,
+  report: Report,
+): void {
   const max = NODE_TERMS.cellularPrice;
   const min = chainId === BSC_CHAIN_ID ? max : MIN_PRICE;
   if (cellularPrice < min || cellularPrice > max) {
     const range = min === max ? `${max}` : `${min} to ${max}`;
-    throw new DeploymentError(`must be ${range} wei on chain ${chainId}, but is ${cellularPrice}.`, {
-      key: "CELLULAR_PRICE",
-    });
+    report("CELLULAR_PRICE", `must be ${range} wei on chain ${chainId}, but is ${cellularPrice}.`);
   }
   if (minTakenBps > 10_000n) {
-    throw new DeploymentError(`must be at most 10000 basis points (100%), but is ${minTakenBps}.`, {
-      key: "MIN_TAKEN_BPS",
-    });
+    report("MIN_TAKEN_BPS", `must be at most 10000 basis points (100%), but is ${minTakenBps}.`);
   }
 }
 

@@ -1,4 +1,5 @@
 import { isBsc, isLocalChain } from "../../protocol/chains";
+import { counted } from "../../protocol/counted";
 
 export interface ChainEndpoint {
   readonly url: string;
@@ -53,7 +54,7 @@ export function validateEndpoints(chain: GivenChain, addIssue: AddIssue): void {
   if (quorum > operators) {
     addIssue(
       ["quorum"],
-      `a quorum of ${quorum} cannot be reached with ${operators} RPC providers. ` +
+      `a quorum of ${quorum} cannot be reached with ${counted(operators, "RPC provider")}. ` +
         "Lower the quorum, or add endpoints from other providers.",
     );
   }
@@ -103,7 +104,8 @@ function requireIndependentEndpoints(chain: GivenChain, quorum: number, addIssue
     );
     return;
   }
-  const remedy = "Add an endpoint from another provider, or add your own node with own: true.";
+  const remedy =
+    "Add an endpoint from another provider, or add your own node as { url: <URL>, operator: <your name>, own: true }.";
   const orVotes =
     isBsc(chainId) && !quorumFallback
       ? " Alternatively, set votes.trustedBlock so that no endpoint has to be trusted."

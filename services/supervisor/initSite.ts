@@ -30,6 +30,8 @@ export function initSite(options: SiteInitOptions, signal: AbortSignal): Promise
     const view = access.views(ROLLUP, contracts.Rollup?.address as string, signal);
     const bond = await view("BOND");
     const sequencer = await keyOf("sequencer");
+    const codeProblem = await access.posterCodeProblem(sequencer.address, signal);
+    if (codeProblem !== undefined) throw configError([`sequencer key: ${codeProblem}`]);
     const sponsor = await keyOf("sponsor");
     const isAdmitted = (await view("posterOf", sequencer.address)).sequencer;
     const { dailyGifts, maxFastWithdrawal } = sponsorSettings.parse({});

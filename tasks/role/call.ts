@@ -2,6 +2,8 @@ import { ZeroAddress, dataSlice, getAddress } from "ethers";
 import { task } from "hardhat/config";
 import { checkCouncil } from "../../deploy/accountChecks";
 import { AccountRules } from "../../deploy/parameters/accounts";
+import { ROLLUP } from "../../protocol/abi/rollup";
+import { requirePoster } from "../layer2/contract/requirePoster";
 import { networkParameters } from "../networkParameters";
 import { TaskError } from "../taskError";
 import { loadDeployed } from "../openDeployment";
@@ -60,6 +62,10 @@ withRoleParams(
     const call = callOf(wanted, args.args);
     if (wanted.fragment.name === "appointCouncil" && args.cancel !== true) {
       await reviewCouncil(session, deploymentFile.deployer, getAddress(dataSlice(call.data, 16)));
+    }
+    if (wanted.fragment.name === "setSequencer" && args.cancel !== true) {
+      const [sequencer, admitted] = ROLLUP.decodeFunctionData("setSequencer", call.data);
+      if (admitted) await requirePoster(session, sequencer);
     }
     return actForRole({ session, args, deploymentFile }, formatCall(wanted, call), call);
   });

@@ -6,6 +6,7 @@ import { contractError, formatRevert } from "../explain";
 import { signPermit } from "./permit";
 import { TaskError } from "../taskError";
 import type { Session } from "../session";
+import { requireFunds } from "./requireFunds";
 import { rehearse, submit, type Call } from "./submit";
 
 /** A payment, in BNB or an ERC-20 token, that a contract collects from the sender. */
@@ -75,9 +76,10 @@ async function approve(session: Session, { token, amount, show, payee, name }: P
   await submit(session, `Approve ${name} to spend ${show(amount)}`, { to: token, data });
 }
 
-/** Throws if the call would revert even after an approval, so that no gas is wasted on approving. */
+/** Throws if the call would fail even after an approval, so that no gas is wasted on approving. */
 export async function requireApprovalAlone(session: Session, call: Call): Promise<void> {
   const { address } = await session.signer();
+  await requireFunds(session, [call]);
   try {
     await rehearse(session, address, call);
   } catch (error) {

@@ -38,7 +38,7 @@ async function fixture() {
   await setCode(delegated, concat(["0xef0100", multisig]));
   const token = await (await ethers.deployContract("OwnedERC20Mock")).getAddress();
   const contract = await (await ethers.deployContract("Vault", [multisig])).getAddress();
-  return { parameters, withBeneficiary, multisig, council, eoa: user.address, delegated, token, contract };
+  return { home, parameters, withBeneficiary, multisig, council, eoa: user.address, delegated, token, contract };
 }
 
 async function check(parameters: DeploymentParameters): Promise<AccountReport> {
@@ -87,6 +87,41 @@ describe("checkAccounts", () => {
       }
     });
   }
+
+  it("rejects a sequencer that has code, including an EIP-7702 delegation", async () => {
+    const { home, parameters, eoa, delegated, contract, multisig } = await loadFixture(fixture);
+    const checkSequencer = (sequencer: string) =>
+      check({ ...parameters, rollup: { ...home.rollup!, sequencer, repaid: multisig } });
+    for (const sequencer of [delegated, contract, multisig]) {
+      expect((await rejection(checkSequencer(sequencer))).key).to.equal("SEQUENCER");
+    }
+    await checkSequencer(eoa);
+  });
+
+  it("rejects a treasury that does not accept plain transfers", async () => {
+    const { home, parameters, contract, multisig } = await loadFixture(fixture);
+    const checkTreasury = (treasury: string) =>
+      check({ ...parameters, registry: { ...home.registry!, genesisOperators: [], treasury } });
+    const delegated = namedWallet("an account that delegates to a vault").address;
+    await setCode(delegated, concat(["0xef0100", contract]));
+    for (const treasury of [contract, delegated]) {
+      expect((await rejection(checkTreasury(treasury))).key).to.equal("TREASURY");
+    }
+    await checkTreasury(multisig);
+  });
+
+  it("folds the new keys of validators and the sequencer into one line, without a caution", async () => {
+    const { home, parameters, multisig } = await loadFixture(fixture);
+    const genesisOperators = ["a", "b", "c", "d"].map((name) => namedWallet(`new operator ${name}`).address);
+    const { descriptions, cautions } = await check({
+      ...parameters,
+      registry: { ...home.registry!, treasury: multisig, genesisOperators },
+      rollup: { ...home.rollup!, sequencer: UNUSED, repaid: UNUSED },
+    });
+    expect(cautions).to.deep.equal([]);
+    expect(descriptions).to.have.lengthOf(3);
+    expect(descriptions[2]).to.contain("SEQUENCER (new)").and.contain("GENESIS_OPERATORS (new)");
+  });
 
   it("rejects a Safe that has an owner with a publicly known key", async () => {
     const { parameters, council } = await loadFixture(fixture);

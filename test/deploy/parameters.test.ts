@@ -1,6 +1,7 @@
 import { expect } from "chai";
 import { Wallet, ZeroAddress, id } from "ethers";
-import { liveParameters, type DeploymentParameters } from "../../deploy/parameters";
+import { LIVE_DELAYS, liveParameters, type DeploymentParameters } from "../../deploy/parameters";
+import { NETWORK_KEYS } from "../../deploy/networkFile";
 import { cautionsOf, validateParameters } from "../../deploy/validateParameters";
 import { thrownBy } from "../support/expectError";
 import { WORK_RATES } from "../../protocol/layer2/batches/batchRateLimiter";
@@ -90,6 +91,28 @@ describe("liveParameters: deployment parameters for a live network", () => {
     };
     expect(missing("bscTestnet")).to.have.members(Object.keys(HOME));
     expect(missing("custom")).to.have.members(Object.keys(BUSINESS));
+  });
+
+  it("lists every malformed setting exactly once", () => {
+    const unread = ["HOME_CHAIN", "APPS", "DEPLOYMENT_SALT", "ITEM_LOCKBOX", ...Object.keys(BUSINESS).slice(3)];
+    const keys = NETWORK_KEYS.filter((key) => !unread.includes(key));
+    const { message } = thrownBy(() => parameters(Object.fromEntries(keys.map((key) => [key, "x"]))));
+    expect(message.split("\n").map((line) => line.split(":")[0])).to.have.members(keys);
+  });
+
+  it("does not ask for the home chain's values if HOME_CHAIN is malformed", () => {
+    const { message } = thrownBy(() => liveParameters("bscTestnet", 97n, { ...BUSINESS, HOME_CHAIN: "no" }));
+    expect(message.split("\n")).to.have.lengthOf(1);
+  });
+
+  it("accepts a delay below the standard one only on a test chain", () => {
+    const remote = parameters({}, "custom");
+    for (const name of ["admin", "lanes", "timelock"] as const) {
+      const delays = { ...LIVE_DELAYS, [name]: LIVE_DELAYS[name] - 1n };
+      const on = (chainId: bigint) => () => validateParameters({ ...remote, delays, chainId }, DEPLOYER);
+      for (const chainId of [56n, 204n, 5_611n]) expect(thrownBy(on(chainId)).key).to.equal(`delays.${name}`);
+      for (const chainId of [97n, 31_340n]) expect(on(chainId)).to.not.throw();
+    }
   });
 
   it("reads lane fees from LANE_FEES, and uses default fees if it is unset", () => {
@@ -386,6 +409,7 @@ describe("liveParameters: deployment parameters for a live network", () => {
     ["a missing first epoch", "GENESIS_EPOCH", { GENESIS_EPOCH: "" }, "custom"],
     ["epoch 0", "GENESIS_EPOCH", { GENESIS_EPOCH: "0" }, "custom"],
     ["missing signers", "GENESIS_SIGNERS", { GENESIS_SIGNERS: "" }, "custom"],
+    ["a duplicate signer", "GENESIS_SIGNERS", { GENESIS_SIGNERS: [...OPERATORS, OPERATORS[0]].join(",") }, "custom"],
     ["too few signers", "GENESIS_SIGNERS", { GENESIS_SIGNERS: OPERATORS.slice(1).join(",") }, "custom"],
     [
       "a signer whose private key is publicly known",

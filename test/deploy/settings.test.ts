@@ -2,9 +2,10 @@ import { readFile, readdir, writeFile } from "node:fs/promises";
 import { join, resolve } from "node:path";
 import { expect } from "chai";
 import { Wallet, id } from "ethers";
-import type { Environment } from "../../deploy/parameters/environment";
+import { EnvironmentReader, type Environment } from "../../deploy/parameters/environment";
 import { NETWORK_KEYS, networkSettings } from "../../deploy/networkFile";
-import { liveParameters } from "../../deploy/parameters";
+import { liveParameters, readLiveParameters } from "../../deploy/parameters";
+import { Problems } from "../../deploy/parameters/problems";
 import { thrownBy } from "../support/expectError";
 import { temporaryFolder } from "../support/temporaryFolder";
 
@@ -116,6 +117,15 @@ describe("Deployment settings", () => {
     const folder = temporaryFolder("networks-");
     await writeFile(join(folder, "bsc.yaml"), "APPS: []");
     expect(networkSettings("bsc", {}, folder).settings.APPS).to.equal("none");
+  });
+
+  it("reports every unknown key and nested value of a network file, and does not call a nested value missing", async () => {
+    const folder = temporaryFolder("networks-");
+    await writeFile(join(folder, "bsc.yaml"), "MULTSIG: 1\nGUARDIAN: { a: b }\nLANE: 2\n");
+    const problems = new Problems();
+    const { settings } = networkSettings("bsc", { ...ACCOUNTS, GUARDIAN: "" }, folder, problems.unreadable);
+    readLiveParameters("bsc", 56n, new EnvironmentReader(settings, problems.unreadable));
+    expect(problems.lines.map((line) => line.split(":")[0])).to.deep.equal(["MULTSIG", "GUARDIAN", "LANE"]);
   });
 
   it("rejects a network file that has an unknown key or a nested value, or is not a YAML map", async () => {

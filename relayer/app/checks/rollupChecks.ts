@@ -35,7 +35,7 @@ export function rollupCheck(access: ChainAccess, rollup: string): StateCheck {
   };
 }
 
-/** Checks that the rollup accepts batches from the sequencer's account, which must be admitted and bonded. */
+/** Checks that the rollup accepts batches from the sequencer's account, which must be admitted and bonded, and have no code. */
 export function sequencerCheck(access: ChainAccess, rollup: string, account: string): StateCheck {
   const { subject, labels } = onChain(access.config);
   return {
@@ -46,6 +46,7 @@ export function sequencerCheck(access: ChainAccess, rollup: string, account: str
       const view = access.views(ROLLUP, rollup, signal);
       const { bond, leavingAt, sequencer } = await view("posterOf", account);
       const required = await view("BOND");
+      const codeProblem = await access.posterCodeProblem(account, signal);
       const withdrawable = leavingAt === 0n ? undefined : isoTime(leavingAt + (await view("CHALLENGE_SECONDS")));
       const unless = (holds: boolean, message: string) => problemIf(!holds, "SequencerCannotPost", message);
       return {
@@ -54,6 +55,7 @@ export function sequencerCheck(access: ChainAccess, rollup: string, account: str
           `bond ${formatEther(bond)} of ${formatEther(required)} BNB`,
         problems: [
           ...unless(sequencer, "the sequencer is not admitted. Ask ROLLUP_ADMIN to call setSequencer."),
+          ...unless(codeProblem === undefined, `the sequencer's account ${codeProblem}`),
           ...unless(
             bond >= required,
             "the sequencer's bond is not paid in full. If it was slashed, find the cause of the invalid batch " +

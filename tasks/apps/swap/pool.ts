@@ -6,6 +6,7 @@ import { openCurrency } from "../../currency";
 import { openSession } from "../../session";
 import { TaskError } from "../../taskError";
 import { withCommonParams, type CommonArgs } from "../../taskParams";
+import { requireFunds } from "../../transactions/requireFunds";
 import { submit } from "../../transactions/submit";
 import { setFirstPrice } from "./firstPrice";
 import { SLIPPAGE_HELP, openRouter, parseSlippage, withRemedy } from "./openRouter";
@@ -32,6 +33,9 @@ withCommonParams(
     const inCos = cos.parse("cos", args.cos);
     const amount = token.parse("amount", args.amount);
     if (inCos === 0n || amount === 0n) throw new TaskError("--amount and --cos must both be above 0.");
+    const isNative = token.address === ZeroAddress;
+    // The call is encoded only after the steps that prepare the pool, so check the value of BNB on its own.
+    if (isNative) await requireFunds(session, [{ to: router.address, data: "0x", value: amount }]);
     await setFirstPrice(
       { ...exchange, session, slippage },
       { currency: token, amount },
@@ -45,7 +49,6 @@ withCommonParams(
       (await session.signer()).address,
       await deadline(),
     ] as const;
-    const isNative = token.address === ZeroAddress;
     const data = isNative
       ? SWAP_ROUTER.encodeFunctionData("addLiquidityETH", [cos.address, inCos, ...rest])
       : SWAP_ROUTER.encodeFunctionData("addLiquidity", [cos.address, token.address, inCos, amount, ...rest]);

@@ -1,5 +1,6 @@
 import { formatEther } from "ethers";
 import { task } from "hardhat/config";
+import { requirePoster } from "./requirePoster";
 import { openRollup } from "../layer2";
 import { TaskError } from "../../taskError";
 import { openSession } from "../../session";
@@ -12,6 +13,7 @@ withCommonParams(
   const session = await openSession(hre, args);
   const { rollup } = await openRollup(session);
   const { address } = await session.signer();
+  await requirePoster(session, address);
   const required = await rollup.BOND();
   const { bond, leavingAt } = await rollup.posterOf(address);
   if (leavingAt !== 0n) {
