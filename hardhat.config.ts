@@ -27,6 +27,7 @@ import "./tools/hardhat/testTask";
 import "./tools/hardhat/traceRelease";
 import { TIMEOUT_MS, workerCount } from "./tools/testWorkers";
 import { isLocalChain } from "./deploy/parameters/localChain";
+import { testnetRpcUrls } from "./deploy/trial/trialNetwork";
 import { TASK_MODULES } from "./tasks";
 
 loadTasks(__dirname, TASK_MODULES, loadsEverything ? undefined : requestedTask);
@@ -73,14 +74,13 @@ const given = (value: string | undefined): string | undefined => (value === "" ?
 const bareKey = given(process.env.DEPLOYER_KEY);
 const accounts = bareKey === undefined ? [] : [bareKey];
 
+const [testnetUrl = ""] = testnetRpcUrls(process.env);
+
 const networks: NetworksUserConfig = {
   hardhat: { hardfork: "prague" },
   localhost: { url: given(process.env.LOCALHOST_RPC) ?? "http://127.0.0.1:8545" },
-  bscTestnet: {
-    url: given(process.env.BSC_TESTNET_RPC) ?? "https://data-seed-prebsc-1-s1.bnbchain.org:8545",
-    chainId: 97,
-    accounts,
-  },
+  bscTestnet: { url: testnetUrl, chainId: 97, accounts },
+  trial: { url: testnetUrl, chainId: 97, accounts },
   bsc: { url: given(process.env.BSC_RPC) ?? "https://bsc-dataseed.bnbchain.org", chainId: 56, accounts },
 };
 

@@ -1,9 +1,19 @@
 import { spawn } from "node:child_process";
 import { once } from "node:events";
 import { resolve } from "node:path";
+import { presentArtifacts } from "../deploy/build/packedArtifacts";
+import { buildArtifacts, type ArtifactSource } from "../deploy/contracts";
 import { endWithParent } from "./endWithParent";
 
 const REPOSITORY = resolve(__dirname, "..");
+
+/** Returns the packed build. If that is stale, it prints the reason and compiles the contracts instead. */
+export function currentArtifacts(say: (line: string) => void): Promise<ArtifactSource> {
+  return presentArtifacts(buildArtifacts(), async (reason) => {
+    say(`${reason}: compiling the contracts`);
+    await compileContracts();
+  });
+}
 
 /** Compiles the contracts if necessary, and prints the progress. Throws if compilation fails. */
 export async function compileContracts(): Promise<void> {

@@ -85,8 +85,8 @@ async function createProxy(node: LocalNode): Promise<void> {
   await ensureCreate2Proxy(account(SPARE_ACCOUNT), provider, false).finally(() => provider.destroy());
 }
 
-export async function startRemote({ blockTime }: ChainOptions): Promise<ChainNode> {
-  return connectNode("remote", "hardhat node", await startHardhatNode({ chainId: REMOTE_CHAIN_ID, blockTime }));
+export async function startRemote({ blockTime }: ChainOptions, chainId = REMOTE_CHAIN_ID): Promise<ChainNode> {
+  return connectNode("remote", "hardhat node", await startHardhatNode({ chainId, blockTime }));
 }
 
 function connectNode(name: string, program: string, node: LocalNode, votes?: VotesReference): ChainNode {

@@ -49,7 +49,7 @@ const CONTAINER_NODE = process.env.CONTAINER_NODE?.trim().split(/\s+/);
 
 const commandOf = async (program: keyof typeof COMMANDS): Promise<readonly string[]> =>
   CONTAINER_NODE === undefined
-    ? [process.execPath, await builtProgram(program)]
+    ? [process.execPath, "--require", join(__dirname, "exitWithParent.cjs"), await builtProgram(program)]
     : [...CONTAINER_NODE, `dist/bin/${program}.js`];
 
 /**
@@ -64,7 +64,8 @@ export async function startRelayerProcess(
   const { name, url, directory } = operator;
   if (program === "site") await ensureBuilt("web");
   const config = join(directory, `${program}.yaml`);
-  writeFileSync(config, yaml);
+  // An RPC URL may contain an API key.
+  writeFileSync(config, yaml, { mode: 0o600 });
   let running: Running | undefined;
   const died = (): void => {
     running = undefined;

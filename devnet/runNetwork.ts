@@ -1,11 +1,9 @@
 import { once } from "node:events";
 import { resolve } from "node:path";
 import { setTimeout as delay } from "node:timers/promises";
-import { buildArtifacts, type ArtifactSource } from "../deploy/contracts";
-import { presentArtifacts } from "../deploy/build/packedArtifacts";
 import { useFastKeccak } from "../runtime/fastKeccak";
 import { LOCAL_APPLICATIONS } from "./applications";
-import { compileContracts } from "./compileContracts";
+import { currentArtifacts } from "./compileContracts";
 import { playOnLayer2, standOf } from "./traffic/layer2";
 import type { LocalNetwork } from "./network";
 import { findAndProve } from "./traffic/explore";
@@ -48,14 +46,9 @@ export interface RunOptions {
 export async function runNetwork({ once, name, front, onReady }: RunOptions, signal: AbortSignal): Promise<void> {
   // Hashing accounts for a sixth of the deployment's CPU time.
   await useFastKeccak();
-  const artifacts = (): Promise<ArtifactSource> =>
-    presentArtifacts(buildArtifacts(), async (reason) => {
-      say(`${reason}: compiling the contracts`);
-      await compileContracts();
-    });
   const { network, webApp, tokens, stockShop, seed, stop } = await startPlayground({
     directory: resolve(DATA, name),
-    artifacts,
+    artifacts: () => currentArtifacts(say),
     front,
     onProgress: say,
   });

@@ -40,5 +40,11 @@ export function nativeSymbolOf(chainId: bigint): string {
   return isBsc(chainId) || isLocalChain(chainId) ? "BNB" : "native tokens";
 }
 
+/** Returns the URL of a chain's block explorer, or undefined if the chain is unknown. */
+export function explorerUrlOf(chainId: bigint): string | undefined {
+  if (!isBsc(chainId)) return undefined;
+  return isTestChain(chainId) ? "https://testnet.bscscan.com" : "https://bscscan.com";
+}
+
 /** Returns a chain's minimum gas price in wei, or 0 if the chain is unknown. */
 export const defaultMinGasPrice = (chainId: bigint): bigint => BSC.get(chainId)?.defaultMinGasPrice ?? 0n;

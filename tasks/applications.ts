@@ -35,4 +35,5 @@ export const APP_TASKS: Readonly<Partial<Record<ApplicationName, AppTasks>>> = {
   people: { modules: ["register", "give", "primary", "show"] },
   eas: { modules: ["publish", "personal", "show"] },
   swap: { modules: ["swap", "pool"] },
+  echo: { modules: ["echo"] },
 };

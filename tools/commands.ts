@@ -29,6 +29,7 @@ export const COMMANDS = {
     visitors: [...PLAIN, "tools/bench/visitors.ts"],
     attack: [...PLAIN, "tools/bench/attack.ts"],
     idle: [...PLAIN, "tools/bench/idle.ts"],
+    trial: [...PLAIN, "tools/bench/trial.ts"],
     soak: [...PLAIN, "tools/bench/soak.ts"],
   },
   fuzz: {

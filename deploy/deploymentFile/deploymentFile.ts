@@ -80,6 +80,8 @@ export interface DeploymentFile {
   readonly network: string;
   readonly chainId: number;
   readonly deployer: string;
+  /** For a trial, the Unix time of its first deployment run, from which its parameters are derived. */
+  readonly trialStart?: number;
   /** A block before the first contract was deployed. The search for unrecorded contracts starts here. */
   readonly begun?: number;
   readonly contracts: Readonly<Partial<Record<ContractName, ContractDeployment>>>;

@@ -4,6 +4,7 @@
 // Runs the JSON-RPC server of `hardhat node` on the port given as the first argument. Using Hardhat as a library skips
 // the parts of that command that a local chain does not need: the CLI, the file watcher and the list of accounts.
 
+require("../exitWithParent.cjs");
 const { network, run } = require("hardhat");
 const { TASK_NODE_CREATE_SERVER } = require("hardhat/builtin-tasks/task-names");
 

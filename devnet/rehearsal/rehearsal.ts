@@ -58,7 +58,8 @@ async function runChain(signal: AbortSignal): Promise<void> {
   const environment = writeEnvironment(directory, {
     [`${prefix}_RPC`]: endpoint.url,
     [`${prefix}_DEPLOYMENT`]: join(directory, `${network}.json`),
-    ...(!isTestnet && { CUSTOM_CHAIN_ID: `${chainId}` }),
+    // A rehearsed trial must not replace the files of one on the public testnet.
+    ...(isTestnet ? { TRIAL_ROOT: directory } : { CUSTOM_CHAIN_ID: `${chainId}` }),
     REHEARSAL_NODE: node.url,
     DEPLOYER_KEY: deployer.privateKey,
     GUARDIAN_KEY: guardian.privateKey,

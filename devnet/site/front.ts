@@ -41,7 +41,7 @@ export interface Front {
   /** Reports to the web app that a startup step has finished. */
   done(step: (typeof STEPS)[number]): void;
   /** Starts forwarding `/rollup` to the site's sequencer, and all other requests to its web server. */
-  open(site: Upstreams, controls: Controls): Promise<void>;
+  open(site: Upstreams, controls?: Controls): Promise<void>;
   /** Reports to the web app that the chains' clocks were moved forward by `seconds`. */
   moved(seconds: number): void;
   stop(): Promise<void>;
@@ -50,12 +50,13 @@ export interface Front {
 /**
  * Rebuilds the web app if it is stale, and starts the local proxy.
  * @param port The preferred port, or 0 for any free port.
+ * @param name The site's name, which the web app shows while the site is starting.
  */
-export async function startFront(port = PORT): Promise<Front> {
+export async function startFront(port = PORT, name = NAME): Promise<Front> {
   const [chosen, appDirectory] = await Promise.all([freePort(port), ensureBuilt("web")]);
   const steps = STEPS.map((name) => ({ name, done: false }));
-  let network: Network = { state: "starting", name: NAME, stake: `${parseEther(`${LOCAL.stake}`)}`, steps };
-  let opened: { readonly site: Upstreams; readonly controls: Controls } | undefined;
+  let network: Network = { state: "starting", name, stake: `${parseEther(`${LOCAL.stake}`)}`, steps };
+  let opened: { readonly site: Upstreams; readonly controls: Controls | undefined } | undefined;
   const origin = `http://localhost:${chosen}`;
   const filesOrigin = `http://127.0.0.1:${chosen}`;
   const own = await buildWeb(

@@ -19,7 +19,7 @@ const ENTRY_POINTS: Readonly<Record<string, Readonly<Record<string, string>>>> =
     kzgThread: "relayer/layer2/kzg/kzgThread.ts",
     signatureThread: "relayer/layer2/signatures/signatureThread.ts",
   },
-  devnet: { start: "devnet/start.ts" },
+  devnet: { start: "devnet/start.ts", trial: "devnet/trial/trial.ts" },
 };
 
 /** Packages that the local network loads from `node_modules`, because they find their own files by path. */

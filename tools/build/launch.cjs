@@ -1,4 +1,4 @@
-// Entry point of `npm start`, `npm run relayer`, `npm run site` and `npm run build`. It rebuilds whatever is stale,
+// Entry point of `npm start` and of the scripts `trial`, `relayer`, `site` and `build`. It rebuilds whatever is stale,
 // and then runs the program in this same process, so that the program receives signals and owns the exit code.
 const { join } = require("node:path");
 const { pathToFileURL } = require("node:url");
@@ -8,6 +8,7 @@ const { TARGETS, ensureBuilt } = require("./targets.cjs");
 /** The targets that each command needs. A command's own script is in the first one. */
 const COMMANDS = {
   start: ["devnet", "web", "programs"],
+  trial: ["devnet", "programs"],
   relayer: ["programs"],
   site: ["programs", "web"],
   build: Object.keys(TARGETS),

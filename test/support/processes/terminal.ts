@@ -12,9 +12,12 @@ export class Terminal {
   readonly ended: Promise<readonly unknown[]>;
   private readonly shell;
 
-  constructor(folder: string, script: string) {
-    const options = { cwd: folder, env: plainEnvironment(), detached: true } as const;
-    this.shell = spawn("sh", ["-ec", script], { ...options, stdio: ["ignore", "pipe", "pipe"] });
+  /** @param typed What the user types, such as the answers to prompts. */
+  constructor(folder: string, script: string, environment: NodeJS.ProcessEnv = {}, typed = "") {
+    const env = { ...plainEnvironment(), ...environment };
+    this.shell = spawn("sh", ["-ec", script], { cwd: folder, env, detached: true });
+    // The script may end without reading its input.
+    this.shell.stdin.on("error", () => undefined).end(typed);
     for (const stream of [this.shell.stdout, this.shell.stderr]) {
       stream.on("data", (data: Buffer) => {
         this.output += data.toString();

@@ -1,0 +1,44 @@
+import { probeEndpoints, requireEndpoints, serving } from "../../runtime/chain/endpointProbe";
+import { RelayerError } from "../../runtime/errors";
+import { DeploymentError } from "../deploymentError";
+import type { Environment } from "../parameters/environment";
+import { RPC_SETTING, TRIAL_CHAIN_ID, testnetRpcUrls } from "./trialNetwork";
+
+/**
+ * Probes the trial's RPC endpoints, and prints what each of them lacks.
+ * @returns The URLs that the relayers can use.
+ * @throws `DeploymentError` if an endpoint serves another chain, or if none serves a method that a relayer needs.
+ */
+export async function requireTrialEndpoints(
+  environment: Environment,
+  say: (line: string) => void,
+  signal: AbortSignal,
+): Promise<readonly string[]> {
+  const options = { urls: testnetRpcUrls(environment), chainId: TRIAL_CHAIN_ID };
+  try {
+    const { urls, warnings } = await requireEndpoints(options, RPC_SETTING, signal);
+    for (const warning of warnings) say(`  ${warning}`);
+    say("RPC: finalized blocks, proofs and logs are available.");
+    return urls;
+  } catch (error) {
+    if (!(error instanceof RelayerError) || error.code !== "CONFIG_INVALID") throw error;
+    const problems = error.context.problems as readonly string[];
+    throw new DeploymentError(
+      `${problems.join("\n  ")}\nNothing was sent. Set ${RPC_SETTING} to one or more RPC URLs of BSC's testnet, ` +
+        "separated by commas. docs/guides/deploy/rpc-providers.md lists providers.",
+      { cause: error },
+    );
+  }
+}
+
+/**
+ * Chooses the endpoint for a program that uses only one. That is the first one that serves logs, or else the first one
+ * that works at all.
+ */
+export async function chooseEndpoint(urls: readonly string[], signal: AbortSignal): Promise<string> {
+  const [first = ""] = urls;
+  if (urls.length === 1 || !urls.every((url) => URL.canParse(url))) return first;
+  const { endpoints } = await probeEndpoints({ urls, chainId: TRIAL_CHAIN_ID, hasVotes: false }, signal);
+  const [best] = [...serving(endpoints, "logs"), ...serving(endpoints, "blocks")];
+  return best?.url ?? first;
+}

@@ -1,0 +1,72 @@
+import { rm } from "node:fs/promises";
+import { relative } from "node:path";
+import { formatEther, type Provider, type Wallet } from "ethers";
+import { DeploymentError } from "../../deploy/deploymentError";
+import { fileDeploymentStore } from "../../deploy/deploymentFile/deploymentFile";
+import { nodeErrorOf } from "../../deploy/rpcErrors";
+import { providerOf } from "../../deploy/transactions/sendAndConfirm";
+import { awaitPending } from "../../deploy/transactions/transactions";
+import { loadTrialAccounts, walletsOf } from "../../deploy/trial/trialAccounts";
+import { testnetRpcUrls, type TrialPaths } from "../../deploy/trial/trialNetwork";
+import { say } from "../say";
+import { connectTestnet, gasPriceOf, sendTrialStep } from "./testnet";
+
+/** The contracts that keep tBNB after a trial has ended, and why. */
+const HOLDERS = [
+  ["NodeStaking", "stakes, which are locked for two years"],
+  ["Rollup", "the sequencer's bond"],
+  ["RollupVault", "deposits on layer 2"],
+  ["Gateway", "delivery fees"],
+] as const;
+
+/**
+ * Sends the balances of all the trial's accounts to `to`, reports what stays in the contracts, and deletes the trial's
+ * data and deployment file. It needs only the trial key, which it keeps. Running it again continues where it stopped.
+ * @throws `DeploymentError` if a transfer does not succeed, in which case nothing is deleted.
+ */
+export async function endTrial(paths: TrialPaths, to: string, signal: AbortSignal): Promise<void> {
+  const provider = await connectTestnet(testnetRpcUrls(process.env), signal);
+  const accounts = await loadTrialAccounts(paths, provider);
+  const wallets = walletsOf(accounts);
+  const own = [...wallets, ...accounts.validators.map(({ signer }) => signer)];
+  if (own.some(({ address }) => address === to)) {
+    throw new DeploymentError(`--to ${to} is one of the trial's own accounts. Use the address of your wallet.`);
+  }
+  const gasPrice = await gasPriceOf(provider);
+  let returned = 0n;
+  for (const wallet of wallets) returned += await sweep(wallet, to, gasPrice);
+  say(`Returned ${formatEther(returned)} tBNB to ${to}.`);
+  await reportRemains(paths, provider);
+  await rm(paths.data, { recursive: true, force: true });
+  await rm(paths.deployment, { force: true });
+  say(`Deleted the trial's data. Its key remains in ${relative(".", paths.keystore)}, and a new trial will use it.`);
+}
+
+/** Sends an account's whole balance, less the gas. Returns the amount in wei, which is 0 if the gas would cost more. */
+async function sweep(wallet: Wallet, to: string, gasPrice: bigint): Promise<bigint> {
+  const provider = providerOf(wallet);
+  await awaitPending(wallet, { say });
+  const balance = await provider.getBalance(wallet);
+  if (balance === 0n) return 0n;
+  const gasLimit = await provider.estimateGas({ from: wallet.address, to, value: 1n }).catch((error: unknown) => {
+    throw new DeploymentError(`Cannot send tBNB to ${to} (${nodeErrorOf(error).message}). Check --to.`, {
+      cause: error,
+    });
+  });
+  const value = balance - gasLimit * gasPrice;
+  if (value <= 0n) return 0n;
+  await sendTrialStep(wallet, `Emptying ${wallet.address}`, { to, value, gasLimit }, gasPrice);
+  return value;
+}
+
+async function reportRemains({ deployment }: TrialPaths, provider: Provider): Promise<void> {
+  const deploymentFile = await fileDeploymentStore(deployment)
+    .load()
+    .catch(() => undefined);
+  if (deploymentFile === undefined) return say("Any stakes, bond and layer 2 deposits stay in the trial's contracts.");
+  for (const [name, reason] of HOLDERS) {
+    const address = deploymentFile.contracts[name]?.address;
+    const balance = address === undefined ? 0n : await provider.getBalance(address);
+    if (balance > 0n) say(`${formatEther(balance)} tBNB stays in ${name} at ${address}: ${reason}.`);
+  }
+}

@@ -1,0 +1,59 @@
+import { JsonRpcProvider, type Provider, type Signer, type TransactionReceipt } from "ethers";
+import { DeploymentError } from "../../deploy/deploymentError";
+import { lostEndpoint, nodeErrorOf } from "../../deploy/rpcErrors";
+import { BalancedProvider } from "../../deploy/transactions/balancedEndpoint";
+import type { Request, SendOptions } from "../../deploy/transactions/sendAndConfirm";
+import { sendStep } from "../../deploy/transactions/transactions";
+import { chooseEndpoint } from "../../deploy/trial/trialEndpoints";
+import { RPC_SETTING, TRIAL_CHAIN_ID } from "../../deploy/trial/trialNetwork";
+import { TRIAL_CONFIRMATIONS, requireTrialChain } from "../../deploy/trial/trialParameters";
+import { defaultMinGasPrice } from "../../protocol/chains";
+import { POLL_MS } from "../../sdk/chain/awaitReceipt";
+import { say } from "../say";
+
+/**
+ * Connects to the best of several RPC endpoints. Reads never return state from before a transaction that was confirmed
+ * through this provider, even if the endpoint is load-balanced.
+ * @throws `DeploymentError` if the endpoint does not respond, or serves any chain but BSC's testnet.
+ */
+export async function connectTestnet(urls: readonly string[], signal: AbortSignal): Promise<Provider> {
+  const url = await chooseEndpoint(urls, signal);
+  const options = { staticNetwork: true, batchMaxCount: 1, cacheTimeout: -1 };
+  const endpoint = new JsonRpcProvider(url, TRIAL_CHAIN_ID, options);
+  const chainId = await endpoint.send("eth_chainId", []).catch((error: unknown) => {
+    const reason = lostEndpoint(error) ?? nodeErrorOf(error).message;
+    throw new DeploymentError(`cannot reach the RPC endpoint (${reason}). Check the URL.`, { key: RPC_SETTING });
+  });
+  requireTrialChain(BigInt(chainId));
+  return new BalancedProvider(endpoint, POLL_MS);
+}
+
+/** Returns the gas price that the endpoint suggests, raised to the testnet's minimum, in wei. */
+export async function gasPriceOf(provider: Provider): Promise<bigint> {
+  const suggested = BigInt(await (provider as JsonRpcProvider).send("eth_gasPrice", []));
+  const min = defaultMinGasPrice(TRIAL_CHAIN_ID);
+  return suggested > min ? suggested : min;
+}
+
+/**
+ * Returns the options with which the trial sends the transactions of a step.
+ * @param step Precedes each line that is printed.
+ * @param gasPrice In wei.
+ */
+export function stepOptions(step: string, gasPrice: bigint): SendOptions {
+  return {
+    say: (line) => say(`${step}: ${line.trim()}`),
+    confirmations: TRIAL_CONFIRMATIONS,
+    fees: async () => ({ gasPrice }),
+  };
+}
+
+/** Sends the only transaction of a step, and throws a `DeploymentError` unless it succeeds. */
+export function sendTrialStep(
+  signer: Signer,
+  step: string,
+  request: Request,
+  gasPrice: bigint,
+): Promise<TransactionReceipt> {
+  return sendStep(signer, step, request, stepOptions(step, gasPrice));
+}

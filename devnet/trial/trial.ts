@@ -1,0 +1,58 @@
+import { Command, InvalidArgumentError } from "commander";
+import { getAddress, isAddress, parseUnits } from "ethers";
+import { DeploymentError } from "../../deploy/deploymentError";
+import { lostEndpoint, nodeErrorOf } from "../../deploy/rpcErrors";
+import { withTrialLock } from "../../deploy/trial/runningTrial";
+import { TRIAL_CHAIN_ID, trialPaths } from "../../deploy/trial/trialNetwork";
+import { defaultMinGasPrice } from "../../protocol/chains";
+import { INTERRUPTED, runAndExit } from "../runAndExit";
+import { endTrial } from "./endTrial";
+import { runTrial } from "./runTrial";
+
+// The entry point of `npm run trial`. See docs/tutorials/testnet-trial.md.
+
+/** Twice the testnet's minimum, which leaves room to replace a stuck transaction. */
+const DEFAULT_MAX_GAS_PRICE = 2n * defaultMinGasPrice(TRIAL_CHAIN_ID);
+
+function parseRecipient(value: string): string {
+  if (!isAddress(value) || BigInt(getAddress(value)) === 0n) {
+    throw new InvalidArgumentError("Expected the address of your own account, with a correct checksum.");
+  }
+  return getAddress(value);
+}
+
+function parseGasPrice(gwei: string): bigint {
+  if (!/^\d{1,3}(\.\d{1,9})?$/.test(gwei) || parseUnits(gwei, "gwei") < DEFAULT_MAX_GAS_PRICE) {
+    throw new InvalidArgumentError("Expected a price in gwei that is at least 0.2.");
+  }
+  return parseUnits(gwei, "gwei");
+}
+
+/** Prints an error without a stack trace. The full message of an ethers error has the RPC URL, so it is not printed. */
+function report(error: unknown): void {
+  const reason = lostEndpoint(error) ?? nodeErrorOf(error).message;
+  console.error(error instanceof DeploymentError ? error.message : `${reason}\nRun the command again to continue.`);
+  process.exitCode = 1;
+}
+
+runAndExit(async (signal) => {
+  const paths = trialPaths(process.env);
+  // Every step can be resumed, so there is nothing to finish until the validators run.
+  const quit = (): never => process.exit(INTERRUPTED);
+  signal.addEventListener("abort", quit);
+  const onReady = (): void => signal.removeEventListener("abort", quit);
+
+  const program = new Command("npm run trial --")
+    .description("Run a trial's four validators and its second chain, until Ctrl-C")
+    .option("--site", "also serve the web app", false)
+    .option("--max-gas-price <gwei>", "highest gas price that the validators pay (default: 0.2)", parseGasPrice)
+    .action(({ site, maxGasPrice = DEFAULT_MAX_GAS_PRICE }: { site: boolean; maxGasPrice?: bigint }) =>
+      withTrialLock(paths, () => runTrial({ paths, hasSite: site, maxGasPrice, onReady }, signal)),
+    );
+  program
+    .command("end")
+    .description("return the funds of all the trial's accounts, and delete its data")
+    .requiredOption("--to <address>", "account that receives the funds", parseRecipient)
+    .action(({ to }: { to: string }) => withTrialLock(paths, () => endTrial(paths, to, signal)));
+  await program.parseAsync().catch(report);
+});

@@ -1,0 +1,84 @@
+import { formatEther, parseEther, type Wallet } from "ethers";
+import { DeploymentError } from "../../deploy/deploymentError";
+import { providerOf } from "../../deploy/transactions/sendAndConfirm";
+import type { TrialAccounts } from "../../deploy/trial/trialAccounts";
+import { RESERVE_GAS } from "../../relayer/app/checks/balanceCheck";
+import { counted } from "../../protocol/counted";
+import { say } from "../say";
+import { sendTrialStep } from "./testnet";
+
+/** The sponsor's limits in `site.yaml`, in tBNB. They cover five players who share one IP address. */
+export const SPONSOR_LIMITS = { dailyGifts: 0.01, dailyGas: 0.001, maxFastWithdrawal: 0.005, ipPercent: 100 } as const;
+
+/** An account is topped up to `target` when its balance is below `min`. Both are in wei. */
+interface Budget {
+  readonly name: string;
+  readonly account: Wallet;
+  readonly min: bigint;
+  readonly target: bigint;
+}
+
+export interface FundingOptions {
+  readonly hasSite: boolean;
+  /** The gas price that the transfers pay, in wei. */
+  readonly gasPrice: bigint;
+  /** The highest gas price that the accounts may have to pay, in wei. */
+  readonly maxGasPrice: bigint;
+  /** A validator's stake, which equals the sequencer's bond, in wei. */
+  readonly stake: bigint;
+}
+
+/** Covers staking and registering, or opening several lanes. */
+const SETUP_GAS = 1_000_000n;
+
+function budgetsOf(accounts: TrialAccounts, { hasSite, maxGasPrice, stake }: FundingOptions): readonly Budget[] {
+  const setup = SETUP_GAS * maxGasPrice;
+  // `doctor` requires this balance of an account that sends transactions.
+  const reserve = RESERVE_GAS * maxGasPrice;
+  const sending = { min: reserve + setup, target: 2n * reserve };
+  const budgets = [
+    { name: "the multisig", account: accounts.multisig, min: setup, target: 4n * setup },
+    ...accounts.validators.flatMap(({ name, owner, sender }) => [
+      { name: `the owner of ${name}`, account: owner, min: stake + setup, target: 2n * (stake + setup) },
+      { name: `the sender of ${name}`, account: sender, ...sending },
+    ]),
+  ];
+  if (!hasSite) return budgets;
+  const { dailyGifts, maxFastWithdrawal } = SPONSOR_LIMITS;
+  const sponsored = parseEther(`${dailyGifts}`) + parseEther(`${maxFastWithdrawal}`);
+  return [
+    ...budgets,
+    { name: "the sequencer", account: accounts.sequencer, min: sending.min, target: stake + sending.target },
+    { name: "the sponsor", account: accounts.sponsor, min: sending.min, target: sponsored + sending.target },
+  ];
+}
+
+/**
+ * Tops up the trial's accounts from the trial key. It reads the balances first, so repeating it pays nothing twice.
+ * @throws `DeploymentError` with the missing amount, before anything is sent, if the trial key cannot pay for all.
+ */
+export async function fundAccounts(accounts: TrialAccounts, options: FundingOptions): Promise<void> {
+  const { deployer } = accounts;
+  const provider = providerOf(deployer);
+  const payments = [];
+  for (const { name, account, min, target } of budgetsOf(accounts, options)) {
+    const balance = await provider.getBalance(account);
+    if (balance >= min) continue;
+    const gasLimit = await provider.estimateGas({ to: account.address });
+    payments.push({ name, to: account.address, value: target - balance, gasLimit });
+  }
+  const sent = payments.reduce((sum, { value }) => sum + value, 0n);
+  // The trial key also publishes the epochs and pays for messages.
+  const gas = payments.reduce((sum, { gasLimit }) => sum + gasLimit, SETUP_GAS);
+  const missing = sent + gas * options.gasPrice - (await provider.getBalance(deployer));
+  if (missing > 0n) {
+    throw new DeploymentError(
+      `The trial key is short of ${formatEther(missing)} tBNB, so nothing was sent. Send at least that much to ` +
+        `${deployer.address}, and run the command again.`,
+    );
+  }
+  if (payments.length > 0) say(`Sending ${formatEther(sent)} tBNB to ${counted(payments.length, "account")}.`);
+  for (const { name, ...payment } of payments) {
+    await sendTrialStep(deployer, `Funding ${name}`, payment, options.gasPrice);
+  }
+}

@@ -1,0 +1,113 @@
+import { existsSync } from "node:fs";
+import { rm } from "node:fs/promises";
+import { relative } from "node:path";
+import { formatEther } from "ethers";
+import type { HardhatRuntimeEnvironment } from "hardhat/types";
+import { fileDeploymentStore, type DeploymentFile } from "../../deploy/deploymentFile/deploymentFile";
+import { awaitPending, pollFor } from "../../deploy/transactions/transactions";
+import { withTrialLock } from "../../deploy/trial/runningTrial";
+import { loadTrialAccounts } from "../../deploy/trial/trialAccounts";
+import { requireTrialEndpoints } from "../../deploy/trial/trialEndpoints";
+import { TRIAL_CHAIN_ID, TRIAL_NETWORK, trialPaths, type TrialPaths } from "../../deploy/trial/trialNetwork";
+import { TRIAL_BUDGET, trialParameters } from "../../deploy/trial/trialParameters";
+import { initKey } from "../../relayer/app/init/initKey";
+import { runDeployment } from "../deployment/runDeployment";
+import { openSession, withExplainedErrors, type Session } from "../session";
+import { namesAccount } from "../signers/accounts";
+import { TaskError } from "../taskError";
+import type { BuildArgs } from "../taskParams";
+import { submit } from "../transactions/submit";
+
+const FAUCET = "https://www.bnbchain.org/en/testnet-faucet";
+const FUNDING_POLL_MS = 2_000;
+const FUNDING_TIMEOUT_MS = 3_600_000;
+
+/**
+ * Implements `deploy --network trial`. It probes the RPC endpoints, creates the trial key, waits for its funds, and
+ * deploys the contracts with the trial's parameters. Running it again resumes where it stopped.
+ */
+export async function deployTrial(hre: HardhatRuntimeEnvironment, args: BuildArgs): Promise<DeploymentFile> {
+  if (args.deployment !== undefined) {
+    throw new TaskError(
+      "A trial's deployment file cannot be moved with --deployment. Set TRIAL_ROOT to a folder instead.",
+    );
+  }
+  const session = await openSession(hre, args);
+  const paths = trialPaths(process.env);
+  session.say("This is a trial on BSC testnet. One key on this machine controls everything.");
+  return withExplainedErrors(session, async () => {
+    const probing = requireTrialEndpoints(process.env, session.say, new AbortController().signal);
+    await session.waitFor("the RPC endpoints", probing);
+    const deploymentFile = await withTrialLock(paths, () => deployLocked(session, paths));
+    session.say("Next: npm run trial");
+    await session.said();
+    return deploymentFile;
+  });
+}
+
+async function deployLocked(session: Session, paths: TrialPaths): Promise<DeploymentFile> {
+  const store = fileDeploymentStore(paths.deployment);
+  const begun = await store.load();
+  if (begun === undefined && !existsSync(paths.keystore)) {
+    await initKey(paths.root, "trial");
+    session.say(`Created the trial key ${relative(".", paths.keystore)}.`);
+  }
+  const accounts = await loadTrialAccounts(paths, session.provider);
+  const deployer = accounts.deployer.address;
+  let trialStart = begun?.trialStart;
+  if (trialStart === undefined) {
+    await awaitFunds(session, deployer);
+    // Any databases belong to an earlier trial's contracts.
+    await rm(paths.data, { recursive: true, force: true });
+    trialStart = Number(await session.time());
+    await store.save({
+      network: TRIAL_NETWORK,
+      chainId: Number(TRIAL_CHAIN_ID),
+      deployer,
+      trialStart,
+      contracts: {},
+      lanes: [],
+      handedOver: false,
+    });
+  }
+  const parameters = trialParameters(session.chainId, accounts, trialStart);
+  return runDeployment(session, { account: accounts.deployer, parameters, isTrial: true });
+}
+
+/** Waits until the trial key holds the trial's budget. If the user has configured an account, offers to pay from it. */
+async function awaitFunds(session: Session, address: string): Promise<void> {
+  const { provider, say } = session;
+  const readMissing = async (): Promise<bigint> => TRIAL_BUDGET - (await provider.getBalance(address));
+  if ((await readMissing()) <= 0n) return;
+  if (namesAccount(process.env)) {
+    const hasPaid = await offerPayment(session, address, readMissing);
+    if (hasPaid) return;
+  }
+  let announced: bigint | undefined;
+  const isFunded = async (): Promise<true | undefined> => {
+    const missing = await readMissing();
+    if (missing <= 0n) return true;
+    if (announced === undefined) say(`The faucet at ${FAUCET} gives out tBNB.`);
+    if (missing !== announced)
+      say(`Send ${formatEther(missing)}${missing < TRIAL_BUDGET ? " more" : ""} tBNB to ${address}`);
+    announced = missing;
+    return undefined;
+  };
+  await pollFor("the funds", isFunded, { say, pollMs: FUNDING_POLL_MS, timeoutMs: FUNDING_TIMEOUT_MS });
+}
+
+/** Returns true if the user's account has paid what was missing. Otherwise, prints why it has not. */
+async function offerPayment(session: Session, to: string, readMissing: () => Promise<bigint>): Promise<boolean> {
+  try {
+    // An earlier run may have been stopped while its payment was pending.
+    await awaitPending(await session.signer(), { say: session.say });
+    const value = await readMissing();
+    if (value > 0n)
+      await submit(session, `Send ${formatEther(value)} tBNB to the trial key ${to}`, { to, data: "0x", value });
+    return true;
+  } catch (error) {
+    if (!(error instanceof TaskError)) throw error;
+    session.say(error.message);
+    return false;
+  }
+}
