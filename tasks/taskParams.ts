@@ -46,7 +46,7 @@ export function withCommonParams(definition: ConfigurableTaskDefinition): Config
 export function withSessionParams(definition: ConfigurableTaskDefinition): ConfigurableTaskDefinition {
   const setAction = definition.setAction.bind(definition);
   definition.setAction = (action) =>
-    setAction<Parameters<typeof action>[0]>((args, hre, runSuper) => trackRun(hre, () => action(args, hre, runSuper)));
+    setAction((args, hre, runSuper) => trackRun(hre, () => action(args, hre, runSuper)));
   return definition
     .addOptionalParam(
       "deployment",

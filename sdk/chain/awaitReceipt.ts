@@ -18,7 +18,7 @@ export interface SentTransaction {
 }
 
 export interface WaitOptions {
-  /** Prints the hash at once, and a reminder every 15 seconds. */
+  /** Prints the hash at once, and a reminder every 30 seconds. */
   readonly say?: ((line: string) => void) | undefined;
   /** The number of blocks to wait for, including the transaction's own. The default is 1. */
   readonly confirmations?: number;
@@ -45,7 +45,7 @@ export class UnconfirmedError extends Error {
 
 export const POLL_MS = 500;
 export const TIMEOUT_MS = 600_000;
-const REMINDER_MS = 15_000;
+const REMINDER_MS = 30_000;
 /** The nonce is checked less often than the receipt, because it rarely decides the outcome. */
 const POLLS_PER_NONCE_CHECK = 4;
 /** The number of polls for which a failure must persist, because a reorganization could still undo it. */

@@ -1,6 +1,7 @@
 import { expect } from "chai";
 import { ethers } from "hardhat";
 import { registerOperator } from "../../deploy/operators";
+import { errorOf } from "../support/expectError";
 import { attesters, deployHome, parts } from "../support/scenes/deployment";
 
 const GAS_PRICE = 5_000_000_000n;
@@ -20,7 +21,8 @@ describe("registerOperator", () => {
       if (++transactions === 2) throw new Error("the machine stopped");
       return { gasPrice: GAS_PRICE };
     };
-    await expect(registerOperator(deployment, registration, { fees })).to.be.rejectedWith("the machine stopped");
+    const stopped = await errorOf(registerOperator(deployment, registration, { fees }), Error);
+    expect(stopped.message).to.equal("the machine stopped");
     const staked = await deployment.nodeStaking!.lastPosition();
     await registerOperator(deployment, registration);
     expect(await deployment.nodeStaking!.lastPosition()).to.equal(staked);

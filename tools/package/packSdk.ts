@@ -62,6 +62,8 @@ const LINE_COMMENT = /^ *\/\/ .*\n/gm;
 const SHORTENABLE = /(?<=[,{])\n *|\n *(?=\})|^\n|^ +/gm;
 /** Matches a space next to punctuation that cannot merge with the token on the other side. */
 const OPTIONAL_SPACE = /(?<=[,;:=(){}&|]) | (?=[:(){}&|])|(?<=[\w\]"`]) (?=[-+*<>!?=[])|(?<=[-+*<>?\]]) (?=[\w["`])/g;
+/** Matches a semicolon before a closing brace, or before a line that starts with a word. */
+const OPTIONAL_SEMICOLON = /;(?=\}|\n[a-zA-Z_])/g;
 /** Matches indentation. It is stripped from type declarations, because editors format declarations themselves. */
 const INDENTATION = /^ +/gm;
 
@@ -138,7 +140,8 @@ async function compile(entries: readonly string[]): Promise<ReadonlySet<string>>
   for (const path of paths) {
     const code = readFileSync(path, "utf8").replace(DOC_COMMENT, "").replace(LINE_COMMENT, "");
     rmSync(path);
-    writeFileSync(numbered(path), withoutOptionalSpaces(path, compact(withShortLocals(mergeImports(numbered(code))))));
+    const short = compact(withShortLocals(mergeImports(numbered(code))));
+    writeFileSync(numbered(path), withoutOptionalSemicolons(withoutOptionalSpaces(path, short)));
   }
   const imports = Object.values(metafile.outputs).flatMap((output) => output.imports);
   return new Set(imports.filter(({ external }) => external === true).map(({ path }) => packageOf(path)));
@@ -186,6 +189,18 @@ function withoutOptionalSpaces(path: string, code: string): string {
   };
   visit(source);
   return code.replace(OPTIONAL_SPACE, (space, at: number) => (starts.has(at + 1) ? "" : space));
+}
+
+/** Removes the semicolons that JavaScript would insert by itself at the end of a module's statements. */
+function withoutOptionalSemicolons(code: string): string {
+  const ends = new Set<number>();
+  const kinds = [ts.isExpressionStatement, ts.isVariableStatement, ts.isReturnStatement, ts.isThrowStatement];
+  const visit = (node: ts.Node): void => {
+    if (kinds.some((isKind) => isKind(node))) ends.add(node.end);
+    node.forEachChild(visit);
+  };
+  visit(ts.createSourceFile("module.js", code, ts.ScriptTarget.Latest));
+  return code.replace(OPTIONAL_SEMICOLON, (semicolon, at: number) => (ends.has(at + 1) ? "" : semicolon));
 }
 
 /** Returns the package name of an import path, such as `@scure/bip39` for `@scure/bip39/wordlists/english.js`. */
