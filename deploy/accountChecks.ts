@@ -172,7 +172,7 @@ async function objectionTo(
 function cautionAbout({ need }: Setting, account: Located): string | undefined {
   if (need === "multisig" && hasSingleKey(account)) return "not a multisig, so one private key has full control.";
   if (account.kind === "unused" && need !== "key")
-    return "never used on this chain. A Safe must be created here first.";
+    return "never used on this chain. If you meant a Safe, create it here first.";
   if (account.kind === "contract") return "a contract that is not a Safe. Check that it can send transactions.";
   if (account.kind === "safe" && account.modules.length > 0) {
     return `a Safe with modules, which can act without the owners' signatures: ${account.modules.join(", ")}.`;
