@@ -20,8 +20,8 @@ import { explain } from "./explain";
 import { lostEndpoint } from "../deploy/rpcErrors";
 import type { BuildArgs, LogArgs } from "./taskParams";
 import { parseAccount } from "./parseValues";
-import type * as OpenTrial from "./trial/openTrial";
-import { persistentProvider, runOf } from "./transactions/taskRun";
+import type * as OpenTrial from "./openTrial";
+import { persistentProvider, runOf } from "./taskRun";
 import { waitForOf, type WaitFor } from "./waitFor";
 
 /**
@@ -94,7 +94,7 @@ export interface Session {
 }
 
 /** Loads the trial's code, which no other network needs. */
-const loadTrial = (): typeof OpenTrial => createRequire(__filename)("./trial/openTrial") as typeof OpenTrial;
+const loadTrial = (): typeof OpenTrial => createRequire(__filename)("./openTrial") as typeof OpenTrial;
 
 export async function openSession(hre: HardhatRuntimeEnvironment, args: BuildArgs): Promise<Session> {
   const waitFor = waitForOf(args);

@@ -1,6 +1,6 @@
 import { types } from "hardhat/config";
 import type { ConfigurableTaskDefinition } from "hardhat/types";
-import { trackRun } from "./transactions/taskRun";
+import { trackRun } from "./taskRun";
 
 /** Parameters of every task. */
 export interface CommonArgs {

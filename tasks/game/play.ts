@@ -11,7 +11,7 @@ import { TaskError } from "../taskError";
 import { withExplainedErrors, openSession, type Session } from "../session";
 import { withCommonParams, type CommonArgs } from "../taskParams";
 import { submit, eventIn } from "../transactions/submit";
-import { runOf } from "../transactions/taskRun";
+import { runOf } from "../taskRun";
 import type { Board, Position } from "./board";
 import { boardOf } from "./boards";
 import { openGames } from "./openGames";

@@ -1,15 +1,16 @@
-import { formatEther, type BaseContract, type TransactionReceipt } from "ethers";
+import { formatEther, type BaseContract, type Provider, type TransactionReceipt } from "ethers";
 import type { AbiTypes, ContractAbi, Decoded, EventFields, EventName } from "../../protocol/contractAbi";
-import { priceOf } from "../../deploy/transactions/gasPrice";
+import { feesOf, priceOf } from "../../deploy/transactions/gasPrice";
 import { TransactionRejected, sendAndConfirm } from "../../deploy/transactions/sendAndConfirm";
 import { LOCAL_POLL_MS } from "../../deploy/transactions/transactions";
+import { MAX_TRANSACTION_GAS, nativeSymbolOf } from "../../protocol/chains";
+import { counted } from "../../protocol/counted";
 import { withGasMargin } from "../../protocol/gasMargin";
 import { UnconfirmedError, type WaitOptions } from "../../sdk/chain/awaitReceipt";
 import { TaskError } from "../taskError";
 import type { TaskSigner } from "../signers/accounts";
 import { withExplainedErrors, type Session } from "../session";
-import { runOf } from "./taskRun";
-import { requireFunds } from "./requireFunds";
+import { runOf } from "../taskRun";
 
 export interface Call {
   readonly to: string;
@@ -23,6 +24,9 @@ export interface Call {
 }
 
 const LOCAL_WAIT: WaitOptions = { pollMs: LOCAL_POLL_MS, timeoutMs: 60_000 };
+const TRANSFER_GAS = 21_000n;
+/** The gas assumed for a contract call that a node will not simulate, because the sender lacks its value. */
+const UNKNOWN_CALL_GAS = 1_000_000n;
 
 /** Extracts the transaction fields of a call, dropping any extra fields that an SDK client added. */
 const requestOf = ({ to, data, value, gasLimit }: Call): Call => ({
@@ -43,8 +47,8 @@ export async function submit(session: Session, what: string, call: Call): Promis
   return withExplainedErrors(session, async () => {
     const { gasLimit = await estimated(signer, call) } = call;
     const fees = await session.fees?.();
-    const cost =
-      fees === undefined ? "" : `; its gas costs at most ${formatEther(gasLimit * priceOf(fees))} in the native token`;
+    const symbol = nativeSymbolOf(session.chainId);
+    const cost = fees === undefined ? "" : `; its gas costs at most ${formatEther(gasLimit * priceOf(fees))} ${symbol}`;
     await session.confirm(`${what}\n  as ${signer.address} on ${session.network} (chain ${session.chainId})${cost}`);
     const nonce = await session.nonce(signer);
     const options = { ...(!session.live && LOCAL_WAIT), say: session.say, fees: fees && (async () => fees) };
@@ -88,6 +92,45 @@ export async function submitAll(
   const receipts: TransactionReceipt[] = [];
   for (const { what, call } of calls) receipts.push(await submit(session, what, call));
   return receipts;
+}
+
+/**
+ * Checks that the sender's balance covers the values of all calls and the most that their gas can cost. Call it before
+ * the first of several steps, so that a task does not run out of funds halfway.
+ *
+ * @throws TaskError that names the missing amount.
+ */
+export async function requireFunds(session: Session, calls: readonly Call[]): Promise<void> {
+  if (calls.length === 0) return;
+  const { provider, chainId } = session;
+  const { address } = await session.signer();
+  await withExplainedErrors(session, async () => {
+    const balance = await provider.getBalance(address);
+    const gasPrice = priceOf(await (session.fees?.() ?? feesOf(provider, chainId)));
+    const value = calls.reduce((sum, call) => sum + (call.value ?? 0n), 0n);
+    // Most balances cover any transaction, which saves the estimates.
+    if (balance >= value + BigInt(calls.length) * MAX_TRANSACTION_GAS * gasPrice) return;
+    let needed = value;
+    for (const call of calls) needed += gasPrice * (await gasLimitOf(provider, address, balance, call));
+    if (balance >= needed) return;
+    const show = (wei: bigint): string => `${formatEther(wei)} ${nativeSymbolOf(chainId)}`;
+    throw new TaskError(
+      `${address} has insufficient funds for the gas and the value of ${counted(calls.length, "transaction")}. It ` +
+        `holds ${show(balance)}, but needs up to ${show(needed)}. Send it ${show(needed - balance)} more, and run ` +
+        "this command again.",
+    );
+  });
+}
+
+/** Predicts the gas limit with which a call will be sent. A node demands the funds for all of it in advance. */
+async function gasLimitOf(provider: Provider, from: string, balance: bigint, call: Call): Promise<bigint> {
+  const { to, data, value = 0n, gasLimit, minGasLimit = 0n } = call;
+  if (gasLimit !== undefined) return gasLimit;
+  const assumed = value > balance && data !== "0x" ? UNKNOWN_CALL_GAS : TRANSFER_GAS;
+  // A call that reverts has no estimate. Its simulation, which follows this check, explains the revert.
+  const estimate = await provider.estimateGas({ from, to, data, value }).catch(() => assumed);
+  const limit = withGasMargin(estimate);
+  return limit > minGasLimit ? limit : minGasLimit;
 }
 
 function unconfirmed(what: string, nonce: number, error: UnconfirmedError): TaskError {

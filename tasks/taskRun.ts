@@ -1,8 +1,8 @@
 import { setTimeout as delay } from "node:timers/promises";
 import type { Provider } from "ethers";
 import type { HardhatRuntimeEnvironment } from "hardhat/types";
-import { isRejectedCall, nodeErrorOf } from "../../deploy/rpcErrors";
-import { TaskError } from "../taskError";
+import { isRejectedCall, nodeErrorOf } from "../deploy/rpcErrors";
+import { TaskError } from "./taskError";
 
 /** What one run of a task has paid for so far. */
 export interface TaskRun {

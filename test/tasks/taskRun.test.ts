@@ -2,16 +2,16 @@ import { expect } from "chai";
 import { hexlify, randomBytes, type Provider, type Wallet } from "ethers";
 import hre, { ethers } from "hardhat";
 import type { HardhatRuntimeEnvironment } from "hardhat/types";
-import { openSession, withExplainedErrors, type Session } from "../../../tasks/session";
-import { submit } from "../../../tasks/transactions/submit";
-import { trackRun } from "../../../tasks/transactions/taskRun";
+import { openSession, withExplainedErrors, type Session } from "../../tasks/session";
+import { submit } from "../../tasks/transactions/submit";
+import { trackRun } from "../../tasks/taskRun";
 import {
   losing,
   refusing,
   startUnreliableEndpoint,
   type UnreliableEndpoint,
-} from "../../support/endpoints/unreliableEndpoint";
-import { afresh, errorMessageOf, run, running } from "../support";
+} from "../support/endpoints/unreliableEndpoint";
+import { afresh, errorMessageOf, run, running } from "./support";
 
 const RAW = "eth_sendRawTransaction";
 
