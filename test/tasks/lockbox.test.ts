@@ -8,6 +8,7 @@ import { encodeDelivery } from "../../protocol/crosschain/delivery";
 import { interoperableAddress } from "../../protocol/crosschain/message";
 import { findCounterpart } from "../../tasks/qsc/counterpart";
 import type { Session } from "../../tasks/session";
+import { waitForOf } from "../../tasks/waitFor";
 import { startInProcessEndpoint } from "../support/endpoints/inProcessEndpoint";
 import { RemoteChain } from "../support/contracts/crosschain";
 import { lockboxRolesOf } from "../support/contracts/lockbox";
@@ -108,7 +109,8 @@ describe("qsc:* tasks: lockbox for an existing ERC-20", () => {
     const { file } = await afresh(running);
     const home = await startInProcessEndpoint();
     const hre = { config: { networks: { custom: { url: home.url, chainId: Number(HOME) } } } };
-    const away = { hre, live: false, chainId: REMOTE_CHAIN, artifacts: testArtifacts } as unknown as Session;
+    const waitFor = waitForOf({ quiet: true });
+    const away = { hre, waitFor, live: false, chainId: REMOTE_CHAIN, artifacts: testArtifacts } as unknown as Session;
     const query = { named: undefined, chainId: HOME, symbol: "COS", token: counterpart };
     const environment = process.env;
     process.env = { ...environment, CUSTOM_DEPLOYMENT: file };
