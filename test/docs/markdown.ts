@@ -1,4 +1,4 @@
-import { readFile, readdir } from "node:fs/promises";
+import { readdir } from "node:fs/promises";
 import { posix } from "node:path";
 
 /** Folders with sources or documents. */
@@ -24,11 +24,4 @@ export async function projectFiles(): Promise<readonly string[]> {
 /** Returns the paths of all documents. */
 export async function documents(): Promise<readonly string[]> {
   return (await projectFiles()).filter((path) => path.endsWith(".md"));
-}
-
-/** Returns the commands in all `sh` blocks of a second-level section, each with the comment that follows it. */
-export async function commandsUnder(document: string, heading: string): Promise<readonly string[]> {
-  const section = (await readFile(document, "utf8")).split(`\n## ${heading}\n`)[1]?.split("\n## ")[0];
-  if (section === undefined) throw new Error(`${document} has no section "${heading}"`);
-  return [...section.matchAll(/```sh\n([\s\S]*?)```/g)].flatMap(([, block = ""]) => block.trimEnd().split("\n"));
 }

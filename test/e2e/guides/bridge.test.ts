@@ -3,7 +3,7 @@ import { expect } from "chai";
 import { startLocalNetwork, type LocalNetwork } from "../../../devnet/network";
 import { temporaryFolder } from "../../support/temporaryFolder";
 import { Terminal } from "../../support/processes/terminal";
-import { commandsUnder } from "../../docs/markdown";
+import { commandsUnder } from "../../support/commandsUnder";
 
 const DOCUMENT = "docs/guides/deploy/bridge-token.md";
 

@@ -18,7 +18,7 @@ import { freePort, nodeRpc } from "../../../devnet/nodes/nodes";
 import { startRelayerProcess, type RelayerProcess } from "../../../devnet/relayerProcess";
 import { interoperableAddress } from "../../../protocol/crosschain/message";
 import { keystoreAddress } from "../../../runtime/config/keystore";
-import { commandsUnder } from "../../docs/markdown";
+import { commandsUnder } from "../../support/commandsUnder";
 import { namedWallet } from "../../support/namedWallet";
 import { Terminal } from "../../support/processes/terminal";
 import { temporaryFolder } from "../../support/temporaryFolder";

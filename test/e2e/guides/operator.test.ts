@@ -9,7 +9,7 @@ import { fileDeploymentStore } from "../../../deploy/deploymentFile/deploymentFi
 import { startBscNode, type BscNode } from "../../../devnet/bsc/bscNode";
 import { freePort } from "../../../devnet/nodes/nodes";
 import { writeKeystore } from "../../../runtime/config/keystore";
-import { commandsUnder } from "../../docs/markdown";
+import { commandsUnder } from "../../support/commandsUnder";
 import { Terminal } from "../../support/processes/terminal";
 import { temporaryFolder } from "../../support/temporaryFolder";
 import { LONG_WAIT, until } from "../../support/until";

@@ -3,7 +3,7 @@ import { tmpdir } from "node:os";
 import { join, resolve } from "node:path";
 import { expect } from "chai";
 import { Terminal } from "../../support/processes/terminal";
-import { commandsUnder } from "../../docs/markdown";
+import { commandsUnder } from "../../support/commandsUnder";
 
 const REPOSITORY = resolve(__dirname, "../../..");
 const MAX_COMMANDS = 10;

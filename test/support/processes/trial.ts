@@ -6,7 +6,7 @@ import { connectContracts, type DeployedContracts } from "../../../deploy/deploy
 import { trialPaths, type TrialPaths } from "../../../deploy/trial/trialNetwork";
 import { startBscNode, type BscNode } from "../../../devnet/bsc/bscNode";
 import { NodeClient } from "../../../devnet/bsc/nodeClient";
-import { commandsUnder } from "../../docs/markdown";
+import { commandsUnder } from "../commandsUnder";
 import { listenForRpc, type RpcCall, type RpcServer } from "../endpoints/loopback";
 import { temporaryFolder } from "../temporaryFolder";
 import { Terminal } from "./terminal";
@@ -105,7 +105,7 @@ export class TrialUser {
   /** Runs the README's first command, and sends the 0.05 tBNB that it asks for. Returns its output. */
   async deploy(): Promise<string> {
     const terminal = this.open(this.commands.deploy);
-    await terminal.says("waiting for the funds");
+    await terminal.says("Waiting for the funds");
     const [, address = ""] = /Send 0\.05 tBNB to (0x\w{40})/.exec(terminal.output) ?? [];
     await this.setBalance(address, "0.05");
     this.fundedAt = performance.now();
