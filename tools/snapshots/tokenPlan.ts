@@ -1,14 +1,18 @@
+import { toBeHex } from "ethers";
 import { networkSettings } from "../../deploy/networkFile";
 import { EnvironmentReader } from "../../deploy/parameters/environment";
 import { PHASE_SECONDS, exposureOf, percentOfSupply } from "../../deploy/parameters/exposure";
 import { DAY } from "../../deploy/parameters/time";
 import { COS, LOCAL_START, RESERVES, VESTING_GROUPS, groupShareOf, readToken } from "../../deploy/parameters/token";
 import type { TokenParameters } from "../../deploy/parameters/token";
+import { counted } from "../../protocol/counted";
 import { capital, fenced } from "../docs/blocks";
 import { alignedTable, snapshotPage, withParts } from "../docs/generatedParts";
 
 const PAGE = "docs/concepts/economics.md";
 const EXPOSURE_DAYS = [0n, 30n, 90n, 180n, 365n, 730n, 1_460n, 2_920n];
+/** The network file leaves the beneficiaries open, and no figure depends on them. */
+const ANY_BENEFICIARIES = Object.fromEntries(VESTING_GROUPS.map((group) => [group.toUpperCase(), toBeHex(1, 20)]));
 
 interface Allocation {
   readonly purpose: string;
@@ -26,7 +30,7 @@ export function tokenPlanPage(): string {
   // The file leaves the start open. The page counts from the start, so any time gives the same figures.
   const start = `${LOCAL_START}`;
   const { settings } = networkSettings("bsc", { COS_START: start, RELEASE_START: start });
-  const token = readToken(new EnvironmentReader(settings));
+  const token = readToken(new EnvironmentReader({ ...settings, ...ANY_BENEFICIARIES }));
   return withParts(PAGE, { plan: planOf(token), exposure: exposureTable(token) });
 }
 
@@ -82,6 +86,5 @@ function millions(amount: bigint, minimumFractionDigits = 0): string {
 
 function period(seconds: bigint): string {
   const days = seconds / DAY;
-  const [count, unit] = days > 0n && days % 365n === 0n ? [days / 365n, "year"] : [days, "day"];
-  return `${count} ${unit}${count === 1n ? "" : "s"}`;
+  return days > 0n && days % 365n === 0n ? counted(days / 365n, "year") : counted(days, "day");
 }
