@@ -6,7 +6,7 @@ import { cautionAboutEndpoint } from "./deployment/endpointCaution";
 import { openLaunch } from "./deployment/openLaunch";
 import { runDeployment } from "./deployment/runDeployment";
 import { withSessionParams, type BuildArgs } from "./taskParams";
-import { deployTrial } from "./trial/deployTrial";
+import { deployTrial } from "./deployment/deployTrial";
 
 withSessionParams(
   task("deploy", "Deploys all contracts, opens the lanes and transfers the roles. Resumes an interrupted deployment"),

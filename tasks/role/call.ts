@@ -3,7 +3,7 @@ import { task } from "hardhat/config";
 import { checkCouncil } from "../../deploy/accountChecks";
 import { AccountRules } from "../../deploy/parameters/accounts";
 import { ROLLUP } from "../../protocol/abi/rollup";
-import { requirePoster } from "../layer2/contract/requirePoster";
+import { requirePoster } from "../requirePoster";
 import { networkParameters } from "../networkParameters";
 import { TaskError } from "../taskError";
 import { loadDeployed } from "../openDeployment";

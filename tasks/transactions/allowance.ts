@@ -6,8 +6,7 @@ import { contractError, formatRevert } from "../explain";
 import { signPermit } from "./permit";
 import { TaskError } from "../taskError";
 import type { Session } from "../session";
-import { requireFunds } from "./requireFunds";
-import { rehearse, submit, type Call } from "./submit";
+import { rehearse, requireFunds, submit, type Call } from "./submit";
 
 /** A payment, in BNB or an ERC-20 token, that a contract collects from the sender. */
 export interface Payment {

@@ -6,8 +6,7 @@ import { openCurrency } from "../../currency";
 import { openSession } from "../../session";
 import { TaskError } from "../../taskError";
 import { withCommonParams, type CommonArgs } from "../../taskParams";
-import { requireFunds } from "../../transactions/requireFunds";
-import { submit } from "../../transactions/submit";
+import { requireFunds, submit } from "../../transactions/submit";
 import { setFirstPrice } from "./firstPrice";
 import { SLIPPAGE_HELP, openRouter, parseSlippage, withRemedy } from "./openRouter";
 

@@ -1,6 +1,6 @@
 import { formatEther } from "ethers";
 import { task } from "hardhat/config";
-import { requirePoster } from "./requirePoster";
+import { requirePoster } from "../../requirePoster";
 import { openRollup } from "../layer2";
 import { TaskError } from "../../taskError";
 import { openSession } from "../../session";

@@ -1,6 +1,6 @@
-import { posterCodeProblem } from "../../../protocol/layer2/posterCode";
-import { withExplainedErrors, type Session } from "../../session";
-import { TaskError } from "../../taskError";
+import { posterCodeProblem } from "../protocol/layer2/posterCode";
+import { withExplainedErrors, type Session } from "./session";
+import { TaskError } from "./taskError";
 
 /** Throws a `TaskError` if the account has code, because the rollup would reject its batches. */
 export async function requirePoster(session: Session, account: string): Promise<void> {

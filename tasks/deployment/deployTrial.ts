@@ -7,11 +7,12 @@ import { fileDeploymentStore, type DeploymentFile } from "../../deploy/deploymen
 import { awaitPending, pollFor } from "../../deploy/transactions/transactions";
 import { withTrialLock } from "../../deploy/trial/runningTrial";
 import { loadTrialAccounts } from "../../deploy/trial/trialAccounts";
+import { loadTrialDeployment, requireOwnDeployment } from "../../deploy/trial/trialDeployment";
 import { requireTrialEndpoints } from "../../deploy/trial/trialEndpoints";
 import { TRIAL_CHAIN_ID, TRIAL_NETWORK, trialPaths, type TrialPaths } from "../../deploy/trial/trialNetwork";
 import { TRIAL_BUDGET, trialParameters } from "../../deploy/trial/trialParameters";
 import { initKey } from "../../relayer/app/init/initKey";
-import { runDeployment } from "../deployment/runDeployment";
+import { runDeployment } from "./runDeployment";
 import { openSession, withExplainedErrors, type Session } from "../session";
 import { namesAccount } from "../signers/accounts";
 import { TaskError } from "../taskError";
@@ -46,13 +47,13 @@ export async function deployTrial(hre: HardhatRuntimeEnvironment, args: BuildArg
 }
 
 async function deployLocked(session: Session, paths: TrialPaths): Promise<DeploymentFile> {
-  const store = fileDeploymentStore(paths.deployment);
-  const begun = await store.load();
+  const begun = await loadTrialDeployment(paths);
   if (begun === undefined && !existsSync(paths.keystore)) {
     await initKey(paths.root, "trial");
     session.say(`Created the trial key ${relative(".", paths.keystore)}.`);
   }
   const accounts = await loadTrialAccounts(paths, session.provider);
+  if (begun !== undefined) requireOwnDeployment(paths, begun, accounts);
   const deployer = accounts.deployer.address;
   let trialStart = begun?.trialStart;
   if (trialStart === undefined) {
@@ -60,7 +61,7 @@ async function deployLocked(session: Session, paths: TrialPaths): Promise<Deploy
     // Any databases belong to an earlier trial's contracts.
     await rm(paths.data, { recursive: true, force: true });
     trialStart = Number(await session.time());
-    await store.save({
+    await fileDeploymentStore(paths.deployment).save({
       network: TRIAL_NETWORK,
       chainId: Number(TRIAL_CHAIN_ID),
       deployer,
