@@ -13,9 +13,7 @@ import { validateParameters } from "./validateParameters";
 export interface DeploymentEvent {
   readonly step: string;
   /** `done` means that the step was already on chain. Other steps go through sending, mined and recorded. */
-  readonly phase: "done" | "sending" | "retrying" | "mined" | "recorded";
-  /** For `retrying`, the reason why the node has not accepted the transaction yet. */
-  readonly reason?: string;
+  readonly phase: "done" | "sending" | "mined" | "recorded";
   readonly transaction?: string;
   readonly gasUsed?: bigint;
   /** The fee that the transaction paid, in wei. */
@@ -32,7 +30,7 @@ export interface DeploymentOptions {
   /** Returns the compiler version and Git commit of a contract, which are stored with it in the deployment file. */
   readonly origin?: (name: ContractName) => Promise<Origin>;
   readonly observe?: (event: DeploymentEvent) => void | Promise<void>;
-  /** Prints the hash of each transaction as soon as it is sent, and what a long wait is for. */
+  /** Prints the hash of each transaction as soon as it is sent, each retry, and what a long wait is for. */
   readonly say?: SendOptions["say"];
   /** Returns the gas fees to offer for each transaction. If omitted, the signer chooses them. */
   readonly fees?: () => Promise<Fees>;
@@ -125,8 +123,7 @@ export class Run {
     done: () => Promise<boolean> = () => Promise.resolve(false),
   ): Promise<TransactionReceipt | undefined> {
     await this.observe({ step, phase: "sending" });
-    const onRetry = (reason: string): Promise<void> => this.observe({ step, phase: "retrying", reason });
-    const receipt = await sendStep(this.options.signer, step, transaction, { ...this.sending(), onRetry }).catch(
+    const receipt = await sendStep(this.options.signer, step, transaction, this.sending()).catch(
       async (error: unknown) => {
         if (!(await done())) throw error;
         return undefined;

@@ -1,5 +1,5 @@
 import { dataLength, formatEther, formatUnits, isError, type Provider } from "ethers";
-import { MAX_TRANSACTION_GAS, CREATE2_PROXY } from "../protocol/chains";
+import { MAX_TRANSACTION_GAS, CREATE2_PROXY, nativeSymbolOf } from "../protocol/chains";
 import type { AccountReport } from "./accountChecks";
 import { checkOnChain, requireValidGenesis } from "./chainChecks";
 import {
@@ -120,7 +120,7 @@ export async function preflight(options: PreflightOptions): Promise<Preflight> {
   const gasPrice = priceOf(await (options.fees?.() ?? feesOf(provider, chainId)));
   const balance = await provider.getBalance(deployer);
   const cost = gas * gasPrice;
-  requireBalance(deployer, balance, gas, gasPrice);
+  requireBalance(deployer, balance, gas, gasPrice, nativeSymbolOf(chainId));
   return {
     accounts,
     missing,
@@ -134,14 +134,13 @@ export async function preflight(options: PreflightOptions): Promise<Preflight> {
   };
 }
 
-function requireBalance(deployer: string, balance: bigint, gas: bigint, gasPrice: bigint): void {
+function requireBalance(deployer: string, balance: bigint, gas: bigint, gasPrice: bigint, symbol: string): void {
   const cost = gas * gasPrice;
   if (balance < cost) {
     throw new DeploymentError(
-      `The deployer ${deployer} holds ${formatEther(balance)} in native tokens, but the deployment may cost ` +
-        `${formatEther(cost)} (${gas} gas at ` +
-        `${formatUnits(gasPrice, "gwei")} gwei). Send it ${formatEther(cost - balance)} more, then run the ` +
-        `command again.`,
+      `The deployer ${deployer} holds ${formatEther(balance)} ${symbol}, but the deployment may cost ` +
+        `${formatEther(cost)} ${symbol} (${gas} gas at ${formatUnits(gasPrice, "gwei")} gwei). Send it ` +
+        `${formatEther(cost - balance)} ${symbol} more, then run the command again.`,
     );
   }
 }

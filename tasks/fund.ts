@@ -2,6 +2,7 @@ import { readFile } from "node:fs/promises";
 import { formatEther } from "ethers";
 import { task } from "hardhat/config";
 import * as z from "zod";
+import { nativeSymbolOf } from "../protocol/chains";
 import { address } from "../runtime/json";
 import { openSession } from "./session";
 import { TaskError } from "./taskError";
@@ -11,7 +12,7 @@ import { submitAll, type PlannedCall } from "./transactions/submit";
 /** Schema of a funding list, which maps each address to its target balance in wei. */
 const listSchema = z.record(address, z.string().regex(/^\d+$/).transform(BigInt));
 
-withCommonParams(task("fund", "Funds the new keys of an operator or a site with the BNB amounts that `init` listed"))
+withCommonParams(task("fund", "Funds the new keys of an operator or a site with the amounts that `init` listed"))
   .addParam("list", "Path of the funding list that `init` wrote, such as keys/site-funds.json")
   .setAction(async (args: CommonArgs & { readonly list: string }, hre): Promise<void> => {
     const wanted = await readFile(args.list, "utf8")
@@ -25,13 +26,14 @@ withCommonParams(task("fund", "Funds the new keys of an operator or a site with 
       });
     const session = await openSession(hre, args);
     const { provider } = session;
+    const symbol = nativeSymbolOf(session.chainId);
     const calls: PlannedCall[] = [];
     for (const [to, wei] of Object.entries(wanted)) {
       const value = wei - (await provider.getBalance(to));
       // Skip accounts that are in use, so that one that has already paid its stake or bond is not funded again.
       if ((await provider.getTransactionCount(to)) > 0) session.say(`Skipping ${to}: it has already sent transactions`);
-      else if (value <= 0n) session.say(`Skipping ${to}: it already has at least ${formatEther(wei)} BNB`);
-      else calls.push({ what: `Send ${formatEther(value)} BNB to ${to}`, call: { to, data: "0x", value } });
+      else if (value <= 0n) session.say(`Skipping ${to}: it already has at least ${formatEther(wei)} ${symbol}`);
+      else calls.push({ what: `Send ${formatEther(value)} ${symbol} to ${to}`, call: { to, data: "0x", value } });
     }
     await submitAll(session, calls);
   });

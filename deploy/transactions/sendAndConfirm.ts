@@ -29,8 +29,6 @@ export type Request = Pick<TransactionRequest, "gasLimit"> & {
 export interface SendOptions extends WaitOptions {
   /** Returns the gas fees to offer. If omitted, the signer chooses them. */
   readonly fees?: (() => Promise<Fees>) | undefined;
-  /** Called with the node's error message before each retry. By default, `say` prints the message. */
-  readonly onRetry?: (reason: string) => void | Promise<void>;
 }
 
 /** Thrown when a transaction pool has rejected a transaction, and waiting has not helped or cannot help. */
@@ -92,11 +90,7 @@ async function broadcast(
   signer: Signer,
   transaction: TransactionRequest & { readonly nonce: number },
   afterBlock: number,
-  {
-    say,
-    pollMs = POLL_MS,
-    onRetry = (reason) => say?.(`  not accepted yet (${reason}), so sending it again`),
-  }: SendOptions,
+  { say, pollMs = POLL_MS }: SendOptions,
 ): Promise<Pick<SentTransaction, "hash" | "error"> & { readonly nonce?: number }> {
   const isNonceUsed = async (block: number | "pending"): Promise<boolean> =>
     (await signer.getNonce(block).catch(() => 0)) > transaction.nonce;
@@ -136,7 +130,7 @@ async function broadcast(
       } else if (isLast) {
         throw kind === "signer" || kind === "reverted" ? error : new TransactionRejected(kind, message, error);
       }
-      await onRetry(message);
+      say?.(`  not accepted yet (${message}), so sending it again`);
     }
   }
 }

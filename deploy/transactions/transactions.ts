@@ -1,5 +1,6 @@
 import { setTimeout as delay } from "node:timers/promises";
 import type { Signer, TransactionReceipt } from "ethers";
+import { announceWait } from "../../sdk/announceWait";
 import { POLL_MS, TIMEOUT_MS, UnconfirmedError, type WaitOptions } from "../../sdk/chain/awaitReceipt";
 import { DeploymentError } from "../deploymentError";
 import { TransactionRejected, providerOf, sendAndConfirm, type Request, type SendOptions } from "./sendAndConfirm";
@@ -39,17 +40,26 @@ export async function awaitPending(signer: Signer, options: WaitOptions = {}): P
 }
 
 /**
- * Polls `read` through any errors until it returns a value, and says what it waits for if the first poll does not.
+ * Polls `read` through any errors until it returns a value, and says what it is waiting for if that takes long.
  * @throws `DeploymentError` at the deadline.
  */
-export async function pollFor<Result>(
+export function pollFor<Result>(
   what: string,
   read: () => Promise<Result | undefined>,
-  { say, pollMs = POLL_MS, timeoutMs = TIMEOUT_MS }: WaitOptions,
+  options: WaitOptions,
+): Promise<Result> {
+  const polling = pollSilently(what, read, options);
+  return options.say === undefined ? polling : announceWait(what, polling, options.say);
+}
+
+async function pollSilently<Result>(
+  what: string,
+  read: () => Promise<Result | undefined>,
+  { pollMs = POLL_MS, timeoutMs = TIMEOUT_MS }: WaitOptions,
 ): Promise<Result> {
   const deadline = performance.now() + timeoutMs;
   let cause: unknown;
-  for (let polls = 0; ; polls++) {
+  for (;;) {
     try {
       const found = await read();
       if (found !== undefined) return found;
@@ -59,7 +69,6 @@ export async function pollFor<Result>(
     if (performance.now() > deadline) {
       throw new DeploymentError(`Timed out waiting for ${what}. Run the command again to continue.`, { cause });
     }
-    if (polls === 0) say?.(`  waiting for ${what}`);
     await delay(pollMs);
   }
 }

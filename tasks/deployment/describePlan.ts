@@ -8,20 +8,22 @@ import { nativeSymbolOf } from "../../protocol/chains";
 /** Returns the lines that the deployer reviews. The accounts of a local chain are not worth listing. */
 export function describePlan(plan: Preflight, parameters: DeploymentParameters): readonly string[] {
   const { accounts, missing, present, gas, gasPrice, cost, expectedGas, expectedCost } = plan;
+  const symbol = nativeSymbolOf(parameters.chainId);
   const cautions = [...cautionsOf(parameters), ...accounts.cautions].map((caution) => `caution: ${caution}`);
   return [
     ...(parameters.live ? [...accounts.descriptions, ...cautions] : []),
     `${counted(missing.length, "contract")} to create, ${present.length} ${present.length === 1 ? "exists" : "exist"}`,
-    `about ${expectedGas} gas at ${formatUnits(gasPrice, "gwei")} gwei: ${formatEther(expectedCost)} native tokens; ` +
-      `at most ${gas} gas: ${formatEther(cost)} native tokens`,
+    `about ${expectedGas} gas at ${formatUnits(gasPrice, "gwei")} gwei: ${formatEther(expectedCost)} ${symbol}; ` +
+      `at most ${gas} gas: ${formatEther(cost)} ${symbol}`,
   ];
 }
 
 /** Returns the action to confirm, with the accounts that pay for it and that receive the roles. */
 export function fullQuestion({ balance }: Preflight, parameters: DeploymentParameters, deployer: string): string {
   const { network, chainId, multisig, guardian, council } = parameters;
+  const symbol = nativeSymbolOf(chainId);
   return (
-    `Deploy on ${network} (chain ${chainId}) from ${deployer} (balance: ${formatEther(balance)} native tokens). ` +
+    `Deploy on ${network} (chain ${chainId}) from ${deployer} (balance: ${formatEther(balance)} ${symbol}). ` +
     `Roles go to the multisig ${multisig} and the guardian ${guardian}. The security council is ${council}`
   );
 }

@@ -15,6 +15,7 @@ import { checkExposure } from "../../deploy/parameters/exposure";
 import { preflight, type Preflight } from "../../deploy/preflight";
 import { readRoleTable } from "../../deploy/roles/roleTable";
 import { feesOf, noMoreThan } from "../../deploy/transactions/gasPrice";
+import { nativeSymbolOf } from "../../protocol/chains";
 import { withExplainedErrors, type Session } from "../session";
 import type { TaskSigner } from "../signers/accounts";
 import { TaskError } from "../taskError";
@@ -61,7 +62,7 @@ export function runDeployment(session: Session, request: DeploymentRequest): Pro
         deploymentStore: isTemporary ? memoryDeploymentStore() : fileDeploymentStore(path),
         artifacts,
         observe: (event) => progress.observe(event),
-        say: session.live ? say : undefined,
+        say: session.live ? (line) => progress.note(line) : undefined,
         ...(!isTrial && { origin: buildOrigin(buildCompilations(session.hre.config.paths.artifacts)) }),
         fees: noMoreThan(plan.gasPrice, fees),
       });
@@ -70,8 +71,8 @@ export function runDeployment(session: Session, request: DeploymentRequest): Pro
     if (!isTrial) for (const line of addressTable(deploymentFile)) say(line);
     await checkRoles({ ...session, provider: signer.provider ?? provider }, parameters, deploymentFile);
     say(
-      `${progress.gasUsed} gas used, ${formatEther(progress.paid)} native tokens paid. Deployer ` +
-        `${deploymentFile.deployer} holds no role.`,
+      `${progress.gasUsed} gas used, ${formatEther(progress.paid)} ${nativeSymbolOf(session.chainId)} paid. ` +
+        `Deployer ${deploymentFile.deployer} holds no role.`,
     );
     say(isTemporary ? "Not saved: the in-process chain is temporary" : `Deployment saved to ${path}`);
     await session.said();

@@ -97,7 +97,7 @@ describe("preflight: checks before a deployment", () => {
     const deployer = new Wallet(id("a poor deployer"), ethers.provider);
     await setBalance(deployer.address, 1n);
     const message = await errorMessageOf(check(await businessParameters(), { deployer }));
-    expect(message).to.contain("holds 0.000000000000000001 in native tokens").and.contain("Send it");
+    expect(message).to.contain("holds 0.000000000000000001 BNB").and.contain("Send it");
   });
 
   it("rejects a mismatched chain ID, and a multisig that is the deployer itself", async () => {

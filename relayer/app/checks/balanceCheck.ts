@@ -1,4 +1,5 @@
 import { formatEther } from "ethers";
+import { nativeSymbolOf } from "../../../protocol/chains";
 import type { Clock } from "../../../runtime/ports";
 import type { BalanceRepository, BalanceSample } from "../../store/repositories/balanceRepository";
 import type { ChainAccess } from "../chainAccess";
@@ -63,7 +64,7 @@ export function balanceCheck(access: ChainAccess, account: string, { balances, c
       const earlier = stored.filter(({ at }) => at <= now.at);
       const leftMs = timeLeftMs([...earlier, now]);
       const state = `has ${formatEther(now.balance)}, and ${describeTimeLeft(leftMs)}`;
-      const message = `the sender on ${subject} ${state}. Send native tokens to ${account} to pay for gas.`;
+      const message = `the sender on ${subject} ${state}. Send ${nativeSymbolOf(chainId)} to ${account} to pay for gas.`;
       const isLow = now.balance < min;
       return {
         summary: `sender ${account} ${state}`,

@@ -1,4 +1,5 @@
 import { computeAddress, formatEther, formatUnits } from "ethers";
+import { nativeSymbolOf } from "../../../protocol/chains";
 import type { RelayerConfig } from "../../config/config";
 import { ChainAccess } from "../chainAccess";
 import {
@@ -59,7 +60,7 @@ export async function keyFindings(config: RelayerConfig, keys: KeyOptions, signa
         await find(
           chain.name,
           "has enough funds in the sender account",
-          `Send native tokens to ${address} to pay for gas.`,
+          `Send ${nativeSymbolOf(chain.chainId)} to ${address} to pay for gas.`,
           async () => {
             const balance = await new ChainAccess(chain).balance(address, signal);
             const min = chain.maxGasPrice * RESERVE_GAS;

@@ -1,5 +1,6 @@
 import { formatEther } from "ethers";
 import { NODE_STAKING } from "../../../protocol/abi/nodeStaking";
+import { nativeSymbolOf } from "../../../protocol/chains";
 import { configError } from "../../../runtime/config/settings";
 import { httpUrl } from "../../config/configSchema";
 import { keystoreVariables, shellWord, shown, startStep, taskOptions } from "./commandText";
@@ -32,6 +33,7 @@ export async function initValidator(
       `--keystore ${shown(signer.keystore)}`,
       ...(signer.passwordFile === undefined ? [] : [`--password-file ${shown(signer.passwordFile)}`]),
     ];
+    const stake = `${formatEther(price)} ${nativeSymbolOf(access.config.chainId)}`;
     const stakeAndGas = price + access.config.maxGasPrice * REGISTRATION_GAS;
     return {
       settings: {
@@ -47,7 +49,7 @@ export async function initValidator(
         peers: { fromRegistry: true },
       },
       funds: [
-        { key: owner, wei: stakeAndGas, use: `a stake of ${formatEther(price)} BNB, locked for two years, plus gas` },
+        { key: owner, wei: stakeAndGas, use: `a stake of ${stake}, locked for two years, plus gas` },
         { key: sender, wei: gasMoney(access), use: "gas" },
       ],
       steps: [

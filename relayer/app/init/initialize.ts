@@ -3,7 +3,7 @@ import { writeFile } from "node:fs/promises";
 import { dirname, join, relative, resolve } from "node:path";
 import { ZeroHash, formatEther } from "ethers";
 import { stringify } from "yaml";
-import { isBsc } from "../../../protocol/chains";
+import { isBsc, nativeSymbolOf } from "../../../protocol/chains";
 import { recentEpochBlock } from "../../../runtime/chain/finality/recentEpochBlock";
 import { configError } from "../../../runtime/config/settings";
 import { readDeploymentFile, type Deployed } from "../../config/deploymentFile";
@@ -115,12 +115,13 @@ export async function initialize(
     flag: "wx",
     mode: 0o600,
   });
+  const symbol = nativeSymbolOf(home.chain.chainId);
   const all = [
     `Compare the hash of block ${block.number} with two sources that are independent of each other and of your ` +
       `RPC providers, such as two block explorers. The ${name} trusts this block. If they do not show the hash ` +
       `below, delete ${config} and run init again with other RPC URLs:\n${block.hash}`,
     [
-      "Send these amounts of BNB from any wallet, or run the task below to pay from the account in KEYSTORE:",
+      `Send these amounts of ${symbol} from any wallet, or run the task below to pay from the account in KEYSTORE:`,
       ...funds.map(({ key, wei, use }) => `${formatEther(wei)} to the ${key.name} ${key.address}, for ${use}`),
       `npx hardhat fund ${taskOptions(options)} --list ${shown(list)}`,
     ].join("\n"),

@@ -63,8 +63,8 @@ describe("prepareSite (site startup)", () => {
   ): Promise<SiteConfig> {
     const place = async (more = {}) => ({ port: await freePort(), ...more });
     return siteOf({
-      chains: [{ ...hardhatChain(deploymentFile, endpoint.url), ...chain }],
-
+      // The endpoint alters the latest block, whose hash therefore cannot be verified.
+      chains: [{ ...hardhatChain(deploymentFile, endpoint.url), finality: "finalized", ...chain }],
       web: await place({ appDirectory: "." }),
       monitor: await place(),
       indexer: await place(),
@@ -178,7 +178,7 @@ describe("prepareSite (site startup)", () => {
     const underfunded = await rejection(config).finally(() => setBalance(SEQUENCER.address, balance));
     expect(underfunded).to.contain(`send ${SEQUENCER.address}`);
     await setBalance(sponsor.address, 0);
-    expect(await rejection(config)).to.contain(`Send native tokens to ${sponsor.address}`);
+    expect(await rejection(config)).to.contain(`Send BNB to ${sponsor.address}`);
   });
 
   it("reports a stopped site, a missing bond, low balances, too few spare validators and an overdue batch in its status", async () => {

@@ -26,8 +26,7 @@ describe("deploy task: command line", () => {
     const first = await hardhat(["deploy", "--no-compile", ...common], environment);
     expect(first.code, first.output).to.equal(0);
     expect(first.output).to.match(/Gateway\s+0x[0-9a-fA-F]{40}/);
-    const [, announced, paid] =
-      /at most \d+ gas: ([\d.]+) native tokens[^]* ([\d.]+) native tokens paid/.exec(first.output) ?? [];
+    const [, announced, paid] = /at most \d+ gas: ([\d.]+) BNB[^]* ([\d.]+) BNB paid/.exec(first.output) ?? [];
     expect(Number(paid)).to.be.above(0).and.at.most(Number(announced));
 
     const second = await hardhat(["deploy", "--no-compile", ...common], environment);

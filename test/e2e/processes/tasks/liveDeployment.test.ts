@@ -84,7 +84,7 @@ describe("deploy task: on a chain with BSC's rules", () => {
 
     const underfunded = await task("deploy");
     expect(underfunded.code, underfunded.output).to.equal(1);
-    expect(underfunded.output).to.contain(`${deployer.address} holds 0.0 in native tokens`);
+    expect(underfunded.output).to.contain(`${deployer.address} holds 0.0 tBNB`);
     expect(await provider.getTransactionCount(deployer.address)).to.equal(0);
 
     await node.rpc("anvil_setBalance", [deployer.address, toQuantity(parseEther("10"))]);
@@ -106,13 +106,13 @@ describe("deploy task: on a chain with BSC's rules", () => {
     );
     expect(await provider.getTransactionCount(deployer.address)).to.equal(0);
 
-    const killed = await task("deploy", "create AccessManager: ");
+    const killed = await task("deploy", "[2/");
     expect(killed.code, killed.output).to.equal(null);
     const done = await task("deploy");
     expect(done.code, done.output).to.equal(0);
     expect(done.output)
       .to.match(/, [12] exist/)
-      .and.not.match(/create AccessManager: \d+ gas/);
+      .and.not.match(/create AccessManager: waiting/);
     expect(done.output).to.contain("holds no role");
 
     const deploymentFile = JSON.parse(await readFile(file, "utf8")) as DeploymentFile;
@@ -157,7 +157,7 @@ describe("deploy task: on a chain with BSC's rules", () => {
     const message = ["--deployment", file, "--yes", "--chain", "56", "--to", account("recipient")];
     const sent = await hardhat(["qcp:send", "--network", "bscTestnet", ...message], environment);
     expect(sent.code, sent.output).to.equal(0);
-    expect(sent.output).to.match(/its gas costs at most 0\.0000\d+ in the native token/);
+    expect(sent.output).to.match(/its gas costs at most 0\.0000\d+ tBNB/);
 
     const strictly = { BSC_TESTNET_RPC: strict.url };
     const fees = ["--deployment", file, "--contract", "Gateway", "--function", "setFees", "--args", "56,[1,2,3]"];
