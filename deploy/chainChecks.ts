@@ -1,13 +1,10 @@
 import type { Provider } from "ethers";
 import { checkAccounts, type AccountReport } from "./accountChecks";
 import { validateExternal } from "./deploymentFile/external";
+import { MAX_VALIDITY_SECONDS } from "./operators";
 import type { DeploymentParameters } from "./parameters";
 import type { AccountRules } from "./parameters/accounts";
 import type { Report } from "./parameters/problems";
-import { DAY } from "./parameters/time";
-
-/** The longest time for which an epoch can be valid, in seconds. Mirrors `Quorum.MAX_VALIDITY`. */
-const MAX_VALIDITY = 7n * DAY;
 
 /**
  * Looks up the addresses in the parameters on the chain, and passes each problem to `rules.report`. It needs neither a
@@ -35,7 +32,7 @@ export async function requireValidGenesis(
 ): Promise<void> {
   if (registry !== undefined) return;
   const now = BigInt((await provider.getBlock("latest"))?.timestamp ?? 0);
-  if (genesis.validUntil > now && genesis.validUntil <= now + MAX_VALIDITY) return;
+  if (genesis.validUntil > now && genesis.validUntil <= now + MAX_VALIDITY_SECONDS) return;
   const why = genesis.validUntil > now ? "more than 7 days ahead" : "in the past";
   report(
     "GENESIS_VALID_UNTIL",

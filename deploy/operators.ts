@@ -142,16 +142,18 @@ async function sendWithMargin(
 export async function publishEpoch(registry: Registry, caller: Signer, options: SendOptions = {}): Promise<Rotation> {
   const call = await registry.publishEpoch.populateTransaction();
   const { blockNumber: blockTag } = await sendWithMargin(caller, "publish the epoch", call, options);
-  const read = async (): Promise<Rotation> => {
-    const epoch = await registry.latestEpoch({ blockTag });
-    const { validUntil, signers } = await registry.epochRecord(epoch, { blockTag });
-    return { epoch, validUntil, signers: [...signers] };
-  };
-  return pollFor("the RPC endpoint to return the published epoch", read, options);
+  return pollFor("the RPC endpoint to return the published epoch", () => latestEpochOf(registry, blockTag), options);
 }
 
-/** The longest time for which a gateway allows an epoch to be valid. */
-const MAX_VALIDITY_SECONDS = 7n * 86_400n;
+/** Reads the registry's latest epoch, as of the given block. */
+export async function latestEpochOf(registry: Registry, blockTag: number | "latest" = "latest"): Promise<Rotation> {
+  const epoch = await registry.latestEpoch({ blockTag });
+  const { validUntil, signers } = await registry.epochRecord(epoch, { blockTag });
+  return { epoch, validUntil, signers: [...signers] };
+}
+
+/** The longest time for which a gateway allows an epoch to be valid. Mirrors `Quorum.MAX_VALIDITY`. */
+export const MAX_VALIDITY_SECONDS = 7n * 86_400n;
 
 /**
  * Returns the epoch with which a remote chain's gateway can be deployed. The expiry is capped at the maximum validity

@@ -4,14 +4,13 @@ import { setTimeout as delay } from "node:timers/promises";
 import { formatUnits, type Provider } from "ethers";
 import { DeploymentError } from "../../deploy/deploymentError";
 import { connectContracts } from "../../deploy/deploymentFile/deployedContracts";
-import { fileDeploymentStore } from "../../deploy/deploymentFile/deploymentFile";
 import { firstBlockOf, logHistoryOf } from "../../deploy/logHistory";
 import { awaitPending } from "../../deploy/transactions/transactions";
 import type { RunningTrial } from "../../deploy/trial/runningTrial";
 import { loadTrialAccounts } from "../../deploy/trial/trialAccounts";
+import { loadTrialDeployment, requireOwnDeployment } from "../../deploy/trial/trialDeployment";
 import { requireTrialEndpoints } from "../../deploy/trial/trialEndpoints";
 import { DEPLOY_TRIAL, TRIAL_CHAIN_ID, type TrialPaths } from "../../deploy/trial/trialNetwork";
-import { TRIAL_STAKE } from "../../deploy/trial/trialParameters";
 import { recentEpochBlock } from "../../runtime/chain/finality/recentEpochBlock";
 import { useFastKeccak } from "../../runtime/fastKeccak";
 import { announceWait } from "../../sdk/announceWait";
@@ -52,13 +51,14 @@ const READY_TIMEOUT_MS = 600_000;
 export async function runTrial(options: TrialOptions, signal: AbortSignal): Promise<void> {
   const { paths, hasSite, maxGasPrice } = options;
   await useFastKeccak();
-  const deploymentFile = await fileDeploymentStore(paths.deployment).load();
+  const deploymentFile = await loadTrialDeployment(paths);
   if (deploymentFile?.handedOver !== true) {
     throw new DeploymentError(`The trial is not deployed yet, or not completely. Run: ${DEPLOY_TRIAL}`);
   }
   const urls = await announceWait("the RPC endpoints", requireTrialEndpoints(process.env, say, signal), say);
   const provider = await connectTestnet(urls, signal);
   const accounts = await loadTrialAccounts(paths, provider);
+  requireOwnDeployment(paths, deploymentFile, accounts);
   const artifacts = await currentArtifacts(say);
   const contracts = (await connectContracts(deploymentFile, provider, artifacts)) as HomeContracts;
   const home = { contracts, accounts, artifacts, deployment: paths.deployment };
@@ -104,15 +104,9 @@ export async function runTrial(options: TrialOptions, signal: AbortSignal): Prom
   }
 }
 
-/** Throws unless the deployment file belongs to this key and this chain. Warns if its first logs have been pruned. */
-async function checkDeployment({ contracts, accounts, deployment }: Home, provider: Provider): Promise<void> {
+/** Throws unless the deployment file belongs to this chain. Warns if its first logs have been pruned. */
+async function checkDeployment({ contracts, deployment }: Home, provider: Provider): Promise<void> {
   const { deploymentFile, gateway, accessManager } = contracts;
-  if (deploymentFile.deployer !== accounts.deployer.address) {
-    throw new DeploymentError(
-      `${deployment} was deployed by ${deploymentFile.deployer}, which is not the trial key. Restore that key, or ` +
-        `delete the file and run: ${DEPLOY_TRIAL}`,
-    );
-  }
   if ((await provider.getCode(gateway)) === "0x") {
     throw new DeploymentError(
       `The contracts in ${deployment} do not exist on this chain. Check the RPC URL, or delete the file and run: ` +
@@ -146,7 +140,7 @@ async function prepareChains(
   const lanes = await contracts.gateway.laneChainIds();
   const chainId = unusedChainId(lanes);
   await recordMissedLanes(home, lanes);
-  await fundAccounts(accounts, { hasSite, gasPrice, maxGasPrice, stake: TRIAL_STAKE });
+  await fundAccounts(accounts, { hasSite, gasPrice, maxGasPrice });
 
   const publicUrls = await Promise.all(
     validators.map((validator) => registerValidator(contracts, validator, gasPrice)),

@@ -2,6 +2,7 @@ import { formatEther, parseEther, type Wallet } from "ethers";
 import { DeploymentError } from "../../deploy/deploymentError";
 import { providerOf } from "../../deploy/transactions/sendAndConfirm";
 import type { TrialAccounts } from "../../deploy/trial/trialAccounts";
+import { TRIAL_STAKE } from "../../deploy/trial/trialParameters";
 import { RESERVE_GAS } from "../../relayer/app/checks/balanceCheck";
 import { counted } from "../../protocol/counted";
 import { say } from "../say";
@@ -24,22 +25,21 @@ export interface FundingOptions {
   readonly gasPrice: bigint;
   /** The highest gas price that the accounts may have to pay, in wei. */
   readonly maxGasPrice: bigint;
-  /** A validator's stake, which equals the sequencer's bond, in wei. */
-  readonly stake: bigint;
 }
 
 /** Covers staking and registering, or opening several lanes. */
 const SETUP_GAS = 1_000_000n;
 
-function budgetsOf(accounts: TrialAccounts, { hasSite, maxGasPrice, stake }: FundingOptions): readonly Budget[] {
+function budgetsOf(accounts: TrialAccounts, { hasSite, maxGasPrice }: FundingOptions): readonly Budget[] {
   const setup = SETUP_GAS * maxGasPrice;
+  const staking = TRIAL_STAKE + setup;
   // `doctor` requires this balance of an account that sends transactions.
   const reserve = RESERVE_GAS * maxGasPrice;
   const sending = { min: reserve + setup, target: 2n * reserve };
   const budgets = [
     { name: "the multisig", account: accounts.multisig, min: setup, target: 4n * setup },
     ...accounts.validators.flatMap(({ name, owner, sender }) => [
-      { name: `the owner of ${name}`, account: owner, min: stake + setup, target: 2n * (stake + setup) },
+      { name: `the owner of ${name}`, account: owner, min: staking, target: 2n * staking },
       { name: `the sender of ${name}`, account: sender, ...sending },
     ]),
   ];
@@ -48,7 +48,7 @@ function budgetsOf(accounts: TrialAccounts, { hasSite, maxGasPrice, stake }: Fun
   const sponsored = parseEther(`${dailyGifts}`) + parseEther(`${maxFastWithdrawal}`);
   return [
     ...budgets,
-    { name: "the sequencer", account: accounts.sequencer, min: sending.min, target: stake + sending.target },
+    { name: "the sequencer", account: accounts.sequencer, min: sending.min, target: TRIAL_STAKE + sending.target },
     { name: "the sponsor", account: accounts.sponsor, min: sending.min, target: sponsored + sending.target },
   ];
 }
@@ -73,7 +73,7 @@ export async function fundAccounts(accounts: TrialAccounts, options: FundingOpti
   const missing = sent + gas * options.gasPrice - (await provider.getBalance(deployer));
   if (missing > 0n) {
     throw new DeploymentError(
-      `The trial key is short of ${formatEther(missing)} tBNB, so nothing was sent. Send at least that much to ` +
+      `The trial key needs ${formatEther(missing)} tBNB more, so nothing was sent. Send at least that much to ` +
         `${deployer.address}, and run the command again.`,
     );
   }

@@ -5,10 +5,11 @@ import { stringify } from "yaml";
 import type { ContractTypes } from "../../deploy/contracts";
 import { DeploymentError } from "../../deploy/deploymentError";
 import type { DeployedContracts } from "../../deploy/deploymentFile/deployedContracts";
-import { publishEpoch, registerOperator } from "../../deploy/operators";
+import { latestEpochOf, publishEpoch, registerOperator } from "../../deploy/operators";
 import { providerOf } from "../../deploy/transactions/sendAndConfirm";
 import type { TrialValidator } from "../../deploy/trial/trialAccounts";
 import type { Rotation } from "../../protocol/crosschain/header";
+import { OPERATOR_STATUS } from "../../relayer/cassini/operatorStatus";
 import { writeKeystore } from "../../runtime/config/keystore";
 import { freePort } from "../nodes/nodes";
 import { startRelayerProcess, type RelayerProcess } from "../relayerProcess";
@@ -19,8 +20,6 @@ type Registry = ContractTypes["ValidatorRegistry"];
 /** The home chain's contracts. */
 export type HomeContracts = DeployedContracts & { readonly validatorRegistry: Registry };
 
-/** The value of `OperatorStatus.Active` in `ValidatorRegistry`. */
-const ACTIVE = 2n;
 /** The interval at which the trial's programs poll the rollup. It is long, to stay within a free RPC plan. */
 export const ROLLUP_POLL_MS = 5_000;
 
@@ -38,14 +37,15 @@ export async function registerValidator(
   const before = await registry.operatorOf(owner);
   const registeredPort = Number(URL.parse(before.publicUrl)?.port ?? 0);
   const publicUrl = `http://127.0.0.1:${await freePort(registeredPort)}`;
-  if (before.status === 0n) {
+  const isRegistered = before.status !== 0n;
+  if (!isRegistered) {
     const options = stepOptions(`Staking and registering ${name}`, gasPrice);
     await registerOperator(contracts, { operator: owner, attester: signer, publicUrl }, options);
   } else if (before.publicUrl !== publicUrl) {
     const { to, data } = await registry.setPublicUrl.populateTransaction(publicUrl);
     await sendTrialStep(owner, `Moving ${name} to ${publicUrl}`, { to, data }, gasPrice);
   }
-  if ((await registry.operatorOf(owner)).status !== ACTIVE) {
+  if ((await registry.operatorOf(owner)).status !== OPERATOR_STATUS.active) {
     throw new DeploymentError(
       `${name} (${owner.address}) is not an active validator, and a trial needs all four. If it is jailed, run ` +
         `\`npx hardhat validator:unjail --network trial --from ${owner.address}\`. Otherwise, end the trial and ` +
@@ -60,9 +60,7 @@ export async function currentEpoch(registry: Registry, caller: Wallet, gasPrice:
   const block = await providerOf(caller).getBlock("latest");
   const isDue = BigInt(block?.timestamp ?? 0) >= (await registry.publishableFrom());
   if (isDue) return publishEpoch(registry, caller, stepOptions("Publishing the epoch", gasPrice));
-  const epoch = await registry.latestEpoch();
-  const { validUntil, signers } = await registry.epochRecord(epoch);
-  return { epoch, validUntil, signers: [...signers] };
+  return latestEpochOf(registry);
 }
 
 /**

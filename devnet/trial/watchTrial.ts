@@ -32,7 +32,8 @@ export function requireRunning(programs: readonly Program[]): void {
 export function describeGasPrice(price: bigint, max: bigint): string {
   return (
     `The testnet's gas price is ${formatUnits(price, "gwei")} gwei, which is more than the trial's maximum of ` +
-    `${formatUnits(max, "gwei")} gwei. To pay it, run: npm run trial -- --max-gas-price ${formatUnits(2n * price, "gwei")}`
+    `${formatUnits(max, "gwei")} gwei. To pay it, run the command again with --max-gas-price ` +
+    formatUnits(2n * price, "gwei")
   );
 }
 
@@ -74,8 +75,10 @@ export class TrialWatch {
     if (now - this.pricedAt < GAS_PRICE_MS) return;
     this.pricedAt = now;
     const price = await readGasPrice().catch(() => undefined);
-    if (price === undefined || price > maxGasPrice === this.isExpensive) return;
+    if (price === undefined) return;
+    const wasExpensive = this.isExpensive;
     this.isExpensive = price > maxGasPrice;
+    if (this.isExpensive === wasExpensive) return;
     say(
       this.isExpensive
         ? `The relayers are waiting. ${describeGasPrice(price, maxGasPrice)}`

@@ -27,8 +27,8 @@ export interface PeerSettings extends Pick<RelayerConfig, "peers"> {
  * node in a setup that uses only test chains. If such a node is on this machine, every loopback name counts.
  */
 export function peerRequest({ peers, api, chains }: PeerSettings, more: readonly string[] = []): PeerRequest {
-  const isTrial = chains.every(({ chainId }) => isTestChain(BigInt(chainId)));
-  const nodes = isTrial ? chains.flatMap(({ endpoints }) => endpoints.map(({ url }) => url)) : [];
+  const isTestSetup = chains.every(({ chainId }) => isTestChain(BigInt(chainId)));
+  const nodes = isTestSetup ? chains.flatMap(({ endpoints }) => endpoints.map(({ url }) => url)) : [];
   const named = [peers.static, more, api?.publicUrl ?? [], nodes].flat().map((url) => new URL(url).hostname);
   const hasLocalNode = nodes.some((url) => isLoopback(new URL(url).hostname));
   const isAllowed = ({ hostname }: URL): boolean => named.includes(hostname) || (hasLocalNode && isLoopback(hostname));

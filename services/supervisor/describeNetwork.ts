@@ -7,7 +7,7 @@ import {
   type OptionalContracts,
 } from "../../protocol/api/onchainConfig";
 import type { ReadyNetwork } from "../../protocol/api/siteNetwork";
-import { isTestChain } from "../../protocol/chains";
+import { isTestChain, nativeSymbolOf } from "../../protocol/chains";
 import { ChainAccess } from "../../relayer/app/chainAccess";
 import { configError } from "../../runtime/config/settings";
 import { ASSET } from "../../sdk/layer2/rollupClient";
@@ -16,12 +16,9 @@ import type { SiteChain, SiteConfig } from "./siteConfig";
 import type { SiteFacts } from "./siteFacts";
 
 /** Names and public endpoints for wallets. Source: docs.bnbchain.org, "JSON-RPC Endpoint". */
-const KNOWN: ReadonlyMap<
-  bigint,
-  { readonly title: string; readonly nativeSymbol: string; readonly walletRpc: string }
-> = new Map([
-  [56n, { title: "BNB Smart Chain", nativeSymbol: "BNB", walletRpc: "https://bsc-dataseed.bnbchain.org" }],
-  [97n, { title: "BSC testnet", nativeSymbol: "tBNB", walletRpc: "https://bsc-testnet-dataseed.bnbchain.org" }],
+const KNOWN: ReadonlyMap<bigint, { readonly title: string; readonly walletRpc: string }> = new Map([
+  [56n, { title: "BNB Smart Chain", walletRpc: "https://bsc-dataseed.bnbchain.org" }],
+  [97n, { title: "BSC testnet", walletRpc: "https://bsc-testnet-dataseed.bnbchain.org" }],
 ]);
 
 /**
@@ -31,7 +28,8 @@ const KNOWN: ReadonlyMap<
 export function listedChains({ chains }: SiteConfig): OnchainConfig["chains"] {
   return chains.map((chain, at) => {
     const known = KNOWN.get(chain.chainId);
-    const { title = known?.title, nativeSymbol = known?.nativeSymbol, walletRpc = known?.walletRpc } = chain;
+    const { title = known?.title, walletRpc = known?.walletRpc } = chain;
+    const nativeSymbol = chain.nativeSymbol ?? (known && nativeSymbolOf(chain.chainId));
     if (title === undefined || nativeSymbol === undefined || walletRpc === undefined) {
       throw configError([`chains.${at}: set title, nativeSymbol and walletRpc. Wallets need them to add the chain.`]);
     }

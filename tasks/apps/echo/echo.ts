@@ -1,6 +1,7 @@
 import { toUtf8Bytes, toUtf8String, type Provider } from "ethers";
 import { task } from "hardhat/config";
 import { fileDeploymentStore, type DeploymentFile } from "../../../deploy/deploymentFile/deploymentFile";
+import { logHistoryOf } from "../../../deploy/logHistory";
 import { findRunningTrial } from "../../../deploy/trial/runningTrial";
 import { TRIAL_NETWORK, trialPaths } from "../../../deploy/trial/trialNetwork";
 import { ECHO } from "../../../protocol/abi/echo";
@@ -16,6 +17,7 @@ import { openSession, withExplainedErrors, type Session } from "../../session";
 import { namesAccount } from "../../signers/accounts";
 import { TaskError } from "../../taskError";
 import { withCommonParams, type CommonArgs } from "../../taskParams";
+import { finalStatusOf } from "../../transactions/delivery";
 import { eventIn, submit } from "../../transactions/submit";
 import { poll, waitForOf } from "../../waitFor";
 
@@ -115,18 +117,17 @@ async function echo(
   if (payload.length > maxBytes) {
     throw new TaskError(`--text has ${payload.length} bytes, but a message on this lane can have at most ${maxBytes}.`);
   }
-  const fromBlock = await provider.getBlockNumber();
+  const history = logHistoryOf(provider);
+  const from = await history.head();
 
   const id = await send(session, interoperableAddress(chainId, address), chainId, payload);
   const sentAt = performance.now();
   // The fee is paid, so an RPC error must not end the wait.
-  const readStatus = async () => {
-    const status = await source.status(id).catch(() => "pending");
-    return status !== "pending" && status !== "unknown" && status;
-  };
+  const readStatus = () => finalStatusOf(source, id);
   const readEcho = async () => {
     const topics = [ECHO.getEvent("Echoed").topicHash, id];
-    const [log] = await provider.getLogs({ address, topics, fromBlock }).catch(() => []);
+    const search = await history.search({ address, topics }, { from }).catch(() => undefined);
+    const log = search?.logs[0];
     return log !== undefined && { text: toUtf8String(ECHO.decodeEventLog("Echoed", log).payload) };
   };
   const check = `Check it with: npx hardhat qcp:status --network ${session.network} --id ${id}`;
