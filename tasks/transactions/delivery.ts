@@ -1,3 +1,4 @@
+import type { GatewayClient, MessageStatus } from "../../sdk/bridge/gatewayClient";
 import { openGateway } from "../openGateway";
 import { parseWhole } from "../parseValues";
 import type { Session } from "../session";
@@ -14,15 +15,24 @@ export async function parseDeadline(session: Session, deadline: string | undefin
 }
 
 /**
+ * Returns the status of a message that was just sent, or false if it has not been acknowledged yet. Neither an RPC
+ * error nor a lagging node that does not know the message shows its outcome, so both return false too.
+ */
+export async function finalStatusOf(
+  gateway: Pick<GatewayClient, "status">,
+  id: string,
+): Promise<MessageStatus | false> {
+  const status = await gateway.status(id).catch(() => "unknown" as const);
+  return status !== "pending" && status !== "unknown" && status;
+}
+
+/**
  * Waits for a bridge transfer's acknowledgment. Throws on timeout, or with the `reclaim` command if the transfer
  * failed.
  */
 export async function requireArrived(session: Session, reclaim: string, id: string, seconds: number): Promise<void> {
   const gateway = await openGateway(session);
-  const outcome = async () => {
-    const status = await gateway.status(id);
-    return status !== "pending" && status;
-  };
+  const outcome = () => finalStatusOf(gateway, id);
   const status = await session.waitFor("the transfer to arrive", poll(outcome, seconds));
   if (status === false) {
     throw new TaskError(
