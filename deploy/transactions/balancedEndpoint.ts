@@ -3,7 +3,6 @@ import {
   JsonRpcApiProvider,
   Network,
   toQuantity,
-  type BlockTag,
   type JsonRpcError,
   type JsonRpcResult,
   type Provider,
@@ -41,7 +40,7 @@ interface Requests {
 /**
  * A provider for a load-balanced RPC endpoint, whose nodes may lag several blocks behind each other. It replaces
  * `latest` with the highest block that any node has reported, so that a read never returns state from before the
- * account's last transaction.
+ * account's last transaction. The pending nonce also counts every transaction up to that block.
  */
 export class BalancedProvider extends JsonRpcApiProvider {
   private head = 0;
@@ -65,6 +64,11 @@ export class BalancedProvider extends JsonRpcApiProvider {
     if (method === "eth_blockNumber") return toQuantity(await this.newest());
     const at = BLOCK_AT[method];
     const tag = at === undefined ? undefined : (params[at] ?? "latest");
+    if (method === "eth_getTransactionCount" && tag === "pending") {
+      const pending = Number(await this.endpoint.send(method, params));
+      const mined = Number(await this.send(method, [params[0], "latest"]));
+      return toQuantity(Math.max(pending, mined));
+    }
     if (at === undefined || tag !== "latest") {
       const response = await this.endpoint.send(method, params);
       if (method === "eth_getTransactionReceipt") this.saw((response as { blockNumber?: string } | null)?.blockNumber);
@@ -126,11 +130,6 @@ export class BalancedSigner extends AbstractSigner<BalancedProvider> implements 
 
   override getAddress(): Promise<string> {
     return this.signer.getAddress();
-  }
-
-  override async getNonce(blockTag?: BlockTag): Promise<number> {
-    const count = await super.getNonce(blockTag);
-    return blockTag === "pending" ? Math.max(count, await super.getNonce("latest")) : count;
   }
 
   async signOrSend(request: TransactionRequest): Promise<Signed> {

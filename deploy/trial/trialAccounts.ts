@@ -77,7 +77,10 @@ export function walletsOf(accounts: TrialAccounts): readonly Wallet[] {
 export async function loadTrialAccounts(paths: TrialPaths, provider: Provider): Promise<TrialAccounts> {
   const { keystore } = paths;
   if (!existsSync(keystore)) {
-    throw new DeploymentError(`There is no trial key at ${keystore}. Create a trial with: ${DEPLOY_TRIAL}`);
+    const remedy = existsSync(paths.deployment)
+      ? `Restore it from a backup, or delete ${paths.deployment} and create a new trial`
+      : "Create a trial";
+    throw new DeploymentError(`There is no trial key at ${keystore}. ${remedy} with: ${DEPLOY_TRIAL}`);
   }
   const passwordFile = existsSync(paths.passwordFile) ? paths.passwordFile : undefined;
   const warn = (message: string, { path }: Readonly<Record<string, unknown>>): void => {
@@ -89,7 +92,8 @@ export async function loadTrialAccounts(paths: TrialPaths, provider: Provider): 
   } catch (error) {
     if (!(error instanceof RelayerError)) throw error;
     throw new DeploymentError(
-      `Cannot open the trial key ${keystore}: ${error.message}. Restore it and ${paths.passwordFile} from a backup.`,
+      `Cannot open the trial key ${keystore}: ${error.message}. Restore it and ${paths.passwordFile} from a backup. ` +
+        "To give up this key and its funds instead, move both files to another folder, and deploy again.",
       { cause: error },
     );
   }

@@ -34,11 +34,15 @@ export async function requireTrialEndpoints(
 /**
  * Chooses the endpoint for a program that uses only one. That is the first one that serves logs, or else the first one
  * that works at all.
+ * @throws `DeploymentError` if a URL is malformed. The message omits the URL, which may contain an API key.
  */
 export async function chooseEndpoint(urls: readonly string[], signal: AbortSignal): Promise<string> {
+  if (!urls.every((url) => /^https?:$/.test(URL.parse(url)?.protocol ?? ""))) {
+    throw new DeploymentError("every RPC URL must be an HTTP or HTTPS URL.", { key: RPC_SETTING });
+  }
   const [first = ""] = urls;
-  if (urls.length === 1 || !urls.every((url) => URL.canParse(url))) return first;
+  if (urls.length === 1) return first;
   const { endpoints } = await probeEndpoints({ urls, chainId: TRIAL_CHAIN_ID, hasVotes: false }, signal);
-  const [best] = [...serving(endpoints, "logs"), ...serving(endpoints, "blocks")];
+  const best = serving(endpoints, "logs")[0] ?? serving(endpoints, "blocks")[0];
   return best?.url ?? first;
 }

@@ -7,9 +7,20 @@ import { nodeErrorOf } from "../../deploy/rpcErrors";
 import { providerOf } from "../../deploy/transactions/sendAndConfirm";
 import { awaitPending } from "../../deploy/transactions/transactions";
 import { loadTrialAccounts, walletsOf } from "../../deploy/trial/trialAccounts";
-import { testnetRpcUrls, type TrialPaths } from "../../deploy/trial/trialNetwork";
+import type { TrialPaths } from "../../deploy/trial/trialNetwork";
 import { say } from "../say";
 import { connectTestnet, gasPriceOf, sendTrialStep } from "./testnet";
+import { describeGasPrice } from "./watchTrial";
+
+export interface EndOptions {
+  readonly paths: TrialPaths;
+  /** The RPC URLs of the testnet. */
+  readonly urls: readonly string[];
+  /** The address that receives the funds. */
+  readonly to: string;
+  /** The highest gas price to pay, in wei. */
+  readonly maxGasPrice: bigint;
+}
 
 /** The contracts that keep tBNB after a trial has ended, and why. */
 const HOLDERS = [
@@ -22,10 +33,10 @@ const HOLDERS = [
 /**
  * Sends the balances of all the trial's accounts to `to`, reports what stays in the contracts, and deletes the trial's
  * data and deployment file. It needs only the trial key, which it keeps. Running it again continues where it stopped.
- * @throws `DeploymentError` if a transfer does not succeed, in which case nothing is deleted.
+ * @throws `DeploymentError` if gas costs too much or a transfer does not succeed. Nothing is then deleted.
  */
-export async function endTrial(paths: TrialPaths, to: string, signal: AbortSignal): Promise<void> {
-  const provider = await connectTestnet(testnetRpcUrls(process.env), signal);
+export async function endTrial({ paths, urls, to, maxGasPrice }: EndOptions, signal: AbortSignal): Promise<void> {
+  const provider = await connectTestnet(urls, signal);
   const accounts = await loadTrialAccounts(paths, provider);
   const wallets = walletsOf(accounts);
   const own = [...wallets, ...accounts.validators.map(({ signer }) => signer)];
@@ -33,6 +44,7 @@ export async function endTrial(paths: TrialPaths, to: string, signal: AbortSigna
     throw new DeploymentError(`--to ${to} is one of the trial's own accounts. Use the address of your wallet.`);
   }
   const gasPrice = await gasPriceOf(provider);
+  if (gasPrice > maxGasPrice) throw new DeploymentError(describeGasPrice(gasPrice, maxGasPrice));
   let returned = 0n;
   for (const wallet of wallets) returned += await sweep(wallet, to, gasPrice);
   say(`Returned ${formatEther(returned)} tBNB to ${to}.`);

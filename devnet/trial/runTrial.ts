@@ -135,8 +135,9 @@ async function prepareChains(
   const { deployer, multisig, validators } = accounts;
   const gasPrice = await gasPriceOf(provider);
   if (gasPrice > maxGasPrice) throw new DeploymentError(describeGasPrice(gasPrice, maxGasPrice));
-  for (const wallet of [deployer, multisig, ...validators.map(({ owner }) => owner)])
+  for (const wallet of [deployer, multisig, ...validators.map(({ owner }) => owner)]) {
     await awaitPending(wallet, { say });
+  }
   const lanes = await contracts.gateway.laneChainIds();
   const chainId = unusedChainId(lanes);
   await recordMissedLanes(home, lanes);
@@ -207,8 +208,9 @@ function awaitReady(programs: readonly RelayerProcess[], what: string): Promise<
       requireRunning(programs);
       const reasons = (await Promise.all(programs.map(reasonsOf))).flat();
       if (reasons.length === 0) return;
-      if (performance.now() > deadline)
+      if (performance.now() > deadline) {
         throw new DeploymentError([`Timed out waiting for ${what}.`, ...reasons].join("\n  "));
+      }
       await delay(READY_POLL_MS);
     }
   };

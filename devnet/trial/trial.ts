@@ -3,8 +3,9 @@ import { getAddress, isAddress, parseUnits } from "ethers";
 import { DeploymentError } from "../../deploy/deploymentError";
 import { lostEndpoint, nodeErrorOf } from "../../deploy/rpcErrors";
 import { withTrialLock } from "../../deploy/trial/runningTrial";
-import { TRIAL_CHAIN_ID, trialPaths } from "../../deploy/trial/trialNetwork";
+import { TRIAL_CHAIN_ID, testnetRpcUrls, trialPaths } from "../../deploy/trial/trialNetwork";
 import { defaultMinGasPrice } from "../../protocol/chains";
+import { printable } from "../../sdk/printable";
 import { INTERRUPTED, runAndExit } from "../runAndExit";
 import { endTrial } from "./endTrial";
 import { runTrial } from "./runTrial";
@@ -31,7 +32,8 @@ function parseGasPrice(gwei: string): bigint {
 /** Prints an error without a stack trace. The full message of an ethers error has the RPC URL, so it is not printed. */
 function report(error: unknown): void {
   const reason = lostEndpoint(error) ?? nodeErrorOf(error).message;
-  console.error(error instanceof DeploymentError ? error.message : `${reason}\nRun the command again to continue.`);
+  const message = error instanceof DeploymentError ? error.message : `${reason}\nRun the command again to continue.`;
+  console.error(printable(message));
   process.exitCode = 1;
 }
 
@@ -45,7 +47,7 @@ runAndExit(async (signal) => {
   const program = new Command("npm run trial --")
     .description("Run a trial's four validators and its second chain, until Ctrl-C")
     .option("--site", "also serve the web app", false)
-    .option("--max-gas-price <gwei>", "highest gas price that the validators pay (default: 0.2)", parseGasPrice)
+    .option("--max-gas-price <gwei>", "highest gas price to pay (default: 0.2)", parseGasPrice)
     .action(({ site, maxGasPrice = DEFAULT_MAX_GAS_PRICE }: { site: boolean; maxGasPrice?: bigint }) =>
       withTrialLock(paths, () => runTrial({ paths, hasSite: site, maxGasPrice, onReady }, signal)),
     );
@@ -53,6 +55,11 @@ runAndExit(async (signal) => {
     .command("end")
     .description("return the funds of all the trial's accounts, and delete its data")
     .requiredOption("--to <address>", "account that receives the funds", parseRecipient)
-    .action(({ to }: { to: string }) => withTrialLock(paths, () => endTrial(paths, to, signal)));
+    .action(({ to }: { to: string }) => {
+      const { maxGasPrice = DEFAULT_MAX_GAS_PRICE } = program.opts<{ maxGasPrice?: bigint }>();
+      return withTrialLock(paths, () =>
+        endTrial({ paths, urls: testnetRpcUrls(process.env), to, maxGasPrice }, signal),
+      );
+    });
   await program.parseAsync().catch(report);
 });

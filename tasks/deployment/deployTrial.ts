@@ -89,8 +89,9 @@ async function awaitFunds(session: Session, address: string): Promise<void> {
     const missing = await readMissing();
     if (missing <= 0n) return true;
     if (announced === undefined) say(`The faucet at ${FAUCET} gives out tBNB.`);
-    if (missing !== announced)
+    if (missing !== announced) {
       say(`Send ${formatEther(missing)}${missing < TRIAL_BUDGET ? " more" : ""} tBNB to ${address}`);
+    }
     announced = missing;
     return undefined;
   };
@@ -103,8 +104,9 @@ async function offerPayment(session: Session, to: string, readMissing: () => Pro
     // An earlier run may have been stopped while its payment was pending.
     await awaitPending(await session.signer(), { say: session.say });
     const value = await readMissing();
-    if (value > 0n)
+    if (value > 0n) {
       await submit(session, `Send ${formatEther(value)} tBNB to the trial key ${to}`, { to, data: "0x", value });
+    }
     return true;
   } catch (error) {
     if (!(error instanceof TaskError)) throw error;
