@@ -4,6 +4,9 @@ import { DeploymentError } from "../deploymentError";
 import type { Environment } from "../parameters/environment";
 import { RPC_SETTING, TRIAL_CHAIN_ID, testnetRpcUrls } from "./trialNetwork";
 
+/** The timeout of the requests of a trial's relayers. It is long, because public endpoints can be slow. */
+export const REQUEST_TIMEOUT_MS = 20_000;
+
 /**
  * Probes the trial's RPC endpoints, and prints what each of them lacks.
  * @returns The URLs that the relayers can use.
@@ -14,7 +17,7 @@ export async function requireTrialEndpoints(
   say: (line: string) => void,
   signal: AbortSignal,
 ): Promise<readonly string[]> {
-  const options = { urls: testnetRpcUrls(environment), chainId: TRIAL_CHAIN_ID };
+  const options = { urls: testnetRpcUrls(environment), chainId: TRIAL_CHAIN_ID, timeoutMs: REQUEST_TIMEOUT_MS };
   try {
     const { urls, warnings } = await requireEndpoints(options, RPC_SETTING, signal);
     for (const warning of warnings) say(`  ${warning}`);

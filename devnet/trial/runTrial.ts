@@ -9,7 +9,7 @@ import { awaitPending } from "../../deploy/transactions/transactions";
 import type { RunningTrial } from "../../deploy/trial/runningTrial";
 import { loadTrialAccounts } from "../../deploy/trial/trialAccounts";
 import { loadTrialDeployment, requireOwnDeployment } from "../../deploy/trial/trialDeployment";
-import { requireTrialEndpoints } from "../../deploy/trial/trialEndpoints";
+import { REQUEST_TIMEOUT_MS, requireTrialEndpoints } from "../../deploy/trial/trialEndpoints";
 import { DEPLOY_TRIAL, TRIAL_CHAIN_ID, type TrialPaths } from "../../deploy/trial/trialNetwork";
 import { recentEpochBlock } from "../../runtime/chain/finality/recentEpochBlock";
 import { useFastKeccak } from "../../runtime/fastKeccak";
@@ -38,8 +38,6 @@ export interface TrialOptions {
 
 /** The interval at which the trial's programs poll the testnet. It is long, to stay within a free RPC plan. */
 const TESTNET_POLL_MS = 2_000;
-/** Public endpoints can be slow. */
-const REQUEST_TIMEOUT_MS = 20_000;
 const READY_POLL_MS = 500;
 const READY_TIMEOUT_MS = 600_000;
 
@@ -65,8 +63,10 @@ export async function runTrial(options: TrialOptions, signal: AbortSignal): Prom
   await checkDeployment(home, provider);
   await mkdir(paths.data, { recursive: true, mode: 0o700 });
 
+  // Each start takes a new trusted block from the endpoints.
+  const trusted = await recentEpochBlock({ urls, chainId: TRIAL_CHAIN_ID, timeoutMs: REQUEST_TIMEOUT_MS }, signal);
   const { publicUrls, second } = await prepareChains(home, provider, options);
-  const chains = await chainEntries(urls, second, options, signal);
+  const chains = chainEntries(urls, trusted.hash, second, options);
   const starting = accounts.validators.map((validator, index) =>
     startValidator(validator, {
       directory: join(paths.data, validator.name),
@@ -157,14 +157,13 @@ async function prepareChains(
   return { publicUrls, second };
 }
 
-/** Returns both chains' entries for a configuration file. Each start takes a new trusted block from the endpoints. */
-async function chainEntries(
+/** Returns both chains' entries for a configuration file. */
+function chainEntries(
   urls: readonly string[],
+  trustedBlock: string,
   second: SecondChain,
   { paths, maxGasPrice }: TrialOptions,
-  signal: AbortSignal,
-): Promise<{ readonly testnet: object; readonly second: object }> {
-  const { hash } = await recentEpochBlock({ urls, chainId: TRIAL_CHAIN_ID, timeoutMs: REQUEST_TIMEOUT_MS }, signal);
+): { readonly testnet: object; readonly second: object } {
   return {
     testnet: {
       name: "bsc",
@@ -172,7 +171,7 @@ async function chainEntries(
       rpcUrls: urls,
       // The relayers verify BSC's votes, so one endpoint is enough, and the others are spares.
       quorum: 1,
-      votes: { trustedBlock: hash },
+      votes: { trustedBlock },
       pollMs: TESTNET_POLL_MS,
       requestTimeoutMs: REQUEST_TIMEOUT_MS,
       maxGasPriceGwei: Number(formatUnits(maxGasPrice, "gwei")),

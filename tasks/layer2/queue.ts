@@ -52,13 +52,19 @@ export async function enqueue(
   return entry;
 }
 
-/** Waits up to `seconds` for the sequencer to execute an L1 queue entry. Returns false on timeout. */
+/**
+ * Waits up to `seconds` for the sequencer to execute an L1 queue entry. Returns false on timeout. The entry is paid
+ * for, so an error of the sequencer does not end the wait.
+ */
 export async function arrival(
   session: Session,
   sequencer: SequencerApi,
   entry: bigint,
   seconds: number,
 ): Promise<boolean> {
-  const isExecuted = async (): Promise<boolean> => (await onLayer2(() => sequencer.info())).pending.queue > entry;
+  const isExecuted = async (): Promise<boolean> => {
+    const info = await sequencer.info().catch(() => undefined);
+    return info !== undefined && info.pending.queue > entry;
+  };
   return session.waitFor(`layer 2 to process entry ${entry}`, poll(isExecuted, seconds));
 }

@@ -55,9 +55,7 @@ export async function submit(session: Session, what: string, call: Call): Promis
     const receipt = await sendAndConfirm(signer, { ...requestOf(call), gasLimit, nonce }, options).catch(
       (error: unknown) => {
         if (error instanceof UnconfirmedError) throw unconfirmed(what, nonce, error);
-        throw error instanceof TransactionRejected && error.kind !== "insufficientFunds"
-          ? rejected(what, nonce, error)
-          : error;
+        throw error instanceof TransactionRejected ? rejected(what, nonce, error) : error;
       },
     );
     runOf(session.hre).mined.push({ what, hash: receipt.hash, from: signer.address, nonce });
@@ -146,13 +144,15 @@ function unconfirmed(what: string, nonce: number, error: UnconfirmedError): Task
 
 function rejected(what: string, nonce: number, error: TransactionRejected): TaskError {
   const retry = `run this command again with --nonce ${nonce}, which ensures that it is mined only once.`;
+  const adviceByKind: Partial<Record<TransactionRejected["kind"], string>> = {
+    nonceUsed:
+      `A transaction with the nonce ${nonce} is already pending or mined, and it may be this one. Check the ` +
+      "account's transactions before you run this command again.",
+    underpriced: `Set GAS_PRICE to a higher price in gwei, and ${retry}`,
+    insufficientFunds: `Fund the account, and ${retry}`,
+  };
   const advice =
-    error.kind === "nonceUsed"
-      ? `A transaction with the nonce ${nonce} is already pending or mined, and it may be this one. Check the ` +
-        "account's transactions before you run this command again."
-      : error.kind === "underpriced"
-        ? `Set GAS_PRICE to a higher price in gwei, and ${retry}`
-        : `Repeating it did not help. Wait or use another RPC endpoint, and ${retry}`;
+    adviceByKind[error.kind] ?? `Repeating it did not help. Wait or use another RPC endpoint, and ${retry}`;
   return new TaskError(`The RPC endpoint rejected the transaction (${error.message}): ${what}. ${advice}`, error);
 }
 
