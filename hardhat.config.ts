@@ -27,7 +27,7 @@ import "./tools/hardhat/steadyClock";
 import "./tools/hardhat/testTask";
 import "./tools/hardhat/traceRelease";
 import { TIMEOUT_MS, workerCount } from "./tools/testWorkers";
-import { isLocalChain } from "./deploy/parameters/localChain";
+import { isLocalChain } from "./protocol/chains";
 import { testnetRpcUrls } from "./deploy/trial/trialNetwork";
 import { TASK_MODULES } from "./tasks";
 

@@ -5,7 +5,7 @@ import { posterCodeProblem } from "../protocol/layer2/posterCode";
 import { SENTINEL } from "../protocol/safe";
 import type { DeploymentParameters } from "./parameters";
 import type { AccountRules } from "./parameters/accounts";
-import { BSC_CHAIN_ID } from "./parameters/localChain";
+import { BSC_CHAIN_ID } from "../protocol/chains";
 import type { Report } from "./parameters/problems";
 import { VESTING_GROUPS } from "./parameters/token";
 

@@ -3,7 +3,7 @@ import type { Rotation } from "../protocol/crosschain/header";
 import { sortSigners } from "../protocol/crosschain/quorum";
 import { readApplications, type AppParameters } from "./applications";
 import { EnvironmentReader, type Environment } from "./parameters/environment";
-import { BSC_CHAIN_ID, isLocalChain } from "./parameters/localChain";
+import { BSC_CHAIN_ID, isLocalChain } from "../protocol/chains";
 import { readAccount } from "./parameters/accounts";
 import type { CoreParameters } from "./parameters/coreParameters";
 import { LOCAL_GAMES, readGames } from "./parameters/games";
@@ -66,8 +66,6 @@ const LIVE = {
   pollMs: 500,
 } as const;
 
-export { isLocalChain };
-
 export interface LocalChoice {
   readonly chainId: bigint;
   readonly multisig: string;
@@ -103,7 +101,7 @@ export function localParameters(choice: LocalChoice): DeploymentParameters {
       : undefined,
     revenue: home ? localRevenue(multisig) : undefined,
     games: home ? LOCAL_GAMES : undefined,
-    rollup: home ? localRollup(multisig, choice.sequencer) : undefined,
+    rollup: home ? localRollup(choice.chainId, multisig, choice.sequencer) : undefined,
     apps: readApplications(new EnvironmentReader({}), { isHome: home, isLive: false }),
     genesis: home ? NO_GENESIS : genesis,
     multisig,

@@ -1,11 +1,10 @@
-import { isTestChain } from "../protocol/chains";
+import { BSC_CHAIN_ID, isLocalChain, isTestChain } from "../protocol/chains";
 import { counted } from "../protocol/counted";
 import { validateApplications } from "./applications";
-import { LIVE_DELAYS, isLocalChain, type DeploymentParameters } from "./parameters";
+import { LIVE_DELAYS, type DeploymentParameters } from "./parameters";
 import { AccountRules } from "./parameters/accounts";
 import { requireFollowable, savedBenchmarks } from "./parameters/followerShare";
 import { withoutInherited } from "./parameters/inheritedValues";
-import { BSC_CHAIN_ID } from "./parameters/localChain";
 import { validateGames } from "./parameters/games";
 import { validateRollup } from "./parameters/layer2";
 import { Problems, type Report } from "./parameters/problems";

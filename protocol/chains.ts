@@ -5,9 +5,12 @@ interface PublicChain {
   readonly defaultMinGasPrice: bigint;
 }
 
+/** The chain ID of BSC's mainnet. */
+export const BSC_CHAIN_ID = 56n;
+
 /** The constants of BSC and its testnet, by chain ID. */
 const BSC: ReadonlyMap<bigint, PublicChain> = new Map([
-  [56n, { defaultMinGasPrice: 50_000_000n }],
+  [BSC_CHAIN_ID, { defaultMinGasPrice: 50_000_000n }],
   [97n, { defaultMinGasPrice: 100_000_000n }],
 ]);
 

@@ -1,5 +1,5 @@
 import { JsonRpcProvider, Network } from "ethers";
-import { isLocalChain } from "../deploy/parameters";
+import { isLocalChain } from "../protocol/chains";
 import { fileDeploymentStore, type DeploymentFile } from "../deploy/deploymentFile/deploymentFile";
 import { TaskError } from "./taskError";
 import { deploymentPathOf, type Session } from "./session";

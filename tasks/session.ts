@@ -6,7 +6,7 @@ import { DeploymentError } from "../deploy/deploymentError";
 import type { ArtifactSource } from "../deploy/contracts";
 import { EnvironmentReader, type Environment } from "../deploy/parameters/environment";
 import { feesOf, type Fees } from "../deploy/transactions/gasPrice";
-import { isLocalChain } from "../deploy/parameters";
+import { isLocalChain } from "../protocol/chains";
 import { deploymentFilePath } from "../deploy/deploymentFile/deploymentFile";
 import { TRIAL_NETWORK, trialPaths } from "../deploy/trial/trialNetwork";
 import type { LogSearch } from "../runtime/chain/logs/logHistory";

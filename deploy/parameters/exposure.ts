@@ -13,7 +13,7 @@ import {
   groupShareOf,
 } from "./token";
 import type { ReleaseParameters, TokenParameters } from "./token";
-import { BSC_CHAIN_ID } from "./localChain";
+import { BSC_CHAIN_ID } from "../../protocol/chains";
 
 /**
  * The most COS that can have left the contracts that lock it, in wei. Someone who holds every role can take no more

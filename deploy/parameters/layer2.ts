@@ -82,8 +82,12 @@ const MAX_REPAYMENT_BPS = 2_000n;
 /** `L1Queue.MAX_L1_QUEUE_GAS_PRICE`. */
 const MAX_L1_QUEUE_GAS_PRICE = 1_000_000_000n;
 
-export function localRollup(multisig: string, sequencer: string | undefined): RollupParameters {
-  return { ...LOCAL_ROLLUP, sequencer, repaid: sequencer ?? multisig };
+/** The only chains on which `PosterBonds` accepts a challenge period of less than a day. */
+const SHORT_CHALLENGE_CHAIN_IDS: readonly bigint[] = [31_337n, 31_338n];
+
+export function localRollup(chainId: bigint, multisig: string, sequencer: string | undefined): RollupParameters {
+  const challengeSeconds = SHORT_CHALLENGE_CHAIN_IDS.includes(chainId) ? LOCAL_ROLLUP.challengeSeconds : DAY;
+  return { ...LOCAL_ROLLUP, challengeSeconds, sequencer, repaid: sequencer ?? multisig };
 }
 
 export function readRollup(read: EnvironmentReader, multisig: string): RollupParameters {

@@ -2,7 +2,7 @@ import { parseEther, parseUnits } from "ethers";
 import { counted } from "../../protocol/counted";
 import type { EnvironmentReader } from "./environment";
 import { readAccount, type AccountRules } from "./accounts";
-import { BSC_CHAIN_ID } from "./localChain";
+import { BSC_CHAIN_ID } from "../../protocol/chains";
 import type { Report } from "./problems";
 import { readYearlyBps } from "./staking";
 import { DAY, HOUR, MINUTE } from "./time";

@@ -25,7 +25,7 @@ export interface EndOptions {
 /** The contracts that keep tBNB after a trial has ended, and why. */
 const HOLDERS = [
   ["NodeStaking", "stakes, which are locked for two years"],
-  ["Rollup", "the sequencer's bond"],
+  ["Rollup", "the sequencer's bond and the fees of deposits"],
   ["RollupVault", "deposits on layer 2"],
   ["Gateway", "delivery fees"],
 ] as const;

@@ -2,6 +2,8 @@ import { expect } from "chai";
 import { hexlify, randomBytes, type Provider, type Wallet } from "ethers";
 import hre, { ethers } from "hardhat";
 import type { HardhatRuntimeEnvironment } from "hardhat/types";
+import type { SequencerApi } from "../../sdk/layer2/sequencerApi";
+import { arrival } from "../../tasks/layer2/queue";
 import { openSession, withExplainedErrors, type Session } from "../../tasks/session";
 import { submit } from "../../tasks/transactions/submit";
 import { trackRun } from "../../tasks/taskRun";
@@ -85,6 +87,17 @@ describe("a task with an unreliable RPC endpoint", () => {
     await runTask(pay, 1);
     await errorMessageOf(runTask(pay, 1));
     expect(await paid()).to.equal(10n);
+  });
+
+  it("advises --nonce if the endpoint claims that the funds are insufficient, because it still has the transaction", async () => {
+    endpoint.inject(RAW, refusing("insufficient funds for gas * price + value"));
+    expect(await errorMessageOf(runTask(pay))).to.contain("--nonce 0");
+  });
+
+  it("keeps waiting for a paid L1 queue entry if a request to the sequencer fails", async () => {
+    const responses = [() => Promise.reject(new Error("502 Bad Gateway")), async () => ({ pending: { queue: 8n } })];
+    const sequencer = { info: () => responses.shift()?.() } as unknown as SequencerApi;
+    expect(await runTask((session) => arrival(session, sequencer, 7n, 60))).to.equal(true);
   });
 
   it("says to continue with --session if game:play fails after it has paid the wager", async () => {

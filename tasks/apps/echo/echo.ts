@@ -6,7 +6,7 @@ import { findRunningTrial } from "../../../deploy/trial/runningTrial";
 import { TRIAL_NETWORK, trialPaths } from "../../../deploy/trial/trialNetwork";
 import { ECHO } from "../../../protocol/abi/echo";
 import { GATEWAY } from "../../../protocol/abi/gateway";
-import { explorerUrlOf } from "../../../protocol/chains";
+import { explorerUrlOf, isLocalChain } from "../../../protocol/chains";
 import { DEFAULT_GAS_LIMIT, interoperableAddress } from "../../../protocol/crosschain/message";
 import { GatewayClient } from "../../../sdk/bridge/gatewayClient";
 import { openDeployment } from "../../openDeployment";
@@ -84,6 +84,9 @@ async function laneTarget(session: Session, source: GatewayClient, wanted: bigin
   const chainId = wanted ?? (lanes.length === 1 ? lanes[0] : undefined);
   if (chainId === undefined || !lanes.includes(chainId)) {
     throw new TaskError(`Set --chain to a chain to which a lane is open: ${lanes.join(", ")}.`);
+  }
+  if (!session.live && !isLocalChain(chainId)) {
+    throw new TaskError(`A task on a local chain never contacts a public one. Send from chain ${chainId} instead.`);
   }
   const endpoint = networkOf(session, chainId);
   const deploymentFile = await loadOtherDeployment(session, chainId);

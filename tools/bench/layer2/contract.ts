@@ -62,7 +62,7 @@ export async function contractGas(): Promise<Record<string, Curve | Record<strin
 async function queuePrices(): Promise<Curve> {
   const layer2 = new Layer2(await deployRollupFrom(await ethers.getSigners()));
   const { rollup, stranger } = layer2.fixture;
-  const floor = localRollup(ZeroAddress, undefined).l1QueueGasPrice;
+  const floor = localRollup(31_337n, ZeroAddress, undefined).l1QueueGasPrice;
   const peak = await rollup.PEAK_L1_QUEUE_GAS_PRICE();
   await rollup.setL1QueueGasPrice(floor);
   const hours: bigint[] = [];

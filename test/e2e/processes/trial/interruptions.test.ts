@@ -87,6 +87,12 @@ describe("A trial whose commands are killed", () => {
     expect(await user.run("npx hardhat verify:state --network trial")).to.contain("none differs");
   });
 
+  it("lets tasks send on its second chain from the node's accounts", async () => {
+    const environment = join(user.paths.data, "environment.sh");
+    const send = `npx hardhat qcp:send --network custom --chain 97 --to ${own.address}`;
+    expect(await user.run(`. ${environment} && ${send}`)).to.contain("sequence 1");
+  });
+
   it("refuses to start twice or to end while it runs, and names the process", async () => {
     const running = await findRunningTrial(user.paths);
     for (const command of [user.commands.run, `npm run trial -- end --to ${own.address}`]) {
