@@ -151,8 +151,9 @@ async function objectionTo(
   const because = (advice: string) => ({
     message: `On chain ${parameters.chainId}, ${address} is ${describe(account)}. ${advice}`,
   });
-  if (account.kind === "token")
+  if (account.kind === "token") {
     return because("It could never use what it receives. Enter an account that you control.");
+  }
   if (need === "multisig" && account.kind === "contract") return because("Enter the address of a Safe.");
   if (need === "multisig" && hasSingleKey(account) && !allowsSingleKeys(parameters)) {
     const advice = "One private key controls it. Create a Safe on this chain that needs at least two independent keys.";
@@ -171,8 +172,9 @@ async function objectionTo(
 
 function cautionAbout({ need }: Setting, account: Located): string | undefined {
   if (need === "multisig" && hasSingleKey(account)) return "not a multisig, so one private key has full control.";
-  if (account.kind === "unused" && need !== "key")
+  if (account.kind === "unused" && need !== "key") {
     return "never used on this chain. If you meant a Safe, create it here first.";
+  }
   if (account.kind === "contract") return "a contract that is not a Safe. Check that it can send transactions.";
   if (account.kind === "safe" && account.modules.length > 0) {
     return `a Safe with modules, which can act without the owners' signatures: ${account.modules.join(", ")}.`;
