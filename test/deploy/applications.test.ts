@@ -43,7 +43,7 @@ describe("Deployment: optional applications (APPS setting)", () => {
 
   it("skips an application under APPS=all if a required address is unset, or if it is home-chain only and the chain is remote", () => {
     expect(read({ APPS: "all" })).to.not.have.any.keys("swap", "eas");
-    expect(read({ APPS: "all" }, false)).to.have.keys("distribution");
+    expect(read({ APPS: "all" }, false)).to.have.keys("distribution", "echo");
   });
 
   const mistakes: readonly (readonly [string, string, Environment, boolean])[] = [

@@ -174,6 +174,7 @@ describe("deploy: full contract deployment", () => {
       "Gateway",
       "QSCFactory",
       "Distributions",
+      "Echo",
     ]);
   });
 

@@ -163,6 +163,7 @@ describe("publishSources: source verification on a block explorer", () => {
       ["Gateway", "failed", "Fail - Unable to verify"],
       ["QSCFactory", "verified", undefined],
       ["Distributions", "verified", undefined],
+      ["Echo", "verified", undefined],
     ]);
     // Bounded: three rounds.
     expect(stub.calls.filter(({ guid }) => guid === `receipt-${AccessManager?.address}`)).to.have.lengthOf(3);
@@ -180,7 +181,13 @@ describe("publishSources: source verification on a block explorer", () => {
       ...deployment,
       deploymentFile: { ...deployment.deploymentFile, contracts: swapped },
     });
-    expect(published.map(({ outcome }) => outcome)).to.deep.equal(["verified", "failed", "verified", "verified"]);
+    expect(published.map(({ outcome }) => outcome)).to.deep.equal([
+      "verified",
+      "failed",
+      "verified",
+      "verified",
+      "verified",
+    ]);
     expect(published[1]?.reason).to.contain("commit abc");
     expect(stub.calls.filter(({ contractname }) => contractname?.endsWith(":Gateway"))).to.deep.equal([]);
   });
