@@ -1,6 +1,6 @@
 import { formatEther, type BaseContract, type Provider, type TransactionReceipt } from "ethers";
 import type { AbiTypes, ContractAbi, Decoded, EventFields, EventName } from "../../protocol/contractAbi";
-import { feesOf, priceOf } from "../../deploy/transactions/gasPrice";
+import { feesOf, priceOf, type Fees } from "../../deploy/transactions/gasPrice";
 import { TransactionRejected, sendAndConfirm } from "../../deploy/transactions/sendAndConfirm";
 import { LOCAL_POLL_MS } from "../../deploy/transactions/transactions";
 import { MAX_TRANSACTION_GAS, nativeSymbolOf } from "../../protocol/chains";
@@ -36,6 +36,9 @@ const requestOf = ({ to, data, value, gasLimit }: Call): Call => ({
   ...(gasLimit !== undefined && { gasLimit }),
 });
 
+/** Chooses the fees on a local chain too, where Hardhat could otherwise offer more than `requireFunds` has checked. */
+const feesToOffer = ({ fees, provider, chainId }: Session): Promise<Fees> => fees?.() ?? feesOf(provider, chainId);
+
 /**
  * Simulates a call, asks for confirmation if required, sends it and waits until it is mined. Reverts are decoded into
  * readable errors. If the outcome is still unknown at the deadline, the error says how to retry without paying twice.
@@ -46,12 +49,12 @@ export async function submit(session: Session, what: string, call: Call): Promis
   await rehearse(session, signer.address, call);
   return withExplainedErrors(session, async () => {
     const { gasLimit = await estimated(signer, call) } = call;
-    const fees = await session.fees?.();
+    const fees = await feesToOffer(session);
     const symbol = nativeSymbolOf(session.chainId);
-    const cost = fees === undefined ? "" : `; its gas costs at most ${formatEther(gasLimit * priceOf(fees))} ${symbol}`;
+    const cost = session.live ? `; its gas costs at most ${formatEther(gasLimit * priceOf(fees))} ${symbol}` : "";
     await session.confirm(`${what}\n  as ${signer.address} on ${session.network} (chain ${session.chainId})${cost}`);
     const nonce = await session.nonce(signer);
-    const options = { ...(!session.live && LOCAL_WAIT), say: session.say, fees: fees && (async () => fees) };
+    const options = { ...(!session.live && LOCAL_WAIT), say: session.say, fees: async () => fees };
     const receipt = await sendAndConfirm(signer, { ...requestOf(call), gasLimit, nonce }, options).catch(
       (error: unknown) => {
         if (error instanceof UnconfirmedError) throw unconfirmed(what, nonce, error);
@@ -104,7 +107,7 @@ export async function requireFunds(session: Session, calls: readonly Call[]): Pr
   const { address } = await session.signer();
   await withExplainedErrors(session, async () => {
     const balance = await provider.getBalance(address);
-    const gasPrice = priceOf(await (session.fees?.() ?? feesOf(provider, chainId)));
+    const gasPrice = priceOf(await feesToOffer(session));
     const value = calls.reduce((sum, call) => sum + (call.value ?? 0n), 0n);
     // Most balances cover any transaction, which saves the estimates.
     if (balance >= value + BigInt(calls.length) * MAX_TRANSACTION_GAS * gasPrice) return;

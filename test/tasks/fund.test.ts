@@ -2,7 +2,7 @@ import { writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { setBalance, takeSnapshot, type SnapshotRestorer } from "@nomicfoundation/hardhat-network-helpers";
 import { expect } from "chai";
-import { parseEther } from "ethers";
+import { parseEther, parseUnits } from "ethers";
 import hre, { ethers } from "hardhat";
 import { namedWallet } from "../support/namedWallet";
 import { temporaryFolder } from "../support/temporaryFolder";
@@ -15,6 +15,10 @@ describe("fund", () => {
   let snapshot: SnapshotRestorer;
   beforeEach(async () => {
     snapshot = await takeSnapshot();
+    // Hardhat derives its own gas price from the latest block's tips.
+    const tipper = await ethers.provider.getSigner(1);
+    const tip = parseUnits("100", "gwei");
+    await tipper.sendTransaction({ to: tipper, maxFeePerGas: 2n * tip, maxPriorityFeePerGas: tip });
   });
   afterEach(() => snapshot.restore());
 
