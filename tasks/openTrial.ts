@@ -13,7 +13,10 @@ import { TaskError } from "./taskError";
  * the provider's first request.
  * @throws TaskError if the endpoint serves any chain but BSC's testnet.
  */
-export function connectTrial(hre: HardhatRuntimeEnvironment): Promise<Network> {
+export function connectTrial(hre: {
+  readonly network: Pick<HardhatRuntimeEnvironment["network"], "config">;
+  readonly ethers: Pick<HardhatRuntimeEnvironment["ethers"], "provider">;
+}): Promise<Network> {
   return asTaskError(async () => {
     const config = hre.network.config as HttpNetworkConfig;
     config.url = await chooseEndpoint(testnetRpcUrls(process.env), new AbortController().signal);

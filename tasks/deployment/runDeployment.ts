@@ -14,11 +14,12 @@ import type { DeploymentParameters } from "../../deploy/parameters";
 import { checkExposure } from "../../deploy/parameters/exposure";
 import { preflight, type Preflight } from "../../deploy/preflight";
 import { readRoleTable } from "../../deploy/roles/roleTable";
-import { feesOf, noMoreThan } from "../../deploy/transactions/gasPrice";
+import { noMoreThan } from "../../deploy/transactions/gasPrice";
 import { nativeSymbolOf } from "../../protocol/chains";
 import { withExplainedErrors, type Session } from "../session";
 import type { TaskSigner } from "../signers/accounts";
 import { TaskError } from "../taskError";
+import { feesToOffer } from "../transactions/submit";
 import { briefQuestion, describePlan, fullQuestion } from "./describePlan";
 import { DeploymentProgress } from "./deploymentProgress";
 
@@ -43,9 +44,7 @@ export function runDeployment(session: Session, request: DeploymentRequest): Pro
   return withExplainedErrors(session, async () => {
     const { account, parameters, isTrial = false } = request;
     const { artifacts, provider, say } = session;
-    // Set fees explicitly on a local chain too, where Hardhat would raise the gas price with each transaction, far
-    // above the estimate shown.
-    const fees = session.fees ?? (() => feesOf(provider, session.chainId));
+    const fees = () => feesToOffer(session);
     const checking = preflight({ deployer: account.address, provider, parameters, artifacts, fees });
     const plan = await session.waitFor("the preflight checks and the cost estimate", checking);
     await confirmPlan(session, request, plan);

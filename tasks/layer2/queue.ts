@@ -2,7 +2,6 @@ import { formatEther } from "ethers";
 import { ROLLUP } from "../../protocol/abi/rollup";
 import type { RollupContracts } from "../../deploy/deploymentFile/deployedContracts";
 import { PRICE_MARGIN } from "../../protocol/layer2/l1QueueFee";
-import type { SequencerApi } from "../../sdk/layer2/sequencerApi";
 import type { Session } from "../session";
 import { submit, eventIn, type Call } from "../transactions/submit";
 import { ROLLUP_VAULT } from "../../protocol/abi/rollupVault";
@@ -58,7 +57,7 @@ export async function enqueue(
  */
 export async function arrival(
   session: Session,
-  sequencer: SequencerApi,
+  sequencer: { info(): Promise<{ readonly pending: { readonly queue: bigint } }> },
   entry: bigint,
   seconds: number,
 ): Promise<boolean> {

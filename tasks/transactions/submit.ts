@@ -36,8 +36,9 @@ const requestOf = ({ to, data, value, gasLimit }: Call): Call => ({
   ...(gasLimit !== undefined && { gasLimit }),
 });
 
-/** Chooses the fees on a local chain too, where Hardhat could otherwise offer more than `requireFunds` has checked. */
-const feesToOffer = ({ fees, provider, chainId }: Session): Promise<Fees> => fees?.() ?? feesOf(provider, chainId);
+/** Chooses the fees on a local chain too, where Hardhat could otherwise offer far more than was checked or shown. */
+export const feesToOffer = ({ fees, provider, chainId }: Session): Promise<Fees> =>
+  fees?.() ?? feesOf(provider, chainId);
 
 /**
  * Simulates a call, asks for confirmation if required, sends it and waits until it is mined. Reverts are decoded into

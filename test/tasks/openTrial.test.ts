@@ -2,7 +2,7 @@ import { HardhatEthersProvider } from "@nomicfoundation/hardhat-ethers/internal/
 import { expect } from "chai";
 import { config } from "hardhat";
 import { createProvider } from "hardhat/internal/core/providers/construction";
-import type { HardhatRuntimeEnvironment, HttpNetworkConfig } from "hardhat/types";
+import type { HttpNetworkConfig } from "hardhat/types";
 import { connectTrial } from "../../tasks/openTrial";
 import { TaskError } from "../../tasks/taskError";
 import { listenForRpc } from "../support/endpoints/loopback";
@@ -17,7 +17,7 @@ describe("connectTrial", () => {
       const trial = { ...(config.networks.trial as HttpNetworkConfig), url: server.url };
       const endpoint = await createProvider({ ...config, networks: { ...config.networks, trial } }, "trial");
       const provider = new HardhatEthersProvider(endpoint, "trial");
-      const hre = { network: { config: trial }, ethers: { provider } } as unknown as HardhatRuntimeEnvironment;
+      const hre = { network: { config: trial }, ethers: { provider } };
       const { message } = await errorOf(connectTrial(hre), TaskError);
       expect(message).to.contain("BSC_TESTNET_RPC").and.contain("serves chain 56");
     } finally {

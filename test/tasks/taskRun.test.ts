@@ -2,7 +2,6 @@ import { expect } from "chai";
 import { hexlify, randomBytes, type Provider, type Wallet } from "ethers";
 import hre, { ethers } from "hardhat";
 import type { HardhatRuntimeEnvironment } from "hardhat/types";
-import type { SequencerApi } from "../../sdk/layer2/sequencerApi";
 import { arrival } from "../../tasks/layer2/queue";
 import { openSession, withExplainedErrors, type Session } from "../../tasks/session";
 import { submit } from "../../tasks/transactions/submit";
@@ -95,8 +94,14 @@ describe("a task with an unreliable RPC endpoint", () => {
   });
 
   it("keeps waiting for a paid L1 queue entry if a request to the sequencer fails", async () => {
-    const responses = [() => Promise.reject(new Error("502 Bad Gateway")), async () => ({ pending: { queue: 8n } })];
-    const sequencer = { info: () => responses.shift()?.() } as unknown as SequencerApi;
+    let requests = 0;
+    const sequencer = {
+      async info() {
+        requests += 1;
+        if (requests === 1) throw new Error("502 Bad Gateway");
+        return { pending: { queue: 8n } };
+      },
+    };
     expect(await runTask((session) => arrival(session, sequencer, 7n, 60))).to.equal(true);
   });
 
