@@ -9,6 +9,7 @@ import { holdLesson } from "../../test/support/scenes/classroom";
 import { siteClient } from "../../test/support/siteClient";
 import { readArguments } from "../arguments";
 import { ATTACKS, SHARED_ADDRESS, type Orders, type Responses } from "./attack/attacker";
+import { memoryExcesses, peakMegabytesOf } from "./attack/memoryBounds";
 import { startPublicSite, type PublicSite } from "./attack/publicSite";
 import { signIn, sitDown, type Player } from "./attack/wageredGames";
 import { residentMegabytes } from "./processTree";
@@ -29,7 +30,6 @@ const SIT_MS = 2_000;
 /** The proxy counts requests over ten seconds. Until those have passed, the player could not open the next tables. */
 const RECOVERY_MS = 11_000;
 const SAMPLE_MS = 500;
-const MAX_MEMORY_RATIO = 2;
 /** The length of the outage, which exceeds the 60 seconds that a player has for a move. */
 const OUTAGE_MS = 70_000;
 const LESSON_MS = 600_000;
@@ -125,17 +125,13 @@ type Measured = Awaited<ReturnType<typeof measure>>;
 function summaryOf(normal: Measured, runs: readonly Measured[]) {
   const sum = (key: "wagersLost" | "lateMoves" | "moves" | "processesEnded"): number =>
     runs.reduce((total, run) => total + run[key], 0);
-  const ratios = Object.entries(normal.megabytes).map(([name, usual]) => {
-    const peak = Math.max(...runs.map(({ megabytes }) => megabytes[name] ?? 0));
-    return [name, Number((peak / usual).toFixed(2))] as const;
-  });
   return {
     wagersLost: sum("wagersLost"),
     lateMoves: sum("lateMoves"),
     moves: sum("moves"),
     slowestMoveMs: Math.max(...runs.map(({ slowestMoveMs }) => slowestMoveMs)),
     processesEnded: sum("processesEnded"),
-    memoryRatios: Object.fromEntries(ratios),
+    peakMegabytes: peakMegabytesOf([normal, ...runs].map(({ megabytes }) => megabytes)),
   };
 }
 
@@ -171,10 +167,9 @@ async function run(site: PublicSite, chosen: readonly string[]): Promise<void> {
     if (wagersLost > 0) process.exitCode = 1;
   }
   if (summary.wagersLost + summary.lateMoves + summary.processesEnded > 0) process.exitCode = 1;
-  for (const [name, ratio] of Object.entries(summary.memoryRatios)) {
-    if (ratio > MAX_MEMORY_RATIO) {
-      console.warn(`missed the aim for memory: ${name} used ${ratio} times its normal amount`);
-    }
+  for (const excess of memoryExcesses(summary.peakMegabytes)) {
+    console.error(excess);
+    process.exitCode = 1;
   }
 }
 
