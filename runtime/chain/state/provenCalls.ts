@@ -174,7 +174,8 @@ export class ProvenCalls {
     this.responses.delete(key);
 
     let seesBlock = false;
-    const evm = await createEVM({ common: this.common, stateManager: state });
+    // An EVM adds a listener to its `Common` and never removes it, so a shared one would retain every call's EVM.
+    const evm = await createEVM({ common: this.common.copy(), stateManager: state });
     const { execResult } = await evm.runCall({
       to: createAddressFromString(to.toLowerCase()),
       data: hexToBytes(`0x${data.slice(2)}`),
