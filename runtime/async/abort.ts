@@ -11,6 +11,35 @@ export function linkAbort(signal: AbortSignal): { readonly controller: AbortCont
   return { controller, unlink: () => signal.removeEventListener("abort", abort) };
 }
 
+const joined = new WeakMap<AbortSignal, WeakMap<AbortSignal, AbortSignal>>();
+
+/**
+ * Returns a signal that aborts as soon as either signal does, with the same reason. A pair always gives the same
+ * signal, so a loop may call this in every round. Once one of the two has aborted, the other retains nothing. For a
+ * signal that may be dropped without aborting, such as that of a request, use `linkAbort` instead.
+ *
+ * `AbortSignal.any` is not a substitute, because in Node.js 20 each call adds an entry to its sources that is never
+ * removed.
+ */
+export function eitherSignal(first: AbortSignal, second: AbortSignal): AbortSignal {
+  if (first.aborted || first === second) return first;
+  if (second.aborted) return second;
+  const pairs = joined.get(first) ?? new WeakMap<AbortSignal, AbortSignal>();
+  const known = pairs.get(second);
+  if (known !== undefined) return known;
+  const controller = new AbortController();
+  const abort = (): void => {
+    first.removeEventListener("abort", abort);
+    second.removeEventListener("abort", abort);
+    controller.abort(first.aborted ? first.reason : second.reason);
+  };
+  setMaxListeners(0, first, second, controller.signal);
+  first.addEventListener("abort", abort);
+  second.addEventListener("abort", abort);
+  joined.set(first, pairs.set(second, controller.signal));
+  return controller.signal;
+}
+
 /** Reason of a signal that was aborted by a timeout. */
 export class TimedOut extends Error {
   constructor(milliseconds: number) {
