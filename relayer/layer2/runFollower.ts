@@ -82,6 +82,8 @@ interface Running {
 export class RollupRunner {
   /** The rollup readers, which are exposed so that other roles in this process can share them. */
   readonly readers: RollupReaders;
+  /** True if the follower's latest step has failed. */
+  isFailing = false;
   private readonly storage: ReplicaStorage;
   private readonly steps = new Mutex();
   private running: Running | undefined;
@@ -142,9 +144,18 @@ export class RollupRunner {
         },
         signal,
       );
+    const follow = async (until: AbortSignal): Promise<void> => {
+      try {
+        await this.steps.runExclusive(() => this.follow(until));
+        this.isFailing = false;
+      } catch (error) {
+        this.isFailing = true;
+        throw error;
+      }
+    };
     const { certifier, challenger } = this.deps;
     await Promise.all([
-      loop("node", (until) => this.steps.runExclusive(() => this.follow(until))),
+      loop("node", follow),
       this.prune(signal),
       ...(challenger === undefined ? [] : [loop("challenger", (until) => this.challenge(challenger.txManager, until))]),
       ...(certifier === undefined ? [] : [loop("certifier", async (until) => this.running?.certifier?.step(until))]),
@@ -206,7 +217,7 @@ export class RollupRunner {
   }
 
   private async challenge(txManager: TxManager, signal: AbortSignal): Promise<void> {
-    await whileSending(txManager, async (term) => this.running?.challenger?.step(term), signal);
+    await whileSending(txManager, "challenger", async (term) => this.running?.challenger?.step(term), signal);
   }
 
   private async collectAndSubmit(signal: AbortSignal): Promise<void> {

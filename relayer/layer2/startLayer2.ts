@@ -3,6 +3,8 @@ import { chainOf, followsRollup, type RollupConfig } from "../config/config";
 import { RelayerError } from "../../runtime/errors";
 import { HttpError } from "../../runtime/http/httpError";
 import { tokensFrom } from "../../runtime/http/tokens";
+import type { LeasedTxManager } from "../../runtime/txManager/leasedTxManager";
+import type { SenderDuties } from "../../runtime/txManager/senderDuties";
 import type { Context, Role } from "../role/role";
 import { Checkpoints } from "./replica/checkpoints";
 import type { RollupProgress } from "./follower/nodeMessages";
@@ -10,6 +12,7 @@ import { nodeRoutes } from "./peers/nodeRoutes";
 import { OutageMonitor, TIMEOUT_STATUS_PATH } from "./probe/outageMonitor";
 import { newProbeKey, ping } from "./probe/ping";
 import { ROLE_STATUS_PATH, RoleMonitor } from "./probe/roleMonitor";
+import type { SenderState } from "./sequencer/duties";
 import { warnOfSlowRecovery } from "./speed/slowRecoveryWarning";
 import { snapshotFilesOf } from "./follower/snapshots/snapshotFiles";
 import type { SocketServer } from "../../runtime/http/socketServer";
@@ -60,7 +63,9 @@ export async function startLayer2(context: Context, rollup: RollupConfig): Promi
     checkpoint: (path) => checkpoints.checkpoint(path),
     sendToSockets: (clients, text) => sockets?.send(clients, text),
   };
+  const senderDuties = context.txManagers.get(chainId)?.duties;
   const thread = new Layer2Thread(settings, calls, context, () => {
+    senderDuties?.forgetWork();
     role?.reset();
     sockets?.disconnect();
   });
@@ -71,6 +76,9 @@ export async function startLayer2(context: Context, rollup: RollupConfig): Promi
       `endpoints.`;
     throw new RelayerError("ENDPOINT_UNAVAILABLE", message, { cause: error });
   });
+  senderDuties?.probeFollower((signal) =>
+    within(RESPONSE_TIMEOUT_MS, signal, (until) => thread.ask("followedBlock", until)),
+  );
   const progress = progressOf(thread);
   const outages = outageMonitor(context, settings, thread);
   return {
@@ -97,20 +105,30 @@ export async function startLayer2(context: Context, rollup: RollupConfig): Promi
 
 /** Creates the monitor that probes the sequencer, or returns undefined if this process runs no sequencer. */
 function outageMonitor(
-  { log, metrics, clock }: Context,
+  { log, metrics, clock, txManagers }: Context,
   { rollup, sender, api, probeKey: key }: Layer2Settings,
   thread: Layer2Thread,
 ): OutageMonitor | undefined {
   if (rollup.sequencer === undefined || sender === undefined) return undefined;
   const { origin } = rollup.sequencer;
   const tokens = tokensFrom(api.tokenSecretFile);
+  const { duties } = txManagers.get(rollup.chainId) as LeasedTxManager;
   return new OutageMonitor({
     log,
     metrics,
     clock,
     probe: origin === undefined ? undefined : { origin, send: (signal) => ping({ origin, key, tokens }, signal) },
-    report: (hasSucceeded, signal) => thread.ask("probed", hasSucceeded, signal),
+    report: (hasSucceeded, signal) => thread.ask("probed", hasSucceeded, senderStateOf(duties), signal),
   });
+}
+
+/**
+ * Summarizes the duties of the posting account. Its lease follows the sequencer's, so only a handover of the sequencer
+ * can move it.
+ */
+function senderStateOf({ status, overdue, isWaiting }: SenderDuties): SenderState {
+  const isStuck = overdue.some((duty) => duty === "broadcast" || duty === "mine" || duty === "work");
+  return { canSign: !status.failing.includes("sign"), isWaiting, isStuck };
 }
 
 /** Returns a function that queries the L2 thread for its progress. Concurrent callers share one pending request. */

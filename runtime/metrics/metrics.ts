@@ -74,6 +74,16 @@ export class Metrics {
     "Time for which the sequencer has suspended timeouts because moves might not arrive",
     ["cause"],
   );
+  readonly l2DutyFailing = this.counter(
+    "l2_duty_failing_seconds_total",
+    "Time for which this sequencer has failed at a duty of the leader",
+    ["duty"],
+  );
+  readonly l2HandOvers = this.counter(
+    "l2_handovers_total",
+    "Handovers to a standby, counted for each duty that was failing",
+    ["duty"],
+  );
   readonly l2Batch = this.gauge("l2_batch", "Latest batch of this sequencer by stage", ["stage"]);
   readonly l2PostingGas = this.counter("l2_posting_gas_total", "Gas used to post batches", []);
   readonly l2PostingBlobs = this.counter("l2_posting_blobs_total", "Blobs used to post batches", []);
@@ -155,6 +165,16 @@ export class Metrics {
     "chain",
     "account",
   ]);
+  readonly senderDutyFailing = this.counter(
+    "sender_duty_failing_seconds_total",
+    "Time for which this process has failed at a duty of the holder of the account's lease",
+    ["chain", "account", "duty"],
+  );
+  readonly senderHandOvers = this.counter(
+    "sender_handovers_total",
+    "Times that this process gave the account's lease to a standby because it was failing at a duty",
+    ["chain", "account"],
+  );
   readonly openTransactions = this.gauge("open_transactions", "Transactions sent but not yet mined", ["chain"]);
   readonly oldestTransaction = this.gauge(
     "oldest_open_transaction_timestamp_seconds",

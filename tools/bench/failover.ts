@@ -1,14 +1,16 @@
 import { setTimeout as delay } from "node:timers/promises";
-import { Command, InvalidArgumentError } from "commander";
+import { Command, InvalidArgumentError, Option } from "commander";
 import { percentile } from "../../devnet/traffic/observer";
+import { DUTY_NAMES, type Duty } from "../../relayer/layer2/sequencer/duties";
 import { useFastKeccak } from "../../runtime/fastKeccak";
 import { Cluster } from "../../test/support/failover/cluster";
 import { FAULTS, failOver } from "../../test/support/failover/faults";
-import { judge } from "../../test/support/failover/judge";
+import { judge, type Verdict } from "../../test/support/failover/judge";
 import { Load } from "../../test/support/failover/load";
 import { ReplicatedPostgres } from "../../test/support/failover/replicatedPostgres";
 import { PLAYERS, startSeededRollup } from "../../test/support/failover/seededRollup";
 import { provenance } from "../provenance";
+import { measureAliveFaults } from "./failover/aliveFaults";
 import { measureThroughput } from "./failover/throughput";
 import { record } from "./record";
 
@@ -17,10 +19,15 @@ import { record } from "./record";
  *
  * While players send transfers, the leader is in turn killed, paused, cut off from the database and stopped. This happens
  * on a small rollup, and again on one with a million accounts. Layer 1 then decides whether every receipt was kept.
+ *
+ * On a third rollup, the leader stays alive but fails at each of its duties in turn. Each of these faults begins without
+ * a backoff from the previous handover, so the pauses are those of isolated faults.
  */
 const DEFAULTS = { faults: 16, largeFaults: 4, accounts: 1_000_000, transfers: 16_384 };
 /** The most by which a fault is delayed, so that faults do not always hit the same point between two renewals. */
 const JITTER_MS = 1_000;
+/** The limit for the 95th percentile of the pauses after faults that leave the leader alive. */
+const MAX_ALIVE_PAUSE_MS = 30_000;
 
 type Size = typeof DEFAULTS;
 
@@ -57,31 +64,49 @@ async function measureFaults(database: ReplicatedPostgres, name: string, account
   }
 }
 
-async function main(size: Size): Promise<void> {
+/** Throws if the results miss a target. */
+function requireTargets(results: Pick<Verdict, "lostReceipts" | "doubleAcknowledged">, alivePauseP95Ms: number): void {
+  if (results.lostReceipts + results.doubleAcknowledged > 0) throw new Error("the sequencer broke a promise");
+  if (alivePauseP95Ms > MAX_ALIVE_PAUSE_MS) {
+    throw new Error(`alivePauseP95Ms is ${alivePauseP95Ms}, above the limit of ${MAX_ALIVE_PAUSE_MS}`);
+  }
+}
+
+async function main({ onlyAlive, ...size }: Size & { readonly onlyAlive?: true | readonly Duty[] }): Promise<void> {
   await useFastKeccak();
   const database = await ReplicatedPostgres.start(1);
   try {
+    if (onlyAlive !== undefined) {
+      const alive = await measureAliveFaults(database, onlyAlive === true ? DUTY_NAMES : onlyAlive);
+      console.log(JSON.stringify(alive));
+      console.log("The results were not saved, because the run was smaller than the default.");
+      return requireTargets(alive, alive.pauseP95Ms);
+    }
     const throughput = await measureThroughput(database, size.transfers);
     console.log(JSON.stringify(throughput));
     const small = await measureFaults(database, "small", PLAYERS, size.faults);
     const large = await measureFaults(database, "large", Math.max(PLAYERS, size.accounts), size.largeFaults);
-    const total = (key: "faults" | "receipts" | "lostReceipts" | "doubleAcknowledged") => small[key] + large[key];
+    const alive = await measureAliveFaults(database, DUTY_NAMES);
+    const total = (key: "receipts" | "lostReceipts" | "doubleAcknowledged") => small[key] + large[key] + alive[key];
     const results = {
       ...provenance(),
-      faults: total("faults"),
+      faults: small.faults + large.faults,
       receipts: total("receipts"),
       lostReceipts: total("lostReceipts"),
       doubleAcknowledged: total("doubleAcknowledged"),
       // The worse of the two, so that the many faults of the small rollup cannot hide a slow takeover of the large one.
       pauseP95Ms: Math.max(small.pauseP95Ms, large.pauseP95Ms),
+      aliveFaults: alive.faults,
+      alivePauseP95Ms: alive.pauseP95Ms,
       ...throughput,
       small,
       large,
+      alive,
     };
     console.log(JSON.stringify(results));
     if (Object.entries(DEFAULTS).every(([key, value]) => size[key as keyof Size] >= value)) record("failover", results);
     else console.log("The results were not saved, because the run was smaller than the default.");
-    if (results.lostReceipts + results.doubleAcknowledged > 0) throw new Error("the sequencer broke a promise");
+    requireTargets(results, results.alivePauseP95Ms);
   } finally {
     await database.stop();
   }
@@ -97,6 +122,9 @@ new Command("failover")
   .option("--large-faults <number>", "faults on the large rollup", count, DEFAULTS.largeFaults)
   .option("--accounts <number>", "accounts of the large rollup", count, DEFAULTS.accounts)
   .option("--transfers <number>", "transfers in each round that measures throughput", count, DEFAULTS.transfers)
+  .addOption(
+    new Option("--only-alive [duties...]", "inject only the faults that leave the leader alive").choices(DUTY_NAMES),
+  )
   .action(main)
   .parseAsync()
   .catch((error: unknown) => {

@@ -1,6 +1,7 @@
 import { TimedOut, within } from "../../../runtime/async/abort";
 import { describeError } from "../../../runtime/errors";
 import type { Context } from "../../role/role";
+import { DUTY_NAMES, type Duty } from "../sequencer/duties";
 import { OUTAGES, type Outage } from "../sequencer/intake/outages";
 
 /** The route at which a sequencer's process serves its `TimeoutStatus`. */
@@ -14,10 +15,18 @@ const LOG_AFTER_MS = 10_000;
 const isFault = <Cause extends string>(outage: Cause | undefined): outage is Cause =>
   outage !== undefined && outage !== "standby";
 
+/** What the sequencer reports about itself after each probe. */
+export interface SequencerHealth {
+  readonly outage: Outage | undefined;
+  readonly failing: readonly Duty[];
+}
+
 /** Whether a sequencer times out overdue sessions. */
 export interface TimeoutStatus {
   /** The reason why timeouts are suspended. It is absent while they run. */
   readonly outage?: Outage | undefined;
+  /** The duties at which the sequencer is failing. It is absent if there are none. */
+  readonly failing?: readonly Duty[] | undefined;
   /** The origin that is probed. It is absent if none is configured. */
   readonly origin?: string | undefined;
   /** The reason why the latest probe failed. It is absent if the probe succeeded. */
@@ -27,12 +36,12 @@ export interface TimeoutStatus {
 export interface OutageMonitorDeps extends Pick<Context, "log" | "metrics" | "clock"> {
   /** The public origin, and a function that rejects unless the sequencer responds there. */
   readonly probe: { readonly origin: string; readonly send: (signal: AbortSignal) => Promise<void> } | undefined;
-  /** Passes a probe's result to the L2 thread, and resolves to the sequencer's current outage. */
-  readonly report: (hasSucceeded: boolean, signal: AbortSignal) => Promise<Outage | undefined>;
+  /** Passes a probe's result to the L2 thread, and resolves to the sequencer's current health. */
+  readonly report: (hasSucceeded: boolean, signal: AbortSignal) => Promise<SequencerHealth>;
 }
 
 /**
- * Probes the sequencer's public origin once a second, and reports outages in the metrics and the log. It runs in the
+ * Probes the sequencer's public origin once a second, and reports outages and failing duties. It runs in the
  * main thread, so it also reports an L2 thread that hangs.
  */
 export class OutageMonitor {
@@ -43,6 +52,10 @@ export class OutageMonitor {
     this.status = { outage: "recovering", origin: deps.probe?.origin };
     // Prometheus can compute an increase only for a series that existed before.
     for (const cause of Object.keys(OUTAGES).filter(isFault)) deps.metrics.l2TimeoutsSuspended.inc({ cause }, 0);
+    for (const duty of DUTY_NAMES) {
+      deps.metrics.l2DutyFailing.inc({ duty }, 0);
+      deps.metrics.l2HandOvers.inc({ duty }, 0);
+    }
   }
 
   /** Runs until `signal` aborts. */
@@ -56,6 +69,8 @@ export class OutageMonitor {
       await clock.sleep(Math.max(0, began + INTERVAL_MS - clock.monotonic()), signal).catch(() => undefined);
       const seconds = (clock.monotonic() - began) / 1_000;
       if (isFault(status.outage)) metrics.l2TimeoutsSuspended.inc({ cause: status.outage }, seconds);
+      if (status.outage === "standby") continue;
+      for (const duty of status.failing ?? []) metrics.l2DutyFailing.inc({ duty }, seconds);
     }
   }
 
@@ -63,10 +78,12 @@ export class OutageMonitor {
     const { probe, report } = this.deps;
     const probeError =
       probe && (await within(RESPONSE_TIMEOUT_MS, signal, probe.send).then(() => undefined, describeError));
-    const outage = await within(RESPONSE_TIMEOUT_MS, signal, (until) => report(probeError === undefined, until)).catch(
-      (error: unknown): Outage => (error instanceof TimedOut ? "stalled" : "recovering"),
+    const { outage, failing } = await within(RESPONSE_TIMEOUT_MS, signal, (until) =>
+      report(probeError === undefined, until),
+    ).catch((error: unknown): SequencerHealth =>
+      error instanceof TimedOut ? { outage: "stalled", failing: ["execute"] } : { outage: "recovering", failing: [] },
     );
-    return { outage, origin: probe?.origin, probeError };
+    return { outage, failing: failing.length > 0 ? failing : undefined, origin: probe?.origin, probeError };
   }
 
   private update(status: TimeoutStatus): void {

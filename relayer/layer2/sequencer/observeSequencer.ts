@@ -3,6 +3,7 @@ import type { Metrics } from "../../../runtime/metrics/metrics";
 import type { Clock } from "../../../runtime/ports";
 import { observeFailure } from "../../../runtime/log/observeFailure";
 import { unreachable } from "../../../runtime/unreachable";
+import { describeFailures } from "./duties";
 import type { EmitSequencer, SequencerEvent } from "./sequencerEvents";
 
 const PART = "sequencer";
@@ -74,7 +75,7 @@ export function sequencerObserver(deps: {
 
 function observeFailover(
   { log, metrics }: { readonly log: Log; readonly metrics: Metrics },
-  event: SequencerEvent & { readonly kind: "role" | "session_ended" | "frames_lost" | "left_unposted" },
+  event: SequencerEvent & { readonly kind: "role" | "session_ended" | "handed_over" | "frames_lost" | "left_unposted" },
 ): void {
   switch (event.kind) {
     case "role":
@@ -83,6 +84,9 @@ function observeFailover(
     case "session_ended":
       if (event.reason === "replaced") return log.info(event, "standby restarts from a checkpoint");
       return log.warn(event, "sequencer stepped down");
+    case "handed_over":
+      for (const duty of event.duties) metrics.l2HandOvers.inc({ duty });
+      return log.warn({ ...event, reason: describeFailures(event.duties) }, "sequencer handed over to a standby");
     case "frames_lost":
       metrics.l2FramesLost.inc();
       return log.error(event, "acknowledged frames are missing from the log");

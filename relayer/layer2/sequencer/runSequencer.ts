@@ -1,4 +1,5 @@
 import { BLOB_BYTES } from "../../../protocol/layer2/batches/blobs";
+import { eitherSignal } from "../../../runtime/async/abort";
 import { insist, repeat } from "../../../runtime/async/loop";
 import { VisitorRpc } from "../../../runtime/chain/endpoints/visitorRpc";
 import type { BodyReader, ChainReader, Clock, GasMarket, StateReader, TxManager } from "../../../runtime/ports";
@@ -43,7 +44,7 @@ export interface SequencerRunDeps {
   readonly recovery: SignatureRecovery;
   readonly store: Pick<Layer2Store, "transactions">;
   /** The follower that re-executes the same rollup in this process. */
-  readonly runner: Pick<RollupRunner, "node" | "between" | "batches" | "readers">;
+  readonly runner: Pick<RollupRunner, "node" | "between" | "batches" | "readers" | "isFailing">;
   readonly clock: Clock;
   readonly emit: EmitSequencer;
   /** Issues seat tokens. Without it, the sequencer has no seat lane. */
@@ -96,6 +97,7 @@ export async function assembleSequencer(deps: SequencerRunDeps, signal: AbortSig
     queue: layer1,
     states: new ChainStates(runner, crypto),
     send: true,
+    follower: runner,
   });
   const archive = new ReplicaArchive(runner, crypto, view, clock);
   const rate = new SubmissionRate(config.perClient, 4 * config.perClient, clock);
@@ -111,7 +113,7 @@ export async function assembleSequencer(deps: SequencerRunDeps, signal: AbortSig
     sockets: (send) => new Layer2Socket({ sequencer, rate, send }),
     work: async (until) => {
       const end = new AbortController();
-      const both = AbortSignal.any([until, end.signal]);
+      const both = eitherSignal(until, end.signal);
       const reporting = reportProgress(deps, sequencer, archive, both);
       try {
         await sequencer.run(both);

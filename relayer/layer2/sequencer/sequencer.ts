@@ -2,7 +2,7 @@ import { setImmediate } from "node:timers/promises";
 import { workOfTransaction } from "../../../protocol/layer2/work";
 import type { Leaf } from "../../../protocol/layer2/ledger/leaves";
 import { RESULT } from "../../../protocol/layer2/transition/result";
-import { orAborted } from "../../../runtime/async/abort";
+import { eitherSignal, orAborted } from "../../../runtime/async/abort";
 import { Notifier } from "../../../runtime/async/notifier";
 import { isRetriable } from "../../../runtime/errors";
 import { repeat } from "../../../runtime/async/loop";
@@ -29,7 +29,10 @@ import type { Failover } from "./recovery/failover";
 import { Leadership } from "./recovery/leadership";
 import { rejected, type RejectedTransaction } from "./rejections";
 import { NO_HALT, isHalted, type Halt } from "../../../protocol/layer2/transition/gameClock";
-import { Reachability, Stalls, type Outage } from "./intake/outages";
+import { outageOf, type Outage } from "./intake/outages";
+import { describeFailures, failingDuties, type Duty, type Failures, type SenderState } from "./duties";
+import { PostingWatch } from "./posting/postingWatch";
+import { DutyChecks } from "./recovery/dutyChecks";
 import { ROUND_MS } from "./intake/timeouts";
 import { hasCapacity } from "../../../protocol/layer2/ledger/ledgerView";
 import { Sealer, type SealerOptions } from "./sealer";
@@ -55,6 +58,8 @@ export interface SequencerDeps extends RecoveryDeps {
   readonly stakes: StakeSource;
   /** Whether to post batches to L1. If false, batches are only sealed. */
   readonly send: boolean;
+  /** The follower in the same process, which provides the proofs for withdrawals. */
+  readonly follower?: { readonly isFailing: boolean };
 }
 
 /** An update for subscribers, published once its content is durably stored. */
@@ -72,6 +77,8 @@ interface Accepted {
 /** Initial and maximum retry delay after a failure. The delay doubles with each consecutive failure. */
 const RETRY_MS = 1_000;
 const MAX_RETRY_MS = 15_000;
+/** The maximum retry delay of posting. A longer one would make a brief fault look like one that needs a handover. */
+const MAX_POSTING_RETRY_MS = 3_000;
 
 /** Amount of work executed before yielding to the event loop, in units of one transfer. */
 const CHUNK = 64;
@@ -109,8 +116,9 @@ export class Sequencer {
   private running: Promise<unknown> = Promise.resolve();
   private readonly listeners = new Set<(notification: SequencerNotification) => void>();
   private readonly searches: SourceLimit;
-  private readonly reachability: Reachability;
-  private readonly stalls: Stalls;
+  private readonly checks: DutyChecks;
+  private readonly deps: SequencerDeps;
+  private posting: PostingWatch | undefined;
   /** Wakes the execution loop when there may be work to do. */
   private readonly notifier = new Notifier();
   private recovered: RecoveredState | undefined;
@@ -120,30 +128,39 @@ export class Sequencer {
 
   constructor(
     private readonly options: SequencerOptions,
-    private readonly deps: SequencerDeps,
+    given: SequencerDeps,
   ) {
+    const quotas = new Quotas(options.quotas, given.clock);
+    const checks = new DutyChecks(options, given.clock, () => this.recovered?.timeouts.suspend());
+    const emit: SequencerDeps["emit"] = (event) => {
+      if (event.kind === "posted") quotas.posted(event.gasUsed);
+      checks.observe(event);
+      given.emit(event);
+    };
+    const deps = { ...given, emit };
+    this.deps = deps;
+    this.checks = checks;
     this.receipts = new Receipts(options.receipts);
     this.mempool = new Mempool<Candidate>(options.mempool);
     this.shares = new Shares(deps.stakes, deps.clock);
     const { receipts, progress, shares } = this;
-    const quotas = new Quotas(options.quotas, deps.clock);
-    const emit: SequencerDeps["emit"] = (event) => {
-      if (event.kind === "posted") quotas.posted(event.gasUsed);
-      deps.emit(event);
-    };
-    this.recovery = new Recovery(options, { ...deps, emit }, { receipts, progress });
+    this.recovery = new Recovery(options, deps, { receipts, progress });
     this.sealer = new Sealer(options, deps, progress, (changes) => this.publish({ receipts: [], changes }));
     this.leadership = new Leadership(deps, options.pollMs, {
       lead: (session, failover, signal) => this.lead(session, failover, signal),
       isRecovered: () => this.recovered !== undefined,
-      failingMs: () => (this.recovered?.nextHeader ?? this.recovery).failingMs,
+      isProbed: options.isProbed,
+      failures: () => this.failures(),
+      isContacted: () => checks.isContacted,
       interrupt: () => this.interrupt(),
     });
     this.searches = new SourceLimit(SEARCHES, deps.clock, ALL_SEARCHES);
-    this.reachability = new Reachability(deps.clock);
-    this.stalls = new Stalls(options.stallMs, deps.clock, () => this.recovered?.timeouts.suspend());
     this.intake = new Intake({
       ...deps,
+      recovery: {
+        recover: (items) => checks.verifications.watch(() => deps.recovery.recover(items)),
+        remember: (item, address) => deps.recovery.remember?.(item, address),
+      },
       searches: this.searches,
       recoveries: new SourceLimit(RECOVERIES, deps.clock),
       quotas,
@@ -158,7 +175,7 @@ export class Sequencer {
       drop: (candidate) => this.reject(candidate, rejected("BUSY")),
       onWaiting: () => this.notifier.notify(),
       // The probe bypasses the mempool, so it does not notice when moves wait there.
-      onReserved: (result) => void this.stalls.watch(() => result),
+      onReserved: (result) => void checks.steps.watch(() => result),
     });
   }
 
@@ -169,6 +186,8 @@ export class Sequencer {
         readonly index: OwnerIndex;
         readonly engine: Engine;
         readonly halt: Halt;
+        /** See `Timeouts.extraTimeUntil`. */
+        readonly extraTimeUntil: (session: number) => bigint | undefined;
         /**
          * Resolves once the transactions executed so far are in the log, or rejects with status 503. Await it between
          * reading the state and sending the result, so that no player reacts to a move that a failover can undo.
@@ -183,6 +202,7 @@ export class Sequencer {
       index: recovered.index,
       engine: recovered.engine,
       halt: this.halt,
+      extraTimeUntil: (session) => recovered.timeouts.extraTimeUntil(session),
       durable: () => this.inFlight.track(this.logged(recovered)),
     };
   }
@@ -200,14 +220,31 @@ export class Sequencer {
   requireReady(): void {
     const { role, isReady } = this.leadership.role;
     if (role !== "standby") return this.requireTaking();
+    const { failing } = this;
+    if (failing.length > 0) throw new Error(`the standby is not ready, because ${describeFailures(failing)}`);
     if (!isReady) throw new Error("the standby has not caught up with the log, or cannot read layer 1");
+  }
+
+  /** The duties at which this process is failing. A standby can check only some of them. */
+  get failing(): readonly Duty[] {
+    return failingDuties(this.failures());
+  }
+
+  /** Records that a request has arrived. */
+  contacted(): void {
+    this.checks.contacted();
+  }
+
+  /** Records the state of the posting account. */
+  senderChecked(state: SenderState): void {
+    this.checks.sender = state;
   }
 
   /** Records the result of a probe of the public origin, and returns the current outage, if there is one. */
   probed(hasSucceeded: boolean): Outage | undefined {
     // Check first, because this result may be the one that ends an outage in which no round has run.
     this.checkOutage();
-    this.reachability.record(hasSucceeded);
+    this.checks.reachability.record(hasSucceeded);
     return this.checkOutage();
   }
 
@@ -237,7 +274,7 @@ export class Sequencer {
   /** Runs the sequencer until `signal` aborts or `drain` ends. Rejects on an error that requires operator action. */
   run(signal: AbortSignal): Promise<void> {
     const isFatal = (error: unknown): boolean => !(error instanceof RebaseNeeded) && !isRetriable(error);
-    const until = AbortSignal.any([signal, this.drained.signal]);
+    const until = eitherSignal(signal, this.drained.signal);
     const running = this.repeat("sequencer", () => this.leadership.runSession(until), isFatal, until).finally(() =>
       this.deps.logs.close(),
     );
@@ -298,6 +335,7 @@ export class Sequencer {
       await this.runRecovered(recovered, signal);
     } finally {
       this.recovered = undefined;
+      this.posting = undefined;
       await recovered.log.close().catch((error: unknown) => {
         if (!(error instanceof SessionEnded)) this.deps.emit({ kind: "failed", part: "log", error, retryInMs: 0 });
       });
@@ -310,7 +348,7 @@ export class Sequencer {
   private async runRecovered(recovered: RecoveredState, signal: AbortSignal): Promise<void> {
     this.deps.emit({ kind: "progressed", sealed: this.progress.sealed, posted: recovered.batcher.posted });
     const end = new AbortController();
-    const until = AbortSignal.any([signal, end.signal]);
+    const until = eitherSignal(signal, end.signal);
     const posting = this.deps.send ? [this.post(recovered, until)] : [];
     const parts = [
       this.execute(recovered, until),
@@ -328,8 +366,10 @@ export class Sequencer {
   }
 
   private post({ batcher }: RecoveredState, signal: AbortSignal): Promise<void> {
+    const posting = new PostingWatch(batcher, this.deps.clock);
+    this.posting = posting;
     const step = async (until: AbortSignal): Promise<void> => {
-      const more = await batcher.step(until);
+      const more = await posting.watch(() => batcher.step(until));
       if (batcher.posted !== this.progress.posted) {
         this.progress.posted = batcher.posted;
         this.deps.emit({ kind: "progressed", sealed: this.progress.sealed, posted: batcher.posted });
@@ -338,7 +378,7 @@ export class Sequencer {
       }
       if (!more) await this.deps.clock.sleep(this.options.pollMs, until);
     };
-    return this.repeat("batcher", step, (error) => !isRetriable(error), signal);
+    return this.repeat("batcher", step, (error) => !isRetriable(error), signal, MAX_POSTING_RETRY_MS);
   }
 
   /** Keeps the next batch's header up to date in the background, so that transactions never wait for an L1 RPC call. */
@@ -380,11 +420,15 @@ export class Sequencer {
   private outage(): Outage | undefined {
     if (this.recovered === undefined) return this.leadership.role.role === "standby" ? "standby" : "recovering";
     if (this.served() === undefined) return this.isDraining ? "recovering" : "lease";
-    const { nextHeader, batcher, engine } = this.recovered;
-    if (nextHeader.isUnavailable) return "layer1";
-    if (this.stalls.isStalled) return "stalled";
-    if (this.isFull() || batcher.budget.allowance(engine, "seat") === undefined) return "full";
-    return this.options.isProbed && !this.reachability.isReachable ? "unreachable" : undefined;
+    const { batcher, engine } = this.recovered;
+    const isFull = this.isFull() || batcher.budget.allowance(engine, "seat") === undefined;
+    return outageOf(this.failures()) ?? (isFull ? "full" : undefined);
+  }
+
+  private failures(): Failures {
+    const { recovered, posting, recovery, leadership } = this;
+    const isFollowerFailing = this.deps.follower?.isFailing === true;
+    return this.checks.failures({ recovered, posting, recovery, leadership, isFollowerFailing });
   }
 
   private repeat(
@@ -392,10 +436,11 @@ export class Sequencer {
     step: (signal: AbortSignal) => Promise<void>,
     isFatal: (error: unknown) => boolean,
     signal: AbortSignal,
+    maxBackoffMs = MAX_RETRY_MS,
   ): Promise<void> {
     const { clock, emit } = this.deps;
     const onError = (error: unknown, retryInMs: number): void => emit({ kind: "failed", part, error, retryInMs });
-    return repeat(step, { clock, backoffMs: RETRY_MS, maxBackoffMs: MAX_RETRY_MS, onError, isFatal }, signal);
+    return repeat(step, { clock, backoffMs: RETRY_MS, maxBackoffMs, onError, isFatal }, signal);
   }
 
   // ---- execution
@@ -405,19 +450,19 @@ export class Sequencer {
     const notifier = this.notifier.listen();
     const open = () => this.attempt("queue", () => this.openIfNeeded(recovered, signal));
     while (!signal.aborted) {
-      if (engine.open === undefined && !(await this.stalls.watch(open))) {
+      if (engine.open === undefined && !(await this.checks.steps.watch(open))) {
         await notifier.wait(this.options.pollMs, signal);
         continue;
       }
       if (this.sealer.sealIsDue(recovered) || this.isDrained()) {
-        await this.stalls.watch(() => this.sealer.seal(recovered));
+        await this.checks.steps.watch(() => this.sealer.seal(recovered));
         continue;
       }
       if (this.mempool.length === 0 || this.chunks >= MAX_CHUNKS) {
         await notifier.wait(Math.max(1, this.sealer.nextSealMs(recovered)), signal);
         continue;
       }
-      await this.stalls.watch(() => this.executeChunk(recovered, signal));
+      await this.checks.steps.watch(() => this.executeChunk(recovered, signal));
       // Yield to the event loop. Otherwise requests and timers could wait until the mempool is empty.
       await setImmediate();
     }
@@ -485,7 +530,7 @@ export class Sequencer {
     const changes = unpublished.splice(0);
     const receipts = accepted.map(({ receipt }) => receipt);
     this.chunks += 1;
-    this.stalls
+    this.checks.writes
       .watch(() => log.durable())
       .then(
         () => {

@@ -1,3 +1,4 @@
+import type { Duty } from "./duties";
 import type { RejectionCode } from "./rejections";
 import type { SessionEnded } from "./storage/logPort";
 
@@ -60,6 +61,8 @@ export type SequencerEvent =
   /** Emitted when the role changes, and about once a second if the log is shared. */
   | { readonly kind: "role"; readonly report: RoleReport }
   | { readonly kind: "session_ended"; readonly reason: SessionEnded["reason"] }
+  /** The leader has passed its lease to a standby. The next handover is possible after `backoffMs`. */
+  | { readonly kind: "handed_over"; readonly duties: readonly Duty[]; readonly backoffMs: number }
   | { readonly kind: "frames_lost"; readonly position: bigint; readonly term: number }
   /** The process is stopping, and these many batches stay in the log until its next start. */
   | { readonly kind: "left_unposted"; readonly unposted: number }

@@ -23,5 +23,9 @@ export async function serveSequencer(
   const router = new Router(log);
   routes(router);
   router.get(PING_PATH, ({ query }) => pingResponse(query, deps.probeKey));
-  return { sequencer, work, sockets: sockets(sendToSockets), respond: (request) => router.respond(request) };
+  const respond: ServedSequencer["respond"] = (request) => {
+    sequencer.contacted();
+    return router.respond(request);
+  };
+  return { sequencer, work, sockets: sockets(sendToSockets), respond };
 }

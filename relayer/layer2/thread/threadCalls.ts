@@ -9,7 +9,8 @@ import type { FollowerEvent } from "../follower/followerEvents";
 import type { Layer2Store } from "../layer2Store";
 import type { SendText } from "../sequencer/api/layer2Socket";
 import type { SocketHandler } from "../../../runtime/http/socketServer";
-import type { Outage } from "../sequencer/intake/outages";
+import type { SequencerHealth } from "../probe/outageMonitor";
+import type { SenderState } from "../sequencer/duties";
 import type { SequencerEvent } from "../sequencer/sequencerEvents";
 import type { ForwardedRequest, ForwardedResponse } from "../sequencer/api/router";
 import type { TxManagerCalls } from "./remoteTxManager";
@@ -74,9 +75,11 @@ export type ThreadCalls = {
   readonly exit: () => void;
   /** Rejects with the reason if the sequencer neither accepts transactions nor is a ready standby. */
   readonly check: (signal: AbortSignal) => Promise<void>;
-  /** Passes on the result of a probe, and returns the sequencer's current outage. It needs a sequencer. */
-  readonly probed: (hasSucceeded: boolean, signal: AbortSignal) => Outage | undefined;
+  /** Passes on the result of a probe and the state of the posting account. It needs a sequencer. */
+  readonly probed: (hasSucceeded: boolean, sender: SenderState, signal: AbortSignal) => SequencerHealth;
   readonly progress: (signal: AbortSignal) => RollupProgress | undefined;
+  /** Returns the number of the last final block that the follower has processed, or undefined before the first. */
+  readonly followedBlock: (signal: AbortSignal) => bigint | undefined;
   /** Replaces the list of peer URLs obtained from the validator registry. */
   readonly announce: (peerUrls: readonly string[]) => void;
   /**

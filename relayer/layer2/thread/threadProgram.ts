@@ -25,8 +25,13 @@ const calls: ThreadCalls = {
   close: async () => roles?.close(),
   exit: () => process.exit(0),
   check: async () => roles?.sequencer?.sequencer.requireReady(),
-  probed: (hasSucceeded) => sequencer().sequencer.probed(hasSucceeded),
+  probed: (hasSucceeded, sender) => {
+    const running = sequencer().sequencer;
+    running.senderChecked(sender);
+    return { outage: running.probed(hasSucceeded), failing: running.failing };
+  },
   progress: () => roles?.runner.progress,
+  followedBlock: () => roles?.runner.node?.at?.block.number,
   announce: (peerUrls) => peers.announce(peerUrls),
   request: (request) => sequencer().respond(request),
   catchUp: () => setImmediate(),

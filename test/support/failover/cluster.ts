@@ -11,11 +11,21 @@ import { TcpProxy } from "./tcpProxy";
 export interface Links {
   readonly database: TcpProxy;
   readonly chain: TcpProxy;
+  /** The connection from the load balancer. */
+  readonly proxy: TcpProxy;
 }
+
+/** What a machine has of its own. */
+export interface MachineOptions extends Pick<NodeSettings, "sender" | "preload"> {
+  /** The port of its RPC endpoint. Default: that of the chain itself. */
+  readonly rpcPort?: number;
+}
+
+type Machine = Links & MachineOptions;
 
 /** Sequencer processes that share a database, behind the shipped HAProxy configuration. */
 export class Cluster implements LoadTarget {
-  private readonly machines = new Map<SequencerNode, Links>();
+  private readonly machines = new Map<SequencerNode, Machine>();
   private proxy: LocalProxy | undefined;
 
   /**
@@ -38,29 +48,31 @@ export class Cluster implements LoadTarget {
   }
 
   /** Starts a process with an empty folder. `sequencer` overrides the cluster's settings. */
-  async addNode(name: string, sequencer: object = {}): Promise<SequencerNode> {
+  async addNode(name: string, sequencer: object = {}, options: MachineOptions = {}): Promise<SequencerNode> {
     const links = {
+      ...options,
       database: await TcpProxy.start(() => this.database.port),
-      chain: await TcpProxy.start(() => this.rollup.node.port),
+      chain: await TcpProxy.start(() => options.rpcPort ?? this.rollup.node.port),
     };
     const node = await startSequencerNode(this.rollup, name, this.settingsOf(links, sequencer));
-    this.machines.set(node, links);
+    const proxy = await TcpProxy.start(() => Number(new URL(node.url).port));
+    this.machines.set(node, { ...links, proxy });
     return node;
   }
 
   /** Gives a process the cluster's settings, and those in `sequencer`, for its next start. */
   configure(node: SequencerNode, sequencer: object = {}): void {
-    node.configure(this.settingsOf(this.linksOf(node), sequencer));
+    node.configure(this.settingsOf(this.machines.get(node)!, sequencer));
   }
 
   linksOf(node: SequencerNode): Links {
     return this.machines.get(node)!;
   }
 
-  /** Starts HAProxy in front of the processes that have been added. */
-  async startProxy(): Promise<void> {
-    const sequencers = this.nodes.map(({ url }) => new URL(url).host);
-    const port = await freePort();
+  /** Starts HAProxy in front of the processes that have been added, at `publicPort` or at a free port. */
+  async startProxy(publicPort?: number): Promise<void> {
+    const sequencers = this.nodes.map((node) => `127.0.0.1:${this.linksOf(node).proxy.port}`);
+    const port = publicPort ?? (await freePort());
     const leader = await freePort();
     const noWebServer = await freePort();
     const unused = { webServers: [`127.0.0.1:${noWebServer}`], tokenSecret: "5".repeat(64) };
@@ -97,14 +109,15 @@ export class Cluster implements LoadTarget {
 
   async stop(): Promise<void> {
     await this.proxy?.stop();
-    for (const [node, { database, chain }] of this.machines) {
+    for (const [node, { database, chain, proxy }] of this.machines) {
       await node.kill();
-      await Promise.all([database.close(), chain.close()]);
+      await Promise.all([database.close(), chain.close(), proxy.close()]);
     }
   }
 
-  private settingsOf({ database, chain }: Links, sequencer: object): NodeSettings {
+  private settingsOf({ database, chain, sender, preload }: Omit<Machine, "proxy">, sequencer: object): NodeSettings {
     const postgres = this.database.urlOf(this.name, database.port);
-    return { rpcUrl: `http://127.0.0.1:${chain.port}`, sequencer: { postgres, ...this.sequencer, ...sequencer } };
+    const rpcUrl = `http://127.0.0.1:${chain.port}`;
+    return { rpcUrl, sender, preload, sequencer: { postgres, ...this.sequencer, ...sequencer } };
   }
 }

@@ -13,6 +13,10 @@ export interface NodeSettings {
   readonly rpcUrl?: string;
   /** Settings under `rollup.sequencer`. Without `postgres`, the process uses files and SQLite. */
   readonly sequencer?: object;
+  /** The posting key's setting. Default: its private key. */
+  readonly sender?: object | undefined;
+  /** A module that each thread loads before the program. */
+  readonly preload?: string | undefined;
 }
 
 /** A relayer process with the sequencer role and a folder of its own. All of them have the same posting key. */
@@ -37,7 +41,7 @@ export async function startSequencerNode(
   const port = await freePort();
   const directory = temporaryFolder(`sequencer-${name}-`);
   const url = `http://127.0.0.1:${port}`;
-  const yamlOf = ({ rpcUrl = rollup.node.url, sequencer }: NodeSettings): string => {
+  const yamlOf = ({ rpcUrl = rollup.node.url, sequencer, sender }: NodeSettings): string => {
     const chain = { deployment: rollup.deployment, rpcUrls: [rpcUrl], finality: "latest", pollMs: 500 };
     // The quotas are high enough not to limit any load.
     const quotas = { signerPercent: 1_000, ipPercent: 1_000, dailyGas: Number.MAX_SAFE_INTEGER };
@@ -48,7 +52,7 @@ export async function startSequencerNode(
       api: { host: "127.0.0.1", port },
       chains: [{ name: "here", ...chain, maxGasPriceGwei: 100 }],
       rollup: { pollMs: 500, sequencer: { perClient: 1_000_000, batch: { ageMs: 2_000 }, quotas, ...sequencer } },
-      sender: { privateKey: accountOf(1).privateKey },
+      sender: sender ?? { privateKey: accountOf(1).privateKey },
     });
   };
   const get = (path: string): Promise<string | undefined> =>
@@ -56,7 +60,7 @@ export async function startSequencerNode(
       .then(async (response) => [await response.text(), undefined][response.ok ? 0 : 1])
       .catch(() => undefined);
   rollup.installSnapshot(join(directory, "data/snapshots"));
-  const process = await startRelayerProcess(yamlOf(settings), { name, url, directory });
+  const process = await startRelayerProcess(yamlOf(settings), { name, url, directory, preload: settings.preload });
   return {
     ...process,
     configure: (changed) => writeFileSync(process.config, yamlOf(changed)),

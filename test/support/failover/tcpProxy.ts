@@ -4,6 +4,8 @@ import { freePort } from "../../../devnet/nodes/nodes";
 
 /** A TCP proxy on loopback that stands for the network between a client and a server. */
 export class TcpProxy {
+  /** While this is set, a connection falls silent for good once it carries data for which this returns true. */
+  loses: ((data: Buffer) => boolean) | undefined;
   private readonly sockets = new Set<Socket>();
   private readonly server = createServer({ noDelay: true }, (client) => this.forward(client));
   private isPartitioned = false;
@@ -29,6 +31,7 @@ export class TcpProxy {
   /** Ends the partition. What was sent during it now arrives late, as it does when TCP retransmits. */
   heal(): void {
     this.isPartitioned = false;
+    this.loses = undefined;
     for (const socket of this.sockets) socket.resume();
   }
 
@@ -44,12 +47,16 @@ export class TcpProxy {
 
   private forward(client: Socket): void {
     const server = connect({ port: this.target(), host: "127.0.0.1", noDelay: true });
+    let isLost = false;
     for (const [from, to] of [
       [client, server],
       [server, client],
     ] as const) {
       this.sockets.add(from);
-      from.on("data", (data) => to.write(data));
+      from.on("data", (data: Buffer) => {
+        isLost ||= this.loses?.(data) === true;
+        if (!isLost) to.write(data);
+      });
       from.on("error", () => undefined);
       from.on("close", () => {
         this.sockets.delete(from);

@@ -250,6 +250,7 @@ export interface StartOptions extends Partial<SequencerOptions> {
   /** Receives the events, also those before it has started. */
   readonly events?: SequencerEvent[];
   readonly send?: boolean;
+  readonly follower?: { readonly isFailing: boolean };
   readonly stakes?: StakeSource;
   readonly callRules?: (call: RulesCall, meter: GasMeter) => RulesResult | Promise<RulesResult>;
   readonly states?: StateSource;
@@ -319,6 +320,7 @@ export async function launch(chain: MemoryChain, directory: string, options: Sta
       clock,
       emit: (event) => events.push(event),
       send,
+      follower: options.follower ?? { isFailing: false },
     },
   );
   const end = new AbortController();

@@ -20,13 +20,16 @@ export class RebaseNeeded extends Error {
   }
 }
 
-/** Contract errors after which the same batch can be posted again later. */
+/** Contract errors with which layer 1's rate limits delay a batch. */
+const RATE_LIMITS: ReadonlySet<string> = new Set<ErrorName<RollupAbi>>([
+  "BatchRateLimitExceeded",
+  "LeafRateLimitExceeded",
+]);
+/** Other contract errors after which the same batch can be posted again later. */
 const RETRIABLE: ReadonlySet<string> = new Set<ErrorName<RollupAbi>>([
   "NotOnTheLatest",
   "WrongParentBlock",
   "QueueOutOfRange",
-  "BatchRateLimitExceeded",
-  "LeafRateLimitExceeded",
 ]);
 /** Contract errors after which the batch must be rebuilt with a new timestamp or a different range of the L1 queue. */
 const REBASING: ReadonlySet<string> = new Set<ErrorName<RollupAbi>>([
@@ -41,6 +44,8 @@ const REBASING: ReadonlySet<string> = new Set<ErrorName<RollupAbi>>([
  * batches with the sealed ones, so neither a crash nor a reorg can make it post a batch twice or skip one.
  */
 export class Batcher {
+  /** True if the latest step has found that the next batch must wait for layer 1's rate limits. */
+  waitsForRateLimit = false;
   /** Sealed batches by number, as far back as a reorg could reach. */
   private readonly sealed = new Map<bigint, SealedBatch>();
   /** Hashes of the posted batches that match the sealed ones. */
@@ -86,6 +91,7 @@ export class Batcher {
    * immediately.
    */
   async step(signal: AbortSignal): Promise<boolean> {
+    this.waitsForRateLimit = false;
     if (await this.isIdle(signal)) {
       await this.forget(signal);
       this.budget.update(await this.chain.work(signal));
@@ -111,7 +117,8 @@ export class Batcher {
       throw new RebaseNeeded("the next batch's timestamp is too old to be posted");
     }
     // Check the batch rate limit locally, because gas estimation cannot check it for blobs and a revert costs gas.
-    if (this.budget.isEarly(next.header.number)) return false;
+    this.waitsForRateLimit = this.budget.isEarly(next.header.number);
+    if (this.waitsForRateLimit) return false;
     const outcome = await this.chain.post(next, head, signal);
     if (outcome.kind === "posted") {
       const { transactionHash, gasUsed, blobs } = outcome;
@@ -121,8 +128,9 @@ export class Batcher {
     }
     const { error = "unknown", message } = outcome;
     this.emit({ kind: "posting_rejected", batch: next.header.number, error, message });
+    this.waitsForRateLimit = RATE_LIMITS.has(error);
     // Retried at the next poll.
-    if (RETRIABLE.has(error)) return false;
+    if (this.waitsForRateLimit || RETRIABLE.has(error)) return false;
     // The timestamp is neither too old nor before the parent's, so layer 1's clock is behind ours and will catch up.
     if (error === "BatchTimeOutOfRange" && next.header.time >= head.time) return false;
     if (REBASING.has(error)) throw new RebaseNeeded(error);

@@ -53,9 +53,9 @@ export class NextHeader {
     return this.failedAt !== undefined && this.clock.monotonic() - (this.last?.readAt ?? -Infinity) >= FRESH_MS;
   }
 
-  /** Time for which every attempt to read a header has failed. */
-  get failingMs(): number {
-    return this.failedAt === undefined ? 0 : this.clock.monotonic() - this.failedAt;
+  /** Time for which every attempt to read a header has failed. It is undefined if the latest one succeeded. */
+  get failingMs(): number | undefined {
+    return this.failedAt === undefined ? undefined : this.clock.monotonic() - this.failedAt;
   }
 
   /** Builds and caches a header from the current layer 1 state, with at most `max` L1 queue entries. */

@@ -1,4 +1,5 @@
 import type { Clock } from "../../../../runtime/ports";
+import { DUTIES, DUTY_NAMES, type Failures } from "../duties";
 
 /** The reasons for which a player's move may be unable to arrive, each with a description for the operator. */
 export const OUTAGES = {
@@ -13,6 +14,12 @@ export const OUTAGES = {
 
 /** A reason for which a player's move may be unable to arrive. No running session is timed out during an outage. */
 export type Outage = keyof typeof OUTAGES;
+
+/** Returns the outage that the first failure to block moves causes, if there is one. */
+export function outageOf(failures: Failures): Outage | undefined {
+  const duty = DUTY_NAMES.find((each) => failures[each]?.blocksMoves === true);
+  return duty && DUTIES[duty].outage;
+}
 
 /** Time after which an unfinished write to the log, or an unfinished step of the execution, counts as a stall. */
 export const STALL_MS = 2_000;
@@ -55,9 +62,11 @@ export class Stalls {
     private readonly onEnded: () => void,
   ) {}
 
-  get isStalled(): boolean {
+  /** The age of the oldest step in milliseconds, or undefined if no step is stalled. */
+  get stalledMs(): number | undefined {
     const [oldest] = this.steps;
-    return oldest !== undefined && this.clock.monotonic() - oldest.began > this.stallMs;
+    const ageMs = oldest === undefined ? 0 : this.clock.monotonic() - oldest.began;
+    return ageMs > this.stallMs ? ageMs : undefined;
   }
 
   /** Runs a step and returns its result. */

@@ -1,9 +1,11 @@
 import { repeat } from "../../../../runtime/async/loop";
+import { DutyTracker, handOverBackoffMs, nextHandOver } from "../../../../runtime/duties";
 import { isRetriable } from "../../../../runtime/errors";
 import type { Clock } from "../../../../runtime/ports";
+import { DUTY_NAMES, failingDuties, type Duty, type Failures } from "../duties";
 import type { EmitSequencer } from "../sequencerEvents";
 import type { PostingChain, SettledHead } from "../sequencerPorts";
-import { SessionEnded, type LogSession } from "../storage/logPort";
+import type { LogSession } from "../storage/logPort";
 
 /** Longest time between two reads of the log by a standby. */
 const FOLLOW_MS = 100;
@@ -11,13 +13,21 @@ const FOLLOW_MS = 100;
 const WATCH_MS = 900;
 /** A standby is not ready if it last read layer 1, or last reached the end of the log, longer ago than this. */
 const READY_MS = 5_000;
-/** Time without layer 1 after which the lease holder hands over to a ready standby. */
-const HAND_OVER_MS = 15_000;
 
 export interface FailoverDeps {
   readonly chain: Pick<PostingChain, "head" | "settled">;
   readonly clock: Clock;
   readonly emit: EmitSequencer;
+}
+
+/** What a process knows about its own ability to lead. */
+export interface Health {
+  /** True if the process probes its public origin. */
+  readonly isProbed: boolean;
+  /** Returns the current state of every duty. */
+  failures(): Failures;
+  /** Returns true if the process has received a request in the last few seconds. */
+  isContacted(): boolean;
 }
 
 /**
@@ -33,6 +43,12 @@ export class Failover {
   settled = 0n;
   /** Set once the replay has given another result than the log. Such a standby is never ready. */
   hasDiverged = false;
+  /**
+   * True while a standby receives requests and this lease holder does not. Without a probe, that is the only sign that the
+   * load balancer cannot reach the leader.
+   */
+  isBypassed = false;
+  private readonly duties: DutyTracker<Duty>;
   private readonly began: number;
   private layer1ReadAt = -Infinity;
   private hasLayer1Failed = false;
@@ -43,7 +59,9 @@ export class Failover {
     private readonly session: LogSession,
     private readonly deps: FailoverDeps,
     private readonly pollMs: number,
+    private readonly health: Health,
   ) {
+    this.duties = new DutyTracker(deps.clock);
     this.began = deps.clock.monotonic();
   }
 
@@ -54,7 +72,8 @@ export class Failover {
 
   /** True if this standby could take over now. */
   get isReady(): boolean {
-    return !this.hasDiverged && this.readsLayer1 && this.deps.clock.monotonic() - this.caughtUpAt < READY_MS;
+    const isCaughtUp = this.deps.clock.monotonic() - this.caughtUpAt < READY_MS;
+    return !this.hasDiverged && this.readsLayer1 && isCaughtUp && failingDuties(this.health.failures()).length === 0;
   }
 
   private get readsLayer1(): boolean {
@@ -71,7 +90,7 @@ export class Failover {
     if (session.term !== undefined) return false;
     this.caughtUpAt = deps.clock.monotonic();
     if (this.readsLayer1) {
-      if (await session.acquire(!this.hasDiverged)) return true;
+      if (await session.acquire(this.isReady, this.health.isContacted())) return true;
       onRejected();
     }
     // Without layer 1, a standby cannot tell which batches it may forget, so it waits instead of filling its memory.
@@ -81,14 +100,11 @@ export class Failover {
   }
 
   /**
-   * Watches layer 1 until `signal` aborts, and calls `onTick` at least once a second while the thread runs.
-   * @param failingMs Returns the time for which the sequencer's own reads of layer 1 have been failing. They need more
-   *   than this method reads, such as logs and block bodies.
-   * @throws `SessionEnded` when this process holds the lease and should hand over.
+   * Watches layer 1 and the duties until `signal` aborts, and hands over if a duty is overdue.
+   * @param onTick Called at least once a second while the thread runs.
    */
-  async watch(onTick: () => void, failingMs: () => number, signal: AbortSignal): Promise<void> {
-    const { session, deps } = this;
-    const { chain, clock, emit } = deps;
+  async watch(onTick: () => void, signal: AbortSignal): Promise<void> {
+    const { chain, clock, emit } = this.deps;
     const intervalMs = Math.min(2 * this.pollMs, WATCH_MS);
     const read = async (): Promise<void> => {
       this.settled = lastingBatch(await chain.head(signal), await chain.settled(signal));
@@ -100,17 +116,45 @@ export class Failover {
       this.hasLayer1Failed = true;
       emit({ kind: "failed", part: "failover", error, retryInMs });
     };
-    const tick = async (): Promise<void> => {
+    const periodically = async (step: () => unknown): Promise<void> => {
       for (;;) {
-        onTick();
+        await step();
         await clock.sleep(intervalMs, signal);
-        const cutOffMs = Math.max(clock.monotonic() - this.layer1ReadAt, failingMs());
-        const isCutOff = session.isCurrent && cutOffMs >= HAND_OVER_MS;
-        // Without a standby, the leader is still of use, because it serves reads and resumes without a replay.
-        if (isCutOff && (await session.hasStandby())) throw new SessionEnded("layer1");
       }
     };
     const isFatal = (error: unknown): boolean => !isRetriable(error);
-    await Promise.all([repeat(read, { clock, maxBackoffMs: WATCH_MS, onError, isFatal }, signal), tick()]);
+    // The loops are separate, because `handOverIfDue` waits for as long as the database is unavailable.
+    await Promise.all([
+      repeat(read, { clock, maxBackoffMs: WATCH_MS, onError, isFatal }, signal),
+      periodically(onTick),
+      periodically(() => this.recordDuties()),
+      periodically(() => this.handOverIfDue()),
+    ]);
+  }
+
+  private recordDuties(): void {
+    const failures = this.health.failures();
+    // A request to layer 1 can hang for several timeouts before it fails.
+    const unreadMs = this.deps.clock.monotonic() - Math.max(this.began, this.layer1ReadAt);
+    for (const duty of DUTY_NAMES) {
+      const failure = failures[duty];
+      if (duty === "read" && unreadMs >= READY_MS) this.duties.record(duty, true, unreadMs);
+      else this.duties.record(duty, failure !== undefined, failure?.forMs);
+    }
+  }
+
+  private async handOverIfDue(): Promise<void> {
+    const { session, health, duties } = this;
+    if (session.term === undefined) return;
+    const mayBeBypassed = (): boolean => !health.isProbed && !health.isContacted();
+    const successor = duties.overdue.length > 0 || mayBeBypassed() ? await session.successor() : undefined;
+    this.isBypassed = mayBeBypassed() && successor?.isContacted === true;
+    // Without a standby, the leader is still of use, because it serves what it can and resumes without a replay.
+    if (successor === undefined || session.ended.aborted) return;
+    this.recordDuties();
+    const count = nextHandOver(successor.handOvers);
+    if (duties.overdue.length === 0 || count === undefined) return;
+    this.deps.emit({ kind: "handed_over", duties: duties.failing, backoffMs: handOverBackoffMs(count) });
+    session.handOver(successor.holder, count);
   }
 }

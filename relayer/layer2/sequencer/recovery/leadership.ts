@@ -1,7 +1,7 @@
-import { orAborted } from "../../../../runtime/async/abort";
+import { eitherSignal, orAborted } from "../../../../runtime/async/abort";
 import type { RoleReport } from "../sequencerEvents";
 import { SessionEnded, type LogListener, type LogSession, type LogStore } from "../storage/logPort";
-import { Failover, type FailoverDeps } from "./failover";
+import { Failover, type FailoverDeps, type Health } from "./failover";
 
 /** Shortest time between two reports of a role that has not changed. */
 const REPORT_MS = 500;
@@ -9,13 +9,11 @@ const REPORT_MS = 500;
 const WITHDRAW_MS = 1_000;
 
 /** What `Leadership` needs from the sequencer. */
-export interface Leader {
+export interface Leader extends Health {
   /** Recovers, and then leads until `signal` aborts or the next recovery is needed. */
   lead(session: LogSession, failover: Failover, signal: AbortSignal): Promise<void>;
   /** Returns true while the recovered state exists. */
   isRecovered(): boolean;
-  /** Returns the time for which the recovery, or the opening of a batch, has been failing to read layer 1. */
-  failingMs(): number;
   /** Called when the lease has lapsed or the session has ended, so that the outcome of pending writes is unknown. */
   interrupt(): void;
 }
@@ -35,6 +33,17 @@ export class Leadership {
   /** True if this process has recovered, and no other one can have become the leader since. */
   get isLeader(): boolean {
     return this.leader.isRecovered() && this.current?.session.isCurrent === true;
+  }
+
+  /** True if this process has taken the lease, and has failed to renew it in time. */
+  get hasLapsed(): boolean {
+    const session = this.current?.session;
+    return session?.term !== undefined && !session.isCurrent && !session.ended.aborted;
+  }
+
+  /** See `Failover.isBypassed`. */
+  get isBypassed(): boolean {
+    return this.current?.failover.isBypassed === true;
   }
 
   get role(): RoleReport {
@@ -81,13 +90,12 @@ export class Leadership {
   async runSession(signal: AbortSignal): Promise<void> {
     const { deps, leader } = this;
     const session = await deps.logs.begin(this.listener(), signal);
-    const failover = new Failover(session, deps, this.pollMs);
+    const failover = new Failover(session, deps, this.pollMs, leader);
     this.current = { session, failover };
     const watched = new AbortController();
-    const until = AbortSignal.any([signal, session.ended, watched.signal]);
+    const until = eitherSignal(signal, eitherSignal(session.ended, watched.signal));
     const onTick = () => this.report();
-    const failingMs = () => leader.failingMs();
-    const watching = deps.logs.isShared ? failover.watch(onTick, failingMs, until) : undefined;
+    const watching = deps.logs.isShared ? failover.watch(onTick, until) : undefined;
     watching?.catch((error: unknown) => watched.abort(error));
     try {
       await leader.lead(session, failover, until);

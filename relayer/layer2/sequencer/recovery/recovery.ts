@@ -110,10 +110,10 @@ interface Attempt {
  */
 export class Recovery {
   /**
-   * Time from the first to the latest failure of the step that is being repeated. It is 0 for a recovery that is merely
-   * slow, which no other process could finish sooner.
+   * Time from the first to the latest failure of the step that is being repeated. It is undefined for a recovery that
+   * is merely slow, which no other process could finish sooner.
    */
-  failingMs = 0;
+  failingMs: number | undefined;
   private isConfirmed: boolean;
 
   constructor(
@@ -366,7 +366,7 @@ export class Recovery {
       emit({ kind: "failed", part: "sequencer", error, retryInMs });
     };
     return insist(step, { clock, maxBackoffMs: MAX_BACKOFF_MS, onError }, signal).finally(() => {
-      this.failingMs = 0;
+      this.failingMs = undefined;
     });
   }
 

@@ -35,6 +35,8 @@ export class FileLogStore implements LogStore {
       create: (batch, state) => WriteAheadLog.create(directory, scope, batch, state, fs),
       acquire: async () => true,
       hasStandby: async () => false,
+      successor: async () => undefined,
+      handOver: () => undefined,
       adopt: () => adoptDirectory(directory, fs),
       close: async () => undefined,
     };

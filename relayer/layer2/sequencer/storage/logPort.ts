@@ -1,3 +1,4 @@
+import type { HandOvers } from "../../../../runtime/duties";
 import type { LoanStore } from "./loanStore";
 
 /** Identifies a rollup in a log. `rollup` is the contract's address, in lowercase. */
@@ -58,14 +59,23 @@ export class SessionEnded extends Error {
    * @param reason One of these:
    * - `deposed`: another process has taken the lease.
    * - `frames_lost`: the database no longer has a frame that it had confirmed.
-   * - `layer1`: the lease holder cannot read what it needs from layer 1, and a standby is ready.
+   * - `handed_over`: the lease holder has failed at a duty, and has passed the lease to a standby.
    * - `replaced`: the leader has rewritten or pruned the part of the log that this standby was reading.
    * - `closed`: the process is stopping, or has closed the session.
    */
-  constructor(readonly reason: "deposed" | "frames_lost" | "layer1" | "replaced" | "closed") {
+  constructor(readonly reason: "deposed" | "frames_lost" | "handed_over" | "replaced" | "closed") {
     super(`the sequencer's session with its log has ended: ${reason}`);
     this.name = "SessionEnded";
   }
+}
+
+/** The standby to which a leader would hand over. */
+export interface Successor {
+  readonly holder: string;
+  /** True if the standby receives requests, such as a load balancer's health checks. */
+  readonly isContacted: boolean;
+  /** The earlier handovers, which decide whether another one is allowed. */
+  readonly handOvers: HandOvers;
 }
 
 /** One period as a standby, and the term as the leader that may follow it. */
@@ -85,11 +95,20 @@ export interface LogSession {
   create(batch: bigint, state: Iterable<Uint8Array>): Promise<FinishLog>;
   /**
    * Takes the lease if it is free. Resolves to true if this process leads, and to false if another one holds the lease.
-   * @param isReady Whether to announce that a leader can hand over to this process. The default is true.
+   * @param isReady Whether to announce that a leader can hand over to this process. The default is true. A process
+   *   that is not ready leaves a free lease to one that is.
+   * @param isContacted Whether this process receives requests. The default is false.
    */
-  acquire(isReady?: boolean): Promise<boolean>;
+  acquire(isReady?: boolean, isContacted?: boolean): Promise<boolean>;
   /** Resolves to true if another process has recently announced that it is ready to lead. */
   hasStandby(): Promise<boolean>;
+  /** Resolves to the standby that is best suited to take over from a failing leader, or to undefined if none is. */
+  successor(): Promise<Successor | undefined>;
+  /**
+   * Ends the session at once, and passes the lease to the standby `holder` in the background.
+   * @param count The number of this handover in its series.
+   */
+  handOver(holder: string, count: number): void;
   /** Records that the log no longer counts as a copy. */
   adopt(): Promise<void>;
   /** Ends the session and releases its lease. Never rejects. */

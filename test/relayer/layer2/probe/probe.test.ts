@@ -1,9 +1,8 @@
 import type { AddressInfo } from "node:net";
 import { expect } from "chai";
 import fastify, { type FastifyInstance, type FastifyRequest } from "fastify";
-import { OutageMonitor } from "../../../../relayer/layer2/probe/outageMonitor";
+import { OutageMonitor, type SequencerHealth } from "../../../../relayer/layer2/probe/outageMonitor";
 import { newProbeKey, ping, PING_PATH, pingResponse } from "../../../../relayer/layer2/probe/ping";
-import type { Outage } from "../../../../relayer/layer2/sequencer/intake/outages";
 import { TimedOut } from "../../../../runtime/async/abort";
 import { Tokens } from "../../../../runtime/http/tokens";
 import { createLog } from "../../../../runtime/log/log";
@@ -88,7 +87,7 @@ describe("Sequencer reachability probe (ping)", () => {
 });
 
 describe("OutageMonitor", () => {
-  it("counts the sequencer's outage seconds by cause, excluding time as a standby, and logs a long outage once", async () => {
+  it("counts the sequencer's outage seconds by cause and its failures by duty, excluding time as a standby, and logs a long outage once", async () => {
     const metrics = new Metrics();
     const lines = [] as { readonly level: string }[];
     const end = new AbortController();
@@ -106,18 +105,22 @@ describe("OutageMonitor", () => {
         origin: "https://play.example",
         send: async () => (now >= 10_000 && now < 40_000 ? Promise.reject(new Error("refused")) : undefined),
       },
-      report: async (hasSucceeded): Promise<Outage | undefined> => {
+      report: async (hasSucceeded): Promise<SequencerHealth> => {
         errors.add(monitor.status.probeError);
         if (now < 2_000) throw new Error("the thread is being restarted");
         if (now >= 50_000 && now < 53_000) throw new TimedOut(2_000);
-        if (now >= 40_000 && now < 50_000) return "standby";
-        return hasSucceeded ? undefined : "unreachable";
+        if (now >= 40_000 && now < 50_000) return { outage: "standby", failing: ["sign"] };
+        if (now >= 55_000) return { outage: undefined, failing: ["post"] };
+        return hasSucceeded ? { outage: undefined, failing: [] } : { outage: "unreachable", failing: ["reach"] };
       },
     });
     await monitor.run(end.signal);
     const { values } = await metrics.l2TimeoutsSuspended.get();
     const seconds = Object.fromEntries(values.map(({ labels, value }) => [labels.cause, value]));
     expect(seconds).to.deep.equal({ recovering: 2, unreachable: 30, stalled: 3, layer1: 0, full: 0, lease: 0 });
+    const failing = (await metrics.l2DutyFailing.get()).values.filter(({ value }) => value > 0);
+    const byDuty = Object.fromEntries(failing.map(({ labels, value }) => [labels.duty, value]));
+    expect(byDuty).to.deep.equal({ reach: 30, execute: 3, post: 5 });
     expect(lines.map(({ level }) => level)).to.deep.equal(["warn", "info"]);
     expect([...errors]).to.deep.equal([undefined, "refused"]);
   });

@@ -1,8 +1,9 @@
 import { randomUUID } from "node:crypto";
 import type { QueryResultRow } from "pg";
 import { linkAbort, within } from "../../../../../runtime/async/abort";
+import type { HandOvers } from "../../../../../runtime/duties";
 import type { Clock } from "../../../../../runtime/ports";
-import { SessionEnded, type LogListener } from "../logPort";
+import { SessionEnded, type LogListener, type Successor } from "../logPort";
 import type { LogDatabase } from "./logDatabase";
 import { LEASE, LEASE_MS } from "./statements";
 
@@ -35,6 +36,7 @@ export class Lease {
   private renewed = { monotonic: -Infinity, now: -Infinity };
   private hasExpired = false;
   private askedAt = -Infinity;
+  private handingOver = Promise.resolve();
 
   /** @param stopping Aborts when the process stops. A leader can then finish its writes until its lease lapses. */
   constructor(
@@ -75,15 +77,15 @@ export class Lease {
   }
 
   /** See `LogSession.acquire`. */
-  async acquire(isReady: boolean): Promise<boolean> {
+  async acquire(isReady: boolean, isContacted: boolean): Promise<boolean> {
     if (this.term !== undefined) return true;
     const { clock } = this.deps;
     if (clock.monotonic() - this.askedAt >= RENEW_MS) {
       this.askedAt = clock.monotonic();
       await this.query(LEASE.add);
-      if (isReady) await this.query(LEASE.announce, this.holder);
+      if (isReady) await this.query(LEASE.announce, this.holder, isContacted);
     }
-    if (!(await this.extend(LEASE.take))) return false;
+    if (!(await this.extend(LEASE.take, isReady))) return false;
     // Both loops end by rejecting when the session ends.
     Promise.all([this.keepRenewing(), this.keepChecking()]).catch(() => undefined);
     return true;
@@ -91,6 +93,21 @@ export class Lease {
 
   async hasStandby(): Promise<boolean> {
     return (await this.query(LEASE.standby, this.holder)).length > 0;
+  }
+
+  /** See `LogSession.successor`. */
+  async successor(): Promise<Successor | undefined> {
+    const [row] = await this.query<Omit<Successor, "handOvers"> & HandOvers>(LEASE.successor, this.holder);
+    if (row === undefined) return undefined;
+    const { holder, isContacted, count, sinceMs } = row;
+    return { holder, isContacted, handOvers: { count, sinceMs } };
+  }
+
+  /** See `LogSession.handOver`. The session ends first, so that two processes never serve at the same time. */
+  handOver(successor: string, count: number): void {
+    this.end("handed_over");
+    this.deps.listener.leaseChanged(false);
+    this.handingOver = this.queryAfterEnd(LEASE_MS, LEASE.handOver, this.term, successor, count);
   }
 
   /** Ends the session, and returns the reason for which it first ended. */
@@ -102,11 +119,16 @@ export class Lease {
 
   /** Ends the session, and lets a standby take over at once. */
   async release(): Promise<void> {
-    const { database, scope, listener } = this.deps;
     this.end("closed");
-    if (this.askedAt === -Infinity) return;
-    await within(RELEASE_MS, new AbortController().signal, (signal) =>
-      database.query(LEASE.release, [scope, this.holder], listener.failed, signal),
+    await this.handingOver;
+    if (this.askedAt !== -Infinity) await this.queryAfterEnd(RELEASE_MS, LEASE.release);
+  }
+
+  /** Tries a statement that gives up the lease. `values` start at $3. If it fails, the lease expires by itself. */
+  private async queryAfterEnd(timeoutMs: number, text: string, ...values: readonly unknown[]): Promise<void> {
+    const { database, scope, listener } = this.deps;
+    await within(timeoutMs, new AbortController().signal, (signal) =>
+      database.query(text, [scope, this.holder, ...values], listener.failed, signal),
     ).catch(() => undefined);
   }
 

@@ -29,5 +29,15 @@ export const LOG_SCHEMA: StoreSchema = {
         "create table sequencer_loans (scope text, name text, loan json not null, primary key (scope, name))",
       ],
     },
+    {
+      name: "handovers",
+      statements: [
+        `alter table sequencer_leases
+          add column handovers integer not null default 0, add column handed_over_at timestamptz`,
+        `alter table sequencer_standbys
+          add column ready_since timestamptz not null default now(),
+          add column is_contacted boolean not null default false`,
+      ],
+    },
   ],
 };

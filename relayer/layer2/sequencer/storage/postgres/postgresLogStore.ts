@@ -2,7 +2,7 @@ import type { Clock } from "../../../../../runtime/ports";
 import { migrate } from "../../../../../runtime/sql/migrate";
 import { openPostgres } from "../../../../../runtime/sql/postgres";
 import type { Lent } from "../loanStore";
-import type { FinishLog, LogListener, LogSession, LogStore, SequencerLog } from "../logPort";
+import type { FinishLog, LogListener, LogSession, LogStore, SequencerLog, Successor } from "../logPort";
 import { Lease } from "./lease";
 import { LogDatabase } from "./logDatabase";
 import { LOG_SCHEMA } from "./logSchema";
@@ -81,12 +81,20 @@ class PostgresSession implements LogSession {
     return this.log.create(batch, state);
   }
 
-  acquire(isReady = true): Promise<boolean> {
-    return this.lease.acquire(isReady);
+  acquire(isReady = true, isContacted = false): Promise<boolean> {
+    return this.lease.acquire(isReady, isContacted);
   }
 
   hasStandby(): Promise<boolean> {
     return this.lease.hasStandby();
+  }
+
+  successor(): Promise<Successor | undefined> {
+    return this.lease.successor();
+  }
+
+  handOver(holder: string, count: number): void {
+    this.lease.handOver(holder, count);
   }
 
   async adopt(): Promise<void> {}

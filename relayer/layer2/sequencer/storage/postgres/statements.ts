@@ -10,6 +10,12 @@ export const LEASE_MS = 5_000;
 /** Time for which a standby counts as ready after it has said so. */
 const STANDBY_MS = 3_000;
 
+/**
+ * Time for which a standby must have been ready before a failing leader hands over to it. After a fault that all
+ * processes shared, this lets the leader recover too.
+ */
+const STEADY_MS = 3_000;
+
 const after = (milliseconds: number): string => `clock_timestamp() + interval '${milliseconds} milliseconds'`;
 
 /**
@@ -38,24 +44,41 @@ const REPLACE_FRAME = `${INSERT_FRAME} on conflict (scope, position) do update
 
 const OLDEST_CHECKPOINT = "(select min(position) from sequencer_checkpoints where scope = $1)";
 
-/** Statements about the lease. $2 is the holder, and $3 the term. */
+/** Selects the ready standbys other than $2. */
+const STANDBYS = "from sequencer_standbys where scope = $1 and holder <> $2 and expires_at > clock_timestamp()";
+
+/** Statements about the lease. $2 is the holder, and $3 the term unless a comment says otherwise. */
 export const LEASE = {
   add: "insert into sequencer_leases (scope) values ($1) on conflict do nothing",
-  // An expiry far in the future means that the database's clock was set back.
+  // $3 is true if the process is ready. An expiry far in the future means that the database's clock was set back.
   take: `with ${SETTINGS} update sequencer_leases
     set holder = $2, term = case when holder = $2 then term else term + 1 end, expires_at = ${after(LEASE_MS)}
     from settings where scope = $1
       and (holder is null or holder = $2 or expires_at not between clock_timestamp() and ${after(2 * LEASE_MS)})
+      and ($3 or holder = $2 or not exists (select ${STANDBYS}))
     returning term`,
   renew: `with ${SETTINGS} update sequencer_leases set expires_at = ${after(LEASE_MS)} from settings
     where ${HELD} returning term`,
   release: `with ${SETTINGS}, withdrawn as (delete from sequencer_standbys where scope = $1 and holder = $2)
     update sequencer_leases set holder = null, expires_at = null from settings where scope = $1 and holder = $2`,
+  // Starts the next term for the standby $4, so that the failing leader cannot win the lease back. $5 is the count.
+  handOver: `with ${SETTINGS}, withdrawn as (delete from sequencer_standbys where scope = $1 and holder = $2)
+    update sequencer_leases
+    set holder = $4, term = term + 1, expires_at = ${after(LEASE_MS)}, handovers = $5, handed_over_at = clock_timestamp()
+    from settings where ${HELD}`,
+  // $3 is true if the standby receives requests.
   announce: `with ${SETTINGS}, expired as (
       delete from sequencer_standbys using settings where scope = $1 and holder <> $2 and expires_at < ${after(-60_000)})
-    insert into sequencer_standbys select $1, $2, ${after(STANDBY_MS)} from settings
-    on conflict (scope, holder) do update set expires_at = excluded.expires_at`,
-  standby: "select from sequencer_standbys where scope = $1 and holder <> $2 and expires_at > clock_timestamp()",
+    insert into sequencer_standbys as standby select $1, $2, ${after(STANDBY_MS)}, clock_timestamp(), $3 from settings
+    on conflict (scope, holder) do update set expires_at = excluded.expires_at, is_contacted = excluded.is_contacted,
+      ready_since = case when standby.expires_at > excluded.ready_since
+        then least(standby.ready_since, excluded.ready_since) else excluded.ready_since end`,
+  standby: `select ${STANDBYS}`,
+  // The standby that has been ready longest comes first, so that a series of handovers tries every process.
+  successor: `select standby.holder, is_contacted as "isContacted", handovers as count,
+      coalesce(1000 * extract(epoch from clock_timestamp() - handed_over_at), 0)::float8 as "sinceMs"
+    from sequencer_leases as lease, (select * ${STANDBYS} and ready_since < ${after(-STEADY_MS)}) as standby
+    where lease.scope = $1 and lease.holder = $2 order by is_contacted desc, ready_since limit 1`,
 } as const;
 
 /** Writes that take effect only under the lease of holder $2 in term $3. Each returns one row with `isLeader`. */

@@ -7,6 +7,7 @@ import { addRollupRoutes } from "../../../../../relayer/layer2/sequencer/api/lay
 import { Layer2Socket } from "../../../../../relayer/layer2/sequencer/api/layer2Socket";
 import { SubmissionRate } from "../../../../../relayer/layer2/sequencer/api/submissionRate";
 import type { Receipt } from "../../../../../relayer/layer2/sequencer/execution/receipts";
+import type { Duty, SenderState } from "../../../../../relayer/layer2/sequencer/duties";
 import { STALL_MS } from "../../../../../relayer/layer2/sequencer/intake/outages";
 import type { RoleReport } from "../../../../../relayer/layer2/sequencer/sequencerEvents";
 import { encodeRecord } from "../../../../../relayer/layer2/sequencer/storage/logRecord";
@@ -53,6 +54,8 @@ const NEVER = new AbortController().signal;
 /** Limits under which a batch with a transaction stays open. */
 const SLOW = { limits: { ...OPTIONS.limits, ageMs: 600_000, ageBehindMs: 600_000 } };
 
+const HEALTHY_SENDER: SenderState = { canSign: true, isWaiting: false, isStuck: false };
+
 const payment = (nonce: bigint, amount = 1n): Uint8Array =>
   signed({ kind: "Transfer", from: balanceOf(0), to: balanceOf(1), amount }, 0, nonce);
 
@@ -67,6 +70,7 @@ const reportsOf = ({ events }: Running): RoleReport[] =>
   events.flatMap((event) => (event.kind === "role" ? [event.report] : []));
 const reasonsOf = ({ events }: Pick<Running, "events">): string[] =>
   events.flatMap((event) => (event.kind === "session_ended" ? [event.reason] : []));
+const handOversOf = ({ events }: Running) => events.flatMap((event) => (event.kind === "handed_over" ? [event] : []));
 const hasFailed = ({ events }: Running, part: string): boolean =>
   events.some((event) => event.kind === "failed" && event.part === part);
 
@@ -97,23 +101,29 @@ describe("Sequencer: leader failover with a shared log", () => {
   async function node(options: StartOptions = {}) {
     const leaseClock = new PausableClock();
     const clock = new PausableClock();
-    const outage = { isOn: false, followsHandover: false };
+    const outage = { isOn: false };
     const failing = new Set<string | symbol>();
     const unavailable = () => Promise.reject(retriableError("no endpoint responds"));
-    const events = options.events ?? [];
-    const isOut = (): boolean => outage.isOn || (outage.followsHandover && reasonsOf({ events }).length > 0);
     const view = new Proxy(chain, {
       get(target, name) {
         const value: unknown = Reflect.get(target, name);
         if (typeof value !== "function") return value;
-        return failing.has(name) || (isOut() && name !== "prepare") ? unavailable : value.bind(target);
+        return failing.has(name) || (outage.isOn && name !== "prepare") ? unavailable : value.bind(target);
       },
     });
     const logs = new PostgresLogStore(database.url, scope, leaseClock);
-    const running = await launch(view, "", { logs, clock, events, stakes: stakesOf({ 0: 0.5 }), ...options });
+    const running = await launch(view, "", { logs, clock, stakes: stakesOf({ 0: 0.5 }), ...options });
     started.push(running);
     return { ...running, leaseClock, clock, outage, failing };
   }
+
+  /** Makes the standbys count as having been ready for a minute longer. */
+  const ageStandbys = () =>
+    sql(
+      database.url,
+      "update sequencer_standbys set ready_since = ready_since - interval '1 minute' where scope = $1",
+      scope,
+    );
 
   async function nodeAs(role: RoleReport["role"], options?: StartOptions) {
     const running = await node(options);
@@ -125,6 +135,7 @@ describe("Sequencer: leader failover with a shared log", () => {
       (await sql(database.url, "select from sequencer_standbys where scope = $1", scope)).length > 0;
     if (role === "leader") await until("the leader has credited the deposits", hasDeposits);
     else await until("the standby has announced itself", isAnnounced);
+    await ageStandbys();
     return running;
   }
 
@@ -300,7 +311,7 @@ describe("Sequencer: leader failover with a shared log", () => {
     expect([reasonsOf(leader), leader.sequencer.state !== undefined]).to.deep.equal([[], true]);
     standby.outage.isOn = false;
     await becomes(standby, "leader");
-    expect(reasonsOf(leader)).to.deep.equal(["layer1"]);
+    expect(reasonsOf(leader)).to.deep.equal(["handed_over"]);
   });
 
   for (const method of ["queue", "movesHaltAt"]) {
@@ -309,11 +320,9 @@ describe("Sequencer: leader failover with a shared log", () => {
       const standby = await nodeAs("standby");
       leader.failing.add(method);
       await until("the leader fails to read the queue", () => hasFailed(leader, "queue"));
-      // The former leader replays this short log at once, and could otherwise take the lease again.
-      leader.outage.followsHandover = true;
       await passWithLayer1(leader, "the leader hands over", () => reasonsOf(leader).length > 0);
       await becomes(standby, "leader");
-      expect(reasonsOf(leader)).to.deep.equal(["layer1"]);
+      expect(reasonsOf(leader)).to.deep.equal(["handed_over"]);
     });
   }
 
@@ -338,9 +347,176 @@ describe("Sequencer: leader failover with a shared log", () => {
     expect(reasonsOf(stuck)).to.deep.equal([]);
     stuck.failing.add("work");
     fail?.(retriableError("no endpoint has the block"));
-    stuck.outage.followsHandover = true;
     await passWithLayer1(stuck, "the stuck sequencer hands over", () => reasonsOf(stuck).length > 0);
     await becomes(standby, "leader");
+  });
+
+  describe("when the leader stays alive but fails at a duty", () => {
+    type Node = Awaited<ReturnType<typeof node>>;
+    const PROBED = { isProbed: true };
+
+    /** Moves a process's clock ahead second by second, until `seconds` have passed or it has handed over. */
+    async function pass(running: Node, seconds: number, eachSecond: (second: number) => unknown = () => undefined) {
+      const before = handOversOf(running).length;
+      for (let second = 0; second < seconds && handOversOf(running).length === before; second++) {
+        eachSecond(second);
+        const time = running.clock.monotonic() + 3 * OPTIONS.pollMs;
+        await until("the duties have been checked", () => running.clock.monotonic() >= time);
+        running.clock.aheadMs += 1_000;
+      }
+    }
+    const unreachable = (running: Node, seconds: number) =>
+      pass(running, seconds, () => running.sequencer.probed(false));
+
+    async function expectHandOver(leader: Node, standby: Node, duty: Duty): Promise<void> {
+      expect(handOversOf(leader).at(-1)?.duties).to.include(duty);
+      expect(leader.sequencer.state).to.equal(undefined);
+      await becomes(standby, "leader");
+    }
+
+    /** Seals a payment into a batch, and returns its receipt. */
+    async function sealPayment(leader: Node): Promise<Receipt> {
+      const receipt = await receiptOf(leader, payment(0n));
+      await until("the payment's batch is sealed", () => leader.sequencer.progress.sealed >= receipt.place.batch);
+      return receipt;
+    }
+
+    it("hands over with every receipt after 15 seconds in which it cannot be reached, and stays a standby [SEQ-9]", async () => {
+      const leader = await nodeAs("leader", PROBED);
+      const standby = await nodeAs("standby", PROBED);
+      const receipt = await receiptOf(leader, payment(0n));
+      await unreachable(leader, 5);
+      expect(handOversOf(leader)).to.deep.equal([]);
+      // The former leader asks for the lease before the standby does.
+      standby.clock.pause();
+      await unreachable(leader, 15);
+      await becomes(leader, "standby");
+      standby.clock.resume();
+      await expectHandOver(leader, standby, "reach");
+      expect(standby.sequencer.receipts.get(receipt.hash)).to.deep.equal(receipt);
+      expect(reportsOf(standby).at(-1)?.term).to.equal(2);
+    });
+
+    it("hands over if nine of ten probes fail", async () => {
+      const leader = await nodeAs("leader", PROBED);
+      const standby = await nodeAs("standby", PROBED);
+      await pass(leader, 20, (second) => leader.sequencer.probed(second % 10 === 5));
+      await expectHandOver(leader, standby, "reach");
+    });
+
+    it("hands over without a probe only if the standby receives requests and the leader does not", async () => {
+      const leader = await nodeAs("leader");
+      const standby = await nodeAs("standby");
+      await pass(leader, 18);
+      expect(handOversOf(leader)).to.deep.equal([]);
+      await until("the leader notices that it is bypassed", () => {
+        standby.sequencer.contacted();
+        return leader.sequencer.failing.includes("reach");
+      });
+      await pass(leader, 20, () => standby.sequencer.contacted());
+      await expectHandOver(leader, standby, "reach");
+    });
+
+    it("hands over if posting hangs, and the standby posts the batch once", async () => {
+      const leader = await nodeAs("leader");
+      const standby = await nodeAs("standby");
+      let resume = (): void => undefined;
+      await until("the first batches are posted", () => leader.sequencer.unposted === 0);
+      chain.held = new Promise((resolve) => {
+        resume = resolve;
+      });
+      const { place } = await sealPayment(leader);
+      await pass(leader, 20);
+      await expectHandOver(leader, standby, "post").finally(resume);
+      await until("the payment's batch is posted", () => chain.latest.batch.number >= place.batch);
+      expect(chain.batches.filter(({ sealed }) => sealed?.transactions === 1)).to.have.lengthOf(1);
+    });
+
+    it("keeps the lease while a batch waits for the rate limit or for the gas price", async () => {
+      const leader = await nodeAs("leader");
+      await nodeAs("standby");
+      chain.post = async () => ({ kind: "rejected", error: "BatchRateLimitExceeded", message: "too early" });
+      await sealPayment(leader);
+      await pass(leader, 18);
+      let resume = (): void => undefined;
+      leader.sequencer.senderChecked({ ...HEALTHY_SENDER, isWaiting: true });
+      chain.post = () =>
+        new Promise((_, reject) => {
+          resume = () => reject(retriableError("the test is over"));
+        });
+      await pass(leader, 18).finally(() => resume());
+      chain.post = () => Promise.reject(retriableError("the test is over"));
+      expect(handOversOf(leader)).to.deep.equal([]);
+    });
+
+    it("hands over if verifying signatures hangs, and responds with 503 to the waiting request", async () => {
+      let resume = (): void => undefined;
+      const hung = new Promise<void>((resolve) => {
+        resume = resolve;
+      });
+      const leader = await nodeAs("leader", { stallMs: STALL_MS, verifying: () => hung });
+      const standby = await nodeAs("standby");
+      const status = statusOf(leader.sequencer.intake.submit(SOURCE, [payment(0n)]));
+      await pass(leader, 20);
+      await expectHandOver(leader, standby, "execute").finally(resume);
+      expect(await status).to.equal(503);
+    });
+
+    it("hands over for a failing follower only once the standby's signer works", async () => {
+      const follower = { isFailing: false };
+      const leader = await nodeAs("leader", { follower });
+      const standby = await nodeAs("standby");
+      standby.sequencer.senderChecked({ ...HEALTHY_SENDER, canSign: false });
+      expect(() => standby.sequencer.requireReady()).to.throw(Error);
+      await until("the standby reports that it is not ready", () => reportsOf(standby).at(-1)?.isReady === false);
+      await sql(database.url, "delete from sequencer_standbys");
+      follower.isFailing = true;
+      await pass(leader, 18, ageStandbys);
+      expect(handOversOf(leader)).to.deep.equal([]);
+      standby.sequencer.senderChecked(HEALTHY_SENDER);
+      await until("the leader hands over", async () => (await ageStandbys()) && handOversOf(leader).length > 0);
+      await expectHandOver(leader, standby, "follow");
+    });
+
+    it("backs off for longer after each handover, also in a new process, but replaces a dead leader at once", async () => {
+      const first = await nodeAs("leader", PROBED);
+      const second = await nodeAs("standby", PROBED);
+      await unreachable(first, 20);
+      await becomes(second, "leader");
+      await first.stop();
+      const third = await nodeAs("standby", PROBED);
+      await unreachable(second, 18);
+      expect(handOversOf(second)).to.deep.equal([]);
+      const age =
+        "update sequencer_leases set handed_over_at = handed_over_at - interval '30 seconds' where scope = $1";
+      await sql(database.url, age, scope);
+      await becomes(third, "leader");
+      const backoffs = [first, second].flatMap(handOversOf).map(({ backoffMs }) => backoffMs);
+      expect(backoffs).to.deep.equal([30_000, 60_000]);
+      await third.stop();
+      await becomes(second, "leader");
+    });
+
+    it("lets a standby that cannot sign replace a dead leader only if no other standby is ready", async () => {
+      const leader = await nodeAs("leader");
+      const ready = await nodeAs("standby");
+      const unready = await node();
+      unready.sequencer.senderChecked({ ...HEALTHY_SENDER, canSign: false });
+      await until("the new standby has replayed the log", () => reportsOf(unready).length > 1);
+      ready.clock.pause();
+      await sql(
+        database.url,
+        "update sequencer_standbys set expires_at = now() + interval '1 hour' where scope = $1",
+        scope,
+      );
+      await leader.stop();
+      const reports = reportsOf(unready).length;
+      await until("the standby has reported its role again", () => reportsOf(unready).length > reports);
+      ready.clock.resume();
+      await becomes(ready, "leader");
+      await ready.stop();
+      await becomes(unready, "leader");
+    });
   });
 
   it("retries a standby's takeover and posts the batches again if L1 has rolled back batches that the standby no longer has in memory", async () => {
@@ -581,6 +757,24 @@ describe("Sequencer: leader failover with a shared log", () => {
       expect(await timeOut()).to.equal("WRONG_TIME");
       await scene.pass(30);
       await scene.reaches(session, { kind: "FinishedSession" });
+    });
+
+    it("keeps the extra time after a late move when a standby takes over [SEQ-12]", async () => {
+      await begin();
+      const logs = new PostgresLogStore(database.url, scope, leaseClock);
+      const standby = await launch(scene.chain, newDirectory(), { ...scene.startOptions, logs });
+      started.push(standby);
+      await becomes(standby, "standby");
+      await scene.posted();
+      scene.jump(120);
+      await scene.polled();
+      expect(await scene.move(0, session)).to.equal("taken");
+      await scene.stop();
+      await becomes(standby, "leader");
+      scene.running = standby;
+      await scene.pass(140);
+      expect(await timeOut()).to.equal("WRONG_TIME");
+      expect(scene.leaf(session)).to.include({ kind: "Session" });
     });
 
     it("rejects a timeout after a database commit has stalled for 64 seconds [SEQ-8]", async () => {
