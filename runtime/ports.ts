@@ -207,6 +207,11 @@ export interface GasMarket {
   prices(signal: AbortSignal): Promise<GasPrices>;
 }
 
+/** The start or the end of one step of a loop that sends transactions. `failure` is the reason why the step failed. */
+export type StepReport =
+  | { readonly kind: "began"; readonly loop: string }
+  | { readonly kind: "ended"; readonly loop: string; readonly failure: string | undefined };
+
 /** Sends transactions of one account on one chain. The only place that assigns nonces. */
 export interface TxManager {
   readonly address: string;
@@ -224,6 +229,8 @@ export interface TxManager {
    * aborts when `signal` aborts or when another process of this operator takes over.
    */
   recover(signal: AbortSignal): Promise<AbortSignal | undefined>;
+  /** Called by `whileSending`. Only a transaction manager that holds a lease needs it. */
+  reportStep?(report: StepReport): void;
 }
 
 /** A transaction before it is signed. Amounts are in wei. */

@@ -456,6 +456,54 @@ tests:
             exp_annotations:
               summary: No relayer process is active as the sender on chain 56
               runbook: docs/guides/operate/runbook.md#noactivesender
+  - name: SenderDutyFailing fires for a lasting failure, but not for occasional ones
+    interval: 1m
+    input_series:
+      - series: relayer_sender_duty_failing_seconds_total{instance="relayer",chain="56",account="0xa",duty="mine"}
+        values: 0+5x20 160+60x20
+    alert_rule_test:
+      - eval_time: 20m
+        alertname: SenderDutyFailing
+        exp_alerts: []
+      - eval_time: 35m
+        alertname: SenderDutyFailing
+        exp_alerts:
+          - exp_labels: { severity: warning, instance: "relayer", chain: "56", account: "0xa", duty: "mine" }
+            exp_annotations:
+              summary: A sender on chain 56 keeps failing at the duty mine
+              runbook: docs/guides/operate/runbook.md#senderdutyfailing
+  - name: SenderHandedOver fires after a handover
+    interval: 1m
+    input_series:
+      - series: relayer_sender_handovers_total{instance="relayer",chain="56",account="0xa"}
+        values: 0x20 1x20
+    alert_rule_test:
+      - eval_time: 20m
+        alertname: SenderHandedOver
+        exp_alerts: []
+      - eval_time: 25m
+        alertname: SenderHandedOver
+        exp_alerts:
+          - exp_labels: { severity: warning, instance: "relayer", chain: "56", account: "0xa" }
+            exp_annotations:
+              summary: A sender on chain 56 failed at a duty and handed over to a standby
+              runbook: docs/guides/operate/runbook.md#senderhandedover
+  - name: BotsDutyFailing fires for a lasting failure, but not for occasional ones
+    interval: 1m
+    input_series:
+      - series: bots_duty_failing_seconds_total{instance="site",duty="move"}
+        values: 0+5x20 160+60x20
+    alert_rule_test:
+      - eval_time: 20m
+        alertname: BotsDutyFailing
+        exp_alerts: []
+      - eval_time: 35m
+        alertname: BotsDutyFailing
+        exp_alerts:
+          - exp_labels: { severity: warning, instance: "site", duty: "move" }
+            exp_annotations:
+              summary: The bots keep failing at the duty move
+              runbook: docs/guides/operate/runbook.md#botsdutyfailing
   - name: TransactionStuck fires
     interval: 1m
     input_series:
@@ -1187,6 +1235,38 @@ tests:
       - eval_time: 1h
         alertname: Layer2ThreadEnded
         exp_alerts: []
+  - name: SequencerDutyFailing fires, and not for a failure that a handover ends
+    interval: 15s
+    input_series:
+      - series: relayer_l2_duty_failing_seconds_total{instance="a",duty="post"}
+        values: 0x8 18x15 18+15x20
+    alert_rule_test:
+      - eval_time: 4m
+        alertname: SequencerDutyFailing
+        exp_alerts: []
+      - eval_time: 9m
+        alertname: SequencerDutyFailing
+        exp_alerts:
+          - exp_labels: { severity: critical, instance: a, duty: post }
+            exp_annotations:
+              summary: The sequencer keeps failing at its duty post
+              runbook: docs/guides/operate/runbook.md#sequencerdutyfailing
+  - name: SequencerHandedOver fires, and ends by itself
+    interval: 1m
+    input_series:
+      - series: relayer_l2_handovers_total{instance="a",duty="reach"}
+        values: 0x4 1x30
+    alert_rule_test:
+      - eval_time: 6m
+        alertname: SequencerHandedOver
+        exp_alerts:
+          - exp_labels: { severity: warning, instance: a, duty: reach }
+            exp_annotations:
+              summary: A sequencer handed over to a standby while its duty reach was failing
+              runbook: docs/guides/operate/runbook.md#sequencerhandedover
+      - eval_time: 30m
+        alertname: SequencerHandedOver
+        exp_alerts: []
   - name: SequencerHasNoLeader fires, and not for a takeover
     interval: 1m
     input_series:
@@ -1751,20 +1831,22 @@ tests:
   - name: CertificateExpiring fires
     interval: 1m
     input_series:
-      - series: proxy_certificate_expiry_timestamp_seconds{job="proxy",instance="site"}
+      - series: proxy_certificate_expiry_timestamp_seconds{job="proxy",instance="site",domain="files.example"}
         values: 777600+0x240
+      - series: proxy_certificate_expiry_timestamp_seconds{job="proxy",instance="site",domain="play.example"}
+        values: 2592000+0x240
     alert_rule_test:
       - eval_time: 20m
         alertname: CertificateExpiring
         exp_alerts:
-          - exp_labels: { severity: critical, job: proxy, instance: site }
+          - exp_labels: { severity: critical, job: proxy, instance: site, domain: files.example }
             exp_annotations:
-              summary: The site's TLS certificate is missing or expires within ten days
+              summary: The TLS certificate of files.example is missing or expires within ten days
               runbook: docs/guides/operate/runbook.md#certificateexpiring
   - name: CertificateExpiring is silent
     interval: 1m
     input_series:
-      - series: proxy_certificate_expiry_timestamp_seconds{job="proxy",instance="site"}
+      - series: proxy_certificate_expiry_timestamp_seconds{job="proxy",instance="site",domain="play.example"}
         values: 2592000+0x240
     alert_rule_test:
       - eval_time: 20m
@@ -1853,6 +1935,26 @@ tests:
             exp_annotations:
               summary: No recent finalized block was seen on chain 56
               runbook: docs/guides/operate/runbook.md#finalitystalled
+  - name: PushFails fires only for a push service that fails most notifications
+    interval: 1m
+    input_series:
+      - series: push_notifications_total{instance="site",host="*.push.apple.com",result="failed"}
+        values: 0+1x60
+      - series: push_notifications_total{instance="site",host="fcm.googleapis.com",result="failed"}
+        values: 0+1x60
+      - series: push_notifications_total{instance="site",host="fcm.googleapis.com",result="sent"}
+        values: 0+9x60
+    alert_rule_test:
+      - eval_time: 10m
+        alertname: PushFails
+        exp_alerts: []
+      - eval_time: 30m
+        alertname: PushFails
+        exp_alerts:
+          - exp_labels: { severity: warning, instance: site, host: "*.push.apple.com" }
+            exp_annotations:
+              summary: Most push notifications to *.push.apple.com fail
+              runbook: docs/guides/operate/runbook.md#pushfails
   - name: BatchesNotCertified fires if a certifier has seen no certificate since its start
     interval: 1m
     input_series:

@@ -212,6 +212,23 @@ groups:
         annotations:
           summary: "No relayer process is active as the sender on chain {{ $labels.chain }}"
           runbook: docs/guides/operate/runbook.md#noactivesender
+      - alert: SenderDutyFailing
+        expr: >-
+          rate(relayer_sender_duty_failing_seconds_total[5m]) > 1 / 3
+        for: 5m
+        labels:
+          severity: warning
+        annotations:
+          summary: "A sender on chain {{ $labels.chain }} keeps failing at the duty {{ $labels.duty }}"
+          runbook: docs/guides/operate/runbook.md#senderdutyfailing
+      - alert: SenderHandedOver
+        expr: >-
+          increase(relayer_sender_handovers_total[30m]) > 0
+        labels:
+          severity: warning
+        annotations:
+          summary: "A sender on chain {{ $labels.chain }} failed at a duty and handed over to a standby"
+          runbook: docs/guides/operate/runbook.md#senderhandedover
       - alert: TransactionStuck
         expr: >-
           relayer_oldest_open_transaction_timestamp_seconds > 0 and time() - relayer_oldest_open_transaction_timestamp_seconds > 900
@@ -550,6 +567,22 @@ groups:
         annotations:
           summary: "The sequencer is repeatedly failing with {{ $labels.code }}"
           runbook: docs/guides/operate/runbook.md#sequencerfails
+      - alert: SequencerDutyFailing
+        expr: >-
+          sum by (instance, duty) (increase(relayer_l2_duty_failing_seconds_total[3m])) > 60
+        labels:
+          severity: critical
+        annotations:
+          summary: "The sequencer keeps failing at its duty {{ $labels.duty }}"
+          runbook: docs/guides/operate/runbook.md#sequencerdutyfailing
+      - alert: SequencerHandedOver
+        expr: >-
+          sum by (instance, duty) (increase(relayer_l2_handovers_total[15m])) > 0
+        labels:
+          severity: warning
+        annotations:
+          summary: "A sequencer handed over to a standby while its duty {{ $labels.duty }} was failing"
+          runbook: docs/guides/operate/runbook.md#sequencerhandedover
       - alert: SequencerHasNoLeader
         expr: >-
           relayer_problem{problem="SequencerHasNoLeader"} == 1
@@ -638,8 +671,28 @@ groups:
         labels:
           severity: critical
         annotations:
-          summary: "The site's TLS certificate is missing or expires within ten days"
+          summary: "The TLS certificate of {{ $labels.domain }} is missing or expires within ten days"
           runbook: docs/guides/operate/runbook.md#certificateexpiring
+      - alert: PushFails
+        expr: >-
+          sum by (instance, host) (increase(push_notifications_total{result="failed"}[6h])) >= 5
+          and sum by (instance, host) (increase(push_notifications_total{result="failed"}[1h]))
+          > sum by (instance, host) (increase(push_notifications_total[1h])) / 2
+        for: 15m
+        labels:
+          severity: warning
+        annotations:
+          summary: "Most push notifications to {{ $labels.host }} fail"
+          runbook: docs/guides/operate/runbook.md#pushfails
+      - alert: BotsDutyFailing
+        expr: >-
+          rate(bots_duty_failing_seconds_total[5m]) > 1 / 3
+        for: 5m
+        labels:
+          severity: warning
+        annotations:
+          summary: "The bots keep failing at the duty {{ $labels.duty }}"
+          runbook: docs/guides/operate/runbook.md#botsdutyfailing
       - alert: SponsorBudgetLow
         expr: >-
           relayer_sponsor_budget_left_ratio < 0.1

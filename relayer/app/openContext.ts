@@ -49,6 +49,9 @@ export async function openContext(
   closables.unshift({ name: "store", close: () => store.close() });
   metrics.watchProcess();
   for (const [role, on] of Object.entries(config.roles)) metrics.role.set({ role }, on ? 1 : 0);
+  const readers = new Map(
+    config.chains.map((chain) => [chain.chainId, readerOf(config, chain, { store, log, metrics })]),
+  );
   return {
     config,
     log,
@@ -59,8 +62,9 @@ export async function openContext(
     senderKey,
     signerMonitor,
     peers: new PeerList(config),
-    readers: new Map(config.chains.map((chain) => [chain.chainId, readerOf(config, chain, { store, log, metrics })])),
-    txManagers: senderKey === undefined ? new Map() : txManagersOf(config, { wallet: senderKey, store, log, metrics }),
+    readers,
+    txManagers:
+      senderKey === undefined ? new Map() : txManagersOf(config, { wallet: senderKey, readers, store, log, metrics }),
   };
 }
 

@@ -2,16 +2,20 @@ import { randomUUID } from "node:crypto";
 import type { ChainConfig, RelayerConfig } from "../config/config";
 import type { Log } from "../../runtime/log/log";
 import type { Metrics } from "../../runtime/metrics/metrics";
+import type { ChainReader } from "../../runtime/ports";
+import { RemoteKey } from "../../runtime/signers/remoteKey";
 import { systemClock } from "../../runtime/systemClock";
 import type { TransactionSigner } from "../../runtime/txManager/envelope";
 import { LeasedTxManager } from "../../runtime/txManager/leasedTxManager";
 import { SimpleTxManager } from "../../runtime/txManager/simpleTxManager";
+import type { DutyStatus, SenderDuty } from "../../runtime/txManager/senderDuties";
 import type { LeaseClaimant } from "../../runtime/txManager/senderLease";
 import type { TransactionStore } from "../../runtime/txManager/transactionStore";
 import type { Store } from "../store/store";
 
 interface TxManagerDeps {
   readonly wallet: TransactionSigner;
+  readonly readers: ReadonlyMap<bigint, ChainReader>;
   readonly store: Store;
   readonly log: Log;
   readonly metrics: Metrics;
@@ -41,9 +45,10 @@ function senderOf(
   chain: ChainConfig,
   deps: TxManagerDeps & { readonly claimant: LeaseClaimant; readonly isAlone: boolean },
 ): LeasedTxManager {
-  const { wallet, store, log, metrics, claimant, isAlone } = deps;
+  const { wallet, readers, store, log, metrics, claimant, isAlone } = deps;
   const labels = { chain: `${chain.chainId}`, account: wallet.address };
   metrics.sending.set(labels, 0);
+  metrics.senderHandOvers.inc(labels, 0);
   const makeTxManager = (transactions: TransactionStore): SimpleTxManager =>
     new SimpleTxManager({
       chainId: chain.chainId,
@@ -65,7 +70,7 @@ function senderOf(
         return log.debug(fields, "sender event");
       },
     });
-  return new LeasedTxManager({
+  const txManager = new LeasedTxManager({
     account: { chainId: chain.chainId, sender: wallet.address },
     claimant,
     leases: store.leases,
@@ -83,8 +88,31 @@ function senderOf(
           "sender lease held by a process with different roles, configure a separate sender key",
         );
       }
+      if (event.kind === "handed_over") {
+        metrics.senderHandOvers.inc(labels);
+        return log.warn(fields, "sender lease handed over to a standby");
+      }
       if ("reason" in event) return log.warn(fields, "sender lease not acquired or renewed");
       return log.info(fields, "sender lease changed");
     },
+    observeDuties: dutyObserver(chain, deps),
   });
+  const reader = readers.get(chain.chainId) as ChainReader;
+  txManager.duties.probeChain(async (signal) => (await reader.finalized(signal)).number);
+  // Without a standby, the slower probe of `SignerMonitor` is enough.
+  if (wallet instanceof RemoteKey && !isAlone) txManager.duties.probe("sign", (signal) => wallet.requireListed(signal));
+  return txManager;
+}
+
+/** Returns a function that exports the state of an account's duties, and logs when one becomes overdue or recovers. */
+function dutyObserver(chain: ChainConfig, { wallet, log, metrics }: TxManagerDeps) {
+  const overdue = new Set<SenderDuty>();
+  return (duties: readonly DutyStatus[]): void => {
+    for (const { duty, isOverdue, reason, failedMs } of duties) {
+      metrics.senderDutyFailing.inc({ chain: `${chain.chainId}`, account: wallet.address, duty }, failedMs / 1_000);
+      if (isOverdue && !overdue.has(duty)) log.warn({ chain: chain.name, duty, reason }, "sender duty is failing");
+      if (isOverdue) overdue.add(duty);
+      else if (overdue.delete(duty)) log.info({ chain: chain.name, duty }, "sender duty no longer failing");
+    }
+  };
 }

@@ -54,7 +54,7 @@ export class EpochLoops {
       ownKeys: this.run.ownKeys,
     });
     await this.every("liveness", async (until) => {
-      await whileSending(txManager, (term) => keeper.step(term), until);
+      await whileSending(txManager, "liveness", (term) => keeper.step(term), until);
     });
   }
 
@@ -67,7 +67,7 @@ export class EpochLoops {
       { ...this.turns, reader: this.home.reader, txManager, operator: this.operator, resubmissionTimeoutMs },
     );
     await this.every("epoch publisher", async (until) => {
-      await whileSending(txManager, (term) => publisher.step(term), until);
+      await whileSending(txManager, "epoch publisher", (term) => publisher.step(term), until);
     });
   }
 

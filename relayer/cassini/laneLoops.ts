@@ -1,4 +1,5 @@
 import type { LaneEnds } from "../../protocol/crosschain/hashChain";
+import { eitherSignal } from "../../runtime/async/abort";
 import { Notifier } from "../../runtime/async/notifier";
 import { untilNextPoll } from "../../runtime/async/polls";
 import type { AttestationPeer, AttestationSigner, TxManager } from "../../runtime/ports";
@@ -97,7 +98,7 @@ export class LaneLoops {
       for (const [publicUrl, peer] of announced) {
         if (running.has(publicUrl)) continue;
         const stop = new AbortController();
-        running.set(publicUrl, { stop, done: this.collectFrom(peer, AbortSignal.any([signal, stop.signal])) });
+        running.set(publicUrl, { stop, done: this.collectFrom(peer, eitherSignal(signal, stop.signal)) });
       }
       await deps.clock.sleep(options.rotationMs, signal).catch(() => undefined);
     }
@@ -133,7 +134,12 @@ export class LaneLoops {
     });
     const listener = this.deliverable.listen();
     const step = async (until: AbortSignal): Promise<void> => {
-      const due = await whileSending(txManager, (term) => deliverer.step(term), until);
+      const due = await whileSending(
+        txManager,
+        `deliverer from chain ${lane.sourceChainId}`,
+        (term) => deliverer.step(term),
+        until,
+      );
       if (due !== 0) await listener.wait(Math.min(due ?? target.pollMs, target.pollMs), until);
     };
     return run.loop("deliverer", step, { lane });

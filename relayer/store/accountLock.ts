@@ -17,9 +17,10 @@ export async function lockAccount(
   const sender = senderOf(account);
   // Update a non-key column. Updating the key would make SQLite check every transaction row that refers to it.
   const unchanged = { term: sql<bigint>`accounts.term` };
+  const unleased = { holder: null, term: 0n, expires_at: null, roles: null, handovers: 0n, handed_over_at: 0n };
   return tx
     .insertInto("accounts")
-    .values({ chain_id: account.chainId, sender, holder: null, term: 0n, expires_at: null, roles: null })
+    .values({ chain_id: account.chainId, sender, ...unleased })
     .onConflict((conflict) => conflict.columns(["chain_id", "sender"]).doUpdateSet(unchanged))
     .returningAll()
     .executeTakeFirstOrThrow();
@@ -29,9 +30,10 @@ export async function lockAccount(
  * Locks a sending account on behalf of the holder of `lease`.
  * @throws `SENDING_ELSEWHERE` if another process has taken over the lease.
  */
-export async function lockUnder(tx: Transaction<Schema>, lease: SenderLease): Promise<void> {
-  const { holder, term } = await lockAccount(tx, lease);
-  if (holder === lease.holder && term === lease.term) return;
+export async function lockUnder(tx: Transaction<Schema>, lease: SenderLease): Promise<Selectable<Schema["accounts"]>> {
+  const row = await lockAccount(tx, lease);
+  const { holder, term } = row;
+  if (holder === lease.holder && term === lease.term) return row;
   throw new RelayerError("SENDING_ELSEWHERE", "Another process has taken over this account's lease.", {
     retriable: true,
     context: { chainId: lease.chainId, sender: lease.sender, term: lease.term, now: term },

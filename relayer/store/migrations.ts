@@ -323,4 +323,22 @@ export const MIGRATIONS: readonly Migration[] = [
       )`,
     ],
   },
+  {
+    name: "sender handovers",
+    statements: [
+      `alter table accounts add column handovers bigint not null default 0`,
+      `alter table accounts add column handed_over_at bigint not null default 0`,
+      `create table sender_statuses (
+        chain_id bigint not null,
+        sender text not null,
+        process text not null,
+        roles text not null,
+        failing text not null,
+        block bigint,
+        handovers bigint not null,
+        expires_at bigint not null,
+        primary key (chain_id, sender, process)
+      )`,
+    ],
+  },
 ];

@@ -143,6 +143,22 @@ export interface Schema {
     expires_at: bigint | null;
     /** Roles of the process that holds the lease, separated by spaces. */
     roles: string | null;
+    /** The length of the latest series of handovers, and the time of its last one on the database's clock. */
+    handovers: bigint;
+    handed_over_at: bigint;
+  };
+  /** The processes that share a sender account. See `SenderStatus`. */
+  sender_statuses: {
+    chain_id: bigint;
+    sender: string;
+    process: string;
+    roles: string;
+    /** The failing duties, separated by spaces. */
+    failing: string;
+    block: bigint | null;
+    handovers: bigint;
+    /** Unix milliseconds of the database's clock at which the status expires. */
+    expires_at: bigint;
   };
   transactions: {
     chain_id: bigint;

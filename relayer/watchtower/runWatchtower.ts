@@ -35,7 +35,7 @@ export async function runWatchtower(
     const { chainId, txManager, pollMs } = chain;
     const guard = new ChannelGuard(chain, { txManager, store, clock, emit });
     const step = async (until: AbortSignal): Promise<void> => {
-      await whileSending(txManager, (term) => guard.step(term), until);
+      await whileSending(txManager, "watchtower", (term) => guard.step(term), until);
       await clock.sleep(pollMs, until);
     };
     const onError = (error: unknown, retryInMs: number): void => emit({ kind: "failed", chainId, error, retryInMs });

@@ -1,6 +1,7 @@
-import { setMaxListeners } from "node:events";
+import { eitherSignal, linkAbort } from "../async/abort";
 import { RelayerError, describeError } from "../errors";
-import type { Clock, GasMarket, GasPrices, TransactionCall, TransactionOutcome, TxManager } from "../ports";
+import type { Clock, GasMarket, GasPrices, StepReport, TransactionCall, TransactionOutcome, TxManager } from "../ports";
+import { SenderDuties, type DutyStatus, type Obstacle, type SenderDuty } from "./senderDuties";
 import type { LeaseClaimant, SenderLease, SenderLeases } from "./senderLease";
 import type { TransactionAccount, TransactionStore } from "./transactionStore";
 
@@ -15,11 +16,19 @@ const RENEW_MS = 1_000;
 export type LeaseEvent =
   /** This process has acquired the lease (`sending`) or lost it (`replaced`). */
   | { readonly kind: "sending" | "replaced"; readonly term: bigint }
+  /** This process has given the lease to a standby, because these duties were overdue. */
+  | { readonly kind: "handed_over"; readonly duties: readonly SenderDuty[] }
   /** Another process holds the lease. */
   | { readonly kind: "standby" }
   /** Another process with other roles holds the lease, so this process's transactions are not sent by anyone. */
   | { readonly kind: "other_roles"; readonly alert: true; readonly roles: string; readonly own: string }
   | { readonly kind: "lease_failed" | "recovery_failed"; readonly reason: string };
+
+/** The transaction manager of one term. */
+export interface TermTxManager extends TxManager {
+  /** Returns what the account's next transaction is waiting for, or undefined if no transaction is open. */
+  obstacle(signal: AbortSignal): Promise<Obstacle | undefined>;
+}
 
 export interface LeasedTxManagerOptions {
   readonly account: TransactionAccount;
@@ -29,17 +38,21 @@ export interface LeasedTxManagerOptions {
   readonly isAlone: boolean;
   readonly clock: Clock;
   /** Creates a new transaction manager that uses the given store. */
-  readonly makeTxManager: (store: TransactionStore) => TxManager;
+  readonly makeTxManager: (store: TransactionStore) => TermTxManager;
   readonly market: GasMarket;
   readonly observe: (event: LeaseEvent) => void;
+  /** Called every second with the state of every duty. */
+  readonly observeDuties: (duties: readonly DutyStatus[]) => void;
 }
 
 /** One uninterrupted period during which this process holds the lease. */
 interface Term {
   /** Sequence number of this term within this process. */
   readonly number: number;
-  readonly txManager: TxManager;
+  readonly lease: SenderLease;
+  readonly txManager: TermTxManager;
   readonly signal: AbortSignal;
+  readonly end: (reason: Error) => void;
   /** True once the transactions that the previous holder left open are finished. */
   isReady: boolean;
 }
@@ -51,15 +64,23 @@ interface Term {
  * Each term starts with a new transaction manager, which first completes the transactions that the previous holder left
  * open. If a process loses its lease without noticing, the store rejects its writes. Transactions are stored before
  * they are broadcast, so one may be sent twice, but never with different contents.
+ *
+ * A holder that keeps failing at one of the `SENDER_DUTIES` hands the lease over to a ready standby. The store then
+ * rejects its writes in the same way, so a handover is as safe as a crash.
  */
 export class LeasedTxManager implements TxManager, GasMarket {
+  /** The roles add their probes here before `run`. */
+  readonly duties: SenderDuties;
   private term: Term | undefined;
   private until: AbortSignal | undefined;
   private said = "";
   private terms = 0;
-  private mayHold = (): boolean => true;
+  private handOvers = 0;
+  private condition: (() => boolean) | undefined;
 
-  constructor(private readonly options: LeasedTxManagerOptions) {}
+  constructor(private readonly options: LeasedTxManagerOptions) {
+    this.duties = new SenderDuties(options.clock);
+  }
 
   get address(): string {
     return this.options.account.sender;
@@ -73,9 +94,16 @@ export class LeasedTxManager implements TxManager, GasMarket {
     return term?.isReady === true && !term.signal.aborted ? term : undefined;
   }
 
-  /** Makes this process take and keep the lease only while `condition` returns true. Call this before `run`. */
+  /**
+   * Makes this process take and keep the lease only while `condition` returns true. The lease then moves only when the
+   * condition changes, and never because a duty fails. Call this before `run`.
+   */
   holdOnlyWhile(condition: () => boolean): void {
-    this.mayHold = condition;
+    this.condition = condition;
+  }
+
+  reportStep(report: StepReport): void {
+    this.duties.reportStep(report);
   }
 
   prices(signal: AbortSignal): Promise<GasPrices> {
@@ -87,7 +115,7 @@ export class LeasedTxManager implements TxManager, GasMarket {
     const { term } = this;
     if (term?.isReady !== true) return undefined;
     // The term's signal already aborts with the signal that was passed to `run`.
-    return signal === this.until ? term.signal : AbortSignal.any([signal, term.signal]);
+    return signal === this.until ? term.signal : eitherSignal(signal, term.signal);
   }
 
   async submit(call: TransactionCall, signal: AbortSignal): Promise<TransactionOutcome> {
@@ -100,13 +128,68 @@ export class LeasedTxManager implements TxManager, GasMarket {
         context: { ...this.options.account },
       });
     }
-    return term.txManager.submit(call, signal === term.signal ? signal : AbortSignal.any([signal, term.signal]));
+    // The caller's signal may be that of one request, so the term must not retain it afterwards.
+    const { controller, unlink } = linkAbort(term.signal);
+    try {
+      const until = eitherSignal(signal, controller.signal);
+      return await this.duties.sending(`transaction ${call.key}`, () => term.txManager.submit(call, until), until);
+    } finally {
+      unlink();
+      controller.abort();
+    }
   }
 
   /** Acquires the lease whenever it is free and renews it; releases it when `signal` aborts. */
   async run(signal: AbortSignal): Promise<void> {
-    const { clock, observe } = this.options;
     this.until = signal;
+    await Promise.all([this.compete(signal), this.watchDuties(signal), this.duties.run(signal)]);
+  }
+
+  private mayHold(): boolean {
+    return this.condition?.() ?? true;
+  }
+
+  /** Evaluates the duties every second. It has its own loop, so that it can never delay a renewal. */
+  private async watchDuties(signal: AbortSignal): Promise<void> {
+    const { clock, isAlone, observe, observeDuties } = this.options;
+    const mayMove = (): boolean => !isAlone && this.condition === undefined;
+    while (!signal.aborted) {
+      observeDuties(await this.duties.update(async (until) => this.term?.txManager.obstacle(until), signal));
+      try {
+        if (mayMove()) {
+          await this.announce(LEASE_MS);
+          await this.handOverIfDue();
+        }
+      } catch (error) {
+        this.duties.compareWith([]);
+        observe({ kind: "lease_failed", reason: describeError(error) });
+      }
+      await clock.sleep(RENEW_MS, signal).catch(() => undefined);
+    }
+    // If this fails, the status expires by itself.
+    if (mayMove()) await this.announce(0).catch(() => undefined);
+  }
+
+  private async announce(milliseconds: number): Promise<void> {
+    const { leases, account, claimant } = this.options;
+    const status = { ...claimant, ...this.duties.status, handOvers: this.handOvers };
+    this.duties.compareWith(await leases.announce(account, status, milliseconds));
+  }
+
+  private async handOverIfDue(): Promise<void> {
+    const { leases, observe } = this.options;
+    const { term } = this;
+    const { overdue } = this.duties;
+    const successor = this.duties.successor();
+    if (term === undefined || term.signal.aborted || successor === undefined) return;
+    if (!(await leases.handOver(term.lease, successor.holder, LEASE_MS))) return;
+    this.handOvers += 1;
+    observe({ kind: "handed_over", duties: overdue });
+    term.end(new Error("this process has handed the lease for sending from this account to a standby"));
+  }
+
+  private async compete(signal: AbortSignal): Promise<void> {
+    const { clock, observe } = this.options;
     while (!signal.aborted) {
       try {
         const lease = this.mayHold() ? await this.take() : undefined;
@@ -136,11 +219,16 @@ export class LeasedTxManager implements TxManager, GasMarket {
   private async hold(lease: SenderLease, signal: AbortSignal): Promise<void> {
     const { leases, clock, makeTxManager, observe } = this.options;
     const lost = new AbortController();
-    const end = AbortSignal.any([signal, lost.signal]);
-    // Every pending send adds a listener.
-    setMaxListeners(0, end);
+    const end = eitherSignal(signal, lost.signal);
     const txManager = makeTxManager(leases.transactions(lease));
-    const term: Term = { number: ++this.terms, txManager, signal: end, isReady: false };
+    const term: Term = {
+      number: ++this.terms,
+      lease,
+      txManager,
+      signal: end,
+      end: (reason) => lost.abort(reason),
+      isReady: false,
+    };
     this.term = term;
     observe({ kind: "sending", term: lease.term });
     const recovering = this.finishEarlier(term);
@@ -162,6 +250,7 @@ export class LeasedTxManager implements TxManager, GasMarket {
       }
     }
     this.term = undefined;
+    this.duties.forgetWork();
     observe({ kind: "replaced", term: lease.term });
     await recovering;
     if (signal.aborted || !this.mayHold()) await leases.release(lease);
@@ -171,7 +260,7 @@ export class LeasedTxManager implements TxManager, GasMarket {
     const { clock, observe } = this.options;
     while (!term.signal.aborted) {
       try {
-        await term.txManager.recover(term.signal);
+        await this.duties.sending("an earlier transaction", () => term.txManager.recover(term.signal), term.signal);
         term.isReady = !term.signal.aborted;
         return;
       } catch (error) {

@@ -1,5 +1,5 @@
 import { setImmediate } from "node:timers/promises";
-import { formatUnits, keccak256 } from "ethers";
+import { Transaction, formatUnits, keccak256 } from "ethers";
 import { hexToBytes } from "../../protocol/hex";
 import { RelayerError, describeError } from "../errors";
 import type { Clock, TransactionOutcome } from "../ports";
@@ -8,7 +8,10 @@ import { type EndpointPool } from "../chain/endpoints/endpointPool";
 import { broadcastForm, isRemote, signAttempt, type TransactionSigner } from "./envelope";
 import type { FeeMarket } from "./fees/feeMarket";
 import { bumpedFees, priceCap, raisedFees, type FeePolicy, type Fees } from "./fees/gasPrice";
+import { estimateNoopGas } from "./fees/noopGas";
+import { gapKey } from "./nonces/nonceGaps";
 import type { TxManagerEvent } from "./txManagerEvents";
+import type { Obstacle } from "./senderDuties";
 import { GAS_PER_BLOB } from "./sidecar";
 import type { TransactionAttempt, TransactionRow, TransactionStore } from "./transactionStore";
 
@@ -68,6 +71,8 @@ export class OpenTransaction {
    * rejection and the reason.
    */
   private putOff: { readonly since: number; readonly reason: string } | undefined;
+  /** True if the pools rejected the latest broadcast because they ask for a higher price. */
+  private isUnderpriced = false;
   private bumps = 0;
   /** The reason of the last alert, so that the same alert is not reported repeatedly. */
   private alerted: string | undefined;
@@ -109,6 +114,18 @@ export class OpenTransaction {
   /** Latest attempt with the current nonce. */
   private get latest(): TransactionAttempt | undefined {
     return this.current.attempts.findLast(({ nonce }) => nonce === this.current.nonce);
+  }
+
+  /** Returns what this transaction is waiting for, assuming that no earlier one holds it up. */
+  async obstacle(signal: AbortSignal): Promise<Obstacle> {
+    const { latest } = this;
+    if (this.signing !== undefined || !this.maySign) return "sign";
+    if (latest === undefined) return "broadcast";
+    if (this.isUnderpriced) return "price";
+    if (!this.isTaken) return "broadcast";
+    if (this.missing !== undefined) return "mine";
+    const { gas, blobGas = 0n } = await this.deps.market.prices(signal);
+    return latest.maxFeePerGas < gas || (latest.maxFeePerBlobGas ?? blobGas) < blobGas ? "price" : "mine";
   }
 
   /** Signs if necessary and broadcasts, in the background. */
@@ -207,10 +224,47 @@ export class OpenTransaction {
     }
     const noop = bumpedFees(latest, fees, policy, "noop");
     if (noop !== undefined) return this.advance(() => this.replace("noop", noop, "given_up", signal));
-    const offered = formatUnits(latest.maxFeePerGas, "gwei");
-    this.alert({
-      kind: "stuck",
-      reason: `is not mined at ${offered} gwei per gas, the highest price that maxGasPriceGwei allows`,
+    if (rejected !== undefined && (await this.lacksGas(latest, signal))) {
+      // No pool has this attempt, so its replacement needs no higher price.
+      return this.advance(() => this.replace("noop", { ...latest, legacy: fees.legacy }, "given_up", signal));
+    }
+    this.alert({ kind: "stuck", reason: await this.whyStuck(latest, rejected?.reason, signal) });
+  }
+
+  /** Returns true if an attempt is a no-op whose gas limit is below the current estimate. */
+  private async lacksGas({ kind, raw }: TransactionAttempt, signal: AbortSignal): Promise<boolean> {
+    return kind === "noop" && Transaction.from(raw).gasLimit < (await this.gasLimitOf(kind, signal));
+  }
+
+  /** Explains why an attempt at the highest allowed price is not mined. It names a setting only if that is the cause. */
+  private async whyStuck(
+    { maxFeePerGas, maxFeePerBlobGas }: TransactionAttempt,
+    rejection: string | undefined,
+    signal: AbortSignal,
+  ): Promise<string> {
+    if (rejection !== undefined) return `is rejected by the transaction pools: ${rejection}`;
+    const { gas, blobGas = 0n } = await this.deps.market.prices(signal);
+    const offered = `${formatUnits(maxFeePerGas, "gwei")} gwei per gas`;
+    if (gas > maxFeePerGas) return `is not mined at ${offered}, the highest price that maxGasPriceGwei allows`;
+    if (blobGas > (maxFeePerBlobGas ?? blobGas)) {
+      return "is not mined at the highest blob gas price that maxBlobGasPriceGwei allows";
+    }
+    return (
+      `is not mined, although ${offered} covers the price that the RPC endpoints report. ` +
+      "Check whether they forward transactions, and whether the chain produces blocks."
+    );
+  }
+
+  /**
+   * Returns the gas limit for a new attempt. A no-op is estimated each time, because its cost can change while it waits.
+   * If that fails, it gets the stored limit, since no call needs less gas than a no-op.
+   */
+  private async gasLimitOf(kind: TransactionAttempt["kind"], signal: AbortSignal): Promise<bigint> {
+    const { key, nonce, sender, gasLimit } = this.current;
+    if (kind === "call" && key !== gapKey(nonce)) return gasLimit;
+    return estimateNoopGas(this.deps.pool, sender, gasLimit, signal).catch(() => {
+      signal.throwIfAborted();
+      return gasLimit;
     });
   }
 
@@ -306,7 +360,8 @@ export class OpenTransaction {
     const { store, clock, observe } = this.deps;
     const row = this.current;
     const { maxFeePerGas, maxPriorityFeePerGas, maxFeePerBlobGas } = fees;
-    const raw = await this.sign(row, kind, fees);
+    const gasLimit = await this.gasLimitOf(kind, signal);
+    const raw = await this.sign({ ...row, gasLimit }, kind, fees);
     onSigned?.();
     const attempt: TransactionAttempt = {
       hash: keccak256(hexToBytes(raw)),
@@ -332,6 +387,7 @@ export class OpenTransaction {
   private async broadcast(attempt: TransactionAttempt, signal: AbortSignal): Promise<void> {
     const { pool, clock, limits } = this.deps;
     const response = await broadcast(pool, broadcastForm(this.current, attempt), signal);
+    this.isUnderpriced = response.kind === "underpriced";
     const isLost = response.kind === "unavailable" || response.kind === "nonceAhead";
     this.restsUntil = isLost ? Number.NEGATIVE_INFINITY : clock.monotonic() + limits.rebroadcastMs;
     const isKnown = response.kind === "other" && (await this.isKnown(attempt, signal));

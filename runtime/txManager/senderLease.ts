@@ -21,6 +21,16 @@ export interface LeaseClaimant {
   readonly roles: string;
 }
 
+/** What a process tells the other processes that share its account. */
+export interface SenderStatus extends LeaseClaimant {
+  /** The duties at which it is failing. A newer version may name duties that this one does not know. */
+  readonly failing: readonly string[];
+  /** The newest final block that it has verified, or undefined if it has not verified one yet. */
+  readonly block: bigint | undefined;
+  /** The number of times that it has handed this account's lease over. */
+  readonly handOvers: number;
+}
+
 /** Leases of sender accounts, shared by all processes of an operator. Expiry is measured by the database's clock. */
 export interface SenderLeases {
   /**
@@ -36,6 +46,17 @@ export interface SenderLeases {
   renew(lease: SenderLease, milliseconds: number): Promise<boolean>;
   /** Releases the lease, so that another process can take it at once. */
   release(lease: SenderLease): Promise<void>;
+  /**
+   * Publishes a process's status for the given time. A time of 0 withdraws it.
+   * @returns The current status of each other process that has the same roles.
+   */
+  announce(account: TransactionAccount, status: SenderStatus, milliseconds: number): Promise<readonly SenderStatus[]>;
+  /**
+   * Ends a term, and reserves the lease for the process `successor` for the given time.
+   * @returns False, without any change, if the backoff after the previous handover is still running.
+   * @throws `SENDING_ELSEWHERE` if the term is already over.
+   */
+  handOver(lease: SenderLease, successor: string, milliseconds: number): Promise<boolean>;
   /** Transactions of the account; writes are rejected (SENDING_ELSEWHERE) once another process holds the lease. */
   transactions(lease: SenderLease): TransactionStore;
 }

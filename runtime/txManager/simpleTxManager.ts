@@ -1,5 +1,5 @@
 import { Mutex } from "../../sdk/mutex";
-import { describeError } from "../errors";
+import { RelayerError, describeError } from "../errors";
 import type { Clock, GasMarket, GasPrices, TransactionCall, TransactionOutcome, TxManager } from "../ports";
 import { orAborted } from "../async/abort";
 import { AccountNonces } from "./nonces/accountNonces";
@@ -9,6 +9,7 @@ import type { FeePolicy } from "./fees/gasPrice";
 import { NonceGaps, gapKey } from "./nonces/nonceGaps";
 import { OpenTransaction, type SendingDeps, type SendingLimits } from "./openTransaction";
 import type { TransactionSigner } from "./envelope";
+import type { Obstacle } from "./senderDuties";
 import { Receipts } from "./transactionReceipts";
 import type { TxManagerEvent } from "./txManagerEvents";
 import type { TransactionAccount, TransactionRequest, TransactionRow, TransactionStore } from "./transactionStore";
@@ -55,6 +56,8 @@ export class SimpleTxManager implements TxManager, GasMarket {
   /** Nonces are assigned in the order of the calls. */
   private readonly assigning = new Mutex();
   private recovered: Promise<void> | undefined;
+  /** The monotonic time at which a transaction was last rejected for lack of funds. */
+  private unfundedAt = Number.NEGATIVE_INFINITY;
 
   constructor(options: TxManagerOptions) {
     const { observe = () => undefined, ...endpoints } = options;
@@ -99,6 +102,19 @@ export class SimpleTxManager implements TxManager, GasMarket {
     return this.waitFor(transaction.outcome, signal);
   }
 
+  /** Returns what the account's next transaction is waiting for, or undefined if no transaction is open. */
+  async obstacle(signal: AbortSignal): Promise<Obstacle | undefined> {
+    const { clock, limits } = this.deps;
+    // An unfunded transaction is closed but keeps its nonce, so the later ones wait for the funds too.
+    if (clock.monotonic() - this.unfundedAt < limits.stuckMs) return "funds";
+    const [next] = this.byNonce();
+    return next?.obstacle(signal);
+  }
+
+  private byNonce(): readonly OpenTransaction[] {
+    return [...this.open.values()].sort((a, b) => (a.row.nonce < b.row.nonce ? -1 : 1));
+  }
+
   private async finishOpen(signal: AbortSignal): Promise<void> {
     const rows = await this.deps.store.open(this.account);
     const left = rows.map((row) => this.track(row));
@@ -135,6 +151,10 @@ export class SimpleTxManager implements TxManager, GasMarket {
     if (known !== undefined) return known;
     const transaction = new OpenTransaction(row, this.deps, () => this.open.delete(row.key));
     if (row.status !== "mined" || row.outcome === undefined) this.open.set(row.key, transaction);
+    transaction.outcome.catch((error: unknown) => {
+      const isUnfunded = error instanceof RelayerError && error.code === "INSUFFICIENT_BALANCE";
+      if (isUnfunded) this.unfundedAt = this.deps.clock.monotonic();
+    });
     return transaction;
   }
 
@@ -177,7 +197,7 @@ export class SimpleTxManager implements TxManager, GasMarket {
   /** Settles mined transactions, and rebroadcasts or reprices the others as needed. */
   private async poll(signal: AbortSignal): Promise<void> {
     const next = await this.nonces.next(signal);
-    const all = [...this.open.values()].sort((a, b) => (a.row.nonce < b.row.nonce ? -1 : 1));
+    const all = this.byNonce();
     await Promise.all(all.filter(({ row }) => row.nonce < next).map((each) => this.settle(each, next, signal)));
     const waiting = all.filter(({ row }) => row.nonce >= next && this.open.has(row.key));
     // The nonce reported earlier may have been briefly too high, so reset any state derived from it.

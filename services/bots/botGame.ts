@@ -1,3 +1,4 @@
+import { eitherSignal } from "../../runtime/async/abort";
 import { Notifier } from "../../runtime/async/notifier";
 import type { Clock } from "../../runtime/ports";
 import { SdkError } from "../../sdk/errors";
@@ -9,6 +10,7 @@ import type { L2Session, SequencerApi } from "../../sdk/layer2/sequencerApi";
 import type { SessionId } from "../../sdk/layer2/terms";
 import type { KeyStore } from "../../sdk/site/playerAccount";
 import { Table } from "../../sdk/site/table";
+import type { GameStatus } from "./botDuties";
 import type { Bot } from "./botKeys";
 
 /** The pause before a bot's choice. It lets the player follow the game, and limits the bot's rate of transactions. */
@@ -29,11 +31,24 @@ export interface GameDeps {
 /** One table from the bots' side. It seats the invited bots, and then plays their seats. */
 export class BotGame {
   private tables: readonly Table[] = [];
+  /** The seats whose bot is choosing or storing a move, or has failed to store it. */
+  private readonly moving = new Set<Table>();
 
   constructor(
     private readonly deps: GameDeps,
     readonly session: SessionId,
   ) {}
+
+  /** How the game is going, or undefined until `play` has begun. */
+  get status(): GameStatus | undefined {
+    if (this.tables.length === 0) return undefined;
+    // If the sequencer asks a bot to wait, for a rate limit for example, another process would have to wait too.
+    const due = this.tables.filter((table) => (this.moving.has(table) || table.view.isSending) && !table.view.delay);
+    return {
+      isUnavailable: this.tables.some(({ view }) => view.unavailableSince !== undefined),
+      dueMoves: due.map(({ view }) => `move ${view.position?.nonce} of seat ${view.seat}`),
+    };
+  }
 
   /** Seats the bots that the table waits for. Returns the running session, or undefined if it did not start. */
   async seat(signal: AbortSignal): Promise<L2Session | undefined> {
@@ -67,7 +82,7 @@ export class BotGame {
       const player = { account: new L2Account(api, index, keySigner(bot.key, venue)), key: owner };
       const table = new Table({ ...game, api, player, session: this.session, store, onView: () => changes.notify() });
       table.isTold = true;
-      const until = AbortSignal.any([signal, failed.signal, ended.signal]);
+      const until = eitherSignal(signal, eitherSignal(failed.signal, ended.signal));
       const following = table.follow(until).finally(() => ended.abort());
       return [{ table, work: [following, this.move(table, { ...game, level: bot.level }, changes, until)] }];
     });
@@ -93,9 +108,11 @@ export class BotGame {
   private async move(table: Table, options: BotOptions, changes: Notifier, signal: AbortSignal): Promise<void> {
     for (const listener = changes.listen(); !signal.aborted; await listener.wait(RETRY_MS, signal)) {
       const { position } = table.view;
+      this.moving.add(table);
       const move = position && (await botMove(position, options));
       if (move?.isChoice) await this.deps.clock.sleep(THINK_MS, signal).catch(() => undefined);
-      if (move !== undefined && !signal.aborted) await table.play(move);
+      const error = move === undefined || signal.aborted ? undefined : await table.play(move);
+      if (error === undefined) this.moving.delete(table);
     }
   }
 }

@@ -3,9 +3,12 @@ import { LRUCache } from "lru-cache";
 import { hasBots } from "../../protocol/api/bots";
 import type { GameWithRules } from "../../protocol/api/hostedGames";
 import { CLIENT_SUBJECT } from "../../protocol/api/tokens";
+import { orAborted } from "../../runtime/async/abort";
+import { Operations } from "../../runtime/async/operations";
+import { describeError } from "../../runtime/errors";
 import { anonymousClient, type Client } from "../../runtime/http/client";
 import { subscriberOf } from "../../runtime/http/clientIp";
-import { fetchFor } from "../../runtime/http/fetchFor";
+import { fetchFor, serviceFetch } from "../../runtime/http/fetchFor";
 import { HttpError, notFound } from "../../runtime/http/httpError";
 import { Tokens, loadTokenSecret } from "../../runtime/http/tokens";
 import type { Log } from "../../runtime/log/log";
@@ -17,6 +20,7 @@ import { ServerError, ask } from "../../sdk/site/server";
 import { requestAccount } from "../../sdk/site/sponsor";
 import { tablesOffered, waitsOn } from "../../sdk/site/tableSettings";
 import { SequencerFeed } from "../web/sequencerFeed";
+import { TableDuties, type BotDuty } from "./botDuties";
 import { BotGame } from "./botGame";
 import type { Bot } from "./botKeys";
 import type { BotsConfig } from "./botsConfig";
@@ -53,6 +57,9 @@ export class BotHost {
   private readonly running = new Map<string, Running>();
   /** The running games by their topic in `feed`. */
   private readonly topics = new Map<string, BotGame>();
+  /** The duties of the tables that are leased to this process, by session ID. They outlast a game's restarts. */
+  private duties = new Map<string, TableDuties>();
+  private readonly probes: Operations;
   private readonly feed: SequencerFeed;
   private readonly tokens: Tokens;
   private readonly games: LRUCache<number, GameWithRules & { readonly rules?: Rules }, Client>;
@@ -60,6 +67,7 @@ export class BotHost {
   constructor(private readonly deps: HostDeps) {
     const { sequencer, tokenSecretFile, web } = deps.config;
     this.feed = new SequencerFeed(sequencer, this.topics, (topics, pushed) => this.poll(topics, pushed));
+    this.probes = new Operations(deps.clock);
     this.tokens = new Tokens(loadTokenSecret(tokenSecretFile));
     this.games = new LRUCache({
       ...GAME_CACHE,
@@ -85,12 +93,54 @@ export class BotHost {
     if ((await running?.started) !== true) throw botsUnavailable();
   }
 
-  /** Starts the games that are leased to this process, and stops those that no longer are. */
+  /** True if a duty is failing at any of this process's tables. */
+  isFailing(duty: BotDuty): boolean {
+    return [...this.duties.values()].some(({ failing }) => failing.includes(duty));
+  }
+
+  /**
+   * Starts the games that are leased to this process, and stops those that no longer are. It offers the tables at which
+   * a duty is overdue to the other processes.
+   */
   async claim(): Promise<void> {
+    const { tables, clock } = this.deps;
     const before = new Map(this.running);
-    const rows = await this.deps.tables.claim();
+    const unreachable = this.probes.trouble();
+    for (const [opening, duties] of this.duties) duties.update(before.get(opening)?.game.status, unreachable);
+    const failing = [...this.duties].filter(([, { overdue }]) => overdue.length > 0);
+    const rows = await tables.claim(failing.map(([opening]) => opening));
+    this.duties = new Map(rows.map(({ opening }) => [opening, this.duties.get(opening) ?? new TableDuties(clock)]));
     for (const [opening, { stop }] of before) if (!rows.some((row) => row.opening === opening)) stop.abort();
     for (const row of rows) if (!before.has(row.opening)) this.start(row);
+  }
+
+  /**
+   * Checks that the sequencer responds while this process plays. A game that waits for its player sends no requests, so
+   * it would not notice that the notifications have stopped.
+   */
+  async probe(signal: AbortSignal): Promise<void> {
+    if (this.duties.size === 0) return this.probes.clear();
+    this.probes.begin("the sequencer");
+    const asked = orAborted(new SequencerApi(this.deps.config.sequencer, serviceFetch).info(), signal);
+    this.probes.end("the sequencer", await asked.then(() => undefined, describeError));
+  }
+
+  /** Takes over each table that another process offers, if this process can read the table and load its rules. */
+  async relieve(signal: AbortSignal): Promise<void> {
+    const { tables, log } = this.deps;
+    const load = async (offer: BotTable): Promise<void> => {
+      const session = await this.apiFor(offer).session({ index: Number(offer.leaf), opening: BigInt(offer.opening) });
+      if (session !== undefined) await this.games.forceFetch(Number(session.game.gameId), { context: this.as(offer) });
+    };
+    const takeOver = async (offer: BotTable): Promise<void> => {
+      await orAborted(load(offer), signal);
+      const row = await tables.accept(offer);
+      if (row === undefined) return;
+      log.warn({ leaf: row.leaf }, "bot game taken over from a failing process");
+      this.start(row);
+    };
+    const onError = (error: unknown): void => log.warn({ error }, "bot game not taken over");
+    await Promise.all((await tables.offered()).map((offer) => takeOver(offer).catch(onError)));
   }
 
   /** Keeps the subscriptions at the sequencer up to date, and polls the tables that have none. */

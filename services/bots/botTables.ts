@@ -1,6 +1,7 @@
 import { randomUUID } from "node:crypto";
-import type { Kysely } from "kysely";
+import { sql, type Kysely } from "kysely";
 import { configError } from "../../runtime/config/settings";
+import { nextHandOver } from "../../runtime/duties";
 import { HttpError } from "../../runtime/http/httpError";
 import type { Clock } from "../../runtime/ports";
 import { migrate, type StoreSchema } from "../../runtime/sql/migrate";
@@ -33,6 +34,11 @@ export interface BotTable {
   readonly ends_at: bigint;
   /** The bots' unconfirmed moves and secrets, as a JSON object. */
   readonly saved: string;
+  /** 1 while the process that plays the table is failing at it and offers it to the others, and otherwise 0. */
+  readonly is_offered: bigint;
+  /** The length of the latest series of handovers, and the time of its last one. */
+  readonly handovers: bigint;
+  readonly handed_over_at: bigint;
 }
 
 export interface BotsDatabase {
@@ -52,6 +58,14 @@ export const BOTS_SCHEMA: StoreSchema = {
         `create table if not exists bot_tables (opening text primary key, leaf bigint not null, weight bigint not null,
           client text not null, address text not null, ip text not null, runner text not null,
           lease_until bigint not null, ends_at bigint not null, saved text not null)`,
+      ],
+    },
+    {
+      name: "handovers",
+      statements: [
+        "alter table bot_tables add column is_offered bigint not null default 0",
+        "alter table bot_tables add column handovers bigint not null default 0",
+        "alter table bot_tables add column handed_over_at bigint not null default 0",
       ],
     },
   ],
@@ -101,25 +115,51 @@ export class BotTables {
       if (seatsOf(all) > this.maxSeats || seatsOf(neighbors) > ADDRESS_SHARE * this.maxSeats) {
         throw new HttpError(503, "BOTS_BUSY", "All bots are busy. Try again in a minute.");
       }
+      const fresh = { ends_at: BigInt(this.clock.now() + MAX_GAME_MS), saved: "{}", handovers: 0n, handed_over_at: 0n };
       return this.db
         .insertInto("bot_tables")
-        .values({ ...table, ...this.lease(), ends_at: BigInt(this.clock.now() + MAX_GAME_MS), saved: "{}" })
+        .values({ ...table, ...this.lease(), ...fresh })
         .onConflict((conflict) => conflict.doNothing())
         .returningAll()
         .executeTakeFirst();
     });
   }
 
-  /** Deletes expired tables, renews this process's leases and takes over lapsed ones. Returns this process's tables. */
-  async claim(): Promise<readonly BotTable[]> {
+  /**
+   * Deletes expired tables, renews this process's leases and takes over lapsed ones. Returns this process's tables.
+   * @param failing The tables that this process offers to the others. It keeps each of them until one is taken.
+   */
+  async claim(failing: readonly string[] = []): Promise<readonly BotTable[]> {
     const now = BigInt(this.clock.now());
     await this.db.deleteFrom("bot_tables").where("ends_at", "<=", now).execute();
+    const isOffered =
+      failing.length === 0 ? 0n : sql<bigint>`case when opening in (${sql.join(failing)}) then 1 else 0 end`;
     return this.db
       .updateTable("bot_tables")
-      .set(this.lease())
+      .set({ ...this.lease(), is_offered: isOffered })
       .where((where) => where("runner", "=", this.runner).or("lease_until", "<=", now))
       .returningAll()
       .execute();
+  }
+
+  /** Returns the tables that other processes offer, except those whose previous handover was too recent. */
+  async offered(): Promise<readonly BotTable[]> {
+    const offers = this.db.selectFrom("bot_tables").selectAll().where("is_offered", "=", 1n);
+    const rows = await offers.where("runner", "!=", this.runner).execute();
+    return rows.filter((row) => this.nextHandOver(row) !== undefined);
+  }
+
+  /** Takes over an offered table. Returns undefined if the offer was withdrawn, or another process was faster. */
+  async accept(offer: BotTable): Promise<BotTable | undefined> {
+    const count = this.nextHandOver(offer);
+    if (count === undefined) return undefined;
+    const { opening, runner, handed_over_at } = offer;
+    return this.db
+      .updateTable("bot_tables")
+      .set({ ...this.lease(), handovers: BigInt(count), handed_over_at: BigInt(this.clock.now()) })
+      .where((where) => where.and({ opening, runner, handed_over_at, is_offered: 1n }))
+      .returningAll()
+      .executeTakeFirst();
   }
 
   /** Ends this process's leases, so that the next process continues its games at once. */
@@ -154,7 +194,11 @@ export class BotTables {
     return { get: async (name) => saved[name], put, remove: (name) => put(name) };
   }
 
-  private lease(): Pick<BotTable, "runner" | "lease_until"> {
-    return { runner: this.runner, lease_until: BigInt(this.clock.now() + LEASE_MS) };
+  private nextHandOver({ handovers, handed_over_at }: BotTable): number | undefined {
+    return nextHandOver({ count: Number(handovers), sinceMs: this.clock.now() - Number(handed_over_at) });
+  }
+
+  private lease(): Pick<BotTable, "runner" | "lease_until" | "is_offered"> {
+    return { runner: this.runner, lease_until: BigInt(this.clock.now() + LEASE_MS), is_offered: 0n };
   }
 }

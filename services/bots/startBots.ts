@@ -14,9 +14,11 @@ import { openEngine } from "../../runtime/sql/openEngine";
 import { systemClock } from "../../runtime/systemClock";
 import { SdkError } from "../../sdk/errors";
 import { ServerError } from "../../sdk/site/server";
+import { BOT_DUTIES } from "./botDuties";
 import { BotHost, botsUnavailable } from "./botHost";
 import { loadBots } from "./botKeys";
 import type { BotsConfig } from "./botsConfig";
+import { BotsMetrics } from "./botsMetrics";
 import { BotTables, LEASE_MS, openBotTables, type BotsDatabase } from "./botTables";
 
 /** The rate at which a client can ask for games. */
@@ -35,7 +37,11 @@ export async function startBots(config: BotsConfig, log: Log, clock: Clock = sys
   const engine = openEngine<BotsDatabase>(config.store, (error) => log.warn({ error }, "store connection failed"));
   const host = new BotHost({ config, bots, tables: new BotTables(engine.db, config.maxSeats, clock), clock, log });
   const app = createHttpApi(config.proxies, log, config.tokenSecretFile);
-  serveMetrics(app);
+  const { registry, dutyFailing } = new BotsMetrics();
+  const countFailures = (): void => {
+    for (const duty of BOT_DUTIES) dutyFailing.inc({ duty }, host.isFailing(duty) ? CLAIM_MS / 1_000 : 0);
+  };
+  serveMetrics(app, registry);
   const rate = new ClientRateLimit(RATE, clock);
   app.get("/health", async () => ({ alive: true }));
   app.post(BOTS_PATH, async (request) => {
@@ -49,14 +55,20 @@ export async function startBots(config: BotsConfig, log: Log, clock: Clock = sys
   });
   const retries = { clock, maxBackoffMs: CLAIM_MS, onError: (error: unknown) => log.warn({ error }, "bots failed") };
   const every =
-    (ms: number, step: () => unknown): Work =>
+    (ms: number, step: (signal: AbortSignal) => unknown): Work =>
     (signal) =>
-      repeat(async () => void (await Promise.all([step(), clock.sleep(ms, signal)])), retries, signal);
+      repeat(async () => void (await Promise.all([step(signal), clock.sleep(ms, signal)])), retries, signal);
   try {
     await openBotTables(engine, [...bots.keys()][0] ?? "", config.keyFile);
     return {
       address: await listen(app, config, "bots.port"),
-      parts: [every(CLAIM_MS, () => host.claim()), every(FOLLOW_MS, () => host.follow())],
+      parts: [
+        every(CLAIM_MS, () => host.claim()),
+        every(CLAIM_MS, (signal) => host.probe(signal)),
+        every(CLAIM_MS, (signal) => host.relieve(signal)),
+        every(CLAIM_MS, countFailures),
+        every(FOLLOW_MS, () => host.follow()),
+      ],
       closables: [
         { name: "api", close: () => app.close() },
         { name: "bots", close: () => host.close() },

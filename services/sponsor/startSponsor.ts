@@ -14,6 +14,7 @@ import { warnOfSlowRecovery } from "../../relayer/layer2/speed/slowRecoveryWarni
 import type { Context, Reader, Role } from "../../relayer/role/role";
 import { repeat } from "../../runtime/async/loop";
 import { VisitorRpc } from "../../runtime/chain/endpoints/visitorRpc";
+import { RelayerError } from "../../runtime/errors";
 import { serviceFetch } from "../../runtime/http/fetchFor";
 import { listen } from "../../runtime/http/listen";
 import type { Closable, Started } from "../../runtime/lifecycle";
@@ -69,6 +70,7 @@ async function sponsorRole(config: SponsorConfig, context: Context, closables: C
   const { chainId, address: rollup, pollMs } = config.relayer.rollup as RollupConfig;
   const reader = context.readers.get(chainId) as Reader;
   const txManager = context.txManagers.get(chainId) as LeasedTxManager;
+  await requireSameRollup(context);
   const runner = await openFollower(context, reader, txManager, closables);
   const db = await openTables(store.engine);
   const visitors = VisitorRpc.of("sponsor", config.visitorRpc, clock);
@@ -85,6 +87,8 @@ async function sponsorRole(config: SponsorConfig, context: Context, closables: C
     account: new SponsorAccount(chainOf(config.relayer, chainId), sending),
     sequencer: new SequencerApi(config.sequencer, serviceFetch),
   };
+  txManager.duties.probeFollower(async () => runner.node?.at?.block.number);
+  txManager.duties.probe("sequencer", () => deps.sequencer.info());
   const onboarding = new Onboarding(deps, await walletSigner(context.senderKey as Key, { chainId, rollup }), chainId);
   const duties = {
     onboarding,
@@ -112,7 +116,7 @@ async function sponsorRole(config: SponsorConfig, context: Context, closables: C
       loop("purse", pollMs, () => onboarding.watch()),
       loop("metrics", COUNT_MS, () => count(deps, context)),
       ...Object.entries({ ...duties, reorgs: deps.account }).map(([part, duty]) =>
-        loop(part, pollMs, () => whileSending(txManager, (term) => duty.step(term), signal)),
+        loop(part, pollMs, () => whileSending(txManager, `sponsor ${part}`, (term) => duty.step(term), signal)),
       ),
     ]);
   };
@@ -122,6 +126,21 @@ async function sponsorRole(config: SponsorConfig, context: Context, closables: C
     routes: (api) => sponsorRoutes(api, { ...duties, leaf: (index, signal) => postedLeaf(deps, index, signal) }, clock),
     check: () => check(deps, runner, onboarding, ending),
   } satisfies Role;
+}
+
+/**
+ * Throws STORE_INCOMPATIBLE if the database was used for another rollup. The sponsor's tables do not name their rollup,
+ * so it would skip this one's withdrawals up to the position that it had reached in the other.
+ */
+async function requireSameRollup({ config, store }: Context): Promise<void> {
+  const { chainId, address } = config.rollup as RollupConfig;
+  const other = await store.rollup.otherRollup({ chainId, rollup: address });
+  if (other === undefined) return;
+  throw new RelayerError(
+    "STORE_INCOMPATIBLE",
+    `The sponsor's database belongs to the rollup ${other.rollup} on chain ${other.chainId}. ` +
+      "Configure an empty database for this deployment.",
+  );
 }
 
 /**

@@ -1,6 +1,8 @@
 import { Registry } from "prom-client";
 import { Metrics } from "../../runtime/metrics/metrics";
+import { BotsMetrics } from "../../services/bots/botsMetrics";
 import { ProxyMetrics } from "../../services/proxy/proxyMetrics";
+import { PushMetrics } from "../../services/push/pushMetrics";
 import { SiteMetrics } from "../../services/supervisor/siteMetrics";
 
 /** Metrics that Prometheus itself creates. */
@@ -12,7 +14,13 @@ const ALWAYS = ["instance", "job", "service", "le"];
 export async function servedMetrics(): Promise<ReadonlyMap<string, ReadonlySet<string>>> {
   const metrics = new Metrics();
   metrics.watchProcess();
-  const registry = Registry.merge([metrics.registry, new SiteMetrics().registry, new ProxyMetrics().registry]);
+  const registry = Registry.merge([
+    metrics.registry,
+    new SiteMetrics().registry,
+    new ProxyMetrics().registry,
+    new PushMetrics().registry,
+    new BotsMetrics().registry,
+  ]);
   const served = new Map<string, ReadonlySet<string>>();
   for (const { name, type } of await registry.getMetricsAsJSON()) {
     const { labelNames } = registry.getSingleMetric(name) as unknown as { readonly labelNames: string[] };
@@ -28,7 +36,7 @@ export async function servedMetrics(): Promise<ReadonlyMap<string, ReadonlySet<s
 export function problemsOf(expression: string, served: ReadonlyMap<string, ReadonlySet<string>>): readonly string[] {
   const problems: string[] = [];
   for (const [, name = "", , matchers = ""] of expression.matchAll(
-    /\b((?:relayer|site|http|process|nodejs)_\w+|up\b|ALERTS\b)(\{([^}]*)\})?/g,
+    /\b((?:relayer|site|push|http|process|nodejs)_\w+|up\b|ALERTS\b)(\{([^}]*)\})?/g,
   )) {
     if (BUILT_IN.has(name)) continue;
     const labels = served.get(name);

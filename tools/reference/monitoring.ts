@@ -3,7 +3,9 @@ import { join } from "node:path";
 import type { Registry } from "prom-client";
 import { parse } from "yaml";
 import { Metrics } from "../../runtime/metrics/metrics";
+import { BotsMetrics } from "../../services/bots/botsMetrics";
 import { ProxyMetrics } from "../../services/proxy/proxyMetrics";
+import { PushMetrics } from "../../services/push/pushMetrics";
 import { SiteMetrics } from "../../services/supervisor/siteMetrics";
 import { code, fenced, pageOf, type Pages } from "../docs/blocks";
 
@@ -45,6 +47,10 @@ export function monitoringPages(root: string): Pages {
     "## Relayer and services",
     "A site serves the metrics of all its services at one address, and adds a `service` label to each sample.",
     metricList(new Metrics().registry),
+    "## Push service",
+    metricList(new PushMetrics().registry),
+    "## Bots service",
+    metricList(new BotsMetrics().registry),
     "## Site supervisor",
     metricList(new SiteMetrics().registry),
     "## Reverse proxy",

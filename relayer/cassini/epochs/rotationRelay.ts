@@ -67,7 +67,7 @@ export class RotationRelay {
     if (this.known === undefined || this.known < newest) {
       await this.collect(peers, this.known === undefined || this.known < oldest ? oldest : this.known, newest, signal);
     }
-    await whileSending(this.deps.txManager, (term) => this.advance(newest, term), signal);
+    await whileSending(this.deps.txManager, "rotation deliverer", (term) => this.advance(newest, term), signal);
   }
 
   private async advance(newest: bigint, signal: AbortSignal): Promise<void> {

@@ -100,7 +100,7 @@ export class Certifier {
     // Until `step` has run, batches that were certified before a restart would still count as pending.
     if (!this.isRefreshed || this.pending.length === 0) return;
     const set = await epochs.current(at.block, signal);
-    await whileSending(txManager, (term) => this.send(txManager, this.pending, set, term), signal);
+    await whileSending(txManager, "certifier", (term) => this.send(txManager, this.pending, set, term), signal);
   }
 
   /** Returns this validator's key in a signer set, or undefined if it is not a member. */

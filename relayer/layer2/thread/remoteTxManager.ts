@@ -1,6 +1,14 @@
-import { once, setMaxListeners } from "node:events";
+import { once } from "node:events";
+import { eitherSignal } from "../../../runtime/async/abort";
 import { RelayerError } from "../../../runtime/errors";
-import type { GasMarket, GasPrices, TransactionCall, TransactionOutcome, TxManager } from "../../../runtime/ports";
+import type {
+  GasMarket,
+  GasPrices,
+  StepReport,
+  TransactionCall,
+  TransactionOutcome,
+  TxManager,
+} from "../../../runtime/ports";
 import type { ThreadLink } from "../../../runtime/threads/threadLink";
 import type { LeasedTxManager } from "../../../runtime/txManager/leasedTxManager";
 
@@ -11,6 +19,7 @@ import type { LeasedTxManager } from "../../../runtime/txManager/leasedTxManager
 export type TxManagerCalls = Pick<GasMarket, "prices"> & {
   /** Returns the number of the current term, or undefined if this process does not hold the lease. */
   readonly term: () => number | undefined;
+  readonly reportStep: (report: StepReport) => void;
   /** Resolves when a term is over. */
   readonly termEnded: (term: number, signal: AbortSignal) => Promise<void>;
   /**
@@ -33,6 +42,7 @@ export function txManagerCalls(txManager: LeasedTxManager): TxManagerCalls {
   return {
     prices: (signal) => txManager.prices(signal),
     term: () => txManager.sending?.number,
+    reportStep: (report) => txManager.reportStep(report),
     termEnded: async (term, signal) => {
       const held = signalOf(term);
       if (held !== undefined) await once(held, "abort", { signal });
@@ -51,8 +61,6 @@ export function txManagerCalls(txManager: LeasedTxManager): TxManagerCalls {
 interface Term {
   readonly number: number;
   readonly signal: AbortSignal;
-  /** Maps a caller's signal to a combined signal that aborts when either that signal aborts or the term ends. */
-  readonly joined: WeakMap<AbortSignal, AbortSignal>;
 }
 
 /**
@@ -64,11 +72,15 @@ export class RemoteTxManager implements TxManager, GasMarket {
 
   constructor(
     readonly address: string,
-    private readonly link: Pick<ThreadLink<TxManagerCalls>, "ask">,
+    private readonly link: Pick<ThreadLink<TxManagerCalls>, "ask" | "tell">,
   ) {}
 
   prices(signal: AbortSignal): Promise<GasPrices> {
     return this.link.ask("prices", signal);
+  }
+
+  reportStep(report: StepReport): void {
+    this.link.tell("reportStep", report);
   }
 
   submit(call: TransactionCall, signal: AbortSignal): Promise<TransactionOutcome> {
@@ -80,12 +92,7 @@ export class RemoteTxManager implements TxManager, GasMarket {
     const number = this.term?.number ?? (await this.link.ask("term"));
     if (number === undefined) return undefined;
     this.term ??= this.watch(number);
-    const term = this.term;
-    // Reuse the combined signal when a caller polls, because Node keeps each one alive as long as its sources.
-    const both = term.joined.get(signal) ?? AbortSignal.any([signal, term.signal]);
-    setMaxListeners(0, both);
-    term.joined.set(signal, both);
-    return both;
+    return eitherSignal(signal, this.term.signal);
   }
 
   private watch(number: number): Term {
@@ -99,6 +106,6 @@ export class RemoteTxManager implements TxManager, GasMarket {
       );
     };
     this.link.ask("termEnded", number, held.signal).then(lost, lost);
-    return { number, signal: held.signal, joined: new WeakMap() };
+    return { number, signal: held.signal };
   }
 }

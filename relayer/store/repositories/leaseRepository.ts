@@ -1,10 +1,11 @@
 import { sql, type Kysely, type RawBuilder, type Transaction } from "kysely";
-import type { LeaseClaimant, SenderLease, SenderLeases } from "../../../runtime/txManager/senderLease";
+import { nextHandOver } from "../../../runtime/duties";
+import type { LeaseClaimant, SenderLease, SenderLeases, SenderStatus } from "../../../runtime/txManager/senderLease";
 import type { TransactionAccount } from "../../../runtime/txManager/transactionStore";
 import { atomically } from "../atomically";
 import type { Schema, StoreEngine } from "../schema";
 import { TransactionRepository } from "./transactionRepository";
-import { lockAccount, senderOf } from "../accountLock";
+import { lockAccount, lockUnder, senderOf } from "../accountLock";
 
 /** SQL expressions for the database's current time in Unix milliseconds. All processes share this clock. */
 const CLOCK: Readonly<Record<StoreEngine["kind"], RawBuilder<bigint>>> = {
@@ -60,6 +61,64 @@ export class LeaseRepository implements SenderLeases {
 
   async release(lease: SenderLease): Promise<void> {
     await of(this.db, lease).set({ holder: null, expires_at: null, roles: null }).execute();
+  }
+
+  async announce(
+    account: TransactionAccount,
+    { holder, roles, failing, block, handOvers }: SenderStatus,
+    milliseconds: number,
+  ): Promise<readonly SenderStatus[]> {
+    const now = CLOCK[this.engine];
+    const key = { chain_id: account.chainId, sender: senderOf(account) };
+    const until = sql<bigint>`${now} + ${BigInt(milliseconds)}`;
+    const status = {
+      failing: failing.join(" "),
+      block: block ?? null,
+      handovers: BigInt(handOvers),
+      expires_at: until,
+    };
+    await this.db
+      .insertInto("sender_statuses")
+      .values({ ...key, process: holder, roles, ...status })
+      .onConflict((conflict) => conflict.columns(["chain_id", "sender", "process"]).doUpdateSet(status))
+      .execute();
+    const rows = await this.db
+      .selectFrom("sender_statuses")
+      .selectAll()
+      .select(now.as("now"))
+      .where((where) => where.and(key))
+      .execute();
+    const current = rows.filter((row) => row.expires_at > row.now);
+    if (current.length < rows.length) {
+      await this.db
+        .deleteFrom("sender_statuses")
+        .where((where) => where.and(key))
+        .where("expires_at", "<=", now)
+        .execute();
+    }
+    return current
+      .filter((row) => row.process !== holder && row.roles === roles)
+      .map((row) => ({
+        holder: row.process,
+        roles,
+        failing: row.failing === "" ? [] : row.failing.split(" "),
+        block: row.block ?? undefined,
+        handOvers: Number(row.handovers),
+      }));
+  }
+
+  async handOver(lease: SenderLease, successor: string, milliseconds: number): Promise<boolean> {
+    return atomically(this.db, async (tx) => {
+      const row = await lockUnder(tx, lease);
+      const now = await this.now(tx);
+      const count = nextHandOver({ count: Number(row.handovers), sinceMs: Number(now - row.handed_over_at) });
+      if (count === undefined) return false;
+      const reserved = { holder: successor, expires_at: now + BigInt(milliseconds) };
+      await of(tx, lease)
+        .set({ ...reserved, handovers: BigInt(count), handed_over_at: now })
+        .execute();
+      return true;
+    });
   }
 
   transactions(lease: SenderLease): TransactionRepository {

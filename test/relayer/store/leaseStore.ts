@@ -84,6 +84,43 @@ export function shouldLeaseAccounts(first: () => Store, open: () => Promise<Stor
       expect(taken(await first().leases.take(ACCOUNT, claimant("two"), LONG)).term).to.equal(2n);
     });
 
+    it("reserves a handed-over lease for the successor, fences the former holder, and refuses to hand it straight back [CHAIN-6]", async () => {
+      const { leases } = first();
+      const lease = taken(await leases.take(ACCOUNT, claimant("one"), LONG));
+      expect(await leases.handOver(lease, "two", 60_000)).to.equal(true);
+      expect(await codeOf(leases.transactions(lease).reserve(request("a"), 0n))).to.equal("SENDING_ELSEWHERE");
+      expect(await codeOf(leases.handOver(lease, "three", 60_000))).to.equal("SENDING_ELSEWHERE");
+      expect(await leases.renew(lease, 60_000)).to.equal(false);
+      for (const other of ["one", "three"]) {
+        expect(await leases.take(ACCOUNT, claimant(other), LONG)).to.deep.equal({ heldBy: "deliverer" });
+      }
+      const second = taken(await leases.take(ACCOUNT, claimant("two"), LONG));
+      expect(await leases.handOver(second, "one", 60_000)).to.equal(false);
+      expect(await leases.renew(second, 60_000)).to.equal(true);
+    });
+
+    it("returns a handed-over lease to its former holder if the successor does not take it in time", async () => {
+      const { leases } = first();
+      await leases.handOver(taken(await leases.take(ACCOUNT, claimant("one"), LONG)), "two", 0);
+      expect(taken(await leases.take(ACCOUNT, claimant("one"), LONG)).term).to.equal(2n);
+    });
+
+    it("returns the unexpired statuses of the other processes with the same account and roles", async () => {
+      const { leases } = first();
+      const status = (holder: string, roles?: string) => ({
+        ...claimant(holder, roles),
+        failing: holder === "two" ? ["read", "sign"] : [],
+        block: holder === "two" ? 7n : undefined,
+        handOvers: 1,
+      });
+      await leases.announce(ACCOUNT, status("one"), 60_000);
+      await leases.announce(ACCOUNT, status("stopped"), 0);
+      await leases.announce(ACCOUNT, status("other roles", "challenger"), 60_000);
+      await leases.announce({ ...ACCOUNT, chainId: 1n }, status("other chain"), 60_000);
+      expect(await leases.announce(ACCOUNT, status("two"), 60_000)).to.deep.equal([status("one")]);
+      expect(await leases.announce(ACCOUNT, status("one"), 60_000)).to.deep.equal([status("two")]);
+    });
+
     it("reports whether any process holds a lease for a given role on a chain", async () => {
       const { leases } = first();
       expect(await leases.isHeld(ACCOUNT.chainId, "watchtower", 0)).to.equal(false);

@@ -1,14 +1,14 @@
 import { expect } from "chai";
 import { id } from "ethers";
-import { once } from "node:events";
+import { getEventListeners, once } from "node:events";
 import { join } from "node:path";
 import { MessageChannel } from "node:worker_threads";
-import { LeasedTxManager, type LeaseEvent } from "../../../runtime/txManager/leasedTxManager";
+import { LeasedTxManager, type LeaseEvent, type TermTxManager } from "../../../runtime/txManager/leasedTxManager";
 import type { SenderLease, SenderLeases } from "../../../runtime/txManager/senderLease";
 import type { TransactionStore } from "../../../runtime/txManager/transactionStore";
 import { whileSending } from "../../../runtime/txManager/whileSending";
 import { RelayerError } from "../../../runtime/errors";
-import type { TransactionCall, TxManager } from "../../../runtime/ports";
+import type { TransactionCall } from "../../../runtime/ports";
 import { ThreadLink } from "../../../runtime/threads/threadLink";
 import { RemoteTxManager, txManagerCalls, type TxManagerCalls } from "../../../relayer/layer2/thread/remoteTxManager";
 import { Store } from "../../../relayer/store/store";
@@ -39,6 +39,14 @@ class PausedLeases implements SenderLeases {
     return this.leases.release(lease);
   }
 
+  announce(...given: Parameters<SenderLeases["announce"]>): ReturnType<SenderLeases["announce"]> {
+    return this.leases.announce(...given);
+  }
+
+  handOver(...given: Parameters<SenderLeases["handOver"]>): ReturnType<SenderLeases["handOver"]> {
+    return this.leases.handOver(...given);
+  }
+
   transactions(lease: SenderLease): TransactionStore {
     return this.leases.transactions(lease);
   }
@@ -67,6 +75,7 @@ class Process {
       makeTxManager: (transactions) => this.makeTxManager(transactions),
       market: { prices: () => Promise.reject(new Error("nobody asks")) },
       observe: (event) => this.events.push(event),
+      observeDuties: () => undefined,
     });
     this.running = this.txManager.run(this.stopping.signal);
   }
@@ -89,9 +98,10 @@ class Process {
   }
 
   /** A sender that reserves a nonce and stops there. */
-  private makeTxManager(transactions: TransactionStore): TxManager {
+  private makeTxManager(transactions: TransactionStore): TermTxManager {
     return {
       address: ACCOUNT.sender,
+      obstacle: async () => undefined,
       recover: async (signal) => {
         this.finished.push(...(await transactions.open(ACCOUNT)).map(({ key }) => key));
         return signal;
@@ -135,6 +145,18 @@ describe("LeasedTxManager: processes that share an account, of which only the le
       (error: unknown) => (error instanceof RelayerError ? error.code : error),
     );
 
+  it("retains nothing for each poll or transaction of a caller that has its own signal", async () => {
+    const first = start("first");
+    await first.sends();
+    const { signal } = new AbortController();
+    const term = await first.txManager.recover(signal);
+    for (const key of ["a", "b", "c"]) {
+      expect(await first.txManager.recover(signal)).to.equal(term);
+      await first.txManager.submit({ ...CALL, key }, signal);
+    }
+    expect(getEventListeners(signal, "abort")).to.have.length(1);
+  });
+
   it("holds the lease only while the callback passed to holdOnlyWhile returns true", async () => {
     let leader = "first";
     const first = start("first");
@@ -164,7 +186,7 @@ describe("LeasedTxManager: processes that share an account, of which only the le
     await until("the second process stands by", () => second.kinds().includes("standby"));
     expect(await second.txManager.recover(second.signal)).to.equal(undefined);
     expect(await codeOf(second.txManager.submit(CALL, second.signal))).to.equal("SENDING_ELSEWHERE");
-    expect(await whileSending(second.txManager, async () => "a step", second.signal)).to.equal(undefined);
+    expect(await whileSending(second.txManager, "test", async () => "a step", second.signal)).to.equal(undefined);
     expect((await first.txManager.submit(CALL, first.signal)).blockNumber).to.equal(0n);
     await first.stop();
     await second.sends();
@@ -187,6 +209,7 @@ describe("LeasedTxManager: processes that share an account, of which only the le
     let ended = false;
     const step = whileSending(
       first.txManager,
+      "test",
       (signal) =>
         new Promise((_, reject) =>
           signal.addEventListener("abort", () => {
@@ -233,7 +256,7 @@ describe("LeasedTxManager: processes that share an account, of which only the le
       tell();
       await once(term, "abort");
       expect(first.sent).to.deep.equal([]);
-      await whileSending(remote, (signal) => remote.submit(CALL, signal), first.signal);
+      await whileSending(remote, "test", (signal) => remote.submit(CALL, signal), first.signal);
       expect(first.sent).to.deep.equal(["a"]);
     } finally {
       tell();

@@ -4,15 +4,21 @@ import { expect } from "chai";
 import { getBytes } from "ethers";
 import { freePort } from "../../../devnet/nodes/nodes";
 import { BOTS_PATH, botsOf } from "../../../protocol/api/bots";
+import { handOverBackoffMs } from "../../../runtime/duties";
+import type { Clock } from "../../../runtime/ports";
 import { openEngine } from "../../../runtime/sql/openEngine";
 import type { SqlEngine } from "../../../runtime/sql/sqlEngine";
+import { systemClock } from "../../../runtime/systemClock";
 import { ticTacToe } from "../../../sdk/games/ticTacToe";
+import type { SessionId } from "../../../sdk/layer2/terms";
 import { playBots } from "../../../sdk/site/lobby";
+import type { PlayerAccount } from "../../../sdk/site/playerAccount";
 import { ask } from "../../../sdk/site/server";
 import { loadRoster } from "../../../services/bots/botKeys";
 import type { BotsConfig } from "../../../services/bots/botsConfig";
 import { BotTables, LEASE_MS, MAX_GAME_MS, openBotTables, type BotsDatabase } from "../../../services/bots/botTables";
 import { startBots } from "../../../services/bots/startBots";
+import { TcpProxy } from "../../support/failover/tcpProxy";
 import { codeOf } from "../../support/failures";
 import { ticTacToeRules } from "../../support/games/ticTacToeRules";
 import { now } from "../../support/layer2/sequencer";
@@ -24,9 +30,9 @@ import { until } from "../../support/until";
 
 const filesIn = (folder: string) => ({ keyFile: join(folder, "bots.key"), tokenSecretFile: join(folder, "secret") });
 
-async function run(config: BotsConfig): Promise<() => Promise<void>> {
+async function run(config: BotsConfig, clock?: Clock): Promise<() => Promise<void>> {
   const end = new AbortController();
-  const { parts, closables } = await startBots(config, SILENT);
+  const { parts, closables } = await startBots(config, SILENT, clock);
   const working = Promise.allSettled(parts.map((part) => part(end.signal)));
   return async () => {
     end.abort();
@@ -36,7 +42,7 @@ async function run(config: BotsConfig): Promise<() => Promise<void>> {
 }
 
 /** Starts a web server and the bots service, and opens the accounts of two hard bots. */
-async function siteWithBots(scene: Scene) {
+async function siteWithBots(scene: Scene, changes: Partial<BotsConfig> = {}, clock?: Clock) {
   const folder = temporaryFolder("bots-");
   const port = await freePort();
   const site = await startPlaySite(scene, { bots: `http://127.0.0.1:${port}` });
@@ -52,15 +58,17 @@ async function siteWithBots(scene: Scene) {
     sponsor: "http://127.0.0.1:9",
     web: site.server.origin,
     store: { sqlite: join(folder, "bots.sqlite") },
+    ...changes,
   };
   const bots = botsOf({ bots: loadRoster(config) }, "hard").slice(0, 2);
   for (const bot of bots) {
     scene.chain.enqueue({ kind: "Deposit", to: getBytes(bot), balance: 0, asset: 0, amount: 1_000n });
   }
   await until("the second bot has an account", async () => (await scene.api.accountsOf(bots[1]!)).length > 0);
-  let stop = await run(config);
+  let stop = await run(config, clock);
   return {
     ...site,
+    config,
     bots,
     async restart(meanwhile: () => Promise<unknown>) {
       await stop();
@@ -77,19 +85,25 @@ const withBots = (test: (site: Awaited<ReturnType<typeof siteWithBots>>, scene: 
     await test(site, scene).finally(site.close);
   });
 
+/** Plays the first seat of a game of tic-tac-toe. */
+function marker({ api }: Scene, player: Pick<PlayerAccount, "account">, table: SessionId): () => Promise<void> {
+  return async () => {
+    const session = await api.session(table);
+    const [cell] = session ? ticTacToe.choices(ticTacToe.read(getBytes(session.state)), 0) : [];
+    if (session && cell !== undefined) {
+      await api.submit([await player.account.signMove(session, 0, Uint8Array.of(cell))]);
+    }
+  };
+}
+
 describe("Bots service", () => {
   it(
     "finishes a game even if the service is restarted in the middle of it [BOTS-5]",
-    withBots(async ({ server, player: enter, bots, restart }, { api }) => {
+    withBots(async ({ server, player: enter, bots, restart }, scene) => {
+      const { api } = scene;
       const player = await enter(0);
       const table = await playBots({ server, player, ticket: { ...FREE, players: bots.slice(0, 1) } });
-      const mark = async (): Promise<void> => {
-        const session = await api.session(table);
-        const [cell] = session ? ticTacToe.choices(ticTacToe.read(getBytes(session.state)), 0) : [];
-        if (session && cell !== undefined) {
-          await api.submit([await player.account.signMove(session, 0, Uint8Array.of(cell))]);
-        }
-      };
+      const mark = marker(scene, player, table);
       await restart(mark);
       await until("the game against the bot is finished", () =>
         mark().then(async () => (await api.finished(table)) !== undefined),
@@ -182,6 +196,67 @@ describe("BotTables on PostgreSQL", () => {
     expect((await Promise.all(others.map((each) => each.claim()))).flat()).to.have.lengthOf(1);
     expect(await store.put("seat", "another secret").catch(() => "failed")).to.equal("failed");
     expect([await (await others[0].storeOf("1")).get("seat"), await old.claim()]).to.deep.equal(["secret", []]);
+  });
+
+  it("leaves an offered table with its process until exactly one other accepts it, and delays the next handover", async () => {
+    const old = newProcess();
+    const others = [newProcess(), newProcess()] as const;
+    await old.add(tableOf(1));
+    await old.add(tableOf(2));
+    const store = await old.storeOf("1");
+    expect(await old.claim(["1"])).to.have.lengthOf(2);
+    expect(await old.offered()).to.deep.equal([]);
+    const offers = await others[0].offered();
+    expect(offers.map(({ opening }) => opening)).to.deep.equal(["1"]);
+    const accepted = await Promise.all(others.map((each) => each.accept(offers[0]!)));
+    const winners = others.filter((_, at) => accepted[at] !== undefined);
+    expect(winners).to.have.lengthOf(1);
+    expect(await store.put("seat", "secret").catch(() => "failed")).to.equal("failed");
+    expect((await old.claim(["1"])).map(({ opening }) => opening)).to.deep.equal(["2"]);
+
+    await winners[0]!.claim(["1"]);
+    time += handOverBackoffMs(1) - 1;
+    expect(await old.offered()).to.deep.equal([]);
+    time += 1;
+    expect(await old.offered()).to.have.lengthOf(1);
+  });
+
+  it("lets a second service finish a game if the first one keeps its lease but is cut off from the sequencer", () =>
+    withScene(ticTacToeRules, 1_000n, async (scene) => {
+      const link = await TcpProxy.start(() => Number(new URL(scene.baseUrl).port));
+      const store = { postgres: await server.createDatabase("two_services") };
+      // Leases never expire on this clock, so only a handover can move the game.
+      const clock: Clock = {
+        now: () => 1_000_000,
+        monotonic: () => 20 * systemClock.monotonic(),
+        sleep: (milliseconds, signal) => systemClock.sleep(milliseconds / 20, signal),
+      };
+      const site = await siteWithBots(scene, { store, sequencer: `http://127.0.0.1:${link.port}` }, clock);
+      let stopSecond: (() => Promise<void>) | undefined;
+      try {
+        const player = await site.player(0);
+        const ticket = { ...FREE, players: site.bots.slice(0, 1) };
+        const table = await playBots({ server: site.server, player, ticket });
+        link.partition();
+        const second = { ...site.config, port: await freePort(), sequencer: scene.baseUrl };
+        stopSecond = await run(second, clock);
+        const mark = marker(scene, player, table);
+        await until("the game against the bot is finished", () => mark().then(() => scene.api.finished(table)));
+      } finally {
+        await link.close();
+        await stopSecond?.();
+        await site.close();
+      }
+    }));
+
+  it("does not hand over a table whose process has recovered since it made the offer", async () => {
+    const old = newProcess();
+    const other = newProcess();
+    await old.add(tableOf(1));
+    await old.claim(["1"]);
+    const [offer] = await other.offered();
+    await old.claim();
+    expect(await other.accept(offer!)).to.equal(undefined);
   });
 
   it("limits bot games per IP address and across all processes with BOTS_BUSY, until old games expire [BOTS-4]", async () => {

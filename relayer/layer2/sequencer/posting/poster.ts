@@ -75,7 +75,7 @@ export class Poster {
   async post(sealed: SealedBatch, parent: ChainHead, signal: AbortSignal): Promise<PostingOutcome> {
     const { txManager } = this.deps;
     // Transactions left pending by an earlier process are completed first.
-    const outcome = await whileSending(txManager, (term) => this.postNow(sealed, parent, term), signal);
+    const outcome = await whileSending(txManager, "poster", (term) => this.postNow(sealed, parent, term), signal);
     if (outcome !== undefined) return outcome;
     const message = "the posting account is leased to another process, or still has that process's pending transaction";
     throw new RelayerError("SENDING_ELSEWHERE", message, {

@@ -20,6 +20,7 @@ import type { Schema } from "../../../../relayer/store/schema";
 import { ACCOUNTS, startLocalNetwork, type LocalChain, type LocalNetwork } from "../../../../devnet/network";
 import type { RelayerProcess } from "../../../../devnet/relayerProcess";
 import { createLinkedToken, type LinkedToken } from "../../../../devnet/tokens";
+import { FaultyEndpoint, type Fault } from "../../../support/endpoints/faultyEndpoint";
 import { startPostgres, type LocalPostgres } from "../../../support/store/postgres";
 import { Random } from "../../../support/random";
 import { temporaryFolder } from "../../../support/temporaryFolder";
@@ -44,6 +45,8 @@ describe("Relayer high availability: two instances and an API-only process on on
   const random = new Random(1);
   /** The hash of the latest exchange on each chain. */
   const lastSent = new Map<LocalChain, string>();
+  /** The RPC endpoints of the two instances, by process name and chain name. */
+  const endpoints = new Map<string, FaultyEndpoint>();
   let directory: string;
   let server: LocalPostgres;
   let database: string;
@@ -65,6 +68,12 @@ describe("Relayer high availability: two instances and an API-only process on on
       // Signatures are compared with the state of their block, however old.
       retainedStates: 1_000_000,
       postgres: database,
+      async endpointsOf(process, { name, node }) {
+        if (!/-(first|second)$/.test(process)) return [node.url];
+        const endpoint = await FaultyEndpoint.before(node.url);
+        endpoints.set(`${process} ${name}`, endpoint);
+        return [endpoint.url];
+      },
       artifacts: buildArtifacts(resolve((await artifacts.getBuildInfoPaths())[0] ?? "", "../..")),
       onProgress: () => undefined,
     });
@@ -78,6 +87,7 @@ describe("Relayer high availability: two instances and an API-only process on on
 
   after(async () => {
     await network?.stop();
+    for (const endpoint of endpoints.values()) await endpoint.stop();
     await server?.stop();
     rmSync(directory, { recursive: true, force: true });
   });
@@ -240,6 +250,31 @@ describe("Relayer high availability: two instances and an API-only process on on
       LONG_WAIT,
     );
     await untilSettled();
+    await untilItHasDelivered();
+    await expectEachOnce(network, gold);
+    await expectNothingSentTwice();
+  });
+
+  it("moves the leases away from a running instance whose endpoints fail, and sends nothing twice [CHAIN-6]", async () => {
+    // A restart leaves both leases with the other instance.
+    await two.stop();
+    await untilSends(one);
+    await two.start();
+    const faults: readonly (readonly [LocalChain, Fault])[] = [
+      [network.home, { kind: "hang" }],
+      [network.remote, { kind: "lag", blocks: 1_000_000 }],
+    ];
+    for (const [{ name }, fault] of faults) endpoints.get(`${one.name} ${name}`)?.set(fault);
+    try {
+      await untilSends(two);
+      await sendBothWays(2);
+      await untilSettled();
+    } finally {
+      for (const endpoint of endpoints.values()) endpoint.set();
+    }
+    const metrics = await (await fetch(`${one.url}/metrics`)).text();
+    expect(metrics.match(/^relayer_sender_handovers_total\{.*\} 1$/gm)).to.have.lengthOf(both().length);
+    expect(await sendsOn(one)).to.equal(0);
     await untilItHasDelivered();
     await expectEachOnce(network, gold);
     await expectNothingSentTwice();
