@@ -16,7 +16,7 @@ scrape_configs:
   - job_name: relayer
     static_configs:
       - targets: ["127.0.0.1:7481"]
-  # The reverse proxy serves the expiry of its certificate, and the metrics of HAProxy's built-in exporter.
+  # The reverse proxy serves the expiry of its certificates, and the metrics of HAProxy's built-in exporter.
   - job_name: proxy
     static_configs:
       - targets: ["127.0.0.1:7489"]
