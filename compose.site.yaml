@@ -4,7 +4,7 @@
 #   .env       Sets GRAFANA_PASSWORD. Generate the password with `openssl rand -hex 24`.
 #   site.yaml  The configuration that `site init` wrote. Its deployment files must be in deploy/deployments.
 #   keys/      The keystores, their passwords and the token secret.
-#   data/      The sequencer's log, the databases and the TLS certificate. A site that is started without Docker uses the
+#   data/      The sequencer's log, the databases and the TLS certificates. A site that is started without Docker uses the
 #              same directory.
 #
 # The last three must belong to user 1000: sudo chown -R 1000 site.yaml keys data

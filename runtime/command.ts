@@ -1,9 +1,11 @@
 import type { Command } from "commander";
 import { ensureExit } from "./ensureExit";
 import { RelayerError } from "./errors";
+import { limitConnectionReuse } from "./http/connectionReuse";
 import { runUntilStopped, type Started } from "./lifecycle";
 import type { Log } from "./log/log";
 import { standardOutput, type LogOutput } from "./log/logOutput";
+import { requireVersion } from "./programs";
 import { BUILD, VERSION_TEXT } from "./version";
 
 /** Longest time for a shutdown. */
@@ -30,15 +32,18 @@ export async function serve(
 
 /**
  * Runs this process's command line, and exits when the command returns. A known error is printed with its code and
- * remedy, and any other error with its stack.
+ * remedy, and any other error with its stack, in which a library may have quoted a URL with a secret.
  */
 export function runCommand(program: Command): void {
+  limitConnectionReuse();
   program
     .version(VERSION_TEXT)
+    .hook("preAction", () => void requireVersion("node", process.versions.node))
     .parseAsync(process.argv)
-    .catch((error: unknown) => {
-      const known = error instanceof RelayerError;
-      process.stderr.write(`${known ? `${error.code}: ${error.message}` : String((error as Error).stack ?? error)}\n`);
+    .catch(async (error: unknown) => {
+      const { withoutCredentials } = await import("./log/log");
+      const stack = withoutCredentials(String((error as Error).stack ?? error));
+      process.stderr.write(`${error instanceof RelayerError ? `${error.code}: ${error.message}` : stack}\n`);
       process.exitCode = 1;
     })
     .finally(ensureExit);

@@ -1,6 +1,8 @@
 /** Codes of all errors that the relayer raises itself. */
 export type RelayerErrorCode =
   | "CONFIG_INVALID"
+  | "PROGRAM_MISSING"
+  | "PROGRAM_UNSUPPORTED"
   | "ENDPOINT_UNAVAILABLE"
   | "ENDPOINT_DISAGREEMENT"
   | "HEADER_HASH_MISMATCH"

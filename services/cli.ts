@@ -46,7 +46,7 @@ withInitOptions(withConfig("init"), 7_480)
   });
 
 withConfig("proxy")
-  .description("run the reverse proxy (HAProxy), and obtain and renew its TLS certificate (lego)")
+  .description("run the reverse proxy (HAProxy), and obtain and renew its TLS certificates (lego)")
   .action(async ({ config }: { readonly config: string }) => {
     const settings = (await import("./supervisor/loadProxyConfig")).loadProxyConfig(config, process.env);
     const { startProxy } = await import("./proxy/startProxy");

@@ -28,7 +28,7 @@
 # e.g. tokenSecretFile: keys/token-secret
 
 # Account that can define and sell the sample games' items with `cos-gamenet items`. This setting is applied only on the
-# first start, when the games are registered.
+# first start, when the games are registered. After a later change, `run` and `doctor` say how to apply it.
 # e.g. shopkeeper: "0x1111111111111111111111111111111111111111"
 
 # Set `enabled` to false to offer only free tables. The lobby and this site's sequencer then reject every wager. With
@@ -87,7 +87,8 @@ chains:
 # another site's sequencer, replace the whole section with that sequencer's URL.
 sequencer:
   # Key that posts batches. Its account holds the sequencer bond. Every `sender` in this file can also be held by a
-  # remote signer, written as { rpc: https://signer.example, address: "0x…" }.
+  # remote signer, written as { rpc: https://signer.example, address: "0x…" }. For a client certificate or a
+  # private certificate authority, add tls: { caFile: <path>, certificateFile: <path>, keyFile: <path> }.
   # See docs/guides/operate/remote-signers.md.
   sender: { keystore: keys/sequencer.json, passwordFile: keys/sequencer.password }
   # PostgreSQL database for the sequencer's log, which a sequencer on several machines needs. Give it a database and a
@@ -223,11 +224,16 @@ files:
 # The reverse proxy, which `npm run site -- proxy` runs. It serves both origins on the port of `origin`. See
 # docs/guides/operate/reverse-proxy.md.
 proxy:
-  # How lego obtains the certificate. `email` is the contact for the certificate authority, and defaults to hostmaster
+  # How lego obtains certificates. `email` is the contact for the certificate authority, and defaults to hostmaster
   # at the site's domain. `server` is the authority's ACME directory, and `port` is where lego listens on 127.0.0.1.
   # acme: { server: "https://acme-v02.api.letsencrypt.org/directory", port: 8402 }
   # PEM file with your own certificate chain and its private key. If it is set, lego is not used.
   # e.g. certificate: data/site/proxy/site.pem
+  # PEM file with your own certificate for `filesOrigin`. Defaults to `certificate`.
+  # e.g. filesCertificate: data/site/proxy/files.pem
+  # A CDN or bot protection in front of the proxy: the IP addresses or CIDR ranges from which it connects, and the header
+  # whose last entry is the visitor's address. The header is ignored in requests from any other address.
+  # e.g. front: { addresses: [198.51.100.0/24, "2001:db8::/32"], header: X-Forwarded-For }
 
   # --- Tuning. The defaults below suit most sites. ---
   # Port that answers ACME challenges and redirects all other requests to HTTPS.
@@ -379,10 +385,17 @@ bots:
   maxSeats: 200
 
 # The push service, which notifies players of their turns and of accepted invitations
-# (docs/specification/services/push.md). It needs no settings. Remove the `{}` below if you add one.
+# (docs/specification/services/push.md).
 push:
   # e.g. port: 7491
-  {}
+  # The browser vendors' push services to which the site may send. `*.` allows all subdomains, and a path that ends in
+  # `/` allows only the URLs below it. Your list replaces this one, so keep these entries when you add a host.
+  hosts:
+    - fcm.googleapis.com
+    - jmt17.google.com/fcm/send/
+    - updates.push.services.mozilla.com
+    - "*.push.apple.com"
+    - "*.notify.windows.com"
 
 # The monitoring server, which serves /health, /ready and /metrics for all services.
 monitor:

@@ -1,6 +1,7 @@
-import { spawnSync } from "node:child_process";
 import { existsSync } from "node:fs";
 import { join, resolve } from "node:path";
+import { describeError } from "../../runtime/errors";
+import { requireProgram } from "../../runtime/programs";
 
 const PACKAGES = resolve(__dirname, "../../node_modules");
 
@@ -10,7 +11,7 @@ export function anvilPackage(platform: NodeJS.Platform, architecture: NodeJS.Arc
 }
 
 /**
- * Returns the anvil program from the optional npm package, or else from the PATH.
+ * Returns the anvil program from the optional npm package, or else a supported version from the PATH.
  *
  * The environment variable `FORBID_ANVIL` makes this function throw. `npm test` sets it, so that a test that depends
  * on anvil fails on every machine, and not only on those without anvil.
@@ -26,9 +27,11 @@ export function findAnvil(packages = PACKAGES, environment = process.env): strin
   const name = anvilPackage(process.platform, process.arch);
   const packaged = join(packages, name, "bin", process.platform === "win32" ? "anvil.exe" : "anvil");
   if (existsSync(packaged)) return packaged;
-  if (spawnSync("anvil", ["--version"], { env: environment }).status === 0) return "anvil";
-  throw new Error(
-    `This command needs anvil, but the optional package ${name} is not installed and anvil is not on the PATH. ` +
-      'Run "npm ci --include=optional". If there is no package for your platform, install Foundry from https://getfoundry.sh.',
-  );
+  try {
+    requireProgram("anvil", environment);
+    return "anvil";
+  } catch (cause) {
+    const problem = `This command needs anvil, but the optional package ${name} is not installed.`;
+    throw new Error(`${problem} ${describeError(cause)}`, { cause });
+  }
 }

@@ -1,6 +1,7 @@
 import { sql, type Kysely } from "kysely";
 import type LibsqlDatabase from "libsql";
 import { RelayerError } from "../errors";
+import { requireVersion } from "../programs";
 import { requireKnownFormat } from "../version";
 import type { SqlEngine } from "./sqlEngine";
 
@@ -66,16 +67,25 @@ function pendingStatements(schema: StoreSchema, applied: readonly Applied[]): re
 const appliedIn = async <Tables>(db: Kysely<Tables>, schema: StoreSchema): Promise<readonly Applied[]> =>
   (await sql.raw<Applied>(selectApplied(schema)).execute(db)).rows;
 
+/** Throws PROGRAM_UNSUPPORTED if the PostgreSQL server is too old. */
+async function requireServer<Tables>({ db, kind }: SqlEngine<Tables>): Promise<void> {
+  if (kind !== "postgres") return;
+  const { rows } = await sql<{ version: string }>`select current_setting('server_version') as version`.execute(db);
+  requireVersion("postgres", rows[0]?.version);
+}
+
 /**
  * Migrates a store to its latest version. All migrations run in one transaction under a lock and without a timeout, so
  * any number of processes may start at once, and a failure changes nothing.
  * @returns The versions before and after.
  * @throws DATA_TOO_NEW if a newer program has migrated the store, or STORE_INCOMPATIBLE if it has other migrations.
+ * Throws PROGRAM_UNSUPPORTED if the PostgreSQL server is too old.
  */
 export async function migrate<Tables>(
   engine: SqlEngine<Tables>,
   schema: StoreSchema,
 ): Promise<{ readonly from: number; readonly to: number }> {
+  await requireServer(engine);
   const own = engine.withoutTimeout?.();
   try {
     return await (own ?? engine).db.transaction().execute(async (tx) => {
@@ -101,7 +111,9 @@ export function migrateSync(database: LibsqlDatabase.Database, schema: StoreSche
  * Returns the version of a store without changing it, or 0 if it was never migrated.
  * @throws The same errors as {@link migrate}.
  */
-export async function schemaVersion<Tables>({ db, kind }: SqlEngine<Tables>, schema: StoreSchema): Promise<number> {
+export async function schemaVersion<Tables>(engine: SqlEngine<Tables>, schema: StoreSchema): Promise<number> {
+  await requireServer(engine);
+  const { db, kind } = engine;
   const table =
     kind === "postgres"
       ? sql`select 1 where to_regclass(${schema.versionTable}) is not null`

@@ -3,6 +3,7 @@ import { balanceCheck } from "../../relayer/app/checks/balanceCheck";
 import { watchChecks } from "../../relayer/app/checks/watchChecks";
 import { Store } from "../../relayer/store/store";
 import { lockStore } from "../../relayer/store/storeLock";
+import { within } from "../../runtime/async/abort";
 import { FairQueue } from "../../runtime/async/fairQueue";
 import { repeat } from "../../runtime/async/loop";
 import { VisitorRpc } from "../../runtime/chain/endpoints/visitorRpc";
@@ -56,9 +57,8 @@ export async function startKeeper(config: KeeperConfig, log: Log): Promise<Start
     const step = async (signal: AbortSignal): Promise<void> => {
       await clock.sleep(ROUND_MS, signal);
       const ready = await deps.txManager.recover(signal);
-      // One job's failure does not stop the next. The last one's failure reaches `repeat`, which backs off.
-      for (const worker of workers.slice(0, -1)) await worker.round(ready).catch(onError);
-      await workers.at(-1)?.round(ready);
+      // One job's failure neither stops nor slows down the others, so it does not reach `repeat`, which backs off.
+      for (const worker of workers) await worker.round(ready).catch(onError);
     };
     const { balances } = deps.store;
     const checks = [balanceCheck(new ChainAccess(config.chain), deps.txManager.address, { balances, clock })];
@@ -110,10 +110,12 @@ export async function openKeeper(config: KeeperConfig, log: Log, clock: Clock, c
   };
   const ask = async <Result>(path: string, signal: AbortSignal): Promise<Result> => {
     const url = new URL(`/api${path}`, config.indexer);
-    const response = await httpRequest(url, AbortSignal.any([signal, AbortSignal.timeout(INDEXER.timeoutMs)]));
-    const text = await readResponseText(response, INDEXER.maxBytes);
-    if (response.status !== 200) throw new Error(`The indexer returned HTTP status ${response.status}: ${text}`);
-    return JSON.parse(text) as Result;
+    return within(INDEXER.timeoutMs, signal, async (limited) => {
+      const response = await httpRequest(url, limited);
+      const text = await readResponseText(response, INDEXER.maxBytes);
+      if (response.status !== 200) throw new Error(`The indexer returned HTTP status ${response.status}: ${text}`);
+      return JSON.parse(text) as Result;
+    });
   };
   const access = new ChainAccess(chain);
   const visitors = VisitorRpc.of("keeper", config.visitorRpc, clock);

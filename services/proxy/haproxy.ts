@@ -1,6 +1,6 @@
 import { spawn, type ChildProcess } from "node:child_process";
 import { once } from "node:events";
-import { copyFileSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { get, type IncomingMessage } from "node:http";
 import { connect } from "node:net";
 import { tmpdir } from "node:os";
@@ -8,15 +8,30 @@ import { join } from "node:path";
 import { text } from "node:stream/consumers";
 import { setTimeout as delay } from "node:timers/promises";
 import { configError } from "../../runtime/config/settings";
+import { programPath, requireProgram } from "../../runtime/programs";
 import { expandServers, variablesOf, type HaproxySettings } from "./haproxyConfig";
 
-/** Name of HAProxy's copy of the certificate. The runtime API cannot name a path that has spaces. */
-const CERTIFICATE = "site.pem";
 const POLL_MS = 25;
 const START_MS = 60_000;
 const RESPONSE_MS = 5_000;
 /** Number of characters of HAProxy's output that are kept to explain why it exited. */
 const KEPT_OUTPUT = 4_000;
+
+/** Returns the path of HAProxy's copy of a certificate. The runtime API cannot name a path that has spaces. */
+const certificatePath = (directory: string, domain: string): string =>
+  join(directory, `${domain.replace(/[^\w.-]/g, "_")}.pem`);
+
+/**
+ * Writes the certificates and HAProxy's list of them, and returns the list's path. The list ties each certificate to one
+ * domain, because HAProxy would otherwise also serve it for any other domain that it names.
+ */
+function writeCertificates(directory: string, { certificates = [] }: HaproxySettings): string | undefined {
+  if (certificates.length === 0) return undefined;
+  for (const { domain, pem } of certificates) writeFileSync(certificatePath(directory, domain), pem, { mode: 0o600 });
+  const list = join(directory, "certificates.txt");
+  writeFileSync(list, certificates.map(({ domain }) => `${certificatePath(directory, domain)} ${domain}\n`).join(""));
+  return list;
+}
 
 /** A running HAProxy process. */
 export class Haproxy {
@@ -34,7 +49,7 @@ export class Haproxy {
       output = (output + more).slice(-KEPT_OUTPUT);
     };
     child.stderr?.setEncoding("utf8").on("data", keep).on("data", say);
-    child.on("error", ({ message }) => keep(`${message}. Install HAProxy 2.6 or later, and add it to PATH.`));
+    child.on("error", ({ message }) => keep(message));
     this.exited = new Promise((resolve) =>
       child.once("close", () => {
         this.hasExited = true;
@@ -47,22 +62,28 @@ export class Haproxy {
   /**
    * Starts HAProxy, and resolves when it accepts connections.
    * @param say Receives HAProxy's output.
-   * @throws CONFIG_INVALID with that output if it does not start.
+   * @throws CONFIG_INVALID with that output if it does not start, or the errors of `requireProgram`.
    */
   static async start(settings: HaproxySettings, say: (text: string) => void = () => undefined): Promise<Haproxy> {
     const config = expandServers(readFileSync(settings.configFile, "utf8"), settings);
+    // Without this check, an outdated copy of the configuration would serve plain HTTP on the HTTPS port.
+    if (settings.certificates?.length && !config.includes("$CERTIFICATES")) {
+      throw configError([
+        `proxy.haproxyConfig: ${settings.configFile} does not use $CERTIFICATES, so it cannot serve a certificate ` +
+          "for each domain. Copy ops/haproxy.cfg again, and repeat your changes.",
+      ]);
+    }
+    requireProgram("haproxy");
     const directory = mkdtempSync(join(tmpdir(), "haproxy-"));
     const configFile = join(directory, "haproxy.cfg");
     writeFileSync(configFile, config);
-    if (settings.certificate !== undefined) copyFileSync(settings.certificate, join(directory, CERTIFICATE));
     const env = {
-      // Debian installs HAProxy in a directory that is not on an ordinary user's path.
-      PATH: `${process.env.PATH}:/usr/sbin`,
+      PATH: programPath(),
       ...variablesOf(settings),
       // A frontend needs a listener, so it gets one that nothing connects to.
       BIND: settings.bind ?? join(directory, "unused.sock"),
       RUN_DIRECTORY: directory,
-      CERTIFICATE: settings.certificate && join(directory, CERTIFICATE),
+      CERTIFICATES: writeCertificates(directory, settings),
     };
     const child = spawn("haproxy", ["-db", "-f", configFile], { env, stdio: ["ignore", "ignore", "pipe"] });
     const proxy = new Haproxy(child, directory, say);
@@ -81,13 +102,15 @@ export class Haproxy {
     return text(socket);
   }
 
-  /** Serves new connections with the certificate and key in `pem`. Open connections are not affected. */
-  async replaceCertificate(pem: string): Promise<void> {
-    const path = join(this.directory, CERTIFICATE);
+  /** Serves a domain's new connections with the certificate and key in `pem`. Open connections are not affected. */
+  async replaceCertificate(domain: string, pem: string): Promise<void> {
+    const path = certificatePath(this.directory, domain);
     // An empty line ends the command's payload.
     const staged = await this.command(`set ssl cert ${path} <<\n${pem.trim().replace(/\s*\n/g, "\n")}\n`);
     const committed = await this.command(`commit ssl cert ${path}`);
     if (!committed.includes("Success!")) {
+      // HAProxy stages one certificate at a time, so a rejected one would block those of the other domains.
+      await this.command(`abort ssl cert ${path}`);
       throw configError([`proxy: HAProxy rejected the new certificate. ${staged.trim()} ${committed.trim()}`]);
     }
   }

@@ -1,3 +1,5 @@
+import { configError } from "../../runtime/config/settings";
+
 /** The default of `proxy.connections`. The shares below are given for this total. */
 export const DEFAULT_CONNECTIONS = 9_000;
 /** Each destination's share of the connections. They add up to less than the total. */
@@ -13,8 +15,11 @@ export interface HaproxySettings {
   readonly configFile: string;
   /** The public address. Without it, only `http` and `leader` are served. */
   readonly bind?: string | undefined;
-  /** Path of a PEM file with the certificate chain and its key. Without it, `bind` serves plain HTTP. */
-  readonly certificate?: string | undefined;
+  /**
+   * The certificate chain and private key of each domain. Clients that name none of the domains get the first one.
+   * Without any, `bind` serves plain HTTP.
+   */
+  readonly certificates?: readonly { readonly domain: string; readonly pem: string }[];
   /** Requests for any host other than those of the two origins get a 421 response. */
   readonly origin: string;
   readonly filesOrigin?: string | undefined;
@@ -28,6 +33,11 @@ export interface HaproxySettings {
   readonly sequencers?: readonly string[] | undefined;
   /** A private address that passes every connection to the leading sequencer, without any limits per client. */
   readonly leader?: string | undefined;
+  /**
+   * The trusted proxies in front of HAProxy, such as a CDN: their IP addresses or CIDR ranges, and the header whose last
+   * entry is the visitor's address.
+   */
+  readonly front?: { readonly addresses: readonly string[]; readonly header: string } | undefined;
   /** The maximum number of connections. Default: `DEFAULT_CONNECTIONS`. */
   readonly connections?: number | undefined;
   /** The public address that redirects to HTTPS, and the ACME client to which it passes challenges. */
@@ -37,9 +47,16 @@ export interface HaproxySettings {
 /**
  * Generates HAProxy's configuration from a template. A line with a placeholder such as `{web.address}` is written once
  * for each server of that kind, because HAProxy's own syntax has no loops.
+ * @throws CONFIG_INVALID if there are front proxies, and the template is a copy that would ignore them.
  */
-export function expandServers(template: string, { webServers, sequencers = [] }: HaproxySettings): string {
+export function expandServers(template: string, { webServers, sequencers = [], front }: HaproxySettings): string {
+  if (front !== undefined && !template.includes("{front.address}")) {
+    throw configError([
+      "proxy.front: the file in proxy.haproxyConfig has no rules for front proxies. Copy ops/haproxy.cfg again.",
+    ]);
+  }
   const servers: Readonly<Record<string, readonly Readonly<Record<string, string>>[]>> = {
+    front: (front?.addresses ?? []).map((address) => ({ address })),
     web: webServers.map((address, at) => ({
       address,
       name: `web${at + 1}`,
@@ -52,7 +69,7 @@ export function expandServers(template: string, { webServers, sequencers = [] }:
       track: sequencers.length > 1 ? `track leader/sequencer${at + 1} on-marked-down shutdown-sessions` : "",
     })),
   };
-  return template.replace(/^[^#\n]*\{(web|sequencer)\.\w+\}.*$/gm, (line, kind: string) =>
+  return template.replace(/^[^#\n]*\{(front|web|sequencer)\.\w+\}.*$/gm, (line, kind: string) =>
     (servers[kind] ?? [])
       .map((server) => line.replace(/\{\w+\.(\w+)\}/g, (placeholder, field: string) => server[field] ?? placeholder))
       .join("\n"),
@@ -69,6 +86,7 @@ export function variablesOf(settings: HaproxySettings): NodeJS.ProcessEnv {
     SITE_HOST: new URL(origin).host,
     FILES_HOST: filesOrigin && new URL(filesOrigin).host,
     TOKEN_SECRET: settings.tokenSecret,
+    FRONT_HEADER: settings.front?.header,
     BIND_HTTP: settings.http?.bind,
     ACME: settings.http?.acme,
     SEVERAL_WEB_SERVERS: flag(webServers.length > 1),

@@ -1,6 +1,7 @@
 import { existsSync } from "node:fs";
 import { resolve } from "node:path";
 import * as z from "zod";
+import { trustedProxies } from "../../runtime/config/trustedProxies";
 import type { Listening } from "../../runtime/http/listen";
 import { DEFAULT_CONNECTIONS, type HaproxySettings } from "./haproxyConfig";
 
@@ -9,6 +10,14 @@ export const HAPROXY_CONFIG = resolve(__dirname, "../../ops/haproxy.cfg");
 
 const port = z.int().min(1).max(65_535);
 
+const frontProxies = z.strictObject({
+  addresses: trustedProxies.refine((ranges) => ranges.length > 0, "list the front proxy's IP addresses or CIDR ranges"),
+  header: z
+    .string()
+    .regex(/^(?!forwarded$)[a-z0-9-]+$/i, "expected a header that contains plain IP addresses, such as X-Forwarded-For")
+    .default("X-Forwarded-For"),
+});
+
 /** Schema of the reverse proxy's settings, documented in `../config.example.yaml`. */
 export const proxySettings = z.strictObject({
   host: z.union([z.ipv4(), z.ipv6()], "expected an IP address").optional(),
@@ -16,6 +25,7 @@ export const proxySettings = z.strictObject({
   monitorPort: port.optional(),
   connections: z.int("expected a whole number").min(DEFAULT_CONNECTIONS).max(500_000).default(DEFAULT_CONNECTIONS),
   certificate: z.string().min(1).optional(),
+  filesCertificate: z.string().min(1).optional(),
   acme: z
     .strictObject({
       email: z.email().optional(),
@@ -23,32 +33,37 @@ export const proxySettings = z.strictObject({
       port: port.default(8_402),
     })
     .prefault({}),
+  front: frontProxies.optional(),
   haproxyConfig: z.string().min(1).optional(),
 });
 
 /** How lego obtains a certificate. */
 export interface AcmeConfig {
-  /** The first one names the certificate's file. */
-  readonly domains: readonly [string, ...string[]];
   readonly email: string;
   /** URL of the certificate authority's ACME directory. */
   readonly server: string;
   /** The `host:port` at which lego answers challenges. */
   readonly listen: string;
-  /** Where lego keeps its account and the certificate. */
+  /** Where lego keeps its accounts and certificates. */
   readonly directory: string;
 }
 
+/** A PEM file in which the operator supplies a certificate chain and its private key. */
+export interface OwnCertificate {
+  /** The setting that names the file. */
+  readonly setting: string;
+  readonly path: string;
+}
+
 export interface ProxyConfig {
-  readonly haproxy: Omit<HaproxySettings, "certificate" | "tokenSecret">;
+  readonly haproxy: Omit<HaproxySettings, "certificates" | "tokenSecret">;
   readonly tokenSecretFile: string;
   /**
-   * The PEM file with the certificate chain and its key. With `acme`, it is missing until lego has obtained it.
-   * Undefined on a machine that does not face the internet.
+   * The domains of `origin` and `filesOrigin`, in that order. lego obtains a certificate for each one without `own`. The
+   * list is empty on a machine that does not face the internet.
    */
-  readonly certificate: string | undefined;
-  /** Undefined if the operator supplies the certificate, or if none is needed. */
-  readonly acme: AcmeConfig | undefined;
+  readonly domains: readonly { readonly domain: string; readonly own: OwnCertificate | undefined }[];
+  readonly acme: AcmeConfig;
   readonly monitor: Listening;
 }
 

@@ -1,4 +1,3 @@
-import { configError } from "../../runtime/config/settings";
 import { createHttpApi } from "../../runtime/http/httpApi";
 import { listen } from "../../runtime/http/listen";
 import { loadTokenSecret } from "../../runtime/http/tokens";
@@ -6,17 +5,19 @@ import type { Started } from "../../runtime/lifecycle";
 import type { Log } from "../../runtime/log/log";
 import { withBuildInfo } from "../../runtime/metrics/buildInfo";
 import type { Clock } from "../../runtime/ports";
-import { needsRenewal, obtainCertificate, readCertificate, type Certificate } from "./certificates";
+import { requireProgram } from "../../runtime/programs";
+import { certificateSources, type Certificate, type CertificateSource } from "./certificates";
 import { Haproxy } from "./haproxy";
 import type { ProxyConfig } from "./proxyConfig";
 import { ProxyMetrics } from "./proxyMetrics";
 
-/** Interval between checks of the certificate. Let's Encrypt allows five failed validations per hour. */
+/** Interval between checks of the certificates. Let's Encrypt allows five failed validations per hour. */
 const CHECK_MS = 15 * 60_000;
 
 /**
- * Starts HAProxy, keeps its certificate current, and serves `/health` and `/metrics` for both. Until there is a
+ * Starts HAProxy, keeps each domain's certificate current, and serves `/health` and `/metrics`. Until a domain has a
  * certificate, only the port for ACME challenges is open.
+ * @throws CONFIG_INVALID, or the errors of `requireProgram`, if no domain has a certificate or can obtain one.
  */
 export async function startProxy(config: ProxyConfig, clock: Clock, log: Log): Promise<Started> {
   const proxy = new ReverseProxy(config, clock, log);
@@ -42,7 +43,9 @@ class ReverseProxy {
   private readonly own = new ProxyMetrics();
   /** Undefined while HAProxy is being started or stopped. */
   private haproxy: Haproxy | undefined;
-  private served: Certificate | undefined;
+  private readonly sources: readonly CertificateSource[];
+  /** The certificate of each domain that has one. */
+  private served = new Map<string, Certificate>();
   private fail: (error: unknown) => void = () => undefined;
   private readonly failure = new Promise<unknown>((resolve) => {
     this.fail = resolve;
@@ -52,19 +55,22 @@ class ReverseProxy {
     private readonly config: ProxyConfig,
     private readonly clock: Clock,
     private readonly log: Log,
-  ) {}
+  ) {
+    this.sources = certificateSources(config);
+  }
 
   async start(): Promise<void> {
-    const { haproxy: settings, tokenSecretFile, certificate, acme } = this.config;
-    const found = certificate === undefined ? undefined : readCertificate(certificate);
-    if (certificate !== undefined && found === undefined && acme === undefined) {
-      throw configError([`proxy.certificate: ${certificate} does not exist.`]);
-    }
+    const { haproxy: settings, tokenSecretFile } = this.config;
+    const found = this.readAll();
+    const [first] = found.values();
+    // HAProxy needs a certificate for every domain. Another domain's fills the gap, and browsers reject it.
+    const certificatesWith = (standIn: Certificate) =>
+      this.sources.map(({ domain }) => ({ domain, pem: (found.get(domain) ?? standIn).pem }));
     const haproxy = await Haproxy.start(
       {
         ...settings,
         tokenSecret: loadTokenSecret(tokenSecretFile),
-        ...(found ? { certificate } : { bind: undefined }),
+        ...(first === undefined ? { bind: undefined } : { certificates: certificatesWith(first) }),
       },
       (output) => this.log.warn({ output: output.trim() }, "message from HAProxy"),
     );
@@ -89,36 +95,61 @@ class ReverseProxy {
 
   async maintain(signal: AbortSignal): Promise<void> {
     while (!signal.aborted) {
-      await this.renew(signal).catch((error: unknown) => {
-        if (!signal.aborted) this.log.error({ error }, "certificate not renewed, retrying in 15 minutes");
-      });
+      // The domains take turns, because lego answers their challenges on the same port.
+      for (const source of this.sources) {
+        const report = (message: string) => (error: unknown) => {
+          if (!signal.aborted) this.log.error({ domain: source.domain, error }, message);
+        };
+        await source.renew?.(this.clock.now(), signal).catch(report("certificate not renewed, retrying in 15 minutes"));
+        if (signal.aborted) return;
+        await this.install(source).catch(report("certificate not installed, retrying in 15 minutes"));
+      }
       await this.clock.sleep(CHECK_MS, signal);
     }
   }
 
   async metrics(): Promise<string> {
-    this.own.expiry.set(this.served === undefined ? 0 : Date.parse(this.served.leaf.validTo) / 1_000);
-    const own = this.config.certificate === undefined ? undefined : this.own.registry;
-    return (await Promise.all([withBuildInfo(), own, this.haproxy].map((each) => each?.metrics()))).join("");
+    for (const { domain } of this.sources) {
+      const leaf = this.served.get(domain)?.leaf;
+      this.own.expiry.set({ domain }, leaf === undefined ? 0 : Date.parse(leaf.validTo) / 1_000);
+    }
+    const registries = [withBuildInfo(), this.own.registry, this.haproxy];
+    return (await Promise.all(registries.map((each) => each?.metrics()))).join("");
   }
 
-  /** Obtains a certificate if one is due, and serves the certificate file if it has changed. */
-  private async renew(signal: AbortSignal): Promise<void> {
-    const { acme, certificate } = this.config;
-    if (certificate === undefined) return;
-    if (acme !== undefined && needsRenewal(readCertificate(certificate), acme.domains, this.clock.now())) {
-      await obtainCertificate(acme, signal);
+  /**
+   * Returns the certificates that can be served now. One domain's problem is left to `maintain`, which logs it, so this
+   * throws only if the proxy could not serve any domain.
+   */
+  private readAll(): Map<string, Certificate> {
+    const found = new Map<string, Certificate>();
+    const errors: unknown[] = [];
+    for (const source of this.sources) {
+      try {
+        const certificate = source.read();
+        if (certificate === undefined) requireProgram("lego");
+        else found.set(source.domain, certificate);
+      } catch (error) {
+        errors.push(error);
+      }
     }
-    const found = readCertificate(certificate);
-    if (found === undefined || found.pem === this.served?.pem) return;
-    if (this.served === undefined) {
+    if (errors.length > 0 && errors.length === this.sources.length) throw errors[0];
+    return found;
+  }
+
+  /** Serves a domain's certificate if it has changed. */
+  private async install(source: CertificateSource): Promise<void> {
+    const { domain } = source;
+    const found = source.read();
+    if (found === undefined || found.pem === this.served.get(domain)?.pem) return;
+    if (this.served.size === 0) {
       // The HTTPS port was closed until now, so a restart disconnects nobody.
       await this.stop();
       await this.start().catch(this.fail);
     } else {
-      await this.haproxy?.replaceCertificate(found.pem);
-      this.served = found;
+      await this.haproxy?.replaceCertificate(domain, found.pem);
+      this.served.set(domain, found);
     }
-    if (this.served !== undefined) this.log.info({ expires: found.leaf.validTo }, "certificate installed");
+    if (this.served.has(domain)) this.log.info({ domain, expires: found.leaf.validTo }, "certificate installed");
   }
 }

@@ -10,10 +10,18 @@ import type { ReadyNetwork } from "../../protocol/api/siteNetwork";
 import { isTestChain, nativeSymbolOf } from "../../protocol/chains";
 import { ChainAccess } from "../../relayer/app/chainAccess";
 import { configError } from "../../runtime/config/settings";
+import type { Work } from "../../runtime/lifecycle";
+import type { Log } from "../../runtime/log/log";
+import type { Clock } from "../../runtime/ports";
 import { ASSET } from "../../sdk/layer2/rollupClient";
 import { loadRoster } from "../bots/botKeys";
 import type { SiteChain, SiteConfig } from "./siteConfig";
 import type { SiteFacts } from "./siteFacts";
+
+/** Interval between attempts to read a lockbox's token. */
+const RETRY_MS = 15_000;
+
+type Lockbox = SiteChain["deploymentFile"]["lockboxes"][number];
 
 /** Names and public endpoints for wallets. Source: docs.bnbchain.org, "JSON-RPC Endpoint". */
 const KNOWN: ReadonlyMap<bigint, { readonly title: string; readonly walletRpc: string }> = new Map([
@@ -65,8 +73,43 @@ export function appContracts({ contracts }: DeployedAddresses): OnchainConfig["c
   return { ...optionalContracts({ contracts }), ...Object.fromEntries(core) } as OnchainConfig["contracts"];
 }
 
-/** Builds the network description that the web app needs, from the deployment files and the home chain. */
-export async function describeNetwork(site: SiteConfig, facts: SiteFacts, signal: AbortSignal): Promise<ReadyNetwork> {
+/**
+ * Describes the network for the web app. A lockbox's token that cannot be read is left out, so that neither a token nor
+ * an RPC outage keeps the web app offline.
+ * @returns The current description, and a task that adds the missing tokens when they can be read.
+ */
+export async function openNetwork(
+  site: SiteConfig,
+  facts: SiteFacts,
+  { clock, log }: { readonly clock: Pick<Clock, "sleep">; readonly log: Pick<Log, "warn"> },
+  signal: AbortSignal,
+): Promise<{ readonly network: () => ReadyNetwork; readonly complete: Work }> {
+  const { lockboxes } = site.chains[0].deploymentFile;
+  const tokens = new Map<Lockbox, ListedToken>();
+  const describe = async (until: AbortSignal): Promise<ReadyNetwork> => {
+    const read = async (lockbox: Lockbox): Promise<void> => {
+      try {
+        if (!tokens.has(lockbox)) tokens.set(lockbox, await lockedToken(site, lockbox, until));
+      } catch (error) {
+        log.warn({ symbol: lockbox.symbol, error }, "token not listed until it can be read");
+      }
+    };
+    await Promise.all(lockboxes.map(read));
+    const locked = lockboxes.flatMap((lockbox) => tokens.get(lockbox) ?? []);
+    return describeNetwork(site, facts, locked);
+  };
+  let network = await describe(signal);
+  const complete: Work = async (until) => {
+    while (tokens.size < lockboxes.length) {
+      await clock.sleep(RETRY_MS, until);
+      network = await describe(until);
+    }
+  };
+  return { network: () => network, complete };
+}
+
+/** Builds the network description from the configuration, the deployment files and the tokens of the lockboxes. */
+export function describeNetwork(site: SiteConfig, facts: SiteFacts, locked: readonly ListedToken[]): ReadyNetwork {
   const [home] = site.chains;
   const chains = listedChains(site);
   const contracts = appContracts(home.deploymentFile);
@@ -75,7 +118,7 @@ export async function describeNetwork(site: SiteConfig, facts: SiteFacts, signal
     decimals: 18,
     contracts: [{ chainId: home.deploymentFile.chainId, address: contracts.COSToken }],
   };
-  const tokens = [cos, ...(await lockedTokens(site, home, signal)), ...site.tokens].map((token) =>
+  const tokens = [cos, ...locked, ...site.tokens].map((token) =>
     token.contracts[0]?.address === contracts.COSToken ? { ...token, asset: ASSET.COS } : token,
   );
   return {
@@ -101,20 +144,18 @@ export async function describeNetwork(site: SiteConfig, facts: SiteFacts, signal
   };
 }
 
-/**
- * Returns the tokens of the lockboxes in the home chain's deployment file, with their counterparts on the site's other
- * chains.
- */
-function lockedTokens({ chains }: SiteConfig, home: SiteChain, signal: AbortSignal): Promise<ListedToken[]> {
-  const tokens = home.deploymentFile.lockboxes.map(async ({ symbol, address: lockbox, args: [token, , , links] }) => ({
-    symbol,
+/** Reads the token of a lockbox on the home chain, and lists its counterparts on the site's other chains. */
+async function lockedToken({ chains }: SiteConfig, lockbox: Lockbox, signal: AbortSignal): Promise<ListedToken> {
+  const [home] = chains;
+  const [token, , , links] = lockbox.args;
+  return {
+    symbol: lockbox.symbol,
     decimals: Number(await new ChainAccess(home).view(COS_TOKEN, token, "decimals", [], signal)),
     contracts: [
-      { chainId: home.deploymentFile.chainId, address: getAddress(token), exchange: getAddress(lockbox) },
+      { chainId: home.deploymentFile.chainId, address: getAddress(token), exchange: getAddress(lockbox.address) },
       ...links
         .filter(({ chainId }) => chains.some(({ deploymentFile }) => deploymentFile.chainId === chainId))
         .map(({ chainId, counterpart }) => ({ chainId, address: counterpart, exchange: counterpart })),
     ],
-  }));
-  return Promise.all(tokens);
+  };
 }

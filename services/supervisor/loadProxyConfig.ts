@@ -1,12 +1,22 @@
 import { dirname, join, resolve } from "node:path";
 import { configError, parseSettings, readSettings } from "../../runtime/config/settings";
 import type { Listening } from "../../runtime/http/listen";
-import { HAPROXY_CONFIG, everyAddress, type AcmeConfig, type ProxyConfig } from "../proxy/proxyConfig";
+import {
+  HAPROXY_CONFIG,
+  everyAddress,
+  type AcmeConfig,
+  type OwnCertificate,
+  type ProxyConfig,
+} from "../proxy/proxyConfig";
 import { hostOn, layoutOf, type Layout } from "./machines";
 import { SITE_FILES, siteSchema, urlOf } from "./siteConfig";
+import { requireSeparateOrigins } from "./siteOrigins";
 
 /** Returns the `host:port` at which a local process reaches a server. */
 const addressOf = (server: Listening): string => urlOf(server).replace("http://", "");
+
+/** Returns an origin's host as a certificate names it, which is without brackets or a trailing dot. */
+const domainOf = (origin: string): string => new URL(origin).hostname.replace(/^\[|[\].]$/g, "");
 
 /**
  * Reads the reverse proxy's configuration from a site's configuration file. It opens no keystore or deployment file, so
@@ -19,12 +29,12 @@ export function loadProxyConfig(path: string, env: NodeJS.ProcessEnv = {}): Prox
   if (origin?.startsWith("https:") !== true) {
     throw configError(["origin: set this to the site's public HTTPS origin, such as https://play.example."]);
   }
+  requireSeparateOrigins(file);
   const layout = layoutOf(file, env);
   const folder = dirname(resolve(path));
   const directory = resolve(folder, file.directory);
   const { hostname, port } = new URL(origin);
   const acme: AcmeConfig = {
-    domains: [hostname, ...(filesOrigin === undefined ? [] : [new URL(filesOrigin).hostname])],
     email: proxy.acme.email ?? `hostmaster@${hostname}`,
     server: proxy.acme.server,
     listen: `${layout.localHost}:${proxy.acme.port}`,
@@ -32,11 +42,19 @@ export function loadProxyConfig(path: string, env: NodeJS.ProcessEnv = {}): Prox
   };
   const host = proxy.host ?? everyAddress();
   const isPublic = layout.roles.includes("proxy");
-  const certificate = resolve(folder, proxy.certificate ?? join(acme.directory, "certificates", `${hostname}.pem`));
+  const own = (key: "certificate" | "filesCertificate"): OwnCertificate | undefined =>
+    proxy[key] === undefined ? undefined : { setting: `proxy.${key}`, path: resolve(folder, proxy[key]) };
+  const domains = [{ domain: domainOf(origin), own: own("certificate") }];
+  if (filesOrigin !== undefined) {
+    domains.push({ domain: domainOf(filesOrigin), own: own("filesCertificate") ?? own("certificate") });
+  } else if (proxy.filesCertificate !== undefined) {
+    throw configError(["proxy.filesCertificate: this has no effect without filesOrigin. Set that, or remove this."]);
+  }
   return {
     haproxy: {
       configFile: resolve(folder, proxy.haproxyConfig ?? HAPROXY_CONFIG),
       connections: proxy.connections,
+      front: proxy.front,
       origin,
       filesOrigin,
       leader: layout.leader && addressOf(layout.leader),
@@ -48,8 +66,8 @@ export function loadProxyConfig(path: string, env: NodeJS.ProcessEnv = {}): Prox
       }),
     },
     tokenSecretFile: resolve(folder, file.tokenSecretFile ?? join(directory, "token-secret")),
-    certificate: isPublic ? certificate : undefined,
-    acme: isPublic && proxy.certificate === undefined ? acme : undefined,
+    domains: isPublic ? domains : [],
+    acme,
     monitor: { host: hostOn(layout, file.monitor.host), port: proxy.monitorPort ?? web.port + 9 },
     layout,
   };

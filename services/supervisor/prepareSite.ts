@@ -4,6 +4,7 @@ import type { Finding } from "../../relayer/app/doctor/finding";
 import { HAS_BOND } from "../../relayer/app/doctor/layer2Findings";
 import { RelayerError } from "../../runtime/errors";
 import { launch, formatLaunch, planLaunch } from "./launch";
+import { launchFindings } from "./launchFindings";
 import type { SiteConfig } from "./siteConfig";
 import { storedFacts, siteFacts } from "./siteFacts";
 import { chainFindings, machineFindings } from "./siteFindings";
@@ -21,8 +22,12 @@ export async function prepareSite(site: SiteConfig, yes: boolean, say: (line: st
   const { signal } = new AbortController();
   demand(await machineFindings(site));
   const warn = (message: string, { path }: Readonly<Record<string, unknown>>) => say(`! ${String(path)}: ${message}`);
-  const checking = chainFindings(site, { prompt: undefined, warn }, signal);
-  const findings = await announceWait("the checks of the RPC endpoints and keys", checking);
+  const checking = Promise.all([
+    chainFindings(site, { prompt: undefined, warn }, signal),
+    launchFindings(site, signal),
+  ]);
+  const [findings, unapplied] = await announceWait("the checks of the RPC endpoints and keys", checking);
+  if (unapplied.length > 0) say(renderFindings(unapplied));
   const forLaunch = findings.filter(({ check }) => check !== HAS_BOND);
   const planning = storedFacts(site) === undefined ? planLaunch(site, signal) : undefined;
   const plan = await planning?.catch((error: unknown) => {

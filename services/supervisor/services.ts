@@ -5,7 +5,7 @@ import type { Log } from "../../runtime/log/log";
 import { systemClock } from "../../runtime/systemClock";
 import { configError } from "../../runtime/config/settings";
 import { loadRoster } from "../bots/botKeys";
-import { describeNetwork } from "./describeNetwork";
+import { openNetwork } from "./describeNetwork";
 import { urlOf, type SiteConfig } from "./siteConfig";
 import { siteFacts } from "./siteFacts";
 
@@ -110,8 +110,10 @@ export const SERVICES: Readonly<Record<string, Service>> = {
     server: ({ web }) => web,
     ready: "/health",
     async start(site, log, signal) {
-      const network = await describeNetwork(site, await siteFacts(site, signal), signal);
-      return (await import("../web/startWeb")).startWeb({ ...site.web, network: () => network }, log);
+      const facts = await siteFacts(site, signal);
+      const { network, complete } = await openNetwork(site, facts, { clock: systemClock, log }, signal);
+      const started = await (await import("../web/startWeb")).startWeb({ ...site.web, network }, log);
+      return { ...started, parts: [...started.parts, complete] };
     },
   },
 };

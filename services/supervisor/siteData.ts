@@ -36,7 +36,7 @@ export function siteData(site: SiteConfig): readonly DataItem[] {
     ...(site.web.store === undefined ? [] : database(site.web.store)),
     ...filesData(site.files),
     ...siteMoves(site).map(({ path }) => plainFiles(movedMarker(path))),
-    // The reverse proxy obtains a new certificate.
+    // The reverse proxy obtains new certificates.
     rebuildable(join(directory, SITE_FILES.proxy)),
   ];
 }
@@ -45,13 +45,9 @@ const settingsOf = (path: string) => parseSettings(siteSchema, readSettings(path
 
 /** Plans the backup of a site. */
 export function siteBackupPlan(site: SiteConfig): BackupPlan {
-  const { proxy, web } = settingsOf(site.path);
-  const notes = Object.entries({ "proxy.certificate": proxy.certificate, "web.appDirectory": web.appDirectory })
-    .filter(([, path]) => path !== undefined)
-    .map(([setting, path]) => `${setting}: ${path} is not in the backup. Install it again on a new machine.`);
-  for (const each of [site.sequencer, site.sponsor.relayer, ...sharedStores(site)]) {
-    if (each !== undefined) notes.push(...absentDatabase(each.store));
-  }
+  const notes = [site.sequencer, site.sponsor.relayer, ...sharedStores(site)].flatMap((each) =>
+    each === undefined ? [] : absentDatabase(each.store),
+  );
   return { program: "site", config: site.path, items: siteData(site), directory: site.directory, notes };
 }
 

@@ -6,6 +6,7 @@ import { GAMES, type GameName, type ReadyNetwork } from "../../protocol/api/site
 import { withGameId } from "../../protocol/game/ownItems";
 import { SAMPLE_RULES } from "../../protocol/game/sampleRules";
 import { ChainAccess } from "../../relayer/app/chainAccess";
+import { within } from "../../runtime/async/abort";
 import { fields, toQuantity } from "../../runtime/chain/endpoints/quantity";
 import { addressOf, type KeySource } from "../../runtime/config/keystore";
 import { configError } from "../../runtime/config/settings";
@@ -25,7 +26,20 @@ export interface SiteFacts extends Pick<ReadyNetwork, "rollup" | "id" | "challen
   readonly games: SiteGames;
 }
 
+/** The contents of the file. Files from earlier versions have no `chainId` or `startBlock`. */
+interface StoredFacts extends Omit<SiteFacts, "games"> {
+  readonly chainId?: string;
+  readonly startBlock?: string;
+  /** The games that were found on chain. IDs from the configuration are not saved, so that they can be removed. */
+  readonly games?: SiteGames | undefined;
+}
+
 const fileOf = ({ directory }: SiteConfig): string => join(directory, SITE_FILES.facts);
+
+/** Tells deployments apart that have the same address, which one deployer's nonce yields on every chain. */
+function placeOf({ chains: [home], rollup }: SiteConfig): { readonly chainId: string; readonly startBlock: string } {
+  return { chainId: `${home.chainId}`, startBlock: `${rollup.startBlock}` };
+}
 
 /**
  * Returns the constants that an earlier start saved, if any. Throws CONFIG_INVALID if they belong to a different
@@ -33,11 +47,17 @@ const fileOf = ({ directory }: SiteConfig): string => join(directory, SITE_FILES
  */
 export function storedFacts(site: SiteConfig): SiteFacts | undefined {
   if (!existsSync(fileOf(site))) return undefined;
-  const stored = JSON.parse(readFileSync(fileOf(site), "utf8")) as SiteFacts;
-  if (stored.rollup === site.rollup.address) return { ...stored, games: site.games ?? stored.games };
-  throw configError([
-    `directory: ${site.directory} belongs to the rollup ${stored.rollup}. Use a new directory for this deployment.`,
-  ]);
+  const place = placeOf(site);
+  const stored = JSON.parse(readFileSync(fileOf(site), "utf8")) as StoredFacts;
+  const { chainId = place.chainId, startBlock = place.startBlock, ...facts } = stored;
+  if (facts.rollup !== site.rollup.address || chainId !== place.chainId || startBlock !== place.startBlock) {
+    throw configError([
+      `directory: ${site.directory} belongs to the rollup ${facts.rollup} from block ${startBlock} of chain ` +
+        `${chainId}. Use a new directory for this deployment.`,
+    ]);
+  }
+  const games = site.games ?? facts.games;
+  return games && { ...facts, games };
 }
 
 /**
@@ -61,7 +81,8 @@ export async function siteFacts(site: SiteConfig, signal: AbortSignal): Promise<
   });
   const partial = `${fileOf(site)}.${process.pid}`;
   mkdirSync(site.directory, { recursive: true });
-  writeFileSync(partial, JSON.stringify(facts));
+  const saved: StoredFacts = { ...facts, ...placeOf(site), games: site.games === undefined ? facts.games : undefined };
+  writeFileSync(partial, JSON.stringify(saved));
   renameSync(partial, fileOf(site));
   return facts;
 }
@@ -107,8 +128,9 @@ async function agreed<Value>(
   signal: AbortSignal,
   read: (access: ChainAccess, signal: AbortSignal) => Promise<Value>,
 ): Promise<Value> {
-  const limited = AbortSignal.any([signal, AbortSignal.timeout(READ_MS)]);
-  const readings = home.endpoints.map((each) => read(new ChainAccess({ ...home, endpoints: [each] }), limited));
+  const readings = home.endpoints.map((each) =>
+    within(READ_MS, signal, (limited) => read(new ChainAccess({ ...home, endpoints: [each] }), limited)),
+  );
   const settled = await Promise.allSettled(readings);
   const said = settled.flatMap((each) => (each.status === "fulfilled" ? [JSON.stringify(each.value)] : []));
   const needed = Math.max(home.quorum, Math.floor(said.length / 2) + 1);

@@ -5,6 +5,7 @@ import { join } from "node:path";
 import { PAGE_PATHS_FILE } from "../../protocol/api/siteNetwork";
 import { ChainAccess } from "../../relayer/app/chainAccess";
 import { codeFinding } from "../../relayer/app/doctor/contractFindings";
+import { databaseFindings, databaseUrlsOf } from "../../relayer/app/doctor/databaseFindings";
 import { diagnose, reserveFinding } from "../../relayer/app/doctor/doctor";
 import { endpointFindings } from "../../relayer/app/doctor/endpointFindings";
 import { fail, find, type Finding } from "../../relayer/app/doctor/finding";
@@ -18,8 +19,10 @@ import type { KeyOptions } from "../../runtime/config/keystore";
 import { requireMoved } from "../../runtime/files/movedData";
 import type { Listening } from "../../runtime/http/listen";
 import { listedChains } from "./describeNetwork";
+import { launchFindings } from "./launchFindings";
 import { limitFindings } from "./limitFindings";
 import { peerFindings } from "./peerFindings";
+import { proxyFindings } from "./proxyFindings";
 import { servicesOf } from "./services";
 import { checkFindings } from "./siteChecks";
 import { urlOf, type SiteChain, type SiteConfig } from "./siteConfig";
@@ -101,7 +104,12 @@ export async function chainFindings(site: SiteConfig, keys: KeyOptions, signal: 
     ...chains.slice(1).map((chain) => remoteChainFindings(chain, signal)),
     ...chains.map((chain) => visitorFindings(chain, signal)),
   ]);
-  const findings = [...naming("sponsor", own), ...others.flat(), ...(await remoteKeyFindings(site, signal))];
+  const findings = [
+    ...naming("sponsor", own),
+    ...others.flat(),
+    ...(await otherDatabaseFindings(site)),
+    ...(await remoteKeyFindings(site, signal)),
+  ];
   if (sequencer === undefined) return findings;
   const [ofLayer2, ofKey] = await Promise.all([
     Promise.all(layer2Findings(sequencer, signal)),
@@ -109,6 +117,13 @@ export async function chainFindings(site: SiteConfig, keys: KeyOptions, signal: 
   ]);
   const more = ofLayer2.filter(({ check }) => !own.some((each) => each.check === check));
   return [...findings, ...naming("sequencer", [...more, ...ofKey])];
+}
+
+/** Checks the connections to the databases other than the sponsor's, which is checked with the sponsor's relayer. */
+function otherDatabaseFindings({ indexer, sequencer, sponsor }: SiteConfig): Promise<readonly Finding[]> {
+  const shared = "postgres" in indexer.store ? [indexer.store.postgres] : [];
+  const urls = [...shared, ...(sequencer === undefined ? [] : databaseUrlsOf(sequencer))];
+  return databaseFindings(urls.filter((url) => !databaseUrlsOf(sponsor.relayer).includes(url)));
 }
 
 /** Checks a chain that only the indexer reads. */
@@ -216,8 +231,10 @@ export async function doctorFindings(site: SiteConfig, keys: KeyOptions, signal:
     ...(await (report === undefined ? machineFindings(site) : serviceFindings(site, report))),
     ...(await peerFindings(site)),
     ...(await limitFindings(site)),
+    ...(await proxyFindings(site)),
     ...(site.sequencer ? [await probeFinding(site.origin, await readTimeoutStatus(site.sequencer.api))] : []),
     ...(await chainFindings(site, keys, signal)),
+    ...(await launchFindings(site, signal)),
     await quorumFinding(site, signal),
   ];
 }

@@ -70,6 +70,14 @@ export class Layer2Repository {
     await this.db.deleteFrom("rollup_queue_entries").where(isOf(rollup)).where("number", "=", number).execute();
   }
 
+  /** Returns another rollup that was followed with this store, or undefined if there is none. */
+  async otherRollup(rollup: RollupTarget): Promise<RollupTarget | undefined> {
+    const own = columns(rollup);
+    const rows = await this.db.selectFrom("rollup_queues").select(["chain_id", "rollup"]).execute();
+    const other = rows.find((row) => row.chain_id !== own.chain_id || row.rollup !== own.rollup);
+    return other && { chainId: other.chain_id, rollup: other.rollup };
+  }
+
   /** Block up to which all entries are stored; undefined if none. */
   async queueBlock(rollup: RollupTarget): Promise<bigint | undefined> {
     const row = await this.db.selectFrom("rollup_queues").select("block").where(isOf(rollup)).executeTakeFirst();

@@ -31,6 +31,7 @@ import { buyName } from "../../support/scenes/buyName";
 import { startLayer2, type RunningLayer2 } from "../../support/scenes/layer2";
 import { startRemoteSigner, type RemoteSigner } from "../../support/scenes/signerStub";
 import { hardhatChain, siteOf } from "../../support/scenes/siteFile";
+import { temporaryFolder } from "../../support/temporaryFolder";
 import { until } from "../../support/until";
 import { running } from "../../tasks/support";
 import { randomWallet } from "../../support/randomWallet";
@@ -210,6 +211,15 @@ describe("Sponsor service: end to end", () => {
     await engine.close().then(() => start());
     await filled(await withdraw(ada, "0.1"));
     expect(await received(real)).to.equal(0n);
+  });
+
+  it("refuses to start with a database that it has used for another rollup", async () => {
+    await sponsor.stop();
+    const { relayer } = site.sponsor;
+    const redeployed = { ...relayer.rollup, address: randomWallet().address, directory: temporaryFolder("sponsor-") };
+    const error = await start({ relayer: { ...relayer, rollup: redeployed } }).catch((thrown: unknown) => thrown);
+    await start();
+    expect(error).to.have.property("code", "STORE_INCOMPATIBLE");
   });
 
   it("claims finalized withdrawals that it could not pay out early, but claims one that offers no fee only on request", async () => {

@@ -1,19 +1,22 @@
 import { once } from "node:events";
-import { readFileSync, writeFileSync } from "node:fs";
+import { mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { createServer } from "node:net";
-import { join } from "node:path";
-import { loadFixture, setBalance, time } from "@nomicfoundation/hardhat-network-helpers";
+import { dirname, join } from "node:path";
+import { loadFixture, setBalance, setCode, time } from "@nomicfoundation/hardhat-network-helpers";
 import { expect } from "chai";
 import { Wallet, parseEther, toQuantity } from "ethers";
 import { artifacts, ethers, network } from "hardhat";
 import { freePort } from "../../../devnet/nodes/nodes";
 import { GAME_REGISTRY } from "../../../protocol/abi/gameRegistry";
+import { SAMPLES_FILE } from "../../../protocol/api/hostedGames";
 import { GAMES } from "../../../protocol/api/siteNetwork";
 import { SAMPLE_RULES } from "../../../protocol/game/sampleRules";
-import { describeNetwork } from "../../../services/supervisor/describeNetwork";
+import type { Deployed } from "../../../relayer/config/deploymentFile";
+import { describeNetwork, openNetwork } from "../../../services/supervisor/describeNetwork";
 import { formatLaunch } from "../../../services/supervisor/launch";
+import { launchFindings } from "../../../services/supervisor/launchFindings";
 import { prepareSite } from "../../../services/supervisor/prepareSite";
-import { siteFacts } from "../../../services/supervisor/siteFacts";
+import { siteFacts, storedFacts } from "../../../services/supervisor/siteFacts";
 import type { SiteConfig } from "../../../services/supervisor/siteConfig";
 import { statusFindings } from "../../../services/supervisor/siteFindings";
 import { startInProcessEndpoint, type InProcessEndpoint } from "../../support/endpoints/inProcessEndpoint";
@@ -106,7 +109,7 @@ describe("prepareSite (site startup)", () => {
     const block = await ethers.provider.getBlockNumber();
     await prepareSite(await site(), false, () => undefined);
     expect(await ethers.provider.getBlockNumber()).to.equal(block);
-    expect(await describeNetwork(config, facts, signal)).to.deep.include({
+    expect(describeNetwork(config, facts, [])).to.deep.include({
       rollup: rollup.target,
       challengeSeconds: Number(await rollup.CHALLENGE_SECONDS()),
       games,
@@ -160,6 +163,62 @@ describe("prepareSite (site startup)", () => {
     await prepareSite({ ...cutOff, directory: config.directory }, false, () => undefined);
     const other = { ...config, rollup: { ...config.rollup, address: sponsor.address } };
     expect(await rejection(other)).to.contain("Use a new directory for this deployment");
+  });
+
+  /** Completes a site's first start without transactions, with five games that the deployer has registered. */
+  async function started(): Promise<SiteConfig> {
+    const games = { TicTacToe: 1, RockPaperScissors: 2, LiarsDice: 3, Heist: 1, Putt: 2 };
+    const config = { ...(await site()), games };
+    await siteFacts(config, signal);
+    return config;
+  }
+
+  it("forgets the games setting once it is removed, and refuses a rollup with the same address in another deployment", async () => {
+    const config = await started();
+    expect(storedFacts(config)?.games).to.deep.equal(config.games);
+    expect(storedFacts({ ...config, games: undefined })).to.equal(undefined);
+    const onMainnet: SiteConfig = { ...config, chains: [{ ...config.chains[0], chainId: 56n }] };
+    const redeployed = { ...config, rollup: { ...config.rollup, startBlock: config.rollup.startBlock + 1n } };
+    for (const other of [onMainnet, redeployed]) expect(() => storedFacts(other)).to.throw("Use a new directory");
+  });
+
+  it("warns at a later start that a changed shopkeeper or sponsor is not applied to the sample games", async () => {
+    const config = await started();
+    const samples = [{ contract: "Heist", manifest: { items: [{}] } }];
+    mkdirSync(dirname(join(config.web.appDirectory, SAMPLES_FILE)), { recursive: true });
+    writeFileSync(join(config.web.appDirectory, SAMPLES_FILE), JSON.stringify(samples));
+    expect(await launchFindings({ ...config, shopkeeper: accountOf(0).address }, signal)).to.deep.equal([]);
+    const lines: string[] = [];
+    const shopkeeper = Wallet.createRandom().address;
+    await prepareSite({ ...config, shopkeeper }, false, (line) => void lines.push(line));
+    expect(lines.join()).to.contain(`setOperator(1, ${shopkeeper}, true)`);
+
+    // This is the file of a site whose previous sponsor registered the games.
+    writeFileSync(join(config.directory, "facts.json"), JSON.stringify(storedFacts(config)));
+    const [finding] = await launchFindings({ ...config, games: undefined }, signal);
+    expect(finding?.detail).to.contain(accountOf(0).address);
+  });
+
+  it("describes the network without a lockbox's token that cannot be read, and adds the token once it can", async () => {
+    const config = await started();
+    const [home] = config.chains;
+    const cos = `${home.deploymentFile.contracts.COSToken?.address}`;
+    const late = Wallet.createRandom().address;
+    const lockboxOf = (symbol: string, token: string): Deployed["lockboxes"][number] => {
+      return { symbol, address: token, block: 1, args: [token, token, undefined, []] };
+    };
+    const lockboxes = [lockboxOf("LATE", late), lockboxOf("GOOD", cos)];
+    const withTokens: SiteConfig = {
+      ...config,
+      chains: [{ ...home, deploymentFile: { ...home.deploymentFile, lockboxes } }],
+    };
+    const clock = { sleep: async () => setCode(late, await ethers.provider.getCode(cos)) };
+    const deps = { clock, log: { warn: () => undefined } };
+    const opened = await openNetwork(withTokens, await siteFacts(config, signal), deps, signal);
+    const symbols = () => opened.network().onchain.tokens.map(({ symbol }) => symbol);
+    expect(symbols()).to.deep.equal(["COS", "GOOD"]);
+    await opened.complete(signal);
+    expect(symbols()).to.deep.equal(["COS", "LATE", "GOOD"]);
   });
 
   it("reports a port in use, a wrong deployment file or an unfunded key, and sends no transaction", async () => {
