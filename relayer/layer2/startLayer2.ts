@@ -128,7 +128,7 @@ function outageMonitor(
  */
 function senderStateOf({ status, overdue, isWaiting }: SenderDuties): SenderState {
   const isStuck = overdue.some((duty) => duty === "broadcast" || duty === "mine" || duty === "work");
-  return { canSign: !status.failing.includes("sign"), isWaiting, isStuck };
+  return { canSign: !status.failing.includes("sign"), isWaiting, isBehind: overdue.includes("read"), isStuck };
 }
 
 /** Returns a function that queries the L2 thread for its progress. Concurrent callers share one pending request. */

@@ -152,13 +152,12 @@ export class LeasedTxManager implements TxManager, GasMarket {
   /** Evaluates the duties every second. It has its own loop, so that it can never delay a renewal. */
   private async watchDuties(signal: AbortSignal): Promise<void> {
     const { clock, isAlone, observe, observeDuties } = this.options;
-    const mayMove = (): boolean => !isAlone && this.condition === undefined;
     while (!signal.aborted) {
       observeDuties(await this.duties.update(async (until) => this.term?.txManager.obstacle(until), signal));
       try {
-        if (mayMove()) {
+        if (!isAlone) {
           await this.announce(LEASE_MS);
-          await this.handOverIfDue();
+          if (this.condition === undefined) await this.handOverIfDue();
         }
       } catch (error) {
         this.duties.compareWith([]);
@@ -167,7 +166,7 @@ export class LeasedTxManager implements TxManager, GasMarket {
       await clock.sleep(RENEW_MS, signal).catch(() => undefined);
     }
     // If this fails, the status expires by itself.
-    if (mayMove()) await this.announce(0).catch(() => undefined);
+    if (!isAlone) await this.announce(0).catch(() => undefined);
   }
 
   private async announce(milliseconds: number): Promise<void> {

@@ -8,7 +8,7 @@
 export const DUTIES = {
   recover: { failure: "a step of the recovery keeps failing", outage: "recovering" },
   lease: { failure: "the lease cannot be renewed", outage: "lease" },
-  read: { failure: "layer 1 cannot be read", outage: "layer1" },
+  read: { failure: "layer 1 cannot be read, or the RPC endpoints are behind", outage: "layer1" },
   log: { failure: "writes to the log stall or fail", outage: "stalled" },
   execute: { failure: "verifying, executing or sealing transactions stalls or fails", outage: "stalled" },
   reach: { failure: "players cannot reach this process", outage: "unreachable" },
@@ -46,6 +46,8 @@ export interface SenderState {
   readonly canSign: boolean;
   /** True while a transaction waits for a lower gas price or for funds, as it would in any other process. */
   readonly isWaiting: boolean;
+  /** True if the process has been unable to read the final block, or has trailed another process, for too long. */
+  readonly isBehind: boolean;
   /** True if a role that shares the account, such as a challenger, has been failing to send for too long. */
   readonly isStuck: boolean;
 }

@@ -185,8 +185,9 @@ export async function survive(cluster: AliveCluster, load: Load, duty: Duty, fau
     await load.untilServed();
     if (!victim.isRunning()) throw new Error(`${victim.name} has exited: ${victim.output().slice(-3_000)}`);
     // A lease that cannot be renewed expires, so it needs no handover.
-    if (duty !== "lease")
+    if (duty !== "lease") {
       await waitFor(scene, `a handover is counted for ${duty}`, async () => (await handOvers()) > before);
+    }
   } finally {
     await repair();
   }

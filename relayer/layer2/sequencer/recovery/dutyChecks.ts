@@ -35,7 +35,7 @@ export class DutyChecks {
   readonly writes: Stalls;
   readonly steps: Stalls;
   readonly verifications: Stalls;
-  sender: SenderState = { canSign: true, isWaiting: false, isStuck: false };
+  sender: SenderState = { canSign: true, isWaiting: false, isBehind: false, isStuck: false };
   private readonly failedAt = new Map<string, number>();
   private contactedAt = -Infinity;
 
@@ -68,11 +68,12 @@ export class DutyChecks {
   failures({ recovered, posting, recovery, leadership, isFollowerFailing }: Parts): Failures {
     const { steps, writes, verifications, sender } = this;
     const isUnreachable = this.options.isProbed ? !this.reachability.isReachable : leadership.isBypassed;
+    const readMs = sender.isBehind ? HAND_OVER_MS : recovered?.nextHeader.failingMs;
     if (sender.isWaiting) posting?.excuse();
     return {
       recover: lasting(recovered === undefined ? recovery.failingMs : undefined, true),
       lease: when(leadership.hasLapsed, true),
-      read: lasting(recovered?.nextHeader.failingMs, recovered?.nextHeader.isUnavailable === true),
+      read: lasting(readMs, recovered?.nextHeader.isUnavailable === true),
       log: lasting(writes.stalledMs, true) ?? when(this.hasFailed("log"), false),
       execute: lasting(verifications.stalledMs ?? steps.stalledMs, true) ?? when(this.hasFailed("execution"), false),
       // The public origin leads to the leader, so a standby's probe always fails.

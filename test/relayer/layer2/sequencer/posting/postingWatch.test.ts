@@ -29,7 +29,10 @@ describe("PostingWatch", () => {
   });
 
   it("does not count it as progress if an endpoint alternates between two old batches", async () => {
-    expect(await failingMsAfter((batcher) => (batcher.posted = 9n - batcher.posted))).to.equal(20_000);
+    const alternate = (batcher: Batcher): void => {
+      batcher.posted = 9n - batcher.posted;
+    };
+    expect(await failingMsAfter(alternate)).to.equal(20_000);
   });
 
   it("reports errors as a failure, except for those about the blob fee and the account's balance", async () => {

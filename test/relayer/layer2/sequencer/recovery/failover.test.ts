@@ -54,7 +54,7 @@ const NEVER = new AbortController().signal;
 /** Limits under which a batch with a transaction stays open. */
 const SLOW = { limits: { ...OPTIONS.limits, ageMs: 600_000, ageBehindMs: 600_000 } };
 
-const HEALTHY_SENDER: SenderState = { canSign: true, isWaiting: false, isStuck: false };
+const HEALTHY_SENDER: SenderState = { canSign: true, isWaiting: false, isBehind: false, isStuck: false };
 
 const payment = (nonce: bigint, amount = 1n): Uint8Array =>
   signed({ kind: "Transfer", from: balanceOf(0), to: balanceOf(1), amount }, 0, nonce);
@@ -461,6 +461,19 @@ describe("Sequencer: leader failover with a shared log", () => {
       await expectHandOver(leader, standby, "execute").finally(resume);
       expect(await status).to.equal(503);
     });
+
+    for (const [condition, state, duty] of [
+      ["its RPC endpoints are stuck at an old block", { isBehind: true }, "read"],
+      ["another role cannot send from the posting account", { isStuck: true }, "post"],
+    ] as const) {
+      it(`hands over although no batch is due if ${condition}`, async () => {
+        const leader = await nodeAs("leader");
+        const standby = await nodeAs("standby");
+        leader.sequencer.senderChecked({ ...HEALTHY_SENDER, ...state });
+        await until("the leader hands over", () => handOversOf(leader).length > 0);
+        await expectHandOver(leader, standby, duty);
+      });
+    }
 
     it("hands over for a failing follower only once the standby's signer works", async () => {
       const follower = { isFailing: false };
