@@ -38,4 +38,6 @@ export interface PushMessage {
   readonly kind: "move" | "invitation";
   /** The table's name or the invitation's ID. */
   readonly id: string;
+  /** Set if the turn has extra time, because the game was interrupted. */
+  readonly hasExtraTime?: true;
 }

@@ -178,6 +178,7 @@ const SESSION = z.object({
   endsBy: whole,
   startBy: whole,
   extensions: index,
+  extraTimeUntil: whole.optional(),
   guests: z.array(hex),
   state: hex,
   items: z.array(whole),
@@ -190,6 +191,7 @@ const SESSION = z.object({
  * - `phase` is `waiting` until all seats are taken, and then `running`.
  * - `deadline` is the deadline of the current move, and `endsBy` is that of the whole game, both in Unix seconds.
  * - `extensions` counts how often the current turn has been extended.
+ * - `extraTimeUntil` is the end of the extra time after a late move, in Unix seconds.
  * - `players` lists the occupied seats. Each has its seat number (`player`), the leaf indexes of its `account` and
  *   `balance`, its `owner`, and the `nonce` of its next move. Besides the owner, the session key `key` in the account's
  *   key slot `slot` can move. If `slot` is 0, only the owner can.
@@ -201,6 +203,7 @@ export const parseSession = (json: unknown): L2Session | undefined => SESSION.sa
 
 const MOVE = SESSION.pick({ opening: true, state: true, deadline: true, endsBy: true, extensions: true }).extend({
   nonces: z.array(whole),
+  extraTimeUntil: whole.optional(),
 });
 /** Parses the fields that a move has changed in a session. Returns `undefined` if the value is malformed. */
 export const parseMove = (json: unknown): z.infer<typeof MOVE> | undefined => MOVE.safeParse(json).data;

@@ -39,5 +39,7 @@ export function afterMove(session: L2Session, pushed: unknown): L2Session | unde
   const steps = session.players.map(({ nonce }, seat) => (nonces[seat] ?? -1n) - nonce);
   if (steps.some((step) => step < 0n) || steps.every((step) => step === 0n)) return undefined;
   const players = session.players.map((player, seat) => ({ ...player, nonce: nonces[seat] as bigint }));
-  return { ...session, ...changed, players };
+  const moved = { ...session, ...changed, players };
+  if (move.extraTimeUntil === undefined) delete moved.extraTimeUntil;
+  return moved;
 }

@@ -18,6 +18,11 @@ export const NOTIFY_DELAY_MS = 10_000;
 const MAX_TABLES = 4_000;
 /** Limit on the tables that one step examines, which keeps its requests within the sequencer's rate limit. */
 const TABLES_PER_STEP = 20;
+/**
+ * Time for which a game may be interrupted. Outages and extra time do not count toward a game's life, and a player who
+ * has left during an outage depends on a notification most.
+ */
+const INTERRUPTION_SECONDS = 7 * 86_400;
 
 interface WatcherDeps {
   readonly store: PushStore;
@@ -51,8 +56,7 @@ export class TurnWatcher {
       if ((await store.subscriptionsOf(owner, account)).length > 0) accounts.add(account);
     }
     if (accounts.size === 0) return;
-    // Outages stop the game clocks, so a game can outlast its nominal life.
-    const expiresAt = Math.floor(clock.now() / 1_000) + 2 * session.lifeSeconds;
+    const expiresAt = Math.floor(clock.now() / 1_000) + 2 * session.lifeSeconds + INTERRUPTION_SECONDS;
     const table = { leaf: session.index, isRunning: session.phase === "running", wager: session.stake, expiresAt };
     for (const account of accounts) await store.watch(account, table);
     await this.reload();
@@ -106,16 +110,19 @@ export class TurnWatcher {
     if ((await sharesOf(rules, session.state, session.seats)) !== null) return;
     const turn = await rules.turn(hexToBytes(session.state));
     const id = tableName(session);
-    const remaining = Number(session.deadline) - Math.floor(clock.now() / 1_000);
-    const seconds = Math.max(0, Math.min(session.moveSeconds, remaining));
+    const hasExtraTime = session.extraTimeUntil !== undefined;
+    const remaining = Number(session.extraTimeUntil ?? session.deadline) - Math.floor(clock.now() / 1_000);
+    const longest = hasExtraTime || session.extensions > 0 ? INTERRUPTION_SECONDS : session.moveSeconds;
+    const seconds = Math.max(0, Math.min(longest, remaining));
     for (const { player, owner, account, nonce } of session.players) {
-      // While anyone may move, a player who already has is notified too. That must not suppress their next own turn.
+      // While anyone may move, a player who already has is notified too. That must not suppress their next own turn,
+      // and a notification that has expired with the normal turn must not suppress the one for extra time.
       if (turn === ANYONE || turn === BigInt(player)) {
         notify({
-          occasion: `move ${id} ${player} ${nonce} ${turn === ANYONE}`,
+          occasion: `move ${id} ${player} ${nonce} ${turn === ANYONE} ${hasExtraTime}`,
           owner,
           account,
-          message: { kind: "move", id },
+          message: { kind: "move", id, ...(hasExtraTime && { hasExtraTime }) },
           seconds,
         });
       }

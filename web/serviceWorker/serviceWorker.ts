@@ -26,7 +26,7 @@ async function windowAt(path: string): Promise<WindowClient | undefined> {
 
 async function show(message: PushMessage): Promise<void> {
   const tag = pathOf(message);
-  const { title, body } = TEXTS[language][message.kind];
+  const { title, body } = TEXTS[language][message.hasExtraTime ? "extraTime" : message.kind];
   // Safari ends the subscription of a site that receives messages without showing them, so every message is shown.
   // Closing the previous one makes the device alert the player again.
   const close = async () => (await self.registration.getNotifications({ tag })).forEach((each) => each.close());

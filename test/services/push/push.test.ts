@@ -7,7 +7,7 @@ import { generateVAPIDKeys } from "web-push";
 import { subscriptionMessage, type PushTarget } from "../../../protocol/api/push";
 import { SAMPLE_RULES } from "../../../protocol/game/sampleRules";
 import { createHttpApi } from "../../../runtime/http/httpApi";
-import type { Upload } from "../../../runtime/http/httpRequest";
+import type { HttpResponse, Upload } from "../../../runtime/http/httpRequest";
 import { createLog } from "../../../runtime/log/log";
 import { openEngine } from "../../../runtime/sql/openEngine";
 import type { SqlEngine } from "../../../runtime/sql/sqlEngine";
@@ -15,7 +15,8 @@ import { parseSession, type L2Session } from "../../../sdk/layer2/sequencerApi";
 import { rulesOfCode } from "../../../sdk/rules/ruleBook";
 import { ANYONE, type Rules } from "../../../sdk/rules/rules";
 import { invitationCalls } from "../../../services/push/invitationCalls";
-import { isPushEndpoint } from "../../../services/push/pushEndpoint";
+import { DEFAULT_PUSH_HOSTS, findPushHost, pushHosts } from "../../../services/push/pushEndpoint";
+import { PushMetrics } from "../../../services/push/pushMetrics";
 import { addPushRoutes } from "../../../services/push/pushRoutes";
 import { sendNotification, type Holder, type Notification } from "../../../services/push/pushSender";
 import { PUSH_LIMITS, PushStore, type PushTables } from "../../../services/push/pushStore";
@@ -42,10 +43,11 @@ const GAME_LEAF = {
   fees: "0",
   retired: 0,
 };
-const log = createLog({ operator: "push", level: "error" }, process.stderr);
+let logged: { readonly host?: string; readonly reason?: string; readonly remedy?: string }[] = [];
+const log = createLog({ operator: "push", level: "warn" }, { write: (line: string) => logged.push(JSON.parse(line)) });
 const { signal } = new AbortController();
 
-describe("isPushEndpoint", () => {
+describe("findPushHost", () => {
   it("accepts only the HTTPS push service URLs of known browser vendors, and rejects look-alike and internal URLs [PUSH-1]", () => {
     const hostile = [
       "http://fcm.googleapis.com/x",
@@ -63,18 +65,46 @@ describe("isPushEndpoint", () => {
       "https://evil.example/#.push.apple.com",
       "https://evilpush.apple.com/",
       "https://storage.googleapis.com/x",
+      "https://jmt17.google.com/other",
+      "https://jmt17.google.com/fcm/sender",
+      "https://jmt17.google.com/fcm/send/../../other",
+      "https://jmt17.google.com/fcm/send/..%2f..%2fother",
+      "https://push.apple.com/a",
       "https://user@fcm.googleapis.com/",
       `https://fcm.googleapis.com/${"a".repeat(2_048)}`,
       "",
     ];
     const honest = [
       "https://fcm.googleapis.com/fcm/send/a",
+      "https://jmt17.google.com/fcm/send/a:b",
       "https://updates.push.services.mozilla.com/wpush/v2/a",
       "https://web.push.apple.com/a",
       "https://wns2-par02p.notify.windows.com/w/?token=a",
     ];
-    expect([...hostile, ...honest].filter(isPushEndpoint)).to.deep.equal(honest);
+    expect([...hostile, ...honest].filter((url) => findPushHost(DEFAULT_PUSH_HOSTS, url))).to.deep.equal(honest);
   });
+
+  it("accepts only the configured hosts if the operator lists any", () => {
+    const hosts = pushHosts.parse(["*.vendor.example/push/"]);
+    expect(findPushHost(hosts, "https://eu.vendor.example/push/a")).to.equal("*.vendor.example/push/");
+    expect(findPushHost(hosts, "https://fcm.googleapis.com/fcm/send/a")).to.equal(undefined);
+  });
+});
+
+describe("The push.hosts setting", () => {
+  for (const entry of [
+    "*",
+    "*.com",
+    "localhost",
+    "10.0.0.1",
+    "a.example:8443",
+    "https://a.example",
+    "a.example/send",
+  ]) {
+    it(`rejects ${entry} [PUSH-1]`, () => {
+      expect(pushHosts.safeParse([entry]).success).to.equal(false);
+    });
+  }
 });
 
 for (const kind of ["SQLite", "PostgreSQL"]) {
@@ -83,6 +113,13 @@ for (const kind of ["SQLite", "PostgreSQL"]) {
     let engine: SqlEngine<PushTables>;
     let store: PushStore;
     let elapsedMs: number;
+    let hosts: readonly string[];
+    let metrics: PushMetrics;
+    const counts = async (): Promise<string[]> =>
+      (await metrics.registry.getMetricsAsJSON())
+        .flatMap(({ values }) => values)
+        .filter(({ value }) => value > 0)
+        .map(({ labels, value }) => `${labels.host} ${labels.result} ${value}`);
     const targetsOf = async (owner: string) => (await store.subscriptionsOf(owner)).map(({ target }) => target);
     const clock = { now: () => 1_000 * NOW, monotonic: () => elapsedMs };
 
@@ -98,6 +135,9 @@ for (const kind of ["SQLite", "PostgreSQL"]) {
     beforeEach(async () => {
       store = await PushStore.open(engine, generateVAPIDKeys());
       elapsedMs = 0;
+      logged = [];
+      hosts = DEFAULT_PUSH_HOSTS;
+      metrics = new PushMetrics(hosts);
       await store.sweep(2 * NOW);
     });
 
@@ -116,7 +156,15 @@ for (const kind of ["SQLite", "PostgreSQL"]) {
         const app = createHttpApi([], log);
         const account = async (index: number) => (index === 1 ? { owner: ADA, keys } : undefined);
         const api = { account, session: async () => undefined };
-        addPushRoutes(app, { store, clock, apiFor: () => api, turns: { watch: async () => undefined } });
+        addPushRoutes(app, {
+          store,
+          hosts,
+          metrics,
+          log,
+          clock,
+          apiFor: () => api,
+          turns: { watch: async () => undefined },
+        });
         return (await app.inject({ method: "POST", url: `/push/${path}`, payload })).json().error ?? "OK";
       }
       function signed(subscription: PushTarget, signer = key, changes = {}, site = store.keys.publicKey) {
@@ -155,6 +203,17 @@ for (const kind of ["SQLite", "PostgreSQL"]) {
         expect(await targetsOf(ADA)).to.deep.equal([]);
       });
 
+      it("rejects an unlisted host and logs the setting to change, and accepts that host once it is listed [PUSH-1]", async () => {
+        const target = { ...new PushDevice().target, endpoint: "https://push.vendor.example/secret" };
+        expect(await post("subscribe", signed(target, Wallet.createRandom()))).to.equal("FORGED");
+        expect(await post("subscribe", signed(target))).to.equal("PUSH_HOST_UNLISTED");
+        expect(logged.map(({ host }) => host)).to.deep.equal(["push.vendor.example"]);
+        expect(JSON.stringify(logged)).to.contain("push.hosts").and.not.contain("secret");
+        expect(await counts()).to.deep.equal(["unlisted failed 1"]);
+        hosts = ["push.vendor.example"];
+        expect(await post("subscribe", signed(target))).to.equal("OK");
+      });
+
       it("keeps at most five subscriptions per L2 account and five per owner address, even if the account changes owners", async () => {
         const owners = Array.from({ length: 7 }, (_, at) => `0x${at}`);
         for (const [at, owner] of owners.entries()) {
@@ -186,7 +245,9 @@ for (const kind of ["SQLite", "PostgreSQL"]) {
       let sent: { readonly url: string; readonly upload: Upload | undefined }[];
       let holder: Holder | undefined | Error;
       const api = { account: async () => (holder instanceof Error ? Promise.reject(holder) : holder) };
+      let respond: (url: URL, upload?: Upload) => Omit<HttpResponse, "status">;
       beforeEach(() => {
+        respond = () => ({ body: Readable.from([]) });
         sent = [];
         holder = { owner: ADA, keys: [KEY] };
       });
@@ -194,9 +255,9 @@ for (const kind of ["SQLite", "PostgreSQL"]) {
         const request = async (url: URL, _signal: AbortSignal, upload?: Upload) => {
           sent.push({ url: url.href, upload });
           if (status instanceof Error) throw status;
-          return { status, body: Readable.from([]) };
+          return { status, ...respond(url, upload) };
         };
-        const deps = { store, api, subject: "https://play.example", clock, log, request };
+        const deps = { store, api, subject: "https://play.example", hosts, metrics, clock, log, request };
         return sendNotification(deps, { ...notification, occasion, ...changes }, signal);
       }
 
@@ -243,6 +304,45 @@ for (const kind of ["SQLite", "PostgreSQL"]) {
           await send(201, name);
           expect(sent, name).to.have.length(name === "expired" ? 1 : 0);
         }
+      });
+
+      const responses: Readonly<Record<string, typeof respond>> = {
+        "in the body": () => ({ body: Readable.from(['{"reason":"BadJwtToken"}']) }),
+        "in a header": () => ({ headers: { "x-wns-error-description": "BadJwtToken" }, body: Readable.from([]) }),
+        "after the request's endpoint and credentials": (url, upload) => ({
+          body: Readable.from([`${url} ${upload?.headers.Authorization}\nBadJwtToken`]),
+        }),
+        "in a body that never ends": () => {
+          const body = new Readable({ read: () => body.push("BadJwtToken ") });
+          return { body };
+        },
+      };
+      for (const [place, response] of Object.entries(responses)) {
+        it(`logs a short reason without secrets if the vendor gives it ${place}`, async () => {
+          const target = { ...new PushDevice().target, endpoint: "https://web.push.apple.com/secret-of-device" };
+          await store.subscribe(AS_ADA, target, NOW);
+          respond = response;
+          await send(403);
+          const { reason = "" } = logged[0] ?? {};
+          expect(reason).to.contain("BadJwtToken").and.have.length.at.most(200);
+          const credentials = `${sent[0]?.upload?.headers.Authorization}`.match(/[\w-]{20,}/g) ?? [];
+          for (const secret of ["secret-of-device", ...credentials]) expect(reason).not.to.contain(secret);
+        });
+      }
+
+      it("counts each result for the entry of push.hosts that allows the endpoint", async () => {
+        await store.subscribe(AS_ADA, { ...new PushDevice().target, endpoint: "https://web.push.apple.com/a" }, NOW);
+        for (const status of [201, 403, new Error("reset"), 410]) await send(status, `${status}`);
+        expect(await counts()).to.deep.equal(["sent 1", "gone 1", "failed 2"].map((end) => `*.push.apple.com ${end}`));
+      });
+
+      it("skips but keeps a subscription whose host is no longer listed [PUSH-1]", async () => {
+        await store.subscribe(AS_ADA, new PushDevice().target, NOW);
+        hosts = ["push.vendor.example"];
+        await send(201);
+        expect(sent).to.have.length(0);
+        expect(await targetsOf(ADA)).to.have.length(1);
+        expect(await counts()).to.deep.equal(["unlisted failed 1"]);
       });
 
       it("deletes a subscription only if the push service responds with 404 or 410", async () => {
@@ -383,6 +483,21 @@ for (const kind of ["SQLite", "PostgreSQL"]) {
           await stepAfter(NOTIFY_DELAY_MS);
         }
         expect(occasions.size).to.equal(2);
+      });
+
+      it("notifies a player of extra time after a two-day outage, with a message that lasts as long as that time", async () => {
+        const normal = (await sessionAfter([4])) as L2Session;
+        await store.sweep(NOW + 2 * 86_400);
+        await turns.reload();
+        for (const session of [normal, { ...normal, extraTimeUntil: BigInt(NOW + 30_000) }]) {
+          current = session;
+          turns.changed(["table:7"]);
+          elapsedMs += NOTIFY_DELAY_MS;
+          await turns.step();
+        }
+        const message = { kind: "move", id: "7-a", hasExtraTime: true };
+        expect(notified[1]).to.deep.include({ owner: BOB, message, seconds: 30_000 });
+        expect(notified[1]?.occasion).not.to.equal(notified[0]?.occasion);
       });
 
       it("watches a table only if the account in one of its seats has a subscription", async () => {

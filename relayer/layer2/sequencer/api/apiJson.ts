@@ -18,6 +18,8 @@ export interface PendingState {
   readonly leaf: (index: number) => Leaf | undefined;
   readonly index: OwnerIndex;
   readonly halt: Halt;
+  /** Returns the end of a turn's extra time on the game clock, or undefined if the session's turn has none. */
+  readonly extraTimeUntil: (session: number) => bigint | undefined;
 }
 
 const PHASES = ["waiting", "running"] as const;
@@ -79,8 +81,15 @@ export function accountsJson(state: PendingState, owner: Uint8Array): readonly J
   return accounts.map((account) => accountJson(state, account, MAX_BALANCES) as JsonValue);
 }
 
+/** Returns a session's field `extraTimeUntil` in Unix seconds, or no field if its turn has no extra time. */
+function extraTimeJson({ extraTimeUntil, halt }: PendingState, index: number): { extraTimeUntil?: string } {
+  const until = extraTimeUntil(index);
+  return until === undefined ? {} : { extraTimeUntil: `${unixTime(halt, until)}` };
+}
+
 /** JSON of a session with its game and players, and its deadlines in Unix seconds; undefined if there is none. */
-export function sessionJson({ leaf, halt }: PendingState, index: number): JsonValue | undefined {
+export function sessionJson(pending: PendingState, index: number): JsonValue | undefined {
+  const { leaf, halt } = pending;
   const session = leaf(index);
   if (session?.kind !== "Session") return undefined;
   const { stake, moveSeconds, lifeSeconds, opening, startBy, extensions, state, items, seats, players } = session;
@@ -109,6 +118,7 @@ export function sessionJson({ leaf, halt }: PendingState, index: number): JsonVa
       state,
       items,
     }) as object),
+    ...extraTimeJson(pending, index),
     players: seats.slice(0, session.joined).map(({ balance, key, nonce }, player) => {
       const { account } = leaf(balance) as LeafOf<"Balance">;
       const { owner, keys } = leaf(account) as LeafOf<"Account">;
@@ -123,13 +133,14 @@ export function sessionJson({ leaf, halt }: PendingState, index: number): JsonVa
  * changed it.
  * @param changes The changes to the session's leaf, in order.
  */
-export function moveJson(changes: readonly Change[], halt: Halt): JsonValue | undefined {
+export function moveJson(pending: PendingState, index: number, changes: readonly Change[]): JsonValue | undefined {
   const session = changes.at(-1)?.after;
   if (session?.kind !== "Session" || !changes.every(isMove)) return undefined;
   const { opening, state, extensions, seats } = session;
-  const deadline = unixTime(halt, session.deadline);
-  const endsBy = unixTime(halt, session.endsBy);
-  return jsonOf({ opening, state, deadline, endsBy, extensions, nonces: seats.map(({ nonce }) => nonce) });
+  const deadline = unixTime(pending.halt, session.deadline);
+  const endsBy = unixTime(pending.halt, session.endsBy);
+  const nonces = seats.map(({ nonce }) => nonce);
+  return jsonOf({ opening, state, deadline, endsBy, extensions, nonces, ...extraTimeJson(pending, index) });
 }
 
 /** Returns true if a change advances a seat's nonce in a running session, and gives no seat to another key. */

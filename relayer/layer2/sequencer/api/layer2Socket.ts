@@ -158,7 +158,7 @@ export class Layer2Socket implements SocketHandler {
     const seats = clients.filter(({ source }) => isSeat(source.id));
     const others = clients.filter(({ source }) => !isSeat(source.id));
     if (seats.length > 0) {
-      const move = moveJson(logged, state.halt);
+      const move = moveJson(state, index, logged);
       if (move !== undefined) void this.enqueue(seats, { event: "move", index, move }, undefined);
       else void this.enqueue(seats, { event: "session", index, ...tableJson(state, index) }, state);
     }

@@ -1,8 +1,9 @@
-import { RUNNING, type Leaf, type LeafOf } from "../../../../protocol/layer2/ledger/leaves";
+import { RUNNING, type Leaf, type LeafOf, type SessionLeaf } from "../../../../protocol/layer2/ledger/leaves";
 import type { Transaction } from "../../../../protocol/layer2/transactions/transactions";
 import { gameTime } from "../../../../protocol/layer2/transition/gameClock";
 import { PROMPT_SECONDS, hasEnded } from "../../../../protocol/layer2/transition/turns";
 import type { Clock } from "../../../../runtime/ports";
+import { absentAfter, allSeats, extraTimeUntil, heldUntil } from "./extraTime";
 import type { SubmissionResult } from "./intake";
 import type { Change } from "../execution/draft";
 import type { BatchHeader } from "../execution/engine";
@@ -32,7 +33,9 @@ const MAX_GRACE_SECONDS = PROMPT_SECONDS + 60n;
 type Clocks = Pick<BatchHeader, "time" | "queueTime" | "movesHalt">;
 
 interface Running {
-  readonly opening: bigint;
+  leaf: SessionLeaf;
+  /** The seats whose players may have left during an outage. While there are any, every turn has extra time. */
+  absent: readonly number[];
   readonly callGas: number;
   /** Seconds that the session's players get to make a move after an outage. */
   readonly grace: bigint;
@@ -54,10 +57,14 @@ interface Running {
   isTimedOut: boolean;
 }
 
+/** A session that has reached its maximum duration has no turn to lose, so its refund is not delayed. */
+const hasExtraTime = ({ absent, leaf }: Running): boolean => absent.length > 0 && !hasEnded(leaf);
+
 /**
  * Ends game sessions that are overdue or never started, so that players are paid without taking any action. After a
  * sequencer outage of any length, players first get a grace period to make their moves. The grace period is cumulative:
- * it also ends once the sequencer has been available for that long in total since the deadline.
+ * it also ends once the sequencer has been available for that long in total since the deadline. If a player
+ * uses an outage to move late, the following turns get extra time (see `extraTime.ts`).
  */
 export class Timeouts {
   private readonly running = new Map<number, Running>();
@@ -86,7 +93,11 @@ export class Timeouts {
     this.outageMs = Math.max(OUTAGE_MS, 3 * pollMs);
   }
 
-  update(changes: readonly Pick<Change, "index" | "after">[]): void {
+  /**
+   * @param isRestored True if the leaves were read from a stored state. A running session that is first seen in this way
+   * may have had a late turn, so all of its seats count as absent.
+   */
+  update(changes: readonly Pick<Change, "index" | "after">[], isRestored = false): void {
     for (const { index, after } of changes) {
       if (after?.kind === "Session" && after.phase !== RUNNING) this.waiting.set(index, after.startBy);
       else this.waiting.delete(index);
@@ -97,14 +108,17 @@ export class Timeouts {
       const { opening, players, moveSeconds } = after;
       const deadline = hasEnded(after) ? 0n : after.deadline;
       const known = this.running.get(index);
-      if (known?.opening === opening) {
+      if (known?.leaf.opening === opening) {
         if (known.deadline !== deadline) known.overdueMs = undefined;
         known.deadline = deadline;
+        known.absent = absentAfter(known.absent, known.leaf, after);
+        known.leaf = after;
       } else {
         const { callGas } = this.leaf(after.game) as LeafOf<"Game">;
         const grace = BigInt(Math.min(moveSeconds, Number(MAX_GRACE_SECONDS)));
         this.running.set(index, {
-          opening,
+          leaf: after,
+          absent: isRestored ? allSeats(after) : [],
           callGas,
           grace,
           deadline,
@@ -136,13 +150,23 @@ export class Timeouts {
   }
 
   /**
-   * Returns whether a session may be timed out. Returns false during an outage and its grace period, when no timeout is
-   * accepted from any sender.
+   * Returns the last second, on the game clock, in which a session's current turn cannot be lost on time. Returns
+   * undefined unless the turn has extra time.
    */
-  allows(session: number, { queueTime }: Clocks): boolean {
+  extraTimeUntil(session: number): bigint | undefined {
+    const running = this.running.get(session);
+    return running !== undefined && hasExtraTime(running) ? extraTimeUntil(running.leaf) : undefined;
+  }
+
+  /**
+   * Returns whether a session may be timed out, whoever sends the timeout. Returns false during an outage and its grace
+   * period, and while the timeout would cut a turn's extra time short.
+   */
+  allows(session: number, { movesHalt, queueTime }: Clocks): boolean {
     const running = this.running.get(session);
     if (running === undefined) return true;
     if (this.isInterrupted()) return false;
+    if (hasExtraTime(running) && gameTime(movesHalt, queueTime) <= heldUntil(running.leaf)) return false;
     const { rejectedAt, grace, overdueMs = 0 } = running;
     const since = rejectedAt > this.servingSince ? rejectedAt : this.servingSince;
     return queueTime > since + grace || (overdueMs > 1_000 * Number(grace) && !this.isRejecting(running));

@@ -73,7 +73,7 @@ export class Indexes {
     if (this.isStale) return;
     const { index, reservations, unpublished } = this.all;
     index.update(changes);
-    this.track(changes);
+    this.track(changes, false);
     if (!this.isLeading) return;
     reservations.update(changes);
     unpublished.push(...changes);
@@ -94,15 +94,15 @@ export class Indexes {
     for (const each of [freeLeaves, timeouts]) each.truncate(nextLeaf);
     this.sessions.clear();
     for (const change of index.rebuild(nextLeaf)) {
-      this.track([change]);
+      this.track([change], true);
       yield change.index;
     }
     this.isStale = false;
   }
 
-  private track(changes: readonly Pick<Change, "index" | "after">[]): void {
+  private track(changes: readonly Pick<Change, "index" | "after">[], isRestored: boolean): void {
     this.all.freeLeaves.update(changes);
-    this.all.timeouts.update(changes);
+    this.all.timeouts.update(changes, isRestored);
     for (const { index, after } of changes) {
       if (after?.kind === "Session") this.sessions.set(index, after);
       else this.sessions.delete(index);

@@ -1,19 +1,32 @@
 import { useSignal } from "@preact/signals";
 import { useEffect } from "preact/hooks";
-import { clockOf, secondsUntil } from "./format";
+import type { TableView } from "../../../../../sdk/site/table";
+import { clockOf, secondsUntil, turnOf } from "./format";
 
 const HURRY_SECONDS = 15;
 
-/** Counts down to a deadline. */
-export function Clock({ deadline }: { readonly deadline: bigint }) {
+/** Renders the component again every second. Returns the number of seconds for which it has been mounted. */
+function useTicks(): number {
   const ticks = useSignal(0);
   useEffect(() => {
     const timer = setInterval(() => ticks.value++, 1_000);
     return () => clearInterval(timer);
   }, []);
+  return ticks.value;
+}
+
+/** Shows whose turn it is. The text also changes while the table does not, because a deadline can pass. */
+export function TurnStatus({ view }: { readonly view: TableView }) {
+  useTicks();
+  return <>{turnOf(view)}</>;
+}
+
+/** Counts down to a deadline. */
+export function Clock({ deadline }: { readonly deadline: bigint }) {
+  const ticks = useTicks();
   const left = secondsUntil(deadline);
   return (
-    <strong key={ticks.value} class={left < HURRY_SECONDS ? "clock problem" : "clock"} role="timer" translate={false}>
+    <strong key={ticks} class={left < HURRY_SECONDS ? "clock problem" : "clock"} role="timer" translate={false}>
       {clockOf(left)}
     </strong>
   );

@@ -23,13 +23,13 @@ import { nameOf } from "../../../account/PlayerLink";
 import { useCounting } from "../quests";
 import { keepSeat, signedSeat } from "../signedSeats";
 import { useTurnAlert } from "./attention";
-import { Clock } from "./Clock";
+import { Clock, TurnStatus } from "./Clock";
 import { Ending } from "./Ending";
 import { FinishedTable } from "./FinishedTable";
 import { onlineTable } from "./players";
 import { Stage } from "./Stage";
 import { useTable } from "./useTable";
-import { secondsUntil, turnOf } from "./format";
+import { deadlineOf, secondsUntil } from "./format";
 
 /** How long a newly opened table ignores input. A tap during this time was probably meant for the previous screen. */
 const GREETING_MS = 1_200;
@@ -63,7 +63,8 @@ export function LiveTable({ game, session: first, playerAccount }: LiveTableProp
   const hasRun = useRef(false);
   const board = useMemo(() => (playerAccount ? boardOf(first, game) : game.manifest.board.cid), []);
   const owners = session.players.map(({ owner }) => owner);
-  const { stake, deadline } = session;
+  const { stake } = session;
+  const deadline = deadlineOf(session);
   const uncounted = useCounting(game, first, seat);
   const deadlineMs = useMemo(() => Date.now() + 1_000 * secondsUntil(deadline), [deadline]);
   const clock = { seats: due, deadlineMs, moveSeconds: session.moveSeconds };
@@ -104,7 +105,11 @@ export function LiveTable({ game, session: first, playerAccount }: LiveTableProp
       }
       play={async (move) => (table && isArmed ? table.play(move) : "BUSY")}
       cover={!isArmed && greeting}
-      status={isArmed && view && (isPlaying ? !view.isElsewhere && turnOf(view) : t("Waiting for the other players…"))}
+      status={
+        isArmed &&
+        view &&
+        (isPlaying ? !view.isElsewhere && <TurnStatus view={view} /> : t("Waiting for the other players…"))
+      }
       actions={table && view?.canResign && isPlaying && <button onClick={() => resign(table)}>{t("Resign")}</button>}
       record={wordToHex(session.opening)}
       result={

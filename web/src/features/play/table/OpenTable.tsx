@@ -12,6 +12,7 @@ import { isSameAddress } from "../../../ui/text";
 import { readGame, localize } from "../../../chain/games";
 import { useTurnAlert } from "./attention";
 import { Clock } from "./Clock";
+import { deadlineOf } from "./format";
 import { useTable } from "./useTable";
 
 /** Reminder, shown on every page, of a table where the account has a seat. */
@@ -50,9 +51,8 @@ function Turn({ game, session }: { readonly game: GameWithRules; readonly sessio
   const isDue = view?.phase === "playing" && view.due.includes(seat);
   useTurnAlert(isDue, name);
   const text = isDue ? t("Your move in {name}", { name }) : t("Your {name} game is in progress.", { name });
-  return (
-    <Line href={`/table/${tableName(session)}`} text={text} deadline={isDue ? view?.session?.deadline : undefined} />
-  );
+  const deadline = isDue && view.session ? deadlineOf(view.session) : undefined;
+  return <Line href={`/table/${tableName(session)}`} text={text} deadline={deadline} />;
 }
 
 const Line = ({

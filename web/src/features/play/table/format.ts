@@ -1,3 +1,4 @@
+import type { L2Session } from "../../../../../sdk/layer2/sequencerApi";
 import type { TableView } from "../../../../../sdk/site/table";
 import { chainSeconds } from "../../../../../sdk/site/server";
 import { requireNetwork } from "../../../chain/networkState";
@@ -10,6 +11,15 @@ const DELAYS: Readonly<Record<string, string>> = {
   L1_UNAVAILABLE: t("the game server cannot reach the blockchain"),
   WRONG_TIME: t("games are paused, or this game has run out of time"),
 };
+
+/**
+ * Time after a deadline from which a missing timeout indicates an outage. The sequencer gives extra time after a move
+ * that is 30 seconds late by its batch's timestamp, which normally lags by up to 15 seconds.
+ */
+const SUSPENDED_SECONDS = 45;
+
+/** Returns the Unix second by which the player to move has to move, including any extra time. */
+export const deadlineOf = ({ deadline, extraTimeUntil }: L2Session): bigint => extraTimeUntil ?? deadline;
 
 /** Returns the seconds until a deadline by the chain's clock. */
 export const secondsUntil = (deadline: bigint): number => Number(deadline) - chainSeconds(requireNetwork());
@@ -43,12 +53,27 @@ export function turnOf({
   }
   if (isSending) return t("Sending your move…");
   if (seat === undefined) return t("You are spectating.");
-  const isLate = secondsUntil(session?.deadline ?? 0n) < 0;
-  if (!due.includes(seat)) {
-    return isLate
-      ? t("Your opponent is out of time, but can still move until the timeout is claimed")
-      : t("Waiting for opponent");
+  if (session === undefined) return t("Waiting for opponent");
+  return due.includes(seat) ? ownTurnOf(session) : opponentsTurnOf(session);
+}
+
+function ownTurnOf(session: L2Session): string {
+  if (secondsUntil(deadlineOf(session)) < 0) return t("You are out of time. Move now, before the timeout is claimed");
+  if (session.extraTimeUntil !== undefined) return t("Your move. The game was interrupted, so you have extra time.");
+  return session.extensions > 0 ? t("Your move (clock restarted)") : t("Your move");
+}
+
+/** An outage is inferred from the missing timeout, because the sequencer may be unable to report it. */
+function opponentsTurnOf(session: L2Session): string {
+  const left = secondsUntil(deadlineOf(session));
+  if (left < -SUSPENDED_SECONDS) {
+    return t(
+      "Your opponent is out of time, but timeouts are suspended during and just after an outage. You have not won yet. If they still move, you get extra time to reply.",
+    );
   }
-  if (isLate) return t("You are out of time. Move now, before the timeout is claimed");
-  return session?.extensions ? t("Your move (clock restarted)") : t("Your move");
+  if (left < 0) return t("Your opponent is out of time, but can still move until the timeout is claimed");
+  if (session.extraTimeUntil !== undefined || session.extensions > 0) {
+    return t("The game was interrupted, so your opponent has extra time. If they move late, you get extra time too.");
+  }
+  return t("Waiting for opponent");
 }

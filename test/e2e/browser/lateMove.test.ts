@@ -1,0 +1,54 @@
+import { expect } from "chai";
+import type { Browser, Page } from "playwright-core";
+import type { Playground } from "../../../devnet/site/playground";
+import { audit } from "./audit";
+import { see } from "./holder";
+import { newPerson, pressAsPlayer, startBrowser, type Person } from "./person";
+import { playground } from "./playground";
+import { boardOf, bySeats, chooseTable, follow, mark, turn } from "./table";
+
+/** A one-minute turn has to run out by the real clock, which the sequencer and the pages share. */
+const OVERDUE = { timeout: 180_000 };
+
+describe("Web app: a late move after an outage", () => {
+  let browser: Browser;
+  let local: Playground;
+  const people: Person[] = [];
+
+  before(async () => {
+    [browser, local] = await Promise.all([startBrowser(), playground()]);
+    while (people.length < 2) people.push(await newPerson(browser, local.webApp.url, "phone", "prf"));
+  });
+
+  after(async () => {
+    for (const person of people) await person.leave();
+    await browser.close();
+  });
+
+  async function meetAtFastTable(): Promise<readonly [Page, Page]> {
+    const [host, guest] = people.map(({ page }) => page) as [Page, Page];
+    await chooseTable(host, "tic-tac-toe", true);
+    await pressAsPlayer(host, "Invite a friend", false);
+    await follow(guest, await host.locator("[data-invitation]").innerText());
+    return bySeats(host, guest);
+  }
+
+  it("tells the waiting player that timeouts are suspended, and shows the extra time until that player has moved [SEQ-12]", async () => {
+    const [ada, bob] = await meetAtFastTable();
+    await bob.emulateMedia({ colorScheme: "dark" });
+    await turn(ada);
+    await local.site.without("sequencer", async () => {
+      await bob.getByText(/timeouts are suspended/).waitFor(OVERDUE);
+      await audit(bob, "timeouts-suspended");
+      await boardOf(ada).getByRole("button", { name: "Row 2, column 2: empty" }).click();
+    });
+    await see(bob, "Your move. The game was interrupted, so you have extra time.");
+    await see(ada, /your opponent has extra time/);
+    expect(await bob.getByRole("timer").innerText()).to.match(/^9:\d\d:\d\d$/);
+    await audit(bob, "extra-time");
+    await boardOf(bob).getByRole("button", { name: "Row 1, column 1: empty" }).click();
+    await mark(ada, 8);
+    await turn(bob);
+    expect(await bob.getByRole("timer").innerText()).to.match(/^[01]:\d\d$/);
+  });
+});
