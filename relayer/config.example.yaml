@@ -148,6 +148,8 @@ signer:
 # Any key can be held by a remote signer instead. See docs/guides/operate/remote-signers.md.
 # Write it as { rpc: https://signer.example, address: "0x…", timeoutMs: 10000 }, where the timeout is optional.
 # A signer signs transactions for one chain, so `sender` takes one URL per chain ID, as in { 56: <URL>, 204: <URL> }.
+# For a client certificate or a private certificate authority, add the PEM files as
+# tls: { caFile: keys/web3signer.crt, certificateFile: keys/client.crt, keyFile: keys/client.key }.
 
 # The key that replaces `signer` during a key rotation, in any of the same forms. The relayer uses each of the two keys
 # for the epochs that contain it. `relayer status` says when the old key can be removed.
@@ -160,7 +162,8 @@ sender:
 
 # The relayer's database. A SQLite file serves one process. To share a database among several of your processes, replace
 # `sqlite` with `postgres: postgres://user:password@host:5432/database`, or set DATABASE_URL. Processes that share a
-# sender account must have the same roles, and only one of them sends at a time.
+# sender account must have the same roles, and only one of them sends at a time. A connection to another host uses
+# verified TLS. For a private certificate authority, add `?sslrootcert=keys/database-ca.pem` to the URL.
 store:
   sqlite: data/relayer.sqlite
 

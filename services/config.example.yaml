@@ -307,7 +307,9 @@ identity:
   {}
 
 # PostgreSQL database for the indexer, the sponsor, chat and the identity service. Several sites can share it. The
-# environment variable DATABASE_URL overrides this setting. By default, each service uses a SQLite file.
+# environment variable DATABASE_URL overrides this setting. By default, each service uses a SQLite file. Every database
+# connection to another host uses verified TLS. For a private certificate authority, add
+# `?sslrootcert=keys/database-ca.pem` to the URL. See docs/guides/operate/failover.md.
 # e.g. postgres: postgres://user:password@host:5432/database
 
 # The machines that run this site together, all with this same file. `address` is an IP address in your private network.

@@ -1,8 +1,11 @@
-import { JsonRpcProvider, Network } from "ethers";
+import { JsonRpcProvider, Network, isError } from "ethers";
 import { isLocalChain } from "../protocol/chains";
 import { fileDeploymentStore, type DeploymentFile } from "../deploy/deploymentFile/deploymentFile";
+import { nodeErrorOf } from "../deploy/rpcErrors";
+import { withoutCredentials } from "../runtime/log/log";
 import { TaskError } from "./taskError";
 import { deploymentPathOf, type Session } from "./session";
+import { requireUrl } from "./parseValues";
 
 /** The default chain ID of a local Hardhat node. */
 const LOCALHOST_CHAIN_ID = 31_337;
@@ -41,23 +44,30 @@ export async function onOtherChain<Result>(
 ): Promise<Result> {
   const configured = hre.config.networks[named];
   const url = configured !== undefined && "url" in configured ? configured.url : named;
-  if (url === undefined || !/^https?:\/\//.test(url)) {
+  if (/^[\w-]*$/.test(url)) {
     throw new TaskError(`--${key} ${named}: expected a network name from hardhat.config.ts or an HTTP URL.`);
   }
+  requireUrl(`--${key}`, url);
+  const given = `--${key} ${withoutCredentials(named)}`;
   const options = { staticNetwork: true, batchMaxCount: 1, cacheTimeout: -1 } as const;
   const provider = new JsonRpcProvider(url, Network.from(chainId), options);
   const read = async (): Promise<Result> => {
     const served = BigInt((await provider.send("eth_chainId", [])) as string);
     if (served !== chainId) {
       throw new TaskError(
-        `--${key} ${named}: this RPC endpoint serves chain ${served}, not ${chainId}. Use an endpoint of chain ` +
-          `${chainId}.`,
+        `${given}: this RPC endpoint serves chain ${served}, not ${chainId}. Use an endpoint of chain ` + `${chainId}.`,
       );
     }
     return action(provider);
   };
   try {
     return await waitFor(`the RPC endpoint of chain ${chainId}`, read());
+  } catch (error) {
+    // The message of such an error contains the whole URL.
+    if (!isError(error, "SERVER_ERROR")) throw error;
+    throw new TaskError(
+      `${given}: the RPC endpoint failed (${nodeErrorOf(error).message}). Check its URL and API key.`,
+    );
   } finally {
     provider.destroy();
   }

@@ -1,11 +1,21 @@
 import { readFile } from "node:fs/promises";
 import { isAddress, getAddress, parseUnits, formatUnits, isHexString, dataSlice } from "ethers";
+import { httpUrlProblem } from "../runtime/secretUrl";
 import { TaskError } from "./taskError";
 
-/** Checks that a parameter is an HTTP or HTTPS URL, and returns it unchanged. */
-export function parseUrl(key: string, url: string): string {
-  if (URL.canParse(url) && /^https?:/i.test(url)) return url;
-  throw new TaskError(`--${key} ${url}: not a URL. Use an HTTP or HTTPS URL, such as https://node.example`);
+/**
+ * Checks that a parameter is an HTTP or HTTPS URL, and returns it unchanged.
+ * @param problemOf Pass `publicUrlProblem` for a URL that is published or printed.
+ */
+export const parseUrl = (key: string, url: string, problemOf = httpUrlProblem): string =>
+  requireUrl(`--${key}`, url, problemOf);
+
+/** Like `parseUrl`, for a URL from any `source`. The error quotes only a bare name, which cannot contain a secret. */
+export function requireUrl(source: string, url: string, problemOf = httpUrlProblem): string {
+  const problem = problemOf(url);
+  if (problem === undefined) return url;
+  const quoted = /^([a-z]+:\/\/)?[a-z.-]+$/.test(url) ? ` ${url}` : "";
+  throw new TaskError(`${source}${quoted}: not a URL that can be used. ${problem}.`);
 }
 
 export function parseAccount(key: string, value: string): string {

@@ -18,8 +18,9 @@ import { NamedAccounts } from "./namedAccounts";
 import { TaskError } from "./taskError";
 import { explain } from "./explain";
 import { lostEndpoint } from "../deploy/rpcErrors";
+import { limitConnectionReuse } from "../runtime/http/connectionReuse";
 import type { BuildArgs, LogArgs } from "./taskParams";
-import { parseAccount } from "./parseValues";
+import { parseAccount, requireUrl } from "./parseValues";
 import type * as OpenTrial from "./openTrial";
 import { persistentProvider, runOf } from "./taskRun";
 import { waitForOf, type WaitFor } from "./waitFor";
@@ -253,6 +254,9 @@ function chooseSigner(
 
 /** Runs a task's first RPC request, and converts a connection failure into an error that explains how to fix it. */
 async function reaching<Result>(hre: HardhatRuntimeEnvironment, action: () => Promise<Result>): Promise<Result> {
+  const { name, config } = hre.network;
+  if ("url" in config) requireUrl(`The RPC URL of ${name}`, config.url);
+  limitConnectionReuse();
   try {
     return await action();
   } catch (error) {

@@ -2,6 +2,7 @@ import { probeEndpoints, requireEndpoints, serving } from "../../runtime/chain/e
 import { RelayerError } from "../../runtime/errors";
 import { DeploymentError } from "../deploymentError";
 import type { Environment } from "../parameters/environment";
+import { httpUrlProblem } from "../../runtime/secretUrl";
 import { RPC_SETTING, TRIAL_CHAIN_ID, testnetRpcUrls } from "./trialNetwork";
 
 /** The timeout of the requests of a trial's relayers. It is long, because public endpoints can be slow. */
@@ -40,8 +41,9 @@ export async function requireTrialEndpoints(
  * @throws `DeploymentError` if a URL is malformed. The message omits the URL, which may contain an API key.
  */
 export async function chooseEndpoint(urls: readonly string[], signal: AbortSignal): Promise<string> {
-  if (!urls.every((url) => /^https?:$/.test(URL.parse(url)?.protocol ?? ""))) {
-    throw new DeploymentError("every RPC URL must be an HTTP or HTTPS URL.", { key: RPC_SETTING });
+  const problem = urls.map(httpUrlProblem).find((each) => each !== undefined);
+  if (problem !== undefined) {
+    throw new DeploymentError(`every RPC URL must be an HTTP or HTTPS URL. ${problem}.`, { key: RPC_SETTING });
   }
   const [first = ""] = urls;
   if (urls.length === 1) return first;

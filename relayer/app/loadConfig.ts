@@ -12,6 +12,8 @@ import { documentSchema, sequencerSchema, type ConfigFile } from "../config/conf
 import { forksOf } from "../config/finalityConfig";
 import { endpointOf, majorityOf } from "../../runtime/config/endpointRules";
 import { parseSettings, readSettings, configError } from "../../runtime/config/settings";
+import { describeError } from "../../runtime/errors";
+import { mapPostgresFiles } from "../../runtime/sql/postgresUrl";
 import { validateCassini } from "../cassini/cassiniConfig";
 import { validateEvidence } from "../evidence/evidenceConfig";
 import { validateRollup } from "../layer2/layer2Config";
@@ -147,7 +149,7 @@ export function sequencerOf(
   return {
     ...given,
     directory: resolve(directory, given.directory),
-    ...(given.postgres !== undefined && { postgres: postgresUrl("sequencer.postgres", given.postgres) }),
+    ...(given.postgres !== undefined && { postgres: postgresUrl("sequencer.postgres", given.postgres, directory) }),
     staking,
     batch: { ...batch, bytes: batch.bytes },
     quotas: { ...quotas, sponsored: new Set(quotas.sponsored.map(BigInt)) },
@@ -160,6 +162,10 @@ function keyOf(
   passwordFile: string | undefined,
   directory: string,
 ): KeySource | undefined {
+  if (source !== undefined && "rpc" in source && source.tls !== undefined) {
+    const files = Object.entries(source.tls).map(([name, path]) => [name, path && resolve(directory, path)] as const);
+    return { ...source, tls: Object.fromEntries(files) };
+  }
   if (source === undefined || !("keystore" in source)) return source;
   const password = passwordFile ?? source.passwordFile;
   return {
@@ -174,20 +180,23 @@ function storeOf(
   sequencer: SequencerConfig | undefined,
   directory: string,
 ): StoreLocation {
-  if (databaseUrl) return { postgres: postgresUrl("DATABASE_URL", databaseUrl) };
-  if ("postgres" in given) return { postgres: postgresUrl("store.postgres", given.postgres) };
+  if (databaseUrl) return { postgres: postgresUrl("DATABASE_URL", databaseUrl, directory) };
+  if ("postgres" in given) return { postgres: postgresUrl("store.postgres", given.postgres, directory) };
   // A standby has to finish the transactions that the leader has sent to layer 1.
   if (sequencer?.postgres !== undefined) return { postgres: sequencer.postgres };
   return { sqlite: resolve(directory, given.sqlite) };
 }
 
 /**
- * Validates and returns a PostgreSQL connection URL.
- * @throws CONFIG_INVALID if the value is not a PostgreSQL URL. The message identifies the setting by `name`.
+ * Validates a PostgreSQL URL, and returns it with the paths of its certificate files resolved against `directory`.
+ * @throws CONFIG_INVALID if the URL is malformed or ambiguous. The message identifies the setting by `name`.
  */
-export function postgresUrl(name: string, value: string): string {
-  if (/^postgres(ql)?:\/\//.test(value) && URL.canParse(value)) return value;
-  throw configError([`${name}: Expected a URL such as postgres://user:password@host:5432/database`]);
+export function postgresUrl(name: string, value: string, directory = "."): string {
+  try {
+    return mapPostgresFiles(value, (path) => resolve(directory, path));
+  } catch (error) {
+    throw configError([`${name}: ${describeError(error)}`]);
+  }
 }
 
 function freeze<T>(value: T): T {

@@ -3,13 +3,21 @@ import * as z from "zod";
 import { trustedProxies } from "../../runtime/config/trustedProxies";
 import { address } from "../../runtime/json";
 import { forksSchema } from "./finalityConfig";
+import { signerTlsProblem } from "../../runtime/signers/signerTls";
 import { signerUrlProblem } from "../../runtime/signers/signerUrl";
+import { httpUrlProblem, publicUrlProblem } from "../../runtime/secretUrl";
 
 const chainName = z.string().regex(/^[a-z0-9-]{1,32}$/, "Expected 1 to 32 characters from a-z, 0-9 and -");
 
-export const httpUrl = z
-  .string()
-  .refine((value) => /^https?:\/\//.test(value) && URL.canParse(value), "give an http:// or https:// URL");
+const checkedUrl = (problemOf: (url: string) => string | undefined) =>
+  z.string().superRefine((url, context) => {
+    const message = problemOf(url);
+    if (message !== undefined) context.addIssue({ code: "custom", message });
+  });
+
+export const httpUrl = checkedUrl(httpUrlProblem);
+/** An HTTP URL that is published or printed in full. */
+export const publicHttpUrl = checkedUrl(publicUrlProblem);
 
 const operatorName = z
   .string("Expected the name of the RPC provider")
@@ -64,24 +72,29 @@ const rawKey = z.strictObject({
   privateKey: z.string().refine((value) => isHexString(value, 32), "Expected 32 bytes of hex, 0x-prefixed"),
 });
 
-const signerUrl = z.string().superRefine((url, context) => {
-  const message = signerUrlProblem(url);
-  if (message !== undefined) context.addIssue({ code: "custom", message });
-});
+const signerUrl = checkedUrl(signerUrlProblem);
 
-const remoteKey = z.strictObject({
-  rpc: z.union(
-    [
-      signerUrl,
-      z
-        .record(z.string().regex(/^[1-9]\d*$/), signerUrl)
-        .refine((urls) => Object.keys(urls).length > 0, "Expected at least one URL"),
-    ],
-    "Expected the remote signer's URL, or one URL per chain ID, such as { 56: <URL>, 204: <URL> }",
-  ),
-  address,
-  timeoutMs: milliseconds(100, 60_000).default(10_000),
-});
+const pemFile = z.string("Expected the path of a PEM file").min(1).optional();
+
+const remoteKey = z
+  .strictObject({
+    rpc: z.union(
+      [
+        signerUrl,
+        z
+          .record(z.string().regex(/^[1-9]\d*$/), signerUrl)
+          .refine((urls) => Object.keys(urls).length > 0, "Expected at least one URL"),
+      ],
+      "Expected the remote signer's URL, or one URL per chain ID, such as { 56: <URL>, 204: <URL> }",
+    ),
+    address,
+    timeoutMs: milliseconds(100, 60_000).default(10_000),
+    tls: z.strictObject({ caFile: pemFile, certificateFile: pemFile, keyFile: pemFile }).optional(),
+  })
+  .superRefine(({ rpc, tls = {} }, context) => {
+    const message = signerTlsProblem(typeof rpc === "string" ? [rpc] : Object.values(rpc), tls);
+    if (message !== undefined) context.addIssue({ code: "custom", path: ["tls"], message });
+  });
 
 const key = z.union(
   [keystore, remoteKey, rawKey],
@@ -240,7 +253,7 @@ export const documentSchema = z.strictObject({
     .strictObject({
       host: z.string().min(1).default("127.0.0.1"),
       port: port.default(7_400),
-      publicUrl: httpUrl.optional(),
+      publicUrl: publicHttpUrl.optional(),
       channels: z.boolean("Expected true or false").default(false),
       proxies: trustedProxies,
     })

@@ -53,8 +53,12 @@ export async function createBackup(plan: BackupPlan, path: string, options: Back
   const configName = basename(plan.config);
   const known = [...local, plainFiles(configPath)];
   const undeclared = plan.directory === undefined ? [] : undeclaredFiles(plan.directory, known);
+  const ofEnvironment = new Set(plan.items.flatMap((item) => (isLocal(item) ? [] : (item.files ?? []))));
+  for (const input of config.inputs) ofEnvironment.delete(input.path);
   const notes = [
     ...plan.notes,
+    ...config.omissions,
+    ...[...ofEnvironment].map((file) => `${file} is not in the backup, because only an environment variable names it.`),
     ...missing.map(({ setting, path }) => `${setting}: ${path} is not in the backup, because it did not exist.`),
     ...undeclared.slice(0, MAX_LISTED).map((file) => `${file} is not in the backup, because no service uses it.`),
     ...(undeclared.length > MAX_LISTED ? [`The same applies to ${undeclared.length - MAX_LISTED} more files.`] : []),

@@ -4,6 +4,7 @@ import { dirname, join } from "node:path";
 import LibsqlDatabase from "libsql";
 import { unlessMissing } from "../files/unlessMissing";
 import { unusableFile } from "../files/unusableFile";
+import { parsePostgresUrl, type PostgresAddress } from "../sql/postgresUrl";
 import type { StoreLocation } from "../sql/sqlEngine";
 import { sqliteFiles } from "../sql/sqlite";
 import { backupFailed, requireRoom, type ArchivedFile } from "./archive";
@@ -33,6 +34,8 @@ export interface RemoteData {
   readonly title: string;
   readonly backupCommand: string;
   readonly restoreCommand: string;
+  /** The absolute paths of the files that a connection to the server needs, such as certificates. */
+  readonly files?: readonly string[];
 }
 
 /** An entry in the list of everything that a program stores. A backup copies the entries in their order. */
@@ -57,16 +60,28 @@ export function database(location: StoreLocation): readonly DataItem[] {
     const locks = [`${path}.lock`, `${path}.lock-journal`];
     return [{ path, copy: () => copySqlite(path) }, ...[...companions, ...locks].map(rebuildable)];
   }
-  const url = withoutPassword(location.postgres);
-  const target = `--dbname='${url}'`;
-  const dump = `${new URL(url).pathname.slice(1) || "postgres"}.dump`;
+  const address = parsePostgresUrl(location.postgres);
+  const target = `--dbname='${address.name}'`;
+  const dump = `${address.database.replace(/\W/g, "_")}.dump`;
+  const tls = tlsVariables(address);
   return [
     {
-      title: `the PostgreSQL database ${url}`,
-      backupCommand: `pg_dump --format=custom --file=${dump} ${target}`,
-      restoreCommand: `pg_restore --single-transaction --no-owner ${target} ${dump}`,
+      title: `the PostgreSQL database ${address.name}`,
+      backupCommand: `${tls}pg_dump --format=custom --file=${dump} ${target}`,
+      restoreCommand: `${tls}pg_restore --single-transaction --no-owner ${target} ${dump}`,
+      files: Object.values(address.files),
     },
   ];
+}
+
+/** Returns the variables that make PostgreSQL's tools verify the server as this program does. By default, they do not. */
+function tlsVariables({ sslMode, files }: PostgresAddress): string {
+  if (sslMode === "disable") return "";
+  const values =
+    sslMode === "no-verify" ? { sslmode: "require", ...files } : { sslmode: sslMode, sslrootcert: "system", ...files };
+  return Object.entries(values)
+    .map(([name, value]) => `PG${name.toUpperCase()}='${value.replaceAll("'", "'\\''")}' `)
+    .join("");
 }
 
 /**
@@ -80,14 +95,6 @@ export const absentDatabase = (location: StoreLocation): readonly string[] =>
           "If the program runs with DATABASE_URL or a similar variable, set it for the backup command too.",
       ]
     : [];
-
-/** Returns a PostgreSQL URL in the form in which it may be printed. */
-export function withoutPassword(text: string): string {
-  const url = new URL(text);
-  url.password = "";
-  for (const name of ["password", "sslpassword"]) if (url.searchParams.has(name)) url.searchParams.delete(name);
-  return url.href;
-}
 
 /** Copies the bytes that an open file has now. They stay readable if the file is appended to, replaced or deleted. */
 export async function copyOpenFile(path: string, handle: FileHandle): Promise<FileCopy> {

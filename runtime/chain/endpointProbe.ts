@@ -6,6 +6,7 @@ import { configError } from "../config/settings";
 import { describeError, failureCode } from "../errors";
 import type { LogFilter, VerifiedBlock } from "../ports";
 import { systemClock } from "../systemClock";
+import { httpUrlProblem } from "../secretUrl";
 import { EndpointQuorum } from "./endpointQuorum";
 import { EndpointPool, NoResponseError, type Endpoint, type Statement } from "./endpoints/endpointPool";
 import { quantity } from "./endpoints/quantity";
@@ -110,9 +111,8 @@ export async function requireEndpoints(
   setting: string,
   signal: AbortSignal,
 ): Promise<Pick<Probe, "endpoints"> & { readonly urls: readonly string[]; readonly warnings: readonly string[] }> {
-  if (!options.urls.every((url) => URL.canParse(url) && /^https?:/i.test(url))) {
-    throw configError([`${setting}: every RPC URL must be an HTTP or HTTPS URL.`]);
-  }
+  const problem = options.urls.map(httpUrlProblem).find((each) => each !== undefined);
+  if (problem !== undefined) throw configError([`${setting}: every RPC URL must be an HTTP or HTTPS URL. ${problem}.`]);
   const { endpoints, suffices } = await probeEndpoints(options, signal);
   const failures = endpoints.flatMap(({ name, checks, isUsable }) =>
     checks

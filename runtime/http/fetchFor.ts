@@ -2,6 +2,7 @@ import * as http from "node:http";
 import * as https from "node:https";
 import type { Fetch } from "../../sdk/transport/fetch";
 import { headersFor, type Client } from "./client";
+import { limitConnectionReuse } from "./connectionReuse";
 
 /** Closes idle connections before the server does. Many servers close them after five seconds. */
 const CONNECTIONS = { keepAlive: true, timeout: 4_000 };
@@ -15,6 +16,7 @@ const SECURE = { request: https.request, agent: new https.Agent(CONNECTIONS) };
 export const serviceFetch: Fetch = (url, { method, headers, body, signal }) =>
   new Promise((resolve, reject) => {
     signal.throwIfAborted();
+    limitConnectionReuse();
     const { request, agent } = url.startsWith("https:") ? SECURE : PLAIN;
     const sent = request(url, { method, headers, agent }, (response) => {
       const status = response.statusCode ?? 0;

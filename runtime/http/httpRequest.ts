@@ -3,6 +3,7 @@ import * as https from "node:https";
 import { isIP } from "node:net";
 import { Transform, pipeline, type Readable } from "node:stream";
 import { createGunzip } from "node:zlib";
+import { discardConnection, limitConnectionReuse } from "./connectionReuse";
 import { proxyFor, tunnelling, type Tunnelled } from "./outboundProxy";
 import { PrivateIpError, isPublicIp, publicLookup } from "./publicIp";
 
@@ -16,8 +17,20 @@ export class ResponseTooLargeError extends Error {
 
 export interface HttpResponse {
   readonly status: number;
+  readonly headers?: http.IncomingHttpHeaders;
   /** The decompressed response body. The caller must either read it to the end or destroy it. */
   readonly body: Readable;
+  /** Ends the reuse of the connection. Call it if the body shows an outage that the status does not. */
+  readonly discardConnection?: () => void;
+}
+
+/** PEM texts for an HTTPS request. Requests with different credentials never share a connection. */
+export interface TlsCredentials {
+  /** The only certificates to trust, in place of the public authorities. */
+  readonly ca?: string | undefined;
+  /** A client certificate, whose private key is `key`. */
+  readonly cert?: string | undefined;
+  readonly key?: string | undefined;
 }
 
 /** The content of a POST request. */
@@ -61,8 +74,13 @@ const PIECE_CHUNKS = 1_024;
  * through the proxy configured in the environment, if any (see `proxyFor`). Aborting `signal` also stops reading the
  * body.
  */
-export function httpRequest(url: URL, signal: AbortSignal, upload?: Upload | string): Promise<HttpResponse> {
-  return send(ANYWHERE, url, signal, upload);
+export function httpRequest(
+  url: URL,
+  signal: AbortSignal,
+  upload?: Upload | string,
+  tls?: TlsCredentials,
+): Promise<HttpResponse> {
+  return send(ANYWHERE, url, signal, upload, tls);
 }
 
 /**
@@ -80,7 +98,9 @@ function send(
   url: URL,
   signal: AbortSignal,
   given?: Upload | string,
+  tls?: TlsCredentials,
 ): Promise<HttpResponse> {
+  limitConnectionReuse();
   const upload = typeof given === "string" ? { headers: { "content-type": "application/json" }, body: given } : given;
   const { request, agent } = url.protocol === "https:" ? secure : plain;
   // Compression would only cost time on this machine, as a BSC node compresses every response when asked to.
@@ -92,9 +112,10 @@ function send(
   return new Promise((resolve, reject) => {
     const proxy = isLocal ? undefined : proxyFor(url, process.env);
     const route: Tunnelled = { tunnel: proxy && { proxy, signal } };
-    const sent = request(url, { agent, signal, headers, ...route, ...post }, (response) => {
+    const sent = request(url, { agent, signal, headers, ...tls, ...route, ...post }, (response) => {
       const body = response.headers["content-encoding"] === "gzip" ? decompressed(response) : response;
-      resolve({ status: response.statusCode ?? 0, body });
+      const { socket, statusCode = 0 } = response;
+      resolve({ status: statusCode, body, discardConnection: () => discardConnection(agent, socket) });
     });
     sent.on("error", reject);
     // A response that switches protocols closes the request without an error.

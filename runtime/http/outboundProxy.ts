@@ -4,6 +4,7 @@ import { isIP } from "node:net";
 import type { Duplex } from "node:stream";
 import { connect, type ConnectionOptions } from "node:tls";
 import { urlToHttpOptions } from "node:url";
+import { httpUrlProblem } from "../secretUrl";
 
 /**
  * Extra options for a request that goes through a proxy. They include the abort signal, because Node does not pass a
@@ -35,11 +36,8 @@ export function proxyFor(url: URL, environment: NodeJS.ProcessEnv): URL | undefi
   }
   const proxy = named.includes("://") ? named : `http://${named}`;
   // Leave the value out of the error message, because it may contain a password.
-  if (!/^https?:/.test(proxy) || !URL.canParse(proxy)) {
-    throw new Error(
-      "https_proxy or http_proxy is not an HTTP URL. Set the environment variable to a URL such as http://host:3128",
-    );
-  }
+  const problem = httpUrlProblem(proxy);
+  if (problem !== undefined) throw new Error(`https_proxy or http_proxy is not an HTTP URL. ${problem}.`);
   return new URL(proxy);
 }
 

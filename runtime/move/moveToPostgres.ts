@@ -1,8 +1,8 @@
 import { existsSync } from "node:fs";
 import { nodeFileSystem, replaceFile } from "../../sdk/store/fileSystem";
-import { withoutPassword } from "../backup/dataItems";
 import { RelayerError, describeError } from "../errors";
 import { movedMarker, whereMoved } from "../files/movedData";
+import { parsePostgresUrl } from "../sql/postgresUrl";
 
 /** Data on this machine, and the PostgreSQL database that the configuration now uses for it. */
 export interface Move {
@@ -31,7 +31,7 @@ export const stillRunning = (path: string, cause: unknown): RelayerError =>
 
 export const notEmpty = ({ path, postgres }: Pick<Move, "path" | "postgres">): RelayerError =>
   moveFailed(
-    `${withoutPassword(postgres)} already has data that differs from ${path}. Neither was changed. Configure an ` +
+    `${parsePostgresUrl(postgres).name} already has data that differs from ${path}. Neither was changed. Configure an ` +
       "empty database. If the data in that database is the newer one, put the file elsewhere instead.",
   );
 
@@ -61,7 +61,7 @@ export async function moveToPostgres(
     for (const move of pending) locked.set(move, move.lock());
     for (const [move, data] of locked) say(`${move.path}: copied and verified ${await copy(move, data)}.`);
     for (const { path, postgres } of pending) {
-      const where = `to ${withoutPassword(postgres)} at ${new Date().toISOString()}\n`;
+      const where = `to ${parsePostgresUrl(postgres).name} at ${new Date().toISOString()}\n`;
       await replaceFile(fs, movedMarker(path), where);
     }
   } finally {
@@ -75,7 +75,7 @@ async function copy({ path, postgres }: Move, data: LockedData): Promise<string>
     return await data.copy();
   } catch (cause) {
     if (cause instanceof RelayerError && !cause.retriable) throw cause;
-    const what = `${path} could not be copied to ${withoutPassword(postgres)}: ${describeError(cause)}`;
+    const what = `${path} could not be copied to ${parsePostgresUrl(postgres).name}: ${describeError(cause)}`;
     throw moveFailed(`${what}. Nothing is lost. Fix the cause, and run this command again.`, cause);
   }
 }

@@ -1,4 +1,5 @@
 import { isValid, parse } from "ipaddr.js";
+import { urlAmbiguity } from "../secretUrl";
 
 /** The ranges of `ipaddr.js` that are not routed on the internet. Some VPNs use the carrier-grade NAT range. */
 const PRIVATE_RANGES = new Set(["loopback", "private", "uniqueLocal", "linkLocal", "carrierGradeNat"]);
@@ -11,6 +12,8 @@ const PRIVATE_NAME = /^[^.]+$|\.(localhost|local|internal|home\.arpa)$/;
  * credentials.
  */
 export function signerUrlProblem(url: string): string | undefined {
+  const ambiguity = urlAmbiguity(url);
+  if (ambiguity !== undefined) return ambiguity;
   const { protocol, hostname = "" } = URL.parse(url) ?? {};
   if (protocol === "https:") return undefined;
   if (protocol !== "http:") return "Expected the signer's http:// or https:// URL";

@@ -7,9 +7,10 @@ import {
   type PostgresPool,
   type PostgresPoolClient,
 } from "kysely";
-import { Pool, types, type PoolClient } from "pg";
+import { types, type PoolClient } from "pg";
 import { RelayerError, describeError } from "../errors";
 import type { SqlEngine } from "./sqlEngine";
+import { PostgresConnections } from "./postgresConnections";
 import { PostgresNotifier } from "./postgresNotifier";
 
 const CONNECTIONS = 10;
@@ -23,10 +24,10 @@ const RESPONSE_TIMEOUT_MS = 30_000;
 
 /**
  * Matches the codes of errors that do not depend on the statement. They are those of the network, and PostgreSQL's for
- * a broken connection (08), a lack of resources (53), a shutdown (57P), an idle transaction that was ended (25P03), and
- * a server that has become a read-only replica (25006).
+ * a broken connection (08), a lack of resources (53), a shutdown (57P), a failing disk (58), an idle transaction that was
+ * ended (25P03), and a server that has become read-only (25006).
  */
-const OUTAGE_CODES = /^(E[A-Z_]+$|08|53|57P|25P03|25006)/;
+const OUTAGE_CODES = /^(E[A-Z_]+$|08|53|57P|58|25P03|25006)/;
 
 /** Parses `int8` as bigint; leaves other types to pg. */
 const bigintTypes: typeof types = Object.assign(Object.create(types) as typeof types, {
@@ -43,23 +44,26 @@ const bigintTypes: typeof types = Object.assign(Object.create(types) as typeof t
 export function openPostgres<Tables>(
   url: string,
   onError: (error: Error) => void,
-  limits: { readonly queryTimeoutMs?: number; readonly idleTransactionMs?: number } = {},
+  limits: {
+    readonly queryTimeoutMs?: number;
+    readonly idleTransactionMs?: number;
+    readonly lifetimeMs?: number | undefined;
+  } = {},
 ): SqlEngine<Tables> {
-  const pool = new Pool({
-    connectionString: url,
+  const connections = new PostgresConnections(url, {
     max: CONNECTIONS,
     connectionTimeoutMillis: 10_000,
     query_timeout: limits.queryTimeoutMs ?? RESPONSE_TIMEOUT_MS,
-    keepAlive: true,
     types: bigintTypes,
-    application_name: "relayer",
+    applicationName: "relayer",
+    lifetimeMs: limits.lifetimeMs,
+    onError,
+    onOutage: () => notifier.reconnect(),
   });
-  pool.on("error", onError);
-  // The pool handles errors of idle connections only; an unhandled one in a transaction would end the process.
-  pool.on("connect", (client) => client.on("error", onError));
-  const dialect = new BoundedDialect(withoutBroken(pool), limits.idleTransactionMs ?? IDLE_TRANSACTION_MS);
+  const dialect = new BoundedDialect(kyselyPool(connections), limits.idleTransactionMs ?? IDLE_TRANSACTION_MS);
   const db = new Kysely<Tables>({ dialect });
-  const notifier = new PostgresNotifier(url, pool, onError);
+  const sender = { query: (text: string) => db.executeQuery(CompiledQuery.raw(text)) };
+  const notifier = new PostgresNotifier(url, sender, onError, limits.lifetimeMs);
   return {
     kind: "postgres",
     db,
@@ -106,37 +110,43 @@ class BoundedDriver extends PostgresDriver {
   }
 }
 
-/**
- * Wraps the pool so that a connection is discarded after a statement gets no response. Otherwise, a late response could
- * be mistaken for the result of the next statement.
- */
-function withoutBroken(pool: Pool): PostgresPool {
+/** Adapts the connections to Kysely. */
+function kyselyPool(connections: PostgresConnections): PostgresPool {
   return {
-    connect: async () => bounded(await pool.connect().catch(rethrow)),
-    end: () => pool.end(),
+    connect: async () => bounded(await connections.connect().catch(rethrow), connections),
+    end: () => connections.close(),
   } as PostgresPool;
+}
+
+/** True if an error does not depend on the statement. The server's errors have a code, so one without is a timeout. */
+function isOutage(error: unknown): boolean {
+  const { code } = error as { readonly code?: unknown };
+  return code === undefined || OUTAGE_CODES.test(String(code));
 }
 
 /** Throws an error again, as a retriable `STORE_UNAVAILABLE` if the database is unreachable or does not respond. */
 function rethrow(error: unknown): never {
-  const { code } = error as { readonly code?: unknown };
-  if (code !== undefined && !OUTAGE_CODES.test(String(code))) throw error;
-  throw new RelayerError("STORE_UNAVAILABLE", describeError(error) || String(code), { retriable: true, cause: error });
+  if (!isOutage(error)) throw error;
+  const message = describeError(error) || String((error as NodeJS.ErrnoException).code);
+  throw new RelayerError("STORE_UNAVAILABLE", message, { retriable: true, cause: error });
 }
 
-function bounded(client: PoolClient): PostgresPoolClient {
-  let isTimedOut = false;
+/**
+ * Wraps a connection so that it runs no statement after an outage, not even the rollback of its transaction. The server
+ * rolls back when the connection closes, and a late response could be mistaken for the result of the next statement.
+ */
+function bounded(client: PoolClient, connections: PostgresConnections): PostgresPoolClient {
+  let outage: unknown;
   return {
     query: async (text: string, parameters: readonly unknown[]) => {
-      if (isTimedOut) rethrow(new Error("the database connection was abandoned after a timeout"));
+      if (outage !== undefined) rethrow(outage);
       try {
         return await client.query(text, [...parameters]);
       } catch (error) {
-        // Errors returned by the server have a code, so an error without one means that no response arrived.
-        isTimedOut = !(error instanceof Error && "code" in error);
+        if (isOutage(error)) outage = error;
         return rethrow(error);
       }
     },
-    release: () => client.release(isTimedOut),
+    release: () => connections.release(client, outage !== undefined),
   } as unknown as PostgresPoolClient;
 }

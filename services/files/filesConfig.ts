@@ -1,6 +1,6 @@
 import * as z from "zod";
 import { CID } from "../../protocol/files/cid";
-import { httpUrl } from "../../relayer/config/configSchema";
+import { publicHttpUrl } from "../../relayer/config/configSchema";
 import type { Listening } from "../../runtime/http/listen";
 import { address } from "../../runtime/json";
 
@@ -39,7 +39,7 @@ export const filesSettings = z.strictObject({
     .optional(),
   s3: z
     .strictObject({
-      url: httpUrl,
+      url: publicHttpUrl,
       region: z.string().min(1).default("us-east-1"),
       accessKeyId: z.string().min(1),
       secretFile: z.string().min(1),

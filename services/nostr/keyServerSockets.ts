@@ -3,6 +3,7 @@ import { WebSocket } from "ws";
 import { anonymousClient } from "../../runtime/http/client";
 import { MAX_RELAY_FRAME_BYTES } from "../../sdk/nostr/relayLink";
 import type { SocketLike } from "../../sdk/transport/webSocketTransport";
+import { closeWhenMoved } from "../../runtime/http/connectionReuse";
 import { hostNameOf, type NostrRelay } from "./relay";
 
 const PING_MS = 30_000;
@@ -40,6 +41,7 @@ export function remoteSocket(url: string): SocketLike {
     socket.ping();
   }, PING_MS).unref();
   return socket
+    .on("upgrade", (handshake) => void closeWhenMoved(handshake.socket, new URL(url).hostname))
     .on("pong", () => {
       isAlive = true;
     })

@@ -8,6 +8,7 @@ import { listen } from "../../runtime/http/listen";
 import type { Started } from "../../runtime/lifecycle";
 import type { Log } from "../../runtime/log/log";
 import { VERSION_TEXT } from "../../runtime/version";
+import { databaseIdOf } from "../../runtime/sql/postgresUrl";
 import type { Layout } from "./machines";
 import type { SiteConfig } from "./siteConfig";
 
@@ -38,8 +39,7 @@ function hashOfSecret(setting: string, path: string): string {
 
 /** Identifies a database without its user and options, which may differ between machines. */
 function hashOfDatabase(store: object | undefined): string | undefined {
-  const url = store !== undefined && "postgres" in store ? URL.parse(String(store.postgres)) : null;
-  return url === null ? undefined : hashOf(url.host + url.pathname);
+  return store !== undefined && "postgres" in store ? hashOf(databaseIdOf(String(store.postgres))) : undefined;
 }
 
 /**

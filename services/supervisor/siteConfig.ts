@@ -7,7 +7,13 @@ import { secureUrl } from "../../protocol/game/manifest";
 import { floorAmount } from "../../protocol/layer2/wireFormat";
 import { chainFrom, postgresUrl, resolveConfig } from "../../relayer/app/loadConfig";
 import type { ChainConfig, RelayerConfig, RollupConfig } from "../../relayer/config/config";
-import { documentSchema, httpUrl, sequencerSchema, type ConfigFile } from "../../relayer/config/configSchema";
+import {
+  documentSchema,
+  httpUrl,
+  publicHttpUrl,
+  sequencerSchema,
+  type ConfigFile,
+} from "../../relayer/config/configSchema";
 import { readDeploymentFile, type Deployed } from "../../relayer/config/deploymentFile";
 import { RESTORE_MARKER } from "../../runtime/backup/restoreMarker";
 import type { VisitorRpcConfig } from "../../runtime/chain/endpoints/visitorRpc";
@@ -24,6 +30,7 @@ import { indexerChainOf, indexerSettings, type IndexerConfig } from "../indexer/
 import type { KeeperConfig } from "../keeper/keeperConfig";
 import { nostrSettings, type StorageConfig, type NostrConfig } from "../nostr/nostrConfig";
 import { proxySettings } from "../proxy/proxyConfig";
+import { pushHosts } from "../push/pushEndpoint";
 import type { PushConfig } from "../push/startPush";
 import { WEB_APP_DIRECTORY, webSettings, type WebConfig } from "../web/webConfig";
 import { sponsorSettings, type SponsorConfig } from "../sponsor/sponsorConfig";
@@ -93,14 +100,14 @@ const links = z.strictObject({
 export const siteChainSchema = chains.element.extend({
   title: label.optional(),
   nativeSymbol: label.optional(),
-  walletRpc: httpUrl.optional(),
+  walletRpc: publicHttpUrl.optional(),
   visitorRpcUrl: httpUrl.optional(),
   lockboxes: z.array(address).default([]),
 });
 
 const ownSequencer = sequencerSchema
   .omit({ directory: true, origin: true, wagers: true })
-  .extend({ sender: sender.unwrap(), ...listening, proxies: trustedProxies, url: httpUrl.optional() });
+  .extend({ sender: sender.unwrap(), ...listening, proxies: trustedProxies, url: publicHttpUrl.optional() });
 
 /** Schema of `site.yaml`, documented in `../config.example.yaml`. */
 export const siteSchema = z.strictObject({
@@ -125,7 +132,7 @@ export const siteSchema = z.strictObject({
   proxy: proxySettings.prefault({}),
   monitor: z.strictObject(listening).prefault({}),
   sequencer: z.union(
-    [httpUrl, ownSequencer],
+    [publicHttpUrl, ownSequencer],
     "expected an object with a sender, or the URL of another site's sequencer",
   ),
   indexer: indexerSettings.extend({ port: listening.port }).prefault({}),
@@ -134,7 +141,7 @@ export const siteSchema = z.strictObject({
   files: filesSettings.extend({ port: listening.port }).prefault({}),
   nostr: nostrSettings.extend({ port: listening.port }).prefault({}),
   identity: identitySettings.extend({ port: listening.port }).prefault({}),
-  push: z.strictObject({ port: listening.port }).prefault({}),
+  push: z.strictObject({ port: listening.port, hosts: pushHosts }).prefault({}),
   bots: botsSettings.extend({ port: listening.port }).prefault({}),
   pollMs: rollup.unwrap().shape.pollMs,
   snapshotHours: rollup.unwrap().shape.snapshotHours,
@@ -216,7 +223,8 @@ export function loadSiteConfig(path: string, env: NodeJS.ProcessEnv = {}): SiteC
   const folder = dirname(resolve(path));
   const directory = resolve(folder, file.directory);
   const chains = chainsOf(file, folder);
-  const storeAt = (key: string, url?: string) => (url === undefined ? undefined : { postgres: postgresUrl(key, url) });
+  const storeAt = (key: string, url?: string) =>
+    url === undefined ? undefined : { postgres: postgresUrl(key, url, folder) };
   const shared = storeAt("postgres", file.postgres);
   const storeOf = (name: keyof typeof SQLITE_FILES) => shared ?? { sqlite: join(directory, SQLITE_FILES[name]) };
   const place = (offset: number, given: { readonly host?: string; readonly port?: number | undefined }) => ({
@@ -280,6 +288,7 @@ export function loadSiteConfig(path: string, env: NodeJS.ProcessEnv = {}): SiteC
     origin: file.origin,
     sequencer: sequencerUrl,
     web: urlOf(file.web),
+    hosts: file.push.hosts,
     store: storeOf("push"),
     invitations: storeOf("invitations"),
   };

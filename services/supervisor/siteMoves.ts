@@ -12,6 +12,7 @@ import { PUSH_SCHEMA } from "../push/pushStore";
 import { SPONSOR_SCHEMA } from "../sponsor/sponsorTables";
 import { RUNS_SCHEMA } from "../web/daily/runStore";
 import { INVITATIONS_SCHEMA } from "../web/invitations/invitationStore";
+import { databaseIdOf } from "../../runtime/sql/postgresUrl";
 import { SQLITE_FILES, type SiteConfig } from "./siteConfig";
 
 interface SharedStore extends Pick<MovedDatabase, "schemas"> {
@@ -48,10 +49,9 @@ export function siteMoves(site: SiteConfig): readonly Move[] {
  * @throws MOVE_FAILED if the sequencer and the sponsor have the same database. Their stores have the same tables.
  */
 export function planSiteMove(site: SiteConfig): readonly Move[] {
-  const [sequencer, sponsor] = [site.sequencer, site.sponsor.relayer].map((each) => {
-    const url = each !== undefined && "postgres" in each.store ? new URL(each.store.postgres) : undefined;
-    return url && `${url.host}${url.pathname}`;
-  });
+  const [sequencer, sponsor] = [site.sequencer, site.sponsor.relayer].map((each) =>
+    each !== undefined && "postgres" in each.store ? databaseIdOf(each.store.postgres) : undefined,
+  );
   if (sequencer !== undefined && sequencer === sponsor) {
     throw moveFailed("sequencer.postgres: the sequencer needs a database of its own. Create one, and try again.");
   }

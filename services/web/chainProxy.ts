@@ -76,9 +76,10 @@ export function addChainProxy(
     const response = await httpRequest(new URL(rpcUrl), AbortSignal.timeout(TIMEOUT_MS), body).catch(lost);
     const text = await readResponseText(response, MAX_RESPONSE_BYTES).catch(lost);
     if (response.status !== 200) return fail(`HTTP status ${response.status}: ${redactor.first(text)}`);
-    return (
-      outcomesIn(redactor.whole(text), calls.length) ?? fail(`the response is not JSON-RPC: ${redactor.first(text)}`)
-    );
+    const outcomes = outcomesIn(redactor.whole(text), calls.length);
+    if (outcomes !== undefined) return outcomes;
+    response.discardConnection?.();
+    return fail(`the response is not JSON-RPC: ${redactor.first(text)}`);
   };
 
   app.post(path, async (request, reply) => {

@@ -5,6 +5,7 @@ import httpProxy, { type FastifyHttpProxyOptions } from "@fastify/http-proxy";
 import type { FastifyInstance, FastifyReply, FastifyRequest } from "fastify";
 import { TOKEN_PARAMETER } from "../../protocol/api/tokens";
 import { anonymousClient, clientOf, headersFor } from "../../runtime/http/client";
+import { limitConnectionReuse } from "../../runtime/http/connectionReuse";
 import { HttpError, sendHttpError } from "../../runtime/http/httpError";
 import { RateLimit } from "../../runtime/http/rateLimit";
 import type { Log } from "../../runtime/log/log";
@@ -81,6 +82,7 @@ export async function forward(
   upstream: string,
   { clock, log, passesToken }: ForwardOptions,
 ): Promise<void> {
+  limitConnectionReuse();
   const warnings = new RateLimit(WARNINGS_PER_SECOND, 1, clock);
   const fail = (reply: FastifyReply, fault: string): void => {
     const message = `The server behind ${prefix} ${fault}. Try again later.`;

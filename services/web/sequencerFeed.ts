@@ -1,6 +1,7 @@
 import { WebSocket } from "ws";
 import * as z from "zod";
 import { SOCKET } from "../../relayer/layer2/sequencer/api/requestMessages";
+import { closeWhenMoved } from "../../runtime/http/connectionReuse";
 
 /** The sequencer's limits on the number of topics per connection (`subscribed`) and per message (`atOnce`). */
 const TOPIC_LIMITS = { subscribed: 4_000, atOnce: 1_000 } as const;
@@ -103,6 +104,7 @@ class Connection {
     const url = new URL(SOCKET.path, this.sequencer.replace(/^http/, "ws"));
     const socket = new WebSocket(url, { maxPayload: SOCKET.maxBytes, handshakeTimeout: HANDSHAKE_MS });
     const idleTimer = setTimeout(() => socket.terminate(), IDLE_TIMEOUT_MS).unref();
+    socket.on("upgrade", (handshake) => void closeWhenMoved(handshake.socket, url.hostname));
     socket.on("open", () => {
       this.missed = new Set(this.wasLost ? this.wanted.keys() : []);
     });

@@ -6,9 +6,10 @@ import { walletSigner, type L2Signer } from "../../sdk/layer2/l2Signer";
 import { openCurrency, type Currency } from "../currency";
 import { TaskError } from "../taskError";
 import { openDeployment } from "../openDeployment";
-import { parseWhole } from "../parseValues";
+import { parseWhole, requireUrl } from "../parseValues";
 import type { CommonArgs } from "../taskParams";
 import type { Session } from "../session";
+import { publicUrlProblem } from "../../runtime/secretUrl";
 import { onLayer2 } from "./onLayer2";
 
 /** Parameters of every task that talks to a sequencer. */
@@ -113,8 +114,7 @@ export function sequencerUrl({ sequencer }: SequencerArgs): string | undefined {
   const [key, url] =
     sequencer === undefined ? ["SEQUENCER_URL", process.env.SEQUENCER_URL] : ["--sequencer", sequencer];
   if (url === undefined || url === "") return undefined;
-  if (URL.canParse(url) && /^https?:/i.test(url)) return url.replace(/\/$/, "");
-  throw new TaskError(`${key} ${url}: not a URL. Use an HTTP or HTTPS URL, such as https://layer2.example`);
+  return requireUrl(key, url, publicUrlProblem).replace(/\/$/, "");
 }
 
 /**

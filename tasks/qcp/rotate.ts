@@ -10,6 +10,7 @@ import { openDeployment } from "../openDeployment";
 import { openSession, type Session } from "../session";
 import { withCommonParams, type CommonArgs } from "../taskParams";
 import { submit } from "../transactions/submit";
+import { publicUrlProblem } from "../../runtime/secretUrl";
 
 interface RotateArgs extends CommonArgs {
   readonly peerUrls?: string;
@@ -65,7 +66,8 @@ async function rotate(session: Session, { gateway }: DeployedContracts, list?: s
   }
   const peerUrls = list.split(",").map((peerUrl) => peerUrl.trim().replace(/\/$/, ""));
   for (const peerUrl of peerUrls) {
-    if (!/^https?:\/\//.test(peerUrl)) throw new TaskError(`--peer-urls: "${peerUrl}" is not an http URL`);
+    const problem = publicUrlProblem(peerUrl);
+    if (problem !== undefined) throw new TaskError(`--peer-urls: an entry is not an http URL. ${problem}.`);
   }
   const target = { chainId: session.chainId, gateway: await gateway.getAddress() };
   const current = await gateway.currentEpoch();

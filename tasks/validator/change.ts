@@ -4,6 +4,7 @@ import { openSession } from "../session";
 import { parseUrl } from "../parseValues";
 import { withCommonParams, type CommonArgs } from "../taskParams";
 import { submit } from "../transactions/submit";
+import { publicUrlProblem } from "../../runtime/secretUrl";
 import { openRegistry } from "./registry";
 
 interface ChangeArgs extends CommonArgs {
@@ -15,7 +16,7 @@ withCommonParams(task("validator:change", "Changes your validator's public URL")
   .setAction(async (args: ChangeArgs, hre): Promise<{ readonly publicUrl: string }> => {
     const session = await openSession(hre, args);
     const { registry, address } = await openRegistry(session);
-    const publicUrl = parseUrl("public-url", args.publicUrl);
+    const publicUrl = parseUrl("public-url", args.publicUrl, publicUrlProblem);
     const { address: operator } = await session.signer();
     const registered = async (): Promise<string> => operatorView(await registry.operatorOf(operator)).publicUrl;
     const data = registry.interface.encodeFunctionData("setPublicUrl", [publicUrl]);

@@ -7,6 +7,7 @@ import { withCommonParams, type CommonArgs } from "../taskParams";
 import { submit } from "../transactions/submit";
 import { formatTime } from "../explain";
 import { coreNodeOf } from "../node/coreNode";
+import { publicUrlProblem } from "../../runtime/secretUrl";
 import { keyWithConsent, openRegistry, STATUS, STATUS_LABELS, withKeyParams, type KeyArgs } from "./registry";
 import { requireFastMachine, type SpeedArgs } from "./speedCheck";
 
@@ -60,7 +61,7 @@ export async function register(
     maxCommissionBps: parseBps("max-commission", args.maxCommission),
     maxChangeBps: parseBps("max-change", args.maxChange),
     commissionBps: parseBps("commission", args.commission),
-    publicUrl: parseUrl("public-url", args.publicUrl),
+    publicUrl: parseUrl("public-url", args.publicUrl, publicUrlProblem),
   };
   await requireFastMachine(session, args, measure);
   // Do this last, so that no BNB is staked if another argument is invalid or the machine is too slow.

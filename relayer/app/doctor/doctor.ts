@@ -2,6 +2,7 @@ import type { ChainConfig, RelayerConfig } from "../../config/config";
 import { inspectStore } from "../../store/inspectStore";
 import { ChainAccess } from "../chainAccess";
 import { contractFindings, laneFinding } from "./contractFindings";
+import { databaseFindings, databaseUrlsOf } from "./databaseFindings";
 import { diskSpaceFindings } from "./diskSpaceFindings";
 import { clockFindings, endpointFindings, withChains, type ChainUser } from "./endpointFindings";
 import { fail, find, type Finding } from "./finding";
@@ -114,6 +115,7 @@ export async function diagnose(
     ...(await keyFindings(config, keys, signal)),
     ...(await operatorFindings(config, signal)),
     await storeFinding(config),
+    ...(await databaseFindings(databaseUrlsOf(config))),
     ...(await Promise.all(diskSpaceFindings(config))),
     ...(publicUrl === undefined ? [] : [await publicUrlFinding(publicUrl, signal)]),
   ];

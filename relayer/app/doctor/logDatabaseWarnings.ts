@@ -1,5 +1,6 @@
 import { sql } from "kysely";
 import { openPostgres } from "../../../runtime/sql/postgres";
+import { parsePostgresUrl } from "../../../runtime/sql/postgresUrl";
 
 const GUIDE = "See docs/guides/operate/failover.md#prepare-the-database";
 
@@ -26,7 +27,7 @@ export async function logDatabaseWarnings(
     for (const [setting, url] of Object.entries(others)) {
       // A role is a member of itself, and a superuser counts as a member of every role.
       const shared = await sql`select from pg_roles
-        where rolname = ${roleOf(url)} and pg_has_role(oid, current_user, 'member')`.execute(db);
+        where rolname = ${parsePostgresUrl(url).user ?? ""} and pg_has_role(oid, current_user, 'member')`.execute(db);
       if (shared.rows.length > 0) problems.push(sharedRole(setting));
     }
     return problems.map((problem) => `! sequencer: ${problem} ${GUIDE}`);
@@ -49,8 +50,3 @@ function replicationProblems({ standbys, replicas }: Replication): string[] {
 const sharedRole = (setting: string): string =>
   `the database role in ${setting} can write the sequencer's log, so a flaw in a public service could cause an ` +
   "invalid batch and the loss of the bond. Give the sequencer a role and a database of its own.";
-
-function roleOf(url: string): string {
-  const { username, searchParams } = new URL(url);
-  return searchParams.get("user") ?? decodeURIComponent(username);
-}

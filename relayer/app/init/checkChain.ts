@@ -8,6 +8,7 @@ import { codeFinding } from "../doctor/contractFindings";
 import { probeOptionsOf, type ChainUser } from "../doctor/endpointFindings";
 import { providerWarnings } from "../doctor/providerWarnings";
 import { parseConfig } from "../loadConfig";
+import { httpUrlProblem } from "../../../runtime/secretUrl";
 
 /** A chain as the command line describes it. */
 export interface GivenChain {
@@ -58,8 +59,9 @@ export async function checkChain(given: GivenChain, signal: AbortSignal): Promis
 
 /** Parses a chain's entry. The user has not seen the file yet, so problems name the option instead of the setting. */
 function configOf({ entryOf, folder, rpcOption }: GivenChain, urls: readonly string[]): ChainConfig {
-  if (!urls.every((url) => httpUrl.safeParse(url).success)) {
-    throw configError([`${rpcOption}: Expected http:// or https:// URLs, separated by spaces.`]);
+  const problem = urls.map(httpUrlProblem).find((each) => each !== undefined);
+  if (problem !== undefined) {
+    throw configError([`${rpcOption}: Expected http:// or https:// URLs, separated by spaces. ${problem}.`]);
   }
   const draft = stringify({ operator: "init", chains: [entryOf(urls)] });
   try {

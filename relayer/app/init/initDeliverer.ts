@@ -50,7 +50,7 @@ export async function initDeliverer(options: DelivererOptions, signal: AbortSign
     const list = join(folder, "keys", "relayer-remote-funds.json");
     const wei = gasMoney(new ChainAccess(remote));
     await writeFundingList(list, [{ key: sender, wei }]);
-    const variables = `CUSTOM_RPC=${shellWord(remote.endpoints[0]?.url as string)} CUSTOM_CHAIN_ID=${chainId}`;
+    const variables = `CUSTOM_RPC=${shellWord(printableRpc(remote.endpoints[0]?.url as string))} CUSTOM_CHAIN_ID=${chainId}`;
     const onRemote = taskOptions({ network: "custom", deployment: options.remote });
     const isLocal = isLocalChain(chainId);
     // `--token` spares the task a search of the logs, which public endpoints reject.
@@ -111,6 +111,12 @@ function independentEndpoints(urls: readonly string[], chainId: bigint): readonl
     ]);
   }
   return endpoints;
+}
+
+/** Returns an RPC URL for a printed command, or a placeholder if the URL may contain a key. */
+function printableRpc(url: string): string {
+  const { origin, href, host } = new URL(url);
+  return href === `${origin}/` ? url : `<your RPC URL at ${host}>`;
 }
 
 /** Names an endpoint's RPC provider after its host. A node on this machine counts as the operator's own. */

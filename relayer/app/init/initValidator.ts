@@ -2,7 +2,7 @@ import { formatEther } from "ethers";
 import { NODE_STAKING } from "../../../protocol/abi/nodeStaking";
 import { nativeSymbolOf } from "../../../protocol/chains";
 import { configError } from "../../../runtime/config/settings";
-import { httpUrl } from "../../config/configSchema";
+import { publicHttpUrl } from "../../config/configSchema";
 import { keystoreVariables, shellWord, shown, startStep, taskOptions } from "./commandText";
 import type { InitOptions } from "./initOptions";
 import { gasMoney, initialize, type Initializer } from "./initialize";
@@ -16,9 +16,10 @@ export async function initValidator(
   signal: AbortSignal,
 ): Promise<readonly string[]> {
   const { publicUrl, port, config } = options;
-  if (!httpUrl.safeParse(publicUrl).success) {
+  if (!publicHttpUrl.safeParse(publicUrl).success) {
     throw configError([
-      "--public-url: Expected the http:// or https:// URL at which other relayers fetch this relayer's signatures.",
+      "--public-url: Expected the http:// or https:// URL at which other relayers fetch this relayer's signatures. " +
+        "It is published, so it must not contain a password.",
     ]);
   }
   const prepare: Initializer["prepare"] = async ({ access, contracts, keyOf }) => {

@@ -82,6 +82,7 @@ export class Endpoint {
 
   /** Records an incorrect or missing response, and pauses the endpoint after repeated failures. */
   failed(reason: string): void {
+    this.client.discardConnection();
     this.chainChecked = false;
     this.failures += 1;
     this.observe({ kind: "endpoint_failed", endpoint: this.name, reason });

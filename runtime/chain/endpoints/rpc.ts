@@ -1,7 +1,8 @@
 import { isHexBytes } from "../../../protocol/hex";
-import { ResponseTooLargeError, readResponseText, httpRequest } from "../../http/httpRequest";
+import { ResponseTooLargeError, readResponseText, httpRequest, type TlsCredentials } from "../../http/httpRequest";
 import { ContractRevert, RelayerError } from "../../errors";
 import { TimedOut, within } from "../../async/abort";
+import { httpUrlProblem } from "../../secretUrl";
 import { EndpointRedactor } from "./endpointRedactor";
 import { fields } from "./quantity";
 
@@ -61,6 +62,13 @@ function revertData(error: RpcError, [call]: readonly unknown[]): string | undef
   return hasGasLimit && OUT_OF_GAS.test(error.message) ? "0x" : undefined;
 }
 
+/** The error codes for an unknown method, invalid parameters and a rate limit. */
+const CALLER_CODES = [-32_601, -32_602, 429];
+
+/** False if the request itself caused an error. Nodes report outages, such as a lost database, under all other codes. */
+const mayBeOutage = (error: unknown): boolean =>
+  !(error instanceof ContractRevert || (error instanceof RpcError && CALLER_CODES.includes(error.code)));
+
 /** Error types that are rethrown unchanged. Any other error means that the endpoint did not respond. */
 const RESPONSE_ERRORS = [RpcError, RelayerError, ContractRevert, ResponseTooLargeError] as const;
 
@@ -69,17 +77,20 @@ export class RpcClient {
   readonly name: string;
   private readonly url: URL;
   private readonly redactor: EndpointRedactor;
+  readonly #tls: TlsCredentials | undefined;
   private nextId = 1;
+  private discardLatest: (() => void) | undefined;
 
   constructor(
     url: string,
     private readonly timeoutMs: number,
+    tls?: TlsCredentials,
   ) {
-    if (!URL.canParse(url) || !/^https?:/i.test(url)) {
-      throw new RelayerError("CONFIG_INVALID", "An RPC URL is invalid. It must be an HTTP or HTTPS URL.");
-    }
+    const problem = httpUrlProblem(url);
+    if (problem !== undefined) throw new RelayerError("CONFIG_INVALID", `An RPC URL is invalid. ${problem}.`);
     this.name = redactUrl(url);
     this.url = new URL(url);
+    this.#tls = tls;
     this.redactor = new EndpointRedactor(url);
   }
 
@@ -100,14 +111,27 @@ export class RpcClient {
     const id = this.nextId++;
     try {
       return await within(this.timeoutMs, signal, async (limited) => {
-        const response = await httpRequest(this.url, limited, JSON.stringify({ jsonrpc: "2.0", id, method, params }));
-        return this.result({ id, method, params }, response.status, await readResponseText(response, maxBytes));
+        const body = JSON.stringify({ jsonrpc: "2.0", id, method, params });
+        const response = await httpRequest(this.url, limited, body, this.#tls);
+        const text = await readResponseText(response, maxBytes);
+        this.discardLatest = response.discardConnection;
+        try {
+          return this.result({ id, method, params }, response.status, text);
+        } catch (error) {
+          if (mayBeOutage(error)) this.discardConnection();
+          throw error;
+        }
       });
     } catch (error) {
       if (signal.aborted) throw signal.reason;
       if (RESPONSE_ERRORS.some((kind) => error instanceof kind)) throw error;
       throw this.unavailable(method, this.explain(error), error instanceof TimedOut ? "timeout" : undefined);
     }
+  }
+
+  /** Ends the reuse of the connection that delivered the latest response, because that response was wrong. */
+  discardConnection(): void {
+    this.discardLatest?.();
   }
 
   private result(

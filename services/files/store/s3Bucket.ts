@@ -1,6 +1,7 @@
 import { createHash } from "node:crypto";
 import { AwsClient } from "aws4fetch";
 import { HttpError, type ErrorLog } from "../../../runtime/http/httpError";
+import { limitConnectionReuse } from "../../../runtime/http/connectionReuse";
 import type { Bucket, StoredObject } from "./bucket";
 
 const REQUEST_MS = 20_000;
@@ -25,6 +26,7 @@ const element = (xml: string, name: string): string | undefined =>
 
 /** Opens a bucket of an S3-compatible store, which several processes may share. Its functions throw STORE_UNAVAILABLE. */
 export function s3Bucket({ url, ...credentials }: S3Settings, log: ErrorLog): Bucket {
+  limitConnectionReuse();
   const client = new AwsClient({ ...credentials, service: "s3", retries: RETRIES });
   const base = url.replace(/\/+$/, "");
   /** Sends a signed request to the object store. Resolves to undefined if the object does not exist. */

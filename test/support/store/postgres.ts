@@ -1,5 +1,5 @@
 import { execFile } from "node:child_process";
-import { chownSync, cpSync, existsSync, readdirSync, statSync } from "node:fs";
+import { chownSync, cpSync, existsSync, readdirSync, statSync, writeFileSync } from "node:fs";
 import { chmod, mkdtemp, rm } from "node:fs/promises";
 import { createRequire } from "node:module";
 import { tmpdir } from "node:os";
@@ -14,6 +14,8 @@ const IS_ROOT = process.getuid?.() === 0;
 
 /** A PostgreSQL server process of this test run. */
 export interface LocalPostgres {
+  /** The URL of the database `postgres`, which every server has. */
+  readonly url: string;
   /** Creates an empty database and returns its URL. */
   createDatabase(name: string): Promise<string>;
   /** Stops the server, runs `meanwhile`, and restarts it with all committed data. */
@@ -85,8 +87,18 @@ function copyCluster(from: string, to: string): void {
   }
 }
 
-/** Starts a server with an empty cluster of its own. */
-export async function startPostgres(): Promise<LocalPostgres> {
+/** Writes a file that only the owner of its folder can read. */
+function addFile(path: string, content: string): void {
+  const { uid, gid } = statSync(dirname(path));
+  writeFileSync(path, content, { mode: 0o600 });
+  if (IS_ROOT) chownSync(path, uid, gid);
+}
+
+/**
+ * Starts a server with an empty cluster of its own.
+ * @param files Contents of files in the data folder by name, such as `postgresql.auto.conf` and `server.crt`.
+ */
+export async function startPostgres(files: Readonly<Record<string, string>> = {}): Promise<LocalPostgres> {
   const directory = await mkdtemp(join(tmpdir(), "relayer-postgres-"));
   const port = await freePort();
   const output: string[] = [];
@@ -94,12 +106,14 @@ export async function startPostgres(): Promise<LocalPostgres> {
   try {
     template ??= createTemplate(output);
     copyCluster(await template, join(directory, "data"));
+    for (const [name, content] of Object.entries(files)) addFile(join(directory, "data", name), content);
     await server.start();
   } catch (error) {
     throw new Error(`PostgreSQL did not start: ${output.slice(-20).join("")}`, { cause: error });
   }
   const urlOf = (name: string): string => `postgres://relayer:relayer@127.0.0.1:${port}/${name}`;
   return {
+    url: urlOf("postgres"),
     async createDatabase(name) {
       const client = new Client(urlOf("postgres"));
       await client.connect();

@@ -1,8 +1,9 @@
-import { Pool, type PoolClient, type QueryResultRow } from "pg";
+import type { PoolClient, QueryResultRow } from "pg";
 import { TimedOut, orAborted, within } from "../../../../../runtime/async/abort";
 import { insist, type RetryOptions } from "../../../../../runtime/async/loop";
 import { RelayerError, describeError } from "../../../../../runtime/errors";
 import { systemClock } from "../../../../../runtime/systemClock";
+import { PostgresConnections } from "../../../../../runtime/sql/postgresConnections";
 
 /** One connection each for frames, the lease, checkpoints and loans, so that none of them waits for another. */
 const CONNECTIONS = 4;
@@ -18,10 +19,16 @@ const MAX_BACKOFF_MS = 500;
  * server's warnings.
  */
 export class LogDatabase {
-  private pool: Pool;
+  private readonly pool: PostgresConnections;
 
-  constructor(private readonly url: string) {
-    this.pool = this.newPool();
+  constructor(url: string) {
+    this.pool = new PostgresConnections(url, {
+      max: CONNECTIONS,
+      connectionTimeoutMillis: TIMEOUT_MS,
+      applicationName: "sequencer log",
+      // A broken connection is discarded, and the statement that it was running reports the error.
+      onError: () => undefined,
+    });
   }
 
   /**
@@ -53,7 +60,7 @@ export class LogDatabase {
 
   /** Closes the connections in the background, because a server that is cut off never confirms that. */
   close(): void {
-    this.pool.end().catch(() => undefined);
+    this.pool.close().catch(() => undefined);
   }
 
   private async once<Row extends QueryResultRow>(
@@ -85,39 +92,19 @@ export class LogDatabase {
       isBroken = false;
       if (warning !== undefined) throw new Error(warning);
       return rows;
-    } catch (error) {
-      // The other connections probably lead to the same dead server, and each would cost another timeout.
-      if (error instanceof TimedOut && pool === this.pool && !pool.ending) {
-        this.close();
-        this.pool = this.newPool();
-      }
-      throw error;
     } finally {
-      client.off("notice", onNotice).release(isBroken);
+      pool.release(client.off("notice", onNotice), isBroken);
     }
-  }
-
-  private newPool(): Pool {
-    const pool = new Pool({
-      connectionString: this.url,
-      max: CONNECTIONS,
-      connectionTimeoutMillis: TIMEOUT_MS,
-      keepAlive: true,
-      application_name: "sequencer log",
-    });
-    // A broken connection is discarded, and the statement that it was running reports the error.
-    pool.on("error", () => undefined).on("connect", (client) => client.on("error", () => undefined));
-    return pool;
   }
 }
 
-async function connect(pool: Pool, signal: AbortSignal): Promise<PoolClient> {
+async function connect(pool: PostgresConnections, signal: AbortSignal): Promise<PoolClient> {
   signal.throwIfAborted();
   const connecting = pool.connect();
   try {
     return await orAborted(connecting, signal);
   } catch (error) {
-    connecting.then((client) => client.release()).catch(() => undefined);
+    connecting.then((client) => pool.release(client, false)).catch(() => undefined);
     throw error;
   }
 }
