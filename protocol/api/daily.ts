@@ -8,8 +8,10 @@ export interface DailyScore {
   /** The player's address, in lower case. */
   readonly owner: string;
   readonly score: number;
-  /** One more than the number of players with a higher score. */
+  /** One more than the number of listed players with a higher score. */
   readonly rank: number;
+  /** True if the run has no place, because it repeats an earlier run or its IP address has too many better ones. */
+  readonly isUnlisted?: boolean;
 }
 
 /** The response to `GET /daily/:game`, and to a submission. */
@@ -21,7 +23,9 @@ export interface Leaderboard {
   readonly seed?: string | undefined;
   /** The number of players who have a score. */
   readonly players: number;
-  /** The best scores. Of equal scores, the one that was submitted first comes first. */
+  /** The number of those players whose run has no place. It is absent if there are none. */
+  readonly unlisted?: number;
+  /** The best listed scores. Of equal scores, the one that was submitted first comes first. */
   readonly top: readonly DailyScore[];
   /** The requested player's score, if they have one. */
   readonly own?: DailyScore | undefined;

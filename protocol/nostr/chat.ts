@@ -7,12 +7,13 @@ import { tagOf, type NostrEvent } from "./nostr";
  */
 
 /**
- * The Nostr event kinds that chat uses. One is the NIP-01 profile, three come from NIP-17 (private messages) and two
+ * The Nostr event kinds that chat uses. One is the NIP-01 profile, four come from NIP-17 (private messages) and two
  * from NIP-51 (lists). `table` is an ephemeral kind for chat messages at a game table.
  */
 export const CHAT_KINDS = {
   profile: 0,
   message: 14,
+  file: 15,
   wrap: 1_059,
   relays: 10_050,
   blocked: 10_000,
@@ -26,8 +27,8 @@ export const CHAT_LIMITS = {
   profileBytes: 2_048,
   teamBytes: 4_096,
   /**
-   * The maximum message length, in UTF-16 code units. A message of this length in any writing system still fits in one
-   * frame after NIP-17 gift wrapping.
+   * The maximum length of a message to send, in UTF-16 code units. A message of this length in any writing system still
+   * fits in one frame after NIP-17 gift wrapping.
    */
   text: 1_000,
   perMinute: 30,

@@ -115,7 +115,12 @@ function send(
     const sent = request(url, { agent, signal, headers, ...tls, ...route, ...post }, (response) => {
       const body = response.headers["content-encoding"] === "gzip" ? decompressed(response) : response;
       const { socket, statusCode = 0 } = response;
-      resolve({ status: statusCode, body, discardConnection: () => discardConnection(agent, socket) });
+      resolve({
+        status: statusCode,
+        headers: response.headers,
+        body,
+        discardConnection: () => discardConnection(agent, socket),
+      });
     });
     sent.on("error", reject);
     // A response that switches protocols closes the request without an error.

@@ -7,9 +7,6 @@ import { EMPTY_BLOB, withSidecar } from "./sidecar";
 import { versionedHash } from "../../protocol/layer2/batches/versionedHash";
 import type { TransactionAttempt, TransactionRow } from "./transactionStore";
 
-/** Gas of a transaction that only uses up its nonce. */
-export const NOOP_GAS = 21_000n;
-
 /** The key of one account. It is either local, such as an ethers `Wallet`, or held by a remote signer. */
 export type TransactionSigner =
   | { readonly address: string; readonly signingKey: Pick<SigningKey, "sign"> }
@@ -24,7 +21,7 @@ type Call = Pick<
 
 /**
  * Signs a stored transaction's call, or a no-op in its place, as an EIP-155 or EIP-1559 transaction. If the fees
- * include a blob gas price, it is signed as an EIP-4844 transaction.
+ * include a blob gas price, it is signed as an EIP-4844 transaction. Both kinds get the gas limit of `row`.
  */
 export async function signAttempt(
   signer: TransactionSigner,
@@ -34,8 +31,8 @@ export async function signAttempt(
   signal: AbortSignal,
 ): Promise<string> {
   const { maxFeePerGas, maxPriorityFeePerGas, maxFeePerBlobGas } = fees;
-  const { chainId, nonce } = row;
-  const { gasLimit, to, data } = kind === "call" ? row : { gasLimit: NOOP_GAS, to: row.sender, data: "0x" };
+  const { chainId, nonce, gasLimit } = row;
+  const { to, data } = kind === "call" ? row : { to: row.sender, data: "0x" };
   const blobs = maxFeePerBlobGas === undefined ? [] : carriedBy(row, kind);
   const transaction: UnsignedTransaction = {
     type: maxFeePerBlobGas !== undefined ? 3 : fees.legacy ? 0 : 2,

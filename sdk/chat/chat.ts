@@ -51,6 +51,8 @@ export class Chat {
    */
   state: "connecting" | "unbound" | "ready" = "connecting";
   hasEarlier = true;
+  /** The IDs of the gift wraps that could not be decrypted or were invalid. Their senders are unknown. */
+  readonly unreadable = new Set<string>();
   /**
    * The account address for each chat key, as proven by the key's profile. The value is `undefined` for a key that has
    * no valid profile.
@@ -342,6 +344,7 @@ export class Chat {
 
   private keep(found: Found): Message | undefined {
     const message = openMessage(found, this.options.secret, this.key);
+    if (message === undefined && this.unreadable.size < MAX_MESSAGES) this.unreadable.add(found.event.id);
     // A message that is delivered again in a new gift wrap keeps its original position.
     if (message === undefined || message.number > (this.messages.get(message.id)?.number ?? NEWEST)) return undefined;
     this.messages.set(message.id, message);

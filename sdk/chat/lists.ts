@@ -3,6 +3,7 @@ import { finalizeEvent, getPublicKey, verifyEvent } from "nostr-tools/pure";
 import * as z from "zod/mini";
 import { CHAT_KINDS, CHAT_LIMITS, FRIENDS, TEAM_SLOTS, friendMark, isTeam, valuesOf } from "../../protocol/nostr/chat";
 import { hex32, parseJson, tagOf, type NostrEvent } from "../../protocol/nostr/nostr";
+import { shorten } from "../../protocol/shorten";
 import { ChatError } from "./chatError";
 
 export const MAX_TEAM_NAME_LENGTH = 40;
@@ -68,11 +69,10 @@ export class Lists {
     }
     const { pubkey: creator, tags } = event;
     const [, , , sealed = ""] = tags.find(([tag, key]) => tag === "p" && key === this.key) ?? [];
-    const name = this.open(creator, sealed);
+    const name = shorten(this.open(creator, sealed), MAX_TEAM_NAME_LENGTH);
     const members = keysIn(tags);
     const nonce = tagOf(event, "nonce") ?? "";
-    const fits =
-      members.length <= CHAT_LIMITS.members && name.length <= MAX_TEAM_NAME_LENGTH && /^[0-9a-f]{8}$/.test(nonce);
+    const fits = members.length <= CHAT_LIMITS.members && /^[0-9a-f]{8}$/.test(nonce);
     if (name !== "" && fits) this.teamsBySlot.set(place, { id: `${creator}-${nonce}`, creator, name, members });
     else this.teamsBySlot.delete(place);
   }

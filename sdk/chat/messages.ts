@@ -1,6 +1,6 @@
 import { createRumor, createSeal, createWrap, unwrapEvent } from "nostr-tools/nip59";
 import { getEventHash } from "nostr-tools/pure";
-import { CHAT_KINDS, CHAT_LIMITS, valuesOf } from "../../protocol/nostr/chat";
+import { CHAT_KINDS, valuesOf } from "../../protocol/nostr/chat";
 import type { NostrEvent } from "../../protocol/nostr/nostr";
 import type { Found } from "./chatLink";
 import { keysIn } from "./lists";
@@ -20,7 +20,14 @@ export interface Message {
   readonly from: string;
   /** The other user's chat key for a direct message, or the team's ID for a team message. */
   readonly conversation: string;
+  /** The whole text. A message from another Nostr app can be longer than `CHAT_LIMITS.text`. */
   readonly text: string;
+  /**
+   * Set if the message has content that `text` does not include, which an app must tell its user:
+   * - `file`: a picture or another file.
+   * - `other`: any other kind of event, such as a reaction.
+   */
+  readonly omitted: "file" | "other" | undefined;
   /**
    * True if the message is also addressed to people outside this conversation. Other Nostr apps send such group messages
    * (NIP-17). It is always false in a team.
@@ -46,7 +53,7 @@ export function wrapper(secret: Uint8Array, content: string, tags: string[][]): 
 
 /**
  * Decrypts a gift-wrapped message (NIP-17) that is addressed to `key`. Returns `undefined` if the event is forged, is
- * malformed or does not contain a chat message.
+ * malformed or cannot be decrypted.
  */
 export function openMessage({ event, number }: Found, secret: Uint8Array, key: string): Message | undefined {
   try {
@@ -59,16 +66,20 @@ export function openMessage({ event, number }: Found, secret: Uint8Array, key: s
     const [team] = valuesOf(tags, "team");
     const [purpose] = valuesOf(tags, "purpose");
     const conversation = team ?? (from === key ? readers[0] : from);
-    if (kind !== CHAT_KINDS.message || conversation === undefined) return undefined;
+    if (conversation === undefined) return undefined;
     if (from !== key && !readers.includes(key)) return undefined;
     // A team ID must never look like a key, or an attacker could insert messages into a conversation with a friend.
     if (team !== undefined && !/^[0-9a-f]{64}-[0-9a-f]{8}$/.test(team)) return undefined;
+    const isText = kind === CHAT_KINDS.message;
+    // An `imeta` tag describes a file that is attached to a text (NIP-92).
+    const hasFile = kind === CHAT_KINDS.file || valuesOf(tags, "imeta").length > 0;
     return {
       id,
       number,
       from,
       conversation,
-      text: content.slice(0, CHAT_LIMITS.text),
+      text: isText ? content : "",
+      omitted: hasFile ? "file" : isText ? undefined : "other",
       hasOtherRecipients: team === undefined && readers.some((reader) => reader !== key && reader !== conversation),
       time: Math.min(Math.max(0, Math.floor(created_at)), LAST_SECOND),
       purpose: purpose === "request" || (purpose === "dismissal" && from === key) ? purpose : "text",

@@ -1,5 +1,6 @@
 import * as z from "zod/mini";
 import { MAX_CHAT_LENGTH, parseJson } from "../../protocol/nostr/nostr";
+import { shorten } from "../../protocol/shorten";
 import type { Chat } from "./chat";
 import { ChatError } from "./chatError";
 
@@ -17,11 +18,12 @@ const frameSchema = z.object({
   time: z.number(),
   allows: z.boolean(),
   asks: z.optional(z.boolean()),
-  phrase: z.optional(z.enum(PHRASES)),
-  text: z.optional(z.string().check(z.maxLength(MAX_CHAT_LENGTH))),
+  phrase: z.optional(z.string()),
+  text: z.optional(z.string()),
 });
-type Said = Pick<z.output<typeof frameSchema>, "phrase" | "text" | "asks">;
+type Said = Pick<z.output<typeof frameSchema>, "text" | "asks"> & { readonly phrase?: Phrase | undefined };
 
+/** A line of the chat. It has neither a phrase nor a text if the sender used a phrase that this version lacks. */
 export interface Line extends Said {
   readonly account: string;
 }
@@ -100,8 +102,10 @@ export class TableTalk {
     neighbour.allows = frame.allows;
     neighbour.time = frame.time;
     const { phrase, text } = frame;
-    if (phrase !== undefined) this.add({ account: neighbour.account, phrase });
-    else if (text !== undefined && this.takesText(from)) this.add({ account: neighbour.account, text });
+    if (phrase !== undefined)
+      this.add({ account: neighbour.account, phrase: PHRASES.find((known) => known === phrase) });
+    else if (text !== undefined && this.takesText(from))
+      this.add({ account: neighbour.account, text: shorten(text, MAX_CHAT_LENGTH) });
     else this.onChange();
     if (frame.asks) await this.send([from], {});
   }

@@ -3,6 +3,7 @@ import { KINDS, MAX_CHAT_LENGTH, MAX_POSE, SIGHT, VOUCHER_SECONDS } from "../../
 import { keyResponseSchema, cardSchema, parseJson, tagOf, visitData } from "../../protocol/nostr/nostr";
 import type { KeyResponse, NostrEvent, Pose, Question, Voucher } from "../../protocol/nostr/nostr";
 import type { Lock } from "../../protocol/files/scene";
+import { shorten } from "../../protocol/shorten";
 import { headerOf } from "./lock";
 import { RelayError } from "./relayError";
 import { relayInfo } from "./relayInfo";
@@ -196,7 +197,7 @@ export class Visit {
       return this.questions.get(event.pubkey + tagOf(event, "e"))?.(parseJson(keyResponseSchema, text));
     }
     this.heard.set(event.pubkey, Number(tagOf(event, "n")));
-    if (text.length <= MAX_CHAT_LENGTH) this.handlers.onChat(event.pubkey, text);
+    this.handlers.onChat(event.pubkey, shorten(text, MAX_CHAT_LENGTH));
   }
 
   /** Sends a request to a key server through the Nostr relay. Returns the response, or `undefined` if none arrives. */

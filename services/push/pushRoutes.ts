@@ -9,9 +9,8 @@ import { HttpError, parseRequest } from "../../runtime/http/httpError";
 import type { Clock } from "../../runtime/ports";
 import { nodeSignatures } from "../../sdk/keys/nativeSignatures";
 import type { SequencerApi } from "../../sdk/layer2/sequencerApi";
-import { isPushEndpoint } from "./pushEndpoint";
-import type { Holder } from "./pushSender";
-import type { PushStore } from "./pushStore";
+import { findPushHost, parseEndpoint } from "./pushEndpoint";
+import type { Holder, SenderDeps } from "./pushSender";
 import type { TurnWatcher } from "./turnWatcher";
 
 const SIGNATURES = nodeSignatures();
@@ -32,7 +31,7 @@ const leaf = z
   .int()
   .min(1)
   .max(2 ** 32 - 1);
-const endpoint = z.string().refine(isPushEndpoint, "expected the push service of Chrome, Firefox, Safari or Edge");
+const endpoint = z.string().refine(parseEndpoint, "expected an HTTPS URL of a domain, without a port or a user");
 const subscriptionRequest = z.object({
   subscription: z.object({
     endpoint,
@@ -46,8 +45,7 @@ const subscriptionRequest = z.object({
   signature: z.string().regex(/^0x[0-9a-f]{128}$/, "expected 64 bytes in hex"),
 });
 
-interface RouteDeps {
-  readonly store: PushStore;
+interface RouteDeps extends Pick<SenderDeps, "store" | "hosts" | "metrics" | "log"> {
   readonly turns: Pick<TurnWatcher, "watch">;
   readonly clock: Pick<Clock, "now" | "monotonic">;
   /** Returns a sequencer client whose requests count against the limits of `client`. */
@@ -55,7 +53,8 @@ interface RouteDeps {
 }
 
 /** Adds the routes under `PUSH_PATH`. They are specified in `docs/specification/services/push.md`. */
-export function addPushRoutes(app: FastifyInstance, { store, turns, clock, apiFor }: RouteDeps): void {
+export function addPushRoutes(app: FastifyInstance, deps: RouteDeps): void {
+  const { store, hosts, metrics, log, turns, clock, apiFor } = deps;
   const rate = new ClientRateLimit(RATE, clock);
   const now = (): number => Math.floor(clock.now() / 1_000);
   function admit(request: FastifyRequest): Client {
@@ -82,6 +81,13 @@ export function addPushRoutes(app: FastifyInstance, { store, turns, clock, apiFo
     );
     if (holder === undefined || key === undefined) {
       throw new HttpError(400, "FORGED", "The signer is not one of this account's session keys for all games.");
+    }
+    // This check comes last, so that only players can write to the log and raise the alert.
+    if (findPushHost(hosts, given.subscription.endpoint) === undefined) {
+      metrics.reportUnlisted(given.subscription.endpoint, log);
+      const { host } = new URL(given.subscription.endpoint);
+      const message = `This site does not send notifications to ${host}. Its operator can add that host to push.hosts.`;
+      throw new HttpError(400, "PUSH_HOST_UNLISTED", message);
     }
     await store.subscribe(
       { owner: holder.owner, account: given.account, signer: key.address },

@@ -2,11 +2,13 @@ import { hash } from "node:crypto";
 import { generateRequestDetails } from "web-push";
 import type { PushMessage, PushTarget } from "../../protocol/api/push";
 import { within } from "../../runtime/async/abort";
+import { EndpointRedactor } from "../../runtime/chain/endpoints/endpointRedactor";
 import { describeError } from "../../runtime/errors";
 import { publicRequest, type HttpResponse, type Upload } from "../../runtime/http/httpRequest";
 import type { Log } from "../../runtime/log/log";
 import type { Clock } from "../../runtime/ports";
-import { isPushEndpoint } from "./pushEndpoint";
+import { findPushHost } from "./pushEndpoint";
+import type { PushMetrics } from "./pushMetrics";
 import type { PushStore, Subscriber } from "./pushStore";
 
 const TIMEOUT_MS = 10_000;
@@ -16,6 +18,10 @@ const GONE = [404, 410];
 const REMEMBER_SECONDS = 2 * 86_400;
 /** Maximum length of a topic (RFC 8030, section 5.4). */
 const TOPIC_LENGTH = 32;
+/** Number of characters after which the body of a rejection is no longer read. */
+const MAX_BODY_LENGTH = 4_096;
+/** Matches anything as long as a key or a token, because a push service may repeat the request's credentials. */
+const TOKEN = /[\w%+/=-]{32,}/g;
 
 export interface Notification {
   /** Identifies the occasion. Each occasion is sent at most once, however many processes report it. */
@@ -39,6 +45,9 @@ export interface SenderDeps {
   readonly api: { account(index: number): Promise<Holder | undefined> };
   /** The site's origin, which push services use to contact its operator. */
   readonly subject: string;
+  /** The `push.hosts` setting. */
+  readonly hosts: readonly string[];
+  readonly metrics: PushMetrics;
   readonly clock: Pick<Clock, "now">;
   readonly log: Log;
   readonly request?: ((url: URL, signal: AbortSignal, upload: Upload) => Promise<HttpResponse>) | undefined;
@@ -46,7 +55,7 @@ export interface SenderDeps {
 
 /**
  * Encrypts a message (RFC 8291) and sends it to each of an owner's devices. Delivery is not guaranteed. A failure is
- * logged and not retried, because nothing in a game depends on a notification.
+ * logged, counted and not retried, because nothing in a game depends on a notification.
  */
 export async function sendNotification(
   deps: SenderDeps,
@@ -66,9 +75,7 @@ export async function sendNotification(
       if (!holders.has(account)) holders.set(account, api.account(account));
       // The subscription is not deleted, because the browser may just have renewed it with a new key.
       if (!isStillAuthorized(subscription, await holders.get(account))) return;
-      const status = isPushEndpoint(target.endpoint) ? await post(deps, target, notification, signal) : undefined;
-      if (status === undefined || GONE.includes(status)) await store.unsubscribe(target.endpoint);
-      else if (status >= 300) log.warn({ host, status }, "a push service rejected a notification");
+      await deliver(deps, target, notification, signal);
     } catch (error) {
       log.warn({ host, reason: describeError(error) }, "failed to send a notification");
     }
@@ -82,12 +89,37 @@ function isStillAuthorized({ owner, signer }: Subscriber, holder: Holder | undef
   return holder.keys.some(({ address, gameId }) => address === signer && gameId === 0n);
 }
 
+async function deliver(
+  deps: SenderDeps,
+  target: PushTarget,
+  notification: Notification,
+  signal: AbortSignal,
+): Promise<void> {
+  const { store, hosts, metrics, log } = deps;
+  const entry = findPushHost(hosts, target.endpoint);
+  if (entry === undefined) {
+    metrics.reportUnlisted(target.endpoint, log);
+    return store.unsubscribe(target.endpoint);
+  }
+  const { status, reason } = await post(deps, target, notification, signal).catch((error: unknown) => {
+    metrics.count(entry, "failed");
+    throw error;
+  });
+  if (status < 300) return metrics.count(entry, "sent");
+  if (GONE.includes(status)) {
+    metrics.count(entry, "gone");
+    return store.unsubscribe(target.endpoint);
+  }
+  metrics.count(entry, "failed");
+  log.warn({ host: new URL(target.endpoint).host, status, reason }, "a push service rejected a notification");
+}
+
 async function post(
   { store, subject, request = publicRequest }: SenderDeps,
   target: PushTarget,
   { message, seconds }: Notification,
   signal: AbortSignal,
-): Promise<number> {
+): Promise<{ readonly status: number; readonly reason: string }> {
   const payload = JSON.stringify(message);
   // A later message with the same topic replaces one that is still waiting for the device. The topic is not encrypted.
   const topic = hash("sha256", target.keys.auth + payload, "base64url").slice(0, TOPIC_LENGTH);
@@ -95,8 +127,25 @@ async function post(
   // The library's own sender is not used, because it connects to any address and buffers responses of any size.
   const upload = generateRequestDetails(target, payload, options);
   return within(TIMEOUT_MS, signal, async (timed) => {
-    const { status, body } = await request(new URL(target.endpoint), timed, upload);
-    body.destroy();
-    return status;
+    const response = await request(new URL(target.endpoint), timed, upload);
+    const reason = response.status < 300 ? "" : await reasonOf(response, target.endpoint);
+    response.body.destroy();
+    return { status: response.status, reason };
   });
+}
+
+/** Returns the start of a rejection's reason in one line, without the endpoint or any credentials. */
+async function reasonOf({ headers, body }: HttpResponse, endpoint: string): Promise<string> {
+  // Microsoft's service gives its reason in a header.
+  let text = `${headers?.["x-wns-error-description"] ?? ""} `;
+  try {
+    for await (const chunk of body) {
+      text += `${chunk}`;
+      if (text.length > MAX_BODY_LENGTH) break;
+    }
+  } catch {
+    // The status still counts if the body breaks off.
+  }
+  const redactor = new EndpointRedactor(endpoint);
+  return redactor.first(redactor.whole(text).replace(TOKEN, "…"));
 }

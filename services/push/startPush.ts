@@ -21,6 +21,7 @@ import { ask, type ServerError } from "../../sdk/site/server";
 import { INVITATIONS_SCHEMA, type InvitationTables } from "../web/invitations/invitationStore";
 import { SequencerFeed } from "../web/sequencerFeed";
 import { invitationCalls } from "./invitationCalls";
+import { PushMetrics } from "./pushMetrics";
 import { addPushRoutes } from "./pushRoutes";
 import { sendNotification, type Notification, type SenderDeps } from "./pushSender";
 import { PushStore, type PushTables } from "./pushStore";
@@ -40,6 +41,8 @@ export interface PushConfig extends Listening {
   readonly store: StoreLocation;
   /** The web server's database of invitations. */
   readonly invitations: StoreLocation;
+  /** The push services to which notifications may be sent. See `findPushHost`. */
+  readonly hosts: readonly string[];
   /** The origin at which players reach the web app. */
   readonly origin: string | undefined;
   /** URLs of the sequencer and of the site's web server. */
@@ -73,16 +76,19 @@ export async function startPush(
     // Push services accept only an HTTPS origin as the contact.
     const subject = config.origin?.startsWith("https:") ? config.origin : "https://site.invalid";
     const api = new SequencerApi(config.sequencer, fetch);
+    const { hosts } = config;
+    const metrics = new PushMetrics(hosts);
+    const sender = { store, api, subject, hosts, metrics, clock, log, request };
     const notify = (notification: Notification): void =>
-      void sendNotification({ store, api, subject, clock, log, request }, notification, closing.signal).catch(onError);
+      void sendNotification(sender, notification, closing.signal).catch(onError);
     const turns = new TurnWatcher({ store, api, clock, log, notify, rulesOf: rulesAt(config.web) });
     const feed = new SequencerFeed(config.sequencer, turns.topics, (...change) => turns.changed(...change));
     closables.unshift({ name: "feed", close: async () => feed.close() });
     // The sequencer may be another operator's, so it never receives a client's token.
     const apiFor = ({ ip }: Client) => new SequencerApi(config.sequencer, fetchFor(anonymousClient(ip)));
-    serveMetrics(app);
+    serveMetrics(app, metrics.registry);
     app.get("/health", async () => ({ alive: true }));
-    addPushRoutes(app, { store, turns, clock, apiFor });
+    addPushRoutes(app, { store, hosts, metrics, log, turns, clock, apiFor });
     const every =
       (milliseconds: number, step: () => Promise<void>): Work =>
       (signal) =>

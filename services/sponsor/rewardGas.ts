@@ -11,8 +11,8 @@ import type { SponsorDeps } from "./sponsorDeps";
  * the gas price has risen by half in the meantime.
  */
 const DEPOSIT_GAS = 750_000n;
-/** Highest gas estimate for the payment itself. The cap is needed because an account can have code (EIP-7702). */
-const PAYMENT_GAS = 50_000n;
+/** Most gas that the payment may need beyond that of a plain payment, because an account can have code (EIP-7702). */
+const RECIPIENT_CODE_GAS = 29_000n;
 /** Time for which requests share the result of reading the deposit fee. */
 const FEE_CACHE_MS = 60_000;
 
@@ -31,7 +31,7 @@ export class RewardGas {
   /** Returns what `give` costs at current prices, in wei, for a player who has no BNB. */
   async maxCost(signal: AbortSignal): Promise<bigint> {
     const fee = await this.fees.get("deposit", () => this.depositFee(signal));
-    return fee + (await this.deps.account.costOf(DEPOSIT_GAS + PAYMENT_GAS, signal));
+    return fee + (await this.deps.account.costOf(DEPOSIT_GAS + (await this.maxPaymentGas(signal)), signal));
   }
 
   /**
@@ -45,15 +45,20 @@ export class RewardGas {
       const fee = await this.depositFee(signal);
       const value = fee + (await account.costOf(DEPOSIT_GAS, signal)) - (await account.balanceOf(owner, signal));
       if (value <= 0n) return true;
-      const cost = value + (await account.costOf(PAYMENT_GAS, signal));
+      const maxGas = await this.maxPaymentGas(signal);
+      const cost = value + (await account.costOf(maxGas, signal));
       if ((await budget.left("quests")) < cost) return false;
-      const call = { to: owner, data: "0x", value, maxGas: PAYMENT_GAS };
+      const call = { to: owner, data: "0x", value, maxGas };
       const sent = await account.send(`reward gas ${quest} ${owner}`, call, signal);
       if (typeof sent === "string") return sent !== UNAFFORDABLE;
       if (!sent.known) await budget.spend("quests", EVERYBODY, cost);
       if (!sent.known && succeeded(sent)) log.info({ quest, owner, wei: value }, "gas for a quest reward sent");
       return true;
     });
+  }
+
+  private async maxPaymentGas(signal: AbortSignal): Promise<bigint> {
+    return (await this.deps.account.paymentGas(signal)) + RECIPIENT_CODE_GAS;
   }
 
   private async depositFee(signal: AbortSignal): Promise<bigint> {

@@ -1,3 +1,4 @@
+import { hexlify, randomBytes } from "ethers";
 import type { AbiTypes, Args, ContractAbi, FunctionName, Returned } from "../../protocol/contractAbi";
 import { ChainAccess } from "../../relayer/app/chainAccess";
 import { RESERVE_GAS } from "../../relayer/app/checks/balanceCheck";
@@ -75,6 +76,16 @@ export class SponsorAccount {
   /** Returns the cost in wei of an amount of gas at the current gas price. */
   async costOf(gas: bigint, signal: AbortSignal): Promise<bigint> {
     return gas * (await this.cache.get("price", async () => (await this.deps.txManager.prices(signal)).gas));
+  }
+
+  /** Estimates the gas of a plain payment to an unused address, for which some chains charge more. */
+  paymentGas(signal: AbortSignal): Promise<bigint> {
+    return this.cache.get("payment gas", async () => {
+      // A node does not estimate a payment that the sender cannot afford.
+      const value = (await this.balance(signal)) > 0n ? 1n : 0n;
+      const payment = { from: this.address, to: hexlify(randomBytes(20)), data: "0x", value };
+      return this.deps.reader.estimateGas(payment, signal);
+    });
   }
 
   /**

@@ -24,7 +24,6 @@ export interface Call {
 }
 
 const LOCAL_WAIT: WaitOptions = { pollMs: LOCAL_POLL_MS, timeoutMs: 60_000 };
-const TRANSFER_GAS = 21_000n;
 /** The gas assumed for a contract call that a node will not simulate, because the sender lacks its value. */
 const UNKNOWN_CALL_GAS = 1_000_000n;
 
@@ -128,9 +127,10 @@ export async function requireFunds(session: Session, calls: readonly Call[]): Pr
 async function gasLimitOf(provider: Provider, from: string, balance: bigint, call: Call): Promise<bigint> {
   const { to, data, value = 0n, gasLimit, minGasLimit = 0n } = call;
   if (gasLimit !== undefined) return gasLimit;
-  const assumed = value > balance && data !== "0x" ? UNKNOWN_CALL_GAS : TRANSFER_GAS;
-  // A call that reverts has no estimate. Its simulation, which follows this check, explains the revert.
-  const estimate = await provider.estimateGas({ from, to, data, value }).catch(() => assumed);
+  const assume = async (): Promise<bigint> =>
+    value > balance && data !== "0x" ? UNKNOWN_CALL_GAS : provider.estimateGas({ from, to: from });
+  // A call that reverts has no estimate, and counts as a plain payment. Its simulation, which follows, explains the revert.
+  const estimate = await provider.estimateGas({ from, to, data, value }).catch(assume);
   const limit = withGasMargin(estimate);
   return limit > minGasLimit ? limit : minGasLimit;
 }

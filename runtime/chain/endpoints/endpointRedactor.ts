@@ -1,3 +1,5 @@
+import { shorten } from "../../../protocol/shorten";
+
 /** Maximum length of an excerpt from an endpoint's response, in characters. */
 const MAX_EXCERPT_LENGTH = 200;
 /** Minimum length for part of a URL to be treated as an API key. Shorter parts, such as `mainnet`, are not. */
@@ -25,6 +27,6 @@ export class EndpointRedactor {
   /** Returns a redacted excerpt in one line. */
   first(text: string): string {
     const short = text.slice(0, 20 * MAX_EXCERPT_LENGTH).replace(/\s+/g, " ");
-    return this.whole(short).trim().slice(0, MAX_EXCERPT_LENGTH);
+    return shorten(this.whole(short).trim(), MAX_EXCERPT_LENGTH);
   }
 }

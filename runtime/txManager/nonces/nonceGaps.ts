@@ -1,6 +1,7 @@
 import type { AccountNonces } from "./accountNonces";
 import { broadcast } from "../broadcast";
-import { NOOP_GAS, broadcastForm } from "../envelope";
+import { broadcastForm } from "../envelope";
+import { estimateNoopGas } from "../fees/noopGas";
 import type { OpenTransaction, SendingDeps } from "../openTransaction";
 import { isOpen, type TransactionAccount, type TransactionRow } from "../transactionStore";
 
@@ -81,13 +82,14 @@ export class NonceGaps {
     if (stored.length > 0 && (await this.nonces.afterPools(signal)) > nonce) return;
     const left = rows.find(isOpen);
     if (left !== undefined) return this.open(left);
-    if (isNarrow) await this.fillWithNoop(nonce);
+    if (isNarrow) await this.fillWithNoop(nonce, signal);
   }
 
-  private async fillWithNoop(nonce: bigint): Promise<void> {
-    const { store, clock, observe } = this.deps;
+  private async fillWithNoop(nonce: bigint, signal: AbortSignal): Promise<void> {
+    const { store, clock, pool, observe } = this.deps;
     const { account } = this;
-    const call = { key: gapKey(nonce), to: account.sender, data: "0x", gasLimit: NOOP_GAS, createdAt: clock.now() };
+    const gasLimit = await estimateNoopGas(pool, account.sender, 0n, signal);
+    const call = { key: gapKey(nonce), to: account.sender, data: "0x", gasLimit, createdAt: clock.now() };
     let row = await store.reserveAt({ ...account, ...call }, nonce);
     // The gap was closed before, and a reorg reopened it.
     if (row?.status === "mined") row = await store.reopen(row);

@@ -3,6 +3,7 @@ import { GATEWAY } from "../../../protocol/abi/gateway";
 import { QSC, type QSCAbi } from "../../../protocol/abi/qsc";
 import { QSC_FACTORY } from "../../../protocol/abi/qscFactory";
 import type { WholeMessage } from "../../../protocol/api/indexerApi";
+import { shorten } from "../../../protocol/shorten";
 import type { ChainLog, Clock, LogFilter, LogPage, VerifiedBlock } from "../../../runtime/ports";
 import { sortLogs } from "../../../runtime/chain/logs/logQuery";
 import type { LogDeriver } from "../app";
@@ -205,7 +206,7 @@ export class ChainFollower {
       this.chain.reader.callAt(address, QSC.encodeFunctionData(name), block, signal);
     // Decode leniently, because the issuer chooses these bytes and they may not be valid UTF-8.
     const text = (response: string): string =>
-      Buffer.from(response.slice(130), "hex").toString("utf8").replaceAll("\0", "").slice(0, NAME_CHARACTERS);
+      shorten(Buffer.from(response.slice(130), "hex").toString("utf8").replaceAll("\0", ""), NAME_CHARACTERS);
     const [symbol, name, decimals] = await Promise.all([call("symbol"), call("name"), call("decimals")]);
     return { symbol: text(symbol), name: text(name), decimals: Number(decimals) };
   }

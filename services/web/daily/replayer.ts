@@ -5,7 +5,7 @@ import { HttpError } from "../../../runtime/http/httpError";
 import { JobThread } from "../../../runtime/threads/jobThread";
 import type { RunError, RunSetup } from "../../../sdk/rules/run";
 import { ReplayQueue, type Submitter } from "./replayQueue";
-import type { ReplayJobs } from "./replayThread";
+import type { Replayed, ReplayJobs } from "./replayThread";
 
 const MESSAGES: Readonly<Record<RunError["code"], string>> = {
   ILLEGAL_MOVE: "The log has a move that the game's rules reject with this day's seed.",
@@ -24,14 +24,14 @@ export class Replayer {
   private readonly thread = new JobThread<ReplayJobs>(require.resolve("./replayThread"));
   private readonly queue = new ReplayQueue();
   /** The results of the runs in the queue, by a hash of each run. */
-  private readonly pending = new Map<string, Promise<number | RunError["code"]>>();
+  private readonly pending = new Map<string, Promise<Replayed | RunError["code"]>>();
   private rested: Promise<void> | undefined;
 
   /**
-   * Returns the score of an input log. A retry of a run that is still waiting takes no second place in the queue.
+   * Returns the score and fingerprint of an input log. A retry of a waiting run takes no second place in the queue.
    * @throws `HttpError` with the code of a `RunError`, or with RATE_LIMITED or BUSY if too many runs are waiting.
    */
-  async scoreOf(submitter: Submitter, setup: RunSetup, log: string): Promise<number> {
+  async scoreOf(submitter: Submitter, setup: RunSetup, log: string): Promise<Replayed> {
     const key = createHash("sha256")
       .update([submitter.owner, setup.code, setup.callGas, setup.seed, log].join())
       .digest("hex");

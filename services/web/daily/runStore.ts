@@ -1,9 +1,11 @@
-import { randomBytes } from "node:crypto";
+import { hash, randomBytes } from "node:crypto";
 import { sql, type Kysely } from "kysely";
+import { LRUCache } from "lru-cache";
 import type { DailyScore, Leaderboard, PublishedRun } from "../../../protocol/api/daily";
 import { firstIdOf, type HostedGame } from "../../../protocol/api/hostedGames";
 import { migrate, type StoreSchema } from "../../../runtime/sql/migrate";
 import type { SqlEngine } from "../../../runtime/sql/sqlEngine";
+import { listedOf } from "./places";
 
 export const RETAINED_DAYS = 30;
 const MAX_RUNS = 100_000;
@@ -26,6 +28,8 @@ interface RunRow {
   signer: string;
   signature: string;
   log: string;
+  /** Equal for identical runs. See `fingerprintOf`. */
+  fingerprint: string;
 }
 
 export interface RunTables {
@@ -51,14 +55,39 @@ export const RUNS_SCHEMA: StoreSchema = {
         "create index if not exists daily_runs_address on daily_runs (address, day desc, game, owner)",
       ],
     },
+    {
+      name: "fingerprints",
+      statements: [
+        "alter table daily_runs add column fingerprint text not null default ''",
+        // Earlier runs are not replayed again, so each of them counts as unique.
+        "update daily_runs set fingerprint = owner",
+        "drop index daily_runs_rank",
+        "create index daily_runs_rank on daily_runs (game, day, score desc, submitted_at, owner, address, fingerprint)",
+      ],
+    },
   ],
 };
 
 type Game = Pick<HostedGame, "id" | "versions">;
 
+/** A replayed run. Without a fingerprint, it is identical only to runs with the same log. */
+type NewRun = Omit<PublishedRun, "seed"> & { readonly fingerprint?: string };
+
+/** The runs of one game and day that have a place, best first. */
+interface Standings {
+  /** Changes whenever a run of that day is added, improved or deleted. */
+  readonly version: string;
+  readonly players: number;
+  readonly listed: readonly Pick<DailyScore, "owner" | "score">[];
+}
+
 /** Stores each day's seed, and each player's best run of that day. Any number of processes can share the database. */
 export class RunStore {
   private migrated: Promise<unknown> | undefined;
+  private readonly cache = new LRUCache<string, Standings>({
+    maxSize: MAX_RUNS,
+    sizeCalculation: ({ listed }) => 1 + listed.length,
+  });
 
   constructor(
     private readonly engine: SqlEngine<RunTables>,
@@ -88,9 +117,17 @@ export class RunStore {
   }
 
   /** Stores a run that has been replayed, unless the player already has a score of that day that is at least as high. */
-  async add(game: Game, run: Omit<PublishedRun, "seed">, address: string, arrivedAtMs: number): Promise<void> {
-    const { day, owner, signer, signature, log } = run;
-    const best = { score: BigInt(run.score), submitted_at: BigInt(arrivedAtMs), address, signer, signature, log };
+  async add(game: Game, run: NewRun, address: string, arrivedAtMs: number): Promise<void> {
+    const { day, owner, signer, signature, log, fingerprint = hash("sha256", log) } = run;
+    const best = {
+      score: BigInt(run.score),
+      submitted_at: BigInt(arrivedAtMs),
+      address,
+      signer,
+      signature,
+      log,
+      fingerprint,
+    };
     const streak = BigInt(1 + (await this.streakOn(game, owner, day - 1)));
     await (
       await this.db()
@@ -105,24 +142,25 @@ export class RunStore {
 
   /** Returns a day's scores, including those of `owner` if given. It never reads a log. */
   async scores(game: Game, day: number, owner?: string): Promise<Omit<Leaderboard, "day" | "today" | "seed">> {
-    const runs = runsOf(await this.db(), game.id, day);
-    const countAbove = async (score: bigint): Promise<number> => {
-      const counted = runs.select((each) => each.fn.countAll<bigint>().as("count")).where("score", ">", score);
-      return Number((await counted.executeTakeFirstOrThrow()).count);
-    };
-    const scores = runs.select(["owner", "score"]);
-    const best = await scores.orderBy("score", "desc").orderBy("submitted_at").limit(TOP_SCORES).execute();
-    const top = best.map((row): DailyScore => ({
-      owner: row.owner,
-      score: Number(row.score),
-      rank: 1 + best.findIndex(({ score }) => score === row.score),
+    const { players, listed } = await this.standings(game.id, day);
+    const rankOf = (score: number): number => 1 + listed.filter((other) => other.score > score).length;
+    const top = listed.slice(0, TOP_SCORES).map((run, _at, best): DailyScore => ({
+      ...run,
+      rank: 1 + best.findIndex(({ score }) => score === run.score),
     }));
-    const players = await countAbove(-1n);
-    if (owner === undefined) return { players, top, streak: 0 };
+    const board = { players, top, ...(listed.length < players && { unlisted: players - listed.length }) };
+    if (owner === undefined) return { ...board, streak: 0 };
+    const scores = runsOf(await this.db(), game.id, day).select("score");
     const row = await scores.where("owner", "=", owner).executeTakeFirst();
-    const own = row && { owner, score: Number(row.score), rank: 1 + (await countAbove(row.score)) };
+    const isUnlisted = !listed.some((run) => run.owner === owner);
+    const own = row && {
+      owner,
+      score: Number(row.score),
+      rank: rankOf(Number(row.score)),
+      ...(isUnlisted && { isUnlisted }),
+    };
     const streak = (await this.streakOn(game, owner, day)) || (await this.streakOn(game, owner, day - 1));
-    return { players, top, own, streak };
+    return { ...board, own, streak };
   }
 
   async find(gameId: number, day: number, owner: string): Promise<PublishedRun | undefined> {
@@ -152,6 +190,28 @@ export class RunStore {
         row_number() over (partition by address order by day desc, score desc) as of_address from daily_runs)
       delete from daily_runs where (game, day, owner) in
         (select game, day, owner from ranked order by of_address desc, day limit ${BigInt(excess)})`.execute(db);
+  }
+
+  /** Returns a day's standings. Its runs are read again only if they have changed, through this process or another. */
+  private async standings(gameId: number, day: number): Promise<Standings> {
+    const runs = runsOf(await this.db(), gameId, day);
+    const summary = await runs
+      .select(({ fn }) => [fn.countAll().as("count"), fn.sum("score").as("total"), fn.max("submitted_at").as("latest")])
+      .executeTakeFirstOrThrow();
+    const version = Object.values(summary).join();
+    const key = `${gameId} ${day}`;
+    const known = this.cache.get(key);
+    if (known?.version === version) return known;
+    const rows = await runs
+      .select(["owner", "score", "address", "fingerprint"])
+      .orderBy("score", "desc")
+      .orderBy("submitted_at")
+      .orderBy("owner")
+      .execute();
+    const listed = listedOf(rows).map(({ owner, score }) => ({ owner, score: Number(score) }));
+    const standings = { version, players: rows.length, listed };
+    if (rows.length > 0) this.cache.set(key, standings);
+    return standings;
   }
 
   /**

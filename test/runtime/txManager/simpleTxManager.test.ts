@@ -1,12 +1,13 @@
 import { expect } from "chai";
-import { getAddress, id, keccak256, Wallet } from "ethers";
+import { getAddress, id, keccak256, toQuantity, Transaction, Wallet } from "ethers";
 import { setTimeout as delay } from "node:timers/promises";
 import { RelayerError } from "../../../runtime/errors";
 import { RemoteKey } from "../../../runtime/signers/remoteKey";
 import { SimpleTxManager, type TxManagerOptions } from "../../../runtime/txManager/simpleTxManager";
 import type { TxManagerEvent } from "../../../runtime/txManager/txManagerEvents";
 import type { TransactionStore } from "../../../runtime/txManager/transactionStore";
-import { FaultyEndpoint } from "../../support/endpoints/faultyEndpoint";
+import { FaultyEndpoint, JsonRpcFailure, type Script } from "../../support/endpoints/faultyEndpoint";
+import { codeOf } from "../../support/expectError";
 import { QUICK, emptyStore, executedOn } from "./txManagerRig";
 import { withTransactionQueue } from "../../support/endpoints/hardhatNode";
 import { startRemoteSigner, type RemoteSigner } from "../../support/scenes/signerStub";
@@ -233,6 +234,76 @@ describe("SimpleTxManager", () => {
     expect((await one.submit(request("a"), signal)).succeeded).to.equal(true);
     expect((await executed()).map(({ to }) => to)).to.deep.equal([wallet.address.toLowerCase(), TARGET]);
   });
+
+  describe("on a chain where a plain payment needs more than 21,000 gas", () => {
+    /** Makes the pools reject a gas limit below `needed`, and lose every call until they have accepted a no-op. */
+    function requireGas(needed: bigint, estimate: () => bigint | Error = () => needed): void {
+      let isLosing = true;
+      const script: Script = async (method, [raw], truth) => {
+        if (method === "eth_estimateGas") {
+          const gas = estimate();
+          if (gas instanceof Error) throw gas;
+          return toQuantity(gas);
+        }
+        if (method !== "eth_sendRawTransaction") return truth();
+        const { gasLimit, data, hash } = Transaction.from(`${raw}`);
+        if (gasLimit < needed) throw new JsonRpcFailure(-32_000, "intrinsic gas too low");
+        isLosing &&= data !== "0x";
+        return isLosing ? hash : truth();
+      };
+      endpoint.set({ kind: "scripted", script });
+    }
+    const stuckReasons = () => events.flatMap((event) => (event.kind === "stuck" ? event.reason : []));
+
+    for (const [condition, estimate] of [
+      ["with the estimated gas", 30_000n],
+      ["with the call's gas limit if the estimate fails", new JsonRpcFailure(-32_601, "method not available")],
+    ] as const) {
+      it(`cancels a stuck call ${condition}, and sends the next one`, async () => {
+        requireGas(30_000n, () => estimate);
+        const one = txManager({ maxBumps: 1 });
+        expect(await codeOf(one.submit(request("a"), signal))).to.equal("TRANSACTION_ABANDONED");
+        expect((await one.submit(request("b"), signal)).succeeded).to.equal(true);
+        expect(stuckReasons()).to.deep.equal([]);
+      });
+    }
+
+    it("fills nonce gaps, even with a no-op that was stored with too little gas", async () => {
+      requireGas(90_000n);
+      const account = { chainId: BigInt(CHAIN_ID), sender: wallet.address, createdAt: 0 };
+      await store.reserveAt({ ...account, key: "gap:0", to: wallet.address, data: "0x", gasLimit: 21_000n }, 0n);
+      await store.reserve({ ...account, ...request("later") }, 2n);
+      await txManager().recover(signal);
+      expect((await executed()).map(({ input }) => input)).to.deep.equal(["0x", "0x", id("later")]);
+    });
+
+    it("reports the pools' reason while the estimate is too low, and recovers once it is right", async () => {
+      requireGas(60_000n, () => (stuckReasons().length === 0 ? 21_000n : 60_000n));
+      const outcome = txManager({ maxBumps: 0 }).submit(request("a"), signal);
+      expect(await codeOf(outcome)).to.equal("TRANSACTION_ABANDONED");
+      expect(stuckReasons().join()).to.contain("intrinsic gas too low").and.not.contain("maxGasPriceGwei");
+    });
+  });
+
+  for (const [marketGwei, isBlamed] of [
+    [1n, false],
+    [50n, true],
+  ] as const) {
+    it(`${isBlamed ? "names" : "does not name"} a maxGasPriceGwei of 5 if a transaction is stuck while gas costs ${marketGwei} gwei`, async () => {
+      await node.rpc("evm_setAutomine", [false]);
+      const result = toQuantity(marketGwei * GWEI);
+      endpoint.set(
+        { kind: "says", method: "eth_gasPrice", result },
+        { kind: "says", method: "eth_maxPriorityFeePerGas", result },
+      );
+      const outcome = txManager({ fees: { maxGasPrice: 5n * GWEI }, maxBumps: 0 }).submit(request("a"), signal);
+      const stuck = () => events.flatMap((event) => (event.kind === "stuck" ? event.reason : []));
+      await until("the transaction is reported as stuck", () => stuck().length > 0);
+      expect(stuck().join().includes("maxGasPriceGwei")).to.equal(isBlamed);
+      await node.rpc("evm_mine");
+      await outcome.catch(() => undefined);
+    });
+  }
 
   it("never pays more than the configured maximum [CHAIN-7]", async () => {
     await node.rpc("evm_setAutomine", [false]);

@@ -3,6 +3,7 @@ import { join } from "node:path";
 import { expect } from "chai";
 import { createRumor, createSeal, createWrap } from "nostr-tools/nip59";
 import { CHAT_KINDS } from "../../../protocol/nostr/chat";
+import { MAX_CHAT_LENGTH } from "../../../protocol/nostr/nostr";
 import { openSqlite } from "../../../runtime/sql/sqlite";
 import { PAGE } from "../../../sdk/chat/chat";
 import type { ChatError } from "../../../sdk/chat/chatError";
@@ -160,6 +161,45 @@ describe("Nostr chat: friends and messages", () => {
     }
   });
 
+  describe("a message from another Nostr app", () => {
+    /** Sends Bob an event from his friend Ann, encrypted for `reader`, and waits until his chat has handled it. */
+    async function receive(rumor: { kind: number; content: string; tags?: string[][] }, reader?: string) {
+      const ann = await player();
+      const bob = await player();
+      await befriend(ann, bob);
+      const tags = [["p", bob.key], ...(rumor.tags ?? [])];
+      const seal = createSeal(createRumor({ ...rumor, tags }, ann.secret), ann.secret, reader ?? bob.key);
+      await keep(await rawLink(relay.origin, ann.secret)).publish(createWrap(seal, bob.key));
+      const message = () => bob.chat.shown.find(({ purpose }) => purpose === "text");
+      await bob.until("the event arrives", () => message() !== undefined || bob.chat.unreadable.size > 0);
+      return { message: message(), unreadable: bob.chat.unreadable.size };
+    }
+    const long = "x".repeat(3_000);
+    const url = "https://files.example/1";
+
+    for (const [title, rumor, expected] of [
+      ["keeps all of its 3,000 characters", { kind: 14, content: long }, { text: long, omitted: undefined }],
+      ["is marked if it is a picture", { kind: 15, content: url }, { text: "", omitted: "file" }],
+      ["is marked if it is a reaction", { kind: 7, content: "+" }, { text: "", omitted: "other" }],
+    ] as const) {
+      it(title, async () => {
+        expect((await receive(rumor)).message).to.include(expected);
+      });
+    }
+
+    it("keeps its text and is marked if it has an attachment", async () => {
+      const { message } = await receive({ kind: 14, content: "look", tags: [["imeta", `url ${url}`]] });
+      expect(message).to.include({ text: "look", omitted: "file" });
+    });
+
+    it("is counted if it cannot be decrypted", async () => {
+      expect(await receive({ kind: 14, content: "hi" }, vector.key)).to.deep.equal({
+        message: undefined,
+        unreadable: 1,
+      });
+    });
+  });
+
   it("stops delivering a team's messages to a member who has been removed [NOSTR-11]", async () => {
     const ann = await player();
     const bob = await player();
@@ -219,6 +259,14 @@ describe("Nostr chat: friends and messages", () => {
     await bobs.allow(true);
     await bobs.say({ text: "nice to meet you" });
     await ann.until("Ann hears the reply", () => anns.lines.some(({ text }) => text === "nice to meet you"));
+    const unusual = [{ text: "x".repeat(MAX_CHAT_LENGTH + 1) }, { phrase: "from a later version" }];
+    for (const [at, said] of unusual.entries()) {
+      await anns.hear(bob.key, JSON.stringify({ table: "7", time: 1e15 + at, allows: true, ...said }));
+    }
+    expect(anns.lines.slice(-2)).to.deep.equal([
+      { account: bob.account, text: `${"x".repeat(MAX_CHAT_LENGTH - 1)}…` },
+      { account: bob.account, phrase: undefined },
+    ]);
   });
 
   it("delivers a message between two relays that share a PostgreSQL database", async () => {

@@ -336,12 +336,11 @@ for (const kind of ["SQLite", "PostgreSQL"]) {
         expect(await counts()).to.deep.equal(["sent 1", "gone 1", "failed 2"].map((end) => `*.push.apple.com ${end}`));
       });
 
-      it("skips but keeps a subscription whose host is no longer listed [PUSH-1]", async () => {
+      it("sends nothing and counts a failure if a default host is no longer listed [PUSH-1]", async () => {
         await store.subscribe(AS_ADA, new PushDevice().target, NOW);
         hosts = ["push.vendor.example"];
         await send(201);
         expect(sent).to.have.length(0);
-        expect(await targetsOf(ADA)).to.have.length(1);
         expect(await counts()).to.deep.equal(["unlisted failed 1"]);
       });
 

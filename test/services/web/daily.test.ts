@@ -12,6 +12,7 @@ import { systemClock } from "../../../runtime/systemClock";
 import { createRulesEvm } from "../../../sdk/rules/evmRules";
 import { Run } from "../../../sdk/rules/run";
 import { ask } from "../../../sdk/site/server";
+import { fingerprintOf } from "../../../services/web/daily/places";
 import { Replayer } from "../../../services/web/daily/replayer";
 import { ReplayQueue } from "../../../services/web/daily/replayQueue";
 import { RETAINED_DAYS, RunStore, type RunTables } from "../../../services/web/daily/runStore";
@@ -113,6 +114,18 @@ describe("Daily challenge API (scores of single-player game runs)", () => {
   );
 });
 
+describe("fingerprintOf [DAILY-4]", () => {
+  const of = (states: string): string => fingerprintOf([...states].map((state) => Buffer.from(state)));
+
+  it("is the same for a run that is padded with moves that change nothing or are undone", () => {
+    for (const padded of ["aabbcd", "abxbcd", "axyabcbcd"]) expect(of(padded), padded).to.equal(of("abcd"));
+  });
+
+  it("differs for runs that reach the same end in different ways", () => {
+    expect(new Set(["abcd", "acbd", "abd", "axcd"].map(of)).size).to.equal(4);
+  });
+});
+
 describe("Daily challenge: a run that is queued for verification", () => {
   /** Makes something happen before the next replay starts. */
   function whileQueued(event: () => unknown): void {
@@ -139,7 +152,7 @@ describe("Daily challenge: a run that is queued for verification", () => {
   );
 
   it(
-    "ranks above an equal score that was submitted later but verified first",
+    "keeps its place if an identical run was submitted later but verified first [DAILY-4]",
     withSite(async ({ time, ada, eve, submit }) => {
       time.ms -= 2;
       whileQueued(async () => {
@@ -147,7 +160,9 @@ describe("Daily challenge: a run that is queued for verification", () => {
         await submit({ owner: eve.address }, { account: eve.account.index }, { signer: eve });
         time.ms++;
       });
-      expect((await submit()).top.map(({ owner }) => owner)).to.deep.equal([ada.address, eve.address]);
+      const { top, players, unlisted } = await submit();
+      expect(top.map(({ owner }) => owner)).to.deep.equal([ada.address]);
+      expect({ players, unlisted }).to.deep.equal({ players: 2, unlisted: 1 });
     }),
   );
 });
@@ -237,7 +252,7 @@ for (const kind of ["SQLite", "PostgreSQL"]) {
     const add = (owner: string, day: number, score: number, address = "home", gameId = 1) =>
       store.add(
         { id: gameId, versions: [1, 2] },
-        { owner, day, score, log: `${score}`, signer: "", signature: "" },
+        { owner, day, score, log: `${owner}${score}`, signer: "", signature: "" },
         address,
         ++count,
       );
@@ -276,7 +291,43 @@ for (const kind of ["SQLite", "PostgreSQL"]) {
       const { top, own, players } = await scores(1, "c");
       expect(top.map(({ rank, owner }) => rank + owner)).to.deep.equal(["1b", "1a", "3c"]);
       expect([own, players]).to.deep.equal([top[2], 3]);
-      expect(await store.find(1, 1, "a")).to.include({ score: 7, log: "7" });
+      expect(await store.find(1, 1, "a")).to.include({ score: 7, log: "a7" });
+    });
+
+    describe("places [DAILY-4]", () => {
+      const submit = (owner: string, score: number, address: string, run: { log: string; fingerprint?: string }) =>
+        store.add({ id: 1 }, { ...run, owner, day: 1, score, signer: "", signature: "" }, address, ++count);
+      const places = async (): Promise<string[]> => (await scores(1)).top.map(({ rank, owner }) => rank + owner);
+
+      it("lists a run once if 25 accounts at one IP address submit it", async () => {
+        for (let copy = 0; copy < 25; copy++) await submit(`copy${copy}`, 900, "home", { log: "0x01" });
+        await submit("honest", 900, "away", { log: "0x02" });
+        expect(await places()).to.deep.equal(["1copy0", "1honest"]);
+        const { own, ...board } = await scores(1, "copy7");
+        expect(board).to.include({ players: 26, unlisted: 24, streak: 1 });
+        expect(own).to.include({ score: 900, isUnlisted: true });
+      });
+
+      it("lists a run once if different IP addresses submit different logs with its fingerprint", async () => {
+        for (const owner of "zyx") await submit(owner, 9, owner, { log: owner, fingerprint: "same" });
+        await submit("a", 5, "a", { log: "a" });
+        expect(await places()).to.deep.equal(["1z", "2a"]);
+        expect((await scores(1, "a")).own).to.deep.equal({ owner: "a", score: 5, rank: 2 });
+      });
+
+      it("lists only the three best of an IP address's different runs", async () => {
+        for (let score = 10; score < 40; score++) await submit(`p${score}`, score, "home", { log: `${score}` });
+        await submit("honest", 1, "away", { log: "0x" });
+        expect(await places()).to.deep.equal(["1p39", "2p38", "3p37", "4honest"]);
+      });
+
+      it("gives the place to the next identical run if another server stores a better run of the first player", async () => {
+        for (const owner of "ab") await submit(owner, 5, owner, { log: "0x01" });
+        expect(await places()).to.deep.equal(["1a"]);
+        const better = { owner: "a", day: 1, score: 6, log: "0x02", signer: "", signature: "" };
+        await new RunStore(engine).add({ id: 1 }, better, "a", 0);
+        expect(await places()).to.deep.equal(["1a", "2b"]);
+      });
     });
 
     it("continues a player's daily streak across game versions, and ends it after a missed day", async () => {

@@ -77,7 +77,8 @@ export type Fault =
   /** Passes transactions on, then breaks the connection. */
   | { readonly kind: "dropAfterBroadcast" };
 
-class JsonRpcFailure extends Error {
+/** A script throws this to answer with a JSON-RPC error. Any other error breaks the connection. */
+export class JsonRpcFailure extends Error {
   constructor(
     readonly code: number,
     message: string,

@@ -83,6 +83,30 @@ describe("Virtual world: importModel", () => {
     for (const feature of ["VENDOR_fur", "lines", "texture maps", "UV maps"]) expect(notice).to.contain(feature);
   });
 
+  const material = (fields: object) => ({ materials: [fields] });
+  for (const [feature, json] of [
+    ["metallic", material({ pbrMetallicRoughness: { metallicFactor: 0.9 } })],
+    ["opacity", material({ alphaMode: "BLEND", pbrMetallicRoughness: { baseColorFactor: [1, 1, 1, 0.1] } })],
+    ["cutoff", material({ alphaMode: "MASK", alphaCutoff: 0.9 })],
+    ["texture maps", material({ emissiveFactor: [1, 1, 1], emissiveTexture: { index: 0 } })],
+    ["KHR_materials_emissive_strength", { extensionsUsed: ["KHR_materials_emissive_strength"] }],
+    ["pixelated", { textures: [{ source: 0, sampler: 0 }], samplers: [{ magFilter: 9_728 }] }],
+    ["scenes", { scenes: [{ nodes: [0] }, { nodes: [0] }] }],
+    ["VENDOR_11", { extensionsUsed: Array.from({ length: 12 }, (_, at) => `VENDOR_${at}`) }],
+    [
+      "vertex colors",
+      {
+        ...material({ alphaMode: "BLEND" }),
+        meshes: [{ primitives: [{ attributes: { POSITION: 0, COLOR_0: 0 }, material: 0 }] }],
+        accessors: [{ bufferView: 0, componentType: 5_126, count: 0, type: "VEC4" }],
+      },
+    ],
+  ] as const) {
+    it(`names "${feature}" in its notice if the model uses that feature`, async () => {
+      expect((await imported(fileOf("a.glb", stack({ image: IMAGE, json })))).notice).to.contain(feature);
+    });
+  }
+
   it("rejects missing textures, wrong file types, required extensions and oversized models with specific error codes", async () => {
     const model = fileOf("a.glb", embedded);
     expect(await failureOf(fileOf("a.glb", textured("Textures/colormap.png")))).to.match(

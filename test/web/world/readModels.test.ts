@@ -27,6 +27,31 @@ const accessor = (count: number, more = {}) => ({
 const jpeg = (side: number): Buffer =>
   Buffer.from([0xff, 0xd8, 0xff, 0xfe, 0, 4, 1, 2, 0xff, 0xc0, 0, 11, 8, side >> 8, side & 255, 0, 16, 1, 1, 0x11, 0]);
 
+describe("readModels: emissive materials", () => {
+  /** Returns how the first vertex is drawn. */
+  function lookOf(baseColor: readonly number[], emissiveFactor: readonly number[], more = {}) {
+    const materials = [{ pbrMetallicRoughness: { baseColorFactor: [...baseColor, 1], ...more }, emissiveFactor }];
+    const [part] = readModels([{ bytes: stack({ image: png(8), json: { materials } }) }], PARCEL);
+    const first = (values: Float32Array = new Float32Array()) =>
+      Array.from(values.subarray(0, 3), (value) => +value.toFixed(3));
+    return { color: first(part?.color), glow: first(part?.glow), isLit: !part?.glows };
+  }
+
+  for (const [name, color, glow, more] of [
+    ["a red material with a faint glow", [0.9, 0.2, 0.2], [0.02, 0.02, 0.02], {}],
+    ["a red material with a strong blue glow", [0.9, 0, 0], [0, 0, 1], {}],
+    ["a textured material with a full glow", [1, 1, 1], [1, 1, 1], { baseColorTexture: { index: 0 } }],
+  ] as const) {
+    it(`keeps both the base color and the glow of ${name}`, () => {
+      expect(lookOf(color, glow, more)).to.deep.equal({ color, glow, isLit: true });
+    });
+  }
+
+  it("draws a material in its glow, without lighting, if that outshines its base color", () => {
+    expect(lookOf([0.1, 0, 0], [1, 0.5, 0])).to.deep.equal({ color: [1, 0.5, 0], glow: [0, 0, 0], isLit: false });
+  });
+});
+
 describe("readModels", () => {
   const cases: Readonly<Record<string, readonly [Parameters<typeof stack>[0], string | number]>> = {
     "20,000 triangles": [{ count: 20_000, size: 0.5 }, 20_000],

@@ -1,7 +1,7 @@
 import { signal } from "@preact/signals";
 import { PUSH_PATH, subscriptionMessage, type PushInfo, type PushTarget } from "../../../protocol/api/push";
 import type { PlayerAccount } from "../../../sdk/site/playerAccount";
-import { ask } from "../../../sdk/site/server";
+import { ServerError, ask } from "../../../sdk/site/server";
 import { server } from "../chain/networkState";
 import { t } from "../ui/language";
 import { UserFacingError } from "../ui/userFacingError";
@@ -58,6 +58,10 @@ export async function turnOnNotifications(
     await subscribe(await player());
   } catch (cause) {
     await turnOffNotifications();
+    if (cause instanceof ServerError && cause.code === "PUSH_HOST_UNLISTED") {
+      const advice = t("This site cannot send notifications to this browser yet. Use another browser.");
+      throw new UserFacingError("NOTIFICATIONS_UNAVAILABLE", advice, { cause });
+    }
     if (!(cause instanceof DOMException)) throw cause;
     const advice = t("Your browser’s notification service cannot be reached. Try again later, or use another browser.");
     throw new UserFacingError("NOTIFICATIONS_UNAVAILABLE", advice, { cause });

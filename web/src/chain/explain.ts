@@ -1,4 +1,5 @@
 import { findExplanation, type ErrorExplanations } from "../../../protocol/errorExplanations";
+import { shorten } from "../../../protocol/shorten";
 import { UserFacingError } from "../ui/userFacingError";
 import { revertIn, type Reverted } from "./reverted";
 import { RpcError } from "./rpc";
@@ -29,7 +30,7 @@ export async function explain(error: unknown): Promise<string> {
   }
   if (error instanceof UserFacingError) return error.message;
   if (error instanceof RpcError) {
-    return t("The blockchain node returned an error: {message}", { message: error.message.slice(0, 200) });
+    return t("The blockchain node returned an error: {message}", { message: shorten(error.message, 200) });
   }
   return import("./errorMessages").then(
     ({ formatError }) => formatError(error),

@@ -8,6 +8,7 @@ import {
   type TypedDataField,
 } from "ethers";
 import { classifyRejection, type BroadcastRejection } from "../../../protocol/broadcastError";
+import { shorten } from "../../../protocol/shorten";
 import { nobleSignatures } from "../../../sdk/keys/nobleSignatures";
 import type { Chain } from "./chain";
 import type { TextStore } from "./journal";
@@ -143,7 +144,7 @@ async function broadcast(chain: Chain, transaction: Transaction, store: TextStor
     // After a timeout, polling the hash reveals the outcome.
     if (!(cause instanceof RpcError)) return;
     const kind = classifyRejection(cause);
-    const message = cause.message.slice(0, 200);
+    const message = shorten(cause.message, 200);
     if (kind === "known") return;
     if (INCONCLUSIVE.includes(kind)) {
       throw new UserFacingError(

@@ -13,8 +13,6 @@ import { askWallet, prepareWallet, type OnSigned, type WalletAccount } from "./w
 import { t } from "../ui/language";
 
 const POLL_MS = 700;
-/** The fixed gas cost of a native token transfer to an account without code. */
-const PAYMENT_GAS = 21_000n;
 
 /** The signed-in account, with its wallet, its site and its transaction journal. */
 export interface ConnectedAccount extends WalletAccount {
@@ -96,11 +94,13 @@ export async function requireGas(user: ConnectedAccount, chain: Chain, wei: bigi
  * @throws Reverted if the call would revert.
  */
 export async function gasOf(chain: Chain, call: Call, from: string): Promise<{ gas: bigint; fee: bigint }> {
-  const [estimate, price] = await Promise.all([
-    simulate(chain, call, from, "eth_estimateGas"),
+  const [estimate, price, isPlainPayment] = await Promise.all([
+    simulate(chain, call, from, "eth_estimateGas").then(BigInt),
     chain.rpc("eth_gasPrice"),
+    call.data === "0x" && chain.rpc("eth_getCode", call.to, "latest").then((code) => code === "0x"),
   ]);
-  const gas = BigInt(estimate) === PAYMENT_GAS ? PAYMENT_GAS : withGasMargin(BigInt(estimate));
+  // A plain payment runs no code, so it needs only a small margin, for chains that charge a varying data fee as gas.
+  const gas = isPlainPayment ? estimate + estimate / 4n : withGasMargin(estimate);
   return { gas, fee: gas * BigInt(price) };
 }
 

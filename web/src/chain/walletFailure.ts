@@ -1,5 +1,6 @@
 import { UserFacingError, type UserFacingErrorCode } from "../ui/userFacingError";
 import { t } from "../ui/language";
+import { shorten } from "../../../protocol/shorten";
 
 const DECLINED = ["DECLINED", t("You rejected the request in your wallet. Nothing was sent.")] as const;
 export const LOCKED = ["WALLET_LOCKED", t("Your wallet is locked. Unlock it and try again.")] as const;
@@ -58,7 +59,7 @@ export function walletFailure(cause: unknown): UserFacingError {
     (texts.some((text) => REJECTION.test(text)) ? DECLINED : undefined) ??
     (texts.some((text) => /already (pending|processing)/i.test(text)) ? BUSY : undefined);
   if (known !== undefined) return new UserFacingError(...known, { cause });
-  const words = texts[0]?.slice(0, MAX_MESSAGE_LENGTH);
+  const words = texts[0] && shorten(texts[0], MAX_MESSAGE_LENGTH);
   const sentence =
     words === undefined
       ? t("Your wallet failed or disconnected. Check its activity before you try again.")

@@ -1,4 +1,4 @@
-import { ZeroHash } from "ethers";
+import { ZeroAddress, ZeroHash } from "ethers";
 import { BRIDGED_ITEMS } from "../../../../protocol/abi/bridgedItems";
 import { GATEWAY } from "../../../../protocol/abi/gateway";
 import { LOCKBOX } from "../../../../protocol/abi/lockbox";
@@ -14,6 +14,7 @@ import type {
 import { headerOf, packMessage, recordOf } from "../../../../protocol/api/indexedMessage";
 import { interoperableAddress } from "../../../../protocol/crosschain/message";
 import { quorumProof } from "../../../../protocol/crosschain/quorum";
+import { shorten } from "../../../../protocol/shorten";
 import { decodeCallResult } from "../../../../runtime/chain/callResult";
 import { ContractRevert } from "../../../../runtime/errors";
 import { HttpError } from "../../../../runtime/http/httpError";
@@ -109,8 +110,9 @@ async function simulate(
   const data = QSC.encodeFunctionData("receiveMessage", [id, interoperableAddress(BigInt(source), sender), payload]);
   try {
     const minGas = Number(await minGasOf(indexer, source, target, signal));
-    // The gas of an `eth_call` must also cover the base transaction cost and calldata, at up to 40 gas per byte.
-    const gas = toQuantity(BigInt(Math.max(gasLimit, minGas) + 21_000 + 20 * data.length));
+    // The gas of an `eth_call` must also cover the transaction's base cost and calldata, as a call that runs no code does.
+    const baseGas = Number(await chain.ask("eth_estimateGas", [{ to: ZeroAddress, data }], signal));
+    const gas = toQuantity(BigInt(Math.max(gasLimit, minGas) + baseGas));
     const response = await chain.ask("eth_call", [{ from: chain.gateway, to: recipient, data, gas }, "latest"], signal);
     return String(response).startsWith(data.slice(0, 10).padEnd(66, "0"))
       ? undefined
@@ -134,7 +136,7 @@ function reasonOf(data: string): string {
     if (error === null) return `it reverts with ${data.slice(0, 10)}`;
     return (
       CONTRACT_ERRORS[error.name]?.[0] ??
-      `it reverts with ${error.name}(${error.args.join(", ").slice(0, REASON_CHARACTERS)})`
+      `it reverts with ${error.name}(${shorten(error.args.join(", "), REASON_CHARACTERS)})`
     );
   } catch {
     return "it reverts without a reason";

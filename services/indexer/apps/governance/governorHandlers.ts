@@ -2,6 +2,7 @@ import type { COSStakingAbi } from "../../../../protocol/abi/cosStaking";
 import type { DelegationAbi } from "../../../../protocol/abi/delegation";
 import type { StakeGovernorAbi } from "../../../../protocol/abi/stakeGovernor";
 import { EXPIRY_SECONDS, SUPPORTS, descriptionText, contentOf } from "../../../../protocol/apps/governance/proposal";
+import { shorten } from "../../../../protocol/shorten";
 import { plus } from "../../entities";
 import type { Handlers, Occurrence } from "../../handlers/handler";
 
@@ -54,7 +55,7 @@ export function governorHandlers(): Handlers<StakeGovernorAbi> {
     ProposalCreated(event) {
       const { changes, key, time: created, text, number } = event;
       const [line = ""] = descriptionText(text("description")).split("\n");
-      const title = line.slice(0, TITLE_CHARACTERS);
+      const title = shorten(line, TITLE_CHARACTERS);
       const snapshot = number("voteStart");
       const deadline = number("voteEnd");
       const body = { id: text("proposalId"), proposer: text("proposer"), title, created, snapshot };

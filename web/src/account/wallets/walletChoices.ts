@@ -2,6 +2,7 @@ import { signal } from "@preact/signals";
 import type { Site } from "../../chain/site";
 import type { Wallet } from "../../chain/wallet";
 import { t } from "../../ui/language";
+import { shorten } from "../../../../protocol/shorten";
 
 export interface WalletChoice {
   /** Identifies the wallet. It stays the same across page reloads. */
@@ -23,7 +24,7 @@ const announced = signal<readonly WalletChoice[]>([]);
 addEventListener("eip6963:announceProvider", (event) => {
   const { info, provider } = (event as CustomEvent<Announcement | null>).detail ?? {};
   if (typeof info?.rdns !== "string" || typeof provider?.request !== "function") return;
-  const choice = { id: `rdns:${info.rdns}`, name: `${info.name}`.slice(0, 40), provider, open: async () => provider };
+  const choice = { id: `rdns:${info.rdns}`, name: shorten(`${info.name}`, 40), provider, open: async () => provider };
   if (announced.value.every(({ id }) => id !== choice.id)) announced.value = [...announced.value, choice];
 });
 dispatchEvent(new Event("eip6963:requestProvider"));

@@ -11,10 +11,11 @@ import { plural, t } from "../../ui/language";
 import { Empty, Title } from "../../ui/parts";
 import { momentText } from "../../ui/text";
 import { Failure } from "../../chain/useAction";
-import { Act, Person, WithChat, Write, stateText, type ChatProps } from "./parts";
+import { Act, Omitted, Person, WithChat, Write, stateText, type ChatProps } from "./parts";
 import { currentChat, markRead } from "./session";
 import { editTeam } from "./teamSheet";
 import { deployedApps } from "../../chain/deployedApps";
+import { LongText } from "../../ui/longText";
 
 /**
  * Matches the path of an invitation to a table on this site. The invitation's page shows the wager. Invitations and polls
@@ -157,7 +158,8 @@ interface BubbleProps {
   readonly hasName: boolean;
 }
 
-function Bubble({ message: { from, text, time, purpose, hasOtherRecipients }, isOwn, hasName }: BubbleProps) {
+function Bubble({ message, isOwn, hasName }: BubbleProps) {
+  const { from, text, omitted, time, purpose, hasOtherRecipients } = message;
   const path = text.startsWith(location.origin) ? text.slice(location.origin.length) : "";
   const file = sharedIn(text);
   const [appLabel] = chatExtensions().flatMap(({ labelOf }) => labelOf(path) ?? []);
@@ -182,8 +184,9 @@ function Bubble({ message: { from, text, time, purpose, hasOtherRecipients }, is
           action={async () => (await import("../attachments/saveFile")).saveShared(file)}
         />
       ) : (
-        <bdi>{text}</bdi>
+        text !== "" && <LongText text={text} max={CHAT_LIMITS.text} />
       )}
+      {omitted && <Omitted kind={omitted} />}
       {hasOtherRecipients && <small>{t("Also sent to people outside this chat")}</small>}
       <small>{momentText(time)}</small>
     </div>

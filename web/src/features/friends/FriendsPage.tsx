@@ -23,6 +23,7 @@ export const FriendsPage = () => (
           <Requests />
           <Add chat={chat} />
           <Conversations />
+          <Unreadable />
           <Blocked />
           <Export />
         </>
@@ -30,6 +31,14 @@ export const FriendsPage = () => (
     </WithChat>
   </div>
 );
+
+function Unreadable() {
+  const count = currentChat()?.unreadable.size ?? 0;
+  if (count === 0) return null;
+  return (
+    <p class="muted">{t("Messages that could not be decrypted: {count}. Their senders are unknown.", { count })}</p>
+  );
+}
 
 function Requests() {
   const chat = currentChat();

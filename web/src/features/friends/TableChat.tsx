@@ -9,7 +9,7 @@ import { nameOf } from "../../account/PlayerLink";
 import { t } from "../../ui/language";
 import { showSheet } from "../../ui/Sheet";
 import { isTurnAlerted } from "../../account/turnAlert";
-import { Act, Person, WithChat, Write } from "./parts";
+import { Act, Omitted, Person, WithChat, Write } from "./parts";
 import { currentChat, lineTakers } from "./session";
 
 export interface TableProps {
@@ -33,7 +33,8 @@ const MESSAGES: Readonly<Record<Phrase, string>> = {
 const ignore = (): undefined => undefined;
 const Said = ({ line: { account, phrase, text } }: { readonly line: Line }) => (
   <>
-    <strong translate={false}>{nameOf(account)}</strong> <bdi>{phrase ? MESSAGES[phrase] : text}</bdi>
+    <strong translate={false}>{nameOf(account)}</strong>{" "}
+    <bdi>{phrase ? MESSAGES[phrase] : (text ?? <Omitted kind="other" />)}</bdi>
   </>
 );
 

@@ -3,6 +3,7 @@ import { signal, useSignal } from "@preact/signals";
 import type { ComponentChildren } from "preact";
 import { useRef } from "preact/hooks";
 import type { Chat } from "../../../../sdk/chat/chat";
+import type { Message } from "../../../../sdk/chat/messages";
 import type { UserFacingError } from "../../ui/userFacingError";
 import { AccountName } from "../../account/AccountName";
 import { explain } from "../../chain/explain";
@@ -14,6 +15,7 @@ import { ActionForm, Failure, useAction } from "../../chain/useAction";
 import { chatNote } from "../../account/chatAccount";
 import { currentChat } from "./session";
 import { explained } from "./errorMessages";
+import { limitLength } from "../../ui/longText";
 
 export interface ChatProps {
   readonly chat: Chat;
@@ -65,6 +67,13 @@ export function Person({ of }: { readonly of: string }) {
   return account === undefined ? <span>{t("Unknown player")}</span> : <AccountName address={account} />;
 }
 
+/** Stands in for chat content that this app cannot display. */
+export const Omitted = ({ kind }: { readonly kind: Message["omitted"] }) => (
+  <em>
+    {kind === "file" ? t("A picture or file that this app cannot show") : t("A message that this app cannot show")}
+  </em>
+);
+
 /** A button that runs a chat action and shows a readable message if it fails. */
 export const Act = ({ label, action }: { readonly label: string; readonly action: () => Promise<unknown> }) => (
   <ActionForm label={label} action={explained(action)} />
@@ -96,9 +105,9 @@ export function Write({ max, send }: WriteProps) {
         placeholder={t("Your message")}
         autocomplete="off"
         enterKeyHint="send"
-        maxLength={max}
         value={typed.value}
         onInput={({ currentTarget }) => {
+          limitLength(currentTarget, max);
           typed.value = currentTarget.value;
         }}
       />

@@ -12,6 +12,7 @@ import { Age, Row, Section, Skeleton } from "../../ui/parts";
 import { amountText, dayText } from "../../ui/text";
 import { governanceOf } from "./governor";
 import { GovernFrame, useGoverned, type SiteProps } from "./parts";
+import { LongText } from "../../ui/longText";
 
 const PAGE_ROWS = 10;
 
@@ -67,7 +68,7 @@ function Grants({ site }: SiteProps) {
               }
               detail={
                 <>
-                  <bdi class="statement">{purpose.slice(0, 500)}</bdi> · {dayText(time)}
+                  <LongText class="statement" text={purpose} max={500} /> · {dayText(time)}
                   {vestingSeconds !== "0" &&
                     ` · ${t("Fully unlocked on {day}.", { day: dayText(time + Number(vestingSeconds)) })}`}
                 </>

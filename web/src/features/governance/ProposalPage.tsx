@@ -24,6 +24,7 @@ import { amountText, durationText, momentText } from "../../ui/text";
 import { ActionForm } from "../../chain/useAction";
 import { CHOICE_NAMES, UNREADABLE, readProposal, stepsOf, vote, weightOf, type Proposal } from "./governor";
 import { Calls, GovernFrame, StateBadge, WeightRows, useGoverned, type SiteProps } from "./parts";
+import { LongText } from "../../ui/longText";
 
 type Props = SiteProps & { readonly proposal: Proposal };
 
@@ -201,7 +202,7 @@ function Tally({ site, proposal: { id, votes, rules } }: Props) {
             <Row
               key={key}
               title={`${accountText(`${args.voter}`)}: ${CHOICE_NAMES[SUPPORTS[Number(args.support)] as Support]}`}
-              detail={<bdi class="statement">{`${args.reason}`.slice(0, 500)}</bdi>}
+              detail={<LongText class="statement" text={`${args.reason}`} max={500} />}
             >
               <span class="votes">{cos(args.weight)}</span>
             </Row>

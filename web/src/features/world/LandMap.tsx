@@ -86,6 +86,9 @@ export function LandMap({ world, onTravel }: { readonly world: World; readonly o
           </li>
         ))}
       </ul>
+      {places.length > MAX_PLACES && (
+        <p class="muted">{t("Only the {count} nearest places are listed.", { count: MAX_PLACES })}</p>
+      )}
     </section>
   );
 }

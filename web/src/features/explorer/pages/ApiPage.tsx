@@ -6,6 +6,7 @@ import { Title } from "../../../ui/parts";
 import { ActionForm } from "../../../chain/useAction";
 import { Staleness } from "../parts";
 import { rich, t } from "../../../ui/language";
+import { shorten } from "../../../../../protocol/shorten";
 
 const SHOWN_CHARACTERS = 20_000;
 
@@ -59,7 +60,7 @@ function Route({ path, summary, parameters }: Operation & { readonly path: strin
   const url = given.length === 0 ? filled : `${filled}?${query}`;
   const send = async (): Promise<void> => {
     const response = await fetch(url);
-    reply.value = `${response.status}\n${JSON.stringify(await response.json(), undefined, 2).slice(0, SHOWN_CHARACTERS)}`;
+    reply.value = `${response.status}\n${shorten(JSON.stringify(await response.json(), undefined, 2), SHOWN_CHARACTERS)}`;
   };
   return (
     <details class="route">

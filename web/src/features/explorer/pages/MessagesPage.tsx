@@ -8,6 +8,9 @@ import { Address, Ago, Status, Details, Link, Read } from "../parts";
 import { Title } from "../../../ui/parts";
 import { rich, t } from "../../../ui/language";
 
+/** Maximum number of links to messages that await finality. */
+const MAX_SEEN = 5;
+
 export const STATUS_LABELS: Readonly<Record<IndexedMessage["status"], string>> = {
   seen: t("awaiting finality"),
   sent: t("in transit"),
@@ -36,7 +39,7 @@ export function MessagesPage() {
         {lane !== null && <a href="/explorer">{t("Show all lanes")}</a>}{" "}
         {seen.length > 0 &&
           rich("Awaiting finality: {seen}", {
-            seen: seen.slice(0, 5).map(({ id, seq }) => (
+            seen: seen.slice(0, MAX_SEEN).map(({ id, seq }) => (
               <>
                 <Link to="messages" id={id}>
                   #{seq}
@@ -44,6 +47,7 @@ export function MessagesPage() {
               </>
             )),
           })}
+        {seen.length > MAX_SEEN && "…"}
       </p>
       <Messages filter={lane === null ? "" : `?lane=${encodeURIComponent(lane)}`} />
     </>

@@ -1,5 +1,6 @@
 import type * as z from "zod";
 import type { ListedChain } from "../../../../../protocol/api/onchainConfig";
+import { shorten } from "../../../../../protocol/shorten";
 import { t } from "../../../ui/language";
 
 /** The stages of verification. A `Lie` identifies the stage that detected it. */
@@ -148,7 +149,7 @@ export async function verdictOf(prove: () => Promise<Verdict>): Promise<Verdict>
       text:
         error instanceof Unavailable
           ? error.message
-          : t("A response could not be read ({error}).", { error: String(error).slice(0, 200) }),
+          : t("A response could not be read ({error}).", { error: shorten(String(error), 200) }),
     };
   }
 }

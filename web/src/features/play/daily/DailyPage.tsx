@@ -75,11 +75,16 @@ function Overview({ game, day }: GameProps & { readonly day: string | undefined 
   );
 }
 
-function Scores({ game, board: { day, today, players, top, own } }: GameProps & { readonly board: Leaderboard }) {
+function Scores({ game, board }: GameProps & { readonly board: Leaderboard }) {
+  const { day, today, players, unlisted, top, own } = board;
   const pathOf = (shown: number): string => `/play/${game.path}?day=${shown}`;
   const rows = own && !top.some(({ owner }) => owner === own.owner) ? [...top, own] : top;
-  const row = ({ owner, score, rank }: DailyScore) => (
-    <Row key={owner} title={<PlayerLink owner={owner} />} detail={t("Rank {rank}", { rank })}>
+  const row = ({ owner, score, rank, isUnlisted }: DailyScore) => (
+    <Row
+      key={owner}
+      title={<PlayerLink owner={owner} />}
+      detail={isUnlisted ? t("Saved, but not listed") : t("Rank {rank}", { rank })}
+    >
       <strong>{scoreText(score)}</strong>
       {day < today && (
         <a class="button" href={`${pathOf(day)}&player=${owner}`}>
@@ -92,6 +97,13 @@ function Scores({ game, board: { day, today, players, top, own } }: GameProps & 
     <>
       <p key={day} class="muted">{`${dateOf(day)} · ${plural(players, "{count} score", "{count} scores")}`}</p>
       <ol class="rows">{rows.map(row)}</ol>
+      {unlisted !== undefined && (
+        <p class="muted">
+          {t("Scores not listed: {count}. Identical runs appear once, and each IP address has only a few places.", {
+            count: unlisted,
+          })}
+        </p>
+      )}
       {day === today && <p class="muted">{t("Anyone can watch and verify these runs once the day has ended.")}</p>}
       <div class="row">
         <a class="button" href={pathOf(day - 1)}>

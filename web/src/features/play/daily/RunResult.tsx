@@ -25,7 +25,9 @@ export function RunResult({ game, day, score, saving, again }: ResultProps) {
     if (document.querySelector("dialog[open]") === null) heading.current?.focus();
   }, []);
   const { own, players, streak: count } = saving.board ?? {};
-  const rank = own && t("Rank {rank} of {players}", { rank: own.rank, players });
+  const rank = own?.isUnlisted
+    ? t("Saved, but not listed")
+    : own && t("Rank {rank} of {players}", { rank: own.rank, players });
   const streak = own && t("{count}-day streak", { count });
   const title = `${localize(game.manifest).name} · ${dateOf(day)}`;
   const facts = [title, t("Score: {score}", { score: scoreText(own?.score ?? score) }), rank, streak];

@@ -1,10 +1,11 @@
-import { Logger, WebIO, type Document, type GLTF, type JSONDocument } from "@gltf-transform/core";
+import { Logger, TextureInfo, WebIO, type Document, type GLTF, type JSONDocument } from "@gltf-transform/core";
 import { t } from "../../../ui/language";
 import { UserFacingError } from "../../../ui/userFacingError";
 import { ContentError } from "./contentError";
 import { MAGIC } from "./drawGlb";
 import { MAX_JSON_BYTES } from "./glb";
 import type { Limits } from "./readModels";
+import { shorten } from "../../../../../protocol/shorten";
 
 /*
  * Converts the files that a maker chooses into the one format that visitors download: a GLB file that contains everything
@@ -13,6 +14,9 @@ import type { Limits } from "./readModels";
 
 /** Limit on the chosen files together. It exceeds a parcel's limit, because animations and unused maps are removed. */
 const MAX_CHOSEN_BYTES = 64 * 2 ** 20;
+const MAX_NOTICE_LENGTH = 600;
+/** The roughness below which a surface shows clear reflections. Blender's default is 0.5. */
+const GLOSSY_ROUGHNESS = 0.3;
 /** The values for the `accept` attribute of a file input. */
 export const MODEL_FILES = ".glb,.gltf,.bin,.png,.jpg,.jpeg";
 
@@ -114,7 +118,8 @@ function simplify(document: Document): void {
   for (const other of others) other.dispose();
 }
 
-function noticeOf({ animations = [], skins = [], meshes = [], materials = [], extensionsUsed = [] }: GLTF.IGLTF) {
+function noticeOf(json: GLTF.IGLTF): string | undefined {
+  const { animations = [], skins = [], scenes = [], meshes = [], materials = [], extensionsUsed = [] } = json;
   const primitives = meshes.flatMap((mesh) => mesh.primitives);
   const hasMaps = materials.some(
     (each) =>
@@ -130,9 +135,41 @@ function noticeOf({ animations = [], skins = [], meshes = [], materials = [], ex
     primitives.some(({ mode = 4 }) => mode !== 4) && t("points, lines and triangle strips"),
     hasMaps && t("texture maps other than the base color"),
     materials.some((each) => each.pbrMetallicRoughness?.baseColorTexture?.texCoord) && t("additional UV maps"),
+    materials.some(isShiny) && t("metallic and glossy reflections"),
+    materials.some(hasApproximateAlpha) && t("exact opacity and cutoff values"),
+    primitives.some((each) => hasVertexAlpha(json, each)) && t("transparency in vertex colors"),
+    materials.some((each) => hasOtherSampler(json, each)) && t("clamped, mirrored or pixelated textures"),
+    scenes.length > 1 && t("additional scenes"),
     // The world implements no extension, so this also covers those that are defined in the future.
-    ...extensionsUsed.filter((name) => hasTransform || name !== "KHR_texture_transform").slice(0, 8),
+    ...extensionsUsed.filter((name) => hasTransform || name !== "KHR_texture_transform"),
   ].filter((feature) => feature !== false);
   if (features.length === 0) return undefined;
-  return t("The world does not draw these features of your model: {features}.", { features: features.join(", ") });
+  const list = shorten(features.join(", "), MAX_NOTICE_LENGTH);
+  return t("The world does not draw these features of your model: {features}.", { features: list });
+}
+
+/** A material is metallic unless it says otherwise, but one that sets neither factor has not chosen to be. */
+function isShiny({ pbrMetallicRoughness: { metallicFactor, roughnessFactor } = {} }: GLTF.IMaterial): boolean {
+  if (metallicFactor === undefined) return roughnessFactor !== undefined;
+  return metallicFactor > 0 || (roughnessFactor ?? 1) < GLOSSY_ROUGHNESS;
+}
+
+/** The world rounds opacity up to a quarter, and cuts out the pixels whose texture is less than half opaque. */
+function hasApproximateAlpha({ alphaMode, alphaCutoff = 0.5, pbrMetallicRoughness }: GLTF.IMaterial): boolean {
+  const alpha = pbrMetallicRoughness?.baseColorFactor?.[3] ?? 1;
+  if (alphaMode === "MASK") return alphaCutoff !== 0.5 || alpha !== 1;
+  return alphaMode === "BLEND" && ![0.25, 0.5, 0.75, 1].includes(alpha);
+}
+
+function hasVertexAlpha({ accessors, materials }: GLTF.IGLTF, { attributes, material = -1 }: GLTF.IMeshPrimitive) {
+  const isOpaque = (materials?.[material]?.alphaMode ?? "OPAQUE") === "OPAQUE";
+  return !isOpaque && accessors?.[attributes.COLOR_0 ?? -1]?.type === "VEC4";
+}
+
+/** The world repeats and smooths every texture. */
+function hasOtherSampler({ textures, samplers }: GLTF.IGLTF, { pbrMetallicRoughness }: GLTF.IMaterial): boolean {
+  const texture = textures?.[pbrMetallicRoughness?.baseColorTexture?.index ?? -1];
+  const { REPEAT } = TextureInfo.WrapMode;
+  const { wrapS = REPEAT, wrapT = REPEAT, magFilter } = samplers?.[texture?.sampler ?? -1] ?? {};
+  return wrapS !== REPEAT || wrapT !== REPEAT || magFilter === TextureInfo.MagFilter.NEAREST;
 }

@@ -18,6 +18,8 @@ export interface Limits {
   readonly box: Box3;
 }
 
+const NO_GLOW: readonly number[] = [0, 0, 0];
+
 const boxOf = (half: number, bottom: number, top: number): Box3 =>
   new Box3(new Vector3(-half, bottom, -half), new Vector3(half, top, half));
 
@@ -44,14 +46,14 @@ export const WEARABLE: Limits = {
 export const UNPLACED: Limits = { ...PARCEL, AREA: Infinity, box: boxOf(1e5, -1e5, 1e5) };
 
 /**
- * A group of triangles that share a texture, a lighting mode and an opacity. Each vertex has three numbers in `position`, `normal`
- * and `color`, and two in `uv`.
+ * A group of triangles that share a texture, a lighting mode and an opacity. Each vertex has three numbers in
+ * `position`, `normal`, `color` and `glow`, and two in `uv`. `glow` is emitted light, which is added to the lit color.
  */
 export interface Part<Numbers = Float32Array> extends Readonly<
-  Record<"position" | "normal" | "color" | "uv", Numbers>
+  Record<"position" | "normal" | "color" | "glow" | "uv", Numbers>
 > {
   readonly image: Uint8Array | undefined;
-  /** True if the part is emissive, so that it is visible without lighting. */
+  /** True if the part is drawn in its color without lighting, because its glow outshines its base color. */
   readonly glows: boolean;
   /** `MASK` cuts out the texture's transparent pixels, and `BLEND` is translucent. Undefined if the part is opaque. */
   readonly alphaMode: string | undefined;
@@ -82,10 +84,11 @@ export function readModels(models: readonly Placed[], limits: Limits): readonly 
   } catch (error) {
     throw error instanceof ContentError ? error : new ContentError("NOT_GLB");
   }
-  return reader.parts.map(({ position, normal, color, uv, ...look }) => ({
+  return reader.parts.map(({ position, normal, color, glow, uv, ...look }) => ({
     position: new Float32Array(position),
     normal: new Float32Array(normal),
     color: new Float32Array(color),
+    glow: new Float32Array(glow),
     uv: new Float32Array(uv),
     ...look,
   }));
@@ -127,7 +130,7 @@ class Reader {
     this.spend("NODES", 1);
     // Skip points, lines and strips. Only triangle lists (mode 4) are supported.
     if (mode !== 4) return;
-    const { part, tint } = this.materialOf(glb, material);
+    const { part, tint, glow } = this.materialOf(glb, material, attributes.COLOR_0 !== undefined);
     const count = Math.floor(natural(entry(glb.json.accessors, indices ?? attributes.POSITION).count) / 3);
     this.spend("TRIANGLES", count);
     const [index, normals, colors, uvs] = [indices, attributes.NORMAL, attributes.COLOR_0, attributes.TEXCOORD_0].map(
@@ -156,17 +159,21 @@ class Reader {
         else triangle.getNormal(normal);
         part.normal.push(normal.x, normal.y, normal.z);
         part.color.push(...tint.map((value, channel) => Math.min(1, value * (colors?.(at, channel) ?? 1))));
+        part.glow.push(...glow);
         part.uv.push(uvs?.(at, 0) ?? 0, uvs?.(at, 1) ?? 0);
       }
     }
   }
 
-  private materialOf(glb: Glb, index: number | undefined): { part: Part<number[]>; tint: readonly number[] } {
+  private materialOf(glb: Glb, index: number | undefined, hasVertexColors: boolean) {
     const material = index === undefined ? {} : entry(glb.json.materials, index);
     const { baseColorFactor = [1, 1, 1, 1], baseColorTexture } = material.pbrMetallicRoughness ?? {};
     // Ignore emission if there is an emissive texture, because only parts of such a material should glow.
-    const glow = numbers((material.emissiveTexture ? undefined : material.emissiveFactor) ?? [0, 0, 0], 3);
-    const glows = glow.some((value) => value > 0);
+    const emissive = numbers((material.emissiveTexture ? undefined : material.emissiveFactor) ?? NO_GLOW, 3);
+    const glow = emissive.map((value) => Math.min(1, Math.max(0, value)));
+    const base = numbers(baseColorFactor, 3);
+    const outshines = glow.some((value) => value > 0) && base.every((value, channel) => value <= (glow[channel] ?? 0));
+    const glows = outshines && baseColorTexture === undefined && !hasVertexColors;
     const source = baseColorTexture && entry(glb.json.textures, baseColorTexture.index).source;
     const image = source === undefined ? undefined : this.imageOf(glb, source);
     const alphaMode = ["MASK", "BLEND"].find((mode) => mode === material.alphaMode);
@@ -177,10 +184,10 @@ class Reader {
         each.image === image && each.glows === glows && each.alphaMode === alphaMode && each.opacity === opacity,
     );
     if (part === undefined) {
-      part = { position: [], normal: [], color: [], uv: [], image, glows, alphaMode, opacity };
+      part = { position: [], normal: [], color: [], glow: [], uv: [], image, glows, alphaMode, opacity };
       this.parts.push(part);
     }
-    return { part, tint: glows ? glow : numbers(baseColorFactor, 3) };
+    return glows ? { part, tint: glow, glow: NO_GLOW } : { part, tint: base, glow };
   }
 
   private imageOf(glb: Glb, source: number): Uint8Array {

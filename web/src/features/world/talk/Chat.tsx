@@ -2,6 +2,7 @@ import { useComputed, useSignal, type ReadonlySignal } from "@preact/signals";
 import { useEffect } from "preact/hooks";
 import { MAX_CHAT_LENGTH } from "../../../../../protocol/nostr/nostr";
 import { t } from "../../../ui/language";
+import { limitLength } from "../../../ui/longText";
 
 export interface Line {
   readonly key: string;
@@ -73,10 +74,10 @@ export function ChatForm({ chat }: { readonly chat: Conversation }) {
       <input
         aria-label={t("Say")}
         placeholder={isConnected ? hint : t("Connecting…")}
-        maxLength={MAX_CHAT_LENGTH}
         enterKeyHint="send"
         value={typed.value}
         onInput={({ currentTarget }) => {
+          limitLength(currentTarget, MAX_CHAT_LENGTH);
           typed.value = currentTarget.value;
         }}
       />

@@ -13,8 +13,10 @@ import {
   SpriteMaterial,
   Texture,
   type Object3D,
+  type WebGLProgramParametersWithUniforms,
 } from "three";
 import { UNPLACED, readModels, type Part } from "../models/readModels";
+import { shorten } from "../../../../../protocol/shorten";
 
 const LABEL = { pixels: 64, metres: 0.6, font: '600 32px "Bricolage Grotesque Variable", system-ui, sans-serif' };
 const LABEL_LETTERS = 60;
@@ -46,6 +48,7 @@ export function meshesOf(parts: readonly Part[], onImage: () => void = () => und
       depthWrite: opacity === 1,
     };
     const material = new (glows ? MeshBasicMaterial : MeshLambertMaterial)(materialOptions);
+    if (!glows) material.onBeforeCompile = addGlow;
     group.add(Object.assign(new Mesh(geometry, material), { castShadow: opacity === 1, receiveShadow: true }));
     if (image === undefined) continue;
     let isDisposed = false;
@@ -61,6 +64,16 @@ export function meshesOf(parts: readonly Part[], onImage: () => void = () => und
     });
   }
   return group;
+}
+
+/** Makes a lit material emit each vertex's `glow`. An emissive color per material would need a draw call for each. */
+function addGlow(shader: WebGLProgramParametersWithUniforms): void {
+  const main = "void main() {";
+  const passGlow = `attribute vec3 glow; varying vec3 vGlow; ${main} vGlow = glow;`;
+  shader.vertexShader = shader.vertexShader.replace(main, passGlow);
+  shader.fragmentShader = shader.fragmentShader
+    .replace(main, `varying vec3 vGlow; ${main}`)
+    .replace("#include <emissivemap_fragment>", "totalEmissiveRadiance = vGlow;");
 }
 
 async function textureOf(image: Uint8Array): Promise<Texture> {
@@ -87,8 +100,7 @@ export function painted(width: number, height: number, paint: (pen: CanvasRender
 
 /** Creates a text label that always faces the camera, at the given height. */
 export function label(words: string, height: number, fill = "#fffdf7", ink = "#14211f"): Sprite {
-  const letters = [...words];
-  const text = letters.length > LABEL_LETTERS ? `${letters.slice(0, LABEL_LETTERS).join("")}…` : words;
+  const text = shorten(words, LABEL_LETTERS);
   const ruler = Object.assign(document.createElement("canvas").getContext("2d") as CanvasRenderingContext2D, {
     font: LABEL.font,
   });
