@@ -84,7 +84,7 @@ export const ALIVE_FAULTS: Readonly<Record<Duty, readonly [AliveFault, ...AliveF
     },
   ],
   lease: [{ name: "the link to the database is silent", begin: partition("database") }],
-  read: [{ name: "the link to the RPC endpoint is silent", begin: partition("chain") }],
+  read: [{ name: "the link to the RPC endpoint is silent", untilResumed: untilPosted, begin: partition("chain") }],
   log: [
     {
       name: "the link to the database loses writes to the log, but not renewals of the lease",
