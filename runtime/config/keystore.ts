@@ -19,12 +19,23 @@ export type LocalKeySource =
   | { readonly keystore: string; readonly passwordFile: string | undefined }
   | { readonly privateKey: string };
 
+/** Paths of the PEM files with which a remote signer and its client authenticate each other. */
+export interface SignerTlsFiles {
+  /** The signer's own certificate, or that of its authority. If it is set, no other authority is trusted. */
+  readonly caFile?: string | undefined;
+  /** The client's certificate, followed by any intermediate certificates. */
+  readonly certificateFile?: string | undefined;
+  /** The unencrypted private key of the client's certificate. */
+  readonly keyFile?: string | undefined;
+}
+
 /** A key that a remote signer holds. */
 export interface RemoteKeySource {
   readonly address: string;
   /** The signer's URL, or one URL per decimal chain ID, because a signer signs transactions for only one chain. */
   readonly rpc: string | Readonly<Record<string, string>>;
   readonly timeoutMs: number;
+  readonly tls?: SignerTlsFiles | undefined;
 }
 
 export type KeySource = LocalKeySource | RemoteKeySource;

@@ -12,6 +12,7 @@ import {
   rawTransactionOf,
   type SignerResponse,
 } from "./signerClient";
+import { SignerTls } from "./signerTls";
 import { verifySignature, verifyTransaction } from "./verifyResponse";
 
 type Types = Record<string, TypedDataField[]>;
@@ -44,18 +45,25 @@ export class RemoteKey implements AttestationSigner, CertificateSigner, RemoteTr
   /** The clients by decimal chain ID, or one client for all chains under the empty string. */
   readonly #clients: ReadonlyMap<string, SignerClient>;
 
+  /** @throws `CONFIG_INVALID` if a URL or a TLS file is unusable. */
   constructor(
-    { address, rpc, timeoutMs }: RemoteKeySource,
+    { address, rpc, timeoutMs, tls }: RemoteKeySource,
     private readonly observe: ObserveRequest = () => () => undefined,
   ) {
     this.address = getAddress(address);
     const urls = Object.entries(typeof rpc === "string" ? { "": rpc } : rpc);
-    this.#clients = new Map(urls.map(([chainId, url]) => [chainId, new SignerClient(url, timeoutMs)]));
+    const clientOf = (url: string) => new SignerClient(url, timeoutMs, new SignerTls(url, tls));
+    this.#clients = new Map(urls.map(([chainId, url]) => [chainId, clientOf(url)]));
   }
 
   /** The signers' URLs without their credentials. */
   get location(): string {
     return [...new Set([...this.#clients.values()].map(({ name }) => name))].join(", ");
+  }
+
+  /** The time at which the client certificate expires, in Unix milliseconds. Undefined if there is none. */
+  get certificateExpiresAtMs(): number | undefined {
+    return this.clientFor(undefined).tls.expiresAtMs;
   }
 
   getAddress(): Promise<string> {

@@ -1,6 +1,7 @@
 import { getAddress, isAddress } from "ethers";
 import { RpcClient, RpcError } from "../chain/endpoints/rpc";
 import { RelayerError } from "../errors";
+import type { SignerTls } from "./signerTls";
 import { signerUrlProblem } from "./signerUrl";
 
 /** The methods for each operation. Web3Signer offers the `eth_` methods, and Clef offers the `account_` methods. */
@@ -59,10 +60,14 @@ export class SignerClient {
   private readonly supported = new Set<string>();
 
   /** @throws `CONFIG_INVALID` if the URL is not an HTTP URL, or uses plain HTTP outside a private network. */
-  constructor(url: string, timeoutMs: number) {
+  constructor(
+    url: string,
+    timeoutMs: number,
+    readonly tls: SignerTls,
+  ) {
     const problem = signerUrlProblem(url);
     if (problem !== undefined) throw new RelayerError("CONFIG_INVALID", `${problem}.`);
-    this.rpc = new RpcClient(url, timeoutMs);
+    this.rpc = new RpcClient(url, timeoutMs, tls.credentials());
     this.name = this.rpc.name;
   }
 
@@ -101,12 +106,22 @@ export class SignerClient {
         this.supported.add(method);
         return { method, result };
       } catch (error) {
-        if (!(error instanceof RpcError)) throw error;
+        if (!(error instanceof RpcError)) throw this.withTlsAdvice(error);
         if (NO_ACCOUNT_PATTERN.test(error.message)) missingAccount = error;
         else if (error.code !== NO_METHOD && !NO_METHOD_PATTERN.test(error.message)) throw error;
       }
     }
     if (missingAccount !== undefined) throw missingAccount;
     return undefined;
+  }
+
+  /** Replaces OpenSSL's message with advice if a request failed because of TLS. Returns any other error unchanged. */
+  private withTlsAdvice(error: unknown): unknown {
+    // An error with a status is a timeout or an HTTP response.
+    if (!(error instanceof RelayerError) || "status" in error.context || !this.name.startsWith("https:")) return error;
+    const advice = this.tls.explain(error.message);
+    if (advice === undefined) return error;
+    const context = { ...error.context, isTlsFailure: true };
+    return new RelayerError(error.code, advice, { retriable: error.retriable, context, cause: error });
   }
 }

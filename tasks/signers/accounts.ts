@@ -42,7 +42,12 @@ export async function accountsOf(
     throw new TaskError(`${first} and ${second} are both set, and each selects an account. Set only one of them.`);
   }
   if (first === "SIGNER_RPC") {
-    return EndpointSigner.all(read.required(first, "the RPC URL of a wallet"), chainId, provider);
+    const tls = {
+      caFile: read.optional("SIGNER_TLS_CA_FILE"),
+      certificateFile: read.optional("SIGNER_TLS_CERTIFICATE_FILE"),
+      keyFile: read.optional("SIGNER_TLS_KEY_FILE"),
+    };
+    return EndpointSigner.all(read.required(first, "the RPC URL of a wallet"), chainId, provider, tls);
   }
   if (first === "DEPLOYER_KEY") return hre.ethers.getSigners();
   const passwordFile = read.optional("KEYSTORE_PASSWORD_FILE");

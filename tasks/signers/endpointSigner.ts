@@ -10,6 +10,7 @@ import {
   type TypedDataField,
 } from "ethers";
 import type { Signed, SignsOrSends } from "../../deploy/transactions/signOrSend";
+import type { SignerTlsFiles } from "../../runtime/config/keystore";
 import { TaskError } from "../taskError";
 import { WalletEndpoint } from "./walletEndpoint";
 
@@ -28,8 +29,13 @@ export class EndpointSigner extends AbstractSigner implements SignsOrSends {
   }
 
   /** Returns the wallet's accounts. Throws if the wallet is unreachable or on another chain. */
-  static async all(url: string, chainId: bigint, provider: Provider): Promise<readonly EndpointSigner[]> {
-    const wallet = await WalletEndpoint.open(url, chainId);
+  static async all(
+    url: string,
+    chainId: bigint,
+    provider: Provider,
+    tls?: SignerTlsFiles,
+  ): Promise<readonly EndpointSigner[]> {
+    const wallet = await WalletEndpoint.open(url, chainId, tls);
     return wallet.accounts.map((account) => new EndpointSigner(account, wallet, provider));
   }
 

@@ -2,6 +2,7 @@ import { Transaction, type TransactionLike } from "ethers";
 import { NoWalletResponseError, type Signed } from "../../deploy/transactions/signOrSend";
 import { classifyRejection } from "../../protocol/broadcastError";
 import { RpcError } from "../../runtime/chain/endpoints/rpc";
+import type { SignerTlsFiles } from "../../runtime/config/keystore";
 import { RelayerError, describeError } from "../../runtime/errors";
 import {
   SignerClient,
@@ -10,12 +11,20 @@ import {
   explainRejection,
   rawTransactionOf,
 } from "../../runtime/signers/signerClient";
+import { SignerTls, type SignerTlsNames } from "../../runtime/signers/signerTls";
 import { signerUrlProblem } from "../../runtime/signers/signerUrl";
 import { TaskError } from "../taskError";
 import { announceWait } from "../../sdk/announceWait";
 
 /** A transaction in JSON-RPC format, in which every field is a hex-encoded quantity or byte string. */
 export type WalletTransaction = Readonly<Record<string, string | undefined>>;
+
+/** The environment variables that name the TLS files for `SIGNER_RPC`. */
+const TLS_VARIABLES: SignerTlsNames = {
+  caFile: "SIGNER_TLS_CA_FILE",
+  certificateFile: "SIGNER_TLS_CERTIFICATE_FILE",
+  keyFile: "SIGNER_TLS_KEY_FILE",
+};
 
 /** How long the user has to approve a request in the wallet. The wallet may time out earlier. */
 const DECISION_MS = 60 * 60_000;
@@ -50,10 +59,10 @@ export class WalletEndpoint {
    * Connects to a wallet. Throws if it is unreachable or on another chain. A wallet without `eth_chainId` signs for
    * the chain ID in the transaction.
    */
-  static async open(fullUrl: string, chainId: bigint): Promise<WalletEndpoint> {
+  static async open(fullUrl: string, chainId: bigint, tls?: SignerTlsFiles): Promise<WalletEndpoint> {
     const problem = signerUrlProblem(fullUrl);
     if (problem !== undefined) throw new TaskError(`SIGNER_RPC: ${problem}.`);
-    const client = new SignerClient(fullUrl, DECISION_MS);
+    const client = new SignerClient(fullUrl, DECISION_MS, openTls(fullUrl, tls));
     const url = client.name;
     const stands = (
       await explained(
@@ -138,6 +147,14 @@ export class WalletEndpoint {
   }
 }
 
+function openTls(url: string, files: SignerTlsFiles | undefined): SignerTls {
+  try {
+    return new SignerTls(url, files, TLS_VARIABLES);
+  } catch (error) {
+    throw new TaskError(describeError(error), error);
+  }
+}
+
 /**
  * Waits for a request to the wallet, and turns its failure into a one-line error that says what to do. Like a prompt,
  * the notice that it is waiting appears even with `--quiet`, because the user may have to act.
@@ -154,6 +171,9 @@ function rejectionOf(url: string, error: unknown): Error {
   const isLate = isRejected && TIMED_OUT.test(reason);
   if (method === SENDS && (!isRejected || isLate || IN_DOUBT.has(classifyRejection({ message: reason })))) {
     return new NoWalletResponseError(`the wallet at ${url}: ${reason}`, { cause: error });
+  }
+  if (error instanceof RelayerError && error.context.isTlsFailure === true) {
+    return new TaskError(`SIGNER_RPC: cannot connect to the wallet at ${url}. ${reason}`, error);
   }
   if (!isRejected) {
     return new TaskError(

@@ -3,19 +3,42 @@ import type { RemoteKeySource } from "../../../runtime/config/keystore";
 import type { UnsignedTransaction } from "../../../runtime/ports";
 import { RemoteKey, type TypedDataUse } from "../../../runtime/signers/remoteKey";
 import { EMPTY_BLOB } from "../../../runtime/txManager/sidecar";
-import { find, type Finding } from "./finding";
+import { failedFinding, type Finding } from "./finding";
 
 const REMEDY =
   "Start the remote signer, and check its keys, rules and chain ID. " +
   "See docs/guides/operate/remote-signers.md#troubleshooting.";
 
+/** A client certificate that expires within this time gets a warning. */
+const RENEWAL_MS = 30 * 86_400_000;
+
+/** Runs a check with a remote key. If it passes, it still warns about a client certificate that expires soon. */
+async function keyFinding(
+  subject: string,
+  check: string,
+  source: RemoteKeySource,
+  run: (key: RemoteKey) => Promise<void>,
+): Promise<Finding> {
+  try {
+    const key = new RemoteKey(source);
+    await run(key);
+    const passed = { subject, check, ok: true, detail: `${key.address} at ${key.location}` };
+    const expiresAtMs = key.certificateExpiresAtMs;
+    if (expiresAtMs === undefined || expiresAtMs > Date.now() + RENEWAL_MS) return passed;
+    return {
+      ...passed,
+      isWarning: true,
+      detail: `${passed.detail}, with a client certificate that is valid until ${new Date(expiresAtMs).toISOString()}`,
+      remedy: "Renew the client certificate. See docs/guides/operate/remote-signers.md#use-a-client-certificate.",
+    };
+  } catch (error) {
+    return failedFinding(subject, check, REMEDY, error);
+  }
+}
+
 /** Checks that a remote signer responds and lists the configured key. It signs nothing. */
 export function listedFinding(name: string, source: RemoteKeySource, signal: AbortSignal): Promise<Finding> {
-  return find(name, "is listed by its remote signer", REMEDY, async () => {
-    const key = new RemoteKey(source);
-    await key.requireListed(signal);
-    return `${key.address} at ${key.location}`;
-  });
+  return keyFinding(name, "is listed by its remote signer", source, (key) => key.requireListed(signal));
 }
 
 /** Checks that a remote signer signs the typed data of a validator's signing key, or of a layer 2 account. */
@@ -25,11 +48,9 @@ export function typedDataFinding(
   use: TypedDataUse,
   signal: AbortSignal,
 ): Promise<Finding> {
-  return find(name, "signs typed data remotely", REMEDY, async () => {
-    const key = new RemoteKey(source);
+  return keyFinding(name, "signs typed data remotely", source, async (key) => {
     await key.requireListed(signal);
     await key.requireTypedData(use, signal);
-    return `${key.address} at ${key.location}`;
   });
 }
 
@@ -44,8 +65,7 @@ export function transactionFinding(
   needs: { readonly chainIds: readonly bigint[]; readonly hasBlobs: boolean },
   signal: AbortSignal,
 ): Promise<Finding> {
-  return find(name, "signs transactions remotely", REMEDY, async () => {
-    const key = new RemoteKey(source);
+  return keyFinding(name, "signs transactions remotely", source, async (key) => {
     await key.requireListed(signal);
     for (const chainId of needs.chainIds) {
       const test: UnsignedTransaction = {
@@ -64,6 +84,5 @@ export function transactionFinding(
       await key.requestTransaction(test, signal);
       if (needs.hasBlobs) await key.requestTransaction({ ...test, type: 3 }, signal);
     }
-    return `${key.address} at ${key.location}`;
   });
 }

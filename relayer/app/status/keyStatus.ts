@@ -26,11 +26,13 @@ export async function describeKeys({ config, accounts, access, signal, lines, ne
   for (const name of used) {
     const source = config[name];
     if (source === undefined || !("rpc" in source)) continue;
-    const key = new RemoteKey(source);
-    await key.requireListed(signal).then(
-      () => lines.push(`${name}: remote key ${key.address} at ${key.location}`),
-      (error: unknown) => needs.push(`${name}: ${describeError(error)} (${SEE_RUNBOOK})`),
-    );
+    try {
+      const key = new RemoteKey(source);
+      await key.requireListed(signal);
+      lines.push(`${name}: remote key ${key.address} at ${key.location}`);
+    } catch (error) {
+      needs.push(`${name}: ${describeError(error)} (${SEE_RUNBOOK})`);
+    }
   }
   if (signer === undefined) return;
   try {

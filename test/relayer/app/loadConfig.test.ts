@@ -211,6 +211,20 @@ describe("relayer configuration", () => {
       },
     ],
     [
+      "signer.tls",
+      "a client certificate has no key",
+      (document) => {
+        document.signer = { ...remote("https://signer.net"), tls: { certificateFile: "client.crt" } };
+      },
+    ],
+    [
+      "sender.tls",
+      "one of the remote signer's URLs uses plain HTTP",
+      (document) => {
+        document.sender = { ...remote({ 31337: "https://a.net", 31338: "http://10.0.0.5" }), tls: { caFile: "a.crt" } };
+      },
+    ],
+    [
       "signer.address",
       "it is missing for a remote signer",
       (document) => {
