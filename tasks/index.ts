@@ -27,6 +27,7 @@ const CORE_MODULES = [
   "qsc/create",
   "qsc/lockbox",
   "qsc/link",
+  "qsc/show",
   "qsc/renounce",
   "qsc/limit",
   "qsc/issue",

@@ -8,19 +8,29 @@ import type { LogArgs } from "../taskParams";
 import { formatInboundLimit } from "./inbound";
 import type { BridgedToken } from "./openBridge";
 
+/** Finds all events of one kind of a token or lockbox. `subject` tells a waiting user what is being searched for. */
+export async function searchBridgeLogs(
+  session: Session,
+  bridge: BridgedToken["bridge"],
+  event: "LinkRegistered" | "RoleGranted",
+  subject: string,
+) {
+  const gateway = (await fileDeploymentStore(session.deploymentPath).load())?.contracts.Gateway;
+  const first = gateway !== undefined && gateway.address === (await bridge.GATEWAY()) ? gateway.block : 0;
+  const search = logHistoryOf(session.provider).search(
+    { address: await bridge.getAddress(), topics: [bridge.interface.getEvent(event).topicHash] },
+    { from: BigInt(first) },
+  );
+  return session.waitFor(`the search for ${subject} in the logs`, search);
+}
+
 /**
  * Prints every link of a token or lockbox, with its current and scheduled limits. The links are read from the logs,
  * because a linker can link any chain ID, including one that has no lane yet.
  */
 export async function listLinks(session: Session, args: LogArgs, { token, bridge }: BridgedToken): Promise<void> {
-  const gateway = (await fileDeploymentStore(session.deploymentPath).load())?.contracts.Gateway;
-  const first = gateway !== undefined && gateway.address === (await bridge.GATEWAY()) ? gateway.block : 0;
   const event = bridge.interface.getEvent("LinkRegistered");
-  const search = logHistoryOf(session.provider).search(
-    { address: await bridge.getAddress(), topics: [event.topicHash] },
-    { from: BigInt(first) },
-  );
-  const { logs, failure } = await session.waitFor("the search for links in the logs", search);
+  const { logs, failure } = await searchBridgeLogs(session, bridge, "LinkRegistered", "links");
   const unit = await unitOf(token);
   for (const { data } of logs) {
     const [, counterpart] = bridge.interface.decodeEventLog(event, data);

@@ -2,22 +2,46 @@ import { ZeroAddress } from "ethers";
 import { task } from "hardhat/config";
 import { symbolOf } from "../currency";
 import { formatTime } from "../explain";
-import { openSession } from "../session";
+import { openSession, type Session } from "../session";
 import { withSafeParam, type SafeArgs } from "../role/print";
 import { TaskError } from "../taskError";
 import type { LogArgs } from "../taskParams";
 import { listLinks } from "./listLinks";
-import { openBridgedToken } from "./openBridge";
-import { actForTokenRole } from "./tokenRole";
+import { openBridgedToken, type BridgedToken } from "./openBridge";
+import { TOKEN_ROLES, actForTokenRole, constantOf, roleIdOf } from "./tokenRole";
 
 interface RenounceArgs extends SafeArgs, LogArgs {
   readonly token: string;
   readonly cancel: boolean;
+  readonly role?: string;
 }
 
 /** The step that this run reached in renouncing the token's roles. */
 export interface Renounced {
-  readonly step: "linker" | "begun" | "waiting" | "admin" | "done" | "cancelled";
+  readonly step: "role" | "linker" | "begun" | "waiting" | "admin" | "done" | "cancelled";
+}
+
+/** Returns the account that renounces: the one in `--from`, or else the sender, or else the token's admin. */
+async function memberOf(session: Session, { safe }: SafeArgs, admin: string): Promise<string> {
+  return session.from ?? (safe === undefined ? (await session.signerAtHand())?.address : undefined) ?? admin;
+}
+
+/** Renounces the role in `--role`. */
+async function renounceOne(session: Session, args: RenounceArgs, bridge: BridgedToken["bridge"], symbol: string) {
+  if (args.cancel) throw new TaskError("--cancel applies only to the admin role. Leave out --role or --cancel.");
+  const role = TOKEN_ROLES.find((each) => each === args.role);
+  if (role === undefined) throw new TaskError(`--role: expected one of ${TOKEN_ROLES.join(", ")}.`);
+  const member = await memberOf(session, args, await bridge.defaultAdmin());
+  if (!(await bridge.hasRole(roleIdOf(role), member))) {
+    throw new TaskError(`${member} is not a ${role} of ${symbol}. Set --from to an account that qsc:show lists.`);
+  }
+  if (role === "pauser" && (await bridge.paused())) {
+    throw new TaskError(`${symbol} is paused, and could stay so forever. Run qsc:pause with --unpause first.`);
+  }
+  const data = bridge.interface.encodeFunctionData("renounceRole", [roleIdOf(role), member]);
+  const warning = role === "freezer" ? ". It can then no longer unfreeze balances" : "";
+  const what = `Renounce the ${role} role of ${member} for ${symbol}${warning}`;
+  await actForTokenRole({ session, args }, bridge, [constantOf(role)], what, data);
 }
 
 withSafeParam(
@@ -28,12 +52,17 @@ withSafeParam(
   ),
 )
   .addParam("token", "Address or symbol of the token")
+  .addOptionalParam("role", `Renounce only this role instead: ${TOKEN_ROLES.join(", ")}`)
   .addFlag("cancel", "Stop renouncing the admin role, so that links and limits can be changed again")
   .addFlag("withoutLogs", "Continue if the RPC endpoint does not serve logs. The list of links may then be incomplete")
   .setAction(async (args: RenounceArgs, hre): Promise<Renounced> => {
     const session = await openSession(hre, args);
     const { token, bridge } = await openBridgedToken(session, args.token);
     const symbol = await symbolOf(token);
+    if (args.role !== undefined) {
+      await renounceOne(session, args, bridge, symbol);
+      return { step: "role" };
+    }
     const { newAdmin, schedule } = await bridge.pendingDefaultAdmin();
     const isBegun = schedule !== 0n && newAdmin === ZeroAddress;
     if (args.cancel) {
@@ -45,8 +74,7 @@ withSafeParam(
     }
     await listLinks(session, args, { token, bridge });
     const admin = await bridge.defaultAdmin();
-    const member =
-      session.from ?? (args.safe === undefined ? (await session.signerAtHand())?.address : undefined) ?? admin;
+    const member = await memberOf(session, args, admin);
 
     const linker = await bridge.LINKER_ROLE();
     if (await bridge.hasRole(linker, member)) {

@@ -1,10 +1,18 @@
-import type { TransactionReceipt } from "ethers";
+import { id as hashOf, type TransactionReceipt } from "ethers";
 import type { ContractTypes } from "../../deploy/contracts";
 import { printStep, type SafeArgs } from "../role/print";
 import type { Session } from "../session";
 import { submit, type Call } from "../transactions/submit";
 
-type TokenRole = "BANKER_ROLE" | "DEFAULT_ADMIN_ROLE" | "FREEZER_ROLE" | "LINKER_ROLE" | "PAUSER_ROLE";
+/** The roles that a token's admin grants. A lockbox has only a linker and a pauser. */
+export const TOKEN_ROLES = ["banker", "freezer", "linker", "pauser"] as const;
+type GrantedRole = (typeof TOKEN_ROLES)[number];
+type TokenRole = `${Uppercase<GrantedRole>}_ROLE` | "DEFAULT_ADMIN_ROLE";
+
+/** Returns the name of a role's constant in the contract, such as `FREEZER_ROLE`. */
+export const constantOf = (role: GrantedRole) => `${role.toUpperCase()}_ROLE` as TokenRole;
+/** Returns a role's ID, which is the hash of that name. */
+export const roleIdOf = (role: GrantedRole): string => hashOf(constantOf(role));
 
 /**
  * Sends a call that requires one of the token's own `roles`. If the sender has none of them, prints the call for a

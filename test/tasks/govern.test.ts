@@ -94,6 +94,27 @@ describe("govern:* tasks (proposals, and handing the multisig's roles over to th
     expect(await ask("govern:execute", HOLDER, { proposal: fullId })).to.equal("executed");
   });
 
+  it("let the multisig take a role back from the governor with role:call", async () => {
+    const { accessManager, governor, games } = fixture.deployment;
+    const { multisig } = await parts();
+    await handedOver("parameters");
+    const scheduleAndExecute = async (call: object): Promise<void> => {
+      await ask("role:call", MULTISIG, call);
+      await time.increase(DELAY);
+      await ask("role:call", MULTISIG, call);
+    };
+    const contract = "AccessManager";
+    await scheduleAndExecute({ contract, function: "grantRole", args: `${PARAMETERS_ROLE},${multisig.address},1` });
+    await scheduleAndExecute({
+      contract,
+      function: "revokeRole",
+      args: `${PARAMETERS_ROLE},${await governor!.getAddress()}`,
+    });
+    expect((await accessManager.hasRole(PARAMETERS_ROLE, governor!)).isMember).to.equal(false);
+    await scheduleAndExecute({ contract: "Marketplace", function: "setFee", args: "300" });
+    expect(await games!.marketplace.feeBps()).to.equal(300);
+  });
+
   it("execute none of a handover's scheduled calls if one of them was canceled, and schedule that call again", async () => {
     const { accessManager, governor } = fixture.deployment;
     const { multisig } = await parts();

@@ -257,6 +257,13 @@ describe("qsc:* tasks: lockbox for an existing ERC-20", () => {
     expect(await differences({ file, deployment })).to.have.lengthOf(1);
   });
 
+  it("show who has a lockbox's roles", async () => {
+    const { file, deployment } = await loadFixture(locking);
+    const { multisig, guardian } = deployment.deploymentFile.roleMembers!;
+    const members = { admin: [multisig], banker: [], freezer: [], linker: [multisig], pauser: [guardian] };
+    expect(await run(file, "qsc:show", { token: "COS" })).to.deep.equal(members);
+  });
+
   it("show a lockbox's inbound limit, and lower it without a delay", async () => {
     const { file } = await loadFixture(locking);
     const limit = { token: "COS", chain: CHAIN };
@@ -283,6 +290,29 @@ describe("qsc:renounce (giving up control of a bridgeable token)", () => {
     expect(await renounce()).to.deep.equal({ step: "admin" });
     expect(await qsc.defaultAdmin()).to.equal(ethers.ZeroAddress);
     expect(await renounce()).to.deep.equal({ step: "done" });
+  });
+
+  it("renounces a single role with --role, after which qsc:show lists only the remaining members and the links", async () => {
+    const { file, deployment } = await afresh(running);
+    const issuer = await (await parts()).deployer.getAddress();
+    await run(file, "qsc:certify", { from: "1", issuer });
+    await run(file, "qsc:create", { name: "Game", symbol: "GAME", adminDelay: "60" });
+    const qsc = await ethers.getContractAt("QSC", await deployment.qscFactory.tokenOf("GAME"));
+    const stranger = toBeHex(0x1234, 20);
+    await qsc.grantRole(await qsc.LINKER_ROLE(), stranger);
+    const counterpart = toBeHex(0x5678, 20);
+    await qsc.link(999, counterpart, UNLIMITED);
+    await qsc.pause();
+    const renounce = (role: string) => run(file, "qsc:renounce", { token: "GAME", role });
+
+    await renounce("freezer");
+    expect(await errorMessageOf(renounce("freezer"))).to.contain("qsc:show");
+    expect(await errorMessageOf(renounce("pauser"))).to.contain("--unpause");
+    expect(await errorMessageOf(renounce("admin"))).to.contain("--role");
+    const members = { admin: [issuer], freezer: [], linker: [issuer, stranger], pauser: [issuer] };
+    expect(await run(file, "qsc:show", { token: "GAME" })).to.deep.include(members);
+    const { lines } = await recordingSay(() => run(file, "qsc:show", { token: "GAME", quiet: false }));
+    expect(lines.join("\n")).to.contain(counterpart);
   });
 
   it("lists the token's linked chains, waits while an inbound limit change is pending, and stops renouncing with --cancel", async () => {

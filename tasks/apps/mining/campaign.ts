@@ -1,5 +1,6 @@
 import { ZeroAddress } from "ethers";
 import { showCOS } from "../../currency";
+import { withCommonParams } from "../../taskParams";
 import { openCampaign, campaignTask, type CampaignArgs } from "./openMining";
 
 interface CreateArgs extends CampaignArgs {
@@ -22,7 +23,7 @@ campaignTask(
     const { session, token, unit, abi, send } = await openCampaign(hre, args);
     const daily = unit.parse("daily", args.daily);
     const ceiling = unit.parse("ceiling", args.ceiling);
-    const operator = await session.accountOrSender("operator", args.operator);
+    const operator = await session.accountOrSender("operator", args.operator ?? session.from);
     await send(
       `Create a campaign with permanent terms: at most ${unit.show(daily)} per day and ${unit.show(ceiling)} per ` +
         `COS of commission, with operator ${operator}`,
@@ -48,7 +49,7 @@ campaignTask("mining:fund", "Funds a rewards campaign with the operator's tokens
     await send(what, abi.encodeFunctionData("fund", [token, amount, reserve]), amount + reserve);
   });
 
-campaignTask("mining:show", "Shows a token's rewards campaign and an account's balances in it")
+campaignTask("mining:show", "Shows a token's rewards campaign and an account's balances in it", withCommonParams)
   .addOptionalParam("account", "Address or name; default: the sender")
   .setAction(async (args: CampaignArgs & { readonly account?: string }, hre) => {
     const {

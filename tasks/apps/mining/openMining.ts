@@ -5,16 +5,22 @@ import { unitOf } from "../../currency";
 import { openDeployment, openToken } from "../../openDeployment";
 import { withExplainedErrors, openSession, type Session } from "../../session";
 import { missingApplication } from "../../missingApplication";
-import { withCommonParams, type CommonArgs } from "../../taskParams";
+import { printStep, withSafeParam, type SafeArgs } from "../../role/print";
+import { TaskError } from "../../taskError";
 import { allowPayment } from "../../transactions/allowance";
 import { submit } from "../../transactions/submit";
 
-export interface CampaignArgs extends CommonArgs {
+export interface CampaignArgs extends SafeArgs {
   readonly token: string;
 }
 
-export const campaignTask = (name: string, description: string): ConfigurableTaskDefinition =>
-  withCommonParams(task(name, description)).addParam(
+/** Defines a task for one campaign. It accepts `--safe` unless `withParams` adds other parameters. */
+export const campaignTask = (
+  name: string,
+  description: string,
+  withParams = withSafeParam,
+): ConfigurableTaskDefinition =>
+  withParams(task(name, description)).addParam(
     "token",
     "The reward token: the symbol of a QSC token, or a token address",
   );
@@ -33,6 +39,8 @@ export async function openCampaign(hre: HardhatRuntimeEnvironment, args: Campaig
   const to = await mining.getAddress();
   const token = await erc20.getAddress();
   const unit = await unitOf(erc20);
+  const safe = args.safe === undefined ? undefined : session.from;
+  if (args.safe !== undefined && safe === undefined) throw new TaskError("--safe: set --from to the Safe's address.");
   return {
     session,
     token,
@@ -40,12 +48,23 @@ export async function openCampaign(hre: HardhatRuntimeEnvironment, args: Campaig
     abi: mining.interface,
     /** Reads the campaign and an account's balances. The account defaults to the sender. */
     async read(holder?: string) {
-      const account = holder ?? (await session.signer()).address;
+      const account = holder ?? safe ?? (await session.signer()).address;
       const blockTag = session.live ? "latest" : "pending";
       return withExplainedErrors(session, () => mining.settle.staticCall(token, account, { blockTag }));
     },
-    /** Submits a call to the rewards contract, first approving it to spend `amount` of the campaign's token. */
+    /**
+     * Submits a call to the rewards contract, first approving it to spend `amount` of the campaign's token. With
+     * `--safe`, both calls are added to that file instead.
+     */
     async send(what: string, data: string, amount = 0n): Promise<void> {
+      if (safe !== undefined) {
+        const step = { who: safe, account: safe, when: "calls now" };
+        if (amount > 0n) {
+          const call = { to: token, data: erc20.interface.encodeFunctionData("approve", [to, amount]) };
+          await printStep(session, args, { ...step, what: `Approve the campaign to spend ${unit.show(amount)}`, call });
+        }
+        return printStep(session, args, { ...step, what, call: { to, data } });
+      }
       await allowPayment(session, { token, amount, show: unit.show, payee: to, name: "the campaign" }, { to, data });
       await submit(session, what, { to, data });
     },

@@ -2,6 +2,7 @@ import { expect } from "chai";
 import { AbiCoder, ZeroHash, id, parseEther } from "ethers";
 import { mkdirSync, readFileSync, readdirSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
+import { parseDocument } from "yaml";
 import { BscEndpoint } from "../../../devnet/bsc/endpoint";
 import { nodeRpc } from "../../../devnet/nodes/nodes";
 import { GATEWAY } from "../../../protocol/abi/gateway";
@@ -108,6 +109,17 @@ describe("relayer init --role deliverer", () => {
   }
 
   const fundingList = (name: string): unknown => JSON.parse(readFileSync(join(folder, "keys", name), "utf8"));
+
+  it("creates a configuration in which the challenger role can be enabled without another setting", async () => {
+    await existingSender();
+    await init();
+    const document = parseDocument(readFileSync(config, "utf8"));
+    document.setIn(["roles", "challenger"], true);
+    writeFileSync(config, document.toString());
+    const { roles, rollup } = loadConfig(config, {});
+    expect(roles).to.include({ deliverer: true, challenger: true });
+    expect(rollup).not.to.equal(undefined);
+  });
 
   it("creates one key and a configuration that only delivers between both chains", async () => {
     const said = await init();

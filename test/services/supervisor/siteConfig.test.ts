@@ -1,4 +1,5 @@
 import { readFileSync } from "node:fs";
+import { join } from "node:path";
 import { expect } from "chai";
 import { id } from "ethers";
 import { parse } from "yaml";
@@ -8,6 +9,7 @@ import { siteSchema } from "../../../services/supervisor/siteConfig";
 import { originWarnings } from "../../../services/supervisor/siteOrigins";
 import { writeDeploymentFile } from "../../support/deploymentFile";
 import { siteOf } from "../../support/scenes/siteFile";
+import { temporaryFolder } from "../../support/temporaryFolder";
 
 const CONTRACT = `0x${"cc".repeat(20)}`;
 const HOME = { ValidatorRegistry: CONTRACT, Rollup: CONTRACT, RollupVault: CONTRACT };
@@ -64,6 +66,24 @@ describe("Site configuration file", () => {
     ]);
     const stores = [site.sequencer?.store, site.sponsor.relayer.store, site.indexer.store];
     expect(stores.map((store) => Object.keys(store ?? {})[0])).to.deep.equal(["sqlite", "postgres", "postgres"]);
+  });
+
+  it("keeps the sponsor in a database of its own if sponsor.postgres is set", () => {
+    const site = load({ postgres: "postgres://db/site", sponsor: { sender, postgres: "postgres://db/sponsor" } });
+    expect(site.sponsor.relayer.store).to.have.property("postgres").that.contains("/sponsor");
+    expect(site.indexer.store).to.have.property("postgres").that.contains("/site");
+  });
+
+  it("resolves the TLS files of each service's remote signer from the file's folder", () => {
+    const folder = temporaryFolder("site-");
+    const remote = (byte: string) => ({
+      sender: { rpc: "https://signer.example", address: `0x${byte.repeat(20)}`, tls: { caFile: "keys/ca.crt" } },
+    });
+    const chains = [chainOf(writeDeploymentFile(97, HOME))];
+    const site = siteOf({ chains, sequencer: remote("11"), sponsor: remote("22"), keeper: remote("33") }, folder);
+    for (const key of [site.sequencer?.sender, site.sponsor.relayer.sender, site.keeper?.sender]) {
+      expect(key).to.deep.include({ tls: { caFile: join(folder, "keys/ca.crt") } });
+    }
   });
 
   it("passes wagers.enabled to the site's sequencer, and rejects an invalid wagers.minimumAge", () => {

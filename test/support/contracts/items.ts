@@ -35,13 +35,13 @@ export type ItemBridgeFixture = Awaited<ReturnType<typeof deployItemBridge>>;
 /** A lockbox, connected to alice, on a real gateway whose lane has the fees of a live one. */
 export async function deployPaidItemLockbox() {
   const fixture = await withHolder();
-  const { gateway } = await deployGateway();
+  const { gateway, remote, wallets } = await deployGateway();
   const { manager, assets, alice } = fixture;
   await gateway.setFees(REMOTE_CHAIN, LANE_FEES);
   const lockbox = await ethers.deployContract("ItemLockbox", [manager, gateway, assets]);
   await lockbox.link(REMOTE_CHAIN, REMOTE_GATEWAY);
   await assets.connect(alice).setApprovalForAll(lockbox, true);
-  return { ...fixture, gateway, lockbox: lockbox.connect(alice) };
+  return { ...fixture, gateway, remote, wallets, lockbox: lockbox.connect(alice) };
 }
 
 /** The gateway's id of the one transfer in a transaction. */

@@ -2,6 +2,7 @@ import { loadFixture, time } from "@nomicfoundation/hardhat-network-helpers";
 import { expect } from "chai";
 import { ZeroAddress } from "ethers";
 import { ethers } from "hardhat";
+import { createSafe } from "../../../../devnet/rehearsal/safe";
 import { lockedAt } from "../../../../protocol/token/allocation";
 import { Vesting__factory } from "../../../../typechain-types";
 import { deployDistributions } from "../../../support/contracts/distributions";
@@ -42,6 +43,17 @@ describe("Distributions (declared allocations and vesting of a new token)", func
         );
       }
     }
+  });
+
+  it("releases vested tokens to a beneficiary that is a Safe, on anyone's call", async function () {
+    const { of, factory, code, distributions, token, locked } = await loadFixture(deployDistributions);
+    const safe = await createSafe(of.admin);
+    await distributions.declare("CHAOS", [{ ...locked, beneficiary: safe }]);
+    const [account = ""] = await distributions.walletsOf(token);
+    await factory.connect(of.alice).createQSC(paramsOf(of, { holdings: [{ account, amount: locked.amount }] }), code);
+    await time.increaseTo(locked.start + locked.duration);
+    await Vesting__factory.connect(account, of.carol)["release(address)"](token);
+    expect(await (await ethers.getContractAt("QSC", token)).balanceOf(safe)).to.equal(locked.amount);
   });
 
   it("reverts with NotCertified if the issuer's certificate is missing or expired", async function () {

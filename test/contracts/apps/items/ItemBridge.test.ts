@@ -3,6 +3,7 @@ import { loadFixture, time } from "@nomicfoundation/hardhat-network-helpers";
 import { expect } from "chai";
 import { AbiCoder, ZeroAddress, ZeroHash, keccak256, solidityPacked, type AddressLike } from "ethers";
 import { ethers } from "hardhat";
+import { encodeDelivery } from "../../../../protocol/crosschain/delivery";
 import { GAME } from "../../../support/contracts/assets";
 import { REMOTE_CHAIN } from "../../../support/contracts/crosschain";
 import {
@@ -385,6 +386,17 @@ describe("ItemBridge on a real gateway", () => {
     const value = await lockbox.describeFee(REMOTE_CHAIN, potion, 0);
     expect(value).to.equal(await gateway.quote(REMOTE_CHAIN, 192n, 250_000n + 750n * 22n));
     await expect(lockbox.describe(REMOTE_CHAIN, potion, 0, { value })).to.emit(gateway, "MessageSent");
+  });
+
+  it("refunds a transfer that is known to have failed while the lane is paused", async () => {
+    const { lockbox, gateway, remote, wallets, assets, alice, bob, potion } = await loadFixture(deployPaidItemLockbox);
+    const value = await lockbox.fee(REMOTE_CHAIN, 0n);
+    const sendId = await itemSendId(lockbox, lockbox.send(REMOTE_CHAIN, bob, potion, 2n, 0, 0, { value }));
+    remote.deliverBatch(1n, 1n);
+    await gateway.deliver(encodeDelivery(remote.delivery(wallets, { resultsFrom: 0 })));
+    await gateway.pauseLane(REMOTE_CHAIN);
+    await lockbox.reclaim(sendId, alice, REMOTE_CHAIN, potion, 2n, alice);
+    expect(await assets.balanceOf(alice, potion)).to.equal(POTIONS);
   });
 
   it("lets the caller raise the gas limit of a metadata message", async () => {
