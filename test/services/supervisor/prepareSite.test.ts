@@ -215,7 +215,7 @@ describe("prepareSite (site startup)", () => {
     const clock = { sleep: async () => setCode(late, await ethers.provider.getCode(cos)) };
     const deps = { clock, log: { warn: () => undefined } };
     const opened = await openNetwork(withTokens, await siteFacts(config, signal), deps, signal);
-    const symbols = () => opened.network().onchain.tokens.map(({ symbol }) => symbol);
+    const symbols = () => opened.network().onchain?.tokens.map(({ symbol }) => symbol);
     expect(symbols()).to.deep.equal(["COS", "GOOD"]);
     await opened.complete(signal);
     expect(symbols()).to.deep.equal(["COS", "LATE", "GOOD"]);
