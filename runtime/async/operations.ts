@@ -67,8 +67,9 @@ export class Operations {
     const troubles: Trouble[] = [];
     for (const [name, { since, at, reason }] of this.failed) {
       if (now - at >= SERIES_MS) this.failed.delete(name);
-      if (now - at < FAILURE_MS || this.running.has(name))
+      if (now - at < FAILURE_MS || this.running.has(name)) {
         troubles.push({ reason: `${name} failed: ${reason}`, forMs: at - since });
+      }
     }
     for (const [name, began] of this.running) {
       const forMs = now - countFrom(began);
