@@ -104,7 +104,11 @@ describe("govern:* tasks (proposals, and handing the multisig's roles over to th
       await ask("role:call", MULTISIG, call);
     };
     const contract = "AccessManager";
-    await scheduleAndExecute({ contract, function: "grantRole", args: `${PARAMETERS_ROLE},${multisig.address},1` });
+    await scheduleAndExecute({
+      contract,
+      function: "grantRole",
+      args: `${PARAMETERS_ROLE},${await multisig.getAddress()},1`,
+    });
     await scheduleAndExecute({
       contract,
       function: "revokeRole",

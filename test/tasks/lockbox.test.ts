@@ -311,7 +311,7 @@ describe("qsc:renounce (giving up control of a bridgeable token)", () => {
     expect(await errorMessageOf(renounce("admin"))).to.contain("--role");
     const members = { admin: [issuer], freezer: [], linker: [issuer, stranger], pauser: [issuer] };
     expect(await run(file, "qsc:show", { token: "GAME" })).to.deep.include(members);
-    const { lines } = await recordingSay(() => run(file, "qsc:show", { token: "GAME", quiet: false }));
+    const { lines } = await recordingSay(() => run<object>(file, "qsc:show", { token: "GAME", quiet: false }));
     expect(lines.join("\n")).to.contain(counterpart);
   });
 
