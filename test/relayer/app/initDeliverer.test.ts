@@ -147,8 +147,9 @@ describe("relayer init --role deliverer", () => {
     const [onHome, onRemote] = said.match(/.*npx hardhat payouts --withdraw.*/g) ?? [];
     expect(onHome).to.contain("--network bscTestnet");
     expect(onRemote)
-      .to.contain(`CUSTOM_RPC='${url}' CUSTOM_CHAIN_ID=${LIVE} KEYSTORE=`)
+      .to.contain(`CUSTOM_RPC='<your RPC URL at ${new URL(url).host}>' CUSTOM_CHAIN_ID=${LIVE} KEYSTORE=`)
       .and.contain("--network custom");
+    expect(said).not.to.contain("key=1");
   });
 
   it("leaves out an endpoint that serves no blocks, and says so", async () => {

@@ -242,7 +242,8 @@ describe("Site backup and restore", () => {
       const { code, message } = await failure(backUp(siteBackupPlan(site)));
       expect([code, ...message.split("\n  ").slice(1)]).to.deep.equal([
         "BACKUP_FAILED",
-        "pg_dump --format=custom --file=site.dump --dbname='postgres://site@db/site'",
+        "PGSSLMODE='verify-full' PGSSLROOTCERT='system' " +
+          "pg_dump --format=custom --file=site.dump --dbname='postgres://site@db/site'",
         `aws s3 sync --endpoint-url ${endpoint} --region us-east-1 s3://games bucket-backup`,
       ]);
     }
