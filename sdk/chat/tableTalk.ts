@@ -102,11 +102,11 @@ export class TableTalk {
     neighbour.allows = frame.allows;
     neighbour.time = frame.time;
     const { phrase, text } = frame;
-    if (phrase !== undefined)
+    if (phrase !== undefined) {
       this.add({ account: neighbour.account, phrase: PHRASES.find((known) => known === phrase) });
-    else if (text !== undefined && this.takesText(from))
+    } else if (text !== undefined && this.takesText(from)) {
       this.add({ account: neighbour.account, text: shorten(text, MAX_CHAT_LENGTH) });
-    else this.onChange();
+    } else this.onChange();
     if (frame.asks) await this.send([from], {});
   }
 

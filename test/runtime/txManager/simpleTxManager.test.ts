@@ -268,6 +268,18 @@ describe("SimpleTxManager", () => {
       });
     }
 
+    for (const lie of [1n, 10n ** 12n]) {
+      it(`cancels a stuck call although one of two endpoints estimates ${lie} gas`, async () => {
+        requireGas(30_000n);
+        others[0]?.set(
+          { kind: "says", method: "eth_estimateGas", result: toQuantity(lie) },
+          { kind: "swallowTransactions" },
+        );
+        const one = txManager({ maxBumps: 0, endpoints: all().slice(0, 2) });
+        expect(await codeOf(one.submit(request("a"), signal))).to.equal("TRANSACTION_ABANDONED");
+      });
+    }
+
     it("fills nonce gaps, even with a no-op that was stored with too little gas", async () => {
       requireGas(90_000n);
       const account = { chainId: BigInt(CHAIN_ID), sender: wallet.address, createdAt: 0 };

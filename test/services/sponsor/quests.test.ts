@@ -38,7 +38,14 @@ describe("Sponsor: claiming quest rewards for players (PostgreSQL)", () => {
 
   /** Player `n` sits at the tables from `100 * n` on. A network address can pay for one quest with its reward gas. */
   function scene(estimate: (key: string) => bigint = () => 100_000n, succeeded = true) {
-    const world = { now: DAY_MS, final: 1n, ended: [] as object[], sent: [] as string[], readers: [] as string[] };
+    const world = {
+      paymentGas: 21_000n,
+      now: DAY_MS,
+      final: 1n,
+      ended: [] as object[],
+      sent: [] as string[],
+      readers: [] as string[],
+    };
     const clock = { now: () => world.now, monotonic: () => world.now };
     const send = (key: string, call: Call) => {
       const deps = {
@@ -97,7 +104,14 @@ describe("Sponsor: claiming quest rewards for players (PostgreSQL)", () => {
       sequencer: { session },
       log: { info: () => undefined },
       budget,
-      account: { send, view, forVisitor, balanceOf, costOf: async (gas: bigint) => gas * GWEI },
+      account: {
+        send,
+        view,
+        forVisitor,
+        balanceOf,
+        paymentGas: async () => world.paymentGas,
+        costOf: async (gas: bigint) => gas * GWEI,
+      },
       runner: { between },
     } as unknown as SponsorDeps);
     const sit = (leaf: number, client = `${leaf}`) =>
@@ -187,6 +201,18 @@ describe("Sponsor: claiming quest rewards for players (PostgreSQL)", () => {
       expect([given(), await budget.spent("quests")]).to.deep.equal([[50], spent]);
     }
   });
+
+  for (const [paymentGas, estimate, isSent] of [
+    [200_000n, 200_000n, true],
+    [21_000n, 200_000n, false],
+  ] as const) {
+    it(`${isSent ? "sends" : "does not send"} gas money that needs ${estimate} gas if a plain payment needs ${paymentGas}`, async () => {
+      const { world, win, step } = scene((key) => (key.startsWith("reward") ? estimate : 100_000n));
+      world.paymentGas = paymentGas;
+      await win(50).then(step);
+      expect(world.sent.some((key) => key.startsWith("reward"))).to.equal(isSent);
+    });
+  }
 
   it("sends no transaction whose gas estimate is too high", async () => {
     const { world, win, step } = scene(() => 2_000_000n);
