@@ -97,6 +97,19 @@ export default tseslint.config(
       ],
     },
   },
+  {
+    files: ["{runtime,relayer,services}/**/*.ts"],
+    rules: {
+      "no-restricted-properties": [
+        "error",
+        {
+          object: "AbortSignal",
+          property: "any",
+          message: "It leaks memory on long-lived signals. Use eitherSignal or within from runtime/async/abort.ts.",
+        },
+      ],
+    },
+  },
   { files: ["test/**/*.ts"], rules: { "@typescript-eslint/no-unused-expressions": "off" } },
   {
     files: ["test/**/*.{ts,tsx}"],
@@ -109,7 +122,7 @@ export default tseslint.config(
     languageOptions: { globals: { process: "readonly", console: "readonly", setTimeout: "readonly" } },
   },
   {
-    files: ["tools/build/*.cjs"],
+    files: ["tools/**/*.cjs"],
     rules: { "@typescript-eslint/no-require-imports": "off" },
     languageOptions: {
       sourceType: "commonjs",

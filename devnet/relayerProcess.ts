@@ -105,7 +105,8 @@ async function run(
 ): Promise<Running> {
   const logPath = join(directory, "relayer.log");
   // Worker threads also load the modules in `NODE_OPTIONS`. Overriding it drops any options inherited from Hardhat.
-  const NODE_OPTIONS = preload === undefined ? "" : `--require tsx/cjs --require ${JSON.stringify(preload)}`;
+  const loader = preload?.endsWith(".ts") === true ? "--require tsx/cjs " : "";
+  const NODE_OPTIONS = preload === undefined ? "" : `${loader}--require ${JSON.stringify(preload)}`;
   const child = spawn(executable, args, {
     cwd: REPOSITORY,
     env: { ...process.env, ...env, NODE_OPTIONS, PROCESS_DIRECTORY: directory },

@@ -6,26 +6,26 @@ import type { RelayerProcess } from "../../devnet/relayerProcess";
 import { createLinkedToken, type LinkedToken } from "../../devnet/tokens";
 import { useFastKeccak } from "../../runtime/fastKeccak";
 import { record } from "./record";
+import { growthExcesses, summarize } from "./soak/growth";
 import { recordSizes } from "./soak/recordSizes";
 import { messageTraffic, rollupTraffic, signersValidFor } from "./soak/steadyTraffic";
 import { storageUse, type StorageUse } from "./soak/storageUse";
 
 /**
- * Checks that the storage and the memory of a relayer and of the sequencer stop growing under steady traffic.
+ * Checks that the storage, memory and heap of a relayer and of the sequencer stop growing under steady traffic.
  *
  * It runs two validators' relayers and a sequencer, with a live network's challenge period and retention windows. Each
  * round moves the clocks of both chains forward, and then sends messages, a deposit and transfers. The relayers renew
- * the signer set, record liveness checks and certify batches in the meantime. Growth is the peak of the last third of
- * the run divided by the peak of the middle third, so data that is never deleted approaches 1.5.
+ * the signer set, record liveness checks and certify batches in the meantime.
  */
 
-const DAYS = 90;
+/** The shortest run of at least a year whose rounds divide into thirds. */
+const DAYS = 375;
 /** It must be less than the seven days for which a signer set is valid. */
 const DAYS_PER_ROUND = 5;
 const ROUND_SECONDS = DAYS_PER_ROUND * Number(DAY);
-const MAX_GROWTH = 1.1;
 const BLOCK_SECONDS = 0.25;
-const COLLECT_GARBAGE = resolve(__dirname, "soak/collectGarbage.ts");
+const COLLECT_GARBAGE = resolve(__dirname, "soak/collectGarbage.cjs");
 
 /** Allows two validators, which saves CPU time, and uses the reward period of a live network. */
 const adjust = ({ registry, delegation, ...rest }: DeploymentParameters): DeploymentParameters => ({
@@ -37,20 +37,7 @@ const adjust = ({ registry, delegation, ...rest }: DeploymentParameters): Deploy
 
 function meanOf(uses: readonly StorageUse[]): StorageUse {
   const mean = (kind: keyof StorageUse): number => uses.reduce((sum, use) => sum + use[kind], 0) / uses.length;
-  return { database: mean("database"), memory: mean("memory") };
-}
-
-function summarize(samples: readonly StorageUse[]) {
-  const third = samples.length / 3;
-  const peaks = (kind: keyof StorageUse) =>
-    [0, 1, 2].map((part) => Math.max(...samples.slice(part * third, (part + 1) * third).map((use) => use[kind])));
-  const growth = ([, middle = NaN, last = NaN]: readonly number[]): number => Number((last / middle).toFixed(3));
-  return {
-    databaseGrowth: growth(peaks("database")),
-    memoryGrowth: growth(peaks("memory")),
-    databasePeakKilobytes: peaks("database").map((bytes) => Math.round(bytes / 1e3)),
-    memoryPeakMegabytes: peaks("memory").map((bytes) => Math.round(bytes / 1e6)),
-  };
+  return { database: mean("database"), memory: mean("memory"), heap: mean("heap") };
 }
 
 /** Counts the traffic on the chains, which shows that every kind of it took place. */
@@ -111,8 +98,8 @@ async function main(): Promise<void> {
     const results = { days: DAYS, ...processes, traffic: await trafficOf(network), bytes: await recordSizes() };
     console.log(JSON.stringify(results));
     record("soak", results);
-    const growths = Object.values(processes).flatMap((each) => [each.databaseGrowth, each.memoryGrowth]);
-    if (!growths.every((growth) => growth <= MAX_GROWTH)) throw new Error(`a growth figure exceeds ${MAX_GROWTH}`);
+    const excesses = growthExcesses(processes);
+    if (excesses.length > 0) throw new Error(excesses.join("; "));
   } finally {
     await deployed.stop();
   }

@@ -1,3 +1,4 @@
+import { eitherSignal } from "../../../runtime/async/abort";
 import { tokensFrom } from "../../../runtime/http/tokens";
 import { systemClock as clock } from "../../../runtime/systemClock";
 import type { PeerList } from "../../role/peerList";
@@ -87,7 +88,7 @@ export async function openRoles(
     runner,
     sequencer,
     run: async (stop) => {
-      const until = AbortSignal.any([stop, closing.signal]);
+      const until = eitherSignal(stop, closing.signal);
       parts = [runner.run(until), ...(sequencer ? [sequencer.work(until)] : [])];
       await Promise.all(parts);
     },

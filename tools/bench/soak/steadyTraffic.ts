@@ -3,6 +3,7 @@ import { ACCOUNTS, type LocalChain, type LocalNetwork } from "../../../devnet/ne
 import { until } from "../../../devnet/site/passTime";
 import type { LinkedToken } from "../../../devnet/tokens";
 import { bridgeToken } from "../../../devnet/traffic/traffic";
+import { SdkError } from "../../../sdk/errors";
 import { L2Account } from "../../../sdk/layer2/l2Account";
 import { walletSigner } from "../../../sdk/layer2/l2Signer";
 import { ASSET, RollupClient } from "../../../sdk/layer2/rollupClient";
@@ -13,6 +14,18 @@ const MESSAGES = 4;
 const TRANSFERS = 24;
 const DEPOSIT = parseEther("0.01");
 
+/** How long any step may take. It is generous, because the speed of the machine must not decide the result. */
+const TIMEOUT_MS = 600_000;
+
+/** Waits for a condition, and treats a request to the sequencer that times out as a reason to ask again. */
+function waitFor(what: string, isDone: () => Promise<boolean>): Promise<void> {
+  const unlessBusy = (error: unknown): boolean => {
+    if (error instanceof SdkError && error.code === "SEQUENCER_UNAVAILABLE") return false;
+    throw error;
+  };
+  return until(what, () => isDone().catch(unlessBusy), TIMEOUT_MS);
+}
+
 /** One round of traffic. It resolves when that traffic has been processed. */
 export type Round = () => Promise<void>;
 
@@ -21,7 +34,7 @@ export async function messageTraffic(network: LocalNetwork, token: LinkedToken):
   const { home, remote } = network;
   const send = async (from: LocalChain, to: LocalChain): Promise<void> => {
     await Promise.all(Array.from({ length: MESSAGES }, () => bridgeToken(token, from, to, network)));
-    await until(`the acknowledgments on ${from.name}`, async () => {
+    await waitFor(`the acknowledgments on ${from.name}`, async () => {
       const { ackSeq, outSeq } = await from.deployment.gateway.laneState(to.node.chainId);
       return ackSeq === outSeq;
     });
@@ -42,15 +55,16 @@ export async function rollupTraffic({ home, sequencerUrl }: LocalNetwork): Promi
   const receiver = Wallet.createRandom().address;
   const deposit = async (balance: number): Promise<void> => {
     const entry = await client.deposit(home.account(ACCOUNTS.faucet), ASSET.BNB, DEPOSIT, payer.address, balance);
-    await until("the deposit", async () => (await api.info()).pending.queue > entry);
+    await waitFor("the deposit", async () => (await api.info()).pending.queue > entry);
   };
   await deposit(0);
   const [account] = await L2Account.of(api, await walletSigner(payer, venue));
   const from = (await account?.balance(ASSET.BNB))?.index;
   if (account === undefined || from === undefined) throw new Error("the deposit did not open an account on layer 2");
+  account.resendMs = TIMEOUT_MS;
   let last = await account.transferToNew(from, receiver, 1n, ASSET.BNB);
   const to = last.leaves[1] as number;
-  const posted = (): Promise<void> => until("the batch", async () => (await api.info()).posted >= last.batch);
+  const posted = (): Promise<void> => waitFor("the batch", async () => (await api.info()).posted >= last.batch);
   await posted();
   return async () => {
     await deposit(from);
@@ -61,7 +75,7 @@ export async function rollupTraffic({ home, sequencerUrl }: LocalNetwork): Promi
 
 /** Waits until the signer sets of both chains remain valid for `seconds`, which needs the relayers to renew them. */
 export function signersValidFor({ home, remote }: LocalNetwork, seconds: number): Promise<void> {
-  return until("a new epoch", async () => {
+  return waitFor("a new epoch", async () => {
     const { gateway } = remote.deployment;
     const validUntil = await gateway.epochValidUntil(await gateway.currentEpoch());
     return Number(validUntil) > ((await home.provider.getBlock("latest"))?.timestamp ?? Infinity) + seconds;

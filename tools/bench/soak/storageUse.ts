@@ -1,4 +1,4 @@
-import { readdirSync, statSync } from "node:fs";
+import { readFileSync, readdirSync, statSync } from "node:fs";
 import { join } from "node:path";
 import { sql, type Kysely } from "kysely";
 import type { RelayerProcess } from "../../../devnet/relayerProcess";
@@ -10,6 +10,8 @@ export interface StorageUse {
   readonly database: number;
   /** Its resident memory, including that of its worker threads. */
   readonly memory: number;
+  /** The objects, buffers and WebAssembly memory that all its threads held after their latest garbage collection. */
+  readonly heap: number;
 }
 
 /** Returns the size of all pages of a SQLite database, including the free ones. */
@@ -30,11 +32,13 @@ async function sqliteBytes(path: string): Promise<number> {
 /** Measures a running relayer or sequencer of a local network. */
 export async function storageUse({ directory, url }: RelayerProcess): Promise<StorageUse> {
   let database = 0;
+  let heap = 0;
   for (const name of readdirSync(directory, { recursive: true, encoding: "utf8" })) {
     const path = join(directory, name);
     if (/(relayer|sequencer|state)\.sqlite$/.test(name)) database += await sqliteBytes(path);
     else if (/\.(snapshot|wal|bin)$/.test(name)) database += statSync(path, { throwIfNoEntry: false })?.size ?? 0;
+    else if (name.endsWith(".heap")) heap += Number(readFileSync(path, "utf8"));
   }
   const metrics = await (await fetch(`${url}/metrics`)).text();
-  return { database, memory: Number(/^process_resident_memory_bytes\S* (\d+)/m.exec(metrics)?.[1]) };
+  return { database, heap, memory: Number(/^process_resident_memory_bytes\S* (\d+)/m.exec(metrics)?.[1]) };
 }
