@@ -3,7 +3,6 @@ import { requireEndpoints, serving } from "../../../runtime/chain/endpointProbe"
 import { configError } from "../../../runtime/config/settings";
 import { RelayerError } from "../../../runtime/errors";
 import type { ChainConfig } from "../../config/config";
-import { httpUrl } from "../../config/configSchema";
 import { codeFinding } from "../doctor/contractFindings";
 import { probeOptionsOf, type ChainUser } from "../doctor/endpointFindings";
 import { providerWarnings } from "../doctor/providerWarnings";
