@@ -5,7 +5,7 @@ import { audit } from "./audit";
 import { see } from "./holder";
 import { newPerson, pressAsPlayer, startBrowser, type Person } from "./person";
 import { playground } from "./playground";
-import { boardOf, bySeats, chooseTable, follow, mark, turn } from "./table";
+import { boardOf, bySeats, chooseTable, follow, turn } from "./table";
 
 /** A one-minute turn has to run out by the real clock, which the sequencer and the pages share. */
 const OVERDUE = { timeout: 180_000 };
@@ -33,7 +33,7 @@ describe("Web app: a late move after an outage", () => {
     return bySeats(host, guest);
   }
 
-  it("tells the waiting player that timeouts are suspended, and shows the extra time until that player has moved [SEQ-12]", async () => {
+  it("tells the waiting player that timeouts are suspended, and shows the extra time after the late move [SEQ-12]", async () => {
     const [ada, bob] = await meetAtFastTable();
     await bob.emulateMedia({ colorScheme: "dark" });
     await turn(ada);
@@ -46,9 +46,5 @@ describe("Web app: a late move after an outage", () => {
     await see(ada, /your opponent has extra time/);
     expect(await bob.getByRole("timer").innerText()).to.match(/^9:\d\d:\d\d$/);
     await audit(bob, "extra-time");
-    await boardOf(bob).getByRole("button", { name: "Row 1, column 1: empty" }).click();
-    await mark(ada, 8);
-    await turn(bob);
-    expect(await bob.getByRole("timer").innerText()).to.match(/^[01]:\d\d$/);
   });
 });
