@@ -9,11 +9,10 @@ import { broadcastForm, isRemote, signAttempt, type TransactionSigner } from "./
 import type { FeeMarket } from "./fees/feeMarket";
 import { bumpedFees, priceCap, raisedFees, type FeePolicy, type Fees } from "./fees/gasPrice";
 import { estimateNoopGas } from "./fees/noopGas";
-import { gapKey } from "./nonces/nonceGaps";
 import type { TxManagerEvent } from "./txManagerEvents";
 import type { Obstacle } from "./senderDuties";
 import { GAS_PER_BLOB } from "./sidecar";
-import type { TransactionAttempt, TransactionRow, TransactionStore } from "./transactionStore";
+import { gapKey, type TransactionAttempt, type TransactionRow, type TransactionStore } from "./transactionStore";
 
 export interface SendingLimits {
   readonly pollMs: number;

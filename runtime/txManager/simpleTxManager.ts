@@ -6,13 +6,19 @@ import { AccountNonces } from "./nonces/accountNonces";
 import { EndpointPool, type EndpointPoolOptions } from "../chain/endpoints/endpointPool";
 import { FeeMarket } from "./fees/feeMarket";
 import type { FeePolicy } from "./fees/gasPrice";
-import { NonceGaps, gapKey } from "./nonces/nonceGaps";
+import { NonceGaps } from "./nonces/nonceGaps";
 import { OpenTransaction, type SendingDeps, type SendingLimits } from "./openTransaction";
 import type { TransactionSigner } from "./envelope";
 import type { Obstacle } from "./senderDuties";
 import { Receipts } from "./transactionReceipts";
 import type { TxManagerEvent } from "./txManagerEvents";
-import type { TransactionAccount, TransactionRequest, TransactionRow, TransactionStore } from "./transactionStore";
+import {
+  gapKey,
+  type TransactionAccount,
+  type TransactionRequest,
+  type TransactionRow,
+  type TransactionStore,
+} from "./transactionStore";
 
 export interface TxManagerOptions extends Omit<EndpointPoolOptions, "observe"> {
   readonly signer: TransactionSigner;

@@ -69,6 +69,9 @@ export interface TransactionRow extends TransactionRequest {
   readonly outcome: TransactionOutcome | undefined;
 }
 
+/** Key of the no-op that closes a gap. */
+export const gapKey = (nonce: bigint): string => `gap:${nonce}`;
+
 export const isOpen = ({ status }: Pick<TransactionRow, "status">): boolean =>
   status === "reserved" || status === "pending";
 

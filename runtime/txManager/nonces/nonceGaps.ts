@@ -3,10 +3,7 @@ import { broadcast } from "../broadcast";
 import { broadcastForm } from "../envelope";
 import { estimateNoopGas } from "../fees/noopGas";
 import type { OpenTransaction, SendingDeps } from "../openTransaction";
-import { isOpen, type TransactionAccount, type TransactionRow } from "../transactionStore";
-
-/** Key of the no-op that closes a gap. */
-export const gapKey = (nonce: bigint): string => `gap:${nonce}`;
+import { gapKey, isOpen, type TransactionAccount, type TransactionRow } from "../transactionStore";
 
 /** Multiple of `stuckMs` after which a missing nonce is reported to the operator. */
 const TIMEOUT_MULTIPLIER = 4;
