@@ -117,6 +117,3 @@ export interface TransactionStore {
   /** Open rows, by ascending nonce. */
   open(account: TransactionAccount): Promise<readonly TransactionRow[]>;
 }
-
-/** Key of the no-op that fills a gap in an account's nonces. */
-export const gapKey = (nonce: bigint): string => `gap:${nonce}`;
