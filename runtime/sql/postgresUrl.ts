@@ -6,6 +6,12 @@ import { urlAmbiguity } from "../secretUrl";
 const FILE_PARAMETERS = ["sslrootcert", "sslcert", "sslkey"] as const;
 const TLS_PARAMETERS = [...FILE_PARAMETERS, "sslpassword"];
 const PARAMETERS = ["sslmode", ...TLS_PARAMETERS, "options", "application_name", "host", "port", "user", "password"];
+/** Advice for the unsupported parameters that hosting providers put into their URLs. */
+const PARAMETER_ADVICE = new Map([
+  ["channel_binding", "Remove it, because the driver cannot enforce it. The server's certificate is verified instead"],
+  ["pgbouncer", "It marks a pooler in transaction mode. Use the provider's direct URL, or its URL for session mode"],
+  ["ssl", "Replace it with sslmode=verify-full, or with sslmode=disable to turn TLS off"],
+]);
 /** The value of `sslrootcert` that selects the public certificate authorities instead of a file. */
 const PUBLIC_AUTHORITIES = "system";
 const DEFAULT_PORT = "5432";
@@ -71,7 +77,7 @@ export function parsePostgresUrl(url: string): PostgresAddress {
     const given = decodeURIComponent(parts[name] ?? "") || undefined;
     const inQuery = query.get(name) ?? given;
     if (given === undefined || given === inQuery) return inQuery;
-    return reject(`The URL is ambiguous, because it gives the ${name} twice. Remove its ${name}= parameter`);
+    return reject(`The URL is ambiguous, because it gives the ${name} twice. Keep only the one that should apply`);
   };
   const host = part("host")?.replace(/^\[(.*)\]$/, "$1") ?? reject(`The URL has no host. ${EXPECTED}`);
   const port = Number(part("port") ?? DEFAULT_PORT);
@@ -81,6 +87,7 @@ export function parsePostgresUrl(url: string): PostgresAddress {
   const isSocket = host.startsWith("/");
   const isLocal = isSocket || /^(localhost|::1)$/i.test(host) || (isIPv4(host) && host.startsWith("127."));
   const files = filesOf(query);
+  requirePrintable(user, [host, database, ...Object.values(files)]);
   const printedUser = user === undefined ? "" : `${encode(user)}@`;
   const printedHost = !isSocket && host.includes(":") ? `[${host}]` : encode(host);
   const printedPort = part("port") === undefined ? "" : `:${port}`;
@@ -100,6 +107,19 @@ export function parsePostgresUrl(url: string): PostgresAddress {
   };
 }
 
+/** Rejects a URL in which a wrong separator may have made the password a piece of a part that is printed. */
+function requirePrintable(user: string | undefined, others: readonly string[]): void {
+  if (user?.includes(":")) {
+    reject("The URL is ambiguous, because its user name contains a colon. Write a plain colon before the password");
+  }
+  if ([user, ...others].some((part) => part?.includes("="))) {
+    reject(
+      "The URL is ambiguous, because its user, host, database or a file's path contains =. " +
+        "Start the parameters with ?, and separate them with &",
+    );
+  }
+}
+
 /** Percent-encodes a part of a URL. The result is also safe between a shell's single quotes. */
 const encode = (text: string): string => encodeURIComponent(text).replaceAll("'", "%27");
 
@@ -110,6 +130,8 @@ function parseQuery(query: string): ReadonlyMap<string, string> {
   const values = new Map<string, string>();
   for (const pair of query.split("&").filter((each) => each !== "")) {
     const [, name = "", value = ""] = /^(\w+)=(.+)$/.exec(pair) ?? [];
+    const advice = PARAMETER_ADVICE.get(name);
+    if (advice !== undefined) reject(`The URL has the parameter ${name}. ${advice}`);
     if (!PARAMETERS.includes(name)) {
       // What looks like a name can be the rest of a password that contains an ampersand.
       const which =

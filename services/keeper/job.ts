@@ -5,6 +5,7 @@ import type { VisitorRpc } from "../../runtime/chain/endpoints/visitorRpc";
 import { RelayerError } from "../../runtime/errors";
 import type { Log } from "../../runtime/log/log";
 import type { Clock, GasMarket, TxManager } from "../../runtime/ports";
+import type { Worker } from "./runRounds";
 
 /** What the keeper provides to all of its jobs. */
 export interface KeeperDeps {
@@ -27,8 +28,8 @@ export interface KeeperJob {
   readonly contract: string;
   /** Adds the job's routes to the keeper's server. `closing` aborts when the server closes. */
   readonly addRoutes?: (api: FastifyInstance, deps: KeeperDeps, address: string, closing: AbortSignal) => void;
-  /** Prepares the work that the job does in each of the keeper's rounds. */
-  readonly open?: (deps: KeeperDeps, address: string) => Promise<{ round(signal: AbortSignal): Promise<void> }>;
+  /** Prepares the work that the job does in each of its rounds. */
+  readonly open?: (deps: KeeperDeps, address: string) => Promise<Worker>;
 }
 
 /**

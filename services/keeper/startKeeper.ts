@@ -5,7 +5,6 @@ import { Store } from "../../relayer/store/store";
 import { lockStore } from "../../relayer/store/storeLock";
 import { within } from "../../runtime/async/abort";
 import { FairQueue } from "../../runtime/async/fairQueue";
-import { repeat } from "../../runtime/async/loop";
 import { VisitorRpc } from "../../runtime/chain/endpoints/visitorRpc";
 import { createHttpApi } from "../../runtime/http/httpApi";
 import { CheckMetrics } from "../../runtime/metrics/checkMetrics";
@@ -23,9 +22,8 @@ import { JOBS } from "./apps/jobs";
 import type { KeeperConfig } from "./keeperConfig";
 import { pruneTransactions } from "./pruneTransactions";
 import { REVENUE_JOBS } from "./revenueJobs";
+import { runRounds, type Worker } from "./runRounds";
 
-/** Pause between two rounds. */
-const ROUND_MS = 15_000;
 /** Address of the site's web server. It is trusted as a proxy, so that it can forward its visitors' IP addresses. */
 const LOOPBACK = "127.0.0.1";
 const INDEXER = { timeoutMs: 10_000, maxBytes: 1_000_000 } as const;
@@ -39,7 +37,7 @@ export async function startKeeper(config: KeeperConfig, log: Log): Promise<Start
     serveMetrics(api, deps.registry);
     const metrics = new CheckMetrics(deps.registry);
     const closing = new AbortController();
-    const workers: { round(signal: AbortSignal): Promise<void> }[] = [];
+    const workers: Worker[] = [];
     for (const { contract, addRoutes, open } of [...REVENUE_JOBS, ...JOBS]) {
       const address = config.contracts[contract]?.address;
       if (address === undefined) continue;
@@ -53,17 +51,10 @@ export async function startKeeper(config: KeeperConfig, log: Log): Promise<Start
         return api.close();
       },
     });
-    const onError = (error: unknown): void => log.warn({ error }, "keeper round failed");
-    const step = async (signal: AbortSignal): Promise<void> => {
-      await clock.sleep(ROUND_MS, signal);
-      const ready = await deps.txManager.recover(signal);
-      // One job's failure neither stops nor slows down the others, so it does not reach `repeat`, which backs off.
-      for (const worker of workers) await worker.round(ready).catch(onError);
-    };
     const { balances } = deps.store;
     const checks = [balanceCheck(new ChainAccess(config.chain), deps.txManager.address, { balances, clock })];
     const parts = [
-      (signal: AbortSignal) => repeat(step, { clock, maxBackoffMs: 4 * ROUND_MS, onError }, signal),
+      (signal: AbortSignal) => runRounds(workers, deps, signal),
       (signal: AbortSignal) => watchChecks(checks, { metrics, log, clock }, signal),
       (signal: AbortSignal) => deps.signerMonitor.run(signal),
       (signal: AbortSignal) => pruneTransactions(config.chain.chainId, deps, signal),

@@ -1,3 +1,4 @@
+import { configError } from "../../runtime/config/settings";
 import { createHttpApi } from "../../runtime/http/httpApi";
 import { listen } from "../../runtime/http/listen";
 import { loadTokenSecret } from "../../runtime/http/tokens";
@@ -20,6 +21,7 @@ const CHECK_MS = 15 * 60_000;
  * @throws CONFIG_INVALID, or the errors of `requireProgram`, if no domain has a certificate or can obtain one.
  */
 export async function startProxy(config: ProxyConfig, clock: Clock, log: Log): Promise<Started> {
+  requireOnePort(config.haproxy);
   const proxy = new ReverseProxy(config, clock, log);
   const api = createHttpApi([], log);
   api.get("/health", async () => ({ alive: true }));
@@ -37,6 +39,13 @@ export async function startProxy(config: ProxyConfig, clock: Clock, log: Log): P
       { name: "monitor", close: () => api.close() },
     ],
   };
+}
+
+/** Throws CONFIG_INVALID if nothing would listen on the files origin's port. A front proxy can forward any port. */
+export function requireOnePort({ origin, filesOrigin, front }: ProxyConfig["haproxy"]): void {
+  const { port } = new URL(origin);
+  if (filesOrigin === undefined || front !== undefined || new URL(filesOrigin).port === port) return;
+  throw configError([`filesOrigin: the proxy serves both origins on port ${port || 443}. Use the port of origin.`]);
 }
 
 class ReverseProxy {

@@ -21,18 +21,18 @@ export function fingerprintOf(states: readonly Uint8Array[]): string {
 }
 
 /**
- * Returns the runs that get a place on the leaderboard: the first of identical runs, and of those, the best few of each
- * IP address.
+ * Returns the runs that get a place on the leaderboard: the best few of each IP address, except for those that are
+ * identical to a run that already has a place.
  * @param runs A day's runs, by descending score and then by time of arrival.
  */
 export function listedOf<Run extends Readonly<Record<"fingerprint" | "address", string>>>(runs: readonly Run[]): Run[] {
   const seen = new Set<string>();
   const placesByAddress = new Map<string, number>();
   return runs.filter(({ fingerprint, address }) => {
-    if (seen.has(fingerprint)) return false;
+    const places = placesByAddress.get(address) ?? 0;
+    if (seen.has(fingerprint) || places >= PLACES_PER_ADDRESS) return false;
     seen.add(fingerprint);
-    const places = 1 + (placesByAddress.get(address) ?? 0);
-    placesByAddress.set(address, places);
-    return places <= PLACES_PER_ADDRESS;
+    placesByAddress.set(address, places + 1);
+    return true;
   });
 }

@@ -28,6 +28,15 @@ describe("PostgreSQL URLs", () => {
     ["verify-ca has no authority", "postgres://a:hunter2@db/a?sslmode=verify-ca", "sslrootcert"],
     ["it lists several hosts", "postgres://a:hunter2@one:5432,two:5432/a", "one address"],
     ["it leaves the host to PGHOST", "postgres://a:hunter2@/a", "no host"],
+    ["an ampersand starts the parameters", "postgres://a@db/a&password=hunter2", "Start the parameters with ?"],
+    ["a semicolon follows the host", "postgres://a@db;password=hunter2", "Start the parameters with ?"],
+    ["semicolons separate the parameters", "postgres://db/a?user=a;password=hunter2", "separate them with &"],
+    ["a second question mark follows a file", "postgres://a@db/a?sslrootcert=ca?password=hunter2", "with &"],
+    ["the colon before the password is encoded", "postgres://a%3Ahunter2@db/a", "plain colon"],
+    ["it requires channel binding", "postgres://a@db/a?password=hunter2&channel_binding=require", "certificate"],
+    ["it is for a pooler in transaction mode", "postgres://a:hunter2@db:6543/a?pgbouncer=true", "session mode"],
+    ["another parameter turns TLS on", "postgres://a:hunter2@db/a?ssl=true", "sslmode=verify-full"],
+    ["a socket follows a placeholder host", "postgres://a:hunter2@localhost/a?host=/cloudsql/p:r:i", "Keep only"],
     ["it is a list of keywords", "host=db password=hunter2", "Expected a URL"],
   ] as const;
   for (const [condition, url, advice] of REJECTED) {
@@ -53,6 +62,17 @@ describe("PostgreSQL URLs", () => {
     const plain = ["localhost/a", "127.0.0.2/a", "[::1]/a", "%2Frun/a", "/a?host=/run", "db/a?sslmode=disable"];
     for (const rest of [...remote, ...asked]) expect(modeOf(rest), rest).to.equal("verify-full");
     for (const rest of plain) expect(modeOf(rest), rest).to.equal("disable");
+  });
+
+  it("are accepted in the forms that hosting providers give out", () => {
+    const FORMS = [
+      ["a:b@x.c1.eu-west-1.rds.amazonaws.com:5432/a?sslrootcert=global-bundle.pem", { sslMode: "verify-full" }],
+      ["postgres.ref:b@aws-0-eu-west-1.pooler.supabase.com:5432/postgres", { user: "postgres.ref" }],
+      ["a:b@ep-x.aws.neon.tech/a?sslmode=require&options=endpoint%3Dep-x", { options: "endpoint=ep-x" }],
+      ["a%40x:b=@x.postgres.database.azure.com/a?sslmode=require", { user: "a@x", password: "b=" }],
+      ["a:b@/a?host=/cloudsql/project:region:x", { host: "/cloudsql/project:region:x", sslMode: "disable" }],
+    ] as const;
+    for (const [rest, parts] of FORMS) expect(parsePostgresUrl(`postgresql://${rest}`), rest).to.include(parts);
   });
 
   it("have their files resolved against the configuration's folder, even if the password looks like a parameter", () => {

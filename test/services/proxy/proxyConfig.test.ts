@@ -3,6 +3,7 @@ import { join } from "node:path";
 import { expect } from "chai";
 import { stringify } from "yaml";
 import { expandServers } from "../../../services/proxy/haproxyConfig";
+import { requireOnePort } from "../../../services/proxy/startProxy";
 import { edgeSettings } from "../../../services/supervisor/initSite";
 import { loadProxyConfig } from "../../../services/supervisor/loadProxyConfig";
 import { temporaryFolder } from "../../support/temporaryFolder";
@@ -41,6 +42,16 @@ describe("loadProxyConfig", () => {
     expect(pathsWith({ filesCertificate: "files.pem" })).to.deep.equal([undefined, files]);
     const withoutFiles = { origin: "https://play.example", proxy: { filesCertificate: "files.pem" } };
     expect(() => load(withoutFiles)).to.throw("proxy.filesCertificate");
+  });
+
+  it("yields settings that the proxy rejects if the origins' ports differ, unless there is a front proxy", () => {
+    const starting = (settings: object) => () => requireOnePort(load({ ...written, ...settings }).haproxy);
+    const origin = "https://play.example:8443";
+    const filesOrigin = "https://files.example:8443";
+    expect(starting({ filesOrigin })).to.throw("on port 443");
+    expect(starting({ origin })).to.throw("on port 8443");
+    expect(starting({ origin, filesOrigin })).not.to.throw();
+    expect(starting({ filesOrigin, proxy: { front: { addresses: ["192.0.2.1"] } } })).not.to.throw();
   });
 
   it("adds no proxy route for a sequencer that is configured as a URL", () => {

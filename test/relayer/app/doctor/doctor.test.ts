@@ -69,6 +69,14 @@ describe("relayer doctor command", () => {
     expect(of(all, "signer", /opened/).detail).to.equal(new Wallet(KEY).address);
   });
 
+  it("reports a database on another host without verified TLS, and does not print its password", async () => {
+    // This address counts as another host, and a connection to it is refused at once.
+    const postgres = `postgres://ada:hunter2@0.0.0.0:${await freePort()}/games?sslmode=disable`;
+    const all = await findings(configured({ store: { postgres } }));
+    expect(of(all, "database", /secure connection/).remedy).to.contain("Remove sslmode=disable");
+    expect(renderFindings(all)).not.to.contain("hunter2");
+  });
+
   it("creates no files or folders when it checks that they are writable", async () => {
     const files = { roles: { certifier: true }, store: { sqlite: "data/relayer.sqlite" } };
     const all = await findings(configured(files, { deployment: writeDeploymentFile(31337, { Rollup: gateway }) }));

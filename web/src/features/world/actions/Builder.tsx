@@ -1,6 +1,7 @@
 import { useSignal, type Signal } from "@preact/signals";
 import { useEffect } from "preact/hooks";
 import { SCENE_LIMITS, type Model } from "../../../../../protocol/files/scene";
+import { shorten } from "../../../../../protocol/shorten";
 import { requireAccount } from "../../../account/connectedAccount";
 import { requireNetwork } from "../../../chain/networkState";
 import { t } from "../../../ui/language";
@@ -107,10 +108,10 @@ function Tools({ world, draft, onEnd }: BuilderProps & { readonly draft: Draft }
         <input
           aria-label={t("Place name")}
           placeholder={t("Place name")}
-          maxLength={SCENE_LIMITS.name}
           value={name.value}
           onInput={({ currentTarget }) => {
-            name.value = currentTarget.value;
+            name.value = shorten(currentTarget.value, SCENE_LIMITS.name);
+            currentTarget.value = name.value;
           }}
         />
         <button onClick={onEnd}>{t("Later")}</button>
