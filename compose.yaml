@@ -23,8 +23,8 @@ x-relayer: &relayer
   tmpfs: [/tmp]
   cap_drop: [ALL]
   security_opt: ["no-new-privileges:true"]
-  environment:
-    &environment # TLS is off, because the database is reachable only within this machine's container network.
+  # TLS is off, because the database is reachable only within this machine's container network.
+  environment: &environment
     DATABASE_URL: postgres://relayer:${POSTGRES_PASSWORD:?set POSTGRES_PASSWORD in .env}@postgres:5432/relayer?sslmode=disable
   depends_on:
     postgres:

@@ -55,7 +55,7 @@ export async function onOtherChain<Result>(
     const served = BigInt((await provider.send("eth_chainId", [])) as string);
     if (served !== chainId) {
       throw new TaskError(
-        `${given}: this RPC endpoint serves chain ${served}, not ${chainId}. Use an endpoint of chain ` + `${chainId}.`,
+        `${given}: this RPC endpoint serves chain ${served}, not ${chainId}. Use an endpoint of chain ${chainId}.`,
       );
     }
     return action(provider);

@@ -8,25 +8,25 @@ import { parsePostgresUrl, type PostgresAddress } from "./postgresUrl";
 /** Advice for a failed TLS handshake. The first entry whose pattern matches the error's code and message applies. */
 const TLS_ADVICE = [
   {
-    said: /does not support SSL/,
+    pattern: /does not support SSL/,
     advice: "Enable TLS on the server. If only you can use the network to it, you can add sslmode=disable to the URL.",
   },
   {
-    said: /SELF_SIGNED|UNABLE_TO_(GET_ISSUER|VERIFY)|CERT_SIGNATURE_FAILURE|CERT_UNTRUSTED/,
+    pattern: /SELF_SIGNED|UNABLE_TO_(GET_ISSUER|VERIFY)|CERT_SIGNATURE_FAILURE|CERT_UNTRUSTED/,
     advice:
       "Get the certificate of the server's certificate authority from your provider, and add " +
       "sslmode=verify-full&sslrootcert=<file> to the URL.",
   },
   {
-    said: /ALTNAME_INVALID/,
+    pattern: /ALTNAME_INVALID/,
     advice: "Use a host name that the certificate lists. If it lists none, use sslmode=verify-ca with sslrootcert.",
   },
   {
-    said: /CERT_(HAS_EXPIRED|NOT_YET_VALID)/,
+    pattern: /CERT_(HAS_EXPIRED|NOT_YET_VALID)/,
     advice: "Renew the server's certificate, or correct this machine's clock.",
   },
-  { said: /ERR_OSSL|ERR_SSL|client certificate/, advice: "Check sslcert, sslkey and sslpassword in the URL." },
-  { said: /pg_hba.*no encryption/, advice: "If the server requires TLS, add sslmode=verify-full to the URL." },
+  { pattern: /ERR_OSSL|ERR_SSL|client certificate/, advice: "Check sslcert, sslkey and sslpassword in the URL." },
+  { pattern: /pg_hba.*no encryption/, advice: "If the server requires TLS, add sslmode=verify-full to the URL." },
 ];
 
 function readTlsFile({ name, files }: PostgresAddress, parameter: keyof PostgresAddress["files"]): Buffer | undefined {
@@ -154,7 +154,7 @@ export class PostgresConnections {
   private explain(cause: unknown): unknown {
     const reason = describeError(cause);
     const { code } = cause as NodeJS.ErrnoException;
-    const advice = TLS_ADVICE.find(({ said }) => said.test(`${code} ${reason}`))?.advice;
+    const advice = TLS_ADVICE.find(({ pattern }) => pattern.test(`${code} ${reason}`))?.advice;
     if (advice === undefined) return cause;
     const message = `Cannot connect securely to ${parsePostgresUrl(this.url).name} (${reason}). ${advice}`;
     return new RelayerError("STORE_UNAVAILABLE", message, { retriable: true, cause });

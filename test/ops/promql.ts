@@ -36,7 +36,7 @@ export async function servedMetrics(): Promise<ReadonlyMap<string, ReadonlySet<s
 export function problemsOf(expression: string, served: ReadonlyMap<string, ReadonlySet<string>>): readonly string[] {
   const problems: string[] = [];
   for (const [, name = "", , matchers = ""] of expression.matchAll(
-    /\b((?:relayer|site|push|http|process|nodejs)_\w+|up\b|ALERTS\b)(\{([^}]*)\})?/g,
+    /\b((?:relayer|site|push|bots|proxy|http|process|nodejs)_\w+|up\b|ALERTS\b)(\{([^}]*)\})?/g,
   )) {
     if (BUILT_IN.has(name)) continue;
     const labels = served.get(name);

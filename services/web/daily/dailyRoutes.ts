@@ -96,7 +96,7 @@ export function addDailyRoutes(
     const seed = await store.drawSeed(today);
     const signer = await requireSigner(config, client, { ...run, gameId: game.id, seed }, clock.now() / 1_000);
     const submitter = { id: client.id, address: client.address, owner: run.owner };
-    const replayed = await replayer.scoreOf(submitter, { code: game.code, callGas: game.callGas, seed }, run.log);
+    const replayed = await replayer.verify(submitter, { code: game.code, callGas: game.callGas, seed }, run.log);
     // The day may have ended while the run was in the queue, and then its leaderboard is already published.
     requireToday(run, await readToday(client));
     await store.add(game, { ...run, ...replayed, signer }, subscriberOf(client.address), arrivedAtMs);

@@ -11,7 +11,7 @@ export interface Replayed {
 }
 
 const jobsFor = (evm: RulesEvm) => ({
-  /** Returns the score of an input log, or the reason why it has none. */
+  /** Returns the score and fingerprint of an input log, or the reason why the run is invalid. */
   replay(setup: RunSetup, log: string): Replayed | RunError["code"] {
     try {
       const { score, states } = Run.replay(evm, setup, log);

@@ -31,7 +31,7 @@ export class Replayer {
    * Returns the score and fingerprint of an input log. A retry of a waiting run takes no second place in the queue.
    * @throws `HttpError` with the code of a `RunError`, or with RATE_LIMITED or BUSY if too many runs are waiting.
    */
-  async scoreOf(submitter: Submitter, setup: RunSetup, log: string): Promise<Replayed> {
+  async verify(submitter: Submitter, setup: RunSetup, log: string): Promise<Replayed> {
     const key = createHash("sha256")
       .update([submitter.owner, setup.code, setup.callGas, setup.seed, log].join())
       .digest("hex");

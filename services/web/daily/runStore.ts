@@ -1,4 +1,4 @@
-import { hash, randomBytes } from "node:crypto";
+import { randomBytes } from "node:crypto";
 import { sql, type Kysely } from "kysely";
 import { LRUCache } from "lru-cache";
 import type { DailyScore, Leaderboard, PublishedRun } from "../../../protocol/api/daily";
@@ -70,8 +70,8 @@ export const RUNS_SCHEMA: StoreSchema = {
 
 type Game = Pick<HostedGame, "id" | "versions">;
 
-/** A replayed run. Without a fingerprint, it is identical only to runs with the same log. */
-type NewRun = Omit<PublishedRun, "seed"> & { readonly fingerprint?: string };
+/** A run that has been replayed. */
+type NewRun = Omit<PublishedRun, "seed"> & Pick<RunRow, "fingerprint">;
 
 /** The runs of one game and day that have a place, best first. */
 interface Standings {
@@ -118,7 +118,7 @@ export class RunStore {
 
   /** Stores a run that has been replayed, unless the player already has a score of that day that is at least as high. */
   async add(game: Game, run: NewRun, address: string, arrivedAtMs: number): Promise<void> {
-    const { day, owner, signer, signature, log, fingerprint = hash("sha256", log) } = run;
+    const { day, owner, signer, signature, log, fingerprint } = run;
     const best = {
       score: BigInt(run.score),
       submitted_at: BigInt(arrivedAtMs),

@@ -12,6 +12,7 @@ import { PING_PATH, newProbeKey, ping, pingResponse } from "../../../relayer/lay
 import { createHttpApi } from "../../../runtime/http/httpApi";
 import { Tokens } from "../../../runtime/http/tokens";
 import { createLog } from "../../../runtime/log/log";
+import { programPath } from "../../../runtime/programs";
 import { HAPROXY_CONFIG } from "../../../services/proxy/proxyConfig";
 import { listen } from "../../support/endpoints/loopback";
 import { temporaryFolder } from "../../support/temporaryFolder";
@@ -62,7 +63,7 @@ describe("ops/haproxy.cfg: behind a front proxy", () => {
       `server origin ${target} source ${FRONT}`,
     ];
     writeFileSync(configFile, `${lines.join("\n")}\n`);
-    const env = { PATH: `${process.env.PATH}:/usr/sbin` };
+    const env = { PATH: programPath() };
     const child = spawn("haproxy", ["-db", "-n", "2000", "-f", configFile], { env, stdio: "ignore" });
     endWithParent(child);
     cleanups.push(() => child.kill("SIGKILL"));

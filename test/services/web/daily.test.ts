@@ -131,11 +131,11 @@ describe("Daily challenge: a run that is queued for verification", () => {
   function whileQueued(event: () => unknown): void {
     mock.method(
       Replayer.prototype,
-      "scoreOf",
-      async function (this: Replayer, ...given: Parameters<Replayer["scoreOf"]>) {
+      "verify",
+      async function (this: Replayer, ...given: Parameters<Replayer["verify"]>) {
         mock.reset();
         await event();
-        return this.scoreOf(...given);
+        return this.verify(...given);
       },
     );
   }
@@ -198,7 +198,7 @@ describe("ReplayQueue (daily challenge verification) [DAILY-3]", () => {
 describe("Replayer (daily challenge verification) [DAILY-3]", () => {
   let replayer: Replayer;
   const replay = (address: string, setup = PUTT, log = SHORT_RUN) =>
-    replayer.scoreOf({ id: address, owner: address, address }, setup, log);
+    replayer.verify({ id: address, owner: address, address }, setup, log);
 
   before(() => {
     replayer = new Replayer();
@@ -217,7 +217,7 @@ describe("Replayer (daily challenge verification) [DAILY-3]", () => {
 
   it("accepts a run while 30 other IP addresses have filled their queues", async () => {
     const flood = Array.from({ length: 240 }, (_, at) =>
-      replayer.scoreOf({ id: `${at}`, owner: `${at}`, address: `127.0.1.${at % 30}` }, PUTT, SHORT_RUN),
+      replayer.verify({ id: `${at}`, owner: `${at}`, address: `127.0.1.${at % 30}` }, PUTT, SHORT_RUN),
     );
     await Promise.all([...flood, replay("127.0.0.3")]);
   });
@@ -252,7 +252,7 @@ for (const kind of ["SQLite", "PostgreSQL"]) {
     const add = (owner: string, day: number, score: number, address = "home", gameId = 1) =>
       store.add(
         { id: gameId, versions: [1, 2] },
-        { owner, day, score, log: `${owner}${score}`, signer: "", signature: "" },
+        { owner, day, score, log: `${score}`, fingerprint: owner, signer: "", signature: "" },
         address,
         ++count,
       );
@@ -291,17 +291,22 @@ for (const kind of ["SQLite", "PostgreSQL"]) {
       const { top, own, players } = await scores(1, "c");
       expect(top.map(({ rank, owner }) => rank + owner)).to.deep.equal(["1b", "1a", "3c"]);
       expect([own, players]).to.deep.equal([top[2], 3]);
-      expect(await store.find(1, 1, "a")).to.include({ score: 7, log: "a7" });
+      expect(await store.find(1, 1, "a")).to.include({ score: 7, log: "7" });
     });
 
     describe("places [DAILY-4]", () => {
-      const submit = (owner: string, score: number, address: string, run: { log: string; fingerprint?: string }) =>
-        store.add({ id: 1 }, { ...run, owner, day: 1, score, signer: "", signature: "" }, address, ++count);
+      const submit = (owner: string, score: number, address: string, fingerprint: string) =>
+        store.add(
+          { id: 1 },
+          { fingerprint, log: owner, owner, day: 1, score, signer: "", signature: "" },
+          address,
+          ++count,
+        );
       const places = async (): Promise<string[]> => (await scores(1)).top.map(({ rank, owner }) => rank + owner);
 
       it("lists a run once if 25 accounts at one IP address submit it", async () => {
-        for (let copy = 0; copy < 25; copy++) await submit(`copy${copy}`, 900, "home", { log: "0x01" });
-        await submit("honest", 900, "away", { log: "0x02" });
+        for (let copy = 0; copy < 25; copy++) await submit(`copy${copy}`, 900, "home", "first");
+        await submit("honest", 900, "away", "second");
         expect(await places()).to.deep.equal(["1copy0", "1honest"]);
         const { own, ...board } = await scores(1, "copy7");
         expect(board).to.include({ players: 26, unlisted: 24, streak: 1 });
@@ -309,22 +314,28 @@ for (const kind of ["SQLite", "PostgreSQL"]) {
       });
 
       it("lists a run once if different IP addresses submit different logs with its fingerprint", async () => {
-        for (const owner of "zyx") await submit(owner, 9, owner, { log: owner, fingerprint: "same" });
-        await submit("a", 5, "a", { log: "a" });
+        for (const owner of "zyx") await submit(owner, 9, owner, "same");
+        await submit("a", 5, "a", "other");
         expect(await places()).to.deep.equal(["1z", "2a"]);
         expect((await scores(1, "a")).own).to.deep.equal({ owner: "a", score: 5, rank: 2 });
       });
 
       it("lists only the three best of an IP address's different runs", async () => {
-        for (let score = 10; score < 40; score++) await submit(`p${score}`, score, "home", { log: `${score}` });
-        await submit("honest", 1, "away", { log: "0x" });
+        for (let score = 10; score < 40; score++) await submit(`p${score}`, score, "home", `${score}`);
+        await submit("honest", 1, "away", "other");
         expect(await places()).to.deep.equal(["1p39", "2p38", "3p37", "4honest"]);
       });
 
+      it("gives the place to the next identical run if the first player's IP address has no place left", async () => {
+        for (const score of [9, 8, 7, 6]) await submit(`p${score}`, score, "home", `${score}`);
+        await submit("away", 6, "away", "6");
+        expect(await places()).to.deep.equal(["1p9", "2p8", "3p7", "4away"]);
+      });
+
       it("gives the place to the next identical run if another server stores a better run of the first player", async () => {
-        for (const owner of "ab") await submit(owner, 5, owner, { log: "0x01" });
+        for (const owner of "ab") await submit(owner, 5, owner, "first");
         expect(await places()).to.deep.equal(["1a"]);
-        const better = { owner: "a", day: 1, score: 6, log: "0x02", signer: "", signature: "" };
+        const better = { owner: "a", day: 1, score: 6, log: "", fingerprint: "second", signer: "", signature: "" };
         await new RunStore(engine).add({ id: 1 }, better, "a", 0);
         expect(await places()).to.deep.equal(["1a", "2b"]);
       });
@@ -344,7 +355,12 @@ for (const kind of ["SQLite", "PostgreSQL"]) {
     ] as const) {
       it(`continues a streak begun in game version ${version} after a day on which version 2 was played without the list of versions`, async () => {
         for (const day of [1, 2]) await add("a", day, 1, "home", version);
-        await store.add({ id: 2 }, { owner: "a", day: 3, score: 1, log: "", signer: "", signature: "" }, "home", 0);
+        await store.add(
+          { id: 2 },
+          { owner: "a", day: 3, score: 1, log: "", fingerprint: "", signer: "", signature: "" },
+          "home",
+          0,
+        );
         expect(await store.scores({ id: 2 }, 3, "a")).to.include({ streak: shown });
         expect(await store.scores({ id: 2, versions: [1, 2] }, 3, "a")).to.include({ streak: 3 });
         await add("a", 4, 1, "home", 2);
