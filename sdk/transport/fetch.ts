@@ -1,3 +1,5 @@
+import { shorten } from "../../protocol/shorten";
+
 /** The part of `fetch` that is used here. */
 export type Fetch = (
   url: string,
@@ -48,5 +50,5 @@ export async function request(
   }
 }
 
-/** Returns the first 200 characters of a response body, for use in error messages. */
-export const excerpt = (text: string): string => text.slice(0, 200);
+/** Shortens a response body to 200 characters, for use in error messages. */
+export const excerpt = (text: string): string => shorten(text, 200);

@@ -1,3 +1,4 @@
+import { setTimeout as sleep } from "node:timers/promises";
 import { expect } from "chai";
 import type { Browser, Page } from "playwright-core";
 import type { Playground } from "../../../devnet/site/playground";
@@ -9,6 +10,8 @@ import { boardOf, bySeats, chooseTable, follow, turn } from "./table";
 
 /** A one-minute turn has to run out by the real clock, which the sequencer and the pages share. */
 const OVERDUE = { timeout: 180_000 };
+/** A player who waits more than 30 seconds beyond a normal turn may have left. */
+const AWAY_MS = 31_000;
 
 describe("Web app: a late move after an outage", () => {
   let browser: Browser;
@@ -40,11 +43,17 @@ describe("Web app: a late move after an outage", () => {
     await local.site.without("sequencer", async () => {
       await bob.getByText(/timeouts are suspended/).waitFor(OVERDUE);
       await audit(bob, "timeouts-suspended");
+      await sleep(AWAY_MS);
       await boardOf(ada).getByRole("button", { name: "Row 2, column 2: empty" }).click();
     });
     await see(bob, "Your move. The game was interrupted, so you have extra time.");
     await see(ada, /your opponent has extra time/);
     expect(await bob.getByRole("timer").innerText()).to.match(/^9:\d\d:\d\d$/);
     await audit(bob, "extra-time");
+    const corner = boardOf(bob).getByRole("button", { name: "Row 1, column 1: empty" });
+    expect(await corner.isEnabled()).to.equal(false);
+    await bob.getByRole("button", { name: "Continue the game" }).click();
+    await corner.click();
+    await boardOf(ada).getByRole("button", { name: "Row 1, column 1: theirs" }).waitFor();
   });
 });

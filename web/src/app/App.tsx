@@ -2,6 +2,7 @@ import { QueryClientProvider } from "@tanstack/preact-query";
 import type { ComponentChildren } from "preact";
 import { useEffect, useErrorBoundary, useRef } from "preact/hooks";
 import { LocationProvider, Route, Router, useLocation, useRoute } from "preact-iso/router";
+import { shorten } from "../../../protocol/shorten";
 import { AccountBar } from "./AccountBar";
 import { OpenTables } from "../features/play/OpenTables";
 import { Icon } from "../ui/Icon";
@@ -127,7 +128,7 @@ function Boundary({ children }: { readonly children: ComponentChildren }) {
       <h1>{t("Something went wrong")}</h1>
       <p>
         {t("If this happens again, tell the site operator: {error}", {
-          error: String(error).slice(0, 200),
+          error: shorten(String(error), 200),
         })}
       </p>
       <button class="primary" onClick={() => location.reload()}>

@@ -3,13 +3,15 @@ import type { GameWithRules } from "../../../../../protocol/api/hostedGames";
 import { wordToHex } from "../../../../../protocol/hex";
 import { tableName } from "../../../../../protocol/layer2/tableName";
 import { paidOf } from "../../../../../protocol/layer2/transition/turns";
+import type { Move } from "../../../../../sdk/board/host";
 import type { L2Session } from "../../../../../sdk/layer2/sequencerApi";
 import type { PlayerAccount } from "../../../../../sdk/site/playerAccount";
+import { chainSeconds } from "../../../../../sdk/site/server";
 import type { Table, TableView } from "../../../../../sdk/site/table";
 import { notifyOfTurns } from "../../../account/notifications";
 import { playOnHere } from "../../../account/player";
 import { ChatButton } from "../../friends/ChatButton";
-import { isUnavailable } from "../../../chain/networkState";
+import { isUnavailable, requireNetwork } from "../../../chain/networkState";
 import { t } from "../../../ui/language";
 import { showSheet } from "../../../ui/Sheet";
 import { timeText } from "../../../ui/text";
@@ -23,12 +25,14 @@ import { nameOf } from "../../../account/PlayerLink";
 import { useCounting } from "../quests";
 import { keepSeat, signedSeat } from "../signedSeats";
 import { useTurnAlert } from "./attention";
+import { mayBeAway } from "./away";
 import { Clock, TurnStatus } from "./Clock";
 import { Ending } from "./Ending";
 import { FinishedTable } from "./FinishedTable";
 import { onlineTable } from "./players";
 import { Stage } from "./Stage";
 import { useTable } from "./useTable";
+import { useWait } from "./useWait";
 import { deadlineOf, secondsUntil } from "./format";
 
 /** How long a newly opened table ignores input. A tap during this time was probably meant for the previous screen. */
@@ -68,6 +72,14 @@ export function LiveTable({ game, session: first, playerAccount }: LiveTableProp
   const uncounted = useCounting(game, first, seat);
   const deadlineMs = useMemo(() => Date.now() + 1_000 * secondsUntil(deadline), [deadline]);
   const clock = { seats: due, deadlineMs, moveSeconds: session.moveSeconds };
+  const wait = useWait(session.deadline);
+  const isHeld = position?.canPlay === true && mayBeAway(session, wait.seconds, chainSeconds(requireNetwork()));
+  const mayPlay = isArmed && !isHeld;
+  const play = async (move: Move) => {
+    if (table === undefined || !mayPlay) return "BUSY";
+    wait.moved();
+    return table.play(move);
+  };
   hasRun.current ||= phase === "playing";
   useEffect(() => {
     if (playerAccount === undefined) return;
@@ -101,9 +113,9 @@ export function LiveTable({ game, session: first, playerAccount }: LiveTableProp
       board={board}
       due={isPlaying ? due : []}
       position={
-        position && { ...position, canPlay: position.canPlay && isArmed, ...(isPlaying && !result && { clock }) }
+        position && { ...position, canPlay: position.canPlay && mayPlay, ...(isPlaying && !result && { clock }) }
       }
-      play={async (move) => (table && isArmed ? table.play(move) : "BUSY")}
+      play={play}
       cover={!isArmed && greeting}
       status={
         isArmed &&
@@ -125,6 +137,11 @@ export function LiveTable({ game, session: first, playerAccount }: LiveTableProp
         )
       }
     >
+      {isHeld && due.includes(seat ?? -1) && (
+        <button class="primary" onClick={wait.returned}>
+          {t("Continue the game")}
+        </button>
+      )}
       <Failure problem={problem ?? (result ? uncounted : undefined)} />
       {view && <Trouble view={view} table={table} />}
     </Stage>
