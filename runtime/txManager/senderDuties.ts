@@ -196,7 +196,8 @@ export class SenderDuties {
     obstacleOf: (signal: AbortSignal) => Promise<Obstacle | undefined>,
     signal: AbortSignal,
   ): Promise<readonly DutyStatus[]> {
-    const isSlow = Math.max(this.sends.oldestMs, this.steps.oldestMs) >= SLOW_MS;
+    // A wait restarts the operations' ages, so they alone would make `isWaiting` false for most of it.
+    const isSlow = this.isWaiting || Math.max(this.sends.oldestMs, this.steps.oldestMs) >= SLOW_MS;
     const obstacle = isSlow
       ? await within(OBSTACLE_TIMEOUT_MS, signal, obstacleOf).catch(() => "mine" as const)
       : undefined;

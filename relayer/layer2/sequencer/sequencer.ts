@@ -152,6 +152,7 @@ export class Sequencer {
       isProbed: options.isProbed,
       failures: () => this.failures(),
       isContacted: () => checks.isContacted,
+      isPolled: () => checks.isPolled,
       interrupt: () => this.interrupt(),
     });
     this.searches = new SourceLimit(SEARCHES, deps.clock, ALL_SEARCHES);

@@ -89,6 +89,20 @@ describe("SenderDuties", () => {
     });
   }
 
+  for (const obstacle of ["price", "funds"] as const) {
+    it(`reports the wait for ${obstacle} without a gap until it ends, so that the sequencer cannot miss it`, async () => {
+      scene.obstacle = obstacle;
+      scene.send("a", hang);
+      await scene.pass(5);
+      const waiting: boolean[] = [];
+      await scene.pass(20, () => waiting.push(duties.isWaiting));
+      expect(waiting).not.to.include(false);
+      scene.obstacle = "mine";
+      expect(await scene.pass(15)).to.deep.equal(["mine"]);
+      expect(duties.isWaiting).to.equal(false);
+    });
+  }
+
   it("reports nothing for steps that keep failing for lack of funds", async () => {
     const unfunded = dutyFailureOf(new RelayerError("INSUFFICIENT_BALANCE", "The balance is too low."));
     expect(await scene.pass(60, () => scene.step(unfunded))).to.deep.equal([]);

@@ -38,6 +38,8 @@ export class DutyChecks {
   sender: SenderState = { canSign: true, isWaiting: false, isBehind: false, isStuck: false };
   private readonly failedAt = new Map<string, number>();
   private contactedAt = -Infinity;
+  /** The time of the first request after the latest pause. */
+  private contactedSince = -Infinity;
 
   /** @param onStallEnded Called when a stalled write or step ends. */
   constructor(
@@ -56,7 +58,13 @@ export class DutyChecks {
     return this.isRecent(this.contactedAt);
   }
 
+  /** True if requests have been arriving for a while without a pause, as a load balancer's frequent health checks do. */
+  get isPolled(): boolean {
+    return this.isContacted && this.contactedAt - this.contactedSince >= RECENT_MS;
+  }
+
   contacted(): void {
+    if (!this.isContacted) this.contactedSince = this.clock.monotonic();
     this.contactedAt = this.clock.monotonic();
   }
 

@@ -28,6 +28,11 @@ export interface Health {
   failures(): Failures;
   /** Returns true if the process has received a request in the last few seconds. */
   isContacted(): boolean;
+  /**
+   * Returns true if the process receives requests steadily. A standby reports only that, because a healthy leader is idle
+   * between rare health checks too.
+   */
+  isPolled(): boolean;
 }
 
 /**
@@ -90,7 +95,7 @@ export class Failover {
     if (session.term !== undefined) return false;
     this.caughtUpAt = deps.clock.monotonic();
     if (this.readsLayer1) {
-      if (await session.acquire(this.isReady, this.health.isContacted())) return true;
+      if (await session.acquire(this.isReady, this.health.isPolled())) return true;
       onRejected();
     }
     // Without layer 1, a standby cannot tell which batches it may forget, so it waits instead of filling its memory.

@@ -409,6 +409,10 @@ describe("Sequencer: leader failover with a shared log", () => {
       const standby = await nodeAs("standby");
       await pass(leader, 18);
       expect(handOversOf(leader)).to.deep.equal([]);
+      for (let second = 0; second < 3; second++) {
+        standby.sequencer.contacted();
+        standby.clock.aheadMs += 1_000;
+      }
       await until("the leader notices that it is bypassed", () => {
         standby.sequencer.contacted();
         return leader.sequencer.failing.includes("reach");
