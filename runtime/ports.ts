@@ -207,9 +207,12 @@ export interface GasMarket {
   prices(signal: AbortSignal): Promise<GasPrices>;
 }
 
-/** The start or the end of one step of a loop that sends transactions. `failure` is the reason why the step failed. */
+/**
+ * The start or the end of one step of a loop that sends transactions. `failure` is the reason why the step failed. A
+ * step reports `computing` before a computation that is slow in every process, so that it does not count as hanging.
+ */
 export type StepReport =
-  | { readonly kind: "began"; readonly loop: string }
+  | { readonly kind: "began" | "computing"; readonly loop: string }
   | { readonly kind: "ended"; readonly loop: string; readonly failure: string | undefined };
 
 /** Sends transactions of one account on one chain. The only place that assigns nonces. */

@@ -16,7 +16,7 @@ import type { BlobProver } from "./kzg/blobProver";
 import { CertificateCollector } from "./certifier/certificateCollector";
 import { Certifier, type CertifierKey } from "./certifier/certifier";
 import { CertifierEpochs } from "./certifier/certifierEpochs";
-import { Challenger } from "./challenger/challenger";
+import { CHALLENGER_LOOP, Challenger } from "./challenger/challenger";
 import type { RollupPart } from "./follower/followerEvents";
 import { Follower, type BeforeBatch } from "./follower/follower";
 import type { QueueReader } from "./follower/queueReader";
@@ -30,6 +30,8 @@ import { keepPruning, type PruningStep } from "../store/retention/keepPruning";
 
 /** Longest backoff after a failure. */
 const MAX_BACKOFF_MS = 10_000;
+/** Time without progress after which a step of the follower counts as hanging. */
+const PROGRESS_MS = 10_000;
 /** The minimum time between two searches for a snapshot by a node that cannot get the data of old batches. */
 const SNAPSHOT_RETRY_MS = 600_000;
 
@@ -82,11 +84,12 @@ interface Running {
 export class RollupRunner {
   /** The rollup readers, which are exposed so that other roles in this process can share them. */
   readonly readers: RollupReaders;
-  /** True if the follower's latest step has failed. */
-  isFailing = false;
   private readonly storage: ReplicaStorage;
   private readonly steps = new Mutex();
   private running: Running | undefined;
+  private hasFailed = false;
+  /** The monotonic time at which the follower's current step began or last applied a batch. Undefined between steps. */
+  private progressedAt: number | undefined;
   /** It outlives `running`, so that a long search for old batches continues after the state has been reopened. */
   private batchReader: BatchReader | undefined;
 
@@ -94,6 +97,12 @@ export class RollupRunner {
     const { crypto, storage, snapshots, provesFinal = false } = deps;
     this.readers = new RollupReaders(deps);
     this.storage = storage ?? new MemoryStorage(crypto, snapshots !== undefined || provesFinal);
+  }
+
+  /** True if the follower's latest step has failed, or if its current step hangs. */
+  get isFailing(): boolean {
+    const { progressedAt } = this;
+    return this.hasFailed || (progressedAt !== undefined && this.deps.clock.monotonic() - progressedAt >= PROGRESS_MS);
   }
 
   /** Undefined before the first poll of the chain. */
@@ -147,9 +156,9 @@ export class RollupRunner {
     const follow = async (until: AbortSignal): Promise<void> => {
       try {
         await this.steps.runExclusive(() => this.follow(until));
-        this.isFailing = false;
+        this.hasFailed = false;
       } catch (error) {
-        this.isFailing = true;
+        this.hasFailed = true;
         throw error;
       }
     };
@@ -166,9 +175,11 @@ export class RollupRunner {
   }
 
   private async follow(signal: AbortSignal): Promise<void> {
-    const { rollup, snapshots, emit } = this.deps;
+    const { rollup, snapshots, clock, emit } = this.deps;
     this.running ??= await this.assemble(signal);
     const running = this.running;
+    // Loading and writing a snapshot are not timed, because they can take minutes in any process.
+    this.progressedAt = clock.monotonic();
     try {
       await running.node.step(signal);
     } catch (error) {
@@ -178,6 +189,8 @@ export class RollupRunner {
         this.running = undefined;
       }
       throw error;
+    } finally {
+      this.progressedAt = undefined;
     }
     await snapshots?.keep(rollup, { ...running, emit }, signal).catch((error: unknown) => {
       signal.throwIfAborted();
@@ -217,7 +230,7 @@ export class RollupRunner {
   }
 
   private async challenge(txManager: TxManager, signal: AbortSignal): Promise<void> {
-    await whileSending(txManager, "challenger", async (term) => this.running?.challenger?.step(term), signal);
+    await whileSending(txManager, CHALLENGER_LOOP, async (term) => this.running?.challenger?.step(term), signal);
   }
 
   private async collectAndSubmit(signal: AbortSignal): Promise<void> {
@@ -240,7 +253,11 @@ export class RollupRunner {
   }
 
   private async assemble(signal: AbortSignal): Promise<Running> {
-    const { rollup, reader, store, crypto, blobProver, recovery, clock, emit, beforeBatch } = this.deps;
+    const { rollup, reader, store, crypto, blobProver, recovery, clock, beforeBatch } = this.deps;
+    const emit: RollupDeps["emit"] = (event) => {
+      if (event.kind === "batch_applied") this.progressedAt = clock.monotonic();
+      this.deps.emit(event);
+    };
     const { view, queue, codes } = this.readers;
     const rules = this.readers.rules.ofFollower;
     const constants = await this.readers.domain(signal);

@@ -60,9 +60,9 @@ export class Operations {
 
   /**
    * Returns the longest trouble among the operations that have just failed or have been running for `HAND_OVER_MS`.
-   * @param countFrom Maps the time at which an operation began to the time from which it counts as hanging.
+   * @param countFrom Maps the start time and the name of an operation to the time from which it counts as hanging.
    */
-  trouble(countFrom = (began: number): number => began): Trouble | undefined {
+  trouble(countFrom: (began: number, name: string) => number = (began) => began): Trouble | undefined {
     const now = this.clock.monotonic();
     const troubles: Trouble[] = [];
     for (const [name, { since, at, reason }] of this.failed) {
@@ -72,7 +72,7 @@ export class Operations {
       }
     }
     for (const [name, began] of this.running) {
-      const forMs = now - countFrom(began);
+      const forMs = now - countFrom(began, name);
       if (forMs >= HAND_OVER_MS) troubles.push({ reason: `${name} has not finished`, forMs });
     }
     return troubles.sort((a, b) => b.forMs - a.forMs)[0];

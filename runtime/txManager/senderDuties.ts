@@ -53,7 +53,7 @@ const PROBE_MS = 5_000;
 /** Age of an unfinished operation from which the transaction manager is asked for the cause, and the time to answer. */
 const SLOW_MS = 5_000;
 const OBSTACLE_TIMEOUT_MS = 2_000;
-/** A step may be waiting for a series of transactions. While they are being mined, it gets up to this much more time. */
+/** A step gets up to this much more time while a series of transactions is being mined, or for a long computation. */
 const MAX_EXTENSION_MS = 120_000;
 
 const WAITING_CODES: ReadonlySet<string> = new Set(["INSUFFICIENT_BALANCE", "BLOB_FEE_TOO_HIGH"]);
@@ -99,6 +99,8 @@ export class SenderDuties {
   private readonly probes: Probe[] = [];
   private readonly steps: Operations;
   private readonly sends: Operations;
+  /** The loops whose current step has reported a long computation. */
+  private readonly computing = new Set<string>();
   private readonly finalized = new Lag();
   private readonly followed = new Lag();
   private peers: readonly SenderStatus[] = [];
@@ -159,8 +161,10 @@ export class SenderDuties {
   }
 
   reportStep(report: StepReport): void {
+    if (report.kind === "computing") this.computing.add(report.loop);
+    else this.computing.delete(report.loop);
     if (report.kind === "began") this.steps.begin(report.loop);
-    else this.steps.end(report.loop, report.failure);
+    if (report.kind === "ended") this.steps.end(report.loop, report.failure);
   }
 
   /** Runs and tracks `send`, which resolves when a transaction is mined. An abort of `signal` is not a failure. */
@@ -208,7 +212,10 @@ export class SenderDuties {
       this.steps.restart();
     }
     const now = this.clock.monotonic();
-    const extended = (began: number): number => Math.max(began, Math.min(this.minedAt, began + MAX_EXTENSION_MS));
+    const extended = (began: number, loop: string): number => {
+      const latest = began + MAX_EXTENSION_MS;
+      return this.computing.has(loop) ? latest : Math.max(began, Math.min(this.minedAt, latest));
+    };
     const troubles: readonly (readonly [SenderDuty, Trouble | undefined])[] = [
       ...this.probes.map(({ duty, runs }) => [duty, runs.trouble()] as const),
       ["read", this.finalized.measure(this.newestOfPeers(), now)],

@@ -16,6 +16,9 @@ import type { RollupAt, RollupConstants, RollupView } from "../contract/rollupVi
 import { sendOnce, type Sent } from "../contract/sendOnce";
 import { servedAt } from "../contract/servedAt";
 
+/** The name under which the challenger's steps are reported to the transaction manager. */
+export const CHALLENGER_LOOP = "challenger";
+
 /** Revert reasons that mean that the fraud proof is no longer needed. */
 const OVERTAKEN: ReadonlySet<string> = new Set<ErrorName<RollupAbi>>(["NotCanonical", "RollupIsFrozen"]);
 /** Revert reasons that mean that the fraud proof was sent too early and must be retried. */
@@ -92,6 +95,7 @@ export class Challenger {
       });
       this.made = { commitment, call };
     }
+    txManager.reportStep?.({ kind: "computing", loop: CHALLENGER_LOOP });
     const proof = await orAborted(this.made.call, signal);
     const proven = await this.send(`rollup:prove:${commitment}`, proof, signal);
     if (typeof proven === "string") {

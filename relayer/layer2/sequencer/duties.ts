@@ -14,7 +14,7 @@ export const DUTIES = {
   reach: { failure: "players cannot reach this process", outage: "unreachable" },
   sign: { failure: "the remote signer of the posting key fails", outage: undefined },
   post: { failure: "batches or other transactions of the posting key do not get on chain", outage: undefined },
-  follow: { failure: "the follower, which provides withdrawal proofs, fails", outage: undefined },
+  follow: { failure: "the follower, which provides withdrawal proofs, hangs or fails", outage: undefined },
 } as const;
 
 export type Duty = keyof typeof DUTIES;

@@ -130,6 +130,24 @@ describe("SenderDuties", () => {
     expect(await scene.pass(1, mine)).to.deep.equal(["work"]);
   });
 
+  it("gives a step that reports a long computation two more minutes, but not the loop's next step", async () => {
+    duties.reportStep({ kind: "began", loop: "challenger" });
+    duties.reportStep({ kind: "computing", loop: "challenger" });
+    expect(await scene.pass(134)).to.deep.equal([]);
+    expect(await scene.pass(1)).to.deep.equal(["work"]);
+    duties.reportStep({ kind: "ended", loop: "challenger", failure: undefined });
+    await scene.pass(31);
+    duties.reportStep({ kind: "began", loop: "challenger" });
+    expect(await scene.pass(15)).to.deep.equal(["work"]);
+  });
+
+  it("reports work as overdue if a step hangs during another loop's long computation", async () => {
+    duties.reportStep({ kind: "began", loop: "challenger" });
+    duties.reportStep({ kind: "computing", loop: "challenger" });
+    duties.reportStep({ kind: "began", loop: "deliverer" });
+    expect(await scene.pass(15)).to.deep.equal(["work"]);
+  });
+
   it("reports read as overdue if the final block stays behind a standby's, but not if it is cached for ten seconds", async () => {
     let own = 0n;
     duties.probeChain(async () => own);

@@ -5,6 +5,7 @@ import { encodeTransaction } from "../../../../protocol/layer2/transactions/tran
 import { DAY, Layer2, PARAMS, bodyOf } from "../../../support/layer2/rollup";
 import { ALICE, BOB, expectCaught, openScene } from "../../../support/layer2/lies";
 import { withdraw } from "../../../support/layer2/vault";
+import type { StepReport } from "../../../../runtime/ports";
 import { ChallengerRig } from "../../../support/layer2/adversary";
 
 describe("Rollup challenger", () => {
@@ -23,6 +24,19 @@ describe("Rollup challenger", () => {
     expect(second.ofKind("fraud_proven").map(({ number }) => number)).to.deep.equal([lie.batch.number]);
     expect(await rollup.queryFilter(rollup.filters.ProofCommitted())).to.have.length(1);
     expect(await rollup.isProvenInvalid(lie.hash)).to.equal(true);
+  });
+
+  it("reports a long computation when it builds a fraud proof, so that its process keeps the sender's lease", async () => {
+    const { fixture, layer2, draft, body } = await openScene();
+    const rig = await ChallengerRig.start(fixture);
+    const reports: StepReport[] = [];
+    Object.assign(rig.txManager, { reportStep: (report: StepReport) => reports.push(report) });
+    await rig.look();
+    expect(reports).to.deep.equal([]);
+
+    await layer2.post(Layer2.lie(await draft([body()]), 0));
+    await rig.look();
+    expect(reports).to.deep.equal([{ kind: "computing", loop: "challenger" }]);
   });
 
   it("proves two consecutive batches invalid, withdraws both rewards, and then follows the next valid batch [FOLLOWER-2]", async () => {
