@@ -7,6 +7,7 @@ import { describeError } from "../../runtime/errors";
 import { publicRequest, type HttpResponse, type Upload } from "../../runtime/http/httpRequest";
 import type { Log } from "../../runtime/log/log";
 import type { Clock } from "../../runtime/ports";
+import type { ClaimDelay } from "./claimDelay";
 import { findPushHost } from "./pushEndpoint";
 import type { PushMetrics } from "./pushMetrics";
 import type { PushStore, Subscriber } from "./pushStore";
@@ -48,6 +49,7 @@ export interface SenderDeps {
   /** The `push.hosts` setting. */
   readonly hosts: readonly string[];
   readonly metrics: PushMetrics;
+  readonly claimDelay: ClaimDelay;
   readonly clock: Pick<Clock, "now">;
   readonly log: Log;
   readonly request?: ((url: URL, signal: AbortSignal, upload: Upload) => Promise<HttpResponse>) | undefined;
@@ -62,10 +64,12 @@ export async function sendNotification(
   notification: Notification,
   signal: AbortSignal,
 ): Promise<void> {
-  const { store, api, clock, log } = deps;
+  const { store, api, claimDelay, clock, log } = deps;
   const subscriptions = await store.subscriptionsOf(notification.owner, notification.account);
+  if (subscriptions.length === 0) return;
+  await claimDelay.wait(signal);
   const forgetAt = Math.floor(clock.now() / 1_000) + REMEMBER_SECONDS;
-  if (subscriptions.length === 0 || !(await store.claim(notification.occasion, forgetAt))) return;
+  if (signal.aborted || !(await store.claim(notification.occasion, forgetAt))) return;
   const holders = new Map<number, Promise<Holder | undefined>>();
   const sending = subscriptions.map(async (subscription) => {
     const { account, target } = subscription;
@@ -77,6 +81,7 @@ export async function sendNotification(
       if (!isStillAuthorized(subscription, await holders.get(account))) return;
       await deliver(deps, target, notification, signal);
     } catch (error) {
+      claimDelay.record(false);
       log.warn({ host, reason: describeError(error) }, "failed to send a notification");
     }
   });
@@ -95,7 +100,7 @@ async function deliver(
   notification: Notification,
   signal: AbortSignal,
 ): Promise<void> {
-  const { store, hosts, metrics, log } = deps;
+  const { store, hosts, metrics, claimDelay, log } = deps;
   const entry = findPushHost(hosts, target.endpoint);
   if (entry === undefined) {
     metrics.reportUnlisted(target.endpoint, log);
@@ -105,6 +110,7 @@ async function deliver(
     metrics.count(entry, "failed");
     throw error;
   });
+  claimDelay.record(true);
   if (status < 300) return metrics.count(entry, "sent");
   if (GONE.includes(status)) {
     metrics.count(entry, "gone");

@@ -20,6 +20,7 @@ import type { Rules } from "../../sdk/rules/rules";
 import { ask, type ServerError } from "../../sdk/site/server";
 import { INVITATIONS_SCHEMA, type InvitationTables } from "../web/invitations/invitationStore";
 import { SequencerFeed } from "../web/sequencerFeed";
+import { ClaimDelay } from "./claimDelay";
 import { invitationCalls } from "./invitationCalls";
 import { PushMetrics } from "./pushMetrics";
 import { addPushRoutes } from "./pushRoutes";
@@ -78,7 +79,8 @@ export async function startPush(
     const api = new SequencerApi(config.sequencer, fetch);
     const { hosts } = config;
     const metrics = new PushMetrics(hosts);
-    const sender = { store, api, subject, hosts, metrics, clock, log, request };
+    const claimDelay = new ClaimDelay(clock);
+    const sender = { store, api, subject, hosts, metrics, claimDelay, clock, log, request };
     const notify = (notification: Notification): void =>
       void sendNotification(sender, notification, closing.signal).catch(onError);
     const turns = new TurnWatcher({ store, api, clock, log, notify, rulesOf: rulesAt(config.web) });

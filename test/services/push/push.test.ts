@@ -14,6 +14,7 @@ import type { SqlEngine } from "../../../runtime/sql/sqlEngine";
 import { parseSession, type L2Session } from "../../../sdk/layer2/sequencerApi";
 import { rulesOfCode } from "../../../sdk/rules/ruleBook";
 import { ANYONE, type Rules } from "../../../sdk/rules/rules";
+import { ClaimDelay } from "../../../services/push/claimDelay";
 import { invitationCalls } from "../../../services/push/invitationCalls";
 import { DEFAULT_PUSH_HOSTS, findPushHost, pushHosts } from "../../../services/push/pushEndpoint";
 import { PushMetrics } from "../../../services/push/pushMetrics";
@@ -251,13 +252,18 @@ for (const kind of ["SQLite", "PostgreSQL"]) {
         sent = [];
         holder = { owner: ADA, keys: [KEY] };
       });
-      function send(status: number | Error, occasion = "1", changes: Partial<Notification> = {}) {
+      function send(
+        status: number | Error,
+        occasion = "1",
+        changes: Partial<Notification> = {},
+        claimDelay = new ClaimDelay({ sleep: async () => undefined }),
+      ) {
         const request = async (url: URL, _signal: AbortSignal, upload?: Upload) => {
           sent.push({ url: url.href, upload });
           if (status instanceof Error) throw status;
           return { status, ...respond(url, upload) };
         };
-        const deps = { store, api, subject: "https://play.example", hosts, metrics, clock, log, request };
+        const deps = { store, api, subject: "https://play.example", hosts, metrics, claimDelay, clock, log, request };
         return sendNotification(deps, { ...notification, occasion, ...changes }, signal);
       }
 
@@ -279,6 +285,31 @@ for (const kind of ["SQLite", "PostgreSQL"]) {
         expect(verify("sha256", Buffer.from(signedPart), signer, Buffer.from(signature, "base64url"))).to.equal(true);
         expect(JSON.parse(Buffer.from(claims, "base64url").toString()).aud).to.equal("https://fcm.googleapis.com");
       });
+
+      for (const unreachable of ["the vendor", "the sequencer"]) {
+        it(`lets another process claim first after failing to reach ${unreachable}, until a delivery succeeds`, async () => {
+          await store.subscribe(AS_ADA, new PushDevice().target, NOW);
+          const reset = new Error("reset");
+          let sleeps = 0;
+          const sleep = (): Promise<void> => {
+            sleeps += 1;
+            return send(201, "shared");
+          };
+          const claimDelay = new ClaimDelay({ sleep });
+          if (unreachable === "the sequencer") holder = reset;
+          await send(reset, "lost", {}, claimDelay);
+          holder = { owner: ADA, keys: [KEY] };
+          metrics = new PushMetrics(hosts);
+
+          await send(reset, "shared", {}, claimDelay);
+          expect(await counts()).to.deep.equal(["fcm.googleapis.com sent 1"]);
+
+          await send(201, "unclaimed", {}, claimDelay);
+          await send(201, "after the repair", {}, claimDelay);
+          expect(await counts()).to.deep.equal(["fcm.googleapis.com sent 3"]);
+          expect(sleeps).to.equal(2);
+        });
+      }
 
       it("sends a turn notification only to a subscription with both the same L2 account and the same owner address", async () => {
         await store.subscribe(AS_ADA, new PushDevice().target, NOW);
