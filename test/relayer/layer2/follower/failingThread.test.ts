@@ -82,7 +82,11 @@ describe("Follower: signature verification thread", () => {
     let resume: (() => void) | undefined;
     const recovery: SignatureRecovery = {
       recover: async (items) => {
-        if (resume === undefined) await new Promise<void>((resolve) => (resume = resolve));
+        if (resume === undefined) {
+          await new Promise<void>((resolve) => {
+            resume = resolve;
+          });
+        }
         return recoverHere(items);
       },
     };
