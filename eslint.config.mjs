@@ -37,6 +37,10 @@ const RESTRICTED_SYNTAX = [
     selector: "ImportDeclaration[source.value='zod'][importKind='value'] > ImportSpecifier[imported.name='z']",
     message: 'Write `import * as z from "zod"`. The named import puts all of zod, with its locales, into every bundle.',
   },
+  {
+    selector: "JSXAttribute[name.name=/^max[lL]ength$/]",
+    message: "This attribute cuts off pasted text silently. Use limitLength from web/src/ui/longText.tsx.",
+  },
 ];
 
 /** A counted loop that retries a step, and returns as soon as it succeeds. */

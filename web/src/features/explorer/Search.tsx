@@ -6,10 +6,12 @@ import type { HostedGame } from "../../../../protocol/api/hostedGames";
 import { useGames, localize } from "../../chain/games";
 import { useApi } from "../../chain/queries";
 import { t } from "../../ui/language";
+import { limitLength } from "../../ui/longText";
 import { pathOf } from "./known";
 
 const TYPING_MS = 250;
 const SUGGESTED = 6;
+const MAX_LENGTH = 100;
 
 export interface Found {
   readonly href: string;
@@ -93,12 +95,14 @@ export function Search() {
         type="search"
         hidden={isFolded}
         required
-        maxLength={100}
         autocomplete="off"
         aria-label={t("Search")}
         aria-keyshortcuts="/"
         placeholder={t("Address, hash or name")}
-        onInput={({ currentTarget }) => suggest(currentTarget.value.trim(), TYPING_MS)}
+        onInput={({ currentTarget }) => {
+          limitLength(currentTarget, MAX_LENGTH);
+          suggest(currentTarget.validity.valid ? currentTarget.value.trim() : "", TYPING_MS);
+        }}
       />
       <button onClick={(event) => isFolded && open(event)}>{t("Search")}</button>
       {typed.value !== "" && <Suggestions text={typed.value} />}
