@@ -148,8 +148,8 @@ signer:
 # Any key can be held by a remote signer instead. See docs/guides/operate/remote-signers.md.
 # Write it as { rpc: https://signer.example, address: "0x…", timeoutMs: 10000 }, where the timeout is optional.
 # A signer signs transactions for one chain, so `sender` takes one URL per chain ID, as in { 56: <URL>, 204: <URL> }.
-# For a client certificate or a private certificate authority, add the PEM files as
-# tls: { caFile: keys/web3signer.crt, certificateFile: keys/client.crt, keyFile: keys/client.key }.
+# For a client certificate or a private certificate authority, add the PEM files to that block.
+# Write them as tls: { caFile: keys/web3signer.crt, certificateFile: keys/client.crt, keyFile: keys/client.key }.
 
 # The key that replaces `signer` during a key rotation, in any of the same forms. The relayer uses each of the two keys
 # for the epochs that contain it. `relayer status` says when the old key can be removed.

@@ -66,6 +66,8 @@ const OPTIONAL_SPACE = /(?<=[,;:=(){}&|]) | (?=[:(){}&|])|(?<=[\w\]"`]) (?=[-+*<
 const OPTIONAL_SEMICOLON = /;(?=\}|\n[a-zA-Z_])/g;
 /** Matches indentation. It is stripped from type declarations, because editors format declarations themselves. */
 const INDENTATION = /^ +/gm;
+/** Matches the modifier `declare` after `export`, where a declaration file implies it. */
+const IMPLIED_DECLARE = /(?<=^export )declare /gm;
 
 interface Manifest {
   readonly version: string;
@@ -233,7 +235,7 @@ function declare(entries: readonly string[]): void {
   }
   const wanted = entries.map((entry) => join(OUT, "types/sdk/exports", `${parse(entry).name}.d.ts`));
   for (const [path, declared] of publicDeclarations(declarations, wanted)) {
-    const text = declared.replace(IMPORT, '$1$2.js"');
+    const text = declared.replace(IMPORT, '$1$2.js"').replace(IMPLIED_DECLARE, "");
     mkdirSync(resolve(path, ".."), { recursive: true });
     writeFileSync(path, withoutOptionalSpaces(path, text.replace(INDENTATION, "")));
   }

@@ -92,11 +92,13 @@ describe("PostgreSQL connections after a switchover in which the old server stay
   ] as const) {
     it(`listen at the new server once ${condition}`, async () => {
       engine = openPostgres(url, () => undefined, { lifetimeMs });
-      await sql`select 1`.execute(engine.db);
+      const { db } = engine;
+      // The listener's test notification occupies one connection, and the write needs another one to the old server.
+      await Promise.all([1, 2].map(() => sql`select 1`.execute(db)));
       engine.notifier?.listen(() => undefined);
       await until("the old server has a listener", async () => (await listenersAt(oldUrl)) === 1);
       target = newUrl;
-      if (lifetimeMs === undefined) await failure(sql.raw(WRITE).execute(engine.db));
+      if (lifetimeMs === undefined) await failure(sql.raw(WRITE).execute(db));
       await until("the new server has a listener", async () => (await listenersAt(newUrl)) === 1);
       await until("the old server has no listener", async () => (await listenersAt(oldUrl)) === 0);
     });
