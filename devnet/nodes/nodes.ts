@@ -261,6 +261,17 @@ export async function betweenBlocks<Result>(
   }
 }
 
+/** More blocks than a starting program looks back for a storage proof, even if the final block trails the latest. */
+const BURYING_BLOCKS = 8;
+
+/**
+ * Mines blocks until no program that starts afterwards asks for a proof of the present block. Methods such as
+ * `hardhat_setBalance` change that block's state but not its state root, which makes its proofs invalid.
+ */
+export async function buryStateChanges(node: LocalNode): Promise<void> {
+  for (let mined = 0; mined < BURYING_BLOCKS; mined++) await node.rpc("evm_mine");
+}
+
 /** Starts Hardhat's node, which runs on every supported platform. Its `finalized` block is always the latest one. */
 export function startHardhatNode(options: HardhatNodeOptions): Promise<LocalNode> {
   const folder = join(REPOSITORY, "devnet/nodes");

@@ -2,6 +2,7 @@ import { parseEther, toQuantity } from "ethers";
 import { Mutex } from "../../sdk/mutex";
 import { AMPLE_GAS } from "../economy";
 import { ACCOUNTS, type LocalChains } from "../network";
+import { buryStateChanges } from "../nodes/nodes";
 import type { LocalTokens } from "../tokens";
 
 /** The amounts that one faucet request sends. The BNB is enough to stake one cellular node and one core node. */
@@ -22,7 +23,7 @@ export async function fillFaucet({ home, remote }: LocalChains, { gold, frost }:
   const faucet = await home.account(ACCOUNTS.faucet).getAddress();
   for (const { node } of [home, remote]) {
     await node.rpc("hardhat_setBalance", [faucet, toQuantity(GIFTS * GIFT.home)]);
-    await node.rpc("evm_mine");
+    await buryStateChanges(node);
   }
   for (const token of [gold.home, frost.home]) {
     await (await token.connect(home.account(ACCOUNTS.alice)).transfer(faucet, GIFTS * GIFT.token, AMPLE_GAS)).wait();

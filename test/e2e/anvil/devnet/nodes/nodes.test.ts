@@ -1,7 +1,8 @@
 import { readdirSync } from "node:fs";
 import { expect } from "chai";
 import { ZeroAddress, toQuantity } from "ethers";
-import { startAnvil } from "../../../../../devnet/nodes/nodes";
+import { buryStateChanges, startAnvil, startHardhatNode } from "../../../../../devnet/nodes/nodes";
+import { probeEndpoints } from "../../../../../runtime/chain/endpointProbe";
 import { temporaryFolder } from "../../../../support/temporaryFolder";
 
 describe("startAnvil", () => {
@@ -26,5 +27,25 @@ describe("startAnvil", () => {
       await node.stop();
     }
     expect(readdirSync(folder)).to.deep.equal([]);
+  });
+});
+
+describe("buryStateChanges", () => {
+  it("keeps a starting program from rejecting a node whose state was changed outside of a block", async () => {
+    const node = await startHardhatNode({ chainId: 31_337 });
+    const servesProofs = async (): Promise<boolean | undefined> => {
+      const { endpoints } = await probeEndpoints({ chainId: 31_337n, urls: [node.url] }, new AbortController().signal);
+      return endpoints[0]?.checks.find(({ service }) => service === "proofs")?.ok;
+    };
+    try {
+      await node.rpc("hardhat_setBalance", [ZeroAddress, "0x1"]);
+      for (let mined = 0; mined < 3; mined++) await node.rpc("evm_mine");
+      expect(await servesProofs()).to.equal(false);
+      await node.rpc("hardhat_setBalance", [ZeroAddress, "0x2"]);
+      await buryStateChanges(node);
+      expect(await servesProofs()).to.equal(true);
+    } finally {
+      await node.stop();
+    }
   });
 });
