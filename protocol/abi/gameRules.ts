@@ -10,6 +10,10 @@ export const GAME_RULES = new ContractAbi<GameRulesAbi>([
   "function startWithItems(bytes setup, uint256[] items) pure returns (bytes state)",
   "function score(bytes state) pure returns (uint256 points)",
   "function achievements(bytes state) pure returns (uint256[] bitmaps)",
+  "function begin(bytes32 seed, uint256 players) pure returns (bytes world)",
+  "function isLive() pure returns (bool)",
+  "function standing(bytes world) pure returns (bool over, uint256[] shareBps)",
+  "function tick(bytes world, bytes inputs) pure returns (bytes next)",
 ]);
 
 export interface GameRulesAbi {
@@ -22,6 +26,10 @@ export interface GameRulesAbi {
     startWithItems: { args: readonly [setup: Bytes, items: readonly Integer[]]; outputs: readonly [state: Bytes] };
     score: { args: readonly [state: Bytes]; outputs: readonly [points: Integer] };
     achievements: { args: readonly [state: Bytes]; outputs: readonly [bitmaps: readonly Integer[]] };
+    begin: { args: readonly [seed: Bytes, players: Integer]; outputs: readonly [world: Bytes] };
+    isLive: { args: readonly []; outputs: readonly [boolean] };
+    standing: { args: readonly [world: Bytes]; outputs: readonly [over: boolean, shareBps: readonly Integer[]]; named: { over: boolean; shareBps: readonly Integer[] } };
+    tick: { args: readonly [world: Bytes, inputs: Bytes]; outputs: readonly [next: Bytes] };
   };
   events: Record<never, never>;
   errors: Record<never, never>;

@@ -1,5 +1,6 @@
 import * as z from "zod";
 import { CID, type FileId } from "../files/cid";
+import { LIVE_SEATS } from "./live";
 import { SECURE_URL, canCombine, isRedirectUri } from "./redirects";
 
 /** The maximum size of each kind of file in a published game, in bytes. */
@@ -30,11 +31,7 @@ const texts = itemTexts.extend({ rules: z.array(text(300)).max(6).default([]) })
 /** Returns the schema of a set of translations, keyed by BCP 47 language tags such as `zh-Hans`. */
 const translated = <Texts extends z.ZodType>(each: Texts) => z.record(z.string().max(16), each).default({});
 
-/**
- * The schema of a game's manifest. This is the JSON file that the game's `uri` in `GameRegistry` refers to as
- * `ipfs://<cid>`. See `gameUri`.
- */
-export const manifestSchema = texts.extend({
+const manifestFields = texts.extend({
   translations: translated(texts),
   /** The game's cover image, a PNG or WebP file with a 3:2 aspect ratio. */
   picture: file(MAX_BYTES.picture),
@@ -52,6 +49,11 @@ export const manifestSchema = texts.extend({
       (tables) => tables.length === 1 || tables.every(({ seats }) => seats > 1),
       "a single-player game cannot have other table sizes",
     ),
+  /**
+   * True for a real-time game, whose rules inherit `LiveGame`. It has two to four seats, and no items or bots. Its only
+   * move is the referee's verdict, so `moves` is 1 for each table size.
+   */
+  live: z.boolean().optional(),
   /** For a single-player game, how long a replay shows each move, in milliseconds. */
   replayMoveMs: z.int().min(50).max(10_000).optional(),
   /** The URIs of the game's own pages and apps, to which a site's login portal may redirect players after they sign in. */
@@ -90,6 +92,20 @@ export const manifestSchema = texts.extend({
     .array(itemTexts.extend({ translations: translated(itemTexts) }))
     .max(32)
     .default([]),
+});
+
+/**
+ * The schema of a game's manifest. This is the JSON file that the game's `uri` in `GameRegistry` refers to as
+ * `ipfs://<cid>`. See `gameUri`.
+ */
+export const manifestSchema = manifestFields.superRefine(({ live, tables, items, bots }, context) => {
+  if (live !== true) return;
+  const reject = (key: string, message: string): void => context.addIssue({ code: "custom", path: [key], message });
+  if (tables.some(({ seats }) => seats < LIVE_SEATS.min || seats > LIVE_SEATS.max)) {
+    reject("tables", `a real-time game must have ${LIVE_SEATS.min} to ${LIVE_SEATS.max} seats`);
+  }
+  if (items.length > 0) reject("items", "a real-time game cannot have items");
+  if (bots === true) reject("bots", "a site's bots cannot play a real-time game, so set practice instead");
 });
 export type Manifest = z.output<typeof manifestSchema>;
 

@@ -16,7 +16,7 @@ export interface TableMessage {
   readonly seat: number | null;
   /** The number of players. */
   readonly seats: number;
-  /** The game state in the game's own encoding, as 0x-prefixed hex. */
+  /** The game state in the game's own encoding, as 0x-prefixed hex. In a real-time match, it is the predicted world. */
   readonly state: string;
   /** The private data stored with this seat's most recent move that had a note, in hex, or `null` if there is none. */
   readonly note: string | null;
@@ -48,6 +48,15 @@ export interface TableMessage {
     /** The table's time limit for one move. */
     readonly moveSeconds: number;
   };
+  /** In a real-time match, the number of ticks that have led to `state`. A correction can repeat or lower it. */
+  readonly tick?: number;
+  /** In a real-time match, the last tick that the referee has confirmed. Anything after it can still be undone. */
+  readonly confirmedTick?: number;
+  /**
+   * In a real-time match, the seconds until it starts or resumes, or 0 while it runs. A value above 3 means that the
+   * referee is waiting for another player.
+   */
+  readonly startsIn?: number;
 }
 
 /** What a board reports about a finished game, for the host's result screen. It has no effect on the payout. */
@@ -61,7 +70,7 @@ export interface GameSummary {
 /**
  * A request from a board to its host. `play` makes a move, `hash` computes the Keccak-256 hash of `data`, and `summary`
  * describes a finished game. The board chooses the `id`, and the host repeats it in the response. Bytes are 0x-prefixed
- * hex.
+ * hex. In a real-time match, `input` sets the seat's input to an integer from 0 to 65,535, and has no response.
  */
 export type BoardRequest =
   | {
@@ -82,6 +91,7 @@ export type BoardRequest =
        */
       readonly reveals?: boolean;
     }
+  | { readonly type: "input"; readonly value: number }
   | { readonly type: "hash"; readonly id: number; readonly data: string }
   | ({ readonly type: "summary"; readonly id: number } & GameSummary);
 

@@ -34,6 +34,13 @@ export interface BoardTable extends Omit<TableMessage, "type" | "state" | "note"
     options?: { readonly note?: Uint8Array | undefined; readonly reveals?: boolean },
   ): Promise<BoardError | undefined>;
   /**
+   * In a real-time match, sets the seat's input, which holds until it is set again. It replaces `play`. The referee
+   * takes one input per tick, so a value that is replaced within 1/30 of a second can be lost.
+   *
+   * @param value An integer from 0 to 65,535. The host ignores any other value. A seat's input is 0 at first.
+   */
+  input(value: number): void;
+  /**
    * Asks the host for the Keccak-256 hash of at most 2,048 bytes, so that a board needs no hashing library.
    *
    * @throws `RangeError` if the host rejects the request.
@@ -114,10 +121,19 @@ export function boardClient(
     return hexToBytes(response.hash);
   };
   const summarize: BoardTable["summarize"] = async (summary) => (await ask({ ...summary, type: "summary" })).error;
+  const input: BoardTable["input"] = (value) => send({ type: "input", value });
   return (message) => {
     if (message.type === "table") {
       const note = message.note === null ? null : hexToBytes(message.note);
-      return show({ ...message, state: hexToBytes(message.state), note, play: playAt(message), hash, summarize });
+      return show({
+        ...message,
+        state: hexToBytes(message.state),
+        note,
+        play: playAt(message),
+        input,
+        hash,
+        summarize,
+      });
     }
     waiting.get(message.id)?.(message);
     waiting.delete(message.id);

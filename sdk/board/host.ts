@@ -1,4 +1,5 @@
 import { keccak256 } from "ethers";
+import { ABSENT } from "../../protocol/game/live";
 import {
   BOARD_LIMITS,
   SUMMARY_LIMITS,
@@ -17,6 +18,8 @@ export type Position = Omit<TableMessage, "type" | "isBot" | "language">;
 export interface HostOptions extends Pick<TableMessage, "isBot" | "language"> {
   /** Called with each valid summary that the board sends. The board is untrusted, so use it only for display. */
   readonly onSummary?: (summary: GameSummary) => void;
+  /** In a real-time match, called with each valid input that the board sets. Pass it to `MatchPlayer.input`. */
+  readonly onInput?: (value: number) => void;
 }
 
 /** A move submitted by a board, which is a game's user interface. Byte fields are hex strings. */
@@ -42,6 +45,8 @@ const isScore = (value: unknown): boolean =>
 
 const areScores = (value: unknown): value is number[] =>
   Array.isArray(value) && value.length <= SUMMARY_LIMITS.scores && Array.from(value).every(isScore);
+
+const isInput = (value: unknown): value is number => typeof value === "number" && (value & ABSENT) === value;
 
 const isDuration = (value: unknown): value is number =>
   typeof value === "number" && value >= 0 && value <= SUMMARY_LIMITS.animationMs;
@@ -71,11 +76,15 @@ export class BoardHost {
     this.send({ type: "table", ...position, isBot, language });
   }
 
-  /** Handles a request from the board and sends the response. Messages without a numeric `id` are ignored. */
+  /**
+   * Handles a request from the board and sends the response. An input has no response and no rate limit, because only
+   * the newest one counts. Other messages without a numeric `id` are ignored.
+   */
   async receive(message: unknown): Promise<void> {
     const request = (message ?? {}) as Record<string, unknown>;
-    const { id } = request;
-    if (typeof id === "number") this.send({ type: "response", id, ...(await this.respond(request)) });
+    const { id, type, value } = request;
+    if (type === "input" && isInput(value)) this.options.onInput?.(value);
+    else if (typeof id === "number") this.send({ type: "response", id, ...(await this.respond(request)) });
   }
 
   private async respond(request: Record<string, unknown>): Promise<Partial<ResponseMessage>> {

@@ -4,7 +4,8 @@ import type { FunctionName } from "../../protocol/contractAbi";
 
 const WORD = 32;
 
-function selector(signature: `${FunctionName<GameRulesAbi>}(${string})`): Uint8Array {
+/** Returns the four-byte selector of a rules function. */
+export function selector(signature: `${FunctionName<GameRulesAbi>}(${string})`): Uint8Array {
   return getBytes(id(signature)).slice(0, 4);
 }
 
@@ -23,31 +24,32 @@ const SELECTORS = {
  * general ABI encoder takes as long as executing a whole move of a small game.
  */
 export function startInput(setup: Uint8Array, players: bigint): Uint8Array {
-  return encode(SELECTORS.start, [setup, players]);
+  return encodeCall(SELECTORS.start, [setup, players]);
 }
 
 export function startWithItemsInput(setup: Uint8Array, items: readonly bigint[]): Uint8Array {
   // A `uint256[]` is encoded like `bytes` with the same content, except for the length word.
-  const input = encode(SELECTORS.startWithItems, [setup, new Uint8Array(WORD * items.length)]);
+  const input = encodeCall(SELECTORS.startWithItems, [setup, new Uint8Array(WORD * items.length)]);
   const words = [BigInt(items.length), ...items];
   words.forEach((word, i) => setWord(input, input.length - WORD * (words.length - i), word));
   return input;
 }
 
 export function playInput(state: Uint8Array, player: bigint, move: Uint8Array): Uint8Array {
-  return encode(SELECTORS.play, [state, player, move]);
+  return encodeCall(SELECTORS.play, [state, player, move]);
 }
 
 /** Encodes a call of a function whose only argument is a state. */
 export function stateInput(name: "turn" | "expire" | "outcome" | "score", state: Uint8Array): Uint8Array {
-  return encode(SELECTORS[name], [state]);
+  return encodeCall(SELECTORS[name], [state]);
 }
 
 function padded(bytes: Uint8Array): number {
   return Math.ceil(bytes.length / WORD) * WORD;
 }
 
-function encode(name: Uint8Array, args: readonly (Uint8Array | bigint)[]): Uint8Array {
+/** Encodes a call whose arguments are `bytes` values and 32-byte words. */
+export function encodeCall(name: Uint8Array, args: readonly (Uint8Array | bigint)[]): Uint8Array {
   const tails = args.map((arg) => (typeof arg === "bigint" ? 0 : WORD + padded(arg)));
   const input = new Uint8Array(4 + args.length * WORD + tails.reduce((sum, tail) => sum + tail, 0));
   input.set(name);

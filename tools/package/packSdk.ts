@@ -25,6 +25,8 @@ const CONTRACTS = [
   "game/IGameAchievements.sol",
   "game/IGameItems.sol",
   "game/IGameScore.sol",
+  "game/ILiveGame.sol",
+  "game/LiveGame.sol",
   "game/libraries/GameErrors.sol",
   "game/libraries/OwnItems.sol",
 ];

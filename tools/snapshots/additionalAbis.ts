@@ -92,6 +92,7 @@ export async function additionalAbis(): Promise<Readonly<Record<string, readonly
       ...(await compiled("IGameItems")),
       ...(await compiled("IGameScore")),
       ...(await compiled("IGameAchievements")),
+      ...(await compiled("ILiveGame")),
     ],
     // These excerpts keep the browser from loading a large ABI for a few of its members.
     AccessChecks: await excerpt("AccessManager", ["canCall(", "AccessManagerAlreadyScheduled("]),
