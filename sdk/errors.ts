@@ -156,6 +156,10 @@ export const SDK_ERRORS = /* @__PURE__ */ errorTable({
     "look up the leaf again",
   ],
   UNKNOWN_L2_ACCOUNT: ["the account does not exist on layer 2", "make a deposit to create it"],
+  UNEXPECTED_SETUP: [
+    "the session does not have the expected setup",
+    "pass a `setup` that you trust, and join real-time tables only with `findMatch`",
+  ],
   AMOUNT_NOT_PAYABLE: [
     "the amount has too many significant digits for a transfer (35 bits times a power of ten)",
     "round the amount with `payable()`, or use a withdrawal, which accepts any amount",

@@ -404,8 +404,19 @@ export class L2Account {
    * @param validUntil The last Unix second in which the seat may be taken. See `Layer2.after`. If other seats are still
    *   free, the game can start as late as the session's `startBy`.
    * @param item The item that the player brings to the game. Defaults to none.
+   * @param setup The setup that the player expects, in hex. Defaults to none. The opener chooses a session's setup, and
+   *   it can decide the game. At a real-time table it is the lock, whose maker picks the winner, so pass only the lock
+   *   that the lobby sent for this match, and never `session.state`.
+   * @throws `UNEXPECTED_SETUP` if the session has a different setup. Nothing is signed in that case.
    */
-  async joinSession(session: ShownSession, balance: number, validUntil: bigint, item = NO_ITEM): Promise<Receipt> {
+  async joinSession(
+    session: ShownSession,
+    balance: number,
+    validUntil: bigint,
+    item = NO_ITEM,
+    setup = "0x",
+  ): Promise<Receipt> {
+    if (session.state !== hexlify(setup)) throw new SdkError("UNEXPECTED_SETUP");
     const join = { kind: "SessionJoin", session: session.index, balance, item: item.index, validUntil } as const;
     const submit = () => this.sender.submit(join, sessionContext(session, item), session.stake === 0n);
     return (await this.queue.runExclusive(submit)).receipt;

@@ -192,7 +192,7 @@ class L2Player implements Seat<L2Table> {
         `at any time until ${formatTime(startBy)}`,
     );
     const validUntil = await timeAfter(this.session, "valid-for", args.validFor);
-    await onLayer2(() => this.account.joinSession(this.last, balance, validUntil, item));
+    await onLayer2(() => this.account.joinSession(this.last, balance, validUntil, item, this.last.state));
   }
 
   async leave(): Promise<void> {
