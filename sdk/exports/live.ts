@@ -12,4 +12,5 @@ export { liveRulesOfCode, type LiveRules } from "../live/liveRules";
 export { LocalMatch, type LocalMatchOptions } from "../live/localMatch";
 export { MatchLink, type LinkStatus } from "../live/matchLink";
 export { MatchPlayer, type MatchPlayerOptions } from "../live/matchPlayer";
+export { postVerdict } from "../live/postVerdict";
 export type { MatchResult } from "../live/room";
