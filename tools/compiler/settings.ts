@@ -38,6 +38,7 @@ const EXCEPTIONS: Readonly<Record<string, CodeSettings>> = {
   "contracts/layer2/RollupVault.sol": optimizedFor(200),
   "contracts/mocks/ForgetfulGameMock.sol": GAME_SETTINGS,
   "contracts/mocks/FurnaceGameMock.sol": GAME_SETTINGS,
+  "contracts/mocks/LiveGameMock.sol": GAME_SETTINGS,
   "contracts/mocks/PuppetGameMock.sol": GAME_SETTINGS,
   "contracts/mocks/ScriptedGameMock.sol": GAME_SETTINGS,
 };
