@@ -1,4 +1,4 @@
-import { ABSENT, percentsIn, percentsOf } from "../../protocol/game/live";
+import { ABSENT, TICK_MS, percentsIn, percentsOf } from "../../protocol/game/live";
 import { encodeInput, type InputMessage, type RefereeMessage } from "../../protocol/game/liveMessages";
 import { InputClock } from "./inputClock";
 import type { LiveRules } from "./liveRules";
@@ -87,7 +87,9 @@ export class Predictor {
     const stamp = this.inputTick;
     // The referee ignores the input of a repeated stamp, except during a countdown.
     const counts = this.startsIn > 0 || stamp > (last?.stamp ?? 0);
-    if (now < this.sentAt + HEARTBEAT_MS && (input === last?.input || !counts)) return;
+    const isNewTick = this.startsIn === 0 || now >= this.sentAt + TICK_MS;
+    const sendsChange = input !== last?.input && counts && isNewTick;
+    if (!sendsChange && now < this.sentAt + HEARTBEAT_MS) return;
     this.sentAt = now;
     this.send(encodeInput({ stamp, input }));
     if (this.startsIn > 0) this.sent = [{ stamp, input }];
@@ -111,7 +113,9 @@ export class Predictor {
   }
 
   private restart({ tick, startsIn, world }: Message<"snapshot">): void {
-    if (this.confirmed?.tick === tick && !areEqual(this.confirmed.world, world)) this.hasDiverged = true;
+    const { confirmed } = this;
+    const isContradicted = confirmed !== undefined && tick <= confirmed.tick && !areEqual(confirmed.world, world);
+    if (isContradicted) this.hasDiverged = true;
     this.confirmed = { tick, world };
     this.startsIn = startsIn;
     this.guesses = [];

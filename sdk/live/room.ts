@@ -81,6 +81,8 @@ export class Room {
   private readonly seats: readonly Seat[];
   /** The steps left until the match starts or resumes, or 0 while it runs. */
   private holdSteps = WAIT_TICKS;
+  /** True once all seats have been present since the last pause began. A seat cannot stop the countdown by leaving. */
+  private isCountingDown = false;
   private stepsSinceSnapshot = 0;
 
   /**
@@ -143,9 +145,15 @@ export class Room {
    */
   private hold(present: number): void {
     const secondsBefore = this.startsIn();
-    if (present === 0) this.holdSteps = WAIT_TICKS;
-    else if (present < this.seats.length) this.holdSteps -= 1;
-    else this.holdSteps = Math.min(this.holdSteps - 1, COUNTDOWN_TICKS);
+    if (present === 0) {
+      this.holdSteps = WAIT_TICKS;
+      this.isCountingDown = false;
+    } else if (present === this.seats.length && !this.isCountingDown) {
+      this.holdSteps = COUNTDOWN_TICKS;
+      this.isCountingDown = true;
+    } else {
+      this.holdSteps -= 1;
+    }
     if (secondsBefore === 0) for (const seat of this.seats) seat.reset();
 
     this.stepsSinceSnapshot++;

@@ -41,6 +41,24 @@ describe("BoardHost", () => {
     expect(sent.at(-1)).to.deep.equal({ type: "response", id: 3, hash: keccak256("0x01") });
   });
 
+  it("forwards any number of inputs from 0 to 65,535 without a response, and ignores other values", async () => {
+    const inputs: number[] = [];
+    const options = { isBot: false, language: "en", onInput: (value: number) => void inputs.push(value) };
+    host = new BoardHost(
+      (message) => sent.push(message),
+      async () => "BUSY",
+      options,
+      () => now,
+    );
+    const valid = [0, 65_535, ...Array<number>(100).fill(7)];
+    for (const value of [-1, 65_536, 2 ** 32, 1.5, NaN, "1", null, ...valid])
+      await host.receive({ type: "input", value });
+    expect(inputs).to.deep.equal(valid);
+    expect(sent).to.deep.equal([]);
+    await host.receive({ type: "hash", id: 1, data: "0x01" });
+    expect(sent).to.deep.equal([{ type: "response", id: 1, hash: keccak256("0x01") }]);
+  });
+
   it("forwards a game summary only if its scores and animation time are within their limits", async () => {
     const summaries: GameSummary[] = [];
     const options = { isBot: false, language: "en", onSummary: (each: GameSummary) => void summaries.push(each) };
