@@ -101,16 +101,19 @@ abstract contract LiveGame is IGame, IGameItems, ILiveGame {
         return uint16(bytes2(inputs[2 * player:]));
     }
 
-    /// @dev Hashes in scratch space. Layer 2 charges every call for the game's whole gas limit, and allocating memory
-    /// for each of the 100 hashes would more than double that limit.
-    function _hashRepeatedly(bytes32 value, uint256 times) private pure returns (bytes32) {
-        for (uint256 done = 0; done < times; ++done) {
-            // solhint-disable-next-line no-inline-assembly
-            assembly ("memory-safe") {
-                mstore(0, value)
-                value := keccak256(0, 32)
+    /// @dev Applies Keccak-256 to `value` the given number of times. It hashes in scratch space, because a plain
+    /// Solidity loop would about double the gas of `play`, and layer 2's rate limit charges for that gas. The SDK's
+    /// `Lock` class is the plain implementation, and the tests compare the two.
+    function _hashRepeatedly(bytes32 value, uint256 times) private pure returns (bytes32 hashed) {
+        // solhint-disable-next-line no-inline-assembly
+        assembly ("memory-safe") {
+            mstore(0, value)
+            for {} times {
+                times := sub(times, 1)
+            } {
+                mstore(0, keccak256(0, 32))
             }
+            hashed := mload(0)
         }
-        return value;
     }
 }
