@@ -20,7 +20,7 @@ interface Game {
   readonly id: number;
   readonly path: string;
   readonly isListed: boolean;
-  readonly manifest: Pick<Manifest, "bots">;
+  readonly manifest: Pick<Manifest, "bots" | "live">;
 }
 
 /** Returns the level of one of a site's bots, or `undefined` for any other address. */
@@ -35,6 +35,9 @@ export const includesBot = (site: Site, owners: readonly string[]): boolean =>
 export const botsOf = (site: Site, level: BotLevel): readonly string[] =>
   Object.keys(site?.bots ?? {}).filter((owner) => botLevelOf(site, owner) === level);
 
-/** Returns true if a site's bots play a game. They play the samples, and listed games whose manifest allows it. */
+/**
+ * Returns true if a site's bots play a game. They play the samples, and listed games whose manifest allows it, but no
+ * real-time games.
+ */
 export const hasBots = ({ id, path, isListed, manifest }: Game): boolean =>
-  path !== `${id}` || (isListed && manifest.bots === true);
+  manifest.live !== true && (path !== `${id}` || (isListed && manifest.bots === true));
