@@ -338,7 +338,7 @@ identity:
 # certifiedAbove: 0.1
 
 # IDs of the sample games. Defaults to the games that the sponsor's account has registered.
-# e.g. games: { TicTacToe: 2, RockPaperScissors: 3, LiarsDice: 4, Heist: 5, Putt: 6 }
+# e.g. games: { TicTacToe: 2, RockPaperScissors: 3, LiarsDice: 4, Heist: 5, Putt: 6, LightCycles: 7 }
 
 # The indexer, which stores chain and layer 2 data for the web app and its explorer.
 indexer:

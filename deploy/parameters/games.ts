@@ -17,9 +17,10 @@ export interface GameParameters {
   readonly marketFeeBps: bigint;
   /**
    * The sample games to deploy and register, in order. Heist is excluded because it must be linked to its game ID,
-   * which happens when a site is launched. Putt is excluded because only a site can run its daily challenge.
+   * which happens when a site is launched. Putt and LightCycles are excluded because only a site can run a daily
+   * challenge or referee a real-time match.
    */
-  readonly samples: readonly Exclude<keyof typeof SAMPLE_CALL_GAS, "Heist" | "Putt">[];
+  readonly samples: readonly Exclude<keyof typeof SAMPLE_CALL_GAS, "Heist" | "Putt" | "LightCycles">[];
 }
 
 /**

@@ -31,6 +31,7 @@ export type AbiName =
   | "ItemCustody"
   | "ItemLockbox"
   | "LiarsDice"
+  | "LightCycles"
   | "Liveness"
   | "Lockbox"
   | "LockboxTrial"

@@ -31,6 +31,7 @@ import type { IssuanceScheduleAbi } from "./issuanceSchedule";
 import type { ItemCustodyAbi } from "./itemCustody";
 import type { ItemLockboxAbi } from "./itemLockbox";
 import type { LiarsDiceAbi } from "./liarsDice";
+import type { LightCyclesAbi } from "./lightCycles";
 import type { LivenessAbi } from "./liveness";
 import type { LockboxAbi } from "./lockbox";
 import type { LockboxTrialAbi } from "./lockboxTrial";
@@ -105,6 +106,7 @@ export interface Abis {
   ItemCustody: ItemCustodyAbi;
   ItemLockbox: ItemLockboxAbi;
   LiarsDice: LiarsDiceAbi;
+  LightCycles: LightCyclesAbi;
   Liveness: LivenessAbi;
   Lockbox: LockboxAbi;
   LockboxTrial: LockboxTrialAbi;

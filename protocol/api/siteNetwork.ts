@@ -2,7 +2,7 @@ import type { BotRoster } from "./bots";
 import type { OnchainConfig } from "./onchainConfig";
 
 /** Contract names of the sample games. */
-export const GAMES = ["TicTacToe", "RockPaperScissors", "LiarsDice", "Heist", "Putt"] as const;
+export const GAMES = ["TicTacToe", "RockPaperScissors", "LiarsDice", "Heist", "Putt", "LightCycles"] as const;
 export type GameName = (typeof GAMES)[number];
 
 /** The file in the web app's build that lists its routes, such as `/table/:id`. */

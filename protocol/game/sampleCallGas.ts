@@ -1,3 +1,5 @@
+import { LIVE_CALL_GAS } from "./live";
+
 /**
  * The gas limit per rules call with which each sample game is registered. It is at least 1.5 times the gas that the
  * game's most expensive call uses.
@@ -8,4 +10,5 @@ export const SAMPLE_CALL_GAS = {
   LiarsDice: 60_000,
   Heist: 40_000,
   Putt: 800_000,
+  LightCycles: LIVE_CALL_GAS,
 } as const;

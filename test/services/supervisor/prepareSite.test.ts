@@ -105,7 +105,7 @@ describe("prepareSite (site startup)", () => {
     // The first three are the deployer's, and the fourth is the world's.
     const facts = await siteFacts(config, signal);
     const { games } = facts;
-    expect(games).to.deep.equal({ TicTacToe: 5, RockPaperScissors: 6, LiarsDice: 7, Heist: 8, Putt: 9 });
+    expect(games).to.deep.equal({ TicTacToe: 5, RockPaperScissors: 6, LiarsDice: 7, Heist: 8, Putt: 9, LightCycles: 10 });
     const block = await ethers.provider.getBlockNumber();
     await prepareSite(await site(), false, () => undefined);
     expect(await ethers.provider.getBlockNumber()).to.equal(block);
@@ -165,9 +165,9 @@ describe("prepareSite (site startup)", () => {
     expect(await rejection(other)).to.contain("Use a new directory for this deployment");
   });
 
-  /** Completes a site's first start without transactions, with five games that the deployer has registered. */
+  /** Completes a site's first start without transactions, with games that the deployer has registered. */
   async function started(): Promise<SiteConfig> {
-    const games = { TicTacToe: 1, RockPaperScissors: 2, LiarsDice: 3, Heist: 1, Putt: 2 };
+    const games = { TicTacToe: 1, RockPaperScissors: 2, LiarsDice: 3, Heist: 1, Putt: 2, LightCycles: 3 };
     const config = { ...(await site()), games };
     await siteFacts(config, signal);
     return config;
