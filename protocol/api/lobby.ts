@@ -1,3 +1,6 @@
+import { isLiveTable } from "../game/live";
+import type { MatchPass, RoomError } from "./live";
+
 /**
  * The path of a site's matchmaking lobby. It accepts `GET` requests that list the waiting players, and WebSocket
  * connections for the messages defined below. Such a connection also serves the messages of `CHANGES_PATH`.
@@ -61,6 +64,17 @@ export type ToLobby =
   /** The player has taken a seat in the game session whose leaf index is `session`. */
   | { readonly type: "seated"; readonly session: number };
 
+/** The reason why the lobby rejects a ticket. See `docs/specification/services/web.md`. */
+export type MatchmakingError =
+  | "FORGED"
+  | "UNDERFUNDED"
+  | "REPLACED"
+  | "TOO_SLOW"
+  | "WAGERS_DISABLED"
+  | "NOT_OFFERED"
+  | "INVITATION_ONLY"
+  | RoomError;
+
 export type FromLobby =
   | { readonly type: "challenge"; readonly challenge: string }
   /**
@@ -70,21 +84,33 @@ export type FromLobby =
   | { readonly type: "waiting" }
   /**
    * The player is to open a table. `game` is the game's leaf in the sequencer's JSON format, and `time` is layer 1's
-   * Unix time. The client reads them itself if they are absent.
+   * Unix time. The client reads them itself if they are absent. `match` is present for a real-time table.
    */
-  | { readonly type: "open"; readonly guests: readonly string[]; readonly game?: unknown; readonly time?: number }
-  /** The player is to join the session at this leaf index. `table` is that session in the sequencer's JSON format. */
-  | { readonly type: "join"; readonly session: number; readonly table?: unknown; readonly time?: number }
+  | {
+      readonly type: "open";
+      readonly guests: readonly string[];
+      readonly game?: unknown;
+      readonly time?: number;
+      readonly match?: MatchPass;
+    }
+  /**
+   * The player is to join the session at this leaf index. `table` is that session in the sequencer's JSON format.
+   * `match` is present for a real-time table, and is valid only for that session.
+   */
+  | {
+      readonly type: "join";
+      readonly session: number;
+      readonly table?: unknown;
+      readonly time?: number;
+      readonly match?: MatchPass;
+    }
   /**
    * The game has started, and `table` is its session in the sequencer's JSON format. The connection can now be used for
    * another ticket, which is signed with `challenge`.
    */
   | { readonly type: "begun"; readonly table?: unknown; readonly challenge?: string }
   /** The matchmaking ticket was rejected or removed from the queue, for the reason in `error`. */
-  | {
-      readonly type: "rejected";
-      readonly error: "FORGED" | "UNDERFUNDED" | "REPLACED" | "TOO_SLOW" | "WAGERS_DISABLED";
-    };
+  | { readonly type: "rejected"; readonly error: MatchmakingError };
 
 /**
  * An entry in the response to `GET /lobby?game&room`. It describes the players who are waiting for a table with these
@@ -112,6 +138,12 @@ export const settingsOf = ({
   lifeSeconds,
   allowsItems,
 });
+
+/**
+ * Returns true for a real-time table with a wager. The lobby arranges it only for a ticket that lists its `players`, as
+ * those of invitations and rematches do, because a program reacts faster than any person.
+ */
+export const needsInvitation = (settings: TableSettings): boolean => isLiveTable(settings) && settings.stake !== "0";
 
 /**
  * Returns the matchmaking ticket for a rematch. The player order is rotated, so that the next player opens the table.

@@ -24,6 +24,12 @@ export const LIVE_CALL_GAS = 22_000;
  */
 export const LIVE_TABLE = { moveSeconds: 600, lifeSeconds: 60_000, allowsItems: true } as const;
 
+/** Returns true if a table has the settings of `LIVE_TABLE`. A site's lobby reserves them for real-time games. */
+export function isLiveTable(table: { moveSeconds: number; lifeSeconds: number; allowsItems: boolean }): boolean {
+  const { moveSeconds, lifeSeconds, allowsItems } = table;
+  return allowsItems && moveSeconds === LIVE_TABLE.moveSeconds && lifeSeconds === LIVE_TABLE.lifeSeconds;
+}
+
 /** The sum of the percentages in a verdict, which is also the length of each of a lock's hash chains. */
 export const TOTAL_PERCENT = 100;
 const BPS_PER_PERCENT = 100;

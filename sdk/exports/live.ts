@@ -2,12 +2,14 @@
  * Real-time matches for two to four players. A site's referee runs the game's `tick` function 30 times a second, and
  * each player predicts the match with the same bytecode.
  *
- * Use `liveRulesOfCode` to test rules, `LocalMatch` to play without a network, and `MatchPlayer` to play one seat of a
- * match on a site.
+ * Use `liveRulesOfCode` to test rules, `LocalMatch` to play without a network, and `findMatch`, `MatchPlayer` and
+ * `postVerdict` to play one seat of a match on a site.
  *
  * @packageDocumentation
  */
+export { needsInvitation } from "../../protocol/api/lobby";
 export { ABSENT, MAX_TICKS, TICKS_PER_SECOND, TICK_GAS } from "../../protocol/game/live";
+export { findMatch, type FoundMatch, type MatchSeeking } from "../live/findMatch";
 export { liveRulesOfCode, type LiveRules } from "../live/liveRules";
 export { LocalMatch, type LocalMatchOptions } from "../live/localMatch";
 export { MatchLink, type LinkStatus } from "../live/matchLink";

@@ -1,6 +1,8 @@
 import { BOTS_PATH } from "../../protocol/api/bots";
 import { SIT_MS, START_SECONDS, ticketMessage, type FromLobby, type MatchmakingTicket } from "../../protocol/api/lobby";
 import { TOKEN_PARAMETER } from "../../protocol/api/tokens";
+import { isLiveTable } from "../../protocol/game/live";
+import { hexToBytes } from "../../protocol/hex";
 import { pause } from "../chain/pause";
 import { SdkError } from "../errors";
 import { SequencerApi, parseGame, parseSession, type L2Session, type Receipt } from "../layer2/sequencerApi";
@@ -18,7 +20,16 @@ const RETRY_MS = 700;
 const READ_ATTEMPTS = 30;
 const MAX_PAUSE_MS = 8_000;
 
-type Offer<Type extends "open" | "join"> = Extract<FromLobby, { readonly type: Type }>;
+/** A message with which the lobby asks a player to take a seat. */
+export type Offer<Type extends "open" | "join" = "open" | "join"> = Extract<FromLobby, { readonly type: Type }>;
+
+/**
+ * Returns the setup that a table must have, in hex, or `undefined` if the player must not take the seat. It is called
+ * before each attempt to take a seat, and `table` is the session that the player is about to join.
+ */
+type SetupFor = (offer: Offer, table?: L2Session) => Promise<string | undefined>;
+
+const emptySetup: SetupFor = async () => "0x";
 
 /** Options of `findTable`. */
 export interface Seeking {
@@ -49,9 +60,11 @@ export interface Seeking {
 /**
  * Waits in a site's matchmaking lobby until enough players are found, and then opens or joins a table with them.
  *
- * The lobby is not trusted. The player only joins a table whose settings match the ticket, and one call puts at most
- * one wager at risk. If a table fails to start, a free ticket goes back into the queue, but a ticket with a wager
- * throws.
+ * The player only joins a table whose settings match the ticket, and one call puts at most one wager at risk. If a
+ * table fails to start, a free ticket goes back into the queue, but a ticket with a wager throws.
+ *
+ * This function is for turn-based games, where the lobby chooses the opponents but cannot affect the result. For a
+ * real-time game, use `findMatch`, which has to trust the lobby with the wager.
  *
  * @returns The running table, or `undefined` if `signal` was aborted before a game started. Aborting while
  *   the player is joining or seated at a table with a wager leaves that table and throws `NOBODY_SAT` instead.
@@ -63,6 +76,8 @@ export interface Seeking {
  * - `REPLACED`: a newer ticket of the same player replaced this one.
  * - `TOO_SLOW`: the player did not take the seat in time.
  * - `WAGERS_DISABLED`: the ticket has a wager, and the site offers only free tables.
+ * - `USE_FIND_MATCH`: the ticket has the settings of a real-time table.
+ * - `NOT_OFFERED` or `NOT_REFEREED`: the ticket has other settings, but its game is a real-time game.
  * @throws `SdkError` if a layer 2 transaction fails. See `L2Account.send`.
  * @example
  * ```ts
@@ -73,7 +88,13 @@ export interface Seeking {
  * ```
  */
 export async function findTable(seeking: Seeking): Promise<FoundTable | undefined> {
-  const seat = new Seat(seeking);
+  if (isLiveTable(seeking.ticket)) throw new ServerError("USE_FIND_MATCH");
+  return seekTable(seeking, emptySetup);
+}
+
+/** Does the work of `findTable` and `findMatch`, which differ in the setup that they require. */
+export async function seekTable(seeking: Seeking, setupFor: SetupFor): Promise<FoundTable | undefined> {
+  const seat = new Seat(seeking, setupFor);
   for (let failures = 0; !seeking.signal.aborted; failures++) {
     const failure = await visit(seeking, seat).catch((error: unknown) => error);
     const table = await seat.resolve();
@@ -91,9 +112,9 @@ export async function findTable(seeking: Seeking): Promise<FoundTable | undefine
  *
  * @param seeking As for `findTable`. The ticket's `players` are the bots, one for each other seat. See `botsOf`.
  * @returns The running table.
- * @throws `ServerError` with `NOT_FOR_BOTS` if the table has a wager or the bots do not play the game, `BOTS_BUSY` if
- *   they could not take their seats, or `TOO_MANY_BOT_GAMES` if the player has three such games running. The player
- *   has left the table by then.
+ * @throws `ServerError` with `NOT_FOR_BOTS` if the table has a wager, is a real-time table or has a game that the bots
+ *   do not play, `BOTS_BUSY` if they could not take their seats, or `TOO_MANY_BOT_GAMES` if the player has three such
+ *   games running. The player has left the table by then.
  * @example
  * ```ts
  * const players = botsOf(network, "hard").slice(0, free.seats - 1);
@@ -102,11 +123,11 @@ export async function findTable(seeking: Seeking): Promise<FoundTable | undefine
  */
 export async function playBots(seeking: Omit<Seeking, "signal">): Promise<FoundTable> {
   const { server, player, ticket, onStage } = seeking;
-  if (ticket.stake !== "0") throw new ServerError("NOT_FOR_BOTS");
-  const seat = new Seat({ ...seeking, signal: new AbortController().signal });
+  if (ticket.stake !== "0" || isLiveTable(ticket)) throw new ServerError("NOT_FOR_BOTS");
+  const seat = new Seat({ ...seeking, signal: new AbortController().signal }, emptySetup);
   onStage?.("sitting");
   const failure = await seat
-    .open({ guests: ticket.players?.filter((owner) => owner !== player.address.toLowerCase()) ?? [] })
+    .open({ type: "open", guests: ticket.players?.filter((owner) => owner !== player.address.toLowerCase()) ?? [] })
     .then(async (session) => void (await ask(server, BOTS_PATH, { session })))
     .catch((error: unknown) => error);
   const table = await seat.resolve();
@@ -173,13 +194,17 @@ class Seat {
   /** The table, once it is known to be running with this player. */
   private found: FoundTable | undefined;
 
-  constructor(private readonly seeking: Seeking) {}
+  constructor(
+    private readonly seeking: Seeking,
+    private readonly setupFor: SetupFor,
+  ) {}
 
   /**
    * Opens a table for the given invited players, and returns its leaf index. Returns `undefined` if the player already
-   * has a table, or if the ticket does not allow those players.
+   * has a table, if the ticket does not allow those players, or if there is no setup for the offer.
    */
-  async open({ guests, ...offer }: Omit<Offer<"open">, "type">): Promise<number | undefined> {
+  async open(offer: Offer<"open">): Promise<number | undefined> {
+    const { guests } = offer;
     const { player, ticket, item = NO_ITEM } = this.seeking;
     if (this.table !== undefined || !this.areWanted(guests)) return undefined;
     const offered = parseGame(offer.game);
@@ -187,7 +212,9 @@ class Seat {
     const startBy = now + BigInt(START_SECONDS);
     const game = games.find(({ asset, gameId }) => asset === 0 && gameId === BigInt(ticket.gameId));
     if (game === undefined) throw new ServerError("NO_GAME");
-    const settings = { ...ticket, game, stake: BigInt(ticket.stake), players: ticket.seats, setup: new Uint8Array() };
+    const setup = await this.setupFor(offer);
+    if (setup === undefined) return undefined;
+    const settings = { ...ticket, game, stake: BigInt(ticket.stake), players: ticket.seats, setup: hexToBytes(setup) };
     const receipt = await player.account.openSession(player.balance, { ...settings, startBy, guests, item });
     this.table = receipt.session;
     this.issued = receipt.seat;
@@ -200,7 +227,8 @@ class Seat {
    * Joins the table at a leaf index if its settings match the matchmaking ticket. Returns the index, or `undefined` if
    * the player did not join.
    */
-  async join({ session: index, ...offer }: Offer<"join">): Promise<number | undefined> {
+  async join(offer: Offer<"join">): Promise<number | undefined> {
+    const index = offer.session;
     const { player, ticket, item, signal, onSeat } = this.seeking;
     if (this.isTaken) return undefined;
     const now = await this.timeOf(offer);
@@ -211,11 +239,12 @@ class Seat {
       const found = offered?.index === index ? offered : await player.api.session(index);
       offered = undefined;
       if (found === undefined || signal.aborted || (this.table ?? found).opening !== found.opening) return undefined;
-      if (!waitsOn(found, ticket, now)) return undefined;
+      const setup = await this.setupFor(offer, found);
+      if (setup === undefined || !waitsOn(found, ticket, now, setup)) return undefined;
       this.table = found;
       onSeat?.(found);
       try {
-        const receipt = await player.account.joinSession(found, player.balance, validUntil, item);
+        const receipt = await player.account.joinSession(found, player.balance, validUntil, item, setup);
         this.issued = receipt.seat;
         this.isTaken = true;
         return index;

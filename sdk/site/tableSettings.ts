@@ -1,5 +1,6 @@
 import type { HostedGame } from "../../protocol/api/hostedGames";
 import { START_SECONDS, type TableSettings, type MatchmakingTicket } from "../../protocol/api/lobby";
+import { LIVE_TABLE } from "../../protocol/game/live";
 import { MAX_LIFE_SECONDS, MIN_MOVES_IN_LIFE, MIN_MOVE_SECONDS } from "../../protocol/layer2/transition/seats";
 import { PROTECTED_MOVE_SECONDS } from "../../protocol/layer2/transition/turns";
 import type { L2Session, SequencerApi } from "../layer2/sequencerApi";
@@ -41,6 +42,9 @@ export const isFast = ({ moveSeconds }: Pick<TableSettings, "moveSeconds">): boo
  * table's maximum duration covers the longest game in the manifest, so that a losing player cannot run out the clock. A
  * table is left out if that duration would exceed layer 2's limit of 90 days.
  *
+ * A real-time game has the free table and the fast table, both with the settings of `LIVE_TABLE`, and no table at all
+ * unless it is listed. Pass them to `findMatch`. Its wager is only for invited players. See `needsInvitation`.
+ *
  * @param seats The number of players. The result is empty if the manifest has no table of this size.
  */
 export function tablesOffered(
@@ -50,8 +54,13 @@ export function tablesOffered(
 ): readonly TableSettings[] {
   // A single-player game is not played on layer 2.
   const size = manifest.tables.find((each) => each.seats === seats && seats > 1);
+  const fastStake = fast < max ? fast : max;
+  if (manifest.live) {
+    const wagers = size && isListed ? [...new Set([0n, fastStake])] : [];
+    return wagers.map((wager) => ({ gameId: id, stake: `${wager}`, seats, ...LIVE_TABLE }));
+  }
   const wagered = [
-    [fast < max ? fast : max, MIN_MOVE_SECONDS],
+    [fastStake, MIN_MOVE_SECONDS],
     [max, PROTECTED_MOVE_SECONDS],
   ] as const;
   return [[0n, MIN_MOVE_SECONDS] as const, ...wagered.filter(([wager]) => isListed && wager > 0n)]
@@ -70,16 +79,18 @@ export function tablesOffered(
  * Returns true if a player with this matchmaking ticket may join the session. The lobby and the players' clients both
  * use this rule, so that the lobby never sends a player to a table that the player's client rejects.
  *
- * The session must be waiting for players with exactly the ticket's settings and the game's default setup, and its
- * start deadline must be near. With a distant deadline, the opener could start the game hours later, when the other
- * players have left.
+ * The session must be waiting for players with exactly the ticket's settings and the expected setup, and its start
+ * deadline must be near. With a distant deadline, the opener could start the game hours later, when the other players
+ * have left.
  * @param now The current time on layer 1, in Unix seconds.
+ * @param setup For a real-time table, the lock that the lobby got from the referee for this match, in lowercase hex.
+ *   Any other table has the game's default setup, which is empty.
  */
-export function waitsOn(session: L2Session, ticket: MatchmakingTicket, now: bigint): boolean {
+export function waitsOn(session: L2Session, ticket: MatchmakingTicket, now: bigint, setup = "0x"): boolean {
   const { phase, state, game, stake, seats, moveSeconds, lifeSeconds, items, startBy, guests, players } = session;
   if (startBy < now || startBy > now + MAX_START_DELAY_SECONDS) return false;
   if ([players[0]?.owner ?? "", ...guests].some((owner) => ticket.players?.includes(owner) === false)) return false;
-  const isUsual = phase === "waiting" && state === "0x" && game.asset === 0 && items.length > 0 === ticket.allowsItems;
+  const isUsual = phase === "waiting" && state === setup && game.asset === 0 && items.length > 0 === ticket.allowsItems;
   const wanted = [ticket.gameId, ticket.stake, ticket.seats, ticket.moveSeconds, ticket.lifeSeconds];
   return isUsual && `${[game.gameId, stake, seats, moveSeconds, lifeSeconds]}` === `${wanted}`;
 }

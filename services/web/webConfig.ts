@@ -65,6 +65,8 @@ export interface WebConfig extends Readonly<z.output<typeof webSettings>>, Liste
   readonly push?: string;
   /** URL of the bots service. If absent, `/bots` is not served. */
   readonly bots?: string;
+  /** URL of the referee of real-time matches. If absent, the lobby rejects tickets for real-time games. */
+  readonly live?: string;
   /** The database of invitations and daily challenges. If absent, `/invitations` and `/daily` are not served. */
   readonly store?: StoreLocation;
   /** URL of the keeper. If absent, votes in secret polls are not relayed. */

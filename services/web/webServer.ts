@@ -153,7 +153,7 @@ export async function buildWeb(config: WebConfig, clock: Clock, log: Log): Promi
   }
   const changes = addChangeStream(app, config);
   addLinkPreviews(app, config, addInvitations(app, config, { clock, log, notify: changes.notify }), clock);
-  addLobby(app, config, clock, changes);
+  addLobby(app, config, clock, changes, log);
   addDailyRoutes(app, config, clock, log);
   await addGameRoutes(app, config);
   const chains = { limits: new CallLimits(config, clock), clock, log };

@@ -15,7 +15,9 @@ import type { Clock } from "../../../runtime/ports";
 import { openEngine } from "../../../runtime/sql/openEngine";
 import type { SqlEngine } from "../../../runtime/sql/sqlEngine";
 import { tablesOffered } from "../../../sdk/site/tableSettings";
-import { check, sequencerFor, signedBy, ticket } from "../lobby/lobbySocket";
+import { LiveGames } from "../lobby/liveGames";
+import { check, signedBy, ticket } from "../lobby/lobbySocket";
+import { sequencerFor } from "../lobby/upstreams";
 import { askSelf } from "../askSelf";
 import type { WebConfig } from "../webConfig";
 import { InvitationStore, invitationOf, playersOf, type InvitationTables } from "./invitationStore";
@@ -67,6 +69,7 @@ export function addInvitations(
   const { clock, log, notify } = deps;
   const engine = openEngine<InvitationTables>(config.store, (error) => log.warn({ error }, "store connection failed"));
   const store = new InvitationStore(engine, clock, notify);
+  const liveGames = new LiveGames(app, config);
   const reads = new ClientRateLimit(READS, clock);
   const writes = new ClientRateLimit(WRITES, clock);
   const limited = (request: FastifyRequest, limit: ClientRateLimit): Client => {
@@ -97,12 +100,15 @@ export function addInvitations(
     const seated = action.type === "start" ? await playersAt(config, client, action.table, settings) : [];
     if (action.type !== "create") return invitationOf(await store.apply(action, player.owner, seated));
     await requireOffered(app, client, network, settings);
+    if ((await liveGames.checkSettings(settings, client).catch(unavailable)) !== undefined) throw notOffered();
     const row = { id: idOf(player.owner, challenge, settings), host: player.owner, language: action.language };
     return invitationOf(await store.create({ ...row, address: subscriberOf(client.address) }, settings));
   });
   maintain(app, engine, store, deps);
   return store;
 }
+
+const notOffered = (): HttpError => new HttpError(409, "NOT_OFFERED", "This site offers no table with these settings.");
 
 function unavailable(): never {
   throw new HttpError(503, "SEQUENCER_UNAVAILABLE", "The sequencer is unavailable. Try again later.");
@@ -131,7 +137,7 @@ async function requireOffered(app: FastifyInstance, client: Client, network: Rea
   const limits = { max: maxWager(network), fast: BigInt(settings.stake) };
   const text = (each: TableSettings): string => JSON.stringify(settingsOf(each));
   if (game && tablesOffered(game, settings.seats, limits).map(text).includes(text(settings))) return;
-  throw new HttpError(409, "NOT_OFFERED", "This site offers no table with these settings.");
+  throw notOffered();
 }
 
 /** Deletes expired invitations, and passes on the changes that other machines have made, until the server closes. */

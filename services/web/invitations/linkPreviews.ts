@@ -19,7 +19,7 @@ import type { Clock } from "../../../runtime/ports";
 import { fetchFile } from "../../../sdk/files/fetchFile";
 import { nativeSymbolOf } from "../../../sdk/site/server";
 import { askSelf } from "../askSelf";
-import { sequencerFor } from "../lobby/lobbySocket";
+import { sequencerFor } from "../lobby/upstreams";
 import type { WebConfig } from "../webConfig";
 import { invitationOf, type InvitationStore } from "./invitationStore";
 

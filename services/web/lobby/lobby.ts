@@ -1,12 +1,15 @@
+import type { MatchPass, RoomGrant } from "../../../protocol/api/live";
 import {
   SIT_MS,
   poolOf,
   settingsOf,
   type FromLobby,
+  type MatchmakingError,
   type TableSettings,
   type WaitingPlayers,
   type MatchmakingTicket,
 } from "../../../protocol/api/lobby";
+import { isLiveTable } from "../../../protocol/game/live";
 import type { Client } from "../../../runtime/http/client";
 import { toJson } from "../../../runtime/json";
 import type { Clock } from "../../../runtime/ports";
@@ -14,6 +17,7 @@ import type { L2Session } from "../../../sdk/layer2/sequencerApi";
 import type { SessionId } from "../../../sdk/layer2/terms";
 import { waitsOn } from "../../../sdk/site/tableSettings";
 import { RatingLadder } from "./ratingLadder";
+import type { Rooms } from "./refereeRooms";
 
 /**
  * Maximum rating difference between matched players. It starts at `first` and grows by `perSecond` for each second of
@@ -44,6 +48,7 @@ interface LobbyPorts {
   chainTime(source: Client): Promise<bigint>;
   /** Returns a random non-negative integer below `bound`. */
   draw(bound: number): number;
+  readonly rooms: Rooms;
 }
 
 interface Entry extends QueuedPlayer {
@@ -60,6 +65,9 @@ interface Match {
   readonly seated: Set<Entry>;
   /** The table that the other players were asked to join. */
   session: SessionId | undefined;
+  /** The referee's room, if the table is a real-time table. */
+  room?: RoomGrant;
+  /** The time at which the match times out. It is infinite while the lobby waits for a room or concludes the match. */
   until: number;
 }
 
@@ -73,6 +81,8 @@ export class Lobby {
   /** The newest entry of each player. */
   private readonly owners = new Map<string, Entry>();
   private readonly matches = new Set<Match>();
+  /** The failed matches whose rooms are being discarded. Until then, the referee would give their players no other. */
+  private readonly discarding = new Set<Match>();
 
   constructor(private readonly ports: LobbyPorts) {}
 
@@ -107,12 +117,14 @@ export class Lobby {
 
   /**
    * Handles a client's report that it has taken a seat at a table. If the client opened the table, the lobby verifies
-   * the table and asks the other players to join.
+   * the table, binds the referee's room to it if there is one, and asks the other players to join.
    */
   async seated(client: number, index: number): Promise<void> {
     const entry = this.entries.get(client);
     const match = entry?.match;
     if (entry === undefined || match === undefined || match.seated.has(entry)) return;
+    const { room } = match;
+    if (isLiveTable(entry.ticket) && room === undefined) return;
     match.seated.add(entry);
     const [opener, ...guests] = match.entries;
     if (entry !== opener) return match.seated.size === match.entries.length ? this.conclude(match, false) : undefined;
@@ -123,24 +135,35 @@ export class Lobby {
     // The other players run the same check a little later, so it must hold for their whole time to join.
     const now = await this.ports.chainTime(entry.source);
     const times = [now - CLOCK_SKEW_SECONDS, now + BigInt(SIT_MS / 1_000) + CLOCK_SKEW_SECONDS];
-    if (!times.every((time) => waitsOn(session, entry.ticket, time)) || !this.matches.has(match)) return;
-    match.session = { index, opening: session.opening };
+    if (!times.every((time) => waitsOn(session, entry.ticket, time, room?.lock)) || !this.matches.has(match)) return;
+    const id = { index, opening: session.opening };
+    if (room !== undefined) {
+      const isBound = await this.ports.rooms.bind(room.lock, id);
+      // The opener may have caused the failure, so the other players keep their place.
+      if (!isBound) await this.abandon(match, "REFEREE_BUSY", [opener.owner]);
+      if (!this.matches.has(match)) return;
+    }
+    match.session = id;
     match.until = this.ports.clock.monotonic() + SIT_MS;
     const table = toJson(session);
-    for (const guest of guests) this.ports.send(guest.client, { type: "join", session: index, table });
+    for (const guest of guests) {
+      this.ports.send(guest.client, { type: "join", session: index, table, ...passFor(match, guest) });
+    }
   }
 
   /** Matches compatible players, and ends the matches that have timed out. */
   async step(): Promise<void> {
     const now = this.ports.clock.monotonic();
     // A player is in at most one pending match, even if the connection of the matched ticket has closed.
-    const matched = new Set([...this.matches].flatMap(({ entries }) => entries.map(({ owner }) => owner)));
+    const pending = [...this.matches, ...this.discarding];
+    const matched = new Set(pending.flatMap(({ entries }) => entries.map(({ owner }) => owner)));
     const pools = new Map<string, Set<Entry>>();
     for (const entry of this.entries.values()) {
       if (!matched.has(entry.owner)) pools.set(entry.pool, (pools.get(entry.pool) ?? new Set<Entry>()).add(entry));
     }
-    for (const pool of pools.values()) this.pair(pool, now);
-    await Promise.all([...this.matches].filter(({ until }) => until <= now).map((match) => this.conclude(match, true)));
+    const starting = [...pools.values()].flatMap((pool) => this.pair(pool, now)).map((match) => this.start(match));
+    const ending = [...this.matches].filter(({ until }) => until <= now).map((match) => this.conclude(match, true));
+    await Promise.all([...starting, ...ending]);
   }
 
   /**
@@ -159,7 +182,9 @@ export class Lobby {
     return [...found.values()];
   }
 
-  private pair(pool: Set<Entry>, now: number): void {
+  /** Makes as many matches in a pool as possible, and returns them. */
+  private pair(pool: Set<Entry>, now: number): readonly Match[] {
+    const made: Match[] = [];
     const ladder = new RatingLadder(pool);
     for (const first of pool) {
       if (!ladder.has(first)) continue;
@@ -172,11 +197,49 @@ export class Lobby {
       const named = drawsOpener ? undefined : players?.[0];
       const opener = all.find(({ owner }) => owner === named) ?? (all[this.ports.draw(seats)] as Entry);
       const guests = all.filter((each) => each !== opener);
-      const match: Match = { entries: [opener, ...guests], seated: new Set(), session: undefined, until: now + SIT_MS };
+      const match: Match = { entries: [opener, ...guests], seated: new Set(), session: undefined, until: Infinity };
       for (const entry of all) entry.match = match;
       this.matches.add(match);
-      this.ports.send(opener.client, { type: "open", guests: guests.map(({ owner }) => owner), game: opener.game });
+      made.push(match);
     }
+    return made;
+  }
+
+  /** Asks the first player of a new match to open the table. A real-time table first needs a room at the referee. */
+  private async start(match: Match): Promise<void> {
+    const [opener, ...others] = match.entries;
+    if (isLiveTable(opener.ticket)) {
+      const players = match.entries.map(({ owner, source: { id, address } }) => ({ owner, client: { id, address } }));
+      const response = await this.ports.rooms.open({ settings: settingsOf(opener.ticket), players });
+      if ("error" in response) return this.abandon(match, response.error, response.owners);
+      match.room = response;
+    }
+    match.until = this.ports.clock.monotonic() + SIT_MS;
+    const guests = others.map(({ owner }) => owner);
+    this.ports.send(opener.client, { type: "open", guests, game: opener.game, ...passFor(match, opener) });
+  }
+
+  /**
+   * Ends a match that the referee has not accepted. It rejects the players in `owners`, and the others keep their place
+   * in the queue. If `owners` has none of the players, it rejects them all, or else they would be matched again forever.
+   */
+  private async abandon(match: Match, error: MatchmakingError, owners: readonly string[] = []): Promise<void> {
+    if (!this.matches.delete(match)) return;
+    const named = match.entries.filter(({ owner }) => owners.includes(owner));
+    const rejected = named.length > 0 ? named : match.entries;
+    for (const entry of match.entries) {
+      entry.match = undefined;
+      if (this.owners.get(entry.owner) !== entry) this.reject(entry, "REPLACED");
+      else if (rejected.includes(entry)) this.reject(entry, error);
+    }
+    await this.discardRoom(match);
+  }
+
+  private async discardRoom(match: Match): Promise<void> {
+    if (match.room === undefined) return;
+    this.discarding.add(match);
+    await this.ports.rooms.discard(match.room.lock);
+    this.discarding.delete(match);
   }
 
   /**
@@ -191,10 +254,13 @@ export class Lobby {
         ? undefined
         : await this.ports.session(match.session.index, opener.source).catch(() => undefined);
     const sits = ({ owner }: Entry): boolean => session?.players.some((seat) => seat.owner === owner) === true;
-    const hasBegun = session?.phase === "running" && match.entries.every(sits);
+    const isSameTable = session?.opening === match.session?.opening;
+    // A room referees only the table that it is bound to.
+    const isPlayable = isSameTable || match.room === undefined;
+    const hasBegun = session?.phase === "running" && match.entries.every(sits) && isPlayable;
     if (!(hasBegun || isLate) || !this.matches.delete(match)) return;
     // Nobody could join if the opener left, or replaced the table with another one at the same leaf.
-    const wasOpen = sits(opener) && session?.opening === match.session?.opening;
+    const wasOpen = sits(opener) && isSameTable;
     const table = toJson(session);
     for (const entry of match.entries) {
       entry.match = undefined;
@@ -204,10 +270,17 @@ export class Lobby {
       else if (entry === opener ? wasOpen : sits(entry) || !wasOpen) this.ports.send(entry.client, { type: "waiting" });
       else this.reject(entry, "TOO_SLOW");
     }
+    if (!hasBegun) await this.discardRoom(match);
   }
 
-  private reject({ client }: Entry, error: "REPLACED" | "TOO_SLOW"): void {
+  private reject({ client }: Entry, error: MatchmakingError): void {
     this.remove(client);
     this.ports.send(client, { type: "rejected", error });
   }
+}
+
+/** Returns the field that gives a player of a real-time match the lock and that player's own token. */
+function passFor({ room, entries }: Match, entry: Entry): { readonly match?: MatchPass } {
+  const token = room?.tokens[entries.indexOf(entry)];
+  return room === undefined || token === undefined ? {} : { match: { lock: room.lock, token } };
 }

@@ -2,27 +2,36 @@ import { randomInt } from "node:crypto";
 import { hashMessage } from "ethers";
 import type { FastifyInstance } from "fastify";
 import * as z from "zod";
-import { LOBBY_PATH, ticketMessage, type FromLobby, type ToLobby } from "../../../protocol/api/lobby";
+import {
+  LOBBY_PATH,
+  ticketMessage,
+  type FromLobby,
+  type MatchmakingError,
+  type ToLobby,
+} from "../../../protocol/api/lobby";
 import { allowsWager } from "../../../protocol/api/siteNetwork";
 import { MAX_PLAYERS } from "../../../protocol/layer2/transition/seats";
-import { anonymousClient, headersFor, type Client } from "../../../runtime/http/client";
+import type { Client } from "../../../runtime/http/client";
 import { ClientRateLimit } from "../../../runtime/http/clientLimits";
-import { fetchFor } from "../../../runtime/http/fetchFor";
 import { parseRequest } from "../../../runtime/http/httpError";
 import { MAX_CONNECTIONS, SocketServer } from "../../../runtime/http/socketServer";
 import { toJson } from "../../../runtime/json";
+import type { Log } from "../../../runtime/log/log";
 import type { Clock } from "../../../runtime/ports";
 import { nodeSignatures } from "../../../sdk/keys/nativeSignatures";
-import { SequencerApi } from "../../../sdk/layer2/sequencerApi";
+import type { SequencerApi } from "../../../sdk/layer2/sequencerApi";
 import { after } from "../../../sdk/site/layer1";
-import type { Fetch } from "../../../sdk/transport/fetch";
+import { selfFor } from "../askSelf";
 import { MAX_TOPICS_BYTES, type ChangeStream } from "../changeStream";
 import type { WebConfig } from "../webConfig";
 import { Challenges } from "./challenges";
+import { LiveGames } from "./liveGames";
 import { Lobby, type QueuedPlayer } from "./lobby";
 import { Occupancy } from "./occupancy";
 import { Ratings } from "./ratings";
+import { RefereeRooms } from "./refereeRooms";
 import { SharedRead } from "./sharedRead";
+import { sequencerFor, type Upstreams } from "./upstreams";
 
 const SIGNATURES = nodeSignatures();
 const STEP_MS = 200;
@@ -64,9 +73,7 @@ const message = z.discriminatedUnion("type", [
 ]);
 const query = z.strictObject({ game: z.coerce.number().optional(), room: z.string().optional() });
 
-type Upstreams = Pick<WebConfig, "sequencer" | "ownsSequencer" | "indexer">;
 type SignedTicket = Extract<ToLobby, { type: "ticket" }>;
-type MatchmakingError = Extract<FromLobby, { type: "rejected" }>["error"];
 
 /**
  * Serves the matchmaking lobby at `LOBBY_PATH`, as a WebSocket for players and a GET route that lists who is waiting.
@@ -74,14 +81,16 @@ type MatchmakingError = Extract<FromLobby, { type: "rejected" }>["error"];
  */
 export function addLobby(
   app: FastifyInstance,
-  config: Upstreams & Pick<WebConfig, "proxies" | "sockets"> & Partial<Pick<WebConfig, "network">>,
+  config: Upstreams & Pick<WebConfig, "proxies" | "sockets" | "live"> & Partial<Pick<WebConfig, "network">>,
   clock: Pick<Clock, "monotonic" | "now">,
   changes?: Pick<ChangeStream, "subscriptions">,
+  log?: Pick<Log, "warn">,
 ): void {
   const challenges = new Challenges();
   const occupancy = new Occupancy(config.sockets ?? MAX_CONNECTIONS, clock, (client) => sockets.drop(client));
   const rate = new ClientRateLimit(RATE, clock);
   const reads = new LobbyReads(app, config, clock);
+  const liveGames = new LiveGames(app, config);
   const subscriptions = changes?.subscriptions((client, text) => sockets.send([client], text));
   const send = (client: number, response: FromLobby): void => {
     // A game can begin after its player's connection has closed, and nothing would remove that connection's challenge.
@@ -92,14 +101,20 @@ export function addLobby(
   };
   const session = (index: number, source: Client) => sequencerFor(config, source).session(index);
   const chainTime = (source: Client) => reads.chainTime(source);
-  const lobby = new Lobby({ clock, send, session, chainTime, draw: (bound) => randomInt(bound) });
+  const rooms = new RefereeRooms(config.live, log);
+  const lobby = new Lobby({ clock, send, session, chainTime, rooms, draw: (bound) => randomInt(bound) });
   const submit = async (client: number, source: Client, challenge: string, given: SignedTicket): Promise<void> => {
     if (config.network && !allowsWager(config.network(), given.ticket.stake)) {
       return send(client, { type: "rejected", error: "WAGERS_DISABLED" });
     }
     const queuedPlayer = await check(config, source, challenge, given, clock.now() / 1_000);
     if (typeof queuedPlayer === "string") return send(client, { type: "rejected", error: queuedPlayer });
-    lobby.add(client, await reads.complete(queuedPlayer));
+    const [error, completed] = await Promise.all([
+      liveGames.checkTicket(given.ticket, source),
+      reads.complete(queuedPlayer),
+    ]);
+    if (error === undefined) lobby.add(client, completed);
+    else send(client, { type: "rejected", error });
   };
   const received = async (client: number, source: Client, text: string): Promise<void> => {
     const json: unknown = JSON.parse(text);
@@ -145,9 +160,6 @@ function addWaitingRoute(app: FastifyInstance, lobby: Lobby): void {
     return reply.header("cache-control", "no-store").send(rows.sort((a, b) => b.count - a.count).slice(0, MAX_SHOWN));
   });
 }
-
-export const sequencerFor = ({ sequencer, ownsSequencer }: Upstreams, source: Client): SequencerApi =>
-  new SequencerApi(sequencer, fetchFor(ownsSequencer ? source : anonymousClient(source.ip)));
 
 /** Reads what every matched player needs, so that the players need not request it themselves. */
 class LobbyReads {
@@ -197,12 +209,7 @@ class LobbyReads {
 
 /** Reads layer 1's time from this site's `/rpc` route, where the players read it too. */
 function askChainTime(app: FastifyInstance, source: Client): Promise<bigint> {
-  const fetcher: Fetch = async (url, { body = "" }) => {
-    const headers = { "content-type": "application/json", ...headersFor(source) };
-    const response = await app.inject({ method: "POST", url, headers, body, remoteAddress: source.ip });
-    return new Response(response.body, { status: response.statusCode });
-  };
-  return after({ origin: "", fetcher }, 0);
+  return after(selfFor(app, source), 0);
 }
 
 /** Reads layer 1's time. If the chain does not respond, the server's clock is the best estimate. */

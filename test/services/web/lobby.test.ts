@@ -16,6 +16,7 @@ import type { Server } from "../../../sdk/site/server";
 import { waitsOn } from "../../../sdk/site/tableSettings";
 import { Lobby, type QueuedPlayer } from "../../../services/web/lobby/lobby";
 import { addLobby } from "../../../services/web/lobby/lobbySocket";
+import { RefereeRooms } from "../../../services/web/lobby/refereeRooms";
 import { now as chainTime } from "../../support/layer2/sequencer";
 import { VENUE, walletOf, withScene } from "../../support/scenes/layer2Scene";
 import { randomWallet } from "../../support/randomWallet";
@@ -47,6 +48,7 @@ describe("Lobby: matchmaking", () => {
       session,
       chainTime: async () => CHAIN_TIME,
       draw: () => 0,
+      rooms: new RefereeRooms(undefined),
     });
   });
 
