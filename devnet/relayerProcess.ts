@@ -36,6 +36,8 @@ export interface RelayerProcess {
   readonly directory: string;
 }
 
+type EndSignal = "SIGINT" | "SIGTERM" | "SIGKILL";
+
 const COMMANDS = { relayer: ["run"], site: ["run", "--yes"] } as const;
 const START_TIMEOUT_MS = 180_000;
 const HEALTH_POLL_MS = 250;
@@ -70,7 +72,7 @@ export async function startRelayerProcess(
   const died = (): void => {
     running = undefined;
   };
-  const end = async (signal: "SIGTERM" | "SIGKILL"): Promise<void> => {
+  const end = async (signal: EndSignal): Promise<void> => {
     const ending = running;
     running = undefined;
     await ending?.end(signal);
@@ -82,7 +84,8 @@ export async function startRelayerProcess(
     start: async () => {
       running ??= await run(operator, [...(await commandOf(program)), ...command, "--config", config], died);
     },
-    stop: () => end("SIGTERM"),
+    // After SIGTERM, a site would wait for its real-time matches.
+    stop: () => end(program === "site" ? "SIGINT" : "SIGTERM"),
     // A container's client cannot forward SIGKILL, so the program would keep running.
     kill: () => end(CONTAINER_NODE === undefined ? "SIGKILL" : "SIGTERM"),
     signal: (wanted) => running?.signal(wanted),
@@ -94,7 +97,7 @@ export async function startRelayerProcess(
 }
 
 interface Running {
-  end(signal: "SIGTERM" | "SIGKILL"): Promise<void>;
+  end(signal: EndSignal): Promise<void>;
   signal(name: "SIGSTOP" | "SIGCONT"): void;
 }
 

@@ -23,8 +23,8 @@ export async function serve(
   log.child({}, { level: "info" }).info({ ...BUILD, node: process.versions.node }, "starting");
   output.onRead((dropped) => log.warn({ dropped }, "log lines dropped because the output was not being read"));
   try {
-    const { parts, closables, beforeStop } = await start(log, output);
-    return await runUntilStopped(parts, closables, { log, drainMs: DRAIN_MS, signals: process, beforeStop });
+    const { parts, closables, finish, beforeStop } = await start(log, output);
+    return await runUntilStopped(parts, closables, { log, drainMs: DRAIN_MS, signals: process, finish, beforeStop });
   } finally {
     await output.close();
   }

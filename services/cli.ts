@@ -130,7 +130,7 @@ for (const [name, { description, isBackground, start }] of Object.entries(SERVIC
   add(name, `run only this service: ${description}`, async (site) => {
     process.title = `cos-gamenet-${name}`;
     // Stop when the supervisor disconnects, so that killing it leaves no orphaned processes.
-    const stop = (): void => void process.kill(process.pid, "SIGTERM");
+    const stop = (): void => void process.kill(process.pid, "SIGINT");
     if (process.send !== undefined && !process.connected) stop();
     process.once("disconnect", stop).channel?.unref();
     if (isBackground) lowerPriority();

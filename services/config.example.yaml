@@ -243,7 +243,7 @@ proxy:
   # Port of the proxy's /metrics, at `monitor.host`. The default is nine above `web.port`.
   # e.g. monitorPort: 7489
   # Maximum number of connections. The limits on requests and WebSockets to the services grow with it.
-  # connections: 9000
+  # connections: 9700
   # Your own copy of ops/haproxy.cfg, for example with other limits.
   # e.g. haproxyConfig: haproxy.cfg
 
@@ -385,6 +385,13 @@ bots:
   # Number of seats that the bots can hold at once, on all machines together. The players at one IP address can use a
   # quarter of them.
   maxSeats: 200
+
+# The referee of real-time matches (docs/specification/services/live.md).
+live:
+  # e.g. port: 7494
+  # Number of matches that can be unfinished at once on each machine. The referee uses one core, and also refuses new
+  # matches while it is overloaded.
+  maxRooms: 150
 
 # The push service, which notifies players of their turns and of accepted invitations
 # (docs/specification/services/push.md).

@@ -18,10 +18,11 @@ const PORT = 7_480;
 const NOWHERE = "http://127.0.0.1:9";
 export const NAME = "local network";
 
-/** The URLs of a site's web server and sequencer. */
+/** The URLs of a site's web server, sequencer and referee. */
 interface Upstreams {
   readonly url: string;
   readonly sequencer: string;
+  readonly live: string;
 }
 
 const STEPS = ["the contracts", "relayers and game server"] as const;
@@ -40,7 +41,7 @@ export interface Front {
   readonly respondedAt: number;
   /** Reports to the web app that a startup step has finished. */
   done(step: (typeof STEPS)[number]): void;
-  /** Starts forwarding `/rollup` to the site's sequencer, and all other requests to its web server. */
+  /** Starts forwarding `/rollup` to the site's sequencer, the WebSockets of `/live` to its referee, and all other requests to its web server. */
   open(site: Upstreams, controls?: Controls): Promise<void>;
   /** Reports to the web app that the chains' clocks were moved forward by `seconds`. */
   moved(seconds: number): void;
@@ -120,8 +121,10 @@ export async function startFront(port = PORT, name = NAME): Promise<Front> {
   };
 }
 
-const upstreamOf = ({ url = "" }: IncomingMessage, site: Upstreams): string =>
-  /^\/rollup([/?]|$)/.test(url) ? site.sequencer : site.url;
+function upstreamOf({ url = "", headers }: IncomingMessage, site: Upstreams): string {
+  if (/^\/rollup([/?]|$)/.test(url)) return site.sequencer;
+  return headers.upgrade !== undefined && /^\/live(\?|$)/.test(url) ? site.live : site.url;
+}
 
 function pass(asked: IncomingMessage, response: ServerResponse, site: string, agent: Agent): void {
   const { method, url: path, headers } = asked;

@@ -32,6 +32,8 @@ export interface LocalSite {
   readonly url: string;
   /** The URL of the site's sequencer. */
   readonly sequencer: string;
+  /** The URL of the site's referee. */
+  readonly live: string;
   /** The path of its configuration file. */
   readonly config: string;
   /** Resolves when the sequencer, which is the slowest service to start, accepts connections. */
@@ -46,7 +48,7 @@ export interface LocalSite {
 }
 
 /** Settings of `site.yaml` that replace those in `LOCAL`, by section. */
-export type SiteSettings = Readonly<Partial<Record<"web" | "sequencer", object>>>;
+export type SiteSettings = Readonly<Partial<Record<"web" | "sequencer" | "live", object>>>;
 
 interface LocalSiteOptions extends Omit<LocalNetworkOptions, "apps"> {
   readonly sitePort: number;
@@ -73,8 +75,8 @@ export async function startLocalSite(
   const directory = join(options.directory, "site");
   mkdirSync(join(directory, "airdrops"), { recursive: true });
   writeFileSync(join(directory, "airdrops/local.json"), writeAirdropFile(LOCAL_AIRDROP));
-  const [web, monitor, indexer, sponsor, files, nostr, identity] = await Promise.all(
-    Array.from({ length: 7 }, () => freePort()),
+  const [web, monitor, indexer, sponsor, files, nostr, identity, live] = await Promise.all(
+    Array.from({ length: 8 }, () => freePort()),
   );
   const senderOf = (account: number) => ({ privateKey: (home.account(account).signer as Wallet).privateKey });
   const chainOf = async (chain: LocalChain, names: object) => ({
@@ -109,6 +111,7 @@ export async function startLocalSite(
       sender: senderOf(ACCOUNTS.sequencer),
     },
     bots: { port: await freePort() },
+    live: { ...options.settings?.live, port: live },
     keeper: { port: await freePort(), sender: senderOf(ACCOUNTS.keeper) },
     sponsor: { ...local.sponsor, ...sponsorSettingsOf(options), port: sponsor, sender: senderOf(ACCOUNTS.sponsor) },
   };
@@ -130,6 +133,7 @@ export async function startLocalSite(
     stop: () => supervisor.stop(),
     config: supervisor.config,
     sequencer: `http://127.0.0.1:${options.sitePort}`,
+    live: `http://127.0.0.1:${live}`,
     pids: async () => pidsOf(await report()),
     async without(service, meanwhile) {
       const { pid } = (await report()).services[service] ?? {};

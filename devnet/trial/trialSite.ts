@@ -44,6 +44,7 @@ export async function startTrialSite(directory: string, accounts: TrialAccounts,
     identity: await ownPort(),
     push: await ownPort(),
     bots: await ownPort(),
+    live: await ownPort(),
   };
   const urlOf = ({ port }: { readonly port: number }): string => `http://127.0.0.1:${port}`;
   const place = { name: "site", url: urlOf(file.monitor), directory };
@@ -53,7 +54,7 @@ export async function startTrialSite(directory: string, accounts: TrialAccounts,
     supervisor,
     sequencer,
     async open() {
-      await front.open({ url: urlOf(file.web), sequencer });
+      await front.open({ url: urlOf(file.web), sequencer, live: urlOf(file.live) });
       return front.url;
     },
     async stop() {

@@ -12,15 +12,17 @@ export const MATCH_PARAMETER = "match";
 export interface MatchPass {
   /** The referee's lock, which must be the table's setup. It is 32 bytes in hex, and the same for all players. */
   readonly lock: string;
-  /** The credential with which this player connects to `LIVE_PATH`. It is 16 bytes in hex. */
+  /** The credential with which this player connects to `LIVE_PATH`. It is a signed token (see `MATCH_SUBJECT`). */
   readonly token: string;
 }
 
 /**
- * The path of the referee's routes for the lobby. The proxy does not forward it.
+ * The path of the referee's routes for the lobby. It responds only to direct requests from the same machine.
  * - `POST /rooms` takes a `RoomRequest` and responds with a `RoomGrant`, or with an error whose code is a `RoomError`.
- * - `PUT /rooms/{lock}/table` takes a `RoomTable`, and binds the room to that table. It succeeds once per room.
- * - `DELETE /rooms/{lock}` discards a room unless its table has started.
+ * - `PUT /rooms/{lock}/table` takes a `RoomTable`, and binds the room to that table. It succeeds once per room,
+ *   and must come before any other player is asked to join.
+ * - `DELETE /rooms/{lock}` frees the owners of a room whose table has not started. If the bound table starts after
+ *   all, its match is still played.
  */
 export const ROOMS_PATH = "/rooms";
 

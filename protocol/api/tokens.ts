@@ -5,6 +5,11 @@
 export const CLIENT_SUBJECT = "client:";
 /** Prefix of a seat token's subject. The sequencer issues such a token to a player who is seated at a table. */
 export const SEAT_SUBJECT = "seat:";
+/**
+ * Prefix of a match token's subject. The referee issues such a token to each player of a real-time match. The subject
+ * continues with the number of the referee's machine, a colon and a random ID.
+ */
+export const MATCH_SUBJECT = "match:";
 
 /** The cookie in which a browser keeps its client token. */
 export const TOKEN_COOKIE = "__Host-client-token";

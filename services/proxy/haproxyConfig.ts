@@ -1,9 +1,9 @@
 import { configError } from "../../runtime/config/settings";
 
 /** The default of `proxy.connections`. The shares below are given for this total. */
-export const DEFAULT_CONNECTIONS = 9_000;
+export const DEFAULT_CONNECTIONS = 9_700;
 /** Each destination's share of the connections. They add up to less than the total. */
-export const SHARES = { webRequests: 2_500, webSockets: 3_500, seatSockets: 2_500 } as const;
+export const SHARES = { webRequests: 2_500, webSockets: 3_500, seatSockets: 2_500, matchSockets: 700 } as const;
 /** The connections that are reserved for ACME challenges, redirects and metrics. */
 const RESERVED = 300;
 /** The connections that are reserved for this machine's services, if they reach the leader through the proxy. */
@@ -27,6 +27,11 @@ export interface HaproxySettings {
   /** The web servers. The first healthy one serves the lobby and the Nostr relay, and all share the other requests. */
   readonly webServers: readonly string[];
   /**
+   * The referees of real-time matches, in the order of the machine numbers in their tokens. Without any, `/live` goes to
+   * the web servers.
+   */
+  readonly referees?: readonly string[] | undefined;
+  /**
    * The site's own sequencers. Of several, the one that answers `GET /rollup` with 200 gets all requests. Without any,
    * `/rollup` goes to the web servers.
    */
@@ -49,7 +54,8 @@ export interface HaproxySettings {
  * for each server of that kind, because HAProxy's own syntax has no loops.
  * @throws CONFIG_INVALID if there are front proxies, and the template is a copy that would ignore them.
  */
-export function expandServers(template: string, { webServers, sequencers = [], front }: HaproxySettings): string {
+export function expandServers(template: string, settings: HaproxySettings): string {
+  const { webServers, referees = [], sequencers = [], front } = settings;
   if (front !== undefined && !template.includes("{front.address}")) {
     throw configError([
       "proxy.front: the file in proxy.haproxyConfig has no rules for front proxies. Copy ops/haproxy.cfg again.",
@@ -62,6 +68,7 @@ export function expandServers(template: string, { webServers, sequencers = [], f
       name: `web${at + 1}`,
       rank: at === 0 ? "on-marked-up shutdown-backup-sessions" : "backup",
     })),
+    referee: referees.map((address, at) => ({ address, name: `referee${at + 1}`, number: `${at + 1}` })),
     sequencer: sequencers.map((address, at) => ({
       address,
       name: `sequencer${at + 1}`,
@@ -69,7 +76,7 @@ export function expandServers(template: string, { webServers, sequencers = [], f
       track: sequencers.length > 1 ? `track leader/sequencer${at + 1} on-marked-down shutdown-sessions` : "",
     })),
   };
-  return template.replace(/^[^#\n]*\{(front|web|sequencer)\.\w+\}.*$/gm, (line, kind: string) =>
+  return template.replace(/^[^#\n]*\{(front|web|referee|sequencer)\.\w+\}.*$/gm, (line, kind: string) =>
     (servers[kind] ?? [])
       .map((server) => line.replace(/\{\w+\.(\w+)\}/g, (placeholder, field: string) => server[field] ?? placeholder))
       .join("\n"),
@@ -92,6 +99,7 @@ export function variablesOf(settings: HaproxySettings): NodeJS.ProcessEnv {
     SEVERAL_WEB_SERVERS: flag(webServers.length > 1),
     SEVERAL_SEQUENCERS: flag(sequencers.length > 1),
     OWN_SEQUENCER: flag(sequencers.length > 0),
+    REFEREES: flag((settings.referees ?? []).length > 0),
     BIND_LEADER: leader,
     LEADER_CONNECTIONS: `${LEADER_CONNECTIONS}`,
     CONNECTIONS: `${connections}`,
@@ -101,5 +109,6 @@ export function variablesOf(settings: HaproxySettings): NodeJS.ProcessEnv {
     WEB_REQUESTS: share(SHARES.webRequests),
     WEB_SOCKETS: share(SHARES.webSockets),
     SEAT_SOCKETS: share(SHARES.seatSockets),
+    MATCH_SOCKETS: share(SHARES.matchSockets),
   };
 }

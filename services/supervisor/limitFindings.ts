@@ -7,7 +7,7 @@ import { ask } from "./supervise";
 export const NEARLY_REACHED = 0.8;
 const GUIDE = "docs/guides/operate/capacity.md#serve-a-full-rollup";
 /** The sections of HAProxy's configuration whose limits grow with `proxy.connections`. */
-const PROXY_SECTIONS = /proxy="(public|web|web_sockets|first_web_sockets|seat_sockets)"/;
+const PROXY_SECTIONS = /proxy="(public|web|web_sockets|first_web_sockets|seat_sockets|referees)"/;
 
 /** The most connections that were open at once since a process started, and how many a setting allows. */
 interface Usage {

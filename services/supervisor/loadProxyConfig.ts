@@ -59,6 +59,7 @@ export function loadProxyConfig(path: string, env: NodeJS.ProcessEnv = {}): Prox
       filesOrigin,
       leader: layout.leader && addressOf(layout.leader),
       webServers: layout.webServers.map(addressOf),
+      referees: layout.referees.map(addressOf),
       sequencers: layout.sequencers.map(addressOf),
       ...(isPublic && {
         bind: `${host}:${port || 443}`,

@@ -8,7 +8,7 @@ import { isPrivateIp } from "../../runtime/http/publicIp";
 const LOOPBACK = "127.0.0.1";
 const ROLES = ["proxy", "web", "sequencer"] as const;
 /** The default ports of these servers, relative to `web.port`. */
-const OFFSETS = { sequencer: 2, leader: 12, report: 13 } as const;
+const OFFSETS = { sequencer: 2, leader: 12, report: 13, live: 14 } as const;
 /** The number of indexers that follow the chains. The others only serve requests from the shared database. */
 const FOLLOWERS = 2;
 
@@ -33,6 +33,7 @@ interface SharedSettings {
   readonly machines: readonly Machine[];
   readonly origin?: string | undefined;
   readonly web: Listening;
+  readonly live: { readonly port?: number | undefined };
   readonly keeper?: object | undefined;
   readonly sequencer:
     | string
@@ -50,6 +51,8 @@ export interface Layout {
   readonly localHost: string;
   /** The web servers of all machines, in the order in which they take over the lobby and the Nostr relay. */
   readonly webServers: readonly Listening[];
+  /** The referees of real-time matches, one beside each web server and in the same order. */
+  readonly referees: readonly Listening[];
   /** The site's own sequencers on all machines. */
   readonly sequencers: readonly Listening[];
   /** This machine's sequencer, if it runs one. */
@@ -81,6 +84,7 @@ export function layoutOf(file: SharedSettings, { SITE_MACHINE }: NodeJS.ProcessE
   const own = typeof file.sequencer === "string" ? undefined : file.sequencer;
   const port = own?.port ?? web.port + OFFSETS.sequencer;
   const reportPort = web.port + OFFSETS.report;
+  const livePort = file.live.port ?? web.port + OFFSETS.live;
   if (machines.length === 0) {
     const sequencer = own && { host: own.host, port };
     return {
@@ -91,6 +95,7 @@ export function layoutOf(file: SharedSettings, { SITE_MACHINE }: NodeJS.ProcessE
       reportPort,
       leader: undefined,
       webServers: [web],
+      referees: [{ host: LOOPBACK, port: livePort }],
       sequencers: sequencer ? [sequencer] : [],
       sequencer,
       follows: true,
@@ -113,6 +118,7 @@ export function layoutOf(file: SharedSettings, { SITE_MACHINE }: NodeJS.ProcessE
     localHost,
     reportPort,
     webServers: webMachines.map((each) => ({ host: each.address, port: web.port })),
+    referees: webMachines.map((each) => ({ host: each.address, port: livePort })),
     sequencers: sequencerMachines.map((each) => ({ host: each.address, port })),
     sequencer: roles.includes("sequencer") ? { host: address, port } : undefined,
     leader: findsLeader ? { host: localHost, port: web.port + OFFSETS.leader } : undefined,

@@ -1,4 +1,4 @@
-import { spawn } from "node:child_process";
+import { spawn, type ChildProcess } from "node:child_process";
 import { once } from "node:events";
 import { createInterface } from "node:readline";
 import type { Log } from "../../runtime/log/log";
@@ -34,6 +34,8 @@ export class ServiceProcess {
   restarts = 0;
   /** Why the process last exited, including its own error message if it printed one. */
   lastEnd: string | undefined;
+  private child: ChildProcess | undefined;
+  private isFinishing = false;
 
   /** @param args Command-line arguments for Node.js. */
   constructor(
@@ -45,10 +47,10 @@ export class ServiceProcess {
   /** Keeps the process running until `signal` aborts, and resolves once it has exited. */
   async run(signal: AbortSignal): Promise<void> {
     const { clock, log } = this.deps;
-    for (let pauseMs = 0; !signal.aborted; this.restarts++) {
+    for (let pauseMs = 0; !signal.aborted && !this.isFinishing; this.restarts++) {
       const began = clock.monotonic();
       this.lastEnd = await this.runOnce(signal);
-      if (signal.aborted) return;
+      if (signal.aborted || this.isFinishing) return;
       const wasStable = clock.monotonic() - began >= STABLE_MS;
       pauseMs = Math.min(Math.max(wasStable ? 0 : 2 * pauseMs, RESTART_MS.first), RESTART_MS.max);
       log.error({ service: this.name, reason: this.lastEnd, restartInMs: pauseMs }, "service ended");
@@ -56,9 +58,17 @@ export class ServiceProcess {
     }
   }
 
+  /** Sends SIGTERM, and resolves once the process has exited. It gets as long as it needs, and is not restarted. */
+  async finish(): Promise<void> {
+    const { child } = this;
+    this.isFinishing = true;
+    if (child?.kill("SIGTERM")) await once(child, "close");
+  }
+
   private async runOnce(signal: AbortSignal): Promise<string> {
     const { log, write } = this.deps;
     const child = spawn(process.execPath, this.args, { stdio: ["ignore", "pipe", "pipe", "ipc"] });
+    this.child = child;
     this.pid = child.pid;
     let said = "";
     createInterface(child.stdout as NodeJS.ReadableStream).on("line", (line) => {
@@ -71,7 +81,8 @@ export class ServiceProcess {
     });
     let killing: NodeJS.Timeout | undefined;
     const stop = (): void => {
-      child.kill("SIGTERM");
+      // Unlike SIGTERM, this signal does not let a service wait for its players.
+      child.kill("SIGINT");
       killing = setTimeout(() => child.kill("SIGKILL"), STOP_MS);
     };
     signal.addEventListener("abort", stop, { once: true });
@@ -81,6 +92,7 @@ export class ServiceProcess {
     );
     signal.removeEventListener("abort", stop);
     clearTimeout(killing);
+    this.child = undefined;
     this.pid = undefined;
     return said === "" ? end : `${end}: ${said}`;
   }

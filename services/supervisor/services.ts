@@ -18,6 +18,8 @@ export interface Service {
   readonly ready: "/ready" | "/health";
   /** Set for a service that executes whole batches. It gets a lower priority, so that moves do not wait for that. */
   readonly isBackground?: true;
+  /** Set for a service that has to finish its work after SIGTERM. The other services keep running until it has. */
+  readonly stopsFirst?: true;
   readonly start: (site: SiteConfig, log: Log, signal: AbortSignal) => Promise<Started>;
 }
 
@@ -104,6 +106,13 @@ export const SERVICES: Readonly<Record<string, Service>> = {
     server: ({ bots }) => bots,
     ready: "/health",
     start: async (site, log) => (await import("../bots/startBots")).startBots(site.bots, log),
+  },
+  live: {
+    description: "referee real-time matches",
+    server: ({ live }) => live,
+    ready: "/health",
+    stopsFirst: true,
+    start: async (site, log) => (await import("../live/startLive")).startLive(site.live, log),
   },
   web: {
     description: "serve the web app and proxy its API requests",

@@ -28,6 +28,7 @@ import { filesSettings, type FilesConfig } from "../files/filesConfig";
 import { identitySettings, type IdentityConfig } from "../identity/identityConfig";
 import { indexerChainOf, indexerSettings, type IndexerConfig } from "../indexer/indexerConfig";
 import type { KeeperConfig } from "../keeper/keeperConfig";
+import { liveSettings, type LiveConfig } from "../live/liveConfig";
 import { nostrSettings, type StorageConfig, type NostrConfig } from "../nostr/nostrConfig";
 import { proxySettings } from "../proxy/proxyConfig";
 import { pushHosts } from "../push/pushEndpoint";
@@ -127,8 +128,8 @@ export const siteSchema = z.strictObject({
   tournaments: z.array(tournament).max(20).default([]),
   shopkeeper: address.optional(),
   tokens: z.array(token).default([]),
-  // The other services use the 13 ports after this one by default.
-  web: webSettings.extend({ ...listening, port: port.max(65_522).default(7_480) }).prefault({}),
+  // The other services use the 14 ports after this one by default.
+  web: webSettings.extend({ ...listening, port: port.max(65_521).default(7_480) }).prefault({}),
   proxy: proxySettings.prefault({}),
   monitor: z.strictObject(listening).prefault({}),
   sequencer: z.union(
@@ -143,6 +144,7 @@ export const siteSchema = z.strictObject({
   identity: identitySettings.extend({ port: listening.port }).prefault({}),
   push: z.strictObject({ port: listening.port, hosts: pushHosts }).prefault({}),
   bots: botsSettings.extend({ port: listening.port }).prefault({}),
+  live: liveSettings.extend({ port: listening.port }).prefault({}),
   pollMs: rollup.unwrap().shape.pollMs,
   snapshotHours: rollup.unwrap().shape.snapshotHours,
   peers: peers.unwrap().default({ static: [], fromRegistry: true }),
@@ -200,6 +202,7 @@ export interface SiteConfig extends Pick<
   readonly identity: IdentityConfig & Listening;
   readonly push: PushConfig;
   readonly bots: BotsConfig;
+  readonly live: LiveConfig;
   /**
    * Highest wager, in wei, at which the web app reveals a player's secret without waiting for the validators' batch
    * certificate.
@@ -292,7 +295,9 @@ export function loadSiteConfig(path: string, env: NodeJS.ProcessEnv = {}): SiteC
     store: storeOf("push"),
     invitations: storeOf("invitations"),
   };
+  const live = liveOf(file, layout, tokenSecretFile);
   const web = {
+    live: urlOf(live),
     push: urlOf(push),
     nostr: urlOf(nostr),
     identity: urlOf(identity),
@@ -327,6 +332,7 @@ export function loadSiteConfig(path: string, env: NodeJS.ProcessEnv = {}): SiteC
     visitorRpc,
     layout,
     push,
+    live,
     bots: botsOf({ ...file.bots, ...place(10, file.bots), ...behindWeb }, web, nostr, directory, storeOf("bots")),
     keeper:
       file.keeper && keeperOf(relayerOf("keeper", file.keeper, place(7, file.keeper)), chains[0], indexer, visitorRpc),
@@ -420,6 +426,22 @@ function botsOf(
   const keyFile = join(directory, "bots/bots.key");
   const venue = { chainId: BigInt(chainId), rollup };
   return { ...own, sequencer, sponsor, ownsSequencer, web: urlOf(web), keyFile, store, venue };
+}
+
+function liveOf(file: SiteFile, layout: Layout, tokenSecretFile: string): LiveConfig {
+  // A machine without the role web runs no referee, so any entry will do there.
+  const at = Math.max(
+    layout.referees.findIndex(({ host }) => host === layout.machine?.address),
+    0,
+  );
+  return {
+    ...file.live,
+    ...(layout.referees[at] as Listening),
+    machine: at + 1,
+    tokenSecretFile,
+    sequencer: sequencerUrlOf(file, layout),
+    web: urlOf(file.web),
+  };
 }
 
 const sponsorContracts = ({ contracts }: Deployed) => ({

@@ -82,6 +82,7 @@ export async function supervise(site: SiteConfig, deps: ProcessDeps): Promise<St
       ...children.map(({ process }) => process.run.bind(process)),
       (signal) => watchChecks(checks, { ...deps, metrics }, signal),
     ],
+    finish: () => Promise.all(children.filter(({ stopsFirst }) => stopsFirst).map(({ process }) => process.finish())),
     closables: [{ name: "monitor", close: () => api.close() }],
   };
 }

@@ -4,6 +4,7 @@ import fastifyStatic from "@fastify/static";
 import fastify, { type FastifyInstance, type FastifyReply } from "fastify";
 import { PUSH_PATH } from "../../protocol/api/push";
 import { BOTS_PATH } from "../../protocol/api/bots";
+import { LIVE_PATH } from "../../protocol/api/live";
 import { SEATS_PATH } from "../../protocol/api/seats";
 import { PAGE_PATHS_FILE, WORLD_FILE } from "../../protocol/api/siteNetwork";
 import { uploadMs } from "../../protocol/api/fileServerApi";
@@ -29,12 +30,12 @@ import { forward } from "./forward";
 import { addIdentityProxy } from "./identityProxy";
 import { addInvitations } from "./invitations/invitationRoutes";
 import { addLinkPreviews } from "./invitations/linkPreviews";
-import { addNostrTunnel } from "./nostrTunnel";
 import { restrictFilesOrigin } from "./origins";
 import type { WebConfig } from "./webConfig";
 import { addDailyRoutes } from "./daily/dailyRoutes";
 import { addGameRoutes } from "./gameRoutes";
 import { addLobby } from "./lobby/lobbySocket";
+import { addSocketTunnel } from "./socketTunnel";
 import { TokenIssuer } from "./tokenIssuer";
 import { addTokenRoutes } from "./tokenRoutes";
 
@@ -48,7 +49,7 @@ const YEAR_MS = 31_536_000_000;
  * Paths that allow cross-origin requests, so that a game developer's own website can use them. The sequencer and the
  * indexer set their own CORS headers.
  */
-const OPEN_PATHS = /^\/(network|games|lobby|bots|daily|invitations|sponsor|rpc|tokens)\b/;
+const OPEN_PATHS = /^\/(network|games|lobby|live|bots|daily|invitations|sponsor|rpc|tokens)\b/;
 
 /** The web app's files that have a fixed path. Browsers revalidate them on every use. */
 const ROOT_FILES = [
@@ -192,8 +193,13 @@ async function addUpstreams(app: FastifyInstance, config: WebConfig, clock: Cloc
   if (config.push !== undefined) await forward(app, PUSH_PATH, config.push, ownService);
   // The keeper gets no token, because it would link a ballot to the voter's other requests.
   if (config.keeper !== undefined) await forward(app, KEEPER_PATH, config.keeper, { clock, log });
+  // The reverse proxy routes these requests past this process, so that its load cannot delay a match.
+  if (config.live !== undefined) {
+    addSocketTunnel(app, LIVE_PATH, config.live, proxies);
+    await forward(app, LIVE_PATH, config.live, { clock, log });
+  }
   if (config.nostr !== undefined) {
-    addNostrTunnel(app, config.nostr, proxies);
+    addSocketTunnel(app, NOSTR_PATH, config.nostr, proxies);
     await forward(app, NOSTR_PATH, config.nostr, ownService);
   }
 }

@@ -20,13 +20,13 @@ describe("Site supervisor", () => {
     expect(service).to.include({ pid: undefined, lastEnd: "ended with code 3: CONFIG_INVALID: no disk" });
   });
 
-  it("terminates a service with SIGTERM on shutdown, and does not restart it", async () => {
+  it("terminates a service with SIGINT on shutdown, and does not restart it", async () => {
     const end = new AbortController();
     const clock = { now: () => 0, monotonic: () => 0, sleep: async () => undefined };
     const script = 'console.log("began"); setInterval(() => {}, 1000)';
     const service = new ServiceProcess("web", ["-e", script], { clock, log, write: () => end.abort() });
     await service.run(end.signal);
-    expect(service).to.include({ restarts: 0, lastEnd: "was killed by SIGTERM" });
+    expect(service).to.include({ restarts: 0, lastEnd: "was killed by SIGINT" });
   });
 
   it("merges the services' Prometheus metrics by family, and labels each sample with its service", () => {

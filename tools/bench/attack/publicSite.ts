@@ -42,7 +42,11 @@ export async function startPublicSite(folder: string, stops: (() => Promise<void
   stops.push(() => site.stop());
   const config = loadSiteConfig(join(options.directory, "site/site.yaml"));
   const tokenSecret = loadTokenSecret(config.tokenSecretFile);
-  const upstreams = { webServers: [new URL(site.url).host], sequencers: [new URL(site.sequencer).host] };
+  const upstreams = {
+    webServers: [new URL(site.url).host],
+    referees: [new URL(site.live).host],
+    sequencers: [new URL(site.sequencer).host],
+  };
   const startProxy = () => startHaproxy({ ...origins, ...upstreams, port, certificate, tokenSecret });
   let proxy = await startProxy();
   stops.push(() => proxy.stop());

@@ -2,7 +2,6 @@ import { request } from "node:http";
 import type { Socket } from "node:net";
 import type { Duplex } from "node:stream";
 import type { FastifyInstance } from "fastify";
-import { NOSTR_PATH } from "../../protocol/nostr/nostr";
 import { headersFor } from "../../runtime/http/client";
 import { onUpgrade, rejectUpgrade } from "../../runtime/http/socketServer";
 
@@ -10,13 +9,13 @@ const HANDSHAKE_MS = 5_000;
 const PASSED = ["host", "sec-websocket-key", "sec-websocket-version"];
 
 /**
- * Proxies WebSocket connections on `/nostr` to the Nostr relay, together with the client's IP address and token.
- * The relay applies the rate limits. The handshake response is rebuilt here. After it, bytes are copied unchanged, which is safe
- * because no browser interprets them as a page.
+ * Proxies WebSocket connections on `path` to one of the site's services, together with the query and the client's IP
+ * address and token. The service applies the rate limits. The handshake response is rebuilt here. After it, bytes are
+ * copied unchanged, which is safe because no browser interprets them as a page.
  */
-export function addNostrTunnel(app: FastifyInstance, nostr: string, proxies: readonly string[]): void {
+export function addSocketTunnel(app: FastifyInstance, path: string, service: string, proxies: readonly string[]): void {
   const open = new Set<Duplex>();
-  onUpgrade(app.server, NOSTR_PATH, proxies, (asked, socket, head, client) => {
+  onUpgrade(app.server, path, proxies, (asked, socket, head, client) => {
     const headers = {
       ...Object.fromEntries(Object.entries(asked.headers).filter(([name]) => PASSED.includes(name))),
       connection: "upgrade",
@@ -25,7 +24,13 @@ export function addNostrTunnel(app: FastifyInstance, nostr: string, proxies: rea
     };
     const end = (): void => void socket.destroy();
     const reject = (): void => rejectUpgrade(socket, 502);
-    const sent = request(nostr, { path: NOSTR_PATH, headers, agent: false, timeout: HANDSHAKE_MS }, reject);
+    // The query is encoded again, because `request` throws for some characters.
+    const query = new URLSearchParams(asked.url?.slice(path.length));
+    const sent = request(
+      service,
+      { path: query.size === 0 ? path : `${path}?${query}`, headers, agent: false, timeout: HANDSHAKE_MS },
+      reject,
+    );
     sent.on("error", reject).on("timeout", reject).end();
     open.add(
       socket.on("error", end).once("close", () => {
