@@ -34,6 +34,15 @@ describe("Web app: downloadBoard (a game's UI file)", () => {
     expect(result).to.deep.equal({ attempts: 5, progress: [0.5, 1], isIntact: true });
   });
 
+  it("downloads a board of one block with one request", async () => {
+    const small = Buffer.from("board");
+    const fetched = mock.method(globalThis, "fetch", async () => new Response(small));
+    const board = await downloadBoard(fileIdOf(small).cid, () => undefined, new AbortController().signal);
+    const requests = fetched.mock.callCount();
+    mock.reset();
+    expect([await board.text(), requests]).to.deep.equal(["board", 1]);
+  });
+
   it("fails after five retries", async () => {
     expect(await download(Array<Fault>(10).fill(status(503)))).to.include({ attempts: 6, isIntact: undefined });
   });

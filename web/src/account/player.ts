@@ -1,5 +1,6 @@
 import { computed } from "@preact/signals";
 import type { TableSettings } from "../../../protocol/api/lobby";
+import { isLiveTable } from "../../../protocol/game/live";
 import { paidOf } from "../../../protocol/layer2/transition/turns";
 import { ensureToken } from "../../../sdk/site/clientToken";
 import { apiOf } from "../../../sdk/site/siteL2";
@@ -8,6 +9,7 @@ import { remembered, type Remembered } from "./remembered";
 import { signIn } from "./SignInSheet";
 import { requireWagerAllowed } from "./wagerRules";
 import { nativeToken, money, requireNetwork, server } from "../chain/networkState";
+import { matchWarning } from "../chain/tableSettings";
 import type { SessionId } from "../../../sdk/layer2/terms";
 import {
   BUDGET_WAGERS,
@@ -51,7 +53,7 @@ function ownerOf(account: Remembered): Owner {
  * offers a deposit (see `fundWager`).
  */
 export async function becomePlayer(
-  settings: Pick<TableSettings, "gameId" | "stake" | "seats">,
+  settings: TableSettings | Pick<TableSettings, "gameId" | "stake" | "seats">,
   signal: AbortSignal,
 ): Promise<PlayerAccount> {
   const ready = requireNetwork();
@@ -82,6 +84,7 @@ export async function becomePlayer(
     when: `${t("When all players have joined.")} ${(known?.budget ?? 0n) < stake ? grant : ""}`,
     fee:
       game.rakeBps === 0 ? t("None") : t("The game’s fee is {share} of the pot.", { share: percentText(game.rakeBps) }),
+    ...("moveSeconds" in settings && isLiveTable(settings) && { warning: matchWarning() }),
   });
   return enter(server, ready, owner, store, stake);
 }

@@ -9,7 +9,7 @@ const things = () => import("../features/explorer/pages/ThingPages");
 
 const CORE_PAGES: Readonly<Record<string, LoadPage>> = {
   "/play/:id": async () => (await import("../features/play/pages/GamePage")).GamePage,
-  "/table/:id": async () => (await import("../features/play/table/TablePage")).TablePage,
+  "/table/:id": async () => (await import("../features/play/TablePage")).TablePage,
   "/i/:id": async () => (await import("../features/play/invitations/InvitationPage")).InvitationPage,
   "/players/:id": async () => (await import("../features/play/pages/PlayerPage")).PlayerPage,
   "/apps": async () => (await import("../features/directory/AppsPage")).AppsPage,

@@ -21,8 +21,19 @@ export function useOffered(game: HostedGame, seats: number): readonly TableSetti
 export const wagerText = ({ stake }: { readonly stake: string | bigint }): string =>
   BigInt(stake) === 0n ? t("Free") : money(BigInt(stake));
 
-/** Returns the text that explains a table's time limit per move, and what it means for the wager. */
-export function clockText(settings: Pick<TableSettings, "moveSeconds"> & { readonly stake: string | bigint }): string {
+/** Returns the warning that a player sees before wagering on a real-time match. */
+export const matchWarning = (): string =>
+  t(
+    "Wager only with people you invite and trust: a program can beat a person, and lag can decide a match. This site referees it, so a dishonest site could take your wager.",
+  );
+
+/** Returns the text that explains a table's time limit per move or its referee, and what that means for the wager. */
+export function clockText(
+  settings: Pick<TableSettings, "moveSeconds"> & { readonly stake: string | bigint },
+  { manifest }: HostedGame,
+): string {
+  if (manifest.live)
+    return BigInt(settings.stake) === 0n ? t("A real-time match, refereed by this site.") : matchWarning();
   if (!isFast(settings)) return t("Protected: 1 hour per move. The game server cannot take your wager.");
   return BigInt(settings.stake) === 0n
     ? t("1 minute per move.")

@@ -17,12 +17,17 @@ export function HelpPage() {
       <Topic id="how" title={t("How it works")}>
         <p>
           {t(
-            "Each game’s rules are a smart contract, and every move is published on the blockchain. Hidden moves, such as your dice, stay sealed in your browser until you reveal them.",
+            "Each game’s rules are a smart contract. In a turn-based game, every move is published on the blockchain. Hidden moves, such as your dice, stay sealed in your browser until you reveal them.",
           )}
         </p>
         <p>
           {t(
-            "Moves cost no gas, and there is nothing to install. After a game, select Verify to check it in your own browser.",
+            "Moves cost no gas, and there is nothing to install. After a turn-based game, select Verify to check it in your own browser.",
+          )}
+        </p>
+        <p>
+          {t(
+            "Real-time matches are different. This site referees them and publishes only the result, so you trust the site to referee fairly. Your page warns you if the result differs from the match that it showed you.",
           )}
         </p>
       </Topic>

@@ -120,7 +120,7 @@ export function Events({ title, filter, isWhole = false }: EventsProps) {
               )}{" "}
               {event.chainId === 0 && /^Session(Open|Settle)$/.test(event.name) && event.args.sessionId && (
                 <Link to="sessions" id={`${event.args.sessionId}`}>
-                  {t("Replay")}
+                  {t("View game")}
                 </Link>
               )}
               <SubjectLinks event={event} />

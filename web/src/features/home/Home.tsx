@@ -100,12 +100,12 @@ function Hero({ playing }: { readonly playing: number }) {
           {t("{count} playing", { count: playing })}
         </p>
       )}
-      <h1>{t("Quick duels. Provably fair.")}</h1>
+      <h1>{t("Quick duels. Open rules.")}</h1>
       <a class="button primary" href={isVisitor ? "/play/heist?bot" : "/play/heist"}>
         {t("Play Heist now")}
       </a>
       <p>
-        {isVisitor ? t("Free, two minutes, no sign-up.") : t("Every move is on the blockchain.")}{" "}
+        {isVisitor ? t("Free, two minutes, no sign-up.") : t("Every result is on the blockchain.")}{" "}
         <a href="/help">{t("How it works")}</a>
       </p>
     </div>

@@ -78,10 +78,12 @@ export function QuestCard({ game }: GameProps) {
   );
 }
 
-/** Links to a running table of the busiest listed game, or else to a game that has ended. */
+/** Links to a running table of the busiest listed game, or else to a game that has ended. A real-time match cannot be watched. */
 export function WatchCard({ games, activity }: { readonly games: readonly HostedGame[]; readonly activity: Activity }) {
   const tables = activity.games.flatMap(({ gameId, table }) =>
-    games.filter(({ id }) => id === gameId).map(({ manifest }) => ({ ...table, game: localize(manifest).name })),
+    games
+      .filter(({ id, manifest }) => id === gameId && !manifest.live)
+      .map(({ manifest }) => ({ ...table, game: localize(manifest).name })),
   );
   const table = tables.find(({ isRunning }) => isRunning) ?? tables[0];
   if (table === undefined) return null;

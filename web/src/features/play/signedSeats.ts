@@ -22,6 +22,8 @@ export interface SignedSeat extends Pick<TableSettings, "stake" | "moveSeconds">
    * the game.
    */
   readonly board?: string;
+  /** In a real-time match, the credential with which this browser connects to the referee. */
+  readonly matchToken?: string;
 }
 
 const all = (): readonly SignedSeat[] => JSON.parse(localStorage.getItem(KEY) ?? "[]") as SignedSeat[];

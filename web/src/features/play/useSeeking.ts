@@ -2,6 +2,7 @@ import { useSignal } from "@preact/signals";
 import { useEffect, useRef } from "preact/hooks";
 import { useLocation } from "preact-iso/router";
 import { includesBot } from "../../../../protocol/api/bots";
+import type { HostedGame } from "../../../../protocol/api/hostedGames";
 import type { MatchmakingTicket } from "../../../../protocol/api/lobby";
 import { tableName } from "../../../../protocol/layer2/tableName";
 import type { SessionId } from "../../../../sdk/layer2/terms";
@@ -12,7 +13,7 @@ import { readyNetwork, server } from "../../chain/networkState";
 import { useAction } from "../../chain/useAction";
 import { ownItem } from "../../account/items";
 import { keepFoundTable } from "./foundTable";
-import { keepSeat } from "./signedSeats";
+import { keepSeat, signedSeat, type SignedSeat } from "./signedSeats";
 import { tablePath } from "./tablePaths";
 
 interface SeekOptions {
@@ -23,11 +24,11 @@ interface SeekOptions {
   readonly onFailure?: () => void;
 }
 
-/** Runs matchmaking while the component is mounted, and navigates to the table once a match is found. */
-export function useSeeking() {
+/** Runs matchmaking for a game while the component is mounted, and navigates to the table once a match is found. */
+export function useSeeking(game: HostedGame) {
   const { route } = useLocation();
   const attempt = useAction();
-  const stage = useSignal<"waiting" | "sitting" | "offline" | undefined>(undefined);
+  const stage = useSignal<"loading" | "waiting" | "sitting" | "offline" | undefined>(undefined);
   const activeTicket = useSignal<MatchmakingTicket | undefined>(undefined);
   const ended = useRef(new AbortController());
   const next = useRef<MatchmakingTicket | undefined>(undefined);
@@ -47,9 +48,17 @@ export function useSeeking() {
     activeTicket.value = ticket;
     sessionStorage.setItem(`item ${ticket.gameId}`, `${itemId}`);
     const { stake, moveSeconds, players = [] } = ticket;
-    const keep = (table: SessionId, doubtedSince?: number): void =>
-      keepSeat({ table: tableName(table), stake, moveSeconds, doubtedSince });
-    const find: typeof findTable = includesBot(readyNetwork(), players) && !signal.aborted ? playBots : findTable;
+    const keep = (session: SessionId, changes: Partial<SignedSeat>): void => {
+      const table = tableName(session);
+      keepSeat({ ...signedSeat(table), table, stake, moveSeconds, ...changes });
+    };
+    const findMatch: typeof findTable = async (options) => {
+      stage.value = "loading";
+      const { loadAndFindMatch } = await import("./matchSeeking");
+      return loadAndFindMatch({ ...options, onMatch: (seat, matchToken) => keep(seat, { matchToken }) });
+    };
+    const isAgainstBots = includesBot(readyNetwork(), players) && !signal.aborted;
+    const find: typeof findTable = game.manifest.live ? findMatch : isAgainstBots ? playBots : findTable;
     const table = await find({
       server,
       player,
@@ -59,10 +68,10 @@ export function useSeeking() {
       onStage: (reached) => {
         stage.value = reached;
       },
-      onSeat: (seat) => keep(seat, isFast(ticket) ? undefined : Date.now()),
+      onSeat: (seat) => keep(seat, { doubtedSince: isFast(ticket) ? undefined : Date.now() }),
     });
     if (table === undefined) return next.current && sit(next.current, itemId);
-    keep(table);
+    keep(table, { doubtedSince: undefined });
     keepFoundTable(table);
     return tableName(table);
   };

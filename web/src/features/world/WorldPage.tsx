@@ -21,7 +21,7 @@ const REFRESH_MS = 1_000;
 const parcelActions = () => import("./actions/parcel");
 const builder = async () => (await import("./actions/Builder")).Builder;
 const seat = async () => (await import("./actions/Seat")).Seat;
-const table = async () => (await import("../play/table/TablePage")).TablePage;
+const table = async () => (await import("../play/TablePage")).TablePage;
 
 /**
  * The 3D world page, at `/world?at=x,y`. If the URL has a `sit` parameter, that game table is displayed on top of the

@@ -29,6 +29,11 @@ export function RolesPage() {
           )}
         </li>
         <li>
+          {rich("{strong} decides who wins a real-time match, and so could take that match’s wagers.", {
+            strong: <strong>{t("This site’s referee")}</strong>,
+          })}
+        </li>
+        <li>
           {rich(
             "{strong} may still be able to pause the token, freeze your balance and issue more. COS has no such issuer.",
             { strong: <strong>{t("A token’s issuer")}</strong> },

@@ -76,24 +76,30 @@ function Frames(game: ToldGame) {
   }
   const { event, shares, state } = frame;
   const positions = positionsAt(frames, at, { seat: null, seats: seats.length });
+  // The states of a real-time table hold a lock and a verdict, which its board cannot draw.
+  const isMatch = info?.manifest.live === true;
   return (
-    <div class="two replay">
-      <div>
-        {info === undefined ? <code>{state}</code> : <BoardFrame board={info.manifest.board.cid} {...positions} />}
-        <ReplayControls
-          history={frames}
-          onShow={(index) => {
-            chosen.value = index;
-          }}
-        />
-      </div>
+    <div class={isMatch ? "" : "two replay"}>
+      {!isMatch && (
+        <div>
+          {info === undefined ? <code>{state}</code> : <BoardFrame board={info.manifest.board.cid} {...positions} />}
+          <ReplayControls
+            history={frames}
+            onShow={(index) => {
+              chosen.value = index;
+            }}
+          />
+        </div>
+      )}
       <div>
         <h2>{info ? localize(info.manifest).name : t("Game {gameId}", { gameId })}</h2>
-        {info && <ThirdPartyNotice game={info} />}
+        {info && !isMatch && <ThirdPartyNotice game={info} />}
         <p>
-          {t(
-            "Your browser computed each position from the moves, using the game’s own code. The moves and code come from the server and are not verified.",
-          )}
+          {isMatch
+            ? t("This was a real-time match, which a site refereed. Only its result is recorded, so it has no replay.")
+            : t(
+                "Your browser computed each position from the moves, using the game’s own code. The moves and code come from the server and are not verified.",
+              )}
         </p>
         <Details
           of={{

@@ -8,6 +8,7 @@ import type { Play, Position } from "../../../../../sdk/board/host";
 import { language } from "../../../ui/settings";
 import { t } from "../../../ui/language";
 import { Lazy } from "../../../ui/Lazy";
+import type { BoardFeed } from "./boardFeed";
 import { isMuted } from "./sound";
 import { useKeyboardNeeded } from "./keyboard";
 
@@ -28,7 +29,11 @@ const isLarge = (cid: string): boolean => cid.startsWith("bafybei");
 interface BoardFrameProps {
   /** CID of the game's board, the user interface that is loaded into the iframe. */
   readonly board: string;
-  readonly position: Position | undefined;
+  readonly position?: Position | undefined;
+  /** In a real-time match, the source of the board's worlds and the receiver of its inputs. It replaces `position`. */
+  readonly feed?: BoardFeed | undefined;
+  /** True until the player has finished a game of this kind on this device. */
+  readonly isFirstGame?: boolean;
   /** The position before `position`. It is sent first, in case the board has not displayed it yet. */
   readonly earlier?: Position | undefined;
   /** Each seat's name. */
@@ -43,19 +48,25 @@ interface BoardFrameProps {
  * Renders a game's board in a sandboxed iframe. The frame is removed while the web app needs the keyboard. Afterwards,
  * the board is loaded again and receives the current position, which includes the seat's secret note.
  */
-export function BoardFrame({ board, position, earlier, names, play, isBot = false, onSummary }: BoardFrameProps) {
+export function BoardFrame(props: BoardFrameProps) {
+  const { board, position, earlier, feed, names, play, isBot = false, isFirstGame, onSummary } = props;
+  const extras = {
+    isMuted: isBot || isMuted.value,
+    ...(names && { names }),
+    ...(isFirstGame !== undefined && { isFirstGame }),
+  };
   const box = useRef<HTMLDivElement>(null);
   const framed = useRef<FramedBoard | undefined>(undefined);
-  const latest = useRef({ play, onSummary });
+  const latest = useRef({ play, onSummary, extras });
   const hasEscaped = useSignal(false);
   const isLoaded = useSignal(false);
   const isPaused = useKeyboardNeeded();
-  latest.current = { play, onSummary };
+  latest.current = { play, onSummary, extras };
   const downloaded = useSignal<{ readonly cid: string; readonly html: Blob } | undefined>(undefined);
   const html = downloaded.value?.cid === board ? downloaded.value.html : undefined;
-  const isDownloading = isLarge(board) && html === undefined;
+  // The board of a real-time match is in memory before the match is found, so that it loads without a download.
+  const isDownloading = (isLarge(board) || feed !== undefined) && html === undefined;
   const canLoad = isPaused === false && !isDownloading;
-  const extras = { isMuted: isBot || isMuted.value, ...(names && { names }) };
   useLayoutEffect(() => {
     if (!canLoad || hasEscaped.value) return undefined;
     framed.current?.close();
@@ -69,7 +80,9 @@ export function BoardFrame({ board, position, earlier, names, play, isBot = fals
       onSummary: (summary) => latest.current.onSummary?.(summary),
       onLoad: () => {
         isLoaded.value = true;
+        feed?.attach((world) => framed.current?.show({ ...world, ...latest.current.extras }));
       },
+      onInput: (value) => feed?.onInput(value),
       onEscape: () => {
         hasEscaped.value = true;
       },
@@ -83,7 +96,8 @@ export function BoardFrame({ board, position, earlier, names, play, isBot = fals
     if (earlier !== undefined) framed.current?.show({ ...earlier, ...extras });
   }, [board, canLoad, JSON.stringify(position)]);
   useLayoutEffect(() => {
-    if (position !== undefined) framed.current?.show({ ...position, ...extras });
+    const shown = feed?.position ?? position;
+    if (shown !== undefined) framed.current?.show({ ...shown, ...extras });
   }, [board, canLoad, JSON.stringify([position, extras])]);
   return (
     <div class={isBot ? "bot" : "board"} ref={box} aria-hidden={isBot} inert={isBot}>

@@ -1,10 +1,10 @@
-import { signal, type Signal } from "@preact/signals";
+import { effect, signal, type Signal } from "@preact/signals";
 import { useEffect, useMemo } from "preact/hooks";
 import { isRoot } from "../../../../../protocol/files/cid";
 import { t } from "../../../ui/language";
 import { downloadBoard } from "./downloadBoard";
 
-/** The download of a large board. It runs while at least one component uses it. */
+/** The download of a large board, or of the board of a real-time game. It runs while at least one component uses it. */
 class BoardDownload {
   readonly fraction = signal(0);
   readonly html = signal<Blob | undefined>(undefined);
@@ -42,7 +42,7 @@ class BoardDownload {
   }
 }
 
-/** The last large board stays in memory, so that the lobby, the table, its bots and a rematch share one download. */
+/** The last downloaded board stays in memory, so that the lobby, the table, its bots and a rematch share one download. */
 let latest: BoardDownload | undefined;
 
 const downloadOf = (cid: string): BoardDownload => {
@@ -56,13 +56,28 @@ export function PreloadBoard({ cid }: { readonly cid: string }) {
   return null;
 }
 
+/** Downloads a board into memory. Resolves to false if that fails, or if `aborted` fires first. */
+export async function loadBoard(cid: string, aborted: AbortSignal): Promise<boolean> {
+  if (aborted.aborted) return false;
+  const download = downloadOf(cid);
+  const release = download.retain();
+  let stopWatching = (): void => undefined;
+  await new Promise((resolve) => {
+    aborted.addEventListener("abort", resolve, { once: true });
+    stopWatching = effect(() => void ((download.html.value ?? download.hasFailed.value) && resolve(undefined)));
+  });
+  stopWatching();
+  release();
+  return download.html.peek() !== undefined;
+}
+
 interface ProgressProps {
   readonly cid: string;
   /** Receives the board when it is complete. */
   readonly downloaded: Signal<{ readonly cid: string; readonly html: Blob } | undefined>;
 }
 
-/** Downloads a board of more than one block, and shows the progress. */
+/** Downloads a board, and shows the progress. */
 export function DownloadProgress({ cid, downloaded }: ProgressProps) {
   const download = useMemo(() => downloadOf(cid), [cid]);
   const html = download.html.value;

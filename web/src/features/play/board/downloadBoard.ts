@@ -1,4 +1,4 @@
-import { leavesOf } from "../../../../../protocol/files/cid";
+import { isRoot, leavesOf } from "../../../../../protocol/files/cid";
 
 const PARALLEL_BLOCKS = 3;
 /** The pause before each retry of a block. Together they outlast the ten seconds over which the proxy counts requests. */
@@ -20,8 +20,7 @@ async function fetchBlock(cid: string, signal: AbortSignal): Promise<ArrayBuffer
 }
 
 /**
- * Downloads a board that consists of several blocks. Browsers cache each block, so a second attempt continues where the
- * first one stopped.
+ * Downloads a board. Browsers cache each of its blocks, so a second attempt continues where the first one stopped.
  * @param onProgress Called with the fraction of the blocks that have arrived.
  * @param signal Stops the download after the blocks that are in transit.
  */
@@ -30,7 +29,7 @@ export async function downloadBoard(
   onProgress: (fraction: number) => void,
   signal: AbortSignal,
 ): Promise<Blob> {
-  const leaves = leavesOf(new Uint8Array(await fetchBlock(cid, signal)));
+  const leaves = isRoot(cid) ? leavesOf(new Uint8Array(await fetchBlock(cid, signal))) : [cid];
   const queue = leaves.entries();
   const blocks = [] as ArrayBuffer[];
   let arrived = 0;

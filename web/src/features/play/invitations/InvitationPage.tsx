@@ -104,7 +104,7 @@ function Card({ invitation, game }: InvitationProps) {
         <Status invitation={invitation} game={game} me={me} />
         {state === "open" && (
           <p class="muted">
-            {clockText(settings)} {t("The link expires on {time}.", { time: momentText(expires) })}
+            {clockText(settings, game)} {t("The link expires on {time}.", { time: momentText(expires) })}
           </p>
         )}
       </section>
@@ -117,7 +117,7 @@ function Card({ invitation, game }: InvitationProps) {
 
 function Status({ invitation, game, me }: InvitationProps & { readonly me: string | undefined }) {
   const { id, host, guests, players, settings, state, table } = invitation;
-  const { isReady, stage, problem } = useMeeting(invitation);
+  const { isReady, stage, problem } = useMeeting(invitation, game);
   const item = useSignal("0");
   const offered = useOffered(game, settings.seats)?.map((each) => JSON.stringify(settingsOf(each)));
   const isPlayer = [host, ...guests].some((owner) => owner === me);

@@ -1,5 +1,6 @@
 import { useSignal } from "@preact/signals";
 import { useEffect, useRef } from "preact/hooks";
+import type { HostedGame } from "../../../../../protocol/api/hostedGames";
 import { ticketOf, type Invitation } from "../../../../../protocol/api/invitations";
 import { useSeeking } from "../useSeeking";
 import { readiness, sendAction } from "../../invitations/invite";
@@ -10,9 +11,9 @@ import { INPUT_EVENTS, isPresent } from "../../invitations/presence";
  * players are. The user is present while the page is visible and `isPresent` holds. No seat is taken, and so no wager is
  * at risk, at any other time.
  */
-export function useMeeting(invitation: Invitation) {
+export function useMeeting(invitation: Invitation, game: HostedGame) {
   const { id, state } = invitation;
-  const seeking = useSeeking();
+  const seeking = useSeeking(game);
   const isVisible = useSignal(!document.hidden);
   const activeAt = useRef(0);
   const hasStarted = useSignal(false);
@@ -49,7 +50,7 @@ export function useMeeting(invitation: Invitation) {
     if (seeking.isBusy || !wanted || ready === undefined || ready !== readiness.value) return;
     if (!isPresent(ready, activeAt.current, Date.now())) return;
     // The move clock starts as soon as the last seat is taken.
-    import("../table/TablePage").catch(() => undefined);
+    import("../TablePage").catch(() => undefined);
     const { player, item, settings } = ready;
     const onStart = (table: string): void => {
       hasStarted.value = true;

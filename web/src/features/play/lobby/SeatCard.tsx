@@ -2,7 +2,7 @@ import { useSignal, type Signal } from "@preact/signals";
 import { useEffect } from "preact/hooks";
 import { useLocation } from "preact-iso/router";
 import { firstIdOf, type HostedGame } from "../../../../../protocol/api/hostedGames";
-import type { TableSettings, WaitingPlayers } from "../../../../../protocol/api/lobby";
+import { needsInvitation, type TableSettings, type WaitingPlayers } from "../../../../../protocol/api/lobby";
 import { equipmentId } from "../../../../../protocol/game/assetId";
 import { isFast } from "../../../../../sdk/site/tableSettings";
 import { useAccountSummary } from "../../../account/accountSummary";
@@ -13,6 +13,7 @@ import { Failure, useAction } from "../../../chain/useAction";
 import { useWaiting, localize } from "../../../chain/games";
 import { useItems } from "../../../account/items";
 import { clockText, keyOf, wagerText, useOffered } from "../../../chain/tableSettings";
+import { Pills } from "../Pills";
 import { joinedGame, tournamentOf } from "../tournament";
 import { useSeeking } from "../useSeeking";
 import { Waiting } from "./Waiting";
@@ -26,12 +27,22 @@ export function SeatCard({ game }: { readonly game: HostedGame }) {
   const chosen = useSignal("");
   const item = useSignal("0");
   const offered = useOffered(game, Number(seats.value));
-  const seeking = useSeeking();
+  const seeking = useSeeking(game);
   const waiting = useWaiting(game.id);
   // Preload the table page, because the move clock starts as soon as the last seat is taken.
-  useEffect(() => void (seeking.stage && import("../table/TablePage").catch(() => undefined)), [seeking.stage]);
+  useEffect(() => void (seeking.stage && import("../TablePage").catch(() => undefined)), [seeking.stage]);
   const settings = offered?.find((each) => keyOf(each) === chosen.value) ?? offered?.[0];
   if (seeking.stage !== undefined) return <Waiting game={game} seeking={seeking} />;
+  if (game.manifest.live && !game.isListed) {
+    return (
+      <p class="note">
+        {t(
+          "This site referees only the real-time games that it has reviewed, so this game cannot be played online here.",
+        )}
+      </p>
+    );
+  }
+  const isByInvitation = settings !== undefined && needsInvitation(settings);
   const isBusy = seeking.isBusy || inviting.isBusy;
   const problem = seeking.problem ?? inviting.problem;
   const isReady = settings !== undefined && settings.gameId !== 0 && readyNetwork() !== undefined && !isBusy;
@@ -47,10 +58,10 @@ export function SeatCard({ game }: { readonly game: HostedGame }) {
   return (
     <>
       <div class="actions">
-        <button class="primary" disabled={!isReady} onClick={seek(false)}>
+        <button class={isByInvitation ? "" : "primary"} disabled={!isReady || isByInvitation} onClick={seek(false)}>
           {isBusy ? t("One moment…") : t("Play now")}
         </button>
-        <button disabled={!isReady} onClick={inviteFriend}>
+        <button class={isByInvitation ? "primary" : ""} disabled={!isReady} onClick={inviteFriend}>
           {t("Invite a friend")}
         </button>
       </div>
@@ -70,7 +81,7 @@ export function SeatCard({ game }: { readonly game: HostedGame }) {
       {/* Keep this above the error message, which can appear late and would shift it just as the user taps. */}
       <AddFunds wager={BigInt(settings?.stake ?? 0)} hasFailed={problem !== undefined} />
       <Failure problem={problem} />
-      <p class="muted clock-text">{settings && clockText(settings)}</p>
+      <p class="muted clock-text">{settings && clockText(settings, game)}</p>
       {!game.isListed && <p class="note">{t("This site has not reviewed this game, so wagers are disabled.")}</p>}
       <Starting />
     </>
@@ -117,30 +128,3 @@ export function Equip({ game, value }: { readonly game: HostedGame; readonly val
     </div>
   );
 }
-
-interface PillsProps {
-  readonly label: string;
-  readonly value: Signal<string>;
-  /** The option to show as selected. Defaults to the current value of `value`. */
-  readonly selected?: string | undefined;
-  readonly of: readonly (readonly [value: string, label: string])[];
-}
-
-const Pills = ({ label, value, selected = value.value, of }: PillsProps) => (
-  <div class="pills" role="radiogroup" aria-label={label}>
-    <small>{label}</small>
-    {of.map(([each, text]) => (
-      <label key={each}>
-        <input
-          type="radio"
-          name={label}
-          checked={each === selected}
-          onChange={() => {
-            value.value = each;
-          }}
-        />
-        <span key={text}>{text}</span>
-      </label>
-    ))}
-  </div>
-);

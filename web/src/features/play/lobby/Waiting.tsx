@@ -1,3 +1,4 @@
+import { useEffect } from "preact/hooks";
 import { BOT_LEVELS, botsOf, hasBots, type BotLevel } from "../../../../../protocol/api/bots";
 import type { HostedGame } from "../../../../../protocol/api/hostedGames";
 import { tablesOffered } from "../../../../../sdk/site/tableSettings";
@@ -20,7 +21,7 @@ export function Waiting({ game, seeking }: WaitingProps) {
     <>
       <h2 aria-live="polite">{joiningText(stage) ?? t("Looking for an opponent…")}</h2>
       <p class="muted">
-        {ticket && `${wagerText(ticket)} · ${clockText(ticket)} `}
+        {ticket && `${wagerText(ticket)} · ${clockText(ticket, game)} `}
         {ticket?.stake !== "0" && t("Keep this page open. You are not charged until all players have joined.")}
       </p>
       <Preload game={game} />
@@ -36,14 +37,21 @@ export function Waiting({ game, seeking }: WaitingProps) {
 
 const preloadBoard = async () => (await import("../board/LargeBoard")).PreloadBoard;
 
-/** Downloads the game's board in the background if it is large. */
-export const Preload = ({ game }: Pick<WaitingProps, "game">) => (
-  <Lazy isQuiet load={preloadBoard} props={{ cid: game.manifest.board.cid }} />
-);
+/**
+ * Downloads the game's board in the background if it is large. For a real-time game, whose matchmaking downloads the
+ * board itself, it loads the code of the match's page instead.
+ */
+export function Preload({ game: { manifest } }: Pick<WaitingProps, "game">) {
+  useEffect(() => void (manifest.live && import("../match/MatchTable").catch(() => undefined)), []);
+  return manifest.live ? null : <Lazy isQuiet load={preloadBoard} props={{ cid: manifest.board.cid }} />;
+}
 
 /** Returns the status of a ticket that is not just waiting for other players. */
-export const joiningText = (stage: Seeking["stage"]): string | undefined =>
-  stage === "sitting" ? t("All players found. Joining…") : stage === "offline" ? t("Reconnecting…") : undefined;
+export function joiningText(stage: Seeking["stage"]): string | undefined {
+  if (stage === "loading") return t("Loading the game…");
+  if (stage === "sitting") return t("All players found. Joining…");
+  return stage === "offline" ? t("Reconnecting…") : undefined;
+}
 
 function BotOffer({ game, seeking: { stage, ticket, switchTo } }: WaitingProps) {
   const [free] = tablesOffered(game, ticket?.seats ?? 0, { max: 0n, fast: 0n });

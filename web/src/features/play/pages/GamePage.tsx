@@ -11,6 +11,7 @@ import { Pending } from "../../../ui/parts";
 const overview = async () => (await import("./GameOverview")).GameOverview;
 const daily = async () => (await import("../daily/DailyPage")).DailyPage;
 const practice = async () => (await import("../practice/Practice")).Practice;
+const matchPractice = async () => (await import("../match/MatchPractice")).MatchPractice;
 
 /**
  * Page for a single game. With the `bot` parameter, it shows a full-screen game against a bot instead of the overview.
@@ -39,7 +40,12 @@ export function GamePage({ id }: { readonly id: string }) {
   return (
     <>
       <div hidden={isPractice}>{hasOverview.current && <Lazy load={overview} props={{ game, practicePath }} />}</div>
-      {isPractice && <Lazy load={practice} props={{ game, back, level: bot }} />}
+      {isPractice &&
+        (game.manifest.live ? (
+          <Lazy key="match" load={matchPractice} props={{ game, back }} />
+        ) : (
+          <Lazy load={practice} props={{ game, back, level: bot }} />
+        ))}
     </>
   );
 }

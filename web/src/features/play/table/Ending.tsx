@@ -33,11 +33,13 @@ interface EndingProps {
   readonly isProvisional?: boolean;
   /** True if the game ended while this page was open. */
   readonly isFresh?: boolean;
+  /** A reason to doubt the result. */
+  readonly warning?: string | undefined;
 }
 
 /** The result card of an online game, with the payout, the rating change, the quest progress and a rematch. */
 export function Ending(props: EndingProps) {
-  const { game, result, seat, isPaid, isProvisional, isFresh = false } = props;
+  const { game, result, seat, isPaid, isProvisional, isFresh = false, warning } = props;
   const rematch = (
     <div>
       {seat !== undefined && isPaid && <Rematch game={game} result={result} isFresh={isFresh} />}
@@ -48,7 +50,9 @@ export function Ending(props: EndingProps) {
   );
   return (
     <ResultCard rematch={rematch} shareUrl={`/table/${result.table}`}>
+      <Failure problem={warning} />
       <small>
+        {game.manifest.live && `${t("This site refereed the match.")} `}
         {isProvisional ? t("Provisional until it is on-chain. Keep this page open.") : t("This result is on-chain.")}
       </small>
       {result.stake !== "0" && <Payout {...props} />}
@@ -140,7 +144,7 @@ function Rematch({
   result: { table, seats, stake, moveSeconds },
   isFresh,
 }: Pick<EndingProps, "game" | "result" | "isFresh">) {
-  const seeking = useSeeking();
+  const seeking = useSeeking(game);
   const isArmed = useArmed();
   const isLate = useArmed(REMATCH_MS.max);
   const settings = useOffered(game, seats.length)?.find(

@@ -1,9 +1,11 @@
+import type { ComponentChildren } from "preact";
 import type { GameResult } from "../../../../../protocol/api/indexerApi";
 import { remembered } from "../../../account/remembered";
 import { useApi } from "../../../chain/queries";
 import { t } from "../../../ui/language";
 import { Skeleton } from "../../../ui/parts";
 import { useGame } from "../../../chain/games";
+import { signedSeat } from "../signedSeats";
 import { Ending } from "./Ending";
 import { onlineTable } from "./players";
 import { Stage } from "./Stage";
@@ -11,20 +13,27 @@ import { Stage } from "./Stage";
 /** Polling interval for a game result that has not been posted to layer 1 yet. */
 const POSTED_MS = 8_000;
 
-/**
- * Shows the result of a finished table, which remains available permanently.
- * @param name The table's name as returned by `tableName`, or its leaf index.
- */
-export function FinishedTable({ name }: { readonly name: string }) {
+interface FinishedTableProps {
+  /** The table's name as returned by `tableName`, or its leaf index. */
+  readonly name: string;
+  /** Rendered if the table has no result, in place of the general explanation. */
+  readonly children?: ComponentChildren;
+}
+
+/** Shows the result of a finished table, which remains available permanently. */
+export function FinishedTable({ name, children }: FinishedTableProps) {
   const { value, failure } = useApi<GameResult>(`/results/${name.includes("-") ? name : `${name}-0`}`, (found) =>
     found ? undefined : POSTED_MS,
   );
   if (value !== undefined) return <Result result={value} />;
   if (failure === undefined) return <Skeleton />;
+  if (children !== undefined) return <>{children}</>;
+  const { matchToken, stake } = signedSeat(name) ?? {};
   return (
     <section>
       <h1>{t("This game has ended.")}</h1>
       <p>{t("If it just ended, the result will appear here within a minute.")}</p>
+      {matchToken && stake !== "0" && <p>{t("If the match had no result, your wager has been refunded.")}</p>}
       <a class="button primary" href="/">
         {t("Choose a game")}
       </a>

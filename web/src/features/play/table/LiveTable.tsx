@@ -38,7 +38,7 @@ import { deadlineOf, secondsUntil } from "./format";
 /** How long a newly opened table ignores input. A tap during this time was probably meant for the previous screen. */
 const GREETING_MS = 1_200;
 
-interface LiveTableProps {
+export interface LiveTableProps {
   readonly game: GameWithRules;
   /** The game session as it was when the page opened. */
   readonly session: L2Session;
@@ -46,7 +46,8 @@ interface LiveTableProps {
   readonly playerAccount: PlayerAccount | undefined;
 }
 
-function resultOf(session: LiveTableProps["session"], shares: readonly number[]) {
+/** Returns the result of a session in the form that the indexer will report. */
+export function resultOf(session: LiveTableProps["session"], shares: readonly number[]) {
   const { opening, players, moveSeconds, stake, game } = session;
   return {
     table: tableName(session),
@@ -152,7 +153,7 @@ export function LiveTable({ game, session: first, playerAccount }: LiveTableProp
  * Returns the CID of the board to use for a table, and stores it so that it stays the same for the whole game. A table
  * with a wager uses the board that the site's operator has listed, if there is one.
  */
-function boardOf(session: L2Session, { manifest, listedBoard }: GameWithRules): string {
+export function boardOf(session: L2Session, { manifest, listedBoard }: GameWithRules): string {
   const table = tableName(session);
   const { moveSeconds } = session;
   const seat = signedSeat(table) ?? { table, stake: `${session.stake}`, moveSeconds };

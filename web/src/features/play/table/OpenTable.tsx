@@ -21,7 +21,8 @@ export function OpenTable({ index }: { readonly index: number }) {
     const session = await apiOf(server).session(index);
     return session && { session, game: await readGame(session.game.gameId) };
   });
-  return value === undefined ? (
+  // A real-time match has no turns to remind the player of.
+  return value === undefined || value.game.manifest.live ? (
     <Line href={`/table/${index}`} text={t("You have a game in progress at table {table}.", { table: index })} />
   ) : (
     <Turn {...value} />

@@ -42,9 +42,11 @@ function Card({ ended, rematch, shareUrl, children }: ResultCardProps & { readon
   return (
     <section class="ending" data-place={place} data-armed={isArmed} aria-label={t("Result")}>
       {isFresh && place === "won" && <Confetti />}
-      <button class="round" aria-label={t("Show the board")} onClick={ended.showBoard}>
-        <Glyph name="close" />
-      </button>
+      {ended.showBoard && (
+        <button class="round" aria-label={t("Show the board")} onClick={ended.showBoard}>
+          <Glyph name="close" />
+        </button>
+      )}
       <div class="result-facts" role="status">
         {place === "won" && <Trophy />}
         <h2 ref={heading} tabIndex={-1}>
@@ -56,15 +58,19 @@ function Card({ ended, rematch, shareUrl, children }: ResultCardProps & { readon
       <div class="result-actions">
         {rematch}
         <div>
-          <button onClick={ended.replay}>
-            <Glyph name="play" />
-            {t("Replay")}
-          </button>
+          {ended.replay && (
+            <button onClick={ended.replay}>
+              <Glyph name="play" />
+              {t("Replay")}
+            </button>
+          )}
           <Share path={shareUrl ?? `/play/${game.path}`} text={shareTextOf(ended)} />
-          <button onClick={ended.verify}>
-            <Glyph name="verify" />
-            {t("Verify")}
-          </button>
+          {ended.verify && (
+            <button onClick={ended.verify}>
+              <Glyph name="verify" />
+              {t("Verify")}
+            </button>
+          )}
         </div>
       </div>
     </section>

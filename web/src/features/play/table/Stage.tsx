@@ -7,6 +7,7 @@ import type { Play, Position } from "../../../../../sdk/board/host";
 import { localize } from "../../../chain/games";
 import { Icon } from "../../../ui/Icon";
 import { t } from "../../../ui/language";
+import type { BoardFeed } from "../board/boardFeed";
 import { BoardFrame, ThirdPartyNotice } from "../board/BoardFrame";
 import { FullScreenButton } from "../board/FullScreenButton";
 import { Glyph } from "../board/Glyph";
@@ -41,15 +42,18 @@ interface StageProps {
   readonly due?: readonly number[];
   /** CID of the board. Defaults to the board in the game's manifest. */
   readonly board?: string;
+  /** The table's position. In a real-time match, it supplies only the shares, because it is not a world. */
   readonly position: Position | undefined;
+  /** The worlds of a real-time match. Without it, a real-time game has no board. */
+  readonly feed?: BoardFeed | undefined;
   readonly play?: Play;
   /** Rendered over the board. */
   readonly cover?: ComponentChildren;
   /** The text below the player's own row, and the buttons next to it, while the game is running. */
   readonly status?: ComponentChildren;
   readonly actions?: ComponentChildren;
-  /** The source of the finished game's replay and verification. */
-  readonly record: GameRecord | undefined;
+  /** The source of the finished game's replay and verification. A real-time match has neither. */
+  readonly record?: GameRecord | undefined;
   /** A `ResultCard`. It is mounted once the game is over and the board's last animation has ended. */
   readonly result: ComponentChildren;
   /** Rendered below the player's own row. */
@@ -61,7 +65,9 @@ interface StageProps {
  * and the rows belong to the site, and the board's frame cannot cover them.
  */
 export function Stage(props: StageProps) {
-  const { game, players, seat, position, play, record } = props;
+  const { game, players, seat, position, play, record, feed } = props;
+  const isMatch = game.manifest.live === true;
+  const hasBoard = !isMatch || feed !== undefined;
   const { isShown, isFresh, scores, onSummary } = useEnding(position);
   const isFirstGame = useFirstGame(game, isFresh && isShown && seat !== undefined) && seat !== undefined;
   const loads = useSignal(0);
@@ -79,9 +85,11 @@ export function Stage(props: StageProps) {
       isFresh,
       names: players.map(({ name }) => name),
       shares: position.shares,
-      showBoard: () => show("board"),
-      replay: () => show("replay"),
-      verify: () => record !== undefined && showVerification(record, position),
+      ...(hasBoard && { showBoard: () => show("board") }),
+      ...(!isMatch && {
+        replay: () => show("replay"),
+        verify: () => record !== undefined && showVerification(record, position),
+      }),
     };
   const isCovered = Boolean(ended) && view.value === "result";
   return (
@@ -90,14 +98,16 @@ export function Stage(props: StageProps) {
       <Seats {...props} isOwn={false} />
       <div class="table-board">
         <div inert={isCovered}>
-          <BoardFrame
-            key={loads.value}
-            names={players.map(({ name }) => name)}
-            board={props.board ?? game.manifest.board.cid}
-            {...(replayed.value ?? { position: position && { ...position, isFirstGame } })}
-            onSummary={onSummary}
-            {...(play && { play })}
-          />
+          {hasBoard && (
+            <BoardFrame
+              key={loads.value}
+              names={players.map(({ name }) => name)}
+              board={props.board ?? game.manifest.board.cid}
+              {...(isMatch ? { feed, isFirstGame } : (replayed.value ?? { position, isFirstGame }))}
+              onSummary={onSummary}
+              {...(play && { play })}
+            />
+          )}
         </div>
         {props.cover}
         <EndedGameContext.Provider value={ended || undefined}>

@@ -37,7 +37,7 @@ export function onlineTable(
     ),
   }));
   const badge = pot === 0n ? t("Free") : t("Pot {amount}", { amount: money(pot) });
-  return { game, players, badge, back: backPath(game), clock: clockText(settings) };
+  return { game, players, badge, back: backPath(game), clock: clockText(settings, game) };
 }
 
 /** Fetches the ratings in the players' rows again. */

@@ -14,15 +14,16 @@ const notificationSwitch = async () => (await import("../../../account/Notificat
  * @param reload Callback that reloads the board.
  */
 export function showMenu({ manifest }: HostedGame, clock: string | undefined, reload: () => void): void {
+  const hasTurns = clock !== undefined && manifest.live !== true;
   showSheet(t("Rules"), (done) => (
     <>
       <RulesList manifest={manifest} />
       {clock && <p>{clock}</p>}
       <div class="actions">
-        {clock && remembered.value && <Lazy isQuiet load={notificationSwitch} props={{}} />}
+        {hasTurns && remembered.value && <Lazy isQuiet load={notificationSwitch} props={{}} />}
         <button onClick={() => [reload, done].forEach((step) => step())}>{t("Reload board")}</button>
       </div>
-      {clock && <p class="muted">{t("Anyone with this page’s link can watch.")}</p>}
+      {hasTurns && <p class="muted">{t("Anyone with this page’s link can watch.")}</p>}
       <BoardNotice />
     </>
   )).catch(() => undefined);

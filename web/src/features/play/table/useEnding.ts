@@ -20,9 +20,11 @@ export interface EndedGame {
   readonly scores: readonly number[] | undefined;
   /** True if the game ended while this page was open. */
   readonly isFresh: boolean;
-  showBoard(): void;
-  replay(): void;
-  verify(): void;
+  /** Absent if the page has no board, as after a real-time match that it did not play. */
+  readonly showBoard?: () => void;
+  /** Absent after a real-time match, whose inputs are not recorded. The same goes for `verify`. */
+  readonly replay?: () => void;
+  readonly verify?: () => void;
 }
 
 export const EndedGameContext = createContext<EndedGame | undefined>(undefined);

@@ -35,7 +35,7 @@ export function Seat({ spot, onEnd }: SeatProps) {
 
 function Waiting({ game, room }: { readonly game: HostedGame; readonly room: string }) {
   const [terms] = useOffered(game, Math.min(...game.manifest.tables.map(({ seats }) => seats))) ?? [];
-  const { seek, stage, problem, isBusy } = useSeeking();
+  const { seek, stage, problem, isBusy } = useSeeking(game);
   const sit = (): void => terms && seek({ ...terms, room });
   useEffect(sit, [terms === undefined]);
   return (

@@ -1,26 +1,29 @@
 import { useSignal } from "@preact/signals";
 import type { ComponentChildren } from "preact";
 import { useEffect, useRef } from "preact/hooks";
-import type { GameWithRules } from "../../../../../protocol/api/hostedGames";
-import { tableName } from "../../../../../protocol/layer2/tableName";
-import type { L2Session } from "../../../../../sdk/layer2/sequencerApi";
-import { playsAt, seatOf, type PlayerAccount } from "../../../../../sdk/site/playerAccount";
-import { PostedApi } from "../../../../../sdk/site/postedApi";
-import { ServerError } from "../../../../../sdk/site/server";
-import { apiOf } from "../../../../../sdk/site/siteL2";
-import { knownPlayer, playOnHere, player } from "../../../account/player";
-import { readyNetwork, requireNetwork, server } from "../../../chain/networkState";
-import { NoSuchPage } from "../../../ui/NoSuchPage";
-import { formatError } from "../../../chain/errorMessages";
-import { t } from "../../../ui/language";
-import { ActionForm } from "../../../chain/useAction";
-import { readGame } from "../../../chain/games";
-import { signedSeat } from "../signedSeats";
-import { FinishedTable } from "./FinishedTable";
-import { LiveTable } from "./LiveTable";
-import { lockSeat, type SeatLock } from "./seatLock";
+import type { GameWithRules } from "../../../../protocol/api/hostedGames";
+import { tableName } from "../../../../protocol/layer2/tableName";
+import type { L2Session } from "../../../../sdk/layer2/sequencerApi";
+import { playsAt, seatOf, type PlayerAccount } from "../../../../sdk/site/playerAccount";
+import { PostedApi } from "../../../../sdk/site/postedApi";
+import { ServerError } from "../../../../sdk/site/server";
+import { apiOf } from "../../../../sdk/site/siteL2";
+import { knownPlayer, playOnHere, player } from "../../account/player";
+import { readyNetwork, requireNetwork, server } from "../../chain/networkState";
+import { Lazy } from "../../ui/Lazy";
+import { NoSuchPage } from "../../ui/NoSuchPage";
+import { formatError } from "../../chain/errorMessages";
+import { t } from "../../ui/language";
+import { ActionForm } from "../../chain/useAction";
+import { readGame } from "../../chain/games";
+import { signedSeat } from "./signedSeats";
+import { FinishedTable } from "./table/FinishedTable";
+import { LiveTable } from "./table/LiveTable";
+import { lockSeat, type SeatLock } from "./table/seatLock";
 
 const LOOK_AGAIN_MS = 3_000;
+
+const matchTable = async () => (await import("./match/MatchTable")).MatchTable;
 
 interface Found {
   readonly game: GameWithRules;
@@ -59,7 +62,7 @@ function AtTable({ name }: { readonly name: string }) {
     case "loading":
       return <p class="muted">{t("Loading the table…")}</p>;
     case "live":
-      return <LiveTable {...scene} />;
+      return scene.game.manifest.live ? <Lazy load={matchTable} props={scene} /> : <LiveTable {...scene} />;
     case "over":
       return <FinishedTable name={name} />;
     case "elsewhere":
@@ -120,6 +123,11 @@ async function sceneOf(name: string): Promise<Scene> {
     if (error.code !== "UNKNOWN" && error.code !== "SAMPLES_ONLY") throw error;
   });
   if (game === undefined || session.game.asset !== 0) return { kind: "foreign" };
+  // Only the browser with the match token can play a real-time match. Taking the seat from it would only stop it from
+  // posting the verdict.
+  if (game.manifest.live && signedSeat(tableName(session))?.matchToken === undefined) {
+    return { kind: "live", game, session, playerAccount: undefined };
+  }
   const found = await seatedIn(game, session, isTold ? undefined : posted);
   if (found.kind === "live" && found.playerAccount !== undefined) return found;
   // Also check the posted batches if the sequencer does not report a seat that this browser signed for.
