@@ -12,7 +12,7 @@ import {
 import { BigIntEvm } from "./engine/bigIntEvm";
 import type { RulesEvm } from "./engine/rulesEvm";
 import { WasmEvm, type WebAssemblyApi } from "./engine/wasmEvm";
-import { playInput, startInput, stateInput, startWithItemsInput } from "./gameInput";
+import { IS_LIVE_INPUT, playInput, startInput, stateInput, startWithItemsInput } from "./gameInput";
 import type { GasMeter, Rules } from "./rules";
 
 const MAX_WORD = (1n << 256n) - 1n;
@@ -64,6 +64,10 @@ export class EvmRules<Code = Uint8Array> implements Rules {
   async outcome(state: Uint8Array, players: bigint, meter?: GasMeter): Promise<Outcome | undefined> {
     if (!isState(state) || !isPlayerCount(players)) return undefined;
     return readOutcome(this.callRules(stateInput("outcome", state), meter), players);
+  }
+
+  async isLive(): Promise<boolean> {
+    return readTurn(this.callRules(IS_LIVE_INPUT)) === 1n;
   }
 
   /** Returns the score of a single-player game. The rules must implement `IGameScore`. */

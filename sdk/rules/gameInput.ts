@@ -19,6 +19,9 @@ const SELECTORS = {
   score: selector("score(bytes)"),
 };
 
+/** The call to `ILiveGame.isLive`, which has no arguments. */
+export const IS_LIVE_INPUT = selector("isLive()");
+
 /**
  * Encodes a call to `IGame.start` in the same way as `abi.encodeCall`. The encoding is written by hand, because a
  * general ABI encoder takes as long as executing a whole move of a small game.

@@ -38,6 +38,8 @@ export interface Rules {
    * @param players The number of players. The rules must return exactly one share for each.
    */
   outcome(state: Uint8Array, players: bigint, meter?: GasMeter): Promise<Outcome | undefined>;
+  /** Returns true if the rules declare a real-time game with `ILiveGame.isLive`. Its table's state is not a position. */
+  isLive(): Promise<boolean>;
 }
 
 /** The value that `Rules.turn` returns if more than one player may move. It equals `type(uint256).max`. */

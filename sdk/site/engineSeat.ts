@@ -25,7 +25,7 @@ type Request = Readonly<Record<string, unknown>>;
 
 /**
  * Plays one table at a time on behalf of a local game engine, which may disconnect and reconnect. It implements the
- * table protocol, extended with the `findMatch` and `resign` requests.
+ * table protocol, extended with the `findMatch` and `resign` requests. It does not play real-time games.
  */
 export class EngineSeat {
   private host: BoardHost | undefined;
@@ -37,6 +37,7 @@ export class EngineSeat {
   /** Resumes the player's running table in this game, if the session key has one. */
   async resume(): Promise<void> {
     const { player, game } = this.options;
+    if (game.manifest.live === true) return;
     const running = (await tablesOf(player)).find((each) => each.game.gameId === BigInt(game.id));
     if (running !== undefined) await this.sit(running);
   }
@@ -72,6 +73,7 @@ export class EngineSeat {
    */
   private async findMatch({ stake = "0", seats, moveSeconds, room }: Request): Promise<string | undefined> {
     const { server, network, game, player, signal } = this.options;
+    if (game.manifest.live === true) return "NOT_OFFERED";
     if (
       this.matchmaking !== undefined ||
       this.table?.view.phase === "playing" ||

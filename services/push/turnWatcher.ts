@@ -102,7 +102,8 @@ export class TurnWatcher {
     const { store, rulesOf, notify, clock } = this.deps;
     if (session?.phase === "waiting") return;
     const rules = session && (await rulesOf(session.game.gameId));
-    if (session === undefined || rules === undefined) {
+    // A real-time match has no turns. Its table only waits for the referee's verdict, which anyone may post.
+    if (session === undefined || rules === undefined || (await rules.isLive())) {
       this.topics.delete(`table:${index}`);
       return store.unwatch(index);
     }

@@ -6,8 +6,9 @@ import { compile } from "../artifacts";
 import { parseAccount } from "../parseValues";
 import { TaskError } from "../taskError";
 import { requireAdmitted } from "./purity";
-import { parseCallGas } from "./callGas";
+import { parseCallGas, requireLiveGas } from "./callGas";
 import { MAX_CALL_GAS, MIN_CALL_GAS } from "../../protocol/game/gameCall";
+import { LIVE_CALL_GAS } from "../../protocol/game/live";
 import { rulesOfCode } from "../../sdk/rules/ruleBook";
 import { playTrials } from "../../sdk/rules/trialGames";
 
@@ -39,6 +40,18 @@ async function codeOf(hre: HardhatRuntimeEnvironment, args: CheckArgs): Promise<
   return getBytes(deployedBytecode);
 }
 
+/** Checks the gas limit of a real-time game, whose matches cannot be tried as moves. Returns the size of its code. */
+function checkLiveGame(code: Uint8Array, args: CheckArgs): number {
+  const callGas = args.callGas === undefined ? LIVE_CALL_GAS : parseCallGas(args.callGas);
+  requireLiveGas(callGas);
+  if (args.quiet !== true) {
+    console.log(`${args.rules} is admitted: ${code.length} bytes of pure code`);
+    console.log(`It is a real-time game, so register it with --call-gas ${callGas}.`);
+    console.log("This task plays no trial matches. `cos-gamenet check` plays them in a project made with the SDK.");
+  }
+  return code.length;
+}
+
 task("game:check", "Checks whether the registry would accept a game's rules contract, and plays trial games with it")
   .addParam("rules", "Rules contract: the name of a compiled contract, or the address of a deployed one")
   .addOptionalParam("callGas", "Gas limit for each call to the rules (default: twice what the trial games need)")
@@ -47,7 +60,9 @@ task("game:check", "Checks whether the registry would accept a game's rules cont
   .setAction(async (args: CheckArgs, hre): Promise<number> => {
     const code = await codeOf(hre, args);
     requireAdmitted(args.rules, code);
-    const { gas: needed, fault, summary } = await playTrials(await rulesOfCode(hexlify(code)));
+    const rules = await rulesOfCode(hexlify(code));
+    if (await rules.isLive()) return checkLiveGame(code, args);
+    const { gas: needed, fault, summary } = await playTrials(rules);
     if (fault !== undefined) throw new TaskError(`${args.rules} ${fault}`);
     const suggested = Math.min(MAX_CALL_GAS, Math.max(MIN_CALL_GAS, 2 * needed));
     const callGas = args.callGas === undefined ? suggested : parseCallGas(args.callGas);

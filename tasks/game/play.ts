@@ -14,6 +14,7 @@ import { submit, eventIn } from "../transactions/submit";
 import { runOf } from "../taskRun";
 import type { Board, Position } from "./board";
 import { boardOf } from "./boards";
+import { rejectLiveGame } from "./liveGame";
 import { openGames } from "./openGames";
 import { playInTerminal, turnOf, formatTurn, rulesAt, type Seat, type SeatView } from "./terminal";
 
@@ -123,6 +124,7 @@ async function open(session: Session, games: GameContracts, gameId: bigint, args
     .map((entry) => session.account("invite", entry.trim()));
   const invited = await Promise.all(invitations);
   await withExplainedErrors(session, () => registry.rulesForNew(gameId));
+  await rejectLiveGame(session, (await registry.gameOf(gameId)).rules, `--game ${gameId}`);
   const to = await engine.getAddress();
   const terms = { setup: args.setup, players, token: token.address, stake, moveSeconds, lifeSeconds, invited };
   const data = engine.interface.encodeFunctionData("createGame", [gameId, terms]);

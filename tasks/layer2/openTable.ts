@@ -10,6 +10,7 @@ import { PROTECTED_MOVE_SECONDS } from "../../protocol/layer2/transition/turns";
 import type { L2Account } from "../../sdk/layer2/l2Account";
 import { NO_ITEM, type GameTerms, type ItemId } from "../../sdk/layer2/terms";
 import { formatTime } from "../explain";
+import { rejectLiveGame } from "../game/liveGame";
 import { parseNumber } from "../parseValues";
 import type { Session } from "../session";
 import { TaskError } from "../taskError";
@@ -47,6 +48,7 @@ export async function openTable(
     throw new TaskError(`--game ${gameId} is not listed on layer 2 in ${args.asset}. List it with layer2:list-game.`);
   }
   if (game.retired !== 0) throw new TaskError(`--game ${gameId} is retired and accepts no new wagers.`);
+  await rejectLiveGame(session, game.rules, `--game ${gameId}`);
   const stake = parsePayable(asset, "stake", args.stake);
   const { index: balance } = await openBalance(account, asset, stake);
   const { moveSeconds, lifeSeconds } = parseTimes(args);
@@ -77,7 +79,9 @@ export async function openTable(
   const { index } = (await onLayer2(() => account.openSession(balance, terms))).session;
   session.say(`  Opened session ${index}. Other players join from their own accounts with:`);
   const fast = moveSeconds < PROTECTED_MOVE_SECONDS ? " --fast" : "";
-  session.say(`  npx hardhat layer2:play --network ${session.network} --session ${index} --stake ${args.stake}${fast}`);
+  const setup = args.setup === "0x" ? "" : ` --setup ${args.setup}`;
+  const options = `--stake ${args.stake}${setup}${fast}`;
+  session.say(`  npx hardhat layer2:play --network ${session.network} --session ${index} ${options}`);
   return index;
 }
 

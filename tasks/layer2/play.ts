@@ -6,6 +6,7 @@ import type { L2Account } from "../../sdk/layer2/l2Account";
 import type { L2Session } from "../../sdk/layer2/sequencerApi";
 import type { Board, Position } from "../game/board";
 import { boardOf } from "../game/boards";
+import { rejectLiveGame } from "../game/liveGame";
 import { playInTerminal, turnOf, formatTurn, rulesAt, type Seat, type SeatView } from "../game/terminal";
 import { formatTime } from "../explain";
 import { parseAccount } from "../parseValues";
@@ -69,7 +70,7 @@ withSpending(withCommonParams(task("layer2:play", "Plays a game on layer 2, wher
   .addOptionalParam("validFor", "Seconds for which the transaction to join stays valid", "600")
   .addFlag("allowItems", "Allow the other players to use an item, even if you do not pass --item")
   .addOptionalParam("life", "Maximum game duration, in seconds (default: 100 times --move-time)")
-  .addOptionalParam("setup", "Game-specific options, in hex", "0x")
+  .addOptionalParam("setup", "Game-specific options, in hex. To join a session, they must match the session's", "0x")
   .addOptionalParam("item", "ID of one of your items to use in the session that you open or join")
   .addOptionalParam("move", "Make this one move and exit")
   .addFlag("sign", "Sign the move without sending it, so that anyone can submit it with layer2:force")
@@ -172,11 +173,18 @@ class L2Player implements Seat<L2Table> {
   async join(args: PlayArgs): Promise<void> {
     const { phase, seat } = await this.table();
     if (phase !== "waiting" || seat !== undefined) return;
-    const { stake, game, guests, moveSeconds, startBy } = this.last;
+    const { stake, game, guests, moveSeconds, startBy, state: setup } = this.last;
+    await rejectLiveGame(this.session, game.rules, `--session ${this.index}`);
     if (parsePayable(this.asset, "stake", args.stake) !== stake) {
       throw new TaskError(
         `--stake ${args.stake}: the wager in this session is ${this.asset.show(stake)} each. Pass that amount ` +
           "as --stake to join.",
+      );
+    }
+    if (args.setup.toLowerCase() !== setup) {
+      throw new TaskError(
+        `--setup ${args.setup}: this session has the setup ${setup}, which its opener chose. If you agree to play ` +
+          "with it, pass it as --setup to join.",
       );
     }
     const { owner = "" } = (await onLayer2(() => this.layer2.sequencer.account(this.account.index))) ?? {};
@@ -192,7 +200,7 @@ class L2Player implements Seat<L2Table> {
         `at any time until ${formatTime(startBy)}`,
     );
     const validUntil = await timeAfter(this.session, "valid-for", args.validFor);
-    await onLayer2(() => this.account.joinSession(this.last, balance, validUntil, item, this.last.state));
+    await onLayer2(() => this.account.joinSession(this.last, balance, validUntil, item, args.setup));
   }
 
   async leave(): Promise<void> {

@@ -274,6 +274,11 @@ export const TARGETS: readonly Target[] = [
     tests: tests("game", "GameQuests layer2Quests"),
   },
   {
+    sources: ["game/LiveGame.sol"],
+    contracts: { LiveGameMock: "mocks/LiveGameMock.sol" },
+    tests: tests("game", "LiveGame"),
+  },
+  {
     sources: [
       "game/StateChannels.sol",
       "token/Payouts.sol",

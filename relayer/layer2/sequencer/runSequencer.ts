@@ -74,7 +74,7 @@ const AGE_BEHIND_MS = 15_000;
 /** Assembles a sequencer. Reads the contract's constants first, and retries until `signal` aborts. */
 export async function assembleSequencer(deps: SequencerRunDeps, signal: AbortSignal): Promise<RunningSequencer> {
   const { chainId, rollup, config, reader, txManager, blobProver, store, clock, emit, runner } = deps;
-  const { crypto, view, queue } = runner.readers;
+  const { crypto, view, queue, codes } = runner.readers;
   const rules = runner.readers.rules.ofSequencer;
   const domain = await domainOf(deps, signal);
   const { digests } = domain;
@@ -87,6 +87,7 @@ export async function assembleSequencer(deps: SequencerRunDeps, signal: AbortSig
     crypto,
     digests,
     rules,
+    codes,
     clock,
     emit,
     logs: await logStoreOf(deps),

@@ -6,8 +6,9 @@ import { eitherSignal, orAborted } from "../../../runtime/async/abort";
 import { Notifier } from "../../../runtime/async/notifier";
 import { isRetriable } from "../../../runtime/errors";
 import { repeat } from "../../../runtime/async/loop";
+import type { RulesSource } from "../../../sdk/rules/rulesExecutor";
 import { SourceLimit } from "./quotas/source";
-import { admitSeat } from "./intake/tablePolicy";
+import { admitSeat, checkLiveTable } from "./intake/tablePolicy";
 import { Shares } from "./quotas/shares";
 import type { Priority } from "./batches/workBudget";
 import { RebaseNeeded } from "./batches/batcher";
@@ -56,6 +57,8 @@ export interface SequencerDeps extends RecoveryDeps {
   readonly logs: LogStore;
   readonly recovery: SignatureRecovery;
   readonly stakes: StakeSource;
+  /** Loads games' rules for the table policy. Execution calls them through `rules`. */
+  readonly codes: RulesSource;
   /** Whether to post batches to L1. If false, batches are only sealed. */
   readonly send: boolean;
   /** The follower in the same process, which provides the proofs for withdrawals. */
@@ -566,6 +569,7 @@ export class Sequencer {
     const { hash, signed, applicant } = candidate;
     const { transaction } = signed;
     const leaf = (index: number): Leaf | undefined => leafOf(engine, index);
+    const liveRejection = await checkLiveTable({ leaf }, transaction, this.deps.codes);
     for (;;) {
       const { header } = engine.open as NonNullable<Engine["open"]>;
       const leavesLeft = recovered.batcher.budget.allowance(engine, priority);
@@ -573,7 +577,9 @@ export class Sequencer {
       const isHeld =
         transaction.kind === "SessionTimeout" && !this.allowsTimeout(recovered, transaction.session, header);
       const state = { leaf, clock: header.time, reservations };
-      const seat = isHeld ? rejected("WRONG_TIME") : admitSeat(state, transaction, applicant, this.options);
+      const seat = isHeld
+        ? rejected("WRONG_TIME")
+        : (liveRejection ?? admitSeat(state, transaction, applicant, this.options));
       if (seat !== undefined && "code" in seat) {
         candidate.charge({ gas: 0, work: workOfTransaction(transaction.kind) }, false);
         return { hash, rejected: seat };

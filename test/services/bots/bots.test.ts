@@ -3,7 +3,7 @@ import { join } from "node:path";
 import { expect } from "chai";
 import { getBytes } from "ethers";
 import { freePort } from "../../../devnet/nodes/nodes";
-import { BOTS_PATH, botsOf } from "../../../protocol/api/bots";
+import { BOTS_PATH, botsOf, hasBots } from "../../../protocol/api/bots";
 import { handOverBackoffMs } from "../../../runtime/duties";
 import type { Clock } from "../../../runtime/ports";
 import { openEngine } from "../../../runtime/sql/openEngine";
@@ -97,6 +97,11 @@ function marker({ api }: Scene, player: Pick<PlayerAccount, "account">, table: S
 }
 
 describe("Bots service", () => {
+  it("plays the turn-based samples, but no real-time sample", () => {
+    const sample = { id: 1, path: "sample", isListed: true };
+    expect([{}, { live: true }].map((manifest) => hasBots({ ...sample, manifest }))).to.deep.equal([true, false]);
+  });
+
   it(
     "finishes a game even if the service is restarted in the middle of it [BOTS-5]",
     withBots(async ({ server, player: enter, bots, restart }, scene) => {

@@ -23,6 +23,7 @@ import { sendNotification, type Holder, type Notification } from "../../../servi
 import { PUSH_LIMITS, PushStore, type PushTables } from "../../../services/push/pushStore";
 import { NOTIFY_DELAY_MS, TurnWatcher } from "../../../services/push/turnWatcher";
 import { InvitationStore, type InvitationTables } from "../../../services/web/invitations/invitationStore";
+import { mockLiveCode } from "../../support/live/liveTables";
 import { PushDevice } from "../../support/pushDevice";
 import { startPostgres, type LocalPostgres } from "../../support/store/postgres";
 import { temporaryFolder } from "../../support/temporaryFolder";
@@ -528,6 +529,19 @@ for (const kind of ["SQLite", "PostgreSQL"]) {
         const message = { kind: "move", id: "7-a", hasExtraTime: true };
         expect(notified[1]).to.deep.include({ owner: BOB, message, seconds: 30_000 });
         expect(notified[1]?.occasion).not.to.equal(notified[0]?.occasion);
+      });
+
+      it("sends nothing for a real-time table, and stops watching it", async () => {
+        const live = await rulesOfCode(await mockLiveCode());
+        const state = await live.startWithItems(new Uint8Array(32), [0n, 0n]);
+        const session = { ...((await sessionAfter([])) as L2Session), state: hexlify(state ?? "0x") };
+        const api = { session: async () => session };
+        const notify = (each: Notification) => notified.push(each);
+        turns = new TurnWatcher({ store, api, clock, log, rulesOf: async () => live, notify });
+        await turns.reload();
+        turns.changed(["table:7"]);
+        expect(await stepAfter(NOTIFY_DELAY_MS)).to.deep.equal([]);
+        expect(await store.watched(10)).to.deep.equal([]);
       });
 
       it("watches a table only if the account in one of its seats has a subscription", async () => {

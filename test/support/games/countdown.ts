@@ -16,6 +16,10 @@ export class CountdownRules implements Rules {
     return undefined;
   }
 
+  async isLive(): Promise<boolean> {
+    return false;
+  }
+
   async play(state: Uint8Array, player: bigint, move: Uint8Array): Promise<Uint8Array | undefined> {
     const [heap, turn, players] = [...state] as [number, number, number];
     const taken = move[0] ?? 0;

@@ -3,6 +3,7 @@ import { ethers } from "hardhat";
 import {
   IGame__factory,
   LiarsDice__factory,
+  LiveGameMock__factory,
   RockPaperScissors__factory,
   TicTacToe__factory,
   type IGame,
@@ -12,10 +13,11 @@ const FACTORIES = {
   TicTacToe: TicTacToe__factory,
   RockPaperScissors: RockPaperScissors__factory,
   LiarsDice: LiarsDice__factory,
+  LiveGameMock: LiveGameMock__factory,
 };
 
 /**
- * Deploys a sample game from the normal build, even in a coverage run. Use it for rules that are registered or run
+ * Deploys a game from the normal build, even in a coverage run. Use it for rules that are registered or run
  * outside the chain. Coverage counters make calls, so instrumented rules are not pure.
  * @param signer Deploys the game on its own chain. The default is the first account of the in-process chain.
  */

@@ -11,7 +11,9 @@ import {
   type TransactionDigests,
 } from "../../../protocol/layer2/transactions/transactions";
 import { createLedgerCrypto } from "../../../relayer/layer2/signatures/ledgerCrypto";
+import { SdkError } from "../../../sdk/errors";
 import type { GasMeter } from "../../../sdk/rules/rules";
+import { RulesBookExecutor, type RulesSource } from "../../../sdk/rules/rulesExecutor";
 import { KnownSigners } from "../../../relayer/layer2/signatures/knownSigners";
 import type { SealedBatch } from "../../../relayer/layer2/sequencer/execution/engine";
 import type { SequencerEvent } from "../../../relayer/layer2/sequencer/sequencerEvents";
@@ -253,6 +255,8 @@ export interface StartOptions extends Partial<SequencerOptions> {
   readonly follower?: { readonly isFailing: boolean };
   readonly stakes?: StakeSource;
   readonly callRules?: (call: RulesCall, meter: GasMeter) => RulesResult | Promise<RulesResult>;
+  /** Provides real bytecode for the rules, which then runs instead of `callRules`. */
+  readonly codes?: RulesSource;
   readonly states?: StateSource;
   readonly clock?: Clock;
   /** The digests of a deployed rollup. By default, transactions are signed for `DOMAIN`. */
@@ -292,6 +296,7 @@ export async function launch(chain: MemoryChain, directory: string, options: Sta
     send = true,
     stakes = NO_STAKES,
     callRules = () => undefined,
+    codes,
     states,
     clock = systemClock,
     ...rest
@@ -312,7 +317,8 @@ export async function launch(chain: MemoryChain, directory: string, options: Sta
           return items.map(({ digest, signature }) => native.recover(digest, signature));
         },
       },
-      rules: { execute: async (call, meter) => callRules(call, meter) },
+      rules: codes ? new RulesBookExecutor(codes) : { execute: async (call, meter) => callRules(call, meter) },
+      codes: codes ?? { rulesAt: () => Promise.reject(new SdkError("RULES_MISSING")) },
       stakes,
       queue: chain,
       chain,

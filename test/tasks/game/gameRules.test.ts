@@ -2,6 +2,7 @@ import { setCode } from "@nomicfoundation/hardhat-network-helpers";
 import { expect } from "chai";
 import { concat, dataLength, toBeHex } from "ethers";
 import hre, { ethers } from "hardhat";
+import { LIVE_CALL_GAS } from "../../../protocol/game/live";
 import { opcodeName } from "../../../protocol/game/opcodes";
 import { isAdmitted } from "../../../protocol/game/purity";
 import { likelyCause, metadataOffset } from "../../../protocol/game/purityCause";
@@ -28,6 +29,13 @@ describe("game:check [gas]", () => {
     const minGas = Math.ceil(1.5 * gas);
     await withGas(minGas);
     expect(await errorMessageOf(withGas(minGas - 1))).to.contain(`${gas}`);
+  });
+
+  it("rejects a --call-gas limit below LIVE_CALL_GAS for a real-time game", async () => {
+    const args = { rules: "LiveGameMock", noCompile: true, quiet: true };
+    await hre.run("game:check", args);
+    const tooLow = hre.run("game:check", { ...args, callGas: `${LIVE_CALL_GAS - 1}` });
+    expect(await errorMessageOf(tooLow)).to.contain(`${LIVE_CALL_GAS}`);
   });
 
   it("rejects rules that accept a move after the game has ended, and accepts the sample games", async () => {

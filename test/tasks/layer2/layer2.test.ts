@@ -3,12 +3,17 @@ import { join } from "node:path";
 import { expect } from "chai";
 import { ethers } from "hardhat";
 import { impersonateAccount, setBalance, time } from "@nomicfoundation/hardhat-network-helpers";
-import { Wallet, ZeroAddress, parseEther, type Signer } from "ethers";
+import { Wallet, ZeroAddress, hexlify, parseEther, type Signer } from "ethers";
 import type { Rollup, RollupVault } from "../../../typechain-types";
+import { LIVE_CALL_GAS, LIVE_TABLE } from "../../../protocol/game/live";
 import { LOAN_TYPES, type Loan } from "../../../protocol/layer2/loan";
 import type { SdkError } from "../../../sdk/errors";
+import { L2Account } from "../../../sdk/layer2/l2Account";
 import { l2Domain } from "../../../sdk/layer2/l2Domain";
+import { walletSigner } from "../../../sdk/layer2/l2Signer";
 import { SequencerApi, type LeafEvidence, type L2Holder, type Receipt } from "../../../sdk/layer2/sequencerApi";
+import { Lock } from "../../../sdk/live/lock";
+import type { RegisteredGame } from "../../../tasks/game/register";
 import type { Deposit } from "../../../tasks/layer2/deposit";
 import type { DepositCap } from "../../../tasks/layer2/depositCap";
 import type { L2Table } from "../../../tasks/layer2/play";
@@ -576,6 +581,54 @@ describe("layer2:* tasks", () => {
       expect(await ask("layer2:reopen-game", DAVE, game)).to.have.length(1);
       await shows(0);
       expect(await rejected("layer2:reopen-game", DAVE, game)).to.contain("nothing to reopen");
+    });
+  });
+
+  describe("layer2:play and game:play with a table's setup", () => {
+    const register = async (contract: string, callGas: number): Promise<string> => {
+      const args = { contract, callGas: `${callGas}`, from: ALICE, noCompile: true };
+      const { gameId } = await run<RegisteredGame>(fixture.file, "game:register", args);
+      await ask("layer2:list-game", ALICE, { game: `${gameId}` });
+      await until("the game is listed", async () => (await api.games()).some((each) => each.gameId === gameId));
+      return `${gameId}`;
+    };
+
+    before(async () => {
+      for (const from of [ALICE, BOB]) await ask("layer2:deposit", from, { amount: "1" });
+    });
+
+    it("joins a session that has a setup only if the player passes the same --setup", async () => {
+      const game = await register("RockPaperScissors", 30_000);
+      const { session } = await ask<L2Table>("layer2:play", ALICE, { game, setup: "0x01" });
+      expect(await rejected("layer2:play", BOB, { session: `${session}` })).to.contain("0x01");
+      const joined = await ask<L2Table>("layer2:play", BOB, { session: `${session}`, setup: "0x01" });
+      expect(joined.phase).to.equal("playing");
+    });
+
+    it("pays no wager at a real-time table, even if the player passes the opener's lock as --setup", async () => {
+      expect(await errorMessageOf(register("LiveGameMock", LIVE_CALL_GAS - 1))).to.contain(`${LIVE_CALL_GAS}`);
+      const game = await register("LiveGameMock", LIVE_CALL_GAS);
+      const { setup } = new Lock(2);
+      const { index, balances } = await holderOf(ALICE);
+      const venue = { chainId: 31_337n, rollup: await rollup.getAddress() };
+      const attacker = new L2Account(api, index, await walletSigner(accounts[Number(ALICE)] as Signer, venue));
+      const { session } = await attacker.openSession(balances.find(({ asset }) => asset === 0)!.index, {
+        ...LIVE_TABLE,
+        game: (await api.games()).find(({ gameId }) => `${gameId}` === game)!,
+        stake: parseEther("0.01"),
+        players: 2,
+        setup,
+        startBy: (await client.time()) + 600n,
+      });
+
+      const before = await balanceOf(BOB);
+      const terms = { stake: "0.01", setup: hexlify(setup) };
+      const table = { ...terms, session: `${session.index}`, fast: true };
+      expect(await rejected("layer2:play", BOB, table)).to.contain("real-time");
+      expect(await rejected("layer2:play", BOB, { ...terms, game })).to.contain("real-time");
+      const onLayer1 = run(fixture.file, "game:play", { ...terms, from: BOB, game });
+      expect(await errorMessageOf(onLayer1)).to.contain("real-time");
+      expect(await balanceOf(BOB)).to.equal(before);
     });
   });
 });

@@ -1,8 +1,12 @@
-import type { SessionLeaf } from "../../../../protocol/layer2/ledger/leaves";
+import { LOCK_BYTES } from "../../../../protocol/game/live";
+import { bytesToHex } from "../../../../protocol/hex";
+import { WAITING, type SessionLeaf } from "../../../../protocol/layer2/ledger/leaves";
 import type { Leaves } from "../../../../protocol/layer2/transactions/leafContext";
 import type { Transaction } from "../../../../protocol/layer2/transactions/transactions";
 import { MIN_MOVE_SECONDS } from "../../../../protocol/layer2/transition/seats";
 import { PROTECTED_MOVE_SECONDS } from "../../../../protocol/layer2/transition/turns";
+import { SdkError } from "../../../../sdk/errors";
+import type { RulesSource } from "../../../../sdk/rules/rulesExecutor";
 import {
   MAX_WAIT_SECONDS,
   type Applicant,
@@ -11,6 +15,9 @@ import {
   type TableSettings,
 } from "../quotas/reservations";
 import { rejected, type RejectedTransaction } from "../rejections";
+
+/** The gas limit of a call to `isLive`, which returns a constant. No quota pays for the call, so the limit is low. */
+const IS_LIVE_GAS = 2_000;
 
 /** The wagers that a sequencer accepts. */
 interface WagerPolicy {
@@ -28,6 +35,41 @@ export function tableOf(
   if (transaction.kind === "SessionOpen") return transaction;
   const session = "session" in transaction ? leaves.leaf(transaction.session) : undefined;
   return session?.kind === "Session" ? session : undefined;
+}
+
+/**
+ * Rejects a transaction that opens or joins a real-time table with turns of an hour or more. Such a table would escape
+ * the limit on wagers at fast tables, although the maker of its lock decides who wins. Only the rules of a table that
+ * has such turns and a setup of a lock's length are called.
+ */
+export async function checkLiveTable(
+  leaves: Leaves,
+  transaction: Transaction,
+  source: RulesSource,
+): Promise<RejectedTransaction | undefined> {
+  const table = unstartedTableOf(leaves, transaction);
+  if (table?.setup.length !== LOCK_BYTES || table.moveSeconds < PROTECTED_MOVE_SECONDS) return undefined;
+  const game = leaves.leaf(table.game);
+  if (game?.kind !== "Game") return undefined;
+  const rules = await source.rulesAt(bytesToHex(game.rules), IS_LIVE_GAS).catch(ignoreUnusableCode);
+  if ((await rules?.isLive()) !== true) return undefined;
+  return {
+    code: "WRONG_TERMS",
+    message: "A real-time table must allow less than an hour per move. Find a match through the site's lobby.",
+  };
+}
+
+function unstartedTableOf(leaves: Leaves, transaction: Transaction) {
+  if (transaction.kind === "SessionOpen") return transaction;
+  const session = transaction.kind === "SessionJoin" ? leaves.leaf(transaction.session) : undefined;
+  if (session?.kind !== "Session" || session.phase !== WAITING) return undefined;
+  return { game: session.game, moveSeconds: session.moveSeconds, setup: session.state };
+}
+
+/** Rules whose code is missing or impure cannot start a game, so execution deals with them. */
+function ignoreUnusableCode(error: unknown): undefined {
+  if (error instanceof SdkError && ["RULES_MISSING", "RULES_IMPURE"].includes(error.code)) return undefined;
+  throw error;
 }
 
 /**
