@@ -5,6 +5,7 @@ import { callGasProblem, describeCallGas, missingFunctions, rejectionReason } fr
 import { isSinglePlayer } from "../../protocol/api/hostedGames";
 import { CommandError } from "./commandError";
 import { MAX_CALL_GAS, MIN_CALL_GAS, isCallGas } from "../../protocol/game/gameCall";
+import { playTrialMatches } from "../live/trialMatches";
 import { rulesOfCode } from "../rules/ruleBook";
 import { TEST_GAME_ID, testRules } from "../rules/testRules";
 import { playTrials } from "../rules/trialGames";
@@ -21,13 +22,15 @@ interface Artifact {
 interface GameTables {
   readonly tables: readonly { readonly seats: number }[];
   readonly items: readonly { readonly number: number }[];
+  readonly live?: boolean | undefined;
 }
 
 /**
  * Checks compiled rules and returns a report of their size and gas use. Throws CommandError if the game registry would
- * reject them, if they accept a move after a trial game has ended, or if their `callGas` is too low.
+ * reject them, if they fail a trial game, or if their `callGas` is too low.
+ * @param manifest The game's manifest, if it is known. The rules must then also support its tables.
  */
-export async function checkRules(path: string): Promise<string> {
+export async function checkRules(path: string, manifest?: GameTables): Promise<string> {
   const { abi, code, callGas } = readRules(path);
   const missing = abi === undefined ? [] : missingFunctions(abi);
   if (missing.length > 0) {
@@ -42,8 +45,15 @@ export async function checkRules(path: string): Promise<string> {
   const bytes = getBytes(code);
   const reason = rejectionReason(bytes);
   if (reason !== undefined) throw new CommandError(`The game registry would reject ${path}: ${reason}`);
-  const { gas, fault, summary } = await playTrials(await rulesOfCode(code));
+  const rules = await rulesOfCode(code);
+  const isLive = await rules.isLive();
+  if (manifest !== undefined) requireSameKind(isLive, manifest);
+  const sizes = manifest?.tables.map(({ seats }) => seats);
+  const { gas, fault, summary } = isLive
+    ? await playTrialMatches({ abi, deployedBytecode: code }, sizes)
+    : await playTrials(rules);
   if (fault !== undefined) throw new CommandError(`${path} ${fault}`);
+  if (manifest !== undefined && !isLive) await checkTables(path, manifest);
   const admitted = `${path} passed the rules check: ${bytes.length} bytes of pure code\n${summary}`;
   if (callGas === undefined) return admitted;
   if (!isCallGas(callGas)) {
@@ -56,6 +66,15 @@ export async function checkRules(path: string): Promise<string> {
   return `${admitted}\n${describeCallGas(callGas)}`;
 }
 
+function requireSameKind(isLive: boolean, { live = false }: GameTables): void {
+  if (live === isLive) return;
+  throw new CommandError(
+    live
+      ? 'game.json has "live": true, but the rules do not inherit LiveGame. Remove the field, or change the rules.'
+      : 'The rules inherit LiveGame, so they make a real-time game. Add "live": true to game.json.',
+  );
+}
+
 function requireEnoughGas(path: string, callGas: number, measuredGas: number): void {
   const problem = callGasProblem(callGas, measuredGas);
   if (problem !== undefined) {
@@ -64,7 +83,7 @@ function requireEnoughGas(path: string, callGas: number, measuredGas: number): v
 }
 
 /**
- * Checks that compiled rules can start every table size of a game, without items and with each of its items.
+ * Checks that compiled rules can start every table size of a turn-based game, without items and with each of its items.
  * @throws `CommandError` with the reason if they cannot, or if their `callGas` leaves too little margin.
  */
 export async function checkTables(path: string, { tables, items }: GameTables): Promise<void> {

@@ -1,8 +1,8 @@
 #!/usr/bin/env node
-import { realpathSync } from "node:fs";
-import { dirname } from "node:path";
+import { existsSync, realpathSync } from "node:fs";
+import { dirname, resolve } from "node:path";
 import { createInterface } from "node:readline";
-import { Command, InvalidArgumentError } from "commander";
+import { Command, InvalidArgumentError, Option } from "commander";
 import { ZeroAddress, getAddress, isAddress } from "ethers";
 import { SdkError } from "../errors";
 import { printable } from "../printable";
@@ -10,10 +10,10 @@ import { ServerError } from "../site/server";
 import { bridge } from "./bridge";
 import { checkRules } from "./checkRules";
 import { CommandError } from "./commandError";
-import { createGame } from "./createGame";
+import { createGame, type TemplateOptions } from "./createGame";
 import { dev } from "./dev";
 import { earnings } from "./earnings";
-import { readGameFile } from "./packGame";
+import { GAME_FILE, packGame, readGameFile } from "./packGame";
 import { publish } from "./publish";
 import { publishedVersions } from "./published";
 import { stockShop } from "./stockShop";
@@ -98,10 +98,9 @@ const withGame = (options: GameOptions, work: (studio: Studio, gameId: number) =
 program
   .command("create <folder>")
   .description("create a game project in a new folder, by default a turn-based game for two players")
-  .option("--single-player", "create a real-time game for one player, with a daily leaderboard")
-  .action((folder: string, { singlePlayer }: { readonly singlePlayer?: true }) =>
-    say(createGame(dirname(INSTALLED), folder, singlePlayer)),
-  );
+  .option("--single-player", "create a game for one player, with a daily leaderboard")
+  .addOption(new Option("--real-time", "create a real-time game for two to four players").conflicts("singlePlayer"))
+  .action((folder: string, options: TemplateOptions) => say(createGame(dirname(INSTALLED), folder, options)));
 program
   .command("dev")
   .description("preview the game locally with all seats side by side, reloading when a file changes")
@@ -113,7 +112,10 @@ program
     "check that the game registry would accept compiled rules, and measure their gas use (takes a Hardhat " +
       "or Foundry artifact, or a file with hex bytecode)",
   )
-  .action(async (path: string) => say(await checkRules(path)));
+  .action(async (path: string) => {
+    const isOfThisGame = existsSync(GAME_FILE) && resolve(readGameFile(HERE).contract) === resolve(path);
+    say(await checkRules(path, isOfThisGame ? (await packGame(HERE)).manifest : undefined));
+  });
 onChain(
   "publish",
   "deploy and register the game in this folder, list it on layer 2 and upload its files (safe to rerun)",

@@ -1,15 +1,21 @@
 import { existsSync, mkdirSync, readFileSync, readdirSync, statSync, writeFileSync } from "node:fs";
 import { basename, dirname, join, resolve } from "node:path";
+import { LIVE_CALL_GAS } from "../../protocol/game/live";
 import { CommandError } from "./commandError";
 import { TEMPLATE_CONTRACT, TEMPLATE_NAME } from "./gameTemplate";
+
+/** Selects a template whose files replace their counterparts in the turn-based one. */
+export interface TemplateOptions {
+  readonly singlePlayer?: true;
+  readonly realTime?: true;
+}
 
 /**
  * Creates a game project from the template, in a folder that does not exist yet. Returns instructions for the next
  * steps.
  * @param installed The folder of the installed package, which contains the templates.
- * @param isSinglePlayer If true, the files of the single-player template replace their turn-based counterparts.
  */
-export function createGame(installed: string, folder: string, isSinglePlayer = false): string {
+export function createGame(installed: string, folder: string, { singlePlayer, realTime }: TemplateOptions): string {
   const name = basename(resolve(folder));
   if (!/^[a-z][a-z0-9]*(-[a-z0-9]+)*$/.test(name)) {
     throw new CommandError(
@@ -24,7 +30,12 @@ export function createGame(installed: string, folder: string, isSinglePlayer = f
   const rename = (text: string): string => text.replaceAll(TEMPLATE_NAME, name).replaceAll(TEMPLATE_CONTRACT, contract);
 
   copyTemplate(join(installed, "template"), folder, rename);
-  if (isSinglePlayer) copyTemplate(join(installed, "singlePlayerTemplate"), folder, rename);
+  if (singlePlayer) copyTemplate(join(installed, "singlePlayerTemplate"), folder, rename);
+  if (realTime) {
+    copyTemplate(join(installed, "realTimeTemplate"), folder, rename);
+    const script = join(folder, "scripts/compile.ts");
+    writeFileSync(script, readFileSync(script, "utf8").replace(/(?<=CALL_GAS = )\w+/, `${LIVE_CALL_GAS}`));
+  }
   takeFrom(tarballOf(installed), join(folder, "package.json"));
   return `Created ${folder}. Next steps:\n\n  cd ${folder}\n  npm install\n  npm start`;
 }

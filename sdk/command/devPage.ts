@@ -6,33 +6,11 @@ import type { Position } from "../board/host";
 import { LocalTable } from "../board/localTable";
 import type { EvmRules } from "../rules/evmRules";
 import { TEST_GAME_ID, explainedRules } from "../rules/testRules";
+import { add, menu, type Preview } from "./devControls";
 import type { DevGame } from "./devGame";
 
 const STYLE = `:root { color-scheme: light dark; font-family: system-ui } form, main { display: flex; flex-wrap: wrap; gap: 1rem }
   iframe { display: block; width: 358px; height: 440px; margin-top: 0.5rem; border: 1px solid; border-radius: 1rem }`;
-
-const query = new URLSearchParams(location.search);
-
-function add<Tag extends keyof HTMLElementTagNameMap>(
-  parent: Element,
-  tag: Tag,
-  textContent = "",
-): HTMLElementTagNameMap[Tag] {
-  return parent.appendChild(Object.assign(document.createElement(tag), { textContent }));
-}
-
-/** Adds a drop-down menu whose selection is stored in the query string, and returns the selected value. */
-function menu(parent: Element, name: string, options: readonly (readonly [value: unknown, label: string])[]): string {
-  const select = Object.assign(add(add(parent, "label", `${name} `), "select"), { name });
-  for (const [value, label] of options) {
-    select.add(new Option(label, `${value}`, false, query.get(name) === `${value}`));
-  }
-  select.onchange = () => {
-    query.set(name, select.value);
-    location.search = `${query}`;
-  };
-  return select.value;
-}
 
 async function describe(rules: Pick<EvmRules, "score">, { state, seats, shares }: Position): Promise<string> {
   if (shares === null) return `State ${state}`;
@@ -50,10 +28,6 @@ async function show(): Promise<void> {
   const failure = add(document.body, "p");
   const main = add(document.body, "main");
   failure.role = "alert";
-  const rules = await explainedRules(compiled, ({ message }) => {
-    failure.textContent = message;
-    return undefined;
-  });
   const seats = Number(
     menu(
       form,
@@ -67,6 +41,15 @@ async function show(): Promise<void> {
     ["en", ...Object.keys(manifest.translations)].map((tag) => [tag, tag]),
   );
   Object.assign(add(form, "button", "New game"), { type: "button", onclick: () => location.reload() });
+  const preview = { manifest, compiled, seats, language, form, status, failure, main };
+  return manifest.live ? (await import("./devLive")).previewMatch(preview) : previewTable(preview);
+}
+
+async function previewTable({ manifest, compiled, seats, language, status, failure, main }: Preview): Promise<void> {
+  const rules = await explainedRules(compiled, ({ message }) => {
+    failure.textContent = message;
+    return undefined;
+  });
   const items: bigint[] = [];
   // Create one board for each seat, and a last one for a spectator.
   const boards = Array.from({ length: seats + 1 }, (_, seat) => {

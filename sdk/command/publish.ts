@@ -11,7 +11,7 @@ import type { SdkError } from "../errors";
 import { uploadFiles } from "../files/uploadFiles";
 import { ASSET, RollupClient } from "../layer2/rollupClient";
 import { apiOf } from "../site/siteL2";
-import { checkRules, checkTables, readRules } from "./checkRules";
+import { checkRules, readRules } from "./checkRules";
 import { CommandError } from "./commandError";
 import { GAME_FILE, packGame, type PackedGame } from "./packGame";
 import { publishedVersions, requireDeveloper, requireIndexed, saveVersions, versionsAt } from "./published";
@@ -85,12 +85,11 @@ export async function publish(studio: Studio, folder: string, confirm: Confirm =
 /** Reads the compiled rules. Throws CommandError unless they pass the check and can start every table size. */
 async function rulesOf(folder: string, { source, manifest }: PackedGame): Promise<Rules> {
   const path = join(folder, source.contract);
-  await checkRules(path);
+  await checkRules(path, manifest);
   const { code, callGas } = readRules(path);
   if (callGas === undefined) {
     throw new CommandError(`${path} has no callGas field. Set it to the gas limit for each call to the rules.`);
   }
-  await checkTables(path, manifest);
   return { code, callGas, rakeBps: source.rakeBps };
 }
 

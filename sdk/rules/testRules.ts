@@ -42,7 +42,7 @@ export class RulesFailure extends Error {
 
 /** `Rules` whose methods throw a `RulesFailure` instead of resolving to `undefined`. */
 export type TestRules = {
-  readonly [Name in keyof Rules]: (
+  readonly [Name in Exclude<keyof Rules, "isLive">]: (
     ...args: Parameters<Rules[Name]>
   ) => Promise<NonNullable<Awaited<ReturnType<Rules[Name]>>>>;
 } & {
@@ -81,18 +81,6 @@ export async function explainedRules<Failed>(compiled: CompiledRules, onFailure:
   const code = getBytes(withGameId(compiled.deployedBytecode, TEST_GAME_ID));
   const evm = await createRulesEvm();
   requirePure(code, {});
-  const explain = (name: keyof TestRules, data: Uint8Array): Explanation => {
-    const { kind, output } = evm.run(code, data, callGas);
-    if (kind === "reverted") return explainRevert(abi, output);
-    if (kind === "returned") return explainResult(name, output);
-    const again = evm.run(code, data, AMPLE_GAS);
-    return [
-      "OUT_OF_GAS",
-      again.kind === "failed"
-        ? `fails even with ${AMPLE_GAS} gas. Look for an endless loop or an invalid instruction`
-        : `needs ${again.gasUsed} gas, but callGas is ${callGas}`,
-    ];
-  };
   const explained =
     <Args extends unknown[], Result>(
       name: keyof TestRules,
@@ -108,7 +96,8 @@ export async function explainedRules<Failed>(compiled: CompiledRules, onFailure:
       };
       const result = await method.apply(new EvmRules(recording, code, callGas, MAX_MOVE_BYTES), args);
       if (result !== undefined) return result;
-      const [reason, text] = calldata === undefined ? OUT_OF_RANGE : explain(name, calldata);
+      const [reason, text] =
+        calldata === undefined ? OUT_OF_RANGE : explainCall({ evm, code, abi, gas: callGas }, name, calldata);
       return onFailure(new RulesFailure(reason, `${name} ${text}.`));
     };
   const { start, startWithItems, play, turn, expire, outcome, score } = EvmRules.prototype;
@@ -123,6 +112,28 @@ export async function explainedRules<Failed>(compiled: CompiledRules, onFailure:
   };
 }
 
+/** Compiled rules in an EVM, and the gas limit of their calls. */
+interface LoadedRules {
+  readonly evm: RulesEvm;
+  readonly code: Uint8Array;
+  readonly abi: InterfaceAbi;
+  readonly gas: number;
+}
+
+/** Repeats a call of the function `name` that had no valid result, and explains why. */
+export function explainCall({ evm, code, abi, gas }: LoadedRules, name: string, data: Uint8Array): Explanation {
+  const { kind, output } = evm.run(code, data, gas);
+  if (kind === "reverted") return explainRevert(abi, output);
+  if (kind === "returned") return explainResult(name, output);
+  const again = evm.run(code, data, AMPLE_GAS);
+  return [
+    "OUT_OF_GAS",
+    again.kind === "failed"
+      ? `fails even with ${AMPLE_GAS} gas. Look for an endless loop or an invalid instruction`
+      : `needs ${again.gasUsed} gas, but its gas limit is ${gas}`,
+  ];
+}
+
 function explainRevert(abi: InterfaceAbi, data: Uint8Array): Explanation {
   if (data.length === 0) return ["REVERTED", "reverted without a reason, or the contract has no such function"];
   const { revert, reason } = new Interface(abi).makeError(data, { to: null, data: "0x00000000" });
@@ -133,9 +144,9 @@ function explainRevert(abi: InterfaceAbi, data: Uint8Array): Explanation {
   ];
 }
 
-function explainResult(name: keyof TestRules, output: Uint8Array): Explanation {
+function explainResult(name: string, output: Uint8Array): Explanation {
   if (name === "turn" || name === "score") return ["MALFORMED_RESULT", "must return one uint256"];
-  if (name === "outcome") {
+  if (name === "outcome" || name === "standing") {
     return ["MALFORMED_RESULT", "must return one share per player, which add up to 10000 once the game is over"];
   }
   // An ABI-encoded state starts with two words: its offset and its length.

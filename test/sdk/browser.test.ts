@@ -17,7 +17,7 @@ const NODE_ONLY: ReadonlySet<string> = new Set([
 const NODE_ENTRY = "exports/node.ts";
 
 /** Folders that no page imports: the source of the WebAssembly, the command, and the projects that it writes. */
-const OTHERS = /^(rules\/engine\/assembly|command|template|singlePlayerTemplate)\//;
+const OTHERS = /^(rules\/engine\/assembly|command|template|singlePlayerTemplate|realTimeTemplate)\//;
 
 function sources(): string[] {
   const files = readdirSync(SDK, { recursive: true, encoding: "utf8" }).map((file) => file.replaceAll(sep, "/"));

@@ -41,6 +41,7 @@ const EXCEPTIONS: Readonly<Record<string, CodeSettings>> = {
   "contracts/mocks/LiveGameMock.sol": GAME_SETTINGS,
   "contracts/mocks/PuppetGameMock.sol": GAME_SETTINGS,
   "contracts/mocks/ScriptedGameMock.sol": GAME_SETTINGS,
+  "contracts/mocks/SoundLiveGameMock.sol": GAME_SETTINGS,
 };
 
 /** Returns the compiler settings for a source file, given its source name, such as `contracts/qsc/QSC.sol`. */

@@ -19,6 +19,8 @@ const DESTINATION = resolve(process.argv[2] ?? join(ROOT, ".data/sdk"));
 const OUT = mkdtempSync(join(tmpdir(), "sdk-"));
 const COMMAND = join(ROOT, "sdk/command/cosGamenet.ts");
 const DEV_PAGE = join(ROOT, "sdk/command/devPage.ts");
+/** The parts of the command that only real-time games need. They are separate modules, so that their size is known. */
+const LIVE_TOOLS = ["sdk/live/trialMatches.ts", "sdk/command/devLive.ts"].map((path) => join(ROOT, path));
 /** The Solidity files that a game's rules contract imports. */
 const CONTRACTS = [
   "game/IGame.sol",
@@ -37,6 +39,7 @@ const INCLUDED: ReadonlyMap<string, string> = new Map([
   ["sdk/README.md", "README.md"],
   ["sdk/template", "template"],
   ["sdk/singlePlayerTemplate", "singlePlayerTemplate"],
+  ["sdk/realTimeTemplate", "realTimeTemplate"],
   ["sdk/godot", "godot"],
   ...CONTRACTS.map((name) => [`contracts/${name}`, `contracts/${name}`] as const),
   ...readdirSync(join(ROOT, GUIDES))
@@ -82,7 +85,7 @@ interface Manifest {
 
 async function main(): Promise<void> {
   const entries = readdirSync(ENTRIES).map((file) => join(ENTRIES, file));
-  const imported = await compile([...entries, COMMAND, DEV_PAGE]);
+  const imported = await compile([...entries, COMMAND, DEV_PAGE, ...LIVE_TOOLS]);
   declare(entries);
   for (const [from, to] of INCLUDED) {
     cpSync(join(ROOT, from), join(OUT, to), { recursive: true });
@@ -264,7 +267,7 @@ function manifest(names: readonly string[], imported: ReadonlySet<string>): obje
       "./contracts/*": "./contracts/*",
       "./package.json": "./package.json",
     },
-    files: ["dist", "types", "contracts", "template", "singlePlayerTemplate", "godot", "guides"],
+    files: ["dist", "types", "contracts", "template", "singlePlayerTemplate", "realTimeTemplate", "godot", "guides"],
     sideEffects: false,
     dependencies: needed(root.dependencies),
     optionalDependencies: needed(root.optionalDependencies),
