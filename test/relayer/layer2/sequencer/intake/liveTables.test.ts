@@ -58,6 +58,15 @@ describe("Sequencer: real-time tables", () => {
       expect(balances()).to.deep.equal([FUNDS, FUNDS]);
     });
 
+    it("still refunds that table after its deadline if the sequencer restarts from its log during the match", async () => {
+      const session = await scene.table(0, 1, termsOf());
+      await scene.stop();
+      await scene.start();
+      await scene.pass(LIVE_TABLE.moveSeconds + 20);
+      await ended(session);
+      expect(balances()).to.deep.equal([FUNDS, FUNDS]);
+    });
+
     it("rejects forged verdicts with RULES_REJECTED, and pays the referee's although no player settles the table", async () => {
       const session = await scene.table(0, 1, termsOf());
       const verdict = lock.verdict([10_000n, 0n]);
