@@ -64,7 +64,8 @@ const GUIDES_AND_CONCEPTS: Item[] = [
   group("Specification", [
     ...pagesIn(
       "specification",
-      "messaging bridges validators token-and-staking deployment games state-channels rollup-state rollup-settlement sequencer relayer",
+      "messaging bridges validators token-and-staking deployment games real-time state-channels rollup-state " +
+        "rollup-settlement sequencer relayer",
     ),
     group("Services", pagesIn("specification/services")),
     group("Optional applications", pagesIn("specification/apps")),
