@@ -32,8 +32,9 @@ export function clockText(
   settings: Pick<TableSettings, "moveSeconds"> & { readonly stake: string | bigint },
   { manifest }: HostedGame,
 ): string {
-  if (manifest.live)
+  if (manifest.live) {
     return BigInt(settings.stake) === 0n ? t("A real-time match, refereed by this site.") : matchWarning();
+  }
   if (!isFast(settings)) return t("Protected: 1 hour per move. The game server cannot take your wager.");
   return BigInt(settings.stake) === 0n
     ? t("1 minute per move.")

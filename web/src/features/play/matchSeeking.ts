@@ -28,8 +28,9 @@ export async function loadAndFindMatch(seeking: MatchSeeking): Promise<FoundMatc
   const board = (ticket.stake === "0" ? undefined : game.listedBoard) ?? game.manifest.board.cid;
   const [hasBoard] = await Promise.all([loadBoard(board, signal), matchRulesOf(game)]);
   if (signal.aborted) return undefined;
-  if (!hasBoard)
+  if (!hasBoard) {
     throw new UserFacingError("NO_BOARD", t("The game failed to load. Check your connection and try again."));
+  }
 
   const found = await findMatch(seeking);
   opened?.close();
