@@ -26,6 +26,7 @@ export const COMMANDS = {
     "catch-up": [...PLAIN, "tools/bench/catchUp.ts"],
     indexer: [...PLAIN, "tools/bench/indexer.ts"],
     tables: [...PLAIN, "tools/bench/tables.ts"],
+    live: [...PLAIN, "tools/bench/live.ts"],
     visitors: [...PLAIN, "tools/bench/visitors.ts"],
     attack: [...PLAIN, "tools/bench/attack.ts"],
     idle: [...PLAIN, "tools/bench/idle.ts"],

@@ -4,6 +4,7 @@ import type { Wallet } from "ethers";
 import { stringify } from "yaml";
 import type { ListedToken } from "../../protocol/api/onchainConfig";
 import { writeAirdropFile } from "../../protocol/token/airdropList";
+import { FINISH_MS } from "../../runtime/lifecycle";
 import { ask, type SiteReport } from "../../services/supervisor/supervise";
 import { LOCAL } from "../differences";
 import { LOCAL_AIRDROP } from "../economy";
@@ -44,6 +45,8 @@ export interface LocalSite {
   pids(): Promise<Readonly<Record<string, number>>>;
   /** Kills a service, and prevents the supervisor from restarting it until `meanwhile` has finished. */
   without(service: string, meanwhile: () => Promise<void>): Promise<void>;
+  /** Sends SIGTERM, as a service manager does. Resolves when the site has finished its matches and has exited. */
+  terminate(): Promise<void>;
   stop(): Promise<void>;
 }
 
@@ -131,6 +134,10 @@ export async function startLocalSite(
     listening,
     ready,
     stop: () => supervisor.stop(),
+    terminate() {
+      supervisor.signal("SIGTERM");
+      return until("the end of the site", async () => !supervisor.isRunning(), FINISH_MS);
+    },
     config: supervisor.config,
     sequencer: `http://127.0.0.1:${options.sitePort}`,
     live: `http://127.0.0.1:${live}`,

@@ -1,21 +1,18 @@
-import { fork, type ChildProcess } from "node:child_process";
+import type { ChildProcess } from "node:child_process";
 import { once } from "node:events";
 import { resolve } from "node:path";
 import { setTimeout as delay } from "node:timers/promises";
-import { buildSync } from "esbuild";
-import { Wallet, parseEther } from "ethers";
+import { Wallet } from "ethers";
 import { buildArtifacts } from "../../deploy/contracts";
 import type { DeploymentParameters } from "../../deploy/parameters";
-import { ACCOUNTS } from "../../devnet/network";
 import { until } from "../../devnet/site/passTime";
 import { startPlayground, type Playground } from "../../devnet/site/playground";
 import { useFastKeccak } from "../../runtime/fastKeccak";
 import { lowerPriority } from "../../runtime/lowerPriority";
-import { ASSET, RollupClient } from "../../sdk/layer2/rollupClient";
 import { SequencerApi } from "../../sdk/layer2/sequencerApi";
 import { loadSiteConfig } from "../../services/supervisor/siteConfig";
 import { readArguments } from "../arguments";
-import { NATIVE_PACKAGES } from "../build/nativePackages";
+import { forkPlayers, fund } from "./playersProcess";
 import { busyMillis, cpuMillisOf, residentMegabytes } from "./processTree";
 import { record, recorded } from "./record";
 import { GAME_TRANSACTIONS } from "./tables/game";
@@ -38,9 +35,6 @@ const BATCH_AGE_MS = 15_000;
 const EXECUTED_MS = 6_000;
 /** The idle CPU time is that of the quietest of several samples, so that no late work is subtracted as idle time. */
 const IDLE = { samples: 3, ms: 3_000 };
-
-/** A pause for garbage collection in the players' process would count as latency, so it gets a large heap. */
-const PLAYERS_FLAGS = ["--min-semi-space-size=32", "--max-semi-space-size=32", "--initial-old-space-size=1024"];
 
 /** The elapsed time of a phase and the CPU time that it used, in milliseconds. */
 interface Usage {
@@ -179,30 +173,6 @@ async function measureSite(benchmark: Benchmark, api: SequencerApi, funded: Prom
   return { cost, yardstick, figures };
 }
 
-/** Deposits funds for an owner, and waits until they have arrived on layer 2. */
-async function fund({ network: { home } }: Playground, api: SequencerApi, address: string): Promise<void> {
-  const { rollup, vault } = home.deployment.rollup!;
-  const venue = { chainId: BigInt(home.node.chainId), rollup: `${rollup.target}`, vault: `${vault.target}` };
-  const client = new RollupClient(venue, home.provider);
-  await client.deposit(home.account(ACCOUNTS.alice), ASSET.BNB, parseEther("1"), address);
-  await until("the deposit", async () => (await api.accountsOf(address)).length > 0);
-}
-
-/** Bundles the players' program, which then needs far less CPU time than under `tsx`. Returns the script's path. */
-function bundlePlayers(): string {
-  const outfile = resolve(__dirname, "../../dist/bench/players.js");
-  const entryPoints = [resolve(__dirname, "tables/players.ts")];
-  buildSync({
-    entryPoints,
-    outfile,
-    bundle: true,
-    platform: "node",
-    external: [...NATIVE_PACKAGES],
-    logLevel: "error",
-  });
-  return outfile;
-}
-
 /** Gives the rollup room for `tables`, so that a run is limited by the machine and not by the players' quota. */
 function withRoomFor(tables: number, parameters: DeploymentParameters): DeploymentParameters {
   const { rollup } = parameters;
@@ -234,7 +204,7 @@ async function runSite(tables: number, sdkTables: number) {
     const { address, privateKey: funderKey } = Wallet.createRandom();
     const funded = fund(local, api, address);
     const options: PlayersOptions = { url, sequencer, tables, sdkTables, tokenSecretFile, funderKey };
-    const players = fork(bundlePlayers(), [JSON.stringify(options)], { execArgv: PLAYERS_FLAGS });
+    const players = forkPlayers("tables", options);
     const failed = once(players, "exit").then(() => Promise.reject(new Error("the players' process has failed")));
     // The chain runs in its node and in this process. It stands for other machines, so moves do not wait for it.
     for (const pid of [local.network.home.node.pid, process.pid]) lowerPriority(pid);

@@ -1,0 +1,59 @@
+import { WebSocket } from "ws";
+import type { SocketLike } from "../../../sdk/transport/webSocketTransport";
+
+/** How often the messages that have arrived are delivered. One timer for all sockets saves CPU time. */
+const DELIVERY_MS = 4;
+
+/** The quality of a simulated connection, in each direction. */
+export interface Distance {
+  readonly delayMs: number;
+  /** The most that a message takes longer than `delayMs`. */
+  readonly jitterMs: number;
+}
+
+/** A socket with a simulated delay. `terminate` breaks the connection, and loses the messages that are on their way. */
+export type DistantSocket = SocketLike & Pick<WebSocket, "terminate">;
+
+/** The messages on their way in one direction, oldest first. As with TCP, none overtakes an earlier one. */
+type Pipe = { readonly arrivesAt: number; readonly deliver: () => void }[];
+
+/** Delays the messages of real WebSockets in both directions. */
+export class DistantSockets {
+  private readonly busyPipes = new Set<Pipe>();
+
+  constructor() {
+    setInterval(() => this.deliverArrived(), DELIVERY_MS).unref();
+  }
+
+  wrap(socket: WebSocket, { delayMs, jitterMs }: Distance): DistantSocket {
+    const up: Pipe = [];
+    const down: Pipe = [];
+    const carry = (pipe: Pipe, deliver: () => void): void => {
+      pipe.push({ arrivesAt: performance.now() + delayMs + Math.random() * jitterMs, deliver });
+      this.busyPipes.add(pipe);
+    };
+    return {
+      get readyState() {
+        return socket.readyState;
+      },
+      send: (message) => carry(up, () => socket.readyState === WebSocket.OPEN && socket.send(message)),
+      close: () => carry(up, () => socket.close()),
+      terminate() {
+        up.length = 0;
+        down.length = 0;
+        socket.terminate();
+      },
+      addEventListener(type: keyof WebSocket.WebSocketEventMap, listener: (event: { data: unknown }) => void) {
+        socket.addEventListener(type, (event) => carry(down, () => listener(event as WebSocket.MessageEvent)));
+      },
+    };
+  }
+
+  private deliverArrived(): void {
+    const now = performance.now();
+    for (const pipe of this.busyPipes) {
+      while ((pipe[0]?.arrivesAt ?? Infinity) <= now) pipe.shift()?.deliver();
+      if (pipe.length === 0) this.busyPipes.delete(pipe);
+    }
+  }
+}
