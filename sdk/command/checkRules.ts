@@ -66,7 +66,8 @@ export async function checkRules(path: string, manifest?: GameTables): Promise<s
   return `${admitted}\n${describeCallGas(callGas)}`;
 }
 
-function requireSameKind(isLive: boolean, { live = false }: GameTables): void {
+/** @throws `CommandError` unless the rules and the manifest agree on whether the game is real-time. */
+export function requireSameKind(isLive: boolean, { live = false }: GameTables): void {
   if (live === isLive) return;
   throw new CommandError(
     live

@@ -7,7 +7,8 @@ import { join } from "node:path";
 import { promisify } from "node:util";
 import { boardHeaders } from "../../protocol/game/tableProtocol";
 import { Mutex } from "../mutex";
-import { readRules } from "./checkRules";
+import { rulesOfCode } from "../rules/ruleBook";
+import { readRules, requireSameKind } from "./checkRules";
 import { CommandError } from "./commandError";
 import type { DevGame } from "./devGame";
 import { bundle, packGame } from "./packGame";
@@ -44,6 +45,7 @@ export async function dev(
       isUncompiled = false;
       const { source, manifest, files } = await packGame(folder);
       const { abi, code, callGas } = readRules(join(folder, source.contract));
+      requireSameKind(await (await rulesOfCode(code)).isLive(), manifest);
       game = { manifest, compiled: { abi, callGas, deployedBytecode: code } };
       board = files.get(manifest.board.cid) as Uint8Array;
     } catch (error) {

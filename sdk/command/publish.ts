@@ -77,7 +77,8 @@ export async function publish(studio: Studio, folder: string, confirm: Confirm =
     say("This site serves only its sample games. Ask its operator to set filesOrigin, so that players can open yours.");
   }
   say(`Play it at ${server.origin}/play/${firstId}`);
-  const goal = usesLayer2 ? "enable wagers" : "appear on the home page";
+  const benefit = game.manifest.live ? "enable online matches" : "enable wagers";
+  const goal = usesLayer2 ? benefit : "appear on the home page";
   say(`To ${goal}, ask the site's operator to add this entry to files.listed: ${id}: ${game.cid}`);
   return id;
 }

@@ -6,6 +6,7 @@ import { build, transformSync } from "esbuild";
 import ts from "typescript";
 import { mergeImports } from "./mergeImports";
 import { publicDeclarations } from "./publicDeclarations";
+import { withShortConstants } from "./shortConstants";
 
 /**
  * Builds the SDK's npm package. It contains one compiled module per entry point, their type declarations, the contracts
@@ -147,7 +148,7 @@ async function compile(entries: readonly string[]): Promise<ReadonlySet<string>>
   for (const path of paths) {
     const code = readFileSync(path, "utf8").replace(DOC_COMMENT, "").replace(LINE_COMMENT, "");
     rmSync(path);
-    const short = compact(withShortLocals(mergeImports(numbered(code))));
+    const short = compact(withShortLocals(withShortConstants(mergeImports(numbered(code)))));
     writeFileSync(numbered(path), withoutOptionalSemicolons(withoutOptionalSpaces(path, short)));
   }
   const imports = Object.values(metafile.outputs).flatMap((output) => output.imports);

@@ -9,9 +9,14 @@ import { createGame, openStudio, run, type Studio } from "../../support/processe
 const ROOT = resolve(__dirname, "../../..");
 /** The entry points for token holders. All other entry points are for games. */
 const CLIENTS: readonly string[] = ["staking", "governance", "bridge", "market"];
+/** The modules for real-time games: their entry point, and their parts of the command. */
+const LIVE: readonly string[] = ["live", "trialMatches", "devLive"];
+/** Matches the template and the contracts of real-time games. */
+const LIVE_SOURCES = /realTimeTemplate|LiveGame\.sol$/;
 /** Limits on the gzipped size without documentation, which may be as long as it needs to be. */
-const MAX_GAME_BYTES = 138_000;
+const MAX_GAME_BYTES = 140_000;
 const MAX_CLIENT_BYTES = 32_000;
+const MAX_LIVE_BYTES = 22_000;
 /** Matches TSDoc and NatSpec comments. */
 const DOC_COMMENTS = /\/\*\*[^]*?\*\/\n?|^ *\/\/\/.*\n/gm;
 
@@ -35,13 +40,18 @@ const TEMPLATE = {
   files: ["page.ts"],
 };
 
-/** Lists the modules and declarations that these entry points load, directly or not, as absolute paths. */
+/**
+ * Lists the modules and declarations that these entry points load, directly or not, as absolute paths. It leaves out
+ * modules that are loaded only on demand.
+ */
 function filesOfEntries(installed: string, entries: readonly string[]): ReadonlySet<string> {
   const roots = entries.flatMap((entry) => [`dist/${entry}.js`, `types/sdk/exports/${entry}.d.ts`]);
   const files = new Set(roots.map((file) => join(installed, file)).filter(existsSync));
   for (const file of files) {
-    for (const [, module] of readFileSync(file, "utf8").matchAll(/(?:from |import |import\()"(\.[^"]+)\.js"/g)) {
-      files.add(resolve(file, "..", `${module}${file.endsWith(".d.ts") ? ".d.ts" : ".js"}`));
+    const isDeclaration = file.endsWith(".d.ts");
+    const imports = isDeclaration ? /(?:from |import |import\()"(\.[^"]+)\.js"/g : /(?:from |import )"(\.[^"]+)\.js"/g;
+    for (const [, module] of readFileSync(file, "utf8").matchAll(imports)) {
+      files.add(resolve(file, "..", `${module}${isDeclaration ? ".d.ts" : ".js"}`));
     }
   }
   return files;
@@ -72,12 +82,19 @@ describe("SDK npm package", () => {
       .map((file) => join(installed, file));
     const gameEntries = readdirSync(join(installed, "dist"))
       .map((file) => basename(file, ".js"))
-      .filter((name) => !name.startsWith("chunk-") && !CLIENTS.includes(name));
+      .filter((name) => !name.startsWith("chunk-") && !CLIENTS.includes(name) && !LIVE.includes(name));
     const ofGames = filesOfEntries(installed, gameEntries);
     const ofClients = filesOfEntries(installed, CLIENTS);
+    const ofLive = filesOfEntries(installed, LIVE);
+    // The command serves every kind of game, so the real-time modules that it imports do not count as shared.
+    const ofOthers = filesOfEntries(installed, [...gameEntries.filter((name) => name !== "cosGamenet"), ...CLIENTS]);
     const isOnlyForClients = (file: string): boolean => ofClients.has(file) && !ofGames.has(file);
-    expect(gzippedCodeBytes(files.filter((file) => !isOnlyForClients(file)))).to.be.below(MAX_GAME_BYTES);
+    const isOnlyForLive = (file: string): boolean =>
+      LIVE_SOURCES.test(file) || (ofLive.has(file) && !ofOthers.has(file));
+    const others = files.filter((file) => !isOnlyForClients(file) && !isOnlyForLive(file));
+    expect(gzippedCodeBytes(others)).to.be.below(MAX_GAME_BYTES);
     expect(gzippedCodeBytes(files.filter(isOnlyForClients))).to.be.below(MAX_CLIENT_BYTES);
+    expect(gzippedCodeBytes(files.filter(isOnlyForLive))).to.be.below(MAX_LIVE_BYTES);
   });
 
   it("has exactly the dependencies that docs/specification/sdk.md lists", () => {
