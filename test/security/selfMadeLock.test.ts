@@ -17,7 +17,7 @@ const WAGER = 100n;
 
 // The fourth route, the `layer2:play` task, is tested with the other tasks.
 describe("An attacker who opens a real-time table with a self-made lock", () => {
-  it("cannot create a session in GameEngine, which reverts with StartRejected", async () => {
+  it("cannot create a session in GameEngine, which reverts with StartRejected [LIVE-8]", async () => {
     const fixture = await loadFixture(deployGames);
     const { registry, engine, alice } = fixture;
     await registry.registerGame(await deployPureRules("LiveGameMock"), 0, LIVE_CALL_GAS, "", 0);
@@ -25,7 +25,7 @@ describe("An attacker who opens a real-time table with a self-made lock", () => 
     await expect(creation).to.be.revertedWithCustomError(engine, "StartRejected");
   });
 
-  it("cannot start a round in a state channel, even if the victim accepts all terms", async () => {
+  it("cannot start a round in a state channel, even if the victim accepts all terms [LIVE-8]", async () => {
     const honest = await rulesOfCode(await mockLiveCode(), LIVE_CALL_GAS);
     // The attacker's modified client computes the state that layer 2 would start with.
     const modified = Object.assign(new CountdownRules(), {
@@ -39,7 +39,7 @@ describe("An attacker who opens a real-time table with a self-made lock", () => 
     expect(victim.state).to.deep.equal(before);
   });
 
-  it("gets no wager on layer 2, because joinSession throws UNEXPECTED_SETUP unless the player expects that lock", async () => {
+  it("gets no wager on layer 2, because joinSession throws UNEXPECTED_SETUP unless the player expects that lock [LIVE-8]", async () => {
     await withScene(await callerOf(await mockLiveCode()), WAGER, async ({ api, account, game }) => {
       const attacker = await account(0);
       const victim = await account(1);

@@ -101,7 +101,7 @@ describe("LiveGame (base contract of real-time games)", () => {
     }
   });
 
-  it("accepts the verdict from any seat, and then reverts every move with GameIsOver", async () => {
+  it("accepts the verdict from any seat, and then reverts every move with GameIsOver [LIVE-2]", async () => {
     const lock = new Lock(3);
     const state = await start(lock);
     const verdict = lock.verdict([3_333n, 3_334n, 3_333n]);
@@ -114,7 +114,7 @@ describe("LiveGame (base contract of real-time games)", () => {
     }
   });
 
-  it("reverts with IllegalMove for the forgeries that a loser can build from the verdict", async () => {
+  it("reverts with IllegalMove for the forgeries that a loser can build from the verdict [LIVE-2]", async () => {
     const lock = new Lock(2);
     const state = await start(lock);
     for (const [name, move] of forgeriesOf(lock.verdict([10_000n, 0n]))) {
@@ -141,7 +141,7 @@ describe("LiveGame (base contract of real-time games)", () => {
     }
   });
 
-  it("accepts random verdicts of the SDK's Lock and rejects tampered ones, on chain and in the embedded EVM alike", async () => {
+  it("accepts random verdicts of the SDK's Lock and rejects tampered ones, on chain and in the embedded EVM alike [LIVE-2]", async () => {
     const random = new Random(1);
     for (let round = 0; round < operationCount(150); round++) {
       const seats = random.pick(SEAT_COUNTS);

@@ -119,7 +119,7 @@ describe("Real-time tables on the rollup", () => {
     [3, [0n, 0n, 2_925n]],
     [4, [0n, 0n, 0n, 3_900n]],
   ] as const) {
-    it(`pays the winner of ${seats} players in ${seats + 2} transactions, although the others sign nothing after joining`, async () => {
+    it(`pays the winner of ${seats} players in ${seats + 2} transactions, although the others sign nothing after joining [LIVE-1]`, async () => {
       const table = await LiveTable.start(seats);
       await table.move(seats - 1, table.lock.verdict(balances.map((amount) => (amount > 0n ? 10_000n : 0n))));
       await table.send(SETTLE);
@@ -131,7 +131,7 @@ describe("Real-time tables on the rollup", () => {
   for (const route of ["move", "force"] as const) {
     const how = route === "move" ? "sent to the sequencer" : "forced through layer 1";
 
-    it(`rejects forged verdicts that are ${how}, accepts the referee's, and rejects every move after it`, async () => {
+    it(`rejects forged verdicts that are ${how}, accepts the referee's, and rejects every move after it [LIVE-2]`, async () => {
       const table = await LiveTable.start(2);
       const verdict = table.lock.verdict([10_000n, 0n]);
       for (const [name, move] of forgeriesOf(verdict)) {
@@ -145,7 +145,7 @@ describe("Real-time tables on the rollup", () => {
     });
   }
 
-  it("refunds every wager without rake if there is no verdict by the deadline, but not earlier", async () => {
+  it("refunds every wager without rake if there is no verdict by the deadline, but not earlier [LIVE-1]", async () => {
     const table = await LiveTable.start(4);
     expect(await table.send(TIME_OUT)).to.equal(RESULT.WrongTime);
     await time.increase(LIVE_TABLE.moveSeconds);
@@ -153,7 +153,7 @@ describe("Real-time tables on the rollup", () => {
     expect(table.balances).to.deep.equal([WAGER, WAGER, WAGER, WAGER]);
   });
 
-  it("pays a posted verdict with the timeout if nobody settles the table", async () => {
+  it("pays a posted verdict with the timeout if nobody settles the table [LIVE-1]", async () => {
     const table = await LiveTable.start(2);
     await table.move(0, table.lock.verdict([2_000n, 8_000n]));
     await time.increase(LIVE_TABLE.moveSeconds);

@@ -605,7 +605,7 @@ describe("layer2:* tasks", () => {
       expect(joined.phase).to.equal("playing");
     });
 
-    it("pays no wager at a real-time table, even if the player passes the opener's lock as --setup", async () => {
+    it("pays no wager at a real-time table, even if the player passes the opener's lock as --setup [LIVE-8]", async () => {
       expect(await errorMessageOf(register("LiveGameMock", LIVE_CALL_GAS - 1))).to.contain(`${LIVE_CALL_GAS}`);
       const game = await register("LiveGameMock", LIVE_CALL_GAS);
       const { setup } = new Lock(2);

@@ -49,7 +49,7 @@ describe("Sequencer: real-time tables", () => {
       expect(balances()).to.deep.equal([0n, FUNDS]);
     });
 
-    it("refunds a table without a verdict after its deadline, although no player sends anything", async () => {
+    it("refunds a table without a verdict after its deadline, although no player sends anything [LIVE-1]", async () => {
       const session = await scene.table(0, 1, termsOf());
       await scene.pass(LIVE_TABLE.moveSeconds - 10);
       expect(balances()).to.deep.equal([FUNDS - FAST_STAKE, FUNDS - FAST_STAKE]);
