@@ -45,6 +45,8 @@ export interface LightCyclesView {
   readonly steps: number;
   /** The ticks until the next step, or until the next round. */
   readonly timer: number;
+  /** The ticks since the last step. It stays 0 once the match is over, and is meaningless before the first step. */
+  readonly ticksSinceStep: number;
   readonly seed: number;
   readonly pointsToWin: number;
   /** One cycle per seat. */
@@ -61,7 +63,10 @@ const CYCLE_BYTES = 6;
 const TURN_COUNT_MODULUS = 16;
 /** A bit that the rules ignore. It keeps an input from being 0. */
 const STEERS = 0x1000;
+/** The differences between a cell's number and those of its neighbors. */
+const NEIGHBORS = [-ROW, 1, ROW, -1];
 
+const numberOf = ([x, y]: Cell): number => (y + 1) * ROW + x + 1;
 const turned = (heading: number, quarterTurns: number): Heading => ((heading + quarterTurns) & 3) as Heading;
 
 /** Returns the position that lies `distance` cells ahead. */
@@ -105,15 +110,18 @@ export function readLightCycles(world: Uint8Array): LightCyclesView {
       trail: trail.reverse(),
     };
   };
-  const hasWall = ([x, y]: Cell): boolean => {
-    const number = (y + 1) * ROW + x + 1;
+  const hasWall = (cell: Cell): boolean => {
+    const number = numberOf(cell);
     // Each word is big-endian, so its lowest bits are in its last byte.
     const byte = bytes.getUint8(WALLS_OFFSET + ((number >> 3) ^ 31));
     return ((byte >> (number & 7)) & 1) === 1;
   };
+  const timer = bytes.getUint8(0);
+  const phase = PHASES[bytes.getUint8(1)] ?? "matchOver";
   return {
-    timer: bytes.getUint8(0),
-    phase: PHASES[bytes.getUint8(1)] ?? "matchOver",
+    timer,
+    phase,
+    ticksSinceStep: (phase === "riding" ? LIGHT_CYCLES.stepTicks : LIGHT_CYCLES.resultTicks) - timer,
     round: bytes.getUint8(2),
     seed: bytes.getUint32(4),
     steps: headings.length,
@@ -143,13 +151,15 @@ export function plannedHeading(input: number, cycle: CycleView): Heading {
 export function steer(input: number, cycle: CycleView, heading: Heading): number {
   const waiting = waitingTurns(input, cycle);
   const isTurn = heading % 2 !== plannedHeading(input, cycle) % 2;
-  if (!isTurn || waiting === LIGHT_CYCLES.maxWaitingTurns) return input;
+  if (!isTurn || waiting >= LIGHT_CYCLES.maxWaitingTurns) return input;
   const count = (cycle.turns + waiting + 1) % TURN_COUNT_MODULUS;
   return STEERS | (count << 8) | ((input & 0b1111) << 2) | heading;
 }
 
 /** How many steps the bot looks ahead. It does not notice a dead end that is deeper than this. */
 const BOT_SIGHT = 10;
+/** The bot avoids the cells that the arena loses within this many steps. */
+const BOT_EDGE_STEPS = 4;
 /** The bot's preferences, as numbers of cells that it would give up for them. */
 const BOT_WEIGHTS = { straight: 4, whim: 6, headOn: 25, deadEnd: 200 } as const;
 /** The chance that the bot overlooks a step, and the number of steps of a round in which it never does. */
@@ -162,30 +172,42 @@ function isOpen(view: LightCyclesView, cell: Cell, step: number): boolean {
   return Math.min(x, y) >= margin && Math.max(x, y) < LIGHT_CYCLES.size - margin && !view.hasWall(cell);
 }
 
-/** Rates a move into `target` by the cells that the seat would then reach before any rival. */
-function rateMove(view: LightCyclesView, target: Cell, rivals: readonly Cell[]): number {
-  const indexOf = ([x, y]: Cell): number => y * LIGHT_CYCLES.size + x;
-  const claimed = new Set([indexOf(target)]);
-  const spread = (front: readonly Cell[], step: number): Cell[] => {
-    const next: Cell[] = [];
+/** Returns the cells that have a wall or lie outside the arena, by their numbers. */
+function blockedCells(view: LightCyclesView, step: number): Uint8Array {
+  const blocked = new Uint8Array(ROW * ROW).fill(1);
+  const margin = marginAt(step);
+  for (let y = margin; y < LIGHT_CYCLES.size - margin; y++) {
+    blocked.fill(0, numberOf([margin, y]), numberOf([LIGHT_CYCLES.size - margin, y]));
+  }
+  for (const { trail } of view.cycles) {
+    for (const cell of trail) if (view.hasWall(cell)) blocked[numberOf(cell)] = 1;
+  }
+  return blocked;
+}
+
+/** Rates a move by the cells that the seat would then reach before any rival. All cells are given as numbers. */
+function rateMove(blocked: Uint8Array, target: number, rivals: readonly number[]): number {
+  const taken = blocked.slice();
+  taken[target] = 1;
+  const spread = (front: readonly number[]): number[] => {
+    const next: number[] = [];
     for (const from of front) {
-      for (const heading of Object.values(HEADINGS)) {
-        const cell = ahead(from, heading);
-        if (!isOpen(view, cell, step) || claimed.has(indexOf(cell))) continue;
-        claimed.add(indexOf(cell));
-        next.push(cell);
+      for (const offset of NEIGHBORS) {
+        if (taken[from + offset] !== 0) continue;
+        taken[from + offset] = 1;
+        next.push(from + offset);
       }
     }
     return next;
   };
 
-  const isContested = rivals.some(([x, y]) => Math.abs(x - target[0]) + Math.abs(y - target[1]) === 1);
+  const isContested = rivals.some((rival) => NEIGHBORS.includes(rival - target));
   let rating = isContested ? -BOT_WEIGHTS.headOn : 0;
   let own = [target];
   let theirs = rivals;
-  for (let depth = 1; depth <= BOT_SIGHT && own.length > 0; depth++) {
-    theirs = spread(theirs, view.steps + depth);
-    own = spread(own, view.steps + depth + 1);
+  for (let depth = 0; depth < BOT_SIGHT && own.length > 0; depth++) {
+    theirs = spread(theirs);
+    own = spread(own);
     rating += own.length;
   }
   return own.length === 0 ? rating - BOT_WEIGHTS.deadEnd : rating;
@@ -214,22 +236,26 @@ function noiseOf({ seed, round, steps }: LightCyclesView, seat: number, purpose:
  */
 export function lightCyclesBot(view: LightCyclesView, seat: number, input: number): number {
   const cycle = view.cycles[seat];
-  if (cycle === undefined || view.phase !== "riding" || view.steps === 0) return input;
+  // The end of a round may be a wrong prediction, so the bot goes on steering as long as its own cycle is riding.
+  if (cycle === undefined || view.steps === 0 || view.ticksSinceStep >= LIGHT_CYCLES.stepTicks) return input;
   if (cycle.crashedAt !== 0 || waitingTurns(input, cycle) > 0) return input;
   // An input takes two or three ticks to apply. A later turn would miss this step, so it is only a last resort.
-  const isLate = view.timer < LIGHT_CYCLES.stepTicks - 1;
+  const isLate = view.ticksSinceStep > 1;
   const step = view.steps + 1;
   if (isLate && isOpen(view, ahead(cycle.cell, cycle.heading), step)) return input;
   if (view.steps > BOT_LAPSES.safeSteps && noiseOf(view, seat, 4) < BOT_LAPSES.chance) return input;
 
-  const rivals = view.cycles.filter((other) => other !== cycle && other.crashedAt === 0).map(({ cell }) => cell);
+  const riders = view.cycles.filter((other) => other !== cycle && other.crashedAt === 0);
+  const rivals = riders.map(({ cell }) => numberOf(cell));
+  const blocked = blockedCells(view, step + BOT_EDGE_STEPS);
   let best = cycle.heading;
   let bestRating = -Infinity;
   for (const heading of [cycle.heading, turned(cycle.heading, 1), turned(cycle.heading, 3)]) {
     const target = ahead(cycle.cell, heading);
     if (!isOpen(view, target, step)) continue;
     const habit = heading === cycle.heading ? BOT_WEIGHTS.straight : 0;
-    const rating = rateMove(view, target, rivals) + habit + BOT_WEIGHTS.whim * noiseOf(view, seat, heading);
+    const rating =
+      rateMove(blocked, numberOf(target), rivals) + habit + BOT_WEIGHTS.whim * noiseOf(view, seat, heading);
     if (rating <= bestRating) continue;
     best = heading;
     bestRating = rating;

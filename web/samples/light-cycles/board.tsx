@@ -1,36 +1,197 @@
-import "../shell/board.css";
-import { connect } from "../../../sdk/board/connect";
-import { KEEP_GOING, LIGHT_CYCLES, lightCyclesBot, readLightCycles, steer } from "../../../sdk/games/lightCycles";
-import type { Heading } from "../../../sdk/games/lightCycles";
+import { render } from "preact";
+import { useEffect, useLayoutEffect, useRef } from "preact/hooks";
+import { connect, type BoardTable } from "../../../sdk/board/connect";
+import {
+  KEEP_GOING,
+  lightCyclesBot,
+  plannedHeading,
+  readLightCycles,
+  steer,
+  type CycleView,
+  type Heading,
+} from "../../../sdk/games/lightCycles";
+import { say } from "../shell/mount";
+import { Prompt } from "../shell/Prompt";
+import { setMuted, useSounds } from "../shell/sound";
+import { Arena, fractionOf } from "./arena";
+import { lookOf, type Look } from "./looks";
+import { standingOf, type Prediction } from "./playback";
+import {
+  COUNTDOWN_SECONDS,
+  bannerOf,
+  isAboutToStart,
+  isTouchScreen,
+  placeOf,
+  playerName,
+  promptOf,
+  type Situation,
+} from "./texts";
+import { headingOf, useControls, useHasFocus } from "./useControls";
+import "./board.css";
 
-const KEYS = ["ArrowUp", "ArrowRight", "ArrowDown", "ArrowLeft"];
-const COLORS = ["#2ee6d6", "#ff8a3d", "#c792ff", "#f7e048"];
-const canvas = document.createElement("canvas");
-canvas.width = LIGHT_CYCLES.size;
-canvas.height = LIGHT_CYCLES.size;
-canvas.style.cssText = "width: 90vmin; background: #101826; image-rendering: pixelated";
+/** How long the last crash and the winner's name stay in view before the host shows the result. */
+const ENDING_MS = 1_800;
+
+interface Props {
+  readonly table: BoardTable;
+  readonly prediction: Prediction;
+  readonly seat: number;
+  /** The player's own cycle. */
+  readonly cycle: CycleView;
+}
+
+/** The seat's current input. */
 let input = KEEP_GOING;
 
-connect((table) => {
-  const view = readLightCycles(table.state);
-  const seat = table.seat ?? 0;
-  if (table.isBot) {
-    input = lightCyclesBot(view, seat, input);
-    return table.input(input);
-  }
-  if (!canvas.isConnected) document.body.append(canvas);
-  window.onkeydown = ({ key }) => {
-    const cycle = view.cycles[seat];
-    if (cycle === undefined || !KEYS.includes(key)) return;
-    input = steer(input, cycle, KEYS.indexOf(key) as Heading);
-    table.input(input);
+function setInput(table: BoardTable, value: number): void {
+  if (value !== input) table.input(value);
+  input = value;
+}
+
+const colorOf = ({ light, dark }: Look): string => `light-dark(${light}, ${dark})`;
+
+/** Draws the arena on every animation frame, and returns the reference to give to its canvas. */
+function useArena({ prediction, seat }: Props) {
+  const canvas = useRef<HTMLCanvasElement>(null);
+  const arena = useRef<Arena>(undefined);
+  useLayoutEffect(() => {
+    const context = canvas.current?.getContext("2d");
+    if (context) arena.current = new Arena(context, prediction, seat);
+  }, [prediction.view.round]);
+  useLayoutEffect(() => arena.current?.update(prediction), [prediction]);
+  useLayoutEffect(() => {
+    let frame = requestAnimationFrame(function draw(now) {
+      arena.current?.draw(now);
+      frame = requestAnimationFrame(draw);
+    });
+    return () => cancelAnimationFrame(frame);
+  }, []);
+  return canvas;
+}
+
+function useMatchSounds({ table: { startsIn = 0 }, view, seat, crashed, scorers }: Situation): void {
+  useSounds(startsIn <= COUNTDOWN_SECONDS && startsIn, { beep: 0 });
+  useSounds(startsIn === 0 && view.steps <= 1 && isAboutToStart(view), { shout: 0 });
+  useSounds(input, { card: 0 });
+  useSounds(crashed.length, { crash: 0 });
+  useSounds(scorers.length > 0, scorers.includes(seat) ? { coins: 350 } : { setback: 350 });
+}
+
+function Scores({ table, view, seat, points, crashed, scorers }: Situation) {
+  return (
+    <ul class="scores">
+      {points.map((count, player) => {
+        const look = lookOf(player, seat);
+        const classes = [player === seat && "own", crashed.includes(player) && !scorers.includes(player) && "out"];
+        return (
+          <li key={player} class={classes.filter(Boolean).join(" ")} style={{ "--color": colorOf(look) }}>
+            <svg viewBox="-1.3 -1.3 2.6 2.6" aria-hidden="true">
+              <path d={look.emblem} />
+            </svg>
+            <bdi>{playerName(player, table)}</bdi>
+            <span role="img" aria-label={say(`${count} of ${view.pointsToWin} points`, `${count} 分`)}>
+              {Array.from({ length: view.pointsToWin }, (_, point) => (
+                <i key={point} class={point < count ? "won" : ""} />
+              ))}
+            </span>
+          </li>
+        );
+      })}
+    </ul>
+  );
+}
+
+function Board(props: Props) {
+  const { table, prediction, seat, cycle } = props;
+  const { view, isPaused } = prediction;
+  const situation: Situation = { ...standingOf(prediction), table, view, seat };
+  const canvas = useArena(props);
+  useMatchSounds(situation);
+
+  const scene = useRef<HTMLDivElement>(null);
+  useEffect(() => {
+    const takeKeys = (): void => scene.current?.focus({ preventScroll: true });
+    if (document.hasFocus()) takeKeys();
+    // When the host gives the focus back to this frame, no element in it has the focus.
+    addEventListener("focus", takeKeys);
+    return () => removeEventListener("focus", takeKeys);
+  }, []);
+  const lacksKeys = !useHasFocus() && table.canPlay && !isTouchScreen();
+
+  const [left, top] = cycle.cell.map(fractionOf) as [number, number];
+  const turn = (heading: Heading): void => {
+    // A crash that is only predicted must not cost the player a turn.
+    const isOut = situation.scorers.length > 0 || situation.crashed.includes(seat);
+    if (!isOut && !isPaused && isAboutToStart(view)) setInput(table, steer(input, cycle, heading));
   };
-  if (table.shares !== null) void table.summarize({ scores: view.cycles.map(({ points }) => points) });
-  const context = canvas.getContext("2d");
-  if (context === null) return;
-  context.clearRect(0, 0, canvas.width, canvas.height);
-  for (const [player, { trail }] of view.cycles.entries()) {
-    context.fillStyle = COLORS[player] ?? "#fff";
-    for (const cell of trail) if (view.hasWall(cell)) context.fillRect(...cell, 1, 1);
+  const turnToward = (x: number, y: number): void => {
+    const box = canvas.current?.getBoundingClientRect();
+    if (box === undefined) return;
+    const isVertical = plannedHeading(input, cycle) % 2 === 0;
+    turn(isVertical ? headingOf(x - box.x - left * box.width, 0) : headingOf(0, y - box.y - top * box.height));
+  };
+  const controls = useControls({ turn, turnToward });
+
+  const prompt = promptOf(situation);
+  const banner = bannerOf(situation);
+  const [scorer, otherScorer] = situation.scorers;
+  const isLinedUp = view.steps === 0;
+  return (
+    <div
+      ref={scene}
+      class="cycles"
+      style={{ "--color": colorOf(lookOf(seat, seat)) }}
+      role="application"
+      tabIndex={0}
+      aria-label={say("Light cycles. Turn with the arrow keys or WASD.", "光轨飞车。用方向键或 WASD 转向。")}
+      {...controls}
+    >
+      <Scores {...situation} />
+      <div class="arena" aria-hidden="true">
+        <canvas ref={canvas} />
+        {(isLinedUp || isPaused) && (
+          <b class={cycle.heading === 0 ? "you below" : "you"} style={{ left: `${100 * left}%`, top: `${100 * top}%` }}>
+            {say("You", "你")}
+          </b>
+        )}
+        {banner && (
+          <strong key={banner} class={isPaused ? "banner count" : "banner"}>
+            {banner}
+          </strong>
+        )}
+        {scorer !== undefined && (
+          <strong
+            class="banner result"
+            style={{ "--color": otherScorer === undefined ? colorOf(lookOf(scorer, seat)) : "var(--ink)" }}
+          >
+            {prompt.title}
+          </strong>
+        )}
+      </div>
+      <Prompt
+        {...prompt}
+        hint={lacksKeys ? say("Click here to steer with the keyboard.", "点击此处即可用键盘转向。") : prompt.hint}
+      />
+      <p class="spoken" aria-live="polite">
+        {isLinedUp && placeOf(cycle)}
+      </p>
+    </div>
+  );
+}
+
+connect((table) => {
+  const { tick = 0, confirmedTick = 0, startsIn = 0 } = table;
+  const seat = table.seat ?? 0;
+  const view = readLightCycles(table.state);
+  if (table.isBot) return setInput(table, lightCyclesBot(view, seat, input));
+
+  const cycle = view.cycles[seat];
+  if (cycle === undefined) return;
+  document.documentElement.lang = table.language;
+  setMuted(table.isMuted === true);
+  if (table.shares !== null) {
+    void table.summarize({ scores: view.cycles.map(({ points }) => points), animationMs: ENDING_MS });
   }
+  const prediction = { view, unconfirmedTicks: tick - confirmedTick, isPaused: startsIn > 0 };
+  render(<Board table={table} prediction={prediction} seat={seat} cycle={cycle} />, document.body);
 });

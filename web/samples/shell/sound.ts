@@ -9,6 +9,8 @@ const SOUNDS = {
   setback: [0.45, 0, 262, 0.01, 0.1, 0.2, 1, 1, 0, 0, -66, 0.1],
   rattle: [0.4, 0.2, 700, 0, 0.35, 0.1, 4, 1, 0, 0, 0, 0, 0.08, 0, 0, 0, 0, 0.8, 0, 0.9],
   shout: [0.5, 0, 330, 0.01, 0.16, 0.2, 2, 1, 0, 0, 136, 0.07],
+  beep: [0.4, 0, 440, 0.005, 0.06, 0.08, 1],
+  crash: [0.7, 0.1, 90, 0, 0.05, 0.35, 4, 1.6, -1, 0, 0, 0, 0, 1.2, 0, 0.3],
 } as const;
 
 /** Sounds to play, each with its delay in milliseconds. */
@@ -25,11 +27,13 @@ export const setMuted = (muted: boolean): void => {
 const synthesizer = async () => (isMuted || !navigator.userActivation?.hasBeenActive ? undefined : import("zzfx"));
 
 // Safari starts an audio context only during a gesture.
-addEventListener("click", () => {
-  synthesizer()
-    .then((loaded) => loaded?.ZZFX.audioContext.resume())
-    .catch(() => undefined);
-});
+for (const gesture of ["click", "keydown", "touchend"]) {
+  addEventListener(gesture, () => {
+    synthesizer()
+      .then((loaded) => loaded?.ZZFX.audioContext.resume())
+      .catch(() => undefined);
+  });
+}
 
 /** Plays the cues whenever `event` changes to a truthy value. Cues that are still waiting are then dropped. */
 export function useSounds(event: unknown, cues: Cues): void {
