@@ -105,7 +105,14 @@ describe("prepareSite (site startup)", () => {
     // The first three are the deployer's, and the fourth is the world's.
     const facts = await siteFacts(config, signal);
     const { games } = facts;
-    expect(games).to.deep.equal({ TicTacToe: 5, RockPaperScissors: 6, LiarsDice: 7, Heist: 8, Putt: 9, LightCycles: 10 });
+    expect(games).to.deep.equal({
+      TicTacToe: 5,
+      RockPaperScissors: 6,
+      LiarsDice: 7,
+      Heist: 8,
+      Putt: 9,
+      LightCycles: 10,
+    });
     const block = await ethers.provider.getBlockNumber();
     await prepareSite(await site(), false, () => undefined);
     expect(await ethers.provider.getBlockNumber()).to.equal(block);
