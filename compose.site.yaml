@@ -14,7 +14,7 @@
 #
 # The first start asks for confirmation before it spends any funds. Run it interactively with this command, and stop it
 # once the site is up:
-#   docker compose --file compose.site.yaml run --rm site
+#   docker compose --file compose.site.yaml run --rm --no-deps site
 #
 # All containers use the host's network, because a port that Docker publishes can hide the visitors' IP addresses. The
 # proxy listens on ports 80 and 443, and everything else only on 127.0.0.1.
@@ -54,7 +54,9 @@ services:
     entrypoint: [node, dist/bin/site.js]
     command: [run, --config, /config/site.yaml]
     init: true
-    stop_grace_period: 30s
+    # The site waits up to ten minutes for its real-time matches. The dependency keeps the proxy up in the meantime.
+    stop_grace_period: 630s
+    depends_on: [proxy]
     read_only: true
     tmpfs: [/tmp]
     cap_drop: [ALL]

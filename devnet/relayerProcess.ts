@@ -29,14 +29,12 @@ export interface RelayerProcess {
   stop(): Promise<void>;
   /** Kills the process immediately, as a power failure would. */
   kill(): Promise<void>;
-  /** Pauses or resumes the process. This has no effect if it is not running, and is not supported on Windows. */
-  signal(name: "SIGSTOP" | "SIGCONT"): void;
+  /** Sends the process a signal. This has no effect if it is not running, and is not supported on Windows. */
+  signal(name: NodeJS.Signals): void;
   isRunning(): boolean;
   /** The folder that contains the process's log. */
   readonly directory: string;
 }
-
-type EndSignal = "SIGINT" | "SIGTERM" | "SIGKILL";
 
 const COMMANDS = { relayer: ["run"], site: ["run", "--yes"] } as const;
 const START_TIMEOUT_MS = 180_000;
@@ -72,7 +70,7 @@ export async function startRelayerProcess(
   const died = (): void => {
     running = undefined;
   };
-  const end = async (signal: EndSignal): Promise<void> => {
+  const end = async (signal: NodeJS.Signals): Promise<void> => {
     const ending = running;
     running = undefined;
     await ending?.end(signal);
@@ -97,8 +95,8 @@ export async function startRelayerProcess(
 }
 
 interface Running {
-  end(signal: EndSignal): Promise<void>;
-  signal(name: "SIGSTOP" | "SIGCONT"): void;
+  end(signal: NodeJS.Signals): Promise<void>;
+  signal(name: NodeJS.Signals): void;
 }
 
 async function run(

@@ -504,6 +504,27 @@ tests:
             exp_annotations:
               summary: The bots keep failing at the duty move
               runbook: docs/guides/operate/runbook.md#botsdutyfailing
+  - name: RefereeLags fires for many late ticks, but not for a few or without matches
+    interval: 1m
+    input_series:
+      - series: live_tick_lateness_seconds_count{instance="site"}
+        values: 0x19 0+1000x19 20000+1000x20
+      - series: live_tick_lateness_seconds_bucket{instance="site",le="0.01"}
+        values: 0x19 0+990x19 19800+800x20
+    alert_rule_test:
+      - eval_time: 19m
+        alertname: RefereeLags
+        exp_alerts: []
+      - eval_time: 39m
+        alertname: RefereeLags
+        exp_alerts: []
+      - eval_time: 55m
+        alertname: RefereeLags
+        exp_alerts:
+          - exp_labels: { severity: warning, instance: "site" }
+            exp_annotations:
+              summary: More than 5% of the ticks of real-time matches are over 10 ms late
+              runbook: docs/guides/operate/runbook.md#refereelags
   - name: TransactionStuck fires
     interval: 1m
     input_series:

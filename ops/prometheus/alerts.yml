@@ -693,6 +693,16 @@ groups:
         annotations:
           summary: "The bots keep failing at the duty {{ $labels.duty }}"
           runbook: docs/guides/operate/runbook.md#botsdutyfailing
+      - alert: RefereeLags
+        expr: >-
+          sum by (instance) (rate(live_tick_lateness_seconds_bucket{le="0.01"}[5m]))
+          < 0.95 * sum by (instance) (rate(live_tick_lateness_seconds_count[5m]))
+        for: 5m
+        labels:
+          severity: warning
+        annotations:
+          summary: "More than 5% of the ticks of real-time matches are over 10 ms late"
+          runbook: docs/guides/operate/runbook.md#refereelags
       - alert: SponsorBudgetLow
         expr: >-
           relayer_sponsor_budget_left_ratio < 0.1

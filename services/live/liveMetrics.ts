@@ -14,6 +14,11 @@ export class LiveMetrics {
     labelNames: ["state"],
     registers: [this.registry],
   });
+  readonly roomsPeak = new Gauge({
+    name: "live_rooms_peak",
+    help: "Highest number of unfinished rooms since the process started",
+    registers: [this.registry],
+  });
   readonly roomsLimit = new Gauge({
     name: "live_rooms_limit",
     help: "Number of unfinished rooms that live.maxRooms allows",

@@ -80,6 +80,7 @@ export class Referee {
   private readonly entries = new Map<string, Entry>();
   private readonly unfinished = new Set<Entry>();
   private readonly passes = new Map<string, Pass>();
+  private peakRooms = 0;
   private isStopping = false;
 
   constructor(private readonly deps: RefereeDeps) {}
@@ -101,7 +102,7 @@ export class Referee {
    * @throws An `HttpError` whose code is a `RoomError`.
    */
   async open(request: RoomRequest): Promise<RoomGrant> {
-    const { reads, keccak, clock, log } = this.deps;
+    const { reads, keccak, metrics, clock, log } = this.deps;
     const rules = await reads.rulesFor(request.settings).catch((error: unknown) => {
       log.warn({ gameId: request.settings.gameId, error }, "failed to read a real-time game or the wager limit");
       throw this.refusal("REFEREE_BUSY");
@@ -115,6 +116,8 @@ export class Referee {
     const entry: Entry = { match, tokens, since: now, attendedAt: now, isAbandoned: false, unwatch: undefined };
     this.entries.set(match.id, entry);
     this.unfinished.add(entry);
+    this.peakRooms = Math.max(this.peakRooms, this.unfinished.size);
+    metrics.roomsPeak.set(this.peakRooms);
     tokens.forEach((token, player) => this.passes.set(token, { match, player }));
     return { lock: match.id, tokens };
   }

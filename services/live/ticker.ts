@@ -96,13 +96,15 @@ export class Ticker {
   private stepIfDue(group: Group): void {
     const { schedule, members } = group;
     const { dueAt } = schedule;
-    if (!schedule.take(this.clock.monotonic())) return;
-    // Without this, a single stall would leave all groups at the same moment forever.
-    schedule.dueAt = momentFrom(group, schedule.dueAt);
+    if (this.clock.monotonic() < dueAt) return;
     for (const member of members) {
       member.step();
       this.record(dueAt);
     }
+    // The tick is taken after the steps, so that a delay during them cannot bring two ticks of a match close together.
+    schedule.take(this.clock.monotonic());
+    // Without this, a single stall would leave all groups at the same moment forever.
+    schedule.dueAt = momentFrom(group, schedule.dueAt);
   }
 
   private record(dueAt: number): void {

@@ -35,6 +35,7 @@ function usagesIn(metrics: string): readonly Usage[] {
   const ofProxy = (labels: string) => (PROXY_SECTIONS.test(labels) ? "proxy.connections" : undefined);
   return [
     ...read("websocket_connections_peak", "websocket_connections_limit", ofService),
+    ...read("live_rooms_peak", "live_rooms_limit", () => "live.maxRooms"),
     ...read("haproxy_frontend_max_sessions", "haproxy_frontend_limit_sessions", ofProxy),
     ...read("haproxy_server_max_sessions", "haproxy_server_limit_sessions", ofProxy),
   ];

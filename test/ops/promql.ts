@@ -1,6 +1,7 @@
 import { Registry } from "prom-client";
 import { Metrics } from "../../runtime/metrics/metrics";
 import { BotsMetrics } from "../../services/bots/botsMetrics";
+import { LiveMetrics } from "../../services/live/liveMetrics";
 import { ProxyMetrics } from "../../services/proxy/proxyMetrics";
 import { PushMetrics } from "../../services/push/pushMetrics";
 import { SiteMetrics } from "../../services/supervisor/siteMetrics";
@@ -20,6 +21,7 @@ export async function servedMetrics(): Promise<ReadonlyMap<string, ReadonlySet<s
     new ProxyMetrics().registry,
     new PushMetrics().registry,
     new BotsMetrics().registry,
+    new LiveMetrics().registry,
   ]);
   const served = new Map<string, ReadonlySet<string>>();
   for (const { name, type } of await registry.getMetricsAsJSON()) {
@@ -36,7 +38,7 @@ export async function servedMetrics(): Promise<ReadonlyMap<string, ReadonlySet<s
 export function problemsOf(expression: string, served: ReadonlyMap<string, ReadonlySet<string>>): readonly string[] {
   const problems: string[] = [];
   for (const [, name = "", , matchers = ""] of expression.matchAll(
-    /\b((?:relayer|site|push|bots|proxy|http|process|nodejs)_\w+|up\b|ALERTS\b)(\{([^}]*)\})?/g,
+    /\b((?:relayer|site|push|bots|live|proxy|http|process|nodejs)_\w+|up\b|ALERTS\b)(\{([^}]*)\})?/g,
   )) {
     if (BUILT_IN.has(name)) continue;
     const labels = served.get(name);

@@ -33,6 +33,26 @@ describe("Relayer lifecycle: runUntilStopped and logging", () => {
     expect([await running, seen]).to.deep.equal([0, ["before", "aborted"]]);
   });
 
+  for (const [title, names, expected] of [
+    ["keeps its tasks running after SIGTERM until finish has resolved", ["SIGTERM", "SIGTERM"], ["began", "finished"]],
+    ["stops waiting for finish if SIGINT follows SIGTERM", ["SIGTERM", "SIGINT"], ["began"]],
+    ["does not run finish after SIGINT", ["SIGINT"], []],
+  ] as const) {
+    it(title, async () => {
+      const signals = new EventEmitter();
+      const seen: string[] = [];
+      const finish = async (): Promise<void> => {
+        seen.push("began");
+        await new Promise((resolve) => setImmediate(resolve));
+        seen.push("finished");
+      };
+      const part = (signal: AbortSignal) => untilAborted(signal).then(() => seen.push("aborted"));
+      const running = runUntilStopped([part], [], { log: collectingLog().log, drainMs: 5_000, signals, finish });
+      for (const name of names) signals.emit(name);
+      expect([await running, seen]).to.deep.equal([0, [...expected, "aborted"]]);
+    });
+  }
+
   for (const name of ["SIGTERM", "SIGINT"]) {
     it(`waits for running tasks, then closes resources in order on ${name}`, async () => {
       const signals = new EventEmitter();

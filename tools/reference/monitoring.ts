@@ -4,6 +4,7 @@ import type { Registry } from "prom-client";
 import { parse } from "yaml";
 import { Metrics } from "../../runtime/metrics/metrics";
 import { BotsMetrics } from "../../services/bots/botsMetrics";
+import { LiveMetrics } from "../../services/live/liveMetrics";
 import { ProxyMetrics } from "../../services/proxy/proxyMetrics";
 import { PushMetrics } from "../../services/push/pushMetrics";
 import { SiteMetrics } from "../../services/supervisor/siteMetrics";
@@ -51,6 +52,8 @@ export function monitoringPages(root: string): Pages {
     metricList(new PushMetrics().registry),
     "## Bots service",
     metricList(new BotsMetrics().registry),
+    "## Referee",
+    metricList(new LiveMetrics().registry),
     "## Site supervisor",
     metricList(new SiteMetrics().registry),
     "## Reverse proxy",

@@ -26,6 +26,7 @@ import { LONG_WAIT, until } from "../../support/until";
 const SECRET = "5".repeat(64);
 const tokens = new Tokens(SECRET);
 const bearer = (subject: string) => ({ authorization: `Bearer ${tokens.issue(subject, 600)}` });
+const livePath = (subject: string): string => `/live?match=${tokens.issue(subject, 600)}`;
 /** An upper bound for the requests with which a first visit loads the web app. */
 const FIRST_VISIT = 40;
 const NOWHERE = "http://127.0.0.1:9";
@@ -144,14 +145,16 @@ const times = <Result>(count: number, each: (index: number) => Result): Result[]
   Array.from({ length: count }, (_, index) => each(index));
 
 /**
- * Starts a server that responds with its name and the request's headers, and holds requests whose URL has `hold`. While
- * `state.isUp` is false, it responds with 503 but keeps its WebSockets open.
+ * Starts a server that responds with its name and the request's headers, and holds requests whose URL has `hold`, and
+ * responds with 404 if it has `gone`. While `state.isUp` is false, it responds with 503 but keeps its WebSockets open.
  */
 async function startUpstream(name: string) {
   const held: ServerResponse[] = [];
-  const state = { isUp: true };
+  const state = { isUp: true, requests: 0 };
   const server = createServer(({ url = "", headers }, response) => {
+    state.requests += 1;
     if (!state.isUp) response.writeHead(503).end();
+    else if (url.includes("gone")) response.writeHead(404).end();
     else if (url.includes("hold")) held.push(response);
     else response.setHeader("set-cookie", "a=b").end(JSON.stringify({ name, headers }));
   });
@@ -236,11 +239,12 @@ describe("ops/haproxy.cfg: several web servers and sequencers", () => {
   beforeEach(async () => {
     const web = ["web1", "web2", "web3"];
     const sequencer = ["sequencer1", "sequencer2"];
+    const referees = ["referee1", "referee2", "referee3"];
     upstreams = {};
-    for (const name of [...web, ...sequencer]) upstreams[name] = await startUpstream(name);
+    for (const name of [...web, ...sequencer, ...referees]) upstreams[name] = await startUpstream(name);
     const hostsOf = (names: readonly string[]) => names.map((name) => upstreams[name]?.host ?? "");
     leader = `127.0.0.1:${await freePort()}`;
-    const servers = { webServers: hostsOf(web), sequencers: hostsOf(sequencer), leader };
+    const servers = { webServers: hostsOf(web), referees: hostsOf(referees), sequencers: hostsOf(sequencer), leader };
     proxy = await startHaproxy({ port: await freePort(), tokenSecret: SECRET, ...servers });
   });
 
@@ -286,6 +290,20 @@ describe("ops/haproxy.cfg: several web servers and sequencers", () => {
     await expectAllAt("web1");
   });
 
+  it("routes /live to the referee that its token names, and keeps doing so while that machine's web server is down", async () => {
+    const { name, closed } = await socketAt(proxy.origin + livePath("match:1:a"));
+    let isClosed = false;
+    void closed.then(() => {
+      isClosed = true;
+    });
+    await setUp("web1", false);
+    expect([name, await nameAt(proxy.origin, "/lobby")]).to.deep.equal(["referee1", "web2"]);
+    for (const machine of [1, 2, 3]) {
+      expect((await socketAt(proxy.origin + livePath(`match:${machine}:b`))).name).to.equal(`referee${machine}`);
+    }
+    expect(isClosed).to.equal(false);
+  });
+
   it("routes /rollup to the leading sequencer, and closes connections to a sequencer that is no longer the leader", async () => {
     const expectAllAt = async (name: string) => {
       const asked = times(4, () => [
@@ -313,11 +331,12 @@ describe("ops/haproxy.cfg: a site with its own sequencer", () => {
   type Upstream = Awaited<ReturnType<typeof startUpstream>>;
   let web: Upstream;
   let sequencer: Upstream;
+  let referee: Upstream;
   let proxy: LocalProxy;
   const cleanups: (() => unknown)[] = [];
 
   async function start(options: Partial<LocalProxyOptions> = {}): Promise<void> {
-    const upstreams = { webServers: [web.host], sequencers: [sequencer.host] };
+    const upstreams = { webServers: [web.host], referees: [referee.host], sequencers: [sequencer.host] };
     proxy = await startHaproxy({ port: await freePort(), tokenSecret: SECRET, ...upstreams, ...options });
     cleanups.push(proxy.stop);
   }
@@ -355,11 +374,12 @@ describe("ops/haproxy.cfg: a site with its own sequencer", () => {
   beforeEach(async () => {
     web = await startUpstream("web");
     sequencer = await startUpstream("sequencer");
+    referee = await startUpstream("referee");
   });
 
   afterEach(async () => {
     for (const cleanup of cleanups.splice(0)) await cleanup();
-    for (const { server } of [web, sequencer]) server.close().closeAllConnections();
+    for (const { server } of [web, sequencer, referee]) server.close().closeAllConnections();
   });
 
   it("rate-limits requests with expired, forged, unsigned or wrong-algorithm tokens by IP address", async () => {
@@ -535,6 +555,59 @@ describe("ops/haproxy.cfg: a site with its own sequencer", () => {
     expect(await statusesOf(honest)).to.deep.equal([200, 200, 200]);
     expect(await refused).to.deep.equal([429, 429, 429]);
     expect(await seatFlood).to.contain(429);
+  });
+
+  it("passes the referee nothing but GET /live with a valid match token, and answers the rest of /live itself", async () => {
+    await start();
+    const valid = livePath("match:1:a");
+    const forged = new Tokens("6".repeat(64)).issue("match:1:a", 600);
+    const unknown = [
+      "/live",
+      "/live?match=x",
+      `/live?match=${forged}`,
+      `/live?match=${tokens.issue("match:1:a", -1)}`,
+      livePath("client:a"),
+      livePath("seat:1/0"),
+      valid.replace("/live", "/%6cive"),
+      valid.replace("/live", "/live/rooms"),
+    ];
+    for (const path of unknown) {
+      for (const headers of [{}, WEBSOCKET])
+        expect((await get(path, { headers })).text, path).to.contain("UNKNOWN_MATCH");
+    }
+    expect((await get(valid, { method: "POST" })).status).to.equal(404);
+    expect((await get(valid.replace("/live", "/live/../rooms"))).status).to.equal(404);
+    expect((await get(valid, { method: "OPTIONS" })).headers).to.include({ "access-control-allow-origin": "*" });
+    expect(received(await get(valid.replace("/live", "/rooms"), { method: "POST" })).name).to.equal("web");
+    expect(referee.state.requests).to.equal(0);
+    expect(received(await get(valid, { headers: bearer("client:a") })).name).to.equal("referee");
+  });
+
+  it("stops passing on a match token once the referee has responded with 404 for it", async () => {
+    await start();
+    const path = livePath("match:1:a");
+    expect((await get(`${path}&gone`)).status).to.equal(404);
+    expect((await get(path)).text).to.contain("UNKNOWN_MATCH");
+    expect(referee.state.requests).to.equal(1);
+  });
+
+  it("lets a player reconnect to a match while other WebSockets, the address and the opponent's token are at their limits", async () => {
+    // The allowance of other WebSockets is lowered, so that the test needs few sockets.
+    await startEdited('"$WEB_SOCKETS"', "5");
+    const connect = async (path: string): Promise<boolean> => {
+      const socket = new WebSocket(proxy.origin + path).on("error", () => undefined);
+      cleanups.unshift(() => socket.terminate());
+      return once(socket, "open").then(Boolean, () => false);
+    };
+    for (let opened = 0; opened < 5; opened++) expect(await connect("/lobby")).to.equal(true);
+    for (let opened = 0; opened < 4; opened++) expect(await connect(livePath("match:1:opponent"))).to.equal(true);
+    expect(await Promise.all([connect("/lobby"), connect(livePath("match:1:opponent"))])).to.deep.equal([false, false]);
+
+    await proxy.command("set table requests_by_client key 127.0.0.1 data.http_req_rate 100000");
+    await proxy.command("set table requests_by_address key ::ffff:127.0.0.1 data.gpc0_rate 100000");
+    const flood = statusesOf(times(100, (at) => get(`/live?match=${at}`, { headers: WEBSOCKET })));
+    expect(await connect(livePath("match:1:player"))).to.equal(true);
+    expect([...new Set(await flood)]).to.deep.equal([429]);
   });
 
   it("drops an IP address's excess connections under load, but still serves addresses with a player in a game or few connections", async () => {

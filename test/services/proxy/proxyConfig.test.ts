@@ -70,6 +70,7 @@ describe("loadProxyConfig", () => {
     for (const each of [outer, inner]) {
       expect(each?.haproxy).to.deep.include({
         webServers: ["10.0.0.1:7480", "10.0.0.2:7480"],
+        referees: ["10.0.0.1:7494", "10.0.0.2:7494"],
         sequencers: ["10.0.0.2:7482", "[fd00::3]:7482"],
         leader: "127.0.0.1:7492",
       });

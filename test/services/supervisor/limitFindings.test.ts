@@ -4,6 +4,7 @@ import { WebSocket } from "ws";
 import { createHttpApi } from "../../../runtime/http/httpApi";
 import { SocketServer } from "../../../runtime/http/socketServer";
 import { serveMetrics } from "../../../runtime/metrics/httpMetrics";
+import { LiveMetrics } from "../../../services/live/liveMetrics";
 import { findingsOfLimits } from "../../../services/supervisor/limitFindings";
 import { mergeMetrics } from "../../../services/supervisor/siteMetrics";
 import { until } from "../../support/until";
@@ -42,6 +43,14 @@ describe("findingsOfLimits (connection limit checks)", () => {
       for (const server of servers) server.close();
       await app.close();
     }
+  });
+
+  it("suggests raising live.maxRooms once 80% of the referee's rooms have been in use at the same time", async () => {
+    const { registry, roomsPeak, roomsLimit } = new LiveMetrics();
+    roomsPeak.set(120);
+    roomsLimit.set(150);
+    const [finding] = findingsOfLimits(mergeMetrics([["live", await registry.metrics()]]));
+    expect(finding?.remedy).to.contain("raise live.maxRooms");
   });
 
   it("warns only about the HAProxy connection limit that is closest to full among those that proxy.connections sets", () => {

@@ -56,14 +56,26 @@ describe("Site configuration: multiple machines", () => {
     expect(sites[1]?.keeper?.sender).to.deep.include(keyOf("second keeper"));
   });
 
-  it("exposes only the web server and the sequencer to the other machines, and trusts those machines as proxies", () => {
+  it("exposes only the web server, the sequencer and the referee to the other machines, and trusts those machines as proxies", () => {
     const site = load("10.0.0.2");
     const exposed = servicesOf(site).filter(({ host }) => host !== "127.0.0.1");
-    expect(exposed.map(({ name, host }) => `${name} ${host}`)).to.have.members(["web 10.0.0.2", "sequencer 10.0.0.2"]);
+    expect(exposed.map(({ name, host }) => `${name} ${host}`)).to.have.members([
+      "web 10.0.0.2",
+      "sequencer 10.0.0.2",
+      "live 10.0.0.2",
+    ]);
     for (const proxies of [site.web.proxies, site.sequencer?.api.proxies]) {
       expect(proxies).to.include.members(MACHINES.map(({ address }) => address));
     }
     expect(site.sequencer?.store).to.deep.equal({ postgres: DATABASES.SEQUENCER_DATABASE_URL });
+  });
+
+  it("gives each lobby the referee on its own machine, which is numbered as the proxy numbers it", () => {
+    const sites = ["10.0.0.1", "10.0.0.2"].map((machine) => load(machine));
+    expect(sites.map(({ web, live }) => [web.live, live.machine])).to.deep.equal([
+      ["http://10.0.0.1:7494", 1],
+      ["http://10.0.0.2:7494", 2],
+    ]);
   });
 
   it("points every service at the leading sequencer through the local proxy, or through sequencer.url if it is set", () => {

@@ -62,6 +62,7 @@ describe("Site configuration file", () => {
       "identity 8008",
       "push 8011",
       "bots 8010",
+      "live 8014",
       "web 8000",
     ]);
     const stores = [site.sequencer?.store, site.sponsor.relayer.store, site.indexer.store];

@@ -29,6 +29,14 @@ describe("Site supervisor", () => {
     expect(service).to.include({ restarts: 0, lastEnd: "was killed by SIGINT" });
   });
 
+  it("lets a service finish after SIGTERM, and does not restart it although the supervisor is still running", async () => {
+    const clock = { now: () => 0, monotonic: () => 0, sleep: async () => undefined };
+    const script = 'process.on("SIGTERM", () => process.exit(4)); console.log("began"); setInterval(() => {}, 1000)';
+    const service = new ServiceProcess("live", ["-e", script], { clock, log, write: () => void service.finish() });
+    await service.run(new AbortController().signal);
+    expect(service).to.include({ restarts: 0, lastEnd: "ended with code 4" });
+  });
+
   it("merges the services' Prometheus metrics by family, and labels each sample with its service", () => {
     const text = (value: number) =>
       `# HELP a A\n# TYPE a gauge\na ${value}\n\n# HELP b B\n# TYPE b counter\nb{x="}"} ${value}\n`;
