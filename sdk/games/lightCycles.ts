@@ -163,7 +163,7 @@ const BOT_EDGE_STEPS = 4;
 /** The bot's preferences, as numbers of cells that it would give up for them. */
 const BOT_WEIGHTS = { straight: 4, whim: 6, headOn: 25, deadEnd: 200 } as const;
 /** The chance that the bot overlooks a step, and the number of steps of a round in which it never does. */
-const BOT_LAPSES = { chance: 0.03, safeSteps: 30 } as const;
+const BOT_LAPSES = { chance: 0.05, safeSteps: 30 } as const;
 
 /** Returns true if a cycle can enter this cell at this step, as far as the present walls tell. */
 function isOpen(view: LightCyclesView, cell: Cell, step: number): boolean {

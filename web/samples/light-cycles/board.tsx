@@ -24,6 +24,7 @@ import {
   placeOf,
   playerName,
   promptOf,
+  resultOf,
   type Situation,
 } from "./texts";
 import { headingOf, useControls, useHasFocus } from "./useControls";
@@ -101,6 +102,22 @@ function Scores({ table, view, seat, points, crashed, scorers }: Situation) {
   );
 }
 
+/** Announces who scored, in the half of the arena that is away from the last crash. */
+function Result(situation: Situation) {
+  const { view, seat, scorers } = situation;
+  const [scorer = seat] = scorers;
+  const [, crashY = 0] = view.cycles.find(({ crashedAt }) => crashedAt === view.steps)?.cell ?? [];
+  const style = {
+    "--color": scorers.length === 1 ? colorOf(lookOf(scorer, seat)) : "var(--ink)",
+    top: fractionOf(crashY) < 0.5 ? "22%" : "-22%",
+  };
+  return (
+    <strong class="banner result" style={style}>
+      {resultOf(situation)}
+    </strong>
+  );
+}
+
 function Board(props: Props) {
   const { table, prediction, seat, cycle } = props;
   const { view, isPaused } = prediction;
@@ -134,7 +151,6 @@ function Board(props: Props) {
 
   const prompt = promptOf(situation);
   const banner = bannerOf(situation);
-  const [scorer, otherScorer] = situation.scorers;
   const isLinedUp = view.steps === 0;
   return (
     <div
@@ -159,14 +175,7 @@ function Board(props: Props) {
             {banner}
           </strong>
         )}
-        {scorer !== undefined && (
-          <strong
-            class="banner result"
-            style={{ "--color": otherScorer === undefined ? colorOf(lookOf(scorer, seat)) : "var(--ink)" }}
-          >
-            {prompt.title}
-          </strong>
-        )}
+        {situation.scorers.length > 0 && <Result {...situation} />}
       </div>
       <Prompt
         {...prompt}

@@ -32,7 +32,8 @@ export function placeOf({ cell: [x, y], heading }: CycleView): string {
   );
 }
 
-function resultOf({ table, view, seat, points, scorers }: Situation): string {
+/** Says who has won the round or the match. */
+export function resultOf({ table, view, seat, points, scorers }: Situation): string {
   const isMatchOver = view.phase === "matchOver";
   const winners = isMatchOver ? scorers.filter((scorer) => points[scorer] === view.pointsToWin) : scorers;
   const [winner = seat] = winners;
