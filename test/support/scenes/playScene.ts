@@ -68,8 +68,8 @@ function appOf(name: string): string {
 
 export interface PlaySite {
   readonly server: Server;
-  /** Signs in one of the scene's funded players, with a session key that can wager. */
-  player(number: number): Promise<PlayerAccount>;
+  /** Signs in one of the scene's funded players, with a session key that can pay `wager`, by default 100 wei. */
+  player(number: number, wager?: bigint): Promise<PlayerAccount>;
   close(): Promise<void>;
 }
 
@@ -103,10 +103,10 @@ export async function startPlaySite(
     fetcher: async (url, init) =>
       url.endsWith("/rpc") ? Response.json({ result: { timestamp: `${now()}` } }) : fetch(url, init),
   };
-  const player = (number: number): Promise<PlayerAccount> => {
+  const player = (number: number, wager = 100n): Promise<PlayerAccount> => {
     const { address, privateKey } = walletOf(number);
     const owner = keyOwner(address.toLowerCase(), async () => privateKey);
-    return enter({ ...server, origin: baseUrl }, NETWORK, owner, memoryKeyStore(), 100n);
+    return enter({ ...server, origin: baseUrl }, NETWORK, owner, memoryKeyStore(), wager);
   };
   return { server, player, close: () => app.close() };
 }
