@@ -75,7 +75,7 @@ function Match({ game, back, seats, again }: MatchProps) {
   const outcome = useLocalMatch(game, feeds);
   useBoardControls(own, outcome === undefined);
   const shares = typeof outcome === "object" ? outcome : null;
-  const botNames = bots.map((_, at) => (bots.length === 1 ? t("Bot") : t("Bot {number}", { number: at + 1 })));
+  const botNames = bots.map((_, at) => (bots.length === 1 ? t("Bot") : t("Bot {number}", { number: at + 2 })));
   const sizes = game.manifest.tables.map((each) => [`${each.seats}`, `${each.seats - 1}`] as const);
   const opponents = sizes.length > 1 && <Pills label={t("Opponents")} value={seats} of={sizes} />;
   const restart = (label: string) => (
