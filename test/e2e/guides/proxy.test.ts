@@ -572,8 +572,9 @@ describe("ops/haproxy.cfg: a site with its own sequencer", () => {
       valid.replace("/live", "/live/rooms"),
     ];
     for (const path of unknown) {
-      for (const headers of [{}, WEBSOCKET])
+      for (const headers of [{}, WEBSOCKET]) {
         expect((await get(path, { headers })).text, path).to.contain("UNKNOWN_MATCH");
+      }
     }
     expect((await get(valid, { method: "POST" })).status).to.equal(404);
     expect((await get(valid.replace("/live", "/live/../rooms"))).status).to.equal(404);

@@ -93,8 +93,9 @@ describe("Referee: Ticker", () => {
       return match;
     });
     for (let rounds = 0; rounds < 45; rounds++) {
-      for (const match of matches)
+      for (const match of matches) {
         for (const player of [0, 1]) match.receive(player, encodeInput({ stamp: 0, input: 1 }));
+      }
       await clock.advance(10 * TICK_MS);
     }
     expect(matches[0]?.result).to.deep.equal({ type: "cancelled", reason: "RULES_FAILED" });

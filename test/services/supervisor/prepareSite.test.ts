@@ -75,6 +75,7 @@ describe("prepareSite (site startup)", () => {
       nostr: await place(),
       identity: await place(),
       bots: await place(),
+      live: await place(),
       sequencer: await place({ sender: keys[0] }),
       sponsor: await place({ sender: keys[1] }),
       ...(keys[2] && { keeper: await place({ sender: keys[2] }) }),

@@ -20,6 +20,7 @@ import { startBots } from "../../../services/bots/startBots";
 import { startFiles } from "../../../services/files/startFiles";
 import { startIdentity } from "../../../services/identity/startIdentity";
 import { startIndexer } from "../../../services/indexer/startIndexer";
+import { startLive } from "../../../services/live/startLive";
 import { startKeeper } from "../../../services/keeper/startKeeper";
 import { startPush } from "../../../services/push/startPush";
 import { startSponsor } from "../../../services/sponsor/startSponsor";
@@ -93,6 +94,7 @@ describe("Site backup and restore", () => {
       sequencer: { sender: { privateKey: accountOf(8).privateKey } },
       sponsor: await place({ sender, gift: 1, dailyGifts: 15, ipPercent: 100 }),
       bots: await place(),
+      live: await place(),
       push: await place(),
       keeper: await place({ sender: { privateKey: accountOf(9).privateKey } }),
       indexer: await place(),
@@ -122,6 +124,7 @@ describe("Site backup and restore", () => {
       indexer: () => startIndexer(site.indexer, log),
       files: () => startFiles(site.files, { indexer: undefined, visitorRpc: site.visitorRpc, addressOf }, log),
       bots: () => startBots(site.bots, log),
+      live: () => startLive(site.live, log),
       push: () => startPush(site.push, log),
       identity: () => startIdentity(site.identity, log),
     };
