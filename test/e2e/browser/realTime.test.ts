@@ -109,7 +109,7 @@ describe("Web app: real-time matches", () => {
     await bySeats(ada, bob);
     await loseMatch(bob);
     const first = tableOf(ada);
-    await untilShown(ada, "the countdown runs", () => true);
+    await untilRiding(ada);
     expect(await ada.locator(".table-chat, [role=timer]").count()).to.equal(0);
     await picture(ada, "match-online");
     await expectPlainResult(ada, "You won!");
@@ -200,7 +200,7 @@ describe("Web app: real-time matches", () => {
       expect(await balances()).to.deep.equal([BNB + stake, BNB - stake]);
     });
 
-    it("says when the wagers are refunded after the referee is killed, and gives a spectator no board", async () => {
+    it("says when the wagers are refunded after the referee is killed, and gives a page without a token no board", async () => {
       const { host, guest } = await meetWithWager();
       await untilShown(host, "the countdown runs", () => true);
       await local.site.without("live", async () => {
@@ -216,6 +216,11 @@ describe("Web app: real-time matches", () => {
       await guest.reload();
       await see(guest, "对战无法继续");
       await audit(guest, "match-lost-referee-zh");
+
+      await host.evaluate(`delete localStorage["signed-seats"]`);
+      await host.reload();
+      await see(host, "You are playing on another device");
+      expect(await shownOn(host)).to.equal(undefined);
 
       const spectator = await arrive("phone", "dark", proxy.origin);
       await spectator.goto(host.url());

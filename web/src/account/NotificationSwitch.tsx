@@ -21,8 +21,11 @@ async function requirePlayer() {
   );
 }
 
-/** A button that turns this browser's push notifications on or off. */
-export function NotificationSwitch() {
+/**
+ * A button that turns this browser's push notifications on or off.
+ * @param label The button's text while they are off.
+ */
+export function NotificationSwitch({ label = t("Notify me on my turn") }: { readonly label?: string | undefined }) {
   const { isBusy, problem, run } = useAction();
   const tables = useAccountSummary().value?.tables ?? [];
   useEffect(() => void currentSubscription(), []);
@@ -39,7 +42,7 @@ export function NotificationSwitch() {
   return (
     <div class="actions">
       <button aria-disabled={isBusy} onClick={() => run(toggle)}>
-        {isSubscribed.value ? t("Turn notifications off") : t("Notify me on my turn")}
+        {isSubscribed.value ? t("Turn notifications off") : label}
       </button>
       <Failure problem={problem} />
     </div>

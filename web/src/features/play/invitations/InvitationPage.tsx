@@ -148,7 +148,7 @@ function Status({ invitation, game, me }: InvitationProps & { readonly me: strin
           <Failure problem={problem} />
         </>
       ) : mustConfirm ? null : me === host && !players ? (
-        <Share link={location.origin + invitationPath(id)} game={localize(game.manifest).name} />
+        <Share link={location.origin + invitationPath(id)} game={game} />
       ) : (
         <Absent invitation={invitation} me={me} status={joiningText(stage)} />
       )}
@@ -183,12 +183,12 @@ function Absent({ invitation: { players, settings }, me, status }: AbsentProps) 
   );
 }
 
-function Share({ link, game }: { readonly link: string; readonly game: string }) {
+function Share({ link, game }: { readonly link: string; readonly game: HostedGame }) {
   const isCopied = useSignal(false);
   const share = async (): Promise<void> => {
     // Closing the share dialog is not an error.
     if (typeof navigator.share === "function") {
-      return navigator.share({ title: game, url: link }).catch(() => undefined);
+      return navigator.share({ title: localize(game.manifest).name, url: link }).catch(() => undefined);
     }
     await navigator.clipboard.writeText(link);
     isCopied.value = true;
@@ -201,7 +201,7 @@ function Share({ link, game }: { readonly link: string; readonly game: string })
       </p>
       <ActionForm look="primary" label={isCopied.value ? t("Copied") : t("Share link")} action={share} />
       <p>{t("You can close this page. Your inbox shows when the invitation is accepted.")}</p>
-      <NotificationSwitch />
+      <NotificationSwitch label={game.manifest.live ? t("Notify me when it is accepted") : undefined} />
       {chatNote() !== null && <Lazy isQuiet load={inviteFriends} props={{ link }} />}
     </>
   );

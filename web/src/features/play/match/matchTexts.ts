@@ -73,12 +73,12 @@ export function noticeOf(unsettled: Unsettled): Notice | undefined {
 
 const otherDeviceNotice = (): Notice => ({
   title: t("You are playing on another device"),
-  text: t("A real-time match can be played only in the browser that joined it. Its result will appear here."),
+  text: t("A real-time match can be played only in the browser that joined it. The result will appear here."),
 });
 
 const spectatorNotice = (): Notice => ({
   title: t("This match is in progress"),
-  text: t("Real-time matches cannot be watched. Its result will appear here."),
+  text: t("Real-time matches cannot be watched. The result will appear here."),
   action: "leave",
 });
 
