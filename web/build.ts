@@ -24,7 +24,7 @@ const STAKING_ABIS =
   /abi.(cosStaking|delegation|merkleAirdrop|nodeStaking|releaseSchedule|revenueSplitter|validatorRegistry|vesting)\.ts/;
 const EVENT_SENTENCES = /features.(explorer.sentences|\w+.explorer)\.ts$/;
 const INBOX_SOURCES =
-  /features.(inbox.(InboxWatch|sources)|.+\binbox|people.savings.watched)\.tsx?$|api.(invitations|lobby)\.ts$/;
+  /features.(inbox.(InboxWatch|sources)|.+\binbox|people.savings.watched)\.tsx?$|(api.(invitations|lobby)|account.chatAccount)\.ts$/;
 /**
  * Groups of modules that always load together, and therefore compress better as one chunk. Groups are filled in this
  * order, and by default each also includes its modules' imports.

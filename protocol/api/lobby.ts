@@ -1,4 +1,3 @@
-import { isLiveTable } from "../game/live";
 import type { MatchPass, RoomError } from "./live";
 
 /**
@@ -138,12 +137,6 @@ export const settingsOf = ({
   lifeSeconds,
   allowsItems,
 });
-
-/**
- * Returns true for a real-time table with a wager. The lobby arranges it only for a ticket that lists its `players`, as
- * those of invitations and rematches do, because a program reacts faster than any person.
- */
-export const needsInvitation = (settings: TableSettings): boolean => isLiveTable(settings) && settings.stake !== "0";
 
 /**
  * Returns the matchmaking ticket for a rematch. The player order is rotated, so that the next player opens the table.

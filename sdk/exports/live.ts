@@ -7,7 +7,6 @@
  *
  * @packageDocumentation
  */
-export { needsInvitation } from "../../protocol/api/lobby";
 export { ABSENT, MAX_TICKS, TICKS_PER_SECOND, TICK_GAS } from "../../protocol/game/live";
 export { HEADINGS, KEEP_GOING, lightCyclesBot, readLightCycles, steer } from "../games/lightCycles";
 export type { CycleView, Heading, LightCyclesView } from "../games/lightCycles";
@@ -18,3 +17,4 @@ export { MatchLink, type LinkStatus } from "../live/matchLink";
 export { MatchPlayer, type MatchPlayerOptions } from "../live/matchPlayer";
 export { postVerdict } from "../live/postVerdict";
 export type { MatchResult } from "../live/room";
+export { needsInvitation } from "../site/tableSettings";

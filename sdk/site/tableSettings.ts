@@ -1,6 +1,6 @@
 import type { HostedGame } from "../../protocol/api/hostedGames";
 import { START_SECONDS, type TableSettings, type MatchmakingTicket } from "../../protocol/api/lobby";
-import { LIVE_TABLE } from "../../protocol/game/live";
+import { LIVE_TABLE, isLiveTable } from "../../protocol/game/live";
 import { MAX_LIFE_SECONDS, MIN_MOVES_IN_LIFE, MIN_MOVE_SECONDS } from "../../protocol/layer2/transition/seats";
 import { PROTECTED_MOVE_SECONDS } from "../../protocol/layer2/transition/turns";
 import type { L2Session, SequencerApi } from "../layer2/sequencerApi";
@@ -29,6 +29,12 @@ export const fastWager = async (api: SequencerApi): Promise<bigint> =>
  */
 export const isFast = ({ moveSeconds }: Pick<TableSettings, "moveSeconds">): boolean =>
   moveSeconds < PROTECTED_MOVE_SECONDS;
+
+/**
+ * Returns true for a real-time table with a wager. The lobby arranges it only for a ticket that lists its `players`, as
+ * those of invitations and rematches do, because a program reacts faster than any person.
+ */
+export const needsInvitation = (settings: TableSettings): boolean => isLiveTable(settings) && settings.stake !== "0";
 
 /**
  * Returns the table settings that a site offers for a game. Each entry can be used as a ticket for `findTable`. There

@@ -1,19 +1,14 @@
 import type { FastifyInstance } from "fastify";
 import { LRUCache } from "lru-cache";
 import type { HostedGame } from "../../../protocol/api/hostedGames";
-import {
-  needsInvitation,
-  type MatchmakingError,
-  type MatchmakingTicket,
-  type TableSettings,
-} from "../../../protocol/api/lobby";
+import { type MatchmakingError, type MatchmakingTicket, type TableSettings } from "../../../protocol/api/lobby";
 import { isLiveTable } from "../../../protocol/game/live";
 import { bytesToHex, wordToHex } from "../../../protocol/hex";
 import type { Client } from "../../../runtime/http/client";
-import { selector } from "../../../sdk/rules/gameInput";
+import { IS_LIVE_INPUT } from "../../../sdk/rules/gameInput";
 import { askLayer1 } from "../../../sdk/site/layer1";
 import { ask, type ServerError } from "../../../sdk/site/server";
-import { fastWager } from "../../../sdk/site/tableSettings";
+import { fastWager, needsInvitation } from "../../../sdk/site/tableSettings";
 import { selfFor } from "../askSelf";
 import { sequencerFor, type Upstreams } from "./upstreams";
 
@@ -21,7 +16,7 @@ const CACHED_GAMES = 2_000;
 /** The time after which the lobby checks again whether a game is a real-time game. */
 const CACHE_MS = 60_000;
 /** The call of `ILiveGame.isLive`. Its gas is limited to 100,000, because anyone can publish rules. */
-const IS_LIVE = { data: bytesToHex(selector("isLive()")), gas: "0x186a0" } as const;
+const IS_LIVE = { data: bytesToHex(IS_LIVE_INPUT), gas: "0x186a0" } as const;
 /** The errors of `GET /games/{id}` for a game that the site does not host. */
 const NOT_HOSTED: readonly string[] = ["UNKNOWN", "SAMPLES_ONLY"];
 

@@ -1,8 +1,7 @@
 import { expect } from "chai";
 import type { HostedGame } from "../../../protocol/api/hostedGames";
-import { needsInvitation } from "../../../protocol/api/lobby";
 import { LIVE_TABLE } from "../../../protocol/game/live";
-import { tablesOffered } from "../../../sdk/site/tableSettings";
+import { needsInvitation, tablesOffered } from "../../../sdk/site/tableSettings";
 
 const gameOf = (live: boolean, isListed = true) =>
   ({ id: 7, isListed, manifest: { live, items: [], tables: [{ seats: 2, moves: 1 }] } }) as unknown as HostedGame;
