@@ -52,7 +52,8 @@ export interface Started {
  * Runs all tasks in `parts` until they finish, one of them fails, or the process receives SIGTERM or SIGINT.
  *
  * After a signal, it first runs `finish` and `beforeStop`. It then aborts the tasks and waits up to `drainMs` for all of
- * them, because any task may still be using a shared resource. Finally, it closes `closables` in order. Work that is abandoned can safely be resumed later.
+ * them, because any task may still be using a shared resource. Finally, it closes `closables` in order. Work that is
+ * abandoned can safely be resumed later.
  * @returns The exit code, which is 0 after an orderly shutdown.
  */
 export async function runUntilStopped(

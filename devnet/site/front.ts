@@ -41,7 +41,10 @@ export interface Front {
   readonly respondedAt: number;
   /** Reports to the web app that a startup step has finished. */
   done(step: (typeof STEPS)[number]): void;
-  /** Starts forwarding `/rollup` to the site's sequencer, the WebSockets of `/live` to its referee, and all other requests to its web server. */
+  /**
+   * Starts forwarding `/rollup` to the site's sequencer, the WebSockets of `/live` to its referee, and all other requests
+   * to its web server.
+   */
   open(site: Upstreams, controls?: Controls): Promise<void>;
   /** Reports to the web app that the chains' clocks were moved forward by `seconds`. */
   moved(seconds: number): void;

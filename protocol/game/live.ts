@@ -7,6 +7,8 @@
 export const TICKS_PER_SECOND = 30;
 /** The duration of one tick, in milliseconds. */
 export const TICK_MS = 1_000 / TICKS_PER_SECOND;
+/** The length of the countdown once all seats are present. A longer time until the start means that a seat is absent. */
+export const COUNTDOWN_SECONDS = 3;
 /** The number of ticks within which a match must end. A longer match gets no verdict. */
 export const MAX_TICKS = 9_000;
 /** The gas limit of each call to `begin`, `tick` or `standing`. It does not depend on the game's `callGas`. */

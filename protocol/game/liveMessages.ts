@@ -16,7 +16,8 @@ export interface InputMessage {
 /** The length of an `InputMessage`, in bytes. */
 export const INPUT_BYTES = 4;
 
-const CANCEL_REASONS = ["NOT_STARTED", "RULES_FAILED", "OUT_OF_TIME"] as const;
+/** Every `CancelReason`, in the order of their codes in a message. */
+export const CANCEL_REASONS = ["NOT_STARTED", "RULES_FAILED", "OUT_OF_TIME"] as const;
 
 /**
  * The reason why a match has no verdict, so that its wagers are refunded:

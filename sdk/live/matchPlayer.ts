@@ -21,7 +21,7 @@ export interface RefereeConnection {
 export interface MatchPlayerOptions {
   /** The game's rules. See `liveRulesOfCode`. */
   readonly rules: LiveRules;
-  /** The connection to the referee, such as the `match` that `findTable` returns. */
+  /** The connection to the referee, such as the `match` that `findMatch` returns. */
   readonly connection: RefereeConnection;
   /** The player's seat at the table, counted from 0. */
   readonly seat: number;

@@ -1,5 +1,5 @@
 import type { Outcome } from "../../protocol/game/gameCall";
-import { ABSENT, MAX_TICKS, TICKS_PER_SECOND } from "../../protocol/game/live";
+import { ABSENT, COUNTDOWN_SECONDS, MAX_TICKS, TICKS_PER_SECOND } from "../../protocol/game/live";
 import {
   decodeInput,
   encodeRefereeMessage,
@@ -16,8 +16,7 @@ const SILENT_TICKS = 15;
 const MAX_LEAD_TICKS = 32;
 /** How long a match that starts or resumes waits for absent seats, once the first seat is present. */
 const WAIT_TICKS = 15 * TICKS_PER_SECOND;
-/** The length of the countdown once all seats are present. */
-const COUNTDOWN_TICKS = 3 * TICKS_PER_SECOND;
+const COUNTDOWN_TICKS = COUNTDOWN_SECONDS * TICKS_PER_SECOND;
 
 /** Sends a message to one seat's page. */
 export type SendToSeat = (message: Uint8Array) => void;

@@ -1,9 +1,9 @@
 import { Counter, Gauge, Histogram, Registry } from "prom-client";
+import { ROOM_ERRORS } from "../../protocol/api/live";
+import { CANCEL_REASONS } from "../../protocol/game/liveMessages";
 
 /** Buckets of a tick's lateness, in seconds. The target is that 99% of ticks are at most 10 ms late. */
 const LATENESS_BUCKETS = [0.001, 0.002, 0.005, 0.01, 0.02, 0.05, 0.1, 0.5];
-const RESULTS = ["VERDICT", "NOT_STARTED", "RULES_FAILED", "OUT_OF_TIME"] as const;
-const REFUSALS = ["NOT_REFEREED", "IN_A_MATCH", "TOO_MANY_MATCHES", "REFEREE_BUSY"] as const;
 
 /** The metrics of the referee. */
 export class LiveMetrics {
@@ -50,7 +50,7 @@ export class LiveMetrics {
 
   constructor() {
     // A series must exist before its first event, or `increase` would miss that event.
-    for (const result of RESULTS) this.matches.inc({ result }, 0);
-    for (const reason of REFUSALS) this.refusals.inc({ reason }, 0);
+    for (const result of ["VERDICT", ...CANCEL_REASONS]) this.matches.inc({ result }, 0);
+    for (const reason of ROOM_ERRORS) this.refusals.inc({ reason }, 0);
   }
 }

@@ -1,5 +1,5 @@
 import { hexlify } from "ethers";
-import type { RoomRequest } from "../../protocol/api/live";
+import type { RoomRequest } from "../../protocol/api/rooms";
 import { INPUT_BYTES, encodeRefereeMessage, type CancelReason } from "../../protocol/game/liveMessages";
 import type { L2Session } from "../../sdk/layer2/sequencerApi";
 import type { SessionId } from "../../sdk/layer2/terms";

@@ -1,6 +1,7 @@
 import { randomBytes } from "node:crypto";
-import type { RoomError, RoomGrant, RoomRequest } from "../../protocol/api/live";
+import type { RoomError } from "../../protocol/api/live";
 import { SIT_MS, START_SECONDS } from "../../protocol/api/lobby";
+import type { RoomGrant, RoomRequest } from "../../protocol/api/rooms";
 import { MATCH_SUBJECT } from "../../protocol/api/tokens";
 import { LIVE_TABLE } from "../../protocol/game/live";
 import { subscriberOf } from "../../runtime/http/clientIp";
@@ -25,7 +26,7 @@ export const BIND_MS = 2 * SIT_MS;
 /** The time after a room's creation for which its table may wait. No table that the lobby accepts can start later. */
 export const START_MS = BIND_MS + 2_000 * START_SECONDS;
 /** A match ends this long before its table's deadline, so that a verdict always has time to be posted. */
-export const DEADLINE_MARGIN_SECONDS = 60;
+const DEADLINE_MARGIN_SECONDS = 60;
 const MAX_PLAY_MS = 1_000 * (LIVE_TABLE.moveSeconds - DEADLINE_MARGIN_SECONDS);
 /** The time for which a result outlasts its table, for a player who was reconnecting when the match ended. */
 export const LINGER_MS = 60_000;

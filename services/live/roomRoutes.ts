@@ -1,6 +1,6 @@
 import type { FastifyInstance, FastifyReply, FastifyRequest } from "fastify";
 import * as z from "zod";
-import { ROOMS_PATH } from "../../protocol/api/live";
+import { ROOMS_PATH } from "../../protocol/api/rooms";
 import { MAX_PLAYERS } from "../../protocol/layer2/transition/seats";
 import { parseRequest } from "../../runtime/http/httpError";
 import type { Referee } from "./referee";

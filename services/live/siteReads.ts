@@ -1,7 +1,7 @@
 import { LRUCache } from "lru-cache";
 import type { GameWithRules } from "../../protocol/api/hostedGames";
 import type { TableSettings } from "../../protocol/api/lobby";
-import { LIVE_TABLE } from "../../protocol/game/live";
+import { isLiveTable } from "../../protocol/game/live";
 import { serviceFetch } from "../../runtime/http/fetchFor";
 import type { Clock } from "../../runtime/ports";
 import { SequencerApi } from "../../sdk/layer2/sequencerApi";
@@ -43,11 +43,7 @@ export class SiteReads {
    * @throws If the web server or the sequencer is unavailable.
    */
   async rulesFor(settings: TableSettings): Promise<LiveRules | undefined> {
-    const isLiveTable =
-      settings.moveSeconds === LIVE_TABLE.moveSeconds &&
-      settings.lifeSeconds === LIVE_TABLE.lifeSeconds &&
-      settings.allowsItems === LIVE_TABLE.allowsItems;
-    if (!isLiveTable) return undefined;
+    if (!isLiveTable(settings)) return undefined;
     const { rules, sizes } = await this.games.forceFetch(settings.gameId);
     if (!sizes.includes(settings.seats)) return undefined;
     const wager = BigInt(settings.stake);

@@ -1,4 +1,4 @@
-import type { MatchPass, RoomGrant } from "../../../protocol/api/live";
+import type { MatchPass } from "../../../protocol/api/live";
 import {
   SIT_MS,
   poolOf,
@@ -9,6 +9,7 @@ import {
   type WaitingPlayers,
   type MatchmakingTicket,
 } from "../../../protocol/api/lobby";
+import type { RoomGrant } from "../../../protocol/api/rooms";
 import { isLiveTable } from "../../../protocol/game/live";
 import type { Client } from "../../../runtime/http/client";
 import { toJson } from "../../../runtime/json";

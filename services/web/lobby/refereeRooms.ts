@@ -1,11 +1,6 @@
 import * as z from "zod";
-import {
-  ROOMS_PATH,
-  type RoomError,
-  type RoomGrant,
-  type RoomRequest,
-  type RoomTable,
-} from "../../../protocol/api/live";
+import { ROOM_ERRORS, type RoomError } from "../../../protocol/api/live";
+import { ROOMS_PATH, type RoomGrant, type RoomRequest, type RoomTable } from "../../../protocol/api/rooms";
 import { serviceFetch } from "../../../runtime/http/fetchFor";
 import type { Log } from "../../../runtime/log/log";
 import type { SessionId } from "../../../sdk/layer2/terms";
@@ -15,7 +10,7 @@ const TIMEOUT_MS = 5_000;
 
 const grant = z.object({ lock: z.string().regex(/^0x[0-9a-f]{64}$/), tokens: z.array(z.string()) });
 const refusal = z.object({
-  error: z.enum(["NOT_REFEREED", "IN_A_MATCH", "TOO_MANY_MATCHES", "REFEREE_BUSY"]),
+  error: z.enum(ROOM_ERRORS),
   owners: z.array(z.string()).optional(),
 });
 

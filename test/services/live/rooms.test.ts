@@ -1,6 +1,6 @@
 import { expect } from "chai";
 import { hexlify, randomBytes } from "ethers";
-import { ROOMS_PATH } from "../../../protocol/api/live";
+import { ROOMS_PATH } from "../../../protocol/api/rooms";
 import type { TableSettings } from "../../../protocol/api/lobby";
 import { LIVE_TABLE, TICK_MS, percentsIn } from "../../../protocol/game/live";
 import type { L2SessionSettings } from "../../../sdk/layer2/l2Account";

@@ -1,5 +1,5 @@
 import { expect } from "chai";
-import type { RoomRequest } from "../../../protocol/api/live";
+import type { RoomRequest } from "../../../protocol/api/rooms";
 import { SIT_MS, START_SECONDS, type FromLobby } from "../../../protocol/api/lobby";
 import { anonymousClient } from "../../../runtime/http/client";
 import type { L2Session } from "../../../sdk/layer2/sequencerApi";

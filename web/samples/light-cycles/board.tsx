@@ -1,5 +1,6 @@
 import { render } from "preact";
 import { useEffect, useLayoutEffect, useRef } from "preact/hooks";
+import { COUNTDOWN_SECONDS } from "../../../protocol/game/live";
 import { connect, type BoardTable } from "../../../sdk/board/connect";
 import {
   KEEP_GOING,
@@ -17,7 +18,6 @@ import { Arena, fractionOf } from "./arena";
 import { lookOf, type Look } from "./looks";
 import { standingOf, type Prediction } from "./playback";
 import {
-  COUNTDOWN_SECONDS,
   bannerOf,
   isAboutToStart,
   isTouchScreen,

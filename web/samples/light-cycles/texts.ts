@@ -1,11 +1,9 @@
+import { COUNTDOWN_SECONDS } from "../../../protocol/game/live";
 import type { BoardTable } from "../../../sdk/board/connect";
 import { LIGHT_CYCLES, type CycleView, type LightCyclesView } from "../../../sdk/games/lightCycles";
 import { nameOf, say } from "../shell/mount";
 import type { PromptProps } from "../shell/Prompt";
 import type { Standing } from "./playback";
-
-/** A longer countdown means that the referee is waiting for a player. */
-export const COUNTDOWN_SECONDS = 3;
 
 /** Everything that the texts depend on. */
 export interface Situation extends Standing {

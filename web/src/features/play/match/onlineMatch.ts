@@ -1,3 +1,4 @@
+import { COUNTDOWN_SECONDS } from "../../../../../protocol/game/live";
 import type { RefereeMessage } from "../../../../../protocol/game/liveMessages";
 import type { Position } from "../../../../../sdk/board/host";
 import type { LiveRules } from "../../../../../sdk/live/liveRules";
@@ -5,9 +6,6 @@ import type { LinkStatus, MatchLink } from "../../../../../sdk/live/matchLink";
 import { MatchPlayer } from "../../../../../sdk/live/matchPlayer";
 import type { MatchResult } from "../../../../../sdk/live/room";
 import { BoardFeed } from "../board/boardFeed";
-
-/** A match that starts in more than this many seconds is waiting for a player, and not yet counting down. */
-const COUNTDOWN_SECONDS = 3;
 
 /** What the page around the board shows of a match. It changes only a few times per match. */
 export interface MatchState {
