@@ -168,11 +168,13 @@ export class GameFiles {
     const known = [await this.current(id), this.config.listed[id]].flatMap((cid) => cid ?? []);
     if (known.length === 0) return undefined;
     const named = manifestCidIn(await this.cachedUri(id));
+    const approved = await this.whole(this.config.listed[id]);
     // Running tables need the game even if the registry cannot be read or its manifest is not stored here.
     for (const cid of named === undefined ? known : [named, ...known]) {
       const manifest = await this.whole(cid);
       const isListed = cid === named && this.isListed(id, cid);
-      if (manifest !== undefined) return { id, path: `${id}`, cid, manifest, isListed };
+      if (manifest !== undefined && canReplace(manifest, approved))
+        return { id, path: `${id}`, cid, manifest, isListed };
     }
     return undefined;
   }
@@ -194,6 +196,14 @@ export class GameFiles {
     this.manifests.set(cid, manifest);
     return manifest;
   }
+}
+
+/**
+ * Returns true if a manifest may be served instead of the one that the operator has approved. `live` selects the page on
+ * which a table is played, so a developer who changed it could keep opponents from playing, and win their wagers.
+ */
+function canReplace(manifest: Manifest, approved: Manifest | undefined): boolean {
+  return approved === undefined || (manifest.live === true) === (approved.live === true);
 }
 
 const filesOf = (manifest: Manifest | undefined) =>

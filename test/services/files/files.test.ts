@@ -130,6 +130,25 @@ describe("File server: game files", () => {
     });
   });
 
+  for (const live of [true, false]) {
+    it(`keeps the approved manifest of a ${live ? "real-time" : "turn-based"} game if its developer publishes one with the opposite value of live [FILES-4]`, async () => {
+      const gameWith = (fields: object) => {
+        const game = gameOf(100);
+        const manifest = Buffer.from(JSON.stringify({ ...(JSON.parse(`${game.manifest}`) as object), ...fields }));
+        return { ...game, manifest, cid: fileIdOf(manifest).cid };
+      };
+      const approved = gameWith({ live });
+      await start({ listed: { 1: approved.cid } });
+      await publish(1, approved);
+      await publish(1, gameWith({ live: !live }));
+      expect(await read("/games/1")).to.include({ cid: approved.cid, isListed: false });
+
+      const renamed = gameWith({ name: "Renamed", live: live || undefined });
+      await publish(1, renamed);
+      expect(await read("/games/1")).to.include({ cid: renamed.cid, isListed: false });
+    });
+  }
+
   it("keeps a mirrored game's approved manifest and UI if its developer uploads a new manifest without the files it refers to", async () => {
     const first = gameOf(100, 1);
     const second = gameOf(100, 2);
