@@ -19,6 +19,8 @@ const RETRY_MS = 700;
 /** The number of attempts to read a table at which the player may have a seat. */
 const READ_ATTEMPTS = 30;
 const MAX_PAUSE_MS = 8_000;
+/** How long a player with a wager tries to leave a table. No table that `waitsOn` accepts can start later. */
+const LEAVE_MS = 2_000 * START_SECONDS;
 
 /** A message with which the lobby asks a player to take a seat. */
 export type Offer<Type extends "open" | "join" = "open" | "join"> = Extract<FromLobby, { readonly type: Type }>;
@@ -61,7 +63,8 @@ export interface Seeking {
  * Waits in a site's matchmaking lobby until enough players are found, and then opens or joins a table with them.
  *
  * The player only joins a table whose settings match the ticket, and one call puts at most one wager at risk. If a
- * table fails to start, a free ticket goes back into the queue, but a ticket with a wager throws.
+ * table fails to start, a free ticket goes back into the queue, but a ticket with a wager throws. If the player cannot
+ * leave a table with a wager, the call keeps trying for up to two minutes, and returns the table if it starts meanwhile.
  *
  * This function is for turn-based games, where the lobby chooses the opponents but cannot affect the result. For a
  * real-time game, use `findMatch`, which has to trust the lobby with the wager.
@@ -193,6 +196,10 @@ class Seat {
   private issued: Receipt["seat"];
   /** The table, once it is known to be running with this player. */
   private found: FoundTable | undefined;
+  /** The request to leave the table, unless it has failed. */
+  private leaving: Promise<Receipt> | undefined;
+  /** The time after which a failed request to leave is not repeated, as by `performance.now`. */
+  private leaveUntil: number | undefined;
 
   constructor(
     private readonly seeking: Seeking,
@@ -277,7 +284,7 @@ class Seat {
       session.players.some(({ account }) => account === player.account.index);
     const reports = [issued?.session, ticket.stake === "0" ? parseSession(offered) : undefined];
     const running = reports.find((session) => isSeated(session) && session.phase === "running");
-    for (const isLast of [false, true]) {
+    for (let isLast = false; ; isLast = await this.leave(table)) {
       const session = running ?? (await this.read(table));
       if (!isSeated(session)) break;
       if (session.phase === "running") {
@@ -285,15 +292,36 @@ class Seat {
         this.found = { index: table.index, opening: table.opening, ...(seat && { seat }) };
         return this.found;
       }
-      // The sequencer rejects this if the last player has just joined.
-      if (!isLast) await player.account.leaveSession(table, player.balance).catch(ignoreRejection);
+      if (isLast) break;
     }
     // The wager's refund is only reported by the sequencer and not verified, so do not risk another one.
     if (ticket.stake !== "0") throw new ServerError("NOBODY_SAT");
     this.isTaken = false;
     this.issued = undefined;
     this.table = undefined;
+    this.leaving = undefined;
     return undefined;
+  }
+
+  /**
+   * Tries to leave the table for at most `RETRY_MS`. Returns false if the caller must read the table and call this again.
+   * A player with a wager keeps trying while the table can start. Otherwise, an opponent could block the request with a
+   * flood, join after the player has given up, and win against an empty seat.
+   */
+  private async leave(table: SessionId): Promise<boolean> {
+    const { player, ticket } = this.seeking;
+    this.leaving ??= player.account.leaveSession(table, player.balance);
+    this.leaveUntil ??= performance.now() + LEAVE_MS;
+    const delay = new Promise<false>((resolve) => setTimeout(resolve, RETRY_MS, false));
+    try {
+      return await Promise.race([this.leaving.then(() => true), delay]);
+    } catch (error) {
+      this.leaving = undefined;
+      if (ticket.stake !== "0" && error instanceof SdkError && performance.now() < this.leaveUntil) return delay;
+      // The sequencer rejects the request if the last player has just joined.
+      ignoreRejection(error);
+      return true;
+    }
   }
 
   /** Returns layer 1's time. The lobby's is as trustworthy as that of the `/rpc` route, which the same server serves. */

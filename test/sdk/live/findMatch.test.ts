@@ -4,6 +4,7 @@ import { MATCH_PARAMETER, type MatchPass } from "../../../protocol/api/live";
 import type { FromLobby, MatchmakingTicket } from "../../../protocol/api/lobby";
 import { encodeRefereeMessage, type RefereeMessage } from "../../../protocol/game/liveMessages";
 import { toJson } from "../../../runtime/json";
+import { SdkError } from "../../../sdk/errors";
 import type { L2Session } from "../../../sdk/layer2/sequencerApi";
 import { findMatch, type FoundMatch } from "../../../sdk/live/findMatch";
 import { findTable, playBots } from "../../../sdk/site/lobby";
@@ -191,6 +192,44 @@ describe("findMatch", () => {
       await visitor.say(WAITING);
       expect([await seeking, visitor.openLinks()]).to.deep.equal(["NOBODY_SAT", []]);
       expect(await visitor.player.account.balance(0)).to.include({ amount: FUNDS });
+    }),
+  );
+
+  const LEAVE_FAILURES = {
+    "the sequencer rejects": new SdkError("L2_REJECTED", { context: { error: "RATE_LIMITED" } }),
+    "a flood blocks": new SdkError("SEQUENCER_UNAVAILABLE"),
+  };
+  for (const [title, failure] of Object.entries(LEAVE_FAILURES)) {
+    it(
+      `plays the match if ${title} every request to leave, and the opponent joins after the lobby has given up`,
+      withVisitor(async (visitor, scene) => {
+        const pass = newPass();
+        const opponent = await scene.account(OPPONENT);
+        let requests = 0;
+        visitor.player.account.leaveSession = async (table) => {
+          requests += 1;
+          const session = (await scene.api.session(table)) as L2Session;
+          if (requests === 3)
+            await opponent.joinSession(session, balanceOf(OPPONENT), now() + 60n, undefined, pass.lock);
+          throw failure;
+        };
+        const found = await visitor.seek([open(pass), WAITING]);
+        expect([found?.match.token, visitor.openLinks()]).to.deep.equal([pass.token, [pass.token]]);
+      }),
+    );
+  }
+
+  it(
+    "plays the match if the request to leave gets no response, and the opponent joins meanwhile",
+    withVisitor(async (visitor, scene) => {
+      const pass = newPass();
+      const opponent = await scene.account(OPPONENT);
+      visitor.player.account.leaveSession = async (table) => {
+        const session = (await scene.api.session(table)) as L2Session;
+        await opponent.joinSession(session, balanceOf(OPPONENT), now() + 60n, undefined, pass.lock);
+        return new Promise(() => undefined);
+      };
+      expect((await visitor.seek([open(pass), WAITING]))?.match.token).to.equal(pass.token);
     }),
   );
 
