@@ -141,6 +141,18 @@ describe("LiveGame (base contract of real-time games)", () => {
     }
   });
 
+  it("reverts with IllegalMove before it hashes more than 100 times, instead of running out of gas", async () => {
+    const state = await start(new Lock(4));
+    const move = new Uint8Array(4 * (1 + LOCK_BYTES)).fill(255);
+    await expect(game.play(state, 0, move, { gasLimit: 50_000 })).to.be.revertedWithCustomError(game, "IllegalMove");
+  });
+
+  it("gives each player's two bytes of input to that player", async () => {
+    const world = await game.tick(await game.begin(ethers.ZeroHash, 4), "0x0001000200030004");
+    // The mock's world ends with each player's points, which are the sum of their inputs.
+    expect(ethers.dataSlice(world, 4 * 32)).to.equal(concat([1, 2, 3, 4].map((points) => toBeHex(points, 32))));
+  });
+
   it("accepts random verdicts of the SDK's Lock and rejects tampered ones, on chain and in the embedded EVM alike [LIVE-2]", async () => {
     const random = new Random(1);
     for (let round = 0; round < operationCount(150); round++) {
