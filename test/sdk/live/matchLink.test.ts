@@ -56,7 +56,7 @@ describe("MatchLink", () => {
       sockets.push(new FakeSocket());
       return newest();
     };
-    const fetcher = async () => ({ status: response.status, text: async () => JSON.stringify(response) });
+    const fetcher = async () => new Response(JSON.stringify(response), { status: response.status });
     link = new MatchLink({ origin: "http://site.example", fetcher, connect }, "0x01");
   });
 

@@ -17,6 +17,7 @@ function rulesThat(isAccepted: Late, changes: Partial<Rules> = {}): Rules {
       return players === 2n ? Uint8Array.of(0) : undefined;
     },
     startWithItems: async () => undefined,
+    isLive: async () => false,
     async play(state, player, move) {
       const [count = 0] = state;
       if (!isOver(state)) return Uint8Array.of(count + 1);
