@@ -43,7 +43,7 @@ export function noticeOf(unsettled: Unsettled): Notice | undefined {
   const { match, isSeated, hasWager, time, isSending, postError } = unsettled;
   if (match === undefined) return isSeated ? otherDeviceNotice() : spectatorNotice();
   const refund = hasWager
-    ? t("All wagers will be refunded at {time}. You can leave this page.", { time })
+    ? t("All wagers will be refunded at {time}, or later after an outage. You can leave this page.", { time })
     : t("Nobody wins, and no rating changes. The table closes at {time}.", { time });
   const withoutResult = (title: string, why: string): Notice => ({ title, text: `${why} ${refund}`, action: "leave" });
   const { link, result, stage } = match;
