@@ -100,7 +100,7 @@ export async function explainedRules<Failed>(compiled: CompiledRules, onFailure:
         calldata === undefined ? OUT_OF_RANGE : explainCall({ evm, code, abi, gas: callGas }, name, calldata);
       return onFailure(new RulesFailure(reason, `${name} ${text}.`));
     };
-  const { start, startWithItems, play, turn, expire, outcome, score } = EvmRules.prototype;
+  const { start, startWithItems, play, turn, expire, outcome, score, isLive } = EvmRules.prototype;
   return {
     start: explained("start", start),
     startWithItems: explained("startWithItems", startWithItems),
@@ -109,6 +109,7 @@ export async function explainedRules<Failed>(compiled: CompiledRules, onFailure:
     expire: explained("expire", expire),
     outcome: explained("outcome", outcome),
     score: explained("score", score),
+    isLive: explained("isLive", isLive),
   };
 }
 

@@ -20,7 +20,7 @@ export function showMenu({ manifest }: HostedGame, clock: string | undefined, re
       <RulesList manifest={manifest} />
       {clock && <p>{clock}</p>}
       <div class="actions">
-        {hasTurns && remembered.value && <Lazy isQuiet load={notificationSwitch} props={{}} />}
+        {hasTurns && remembered.value && <Lazy isQuiet load={notificationSwitch} props={{ label: undefined }} />}
         <button onClick={() => [reload, done].forEach((step) => step())}>{t("Reload board")}</button>
       </div>
       {hasTurns && <p class="muted">{t("Anyone with this page’s link can watch.")}</p>}
