@@ -2,9 +2,11 @@ import { connect, createSecureContext, type TLSSocket } from "node:tls";
 import { Wallet, ZeroAddress, ZeroHash } from "ethers";
 import { finalizeEvent, generateSecretKey } from "nostr-tools/pure";
 import { WebSocket } from "ws";
+import { LIVE_PATH, MATCH_PARAMETER } from "../../../protocol/api/live";
 import { LOBBY_PATH } from "../../../protocol/api/lobby";
 import { CHANGES_PATH } from "../../../protocol/api/siteNetwork";
-import { CLIENT_SUBJECT, TOKENS_PATH } from "../../../protocol/api/tokens";
+import { CLIENT_SUBJECT, MATCH_SUBJECT, TOKENS_PATH } from "../../../protocol/api/tokens";
+import { encodeInput } from "../../../protocol/game/liveMessages";
 import { KINDS, NOSTR_PATH } from "../../../protocol/nostr/nostr";
 import { seatSubject } from "../../../relayer/layer2/sequencer/api/seatLane";
 import { Tokens } from "../../../runtime/http/tokens";
@@ -31,6 +33,8 @@ export interface Orders {
   readonly board: LargeBoard;
   /** Lets the attacker sign any number of tokens, as if it had solved their challenges on a GPU. */
   readonly tokenSecret: string;
+  /** The match tokens of both seats of the attacker's own real-time match. Only `ownMatchFlood` gets them. */
+  readonly matchTokens: readonly string[];
 }
 
 /** Counts of what the attacker got back, by HTTP status or error code. */
@@ -63,8 +67,12 @@ class Attacker {
     return `${body === undefined ? "GET" : "POST"} ${path} HTTP/1.1\r\n${lines}\r\n${body ?? ""}`;
   }
 
+  token(subject: string): string {
+    return this.tokens.issue(subject, 3_600);
+  }
+
   bearer(subject: string): Record<string, string> {
-    return { authorization: `Bearer ${this.tokens.issue(subject, 3_600)}` };
+    return { authorization: `Bearer ${this.token(subject)}` };
   }
 
   /** Sends a request on a new connection, and closes it when the response begins. */
@@ -138,6 +146,13 @@ function scanRelay(message: string, socket: WebSocket): void {
     const proof = { kind: KINDS.auth, created_at: Math.floor(Date.now() / 1_000), tags, content: "" };
     socket.send(JSON.stringify(["AUTH", finalizeEvent(proof, generateSecretKey())]));
   } else socket.send(JSON.stringify(["REQ", "scan", ...Array.from({ length: 8 }, (_, n) => filters[n % 2])]));
+}
+
+const livePath = (token: string): string => `${LIVE_PATH}?${MATCH_PARAMETER}=${token}`;
+
+/** Responds to each of the referee's messages with more inputs than its rate limit allows in a second. */
+function floodInputs(_message: string, socket: WebSocket): void {
+  times(100, (input) => socket.send(encodeInput({ stamp: 0, input })));
 }
 
 export const ATTACKS = {
@@ -215,6 +230,30 @@ export const ATTACKS = {
       const request = attacker.request(`/rollup/sessions/${index}`, token);
       attacker.flood(() => request);
     }),
+  /**
+   * 500 connections that ask the referee for matches that it does not have, and 100 such WebSocket handshakes per second.
+   * Half of the tokens are forged. The others are signed and never repeat, like tokens kept from earlier matches.
+   */
+  unknownMatchFlood(attacker) {
+    let requests = 0;
+    const next = (headers?: Record<string, string>): string => {
+      requests += 1;
+      const token = requests % 2 === 0 ? "forged" : attacker.token(`${MATCH_SUBJECT}1:${requests}`);
+      return attacker.request(livePath(token), headers);
+    };
+    gradually(500, () => attacker.flood(next));
+    setInterval(() => attacker.once(next(UPGRADE)), 10);
+  },
+  /**
+   * With the first token of the attacker's own match, 500 connections that ask the referee for that match, and 100
+   * WebSocket handshakes per second. With the second token, four WebSockets that flood the match with inputs.
+   */
+  ownMatchFlood(attacker) {
+    const [first = "", second = ""] = attacker.orders.matchTokens.map(livePath);
+    gradually(500, () => attacker.flood(() => attacker.request(first)));
+    setInterval(() => attacker.once(attacker.request(first, UPGRADE)), 10);
+    times(4, (n) => setTimeout(() => attacker.socket(second, floodInputs), 5 * RECONNECT_MS * n));
+  },
 } satisfies Record<string, (attacker: Attacker) => unknown>;
 
 if (require.main === module) {

@@ -14,7 +14,7 @@ import { forcingAt, watch } from "../../../sdk/site/watch";
 import { playInOrder } from "../../../test/support/scenes/classroom";
 
 /** The wager, in wei. It is small, so that one gift covers all games. */
-const WAGER = 10n ** 13n;
+export const WAGER = 10n ** 13n;
 /** The tic-tac-toe cells that each side marks. The honest player wins unless a move is timed out. */
 const CELLS = { opponent: ["0x00", "0x01", "0x08"], honest: ["0x03", "0x04", "0x05"] } as const;
 const HONEST_SEAT = 1;

@@ -1,4 +1,4 @@
-import { WebSocket } from "ws";
+import { WebSocket, type MessageEvent } from "ws";
 import type { SocketLike } from "../../../sdk/transport/webSocketTransport";
 
 /** How often the messages that have arrived are delivered. One timer for all sockets saves CPU time. */
@@ -43,8 +43,8 @@ export class DistantSockets {
         down.length = 0;
         socket.terminate();
       },
-      addEventListener(type: keyof WebSocket.WebSocketEventMap, listener: (event: { data: unknown }) => void) {
-        socket.addEventListener(type, (event) => carry(down, () => listener(event as WebSocket.MessageEvent)));
+      addEventListener(type: "open" | "close" | "error" | "message", listener: (event: { data: unknown }) => void) {
+        socket.addEventListener(type, (event) => carry(down, () => listener(event as MessageEvent)));
       },
     };
   }
