@@ -173,8 +173,9 @@ export class GameFiles {
     for (const cid of named === undefined ? known : [named, ...known]) {
       const manifest = await this.whole(cid);
       const isListed = cid === named && this.isListed(id, cid);
-      if (manifest !== undefined && canReplace(manifest, approved))
+      if (manifest !== undefined && canReplace(manifest, approved)) {
         return { id, path: `${id}`, cid, manifest, isListed };
+      }
     }
     return undefined;
   }

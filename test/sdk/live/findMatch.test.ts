@@ -209,8 +209,9 @@ describe("findMatch", () => {
         visitor.player.account.leaveSession = async (table) => {
           requests += 1;
           const session = (await scene.api.session(table)) as L2Session;
-          if (requests === 3)
+          if (requests === 3) {
             await opponent.joinSession(session, balanceOf(OPPONENT), now() + 60n, undefined, pass.lock);
+          }
           throw failure;
         };
         const found = await visitor.seek([open(pass), WAITING]);
