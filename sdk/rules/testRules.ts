@@ -42,7 +42,7 @@ export class RulesFailure extends Error {
 
 /** `Rules` whose methods throw a `RulesFailure` instead of resolving to `undefined`. */
 export type TestRules = {
-  readonly [Name in Exclude<keyof Rules, "isLive">]: (
+  readonly [Name in keyof Rules]: (
     ...args: Parameters<Rules[Name]>
   ) => Promise<NonNullable<Awaited<ReturnType<Rules[Name]>>>>;
 } & {
@@ -100,7 +100,7 @@ export async function explainedRules<Failed>(compiled: CompiledRules, onFailure:
         calldata === undefined ? OUT_OF_RANGE : explainCall({ evm, code, abi, gas: callGas }, name, calldata);
       return onFailure(new RulesFailure(reason, `${name} ${text}.`));
     };
-  const { start, startWithItems, play, turn, expire, outcome, score, isLive } = EvmRules.prototype;
+  const { start, startWithItems, play, turn, expire, outcome, score } = EvmRules.prototype;
   return {
     start: explained("start", start),
     startWithItems: explained("startWithItems", startWithItems),
@@ -109,7 +109,7 @@ export async function explainedRules<Failed>(compiled: CompiledRules, onFailure:
     expire: explained("expire", expire),
     outcome: explained("outcome", outcome),
     score: explained("score", score),
-    isLive: explained("isLive", isLive),
+    isLive: () => new EvmRules(evm, code, callGas).isLive(),
   };
 }
 
