@@ -240,12 +240,14 @@ export class Referee {
     const isFull = this.unfinished.size >= config.maxRooms || this.entries.size >= MAX_KEPT_ROOMS;
     if (this.isStopping || isFull || ticker.isOverloaded) throw this.refusal("REFEREE_BUSY");
 
-    const playersOf = (entries: readonly Entry[]) => entries.flatMap(({ match }) => match.request.players);
-    const engaged = playersOf([...this.unfinished].filter(({ isAbandoned }) => !isAbandoned));
+    const entries = [...this.unfinished];
+    const engaged = entries.flatMap(({ match, isAbandoned }) => (isAbandoned ? [] : match.request.players));
     const inMatch = players.filter(({ owner }) => engaged.some((other) => other.owner === owner));
     if (inMatch.length > 0) throw this.refusal("IN_A_MATCH", inMatch);
 
-    const clients = [...playersOf([...this.unfinished]), ...players].map(({ client }) => client);
+    // An abandoned room lasts as long as its opener keeps the table open, so it counts only against that player.
+    const openers = entries.flatMap(({ match, isAbandoned }) => (isAbandoned ? match.request.players.slice(0, 1) : []));
+    const clients = [...engaged, ...openers, ...players].map(({ client }) => client);
     const addresses = clients.map(({ address }) => subscriberOf(address));
     const overLimit = players.filter(({ client }) => {
       const subscriber = subscriberOf(client.address);

@@ -227,6 +227,17 @@ describe("Referee: starting a match", () => {
   );
 
   it(
+    "counts the rooms that the lobby has given up only against the opener who keeps their tables open",
+    withReferee(async (scene) => {
+      for (let count = 0; count < SEAT_LIMITS.perClient; count++) {
+        const { lock } = await scene.arrange();
+        await scene.request("DELETE", `${ROOMS_PATH}/${lock}`);
+      }
+      expect(await scene.askForRoom()).to.deep.include({ error: "TOO_MANY_MATCHES", owners: [playerOf(0).owner] });
+    }),
+  );
+
+  it(
     "frees the owners when the lobby gives up, and still plays the match if the last join lands afterwards [REFEREE-3]",
     withReferee(async (scene) => {
       const { lock, table, pages } = await scene.arrange(100n);
