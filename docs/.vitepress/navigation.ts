@@ -48,7 +48,10 @@ const GUIDES_AND_CONCEPTS: Item[] = [
           "gas-repricing capacity report-validator recover-validators",
       ),
     ),
-    group("Build games", pagesIn("guides/games", "rules hidden-information board single-player real-time items versions sdk")),
+    group(
+      "Build games",
+      pagesIn("guides/games", "rules hidden-information board single-player real-time items versions sdk"),
+    ),
     group("Use the app", pagesIn("guides/use")),
     group("Optional applications", pagesIn("guides/apps")),
     group("Contribute", [page("project/contributing"), ...pagesIn("guides/contribute")]),

@@ -371,6 +371,13 @@ describe("ops/haproxy.cfg: a site with its own sequencer", () => {
     Array.from((await proxy.command(`show table ${table}`)).matchAll(/key=(\S+)/g), ([, key = ""]) => key);
   const statusesOf = async (answers: Promise<Answer>[]) => (await Promise.all(answers)).map(({ status }) => status);
 
+  /** Opens a WebSocket through the proxy, and returns true if it was accepted. */
+  function opensSocket(path: string): Promise<boolean> {
+    const socket = new WebSocket(proxy.origin + path).on("error", () => undefined);
+    cleanups.unshift(() => socket.terminate());
+    return once(socket, "open").then(Boolean, () => false);
+  }
+
   beforeEach(async () => {
     web = await startUpstream("web");
     sequencer = await startUpstream("sequencer");
@@ -592,22 +599,29 @@ describe("ops/haproxy.cfg: a site with its own sequencer", () => {
     expect(referee.state.requests).to.equal(1);
   });
 
+  it("passes on only 100 new match tokens from one address, and still lets a connected player of that address return", async () => {
+    await start();
+    expect(await opensSocket(livePath("match:1:player"))).to.equal(true);
+    const statuses = await statusesOf(times(150, (at) => get(`${livePath(`match:1:${at}`)}&gone`)));
+    expect(statuses.filter((status) => status === 404)).to.have.lengthOf(99);
+    expect(statuses.filter((status) => status === 429)).to.have.lengthOf(51);
+    expect(await opensSocket(livePath("match:1:player"))).to.equal(true);
+  });
+
   it("lets a player reconnect to a match while other WebSockets, the address and the opponent's token are at their limits", async () => {
     // The allowance of other WebSockets is lowered, so that the test needs few sockets.
     await startEdited('"$WEB_SOCKETS"', "5");
-    const connect = async (path: string): Promise<boolean> => {
-      const socket = new WebSocket(proxy.origin + path).on("error", () => undefined);
-      cleanups.unshift(() => socket.terminate());
-      return once(socket, "open").then(Boolean, () => false);
-    };
-    for (let opened = 0; opened < 5; opened++) expect(await connect("/lobby")).to.equal(true);
-    for (let opened = 0; opened < 4; opened++) expect(await connect(livePath("match:1:opponent"))).to.equal(true);
-    expect(await Promise.all([connect("/lobby"), connect(livePath("match:1:opponent"))])).to.deep.equal([false, false]);
+    for (let opened = 0; opened < 5; opened++) expect(await opensSocket("/lobby")).to.equal(true);
+    for (let opened = 0; opened < 4; opened++) expect(await opensSocket(livePath("match:1:opponent"))).to.equal(true);
+    expect(await Promise.all([opensSocket("/lobby"), opensSocket(livePath("match:1:opponent"))])).to.deep.equal([
+      false,
+      false,
+    ]);
 
     await proxy.command("set table requests_by_client key 127.0.0.1 data.http_req_rate 100000");
     await proxy.command("set table requests_by_address key ::ffff:127.0.0.1 data.gpc0_rate 100000");
     const flood = statusesOf(times(100, (at) => get(`/live?match=${at}`, { headers: WEBSOCKET })));
-    expect(await connect(livePath("match:1:player"))).to.equal(true);
+    expect(await opensSocket(livePath("match:1:player"))).to.equal(true);
     expect([...new Set(await flood)]).to.deep.equal([429]);
   });
 

@@ -51,8 +51,9 @@ describe("BoardHost", () => {
       () => now,
     );
     const valid = [0, 65_535, ...Array<number>(100).fill(7)];
-    for (const value of [-1, 65_536, 2 ** 32, 1.5, NaN, "1", null, ...valid])
-      {await host.receive({ type: "input", value });}
+    for (const value of [-1, 65_536, 2 ** 32, 1.5, NaN, "1", null, ...valid]) {
+      await host.receive({ type: "input", value });
+    }
     expect(inputs).to.deep.equal(valid);
     expect(sent).to.deep.equal([]);
     await host.receive({ type: "hash", id: 1, data: "0x01" });
