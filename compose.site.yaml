@@ -57,6 +57,8 @@ services:
     # The site waits up to ten minutes for its real-time matches. The dependency keeps the proxy up in the meantime.
     stop_grace_period: 630s
     depends_on: [proxy]
+    # Lets the referee of real-time matches raise its CPU priority.
+    ulimits: { nice: 35 }
     read_only: true
     tmpfs: [/tmp]
     cap_drop: [ALL]

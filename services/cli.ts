@@ -3,7 +3,7 @@ import { withInitOptions } from "../relayer/app/init/initOptions";
 import { addBackupCommands } from "../runtime/backup/backupCommands";
 import { runCommand, serve } from "../runtime/command";
 import { useFastKeccak } from "../runtime/fastKeccak";
-import { lowerPriority } from "../runtime/lowerPriority";
+import { lowerPriority, raisePriority } from "../runtime/priority";
 import { addMoveCommand } from "../runtime/move/moveCommand";
 import { systemClock } from "../runtime/systemClock";
 import type { SiteInitOptions } from "./supervisor/initSite";
@@ -126,7 +126,7 @@ program
     process.exitCode = await serve({ operator: "private", level: "info" }, (log) => startMirror(options, log));
   });
 
-for (const [name, { description, isBackground, start }] of Object.entries(SERVICES)) {
+for (const [name, { description, isBackground, isUrgent, start }] of Object.entries(SERVICES)) {
   add(name, `run only this service: ${description}`, async (site) => {
     process.title = `cos-gamenet-${name}`;
     // Stop when the supervisor disconnects, so that killing it leaves no orphaned processes.
@@ -134,6 +134,7 @@ for (const [name, { description, isBackground, start }] of Object.entries(SERVIC
     if (process.send !== undefined && !process.connected) stop();
     process.once("disconnect", stop).channel?.unref();
     if (isBackground) lowerPriority();
+    if (isUrgent) raisePriority();
     await useFastKeccak();
     return serve({ operator: name, level: site.logLevel }, async (log) => {
       const started = await start(site, log, signal);

@@ -72,8 +72,10 @@ export function encodeCall(name: Uint8Array, args: readonly (Uint8Array | bigint
 }
 
 function setWord(bytes: Uint8Array, at: number, word: bigint): void {
-  const view = new DataView(bytes.buffer, at, WORD);
-  for (let quarter = 0; quarter < 4; quarter++) {
-    view.setBigUint64(quarter * 8, BigInt.asUintN(64, word >> BigInt(192 - 64 * quarter)));
+  bytes.fill(0, at, at + WORD);
+  // Most words are small, and their leading zeros need no bigint arithmetic.
+  for (let index = WORD - 1; word > 0n && index >= 0; index--) {
+    bytes[at + index] = Number(word & 0xffn);
+    word >>= 8n;
   }
 }

@@ -18,6 +18,8 @@ export interface Service {
   readonly ready: "/ready" | "/health";
   /** Set for a service that executes whole batches. It gets a lower priority, so that moves do not wait for that. */
   readonly isBackground?: true;
+  /** Set for a service that has to act within milliseconds. It gets a higher priority if the system allows that. */
+  readonly isUrgent?: true;
   /** Set for a service that has to finish its work after SIGTERM. The other services keep running until it has. */
   readonly stopsFirst?: true;
   readonly start: (site: SiteConfig, log: Log, signal: AbortSignal) => Promise<Started>;
@@ -111,6 +113,7 @@ export const SERVICES: Readonly<Record<string, Service>> = {
     description: "referee real-time matches",
     server: ({ live }) => live,
     ready: "/health",
+    isUrgent: true,
     stopsFirst: true,
     start: async (site, log) => (await import("../live/startLive")).startLive(site.live, log),
   },

@@ -7,7 +7,7 @@ import type { LocalSite } from "../../devnet/site/localSite";
 import { startPlayground } from "../../devnet/site/playground";
 import { SAMPLE_RULES } from "../../protocol/game/sampleRules";
 import { useFastKeccak } from "../../runtime/fastKeccak";
-import { lowerPriority } from "../../runtime/lowerPriority";
+import { lowerPriority } from "../../runtime/priority";
 import { SequencerApi } from "../../sdk/layer2/sequencerApi";
 import { loadSiteConfig } from "../../services/supervisor/siteConfig";
 import { readArguments } from "../arguments";
@@ -25,7 +25,7 @@ import { record } from "./record";
 
 const DEFAULTS = { duels: 100 };
 /** A pair needs about five seconds to start its next duel, so this many pairs keep one duel running at all times. */
-const PAIRS_PER_DUEL = 1.25;
+const PAIRS_PER_DUEL = 1.35;
 /** The highest value of each figure that meets its target. */
 const TARGETS = {
   refereeCores: 0.5,
@@ -48,12 +48,8 @@ async function runPhase<Phase extends keyof Players>(players: ChildProcess, phas
   return result;
 }
 
-/** Runs a phase, and adds the CPU use of the referee and of the players, and the lateness of the referee's ticks. */
-async function measurePhase<Phase extends "measure" | "measureRestless">(
-  site: LocalSite,
-  players: ChildProcess,
-  phase: Phase,
-) {
+/** Runs the measured phase, and adds the CPU use of the referee and of the players, and the lateness of the referee's ticks. */
+async function measurePhase(site: LocalSite, players: ChildProcess) {
   const { live: refereePid = 0 } = await site.pids();
   const read = async () => ({
     lateness: latenessIn(await (await fetch(`${site.live}/metrics`)).text()),
@@ -62,7 +58,7 @@ async function measurePhase<Phase extends "measure" | "measureRestless">(
     playersMs: cpuMillisOf(players.pid as number),
   });
   const before = await read();
-  const result = await runPhase(players, phase);
+  const result = await runPhase(players, "measure");
   const after = await read();
   if ((await site.pids()).live !== refereePid) throw new Error("the referee was restarted during the measurement");
   const elapsedMs = after.at - before.at;
@@ -78,9 +74,8 @@ async function measurePhase<Phase extends "measure" | "measureRestless">(
 async function measureReferee(site: LocalSite, players: ChildProcess) {
   await runPhase(players, "prepare");
   await runPhase(players, "warmUp");
-  const usual = await measurePhase(site, players, "measure");
-  const restless = await measurePhase(site, players, "measureRestless");
-  return { ...usual, ...(await runPhase(players, "count")), restless };
+  const measured = await measurePhase(site, players);
+  return { ...measured, ...(await runPhase(players, "count")) };
 }
 
 async function runSite(pairs: number) {
@@ -102,8 +97,8 @@ async function runSite(pairs: number) {
     const options: PlayersOptions = { url, sequencer, live, pairs, tokenSecretFile, funderKey };
     const players = forkPlayers("live", options);
     const failed = once(players, "exit").then(() => Promise.reject(new Error("the players' process has failed")));
-    // The chain and the players stand for other machines, so the referee does not wait for them.
-    for (const pid of [local.network.home.node.pid, process.pid, players.pid]) lowerPriority(pid);
+    // The chain stands for another machine. The players keep their priority, because matches pause if they fall behind.
+    for (const pid of [local.network.home.node.pid, process.pid]) lowerPriority(pid);
     return await Promise.race([measureReferee(local.site, players), failed]).finally(() => players.kill());
   } finally {
     await local.stop();
@@ -131,6 +126,8 @@ async function main(): Promise<void> {
     .filter(([name, most]) => results[name as keyof typeof TARGETS] > most)
     .map(([name, most]) => `${name} exceeds its target of ${most}`);
   if (results.duels < duels) misses.push(`at times, only ${results.duels} of ${duels} duels were running`);
+  // A paused match counts as running, but costs the referee almost nothing.
+  if (results.meanDuels < duels) misses.push(`the ticks amount to only ${Math.floor(results.meanDuels)} duels`);
   if (misses.length > 0) throw new Error(`The benchmark missed its targets: ${misses.join(", ")}.`);
 }
 

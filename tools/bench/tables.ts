@@ -8,7 +8,7 @@ import type { DeploymentParameters } from "../../deploy/parameters";
 import { until } from "../../devnet/site/passTime";
 import { startPlayground, type Playground } from "../../devnet/site/playground";
 import { useFastKeccak } from "../../runtime/fastKeccak";
-import { lowerPriority } from "../../runtime/lowerPriority";
+import { lowerPriority } from "../../runtime/priority";
 import { SequencerApi } from "../../sdk/layer2/sequencerApi";
 import { loadSiteConfig } from "../../services/supervisor/siteConfig";
 import { readArguments } from "../arguments";

@@ -1,5 +1,5 @@
-import { createHash } from "node:crypto";
 import { isDeepStrictEqual } from "node:util";
+import { crc32 } from "node:zlib";
 import { sharesIn } from "../../../protocol/game/live";
 import type { RefereeMessage } from "../../../protocol/game/liveMessages";
 import type { Predictor } from "../../../sdk/live/predictor";
@@ -9,7 +9,7 @@ export class MatchAudit {
   /** True once a seat's simulation, a snapshot, another seat, the verdict or the payout has contradicted another. */
   hasDiverged = false;
   /** The digest of the first world that any seat had after each tick, and that of the first verdict. */
-  private readonly digests = new Map<number | "verdict", string>();
+  private readonly digests = new Map<number | "verdict", number>();
 
   /** Checks a seat after its predictor has taken a message from the referee. */
   check({ confirmed, hasDiverged }: Predictor, message: RefereeMessage): void {
@@ -25,7 +25,7 @@ export class MatchAudit {
   }
 
   private compare(subject: number | "verdict", bytes: Uint8Array): void {
-    const digest = createHash("sha256").update(bytes).digest("base64");
+    const digest = crc32(bytes);
     const first = this.digests.get(subject);
     if (first === undefined) this.digests.set(subject, digest);
     else if (first !== digest) this.hasDiverged = true;

@@ -43,7 +43,6 @@ const RECONNECT_SECONDS = 20;
 const STARTING_MS = 45_000;
 const COUNTDOWN_MS = 5_000;
 const MEASURE_MS = 60_000;
-const RESTLESS_MS = 20_000;
 /** The time in which a duel must be found, played and paid. */
 const DUEL_MS = 240_000;
 /** The errors with which matchmaking fails on an overloaded machine. The pair then tries again. */
@@ -64,7 +63,6 @@ export class Players {
   /** The duels that have had their first tick and have no result yet. */
   private readonly running = new Set<MatchAudit>();
   private fewestRunning = 0;
-  private isRestless = false;
   /** For each paid duel, the time from seeing its last tick to seeing its payout, for the player who waited longer. */
   private payoutMs: number[] = [];
   private readonly totals = {
@@ -110,12 +108,6 @@ export class Players {
     this.payoutMs = [];
     const load = await this.observe(MEASURE_MS);
     return { ...load, payoutP50Ms: percentile(this.payoutMs, 50), payoutP99Ms: percentile(this.payoutMs, 99) };
-  }
-
-  /** Measures players who change their input on every tick. */
-  measureRestless() {
-    this.isRestless = true;
-    return this.observe(RESTLESS_MS);
   }
 
   /** Returns the counts of the whole run. */
@@ -186,8 +178,7 @@ export class Players {
       const onSend = (): void => {
         if (running.has(audit)) totals.inputs += 1;
       };
-      const isRestless = (): boolean => this.isRestless;
-      const result = await new Rider({ rules: game.liveRules, ...seat, audit, isRestless, onFrame, onSend }).result;
+      const result = await new Rider({ rules: game.liveRules, ...seat, audit, onFrame, onSend }).result;
       sealedTicks = Infinity;
       running.delete(audit);
       this.fewestRunning = Math.min(this.fewestRunning, running.size);

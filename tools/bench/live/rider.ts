@@ -2,13 +2,14 @@ import { ABSENT } from "../../../protocol/game/live";
 import type { RefereeMessage } from "../../../protocol/game/liveMessages";
 import type { LiveRules } from "../../../sdk/live/liveRules";
 import type { MatchLink } from "../../../sdk/live/matchLink";
-import { ADVANCE_MS } from "../../../sdk/live/matchPlayer";
 import { Predictor } from "../../../sdk/live/predictor";
 import type { MatchResult } from "../../../sdk/live/room";
 import type { MatchAudit } from "./matchAudit";
-import { Steering, changedAt } from "./steering";
+import { Steering } from "./steering";
 
 const SEATS = 2;
+/** A rider advances with each frame, as a hidden tab does. The timer keeps it present while no frames arrive. */
+const ADVANCE_MS = 50;
 
 /** Options of `Rider`. */
 export interface RiderOptions {
@@ -18,8 +19,6 @@ export interface RiderOptions {
   readonly audit: MatchAudit;
   /** The step of each round after which the seat stops steering. By default, it never does. */
   readonly lastStep?: number;
-  /** While this returns true, the seat changes its input on every tick. */
-  readonly isRestless?: () => boolean;
   /** Called with each tick that the referee has sealed. */
   readonly onFrame?: (tick: number) => void;
   /** Called with each message that the seat sends. */
@@ -35,7 +34,6 @@ export class Rider {
   private readonly predictor: Predictor;
   private readonly steering: Steering;
   private readonly timer = setInterval(() => this.advance(), ADVANCE_MS);
-  private shownTick = 0;
 
   constructor(private readonly options: RiderOptions) {
     const { rules, link, seat, lastStep, onSend } = options;
@@ -70,11 +68,10 @@ export class Rider {
   }
 
   private advance(): void {
-    const { input } = this.steering;
-    const isRestless = this.options.isRestless?.() === true;
-    const shown = this.predictor.advance(performance.now(), isRestless ? changedAt(this.shownTick, input) : input);
+    const shown = this.predictor.advance(performance.now(), this.steering.input);
     if (shown === undefined) return;
-    this.shownTick = shown.tick;
+    const before = this.steering.input;
     this.steering.see(shown.world);
+    if (this.steering.input !== before) this.predictor.advance(performance.now(), this.steering.input);
   }
 }

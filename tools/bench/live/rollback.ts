@@ -6,13 +6,17 @@ import { KEEP_GOING, lightCyclesBot, readLightCycles } from "../../../sdk/games/
 import { liveRulesOfCode } from "../../../sdk/live/liveRules";
 import { startBrowser } from "../../../test/e2e/browser/person";
 import type { Recording } from "./rollbackPage";
-import { changedAt } from "./steering";
 
 const CPU_THROTTLING = 4;
 const PASSES = 21;
 /** The recording covers these steps of the second round. The trails are long by then, and both cycles are riding. */
 const STEPS = { first: 30, last: 70 };
 const MAX_SEEDS = 100;
+/** A bit of an input that the rules of `LightCycles` ignore. */
+const IGNORED_BIT = 0x2000;
+
+/** Returns an input that steers like `input`, but differs from that of the tick before. */
+const changedAt = (tick: number, input: number): number => (tick % 2 === 0 ? input : input | IGNORED_BIT);
 
 /** Lets two bots play, and returns the middle of their match. Returns `undefined` if one of them crashes too early. */
 async function recordDuel(code: string, seed: number): Promise<Recording | undefined> {

@@ -2,11 +2,6 @@ import { KEEP_GOING, lightCyclesBot, readLightCycles } from "../../../sdk/games/
 
 /** The bot plans its way at every this many steps. In between, it only evades what is directly ahead. */
 const PLAN_STEPS = 8;
-/** A bit of an input that the rules of `LightCycles` ignore. */
-const IGNORED_BIT = 0x2000;
-
-/** Returns an input that steers like `input`, but differs from that of the tick before. */
-export const changedAt = (tick: number, input: number): number => (tick % 2 === 0 ? input : input | IGNORED_BIT);
 
 /** Steers one seat of `LightCycles` with the sample's bot, at a fraction of that bot's usual CPU time. */
 export class Steering {
