@@ -272,6 +272,10 @@ describe("Sponsor service: end to end", () => {
     await registry.connect(studio).setOperator(1, quests, true);
     const quest = { gameId: 1, until: 2n ** 32n, played: 0, claims: 9, achievements: 0, item, amount: 1 };
     for (const won of [1, 21]) await quests.connect(studio).defineQuest({ ...quest, won });
+    // A game counts only if its batch is not older than the quest. A batch's time can be a minute behind layer 1's.
+    const { since } = await quests.questOf(1);
+    await layer2.wait(61n);
+    await until("no older batch is open", async () => ((await api.info()).pending.time ?? since) >= since, WAIT);
     const ada = await guest();
     const bob = await guest();
     const [game] = await api.games();
