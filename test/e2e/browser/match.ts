@@ -93,6 +93,19 @@ export const bySwipe: Steer = async (page, heading) => {
   await session.detach();
 };
 
+/** Returns a point near the edge of the board that lies in a direction. */
+async function edgeOf(page: Page, heading: Heading): Promise<readonly [number, number]> {
+  const { x, y, width, height } = (await page.locator(".board iframe").boundingBox())!;
+  const [across, down] = SWIPES[heading];
+  return [x + width * (0.5 + 0.45 * Math.sign(across)), y + height * (0.5 + 0.45 * Math.sign(down))];
+}
+
+/** Clicks beside the cycle. */
+export const byClick: Steer = async (page, heading) => page.mouse.click(...(await edgeOf(page, heading)));
+
+/** Taps beside the cycle. */
+export const byTap: Steer = async (page, heading) => page.touchscreen.tap(...(await edgeOf(page, heading)));
+
 /** Steers to the left until the rules have taken a turn. The board ignores turns between rounds. */
 export async function turnOnce(page: Page, steer: Steer): Promise<void> {
   const hasTurned = async (): Promise<boolean> => {

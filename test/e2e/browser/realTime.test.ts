@@ -10,7 +10,19 @@ import { loadTokenSecret } from "../../../runtime/http/tokens";
 import { loadSiteConfig } from "../../../services/supervisor/siteConfig";
 import { audit, picture } from "./audit";
 import { accountOf, button, confirm, link, see } from "./holder";
-import { byKey, bySwipe, loseMatch, newRider, shownOn, turnOnce, untilRiding, untilShown, type Shown } from "./match";
+import {
+  byClick,
+  byKey,
+  bySwipe,
+  byTap,
+  loseMatch,
+  newRider,
+  shownOn,
+  turnOnce,
+  untilRiding,
+  untilShown,
+  type Shown,
+} from "./match";
 import { pressAsPlayer, startBrowser, type Person } from "./person";
 import { playground } from "./playground";
 import { bySeats, chooseTable, follow, invite } from "./table";
@@ -94,6 +106,34 @@ describe("Web app: real-time matches", () => {
       view.cycles.slice(1).filter(({ turns }) => turns > 0).length === 3;
     await untilShown(page, "three bots have steered", haveBotsTurned);
     await picture(page, "match-practice-phone");
+  });
+
+  for (const [control, device, steer] of [
+    ["click", "desktop", byClick],
+    ["tap", "phone", byTap],
+  ] as const) {
+    it(`turns the cycle with a ${control} beside it`, async () => {
+      const page = await arrive(device);
+      await page.goto(`/play/${GAME}?bot`);
+      await turnOnce(page, steer);
+    });
+  }
+
+  it("plays a match of three invited players to the same result on every page", async () => {
+    const host = await arrive("phone", "light");
+    const guests = [await arrive("phone"), await arrive("desktop")];
+    await chooseTable(host, GAME, true);
+    await host.getByRole("radiogroup", { name: "Players" }).getByRole("radio", { name: "3" }).check();
+    await pressAsPlayer(host, "Invite a friend", false);
+    const invitation = await host.locator("[data-invitation]").innerText();
+    for (const page of guests) await follow(page, invitation);
+    for (const page of guests) {
+      await page.locator(".table[data-seat]").waitFor();
+      await loseMatch(page);
+    }
+    await expectPlainResult(host, "You won!");
+    for (const page of guests) await expectPlainResult(page, /won\.$/);
+    await audit(host, "match-three-players");
   });
 
   it("matches two strangers for free, rates the match, and starts a rematch at a new table", async () => {
