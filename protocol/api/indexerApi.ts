@@ -367,6 +367,8 @@ export const matchSchema = z.object({
 });
 export type Match = z.infer<typeof matchSchema>;
 
+const isProvisional = z.boolean().describe("True until the player has had ten different opponents.");
+
 export const resultSchema = z
   .object({
     table: z.string().describe("The table's name in links."),
@@ -381,15 +383,39 @@ export const resultSchema = z
     moveSeconds: count,
     state: hex,
     ratings: z
-      .array(z.object({ before: count, after: count }))
+      .array(z.object({ before: count, after: count, isProvisional }))
       .optional()
       .describe("Each seat's rating before and after this game. It is absent if the game was not rated."),
   })
   .describe("A game of layer 2 that was paid by its outcome.");
 export type GameResult = z.infer<typeof resultSchema>;
 
-export const ratingSchema = z.object({ gameId: count, owner: address, rating: count, games: count, wins: count });
+export const ratingSchema = z.object({
+  gameId: count,
+  owner: address,
+  rating: count,
+  games: count,
+  wins: count,
+  isProvisional,
+});
 export type Rating = z.infer<typeof ratingSchema>;
+
+/** The maximum number of players, and of tables, in one request for a game's standings. */
+export const MAX_STANDINGS = { players: 16, tables: 8 } as const;
+
+export const standingsSchema = z
+  .object({
+    players: z
+      .record(address, z.object({ rating: count, games: count, wins: count, opponents: z.array(address) }))
+      .describe("The players who have a rating, each with their first ten opponents."),
+    pairs: z
+      .record(z.string(), count)
+      .describe("The number of today's games between two players, keyed by their sorted addresses with a colon."),
+    indexed: z.array(z.string()).describe("Those of the given tables whose results are indexed."),
+  })
+  .describe("What the ratings of the next games depend on.");
+export type IndexedStandings = z.infer<typeof standingsSchema>;
+export type Standings = Omit<IndexedStandings, "indexed">;
 
 export const playerSchema = z.object({
   ratings: z.array(

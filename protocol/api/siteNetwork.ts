@@ -151,8 +151,8 @@ export interface QuestProgress {
   /** A bitmap of the player's achievements, as a decimal string. */
   readonly achievements: string;
   /**
-   * The number of games that will be counted once a batch includes their end. The indexer sends no change notification
-   * when that happens.
+   * The session IDs of the games that will be counted once a batch includes their end. The indexer sends no change
+   * notification when that happens.
    */
-  readonly pending: number;
+  readonly pending: readonly string[];
 }

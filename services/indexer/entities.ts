@@ -158,8 +158,8 @@ export interface Entities {
   /** Name of a table at which a player played, keyed by the player's address and the key of the table's last event. */
   played: string;
   /** A player's rating, keyed by address and game ID. `opponents` lists the first ten distinct opponents. */
-  rating: Rating & { readonly opponents: readonly string[] };
-  /** Leaderboard entry of a player who has had ten distinct opponents, keyed by game ID, rating and address. */
+  rating: Omit<Rating, "isProvisional"> & { readonly opponents: string[] };
+  /** A leaderboard entry, keyed by game ID, rating and address so that provisional ratings sort lowest. */
   rank: Rating;
   /**
    * Tournament points of each player in a game without a wager, keyed by game ID and the key of the table's last event.

@@ -1,4 +1,4 @@
-import type { QuestProgress } from "../../protocol/api/siteNetwork";
+import { sumOf, type QuestGame } from "../../protocol/game/questProgress";
 
 /** A quest's requirements, as stored in `GameQuests`. */
 export interface Requirements {
@@ -8,19 +8,11 @@ export interface Requirements {
 }
 
 /** A finished game that counts towards a quest. Large numbers are decimal strings. */
-export interface Counted {
+export interface Counted extends QuestGame {
   readonly opening: string;
-  readonly hasWon: boolean;
-  readonly achievements: string;
   /** Call data of `recordLayer2Session`. */
   readonly proof: string;
 }
-
-export const sumOf = (games: readonly Counted[]): Omit<QuestProgress, "quest" | "pending"> => ({
-  played: games.length,
-  won: games.filter(({ hasWon }) => hasWon).length,
-  achievements: `${games.reduce((bits, game) => bits | BigInt(game.achievements), 0n)}`,
-});
 
 /**
  * Returns the total number of games, wins and achievements that a quest still requires. A game is stored only if it

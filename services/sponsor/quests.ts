@@ -3,15 +3,17 @@ import type { ProvenLeaf } from "../../relayer/layer2/replica/replica";
 import type { Returned } from "../../protocol/contractAbi";
 import { GAME_RULES } from "../../protocol/abi/gameRules";
 import { GAME_QUESTS, type GameQuestsAbi } from "../../protocol/abi/gameQuests";
-import { includesBot } from "../../protocol/api/bots";
 import type { QuestProgress } from "../../protocol/api/siteNetwork";
+import { whyUncounted } from "../../protocol/game/countedGames";
+import { isQuestWin, sumOf } from "../../protocol/game/questProgress";
+import { wordToHex } from "../../protocol/hex";
 import { abiBatch } from "../../relayer/layer2/contract/rollupCalls";
 import type { Follower } from "../../relayer/layer2/follower/follower";
 import { ReadCache } from "../../runtime/chain/readCache";
 import { ContractRevert } from "../../runtime/errors";
 import { HttpError, notFound } from "../../runtime/http/httpError";
 import { Mutex } from "../../sdk/mutex";
-import { lacking, sumOf, type Counted } from "./questGames";
+import { lacking, type Counted } from "./questGames";
 import { RewardGas } from "./rewardGas";
 import { succeeded } from "./sponsorAccount";
 import { settleAll, shareOf, type Requester, type SponsorDeps } from "./sponsorDeps";
@@ -79,8 +81,12 @@ export class Quests {
       throw notFound("UNKNOWN_TABLE", "No running table has this seat.");
     }
     const owners = session.players.map((each) => each.owner);
-    if (includesBot(config, owners)) {
-      throw new HttpError(409, "NOT_SPONSORED", "Games against bots do not count toward quests.");
+    if (whyUncounted(config, owners) !== undefined) {
+      throw new HttpError(
+        409,
+        "NOT_SPONSORED",
+        "Only games between different people with accounts count toward quests.",
+      );
     }
     const player = { quest, owner };
     const terms = config.games.includes(Number(session.game.gameId))
@@ -154,17 +160,23 @@ export class Quests {
   async progress(owner: string): Promise<readonly QuestProgress[]> {
     const { db } = this.deps;
     // Read seats first. A game is stored before its seat is deleted, so the response has at least one of the two.
-    const seats = await db.selectFrom("sponsor_seats").select("quest").where("owner", "=", owner).execute();
+    const seats = await db
+      .selectFrom("sponsor_seats")
+      .select(["quest", "opening"])
+      .where("owner", "=", owner)
+      .execute();
     const rows = await db
       .selectFrom("sponsor_questers")
       .select(["quest", "games"])
       .where("owner", "=", owner)
       .execute();
-    return rows.map(({ quest, games }) => ({
-      quest: Number(quest),
-      ...sumOf(JSON.parse(games) as Counted[]),
-      pending: seats.filter((seat) => seat.quest === quest).length,
-    }));
+    return rows.map(({ quest, games }) => {
+      const counted = JSON.parse(games) as Counted[];
+      const pending = seats
+        .filter((seat) => seat.quest === quest && !counted.some(({ opening }) => opening === seat.opening))
+        .map(({ opening }) => wordToHex(BigInt(opening)));
+      return { quest: Number(quest), ...sumOf(counted), pending };
+    });
   }
 
   /** Counts the games that have ended, and claims the completed quests whose batches are final. */
@@ -211,7 +223,7 @@ export class Quests {
         terms.achievements === 0n
           ? []
           : await account.view(GAME_RULES, rules, "achievements", [state], signal).catch(orRevert);
-      const hasWon = (shares[seat] ?? 0n) * BigInt(shares.length) > 10_000n;
+      const hasWon = isQuestWin(shares, seat);
       const before = (JSON.parse(row.games) as Counted[]).filter((game) => game.opening !== opening);
       const games = [...before, { opening, hasWon, achievements: `${[...(bits ?? [])][seat] ?? 0n}`, proof }];
       if (lacking(terms, games) < lacking(terms, before)) {

@@ -2,7 +2,8 @@ import { expect } from "chai";
 import { ratingsAfter } from "../../../protocol/game/rating";
 import { Changes } from "../../../services/indexer/changes";
 import { IndexerStore } from "../../../services/indexer/indexerStore";
-import { DAY_SECONDS, recordResults, type Ending } from "../../../services/indexer/layer2/results";
+import { recordResults, type Ending } from "../../../services/indexer/layer2/results";
+import { DAY_SECONDS } from "../../../services/indexer/layer2/standings";
 
 describe("Indexer: player ratings", () => {
   let store: IndexerStore;
@@ -78,15 +79,28 @@ describe("Indexer: player ratings", () => {
     ).to.deep.equal(["1500,1516 1500,1484", "1516,1531 1484,1469", "1531,1544 1469,1456", undefined, undefined]);
   });
 
-  it("adds a player to the ranking once, after the tenth distinct opponent", async () => {
-    const ranked = async () =>
-      [...(await store.entitiesUnder("rank", "1:")).values()].map(({ owner, games }) => [owner, games]);
+  const ranking = async () => [...(await store.entitiesUnder("rank", "1:")).values()];
+
+  it("ranks both players as provisional after their first game", async () => {
+    await recordResults(store, [win("a", "b")]);
+    expect(await ranking()).to.deep.equal([
+      { gameId: 1, owner: "a", rating: 1_516, games: 1, wins: 1, isProvisional: true },
+      { gameId: 1, owner: "b", rating: 1_484, games: 1, wins: 0, isProvisional: true },
+    ]);
+  });
+
+  it("ranks a player above all provisional ones after the tenth distinct opponent, even with the lowest rating", async () => {
     await recordResults(
       store,
-      [..."bcdefghijj"].map((loser) => win("a", loser)),
+      [..."bcdefghijj"].map((winner) => win(winner, "a")),
     );
-    expect(await ranked()).to.deep.equal([]);
-    await recordResults(store, [win("a", "k"), win("l", "a")]);
-    expect(await ranked()).to.deep.equal([["a", 12]]);
+    expect((await ranking()).at(-1)).to.include({ owner: "a", isProvisional: true });
+    await recordResults(store, [win("k", "a"), win("l", "a")]);
+    const [first, ...others] = await ranking();
+    expect(first).to.include({ owner: "a", games: 12, isProvisional: false });
+    expect(others.map(({ owner }) => owner)).to.have.members([..."bcdefghijkl"]);
+    const values = others.map(({ rating }) => rating);
+    expect(values).to.deep.equal([...values].sort((one, other) => other - one));
+    expect(first?.rating).to.be.below(Math.min(...values));
   });
 });

@@ -6,6 +6,7 @@ import { ethers } from "hardhat";
 import type { Deployment } from "../../../deploy/deployment";
 import { freePort } from "../../../devnet/nodes/nodes";
 import { exitFee, type QuestProgress } from "../../../protocol/api/siteNetwork";
+import { wordToHex } from "../../../protocol/hex";
 import { nameConsent } from "../../../protocol/apps/people/nameClaims";
 import { nodeOf } from "../../../protocol/names";
 import { withGasMargin } from "../../../protocol/gasMargin";
@@ -293,7 +294,7 @@ describe("Sponsor service: end to end", () => {
     ]);
     const progressOf = async ({ signer }: typeof ada) =>
       ((await (await fetch(`${sponsor.url}/sponsor/quests/${signer.address}`)).json()) as QuestProgress[])[0];
-    expect(await progressOf(ada)).to.include({ won: 0, pending: 1 });
+    expect(await progressOf(ada)).to.deep.include({ won: 0, pending: [wordToHex(session.opening)] });
     await bob.account.play(session, 1, new Uint8Array());
     await bob.account.settle(session);
     await until("Ada's win counts for the quest", async () => (await progressOf(ada))?.won === 1, WAIT);
@@ -305,7 +306,7 @@ describe("Sponsor service: end to end", () => {
       async () => (await assets.balanceOf(ada.signer.address, item)) === 1n,
       WAIT,
     );
-    expect(await progressOf(bob)).to.deep.equal({ quest: 1, played: 0, won: 0, achievements: "0", pending: 0 });
+    expect(await progressOf(bob)).to.deep.equal({ quest: 1, played: 0, won: 0, achievements: "0", pending: [] });
 
     // The player has never had BNB on layer 1, and deposits the reward with the gas that came with it.
     await until("Ada receives gas", async () => (await ethers.provider.getBalance(ada.signer.address)) > 0n, WAIT);

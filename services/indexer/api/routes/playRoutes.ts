@@ -3,11 +3,12 @@ import * as api from "../../../../protocol/api/indexerApi";
 import { sortable, type Entities } from "../../entities";
 import { describeVersions, firstIdOf, versionsOf } from "../../gameVersions";
 import { NO_STATS } from "../../layer2/gameStats";
-import { MIN_OPPONENTS, withoutOpponents } from "../../layer2/results";
+import { publicRating } from "../../layer2/standings";
 import { descending, valuesOf } from "../queries/entityPages";
 import { MAX_ORDERS, ordersBy, ordersFor } from "../queries/orders";
 import { MAX_QUESTS, questsOf } from "../queries/quests";
-import { PAGING, PARAMETER, known, route, type Route } from "../../route";
+import { standingsOf } from "../queries/standings";
+import { PAGING, PARAMETER, chainTime, known, route, type Route } from "../../route";
 
 const { whole, address } = PARAMETER;
 /**
@@ -18,6 +19,16 @@ const MAX_GAMES = 100;
 /** Maximum number of games that count towards a tournament, and of players that are returned. */
 const TOURNAMENT = { games: 5_000, players: 25 } as const;
 const GAME_IDS = new RegExp(`^\\d{1,10}(,\\d{1,10}){0,${api.MAX_VERSION_QUERIES - 1}}$`);
+const table = z
+  .string()
+  .regex(/^\d{1,10}-\w{1,13}$/, "expected the table ID from the end of its link, such as 26-3k9f1");
+
+/** Returns the schema of a parameter that has up to `max` values, separated by commas. */
+const listOf = (value: z.ZodString, max: number) =>
+  z
+    .string()
+    .transform((text) => text.split(","))
+    .pipe(z.array(value).max(max));
 
 /** The GET routes for players, their games and their items. */
 export const PLAY_ROUTES: readonly Route[] = [
@@ -25,11 +36,7 @@ export const PLAY_ROUTES: readonly Route[] = [
     path: "/results/:table",
     summary: "Get the result of a layer 2 table by the ID in its link",
     cost: "stored",
-    input: {
-      table: z
-        .string()
-        .regex(/^\d{1,10}-\w{1,13}$/, "expected the table ID from the end of its link, such as 26-3k9f1"),
-    },
+    input: { table },
     output: api.resultSchema,
     handler: async ({ store }, { table }) => known(await store.entity("result", table), `result of table ${table}`),
   }),
@@ -45,7 +52,7 @@ export const PLAY_ROUTES: readonly Route[] = [
         store,
         ratings.map(({ gameId }) => gameId),
       );
-      return { ratings: ratings.map((rating, at) => ({ ...withoutOpponents(rating), versions: versions[at] })) };
+      return { ratings: ratings.map((rating, at) => ({ ...publicRating(rating), versions: versions[at] })) };
     },
   }),
   route({
@@ -90,12 +97,25 @@ export const PLAY_ROUTES: readonly Route[] = [
   }),
   route({
     path: "/games/:gameId/ranking",
-    summary: `List a game's players who have had at least ${MIN_OPPONENTS} different opponents, highest rating first`,
+    summary: "List a game's players, highest rating first, with provisional ratings after all established ones",
     cost: "stored",
     input: { gameId: whole, ...PAGING },
     output: api.pageOf(api.ratingSchema),
     handler: async (indexer, { gameId, ...paging }) =>
       valuesOf(await descending(indexer, "rank", `${await firstIdOf(indexer.store, gameId)}:`, paging)),
+  }),
+  route({
+    path: "/games/:gameId/standings",
+    summary: "Get what the next ratings of some players depend on, and which of some tables are already included",
+    cost: "stored",
+    input: {
+      gameId: whole,
+      players: listOf(address, api.MAX_STANDINGS.players),
+      tables: listOf(table, api.MAX_STANDINGS.tables),
+    },
+    output: api.standingsSchema,
+    handler: async (indexer, { gameId, players, tables }) =>
+      standingsOf(indexer.store, { gameId, time: await chainTime(indexer) }, players, tables),
   }),
   route({
     path: "/games/:gameId/points",

@@ -130,7 +130,9 @@ describe("Web app: two players without a wallet", () => {
     let responses = 0;
     await page.route("**/sponsor/quests/*", (route) => {
       const played = ++responses > 3 ? 1 : 0;
-      return route.fulfill({ json: [{ quest: 1, played, won: 0, achievements: "0", pending: 1 - played }] });
+      return route.fulfill({
+        json: [{ quest: 1, played, won: 0, achievements: "0", pending: played ? [] : ["0x01"] }],
+      });
     });
     await page.goto("/play/heist");
     await whileWatching(page, see(region(page, "Heist quests"), "Games 1/2"));

@@ -21,7 +21,7 @@ export function useQuests(game: HostedGame, owner: string | undefined) {
   const read = async () => (isAsked ? ask<QuestProgress[]>(server, `/sponsor/quests/${owner}`) : []);
   const progress = useCachedQuery(`progress ${isAsked && owner}`, read, {
     topics: [owner],
-    everyMs: (all) => (all?.some(({ pending }) => pending > 0) ? SOON_MS : MINUTE_MS),
+    everyMs: (all) => (all?.some(({ pending }) => pending.length > 0) ? SOON_MS : MINUTE_MS),
   }).value;
   const named = game.manifest.achievements.map((each) => localize(each));
   const shown = quests.flatMap((quest) => {
