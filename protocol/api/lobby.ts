@@ -121,6 +121,21 @@ export interface WaitingPlayers extends TableSettings {
   readonly seconds: number;
 }
 
+/** The path at which `GET ?pool` returns a `ReadyCheck`. `pool` is the `poolOf` of an invitation's ticket. */
+export const READY_CHECK_PATH = "/lobby/ready";
+
+/** The state of an invitation whose seats are all accepted. Every player's page shows this same state. */
+export interface ReadyCheck {
+  /**
+   * - `waiting`: the game starts once all players are ready.
+   * - `starting`: the players are being seated.
+   * - `failed`: the same as `waiting`, but the last attempt to seat the players has failed.
+   */
+  readonly stage: "waiting" | "starting" | "failed";
+  /** The addresses of the players whose tickets are in the lobby. */
+  readonly ready: readonly string[];
+}
+
 /** Extracts the table settings from a matchmaking ticket, with the fields in a fixed order. */
 export const settingsOf = ({
   gameId,

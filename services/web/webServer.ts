@@ -153,8 +153,10 @@ export async function buildWeb(config: WebConfig, clock: Clock, log: Log): Promi
     addTokenRoutes(app, new TokenIssuer(loadTokenSecret(config.tokenSecretFile), config, clock));
   }
   const changes = addChangeStream(app, config);
-  addLinkPreviews(app, config, addInvitations(app, config, { clock, log, notify: changes.notify }), clock);
-  addLobby(app, config, clock, changes, log);
+  const invitations = addInvitations(app, config, { clock, log, notify: changes.notify });
+  addLinkPreviews(app, config, invitations, clock);
+  // The invitations' sweep reports a database that is down.
+  addLobby(app, config, clock, changes, log, (id) => void invitations?.announce(id).catch(() => undefined));
   addDailyRoutes(app, config, clock, log);
   await addGameRoutes(app, config);
   const chains = { limits: new CallLimits(config, clock), clock, log };

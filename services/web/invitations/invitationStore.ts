@@ -181,6 +181,18 @@ export class InvitationStore {
     throw new HttpError(503, "BUSY", "Other players are changing this invitation. Try again.");
   }
 
+  /** Marks an open invitation as changed, so that every web server tells its players' pages to read it again. */
+  async announce(id: string): Promise<void> {
+    const db = await this.db();
+    const row = await db
+      .updateTable("invitations")
+      .set((column) => ({ changed_at: this.now(), version: column("version", "+", 1n) }))
+      .where((where) => where.and({ id, state: "open" }))
+      .returning(["host", "guests"])
+      .executeTakeFirst();
+    if (row !== undefined) this.onChange(playersOf(row));
+  }
+
   /** Returns the invitations that any process has changed within the last `ms` milliseconds. */
   async changedWithin(ms: number) {
     const all = (await this.db()).selectFrom("invitations").select(["id", "version", "host", "guests"]);

@@ -18,6 +18,7 @@ import type { L2Session } from "../../../sdk/layer2/sequencerApi";
 import type { SessionId } from "../../../sdk/layer2/terms";
 import { waitsOn } from "../../../sdk/site/tableSettings";
 import { RatingLadder } from "./ratingLadder";
+import { ReadyChecks } from "./readyChecks";
 import type { Rooms } from "./refereeRooms";
 
 /**
@@ -77,6 +78,7 @@ interface Match {
  * table.
  */
 export class Lobby {
+  readonly readyChecks: ReadyChecks;
   /** Queue entries by client ID, longest waiting first. */
   private readonly entries = new Map<number, Entry>();
   /** The newest entry of each player. */
@@ -85,7 +87,9 @@ export class Lobby {
   /** The failed matches whose rooms are being discarded. Until then, the referee would give their players no other. */
   private readonly discarding = new Set<Match>();
 
-  constructor(private readonly ports: LobbyPorts) {}
+  constructor(private readonly ports: LobbyPorts) {
+    this.readyChecks = new ReadyChecks(ports.clock);
+  }
 
   /**
    * Adds a matchmaking ticket to the queue. It replaces the same player's earlier ticket. If that one is already
@@ -99,6 +103,7 @@ export class Lobby {
     const entry = { client, pool, since: this.ports.clock.monotonic(), match: undefined, ...queuedPlayer };
     this.entries.set(client, entry);
     this.owners.set(owner, entry);
+    this.readyChecks.add(entry);
     this.ports.send(client, { type: "waiting" });
   }
 
@@ -112,8 +117,10 @@ export class Lobby {
    */
   remove(client: number): void {
     const entry = this.entries.get(client);
+    if (entry === undefined) return;
     this.entries.delete(client);
-    if (entry !== undefined && this.owners.get(entry.owner) === entry) this.owners.delete(entry.owner);
+    this.readyChecks.remove(entry);
+    if (this.owners.get(entry.owner) === entry) this.owners.delete(entry.owner);
   }
 
   /**
@@ -201,6 +208,7 @@ export class Lobby {
       const match: Match = { entries: [opener, ...guests], seated: new Set(), session: undefined, until: Infinity };
       for (const entry of all) entry.match = match;
       this.matches.add(match);
+      this.readyChecks.matched(opener.ticket);
       made.push(match);
     }
     return made;
@@ -226,6 +234,7 @@ export class Lobby {
    */
   private async abandon(match: Match, error: MatchmakingError, owners: readonly string[] = []): Promise<void> {
     if (!this.matches.delete(match)) return;
+    this.readyChecks.concluded(match.entries[0].ticket, false);
     const named = match.entries.filter(({ owner }) => owners.includes(owner));
     const rejected = named.length > 0 ? named : match.entries;
     for (const entry of match.entries) {
@@ -260,6 +269,7 @@ export class Lobby {
     const isPlayable = isSameTable || match.room === undefined;
     const hasBegun = session?.phase === "running" && match.entries.every(sits) && isPlayable;
     if (!(hasBegun || isLate) || !this.matches.delete(match)) return;
+    this.readyChecks.concluded(opener.ticket, hasBegun);
     // Nobody could join if the opener left, or replaced the table with another one at the same leaf.
     const wasOpen = sits(opener) && isSameTable;
     const table = toJson(session);

@@ -4,6 +4,7 @@ import type { FastifyInstance } from "fastify";
 import * as z from "zod";
 import {
   LOBBY_PATH,
+  READY_CHECK_PATH,
   ticketMessage,
   type FromLobby,
   type MatchmakingError,
@@ -72,12 +73,14 @@ const message = z.discriminatedUnion("type", [
   z.object({ type: z.literal("seated"), session: whole }),
 ]);
 const query = z.strictObject({ game: z.coerce.number().optional(), room: z.string().optional() });
+const readyCheckQuery = z.strictObject({ pool: z.string().max(MAX_BYTES) });
 
 type SignedTicket = Extract<ToLobby, { type: "ticket" }>;
 
 /**
  * Serves the matchmaking lobby at `LOBBY_PATH`, as a WebSocket for players and a GET route that lists who is waiting.
  * The WebSocket also serves subscriptions to `changes`, so that a player needs only one connection.
+ * @param onReadyCheck Called with the ID of each invitation whose ready check has changed.
  */
 export function addLobby(
   app: FastifyInstance,
@@ -85,6 +88,7 @@ export function addLobby(
   clock: Pick<Clock, "monotonic" | "now">,
   changes?: Pick<ChangeStream, "subscriptions">,
   log?: Pick<Log, "warn">,
+  onReadyCheck?: (id: string) => void,
 ): void {
   const challenges = new Challenges();
   const occupancy = new Occupancy(config.sockets ?? MAX_CONNECTIONS, clock, (client) => sockets.drop(client));
@@ -145,19 +149,24 @@ export function addLobby(
   const timer = setInterval(() => {
     occupancy.dropIdle((client) => lobby.has(client));
     void lobby.step();
+    for (const id of lobby.readyChecks.takeChanges()) onReadyCheck?.(id);
   }, STEP_MS).unref();
-  addWaitingRoute(app, lobby);
+  addQueueRoutes(app, lobby);
   app.addHook("preClose", async () => {
     clearInterval(timer);
     sockets.close();
   });
 }
 
-function addWaitingRoute(app: FastifyInstance, lobby: Lobby): void {
+function addQueueRoutes(app: FastifyInstance, lobby: Lobby): void {
   app.get(LOBBY_PATH, async (request, reply) => {
     const { game, room } = parseRequest(query, request.query);
     const rows = lobby.waiting(room).filter(({ gameId }) => gameId === (game ?? gameId));
     return reply.header("cache-control", "no-store").send(rows.sort((a, b) => b.count - a.count).slice(0, MAX_SHOWN));
+  });
+  app.get(READY_CHECK_PATH, async (request, reply) => {
+    const { pool } = parseRequest(readyCheckQuery, request.query);
+    return reply.header("cache-control", "no-store").send(lobby.readyChecks.of(pool));
   });
 }
 

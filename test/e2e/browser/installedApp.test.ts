@@ -16,7 +16,7 @@ import { audit, picture } from "./audit";
 import { newPerson, pressAsPlayer, startBrowser } from "./person";
 import { playground } from "./playground";
 import { bySeats, chooseTable, follow, mark } from "./table";
-import { SLOW } from "./holder";
+import { SLOW, button, whileWatching } from "./holder";
 
 const CONTROLLED = "navigator.serviceWorker.ready.then(({ active }) => active.scriptURL)";
 
@@ -147,7 +147,8 @@ describe("Web app: installation and push notifications", () => {
         new URL(link).pathname,
       ]);
 
-      await host.page.goto(link);
+      await whileWatching(guest.page, host.page.goto(link));
+      await button(host.page, "I’m ready").click();
       const [first, second] = await bySeats(host.page, guest.page);
       if (first === guest.page) await mark(first, 8);
       expect(await deliver(host.page, await service.next())).to.deep.equal([

@@ -32,7 +32,7 @@ describe("Web app: a late move after an outage", () => {
     const [host, guest] = people.map(({ page }) => page) as [Page, Page];
     await chooseTable(host, "tic-tac-toe", true);
     await pressAsPlayer(host, "Invite a friend", false);
-    await follow(guest, await host.locator("[data-invitation]").innerText());
+    await follow(guest, await host.locator("[data-invitation]").innerText(), [host]);
     return bySeats(host, guest);
   }
 

@@ -7,7 +7,7 @@ import type { ReadyNetwork } from "../../../protocol/api/siteNetwork";
 import { heist } from "../../../sdk/games/heist";
 import { until } from "../../support/until";
 import { audit } from "./audit";
-import { SLOW, accountOf, button, confirm, link, see } from "./holder";
+import { SLOW, accountOf, button, link, see, whileWatching } from "./holder";
 import { newPerson, pressAsPlayer, startBrowser, type Person } from "./person";
 import { playground } from "./playground";
 import { boardOf, bySeats, chooseTable, follow, invite, mark, playOut, turn } from "./table";
@@ -38,16 +38,18 @@ describe("Web app: invitations and bot opponents", () => {
     await button(bob.page, "Join game").waitFor();
     await audit(bob.page, "invitation-received");
     await follow(bob.page, url);
-    await see(bob.page, `Waiting for ${name} to open this page…`);
-    await audit(bob.page, "invitation-waiting");
+    await see(bob.page, `Waiting for ${name} to be ready…`);
+    await whileWatching(bob.page, audit(bob.page, "invitation-waiting"));
 
-    await ada.page.goto("/inbox");
-    await link(ada.page, /^Your invitation was accepted/).click();
-    await button(ada.page, "Start game").waitFor();
-    await audit(ada.page, "invitation-accepted");
+    const comeBack = async (): Promise<void> => {
+      await ada.page.goto("/inbox");
+      await link(ada.page, /^Your invitation was accepted/).click();
+      await see(ada.page, "Waiting for you to be ready…");
+      await audit(ada.page, "invitation-accepted");
+    };
+    await whileWatching(bob.page, comeBack());
     for (const { page } of [ada, bob]) await see(page.locator("header"), /^1 BNB$/);
-    await button(ada.page, "Start game").click();
-    await confirm(ada.page);
+    await button(ada.page, "I’m ready").click();
     const [first, second] = await bySeats(ada.page, bob.page);
     await mark(first, 4);
     await turn(second);

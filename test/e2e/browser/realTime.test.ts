@@ -189,7 +189,7 @@ describe("Web app: real-time matches", () => {
     async function meetWithWager() {
       const host = await arrive("phone", "light", proxy.origin);
       const guest = await arrive("phone", "dark", proxy.origin);
-      await follow(guest, await invite(host, GAME));
+      await follow(guest, await invite(host, GAME), [host]);
       await bySeats(host, guest);
       await loseMatch(guest);
       const api = apiOf({ origin: local.webApp.url, fetcher: fetch });

@@ -1,6 +1,6 @@
 import type { FrameLocator, Locator, Page } from "playwright-core";
-import { LONG_WAIT, until } from "../../support/until";
-import { SLOW, confirm } from "./holder";
+import { until } from "../../support/until";
+import { SLOW, whileWatching } from "./holder";
 import { pressAsPlayer } from "./person";
 
 /** Returns the board that a page shows. */
@@ -30,30 +30,21 @@ export async function invite(page: Page, game: string): Promise<string> {
   return page.locator("[data-invitation]").innerText();
 }
 
-export async function follow(page: Page, link: string): Promise<void> {
-  await page.goto(link);
-  await pressAsPlayer(page, "Join game", (await page.locator(".invitation").getAttribute("data-stake")) !== "0");
+/**
+ * Accepts an invitation.
+ * @param waiting The pages of the players who wait at their devices meanwhile, and so stay ready.
+ */
+export async function follow(page: Page, link: string, waiting: readonly Page[] = []): Promise<void> {
+  const accept = async (): Promise<void> => {
+    await page.goto(link);
+    await pressAsPlayer(page, "Join game", (await page.locator(".invitation").getAttribute("data-stake")) !== "0");
+  };
+  const accepted = accept();
+  await Promise.all([accepted, ...waiting.map((other) => whileWatching(other, accepted))]);
 }
 
-/** Waits until a page is at its table, and returns its seat. It confirms an invitation again if the page asks for that. */
-async function seatOf(page: Page): Promise<string | null> {
-  const table = page.locator(".table[data-seat]");
-  const start = page.locator(".invitation").getByRole("button", { name: "Start game", disabled: false });
-  const isSeated = async (): Promise<boolean> => {
-    await table.or(start).first().waitFor({ state: "attached" });
-    if ((await table.count()) > 0) return true;
-    const hasWager = (await page.locator('.invitation[data-stake="0"]').count()) === 0;
-    // The button disappears if the game starts just as the confirmation lapses.
-    const isPressed = await start.click({ timeout: 10_000 }).then(
-      () => true,
-      () => false,
-    );
-    if (isPressed && hasWager) await confirm(page);
-    return false;
-  };
-  await until("the player is seated", isSeated, LONG_WAIT);
-  return table.getAttribute("data-seat");
-}
+/** Waits until a page is at its table, and returns its seat. */
+const seatOf = (page: Page): Promise<string | null> => page.locator(".table[data-seat]").getAttribute("data-seat");
 
 /** Waits until two pages are at their table; returns them in the order of their seats, which the lobby draws. */
 export async function bySeats(one: Page, other: Page): Promise<readonly [Page, Page]> {
@@ -63,7 +54,7 @@ export async function bySeats(one: Page, other: Page): Promise<readonly [Page, P
 
 /** Seats two players at a table with the highest wager; returns their pages as `bySeats`. */
 export async function meet(one: Page, other: Page, game: string): Promise<readonly [Page, Page]> {
-  await follow(other, await invite(one, game));
+  await follow(other, await invite(one, game), [one]);
   return bySeats(one, other);
 }
 

@@ -11,6 +11,7 @@ import {
   type InvitationAction,
 } from "../../../protocol/api/invitations";
 import { withoutPreview } from "../../../protocol/api/linkPreview";
+import { READY_CHECK_PATH, poolOf, type ReadyCheck } from "../../../protocol/api/lobby";
 import { tableName } from "../../../protocol/layer2/tableName";
 import { openEngine } from "../../../runtime/sql/openEngine";
 import type { SqlEngine } from "../../../runtime/sql/sqlEngine";
@@ -25,6 +26,7 @@ import { withScene, type Scene } from "../../support/scenes/layer2Scene";
 import { FREE, NETWORK, PAGE, PICTURE, startPlaySite, type PlaySite } from "../../support/scenes/playScene";
 import { startPostgres, type LocalPostgres } from "../../support/store/postgres";
 import { temporaryFolder } from "../../support/temporaryFolder";
+import { until } from "../../support/until";
 
 const WAGER = { ...FREE, stake: "100" };
 const creation = (settings = FREE) => ({ type: "create", settings, nonce: randomUUID(), language: "en" }) as const;
@@ -90,6 +92,37 @@ describe("Game invitations API", () => {
       expect(await waiting).to.deep.equal(table);
       await send(site, ada, { type: "start", id, table: tableName(table!) }, WAGER);
       expect(await codeOf(send(site, bob, { type: "join", id }, WAGER))).to.equal("INVITATION_CLOSED");
+    }),
+  );
+
+  it(
+    "notifies the players on another server when one of them becomes ready [INVITE-7]",
+    withSites(async (start) => {
+      const postgres = await startPostgres();
+      const store = { postgres: await postgres.createDatabase("invitations") };
+      const sites = [await start({ store }), await start({ store })] as const;
+      const [lobby, other] = sites;
+      const waiting = new AbortController();
+      try {
+        const ada = await lobby.player(0);
+        const bob = await lobby.player(1);
+        const { id } = await send(lobby, ada, creation());
+        const ticket = ticketOf(await send(lobby, bob, { type: "join", id }))!;
+        const path = `${READY_CHECK_PATH}?${new URLSearchParams({ pool: poolOf(ticket) })}`;
+        const socket = new WebSocket(`${other.server.origin.replace("http", "ws")}/changes`);
+        const notified = () => once(socket, "message").then(() => ask<ReadyCheck>(lobby.server, path));
+        await once(socket, "open");
+        socket.send(JSON.stringify([ada.address]));
+        const seeking = findTable({ server: lobby.server, player: bob, ticket, signal: waiting.signal });
+        await until("Bob is ready", async () => (await notified()).ready.includes(bob.address));
+        waiting.abort();
+        await until("Bob is no longer ready", async () => (await notified()).ready.length === 0);
+        await seeking;
+        socket.terminate();
+      } finally {
+        waiting.abort();
+        await Promise.all(sites.map(({ close }) => close())).finally(() => postgres.stop());
+      }
     }),
   );
 

@@ -4,7 +4,7 @@ import { hashMessage } from "ethers";
 import fastify, { type FastifyInstance } from "fastify";
 import { WebSocket } from "ws";
 import { ticketOf } from "../../../protocol/api/invitations";
-import { SIT_MS, START_SECONDS, type FromLobby, type MatchmakingTicket } from "../../../protocol/api/lobby";
+import { SIT_MS, START_SECONDS, poolOf, type FromLobby, type MatchmakingTicket } from "../../../protocol/api/lobby";
 import type { ReadyNetwork } from "../../../protocol/api/siteNetwork";
 import { anonymousClient } from "../../../runtime/http/client";
 import { systemClock } from "../../../runtime/systemClock";
@@ -110,6 +110,57 @@ describe("Lobby: matchmaking", () => {
     ticket(1, {}, invited);
     await pass(0);
     expect(tables()).to.deep.equal(["p0 p1"]);
+  });
+
+  describe("ready check", () => {
+    const invited = { ...TICKET, room: "id", players: ["p0", "p1"], drawsOpener: true };
+    /** Returns the check, followed by the invitations whose pages are told to read it again. */
+    const report = (): string => {
+      const changes = lobby.readyChecks.takeChanges();
+      const { stage, ready } = lobby.readyChecks.of(poolOf(invited));
+      return `${stage} [${ready}] ${changes}`.trim();
+    };
+
+    it("lists a player as ready exactly while the lobby has their ticket for the invitation's settings [INVITE-7]", () => {
+      ticket(2);
+      expect(report()).to.equal("waiting []");
+      ticket(0, {}, invited);
+      ticket(1, {}, { ...invited, stake: "1" });
+      expect(report()).to.equal("waiting [p0] id");
+      ticket(3, { owner: "p0" }, invited);
+      lobby.remove(0);
+      expect(report()).to.equal("waiting [p0] id");
+      lobby.remove(3);
+      expect(report()).to.equal("waiting [] id");
+    });
+
+    it("reports a failed start to all players, until the next attempt or for ten minutes [INVITE-7]", async () => {
+      ticket(1, {}, invited);
+      for (let attempt = 0; attempt < 2; attempt++) {
+        ticket(0, {}, invited);
+        await pass(0);
+        expect(report()).to.equal("starting [p1,p0] id");
+        await pass(SIT_MS);
+        expect(report()).to.equal("failed [p0] id");
+        lobby.remove(0);
+        ticket(1, {}, invited);
+      }
+      lobby.remove(1);
+      await pass(599_999);
+      expect(report()).to.equal("failed [] id");
+      await pass(1);
+      expect(report()).to.equal("waiting [] id");
+    });
+
+    it("keeps all players ready after the game has begun, so that no page asks them again [INVITE-7]", async () => {
+      for (const client of [0, 1]) ticket(client, {}, invited);
+      await pass(0);
+      await open(0, ["p1"]);
+      sessions.set(0, { phase: "running", opening: 1n, players: [{ owner: "p0" }, { owner: "p1" }] });
+      await lobby.seated(1, 0);
+      expect(told.get(1)?.type).to.equal("begun");
+      expect(report()).to.equal("starting [p0,p1] id");
+    });
   });
 
   it("replaces a player's earlier matchmaking ticket with a new one, and removes the ticket of a closed socket", async () => {

@@ -12,11 +12,12 @@ describe("Web app: isPresent (auto-joining an invitation's table)", () => {
     expect([isSeated("1", 200, 259), isSeated("1", 200, 260)]).to.deep.equal([true, false]);
   });
 
-  it("needs no recent input for a game without a wager, and expires any confirmation after ten minutes", () => {
-    expect([isSeated("0", 0, 599), isSeated("0", 599, 600), isSeated("1", 599, 600)]).to.deep.equal([
-      true,
-      false,
-      false,
-    ]);
+  it("keeps a player ready for a free game until ten minutes after their last input", () => {
+    expect([isSeated("0", 0, 599), isSeated("0", 0, 600)]).to.deep.equal([true, false]);
+    expect([isSeated("0", 599, 1_198), isSeated("0", 599, 1_199)]).to.deep.equal([true, false]);
+  });
+
+  it("ends a player's readiness for a wager after ten minutes, even if there is input", () => {
+    expect([isSeated("1", 599, 599), isSeated("1", 599, 600)]).to.deep.equal([true, false]);
   });
 });

@@ -63,7 +63,7 @@ describe("Web app: two players without a wallet", () => {
     await expectAccessible(ada.page);
     await bob.page.goto(link);
     await see(bob.page, "0.1 BNB · 2 players");
-    await follow(bob.page, link);
+    await follow(bob.page, link, [ada.page]);
     const [first, second] = await bySeats(ada.page, bob.page);
     const spectator = await newPerson(browser, local.webApp.url);
     const table = first.url();

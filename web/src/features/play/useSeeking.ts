@@ -21,7 +21,7 @@ interface SeekOptions {
   readonly player?: PlayerAccount;
   /** Called with the table's name when the game has started. */
   readonly onStart?: (table: string) => void;
-  readonly onFailure?: () => void;
+  readonly onFailure?: (error: unknown) => void;
 }
 
 /** Runs matchmaking for a game while the component is mounted, and navigates to the table once a match is found. */
@@ -83,7 +83,7 @@ export function useSeeking(game: HostedGame) {
     attempt.run(async () => {
       const table = await sit(ticket, itemId, player)
         .catch((error: unknown) => {
-          onFailure?.();
+          onFailure?.(error);
           throw error;
         })
         .finally(() => {

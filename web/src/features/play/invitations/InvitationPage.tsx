@@ -3,15 +3,17 @@ import "./invitation.css";
 import { useSignal } from "@preact/signals";
 import { useEffect } from "preact/hooks";
 import type { HostedGame } from "../../../../../protocol/api/hostedGames";
-import { INVITATION_ID, invitationPath, type Invitation } from "../../../../../protocol/api/invitations";
-import { settingsOf } from "../../../../../protocol/api/lobby";
+import { INVITATION_ID, invitationPath, ticketOf, type Invitation } from "../../../../../protocol/api/invitations";
+import { READY_CHECK_PATH, poolOf, settingsOf, type ReadyCheck } from "../../../../../protocol/api/lobby";
+import { ask } from "../../../../../sdk/site/server";
 import { chatNote } from "../../../account/chatAccount";
 import { NotificationSwitch } from "../../../account/NotificationSwitch";
 import { becomePlayer } from "../../../account/player";
-import { PlayerLink, nameOf } from "../../../account/PlayerLink";
+import { nameOf } from "../../../account/PlayerLink";
 import { remembered } from "../../../account/remembered";
 import { onChange } from "../../../chain/changes";
 import { fileUrl, localize, useGame } from "../../../chain/games";
+import { server } from "../../../chain/networkState";
 import { readAgain, useCachedQuery } from "../../../chain/queries";
 import { clockText, wagerText, useOffered } from "../../../chain/tableSettings";
 import { ActionForm, Failure } from "../../../chain/useAction";
@@ -25,16 +27,28 @@ import { Preload, joiningText } from "../lobby/Waiting";
 import { RulesList } from "../RulesList";
 import { readInvitations } from "../../invitations/inbox";
 import { confirmInvitation, readiness, sendAction } from "../../invitations/invite";
-import { useMeeting } from "./useMeeting";
+import { reviewedTerms } from "../../invitations/reviewedTerms";
+import { Seats, noteText, waitingText } from "./ReadyStatus";
+import { useReadiness } from "./useReadiness";
 
-/** The polling interval for what no notification reports, which is that an invitation has expired. */
-const EXPIRY_MS = 120_000;
+/** The polling intervals that notice an invitation's expiry, and a change to its ready check whose notification was lost. */
+const POLL_MS = { expiry: 120_000, check: 15_000 } as const;
 
 const inviteFriends = async () => (await import("../../friends/InviteFriends")).InviteFriends;
 
 interface InvitationProps {
   readonly invitation: Invitation;
+  readonly check: ReadyCheck | undefined;
   readonly game: HostedGame;
+}
+
+/** Reads an invitation and, if it is waiting for its players to be ready, its ready check. Returns null if it has expired. */
+async function readInvitation(id: string): Promise<Omit<InvitationProps, "game"> | null> {
+  const [invitation] = await readInvitations([id]);
+  if (invitation === undefined) return null;
+  const ticket = invitation.state === "open" ? ticketOf(invitation) : undefined;
+  const query = ticket && new URLSearchParams({ pool: poolOf(ticket) });
+  return { invitation, check: query && (await ask<ReadyCheck>(server, `${READY_CHECK_PATH}?${query}`)) };
 }
 
 /** Page of an invitation, on which its host shares it, its guests accept it, and all of them wait for each other. */
@@ -43,19 +57,19 @@ export const InvitationPage = ({ id }: { readonly id: string }) =>
 
 function Loading({ id }: { readonly id: string }) {
   const host = useSignal<string | undefined>(undefined);
-  const query = useCachedQuery(`invitation ${id}`, () => readInvitations([id]), {
+  const query = useCachedQuery(`invitation ${id}`, () => readInvitation(id), {
     topics: [host.value],
-    everyMs: () => EXPIRY_MS,
+    everyMs: (found) => (found?.check ? POLL_MS.check : POLL_MS.expiry),
     keepsLast: true,
   });
-  const [invitation] = query.value ?? [];
+  const invitation = query.value?.invitation;
   useEffect(() => {
     host.value = invitation?.host;
     // Queries pause in a hidden tab, but this tab's title is what calls its host back.
     return invitation && onChange(invitation.host, () => void (document.hidden && readAgain()));
   }, [invitation?.host]);
   if (query.value === undefined) return <Pending of={query} />;
-  if (invitation !== undefined) return <WithGame invitation={invitation} />;
+  if (query.value !== null) return <WithGame {...query.value} />;
   return (
     <div class="column">
       <Title text={t("This invitation has expired")} back="/" />
@@ -68,13 +82,13 @@ function Loading({ id }: { readonly id: string }) {
   );
 }
 
-function WithGame({ invitation }: Pick<InvitationProps, "invitation">) {
-  const query = useGame(invitation.settings.gameId);
-  return query.value === undefined ? <Pending of={query} /> : <Card invitation={invitation} game={query.value} />;
+function WithGame(props: Omit<InvitationProps, "game">) {
+  const query = useGame(props.invitation.settings.gameId);
+  return query.value === undefined ? <Pending of={query} /> : <Card {...props} game={query.value} />;
 }
 
-function Card({ invitation, game }: InvitationProps) {
-  const { host, guests, players, settings, state, expires } = invitation;
+function Card({ invitation, check, game }: InvitationProps) {
+  const { host, players, settings, state, expires } = invitation;
   const me = remembered.value?.address.toLowerCase();
   const { name } = localize(game.manifest);
   const title =
@@ -94,14 +108,8 @@ function Card({ invitation, game }: InvitationProps) {
             <span>{t("{stake} · {seats} players", { stake: wagerText(settings), seats: settings.seats })}</span>
           </div>
         </div>
-        <ul class="invitation-players" aria-label={t("Players")}>
-          {[host, ...guests].map((owner) => (
-            <li key={owner}>
-              <PlayerLink owner={owner} />
-            </li>
-          ))}
-        </ul>
-        <Status invitation={invitation} game={game} me={me} />
+        <Seats invitation={invitation} check={check} />
+        <Status invitation={invitation} check={check} game={game} me={me} />
         {state === "open" && (
           <p class="muted">
             {clockText(settings, game)} {t("The link expires on {time}.", { time: momentText(expires) })}
@@ -115,14 +123,17 @@ function Card({ invitation, game }: InvitationProps) {
   );
 }
 
-function Status({ invitation, game, me }: InvitationProps & { readonly me: string | undefined }) {
+function Status({ invitation, check, game, me }: InvitationProps & { readonly me: string | undefined }) {
   const { id, host, guests, players, settings, state, table } = invitation;
-  const { isReady, stage, problem } = useMeeting(invitation, game);
-  const item = useSignal("0");
+  const item = useSignal((me && reviewedTerms(me, id, settings)?.item) ?? "0");
   const offered = useOffered(game, settings.seats)?.map((each) => JSON.stringify(settingsOf(each)));
   const isPlayer = [host, ...guests].some((owner) => owner === me);
-  if (stage === "sitting") return <h2 aria-live="polite">{joiningText(stage)}</h2>;
-  if (state === "started") return <Closed text={t("This game has started.")} game={game} table={table} />;
+  const own = useReadiness(invitation, game, isPlayer, BigInt(item.value));
+  // Another player can report the start before this page has confirmed its own seat.
+  const isEntering = own.hasStarted || (state === "started" && own.stage === "sitting");
+  if (state === "started" && !isEntering) {
+    return <Closed text={t("This game has started.")} game={game} table={table} />;
+  }
   if (state === "cancelled") return <Closed text={t("This invitation was cancelled.")} game={game} />;
   if (players && me && !isPlayer) return <Closed text={t("Someone else has accepted this invitation.")} game={game} />;
   if (offered?.includes(JSON.stringify(settingsOf(settings))) === false) {
@@ -134,51 +145,48 @@ function Status({ invitation, game, me }: InvitationProps & { readonly me: strin
     const player = await becomePlayer({ ...settings, stake: "0" }, new AbortController().signal);
     await sendAction(player, { type: "leave", id }, settings);
   };
-  const mustConfirm = !isPlayer || (players !== undefined && !isReady);
+  const equip = game.manifest.items.length > 0 && <Equip game={game} value={item} />;
+  const addFunds = <AddFunds wager={BigInt(settings.stake)} hasFailed={own.problem !== undefined} />;
+  if (!isPlayer) {
+    return offered === undefined ? null : (
+      <>
+        {players && <p>{t("All seats are taken. If one of them is yours, sign in to play.")}</p>}
+        <ActionForm look="primary" label={t("Join game")} action={join} />
+        {equip}
+        {addFunds}
+      </>
+    );
+  }
+  const isSharing = me === host && !players;
+  const isReady = own.isReady || isEntering;
+  const isLocked = isReady || own.isBusy || offered === undefined;
+  const connection = own.stage === "offline" || own.stage === "loading" ? joiningText(own.stage) : undefined;
   return (
     <>
-      {isPlayer && <Preload game={game} />}
-      {mustConfirm && offered ? (
-        <>
-          {isPlayer && <p>{t("Everyone has accepted. The game starts when all players are on this page.")}</p>}
-          {!isPlayer && players && <p>{t("All seats are taken. If one of them is yours, sign in to play.")}</p>}
-          <ActionForm look="primary" label={isPlayer ? t("Start game") : t("Join game")} action={join} />
-          {game.manifest.items.length > 0 && <Equip game={game} value={item} />}
-          <AddFunds wager={BigInt(settings.stake)} hasFailed={problem !== undefined} />
-          <Failure problem={problem} />
-        </>
-      ) : mustConfirm ? null : me === host && !players ? (
+      <Preload game={game} />
+      {isSharing ? (
         <Share link={location.origin + invitationPath(id)} game={game} />
       ) : (
-        <Absent invitation={invitation} me={me} status={joiningText(stage)} />
+        <div class="ready-check">
+          <h2 aria-live="polite">{isEntering ? t("Starting the game…") : waitingText({ invitation, check }, me)}</h2>
+          {/* The button stays when the player is ready, so that a second tap cannot reach the one below it. */}
+          <button
+            class={isReady ? "" : "primary"}
+            aria-disabled={isLocked}
+            aria-busy={own.isBusy}
+            onClick={() => isLocked || own.confirm()}
+          >
+            {connection ?? (isReady ? t("You are ready") : t("I’m ready"))}
+          </button>
+          <p role="status">{noteText({ invitation, check })}</p>
+          <div inert={isLocked}>{equip}</div>
+        </div>
       )}
-      {isPlayer && (
+      <div inert={isEntering}>
         <ActionForm look="plain" label={me === host ? t("Cancel invitation") : t("Give up my seat")} action={leave} />
-      )}
-    </>
-  );
-}
-
-interface AbsentProps extends Pick<InvitationProps, "invitation"> {
-  readonly me: string | undefined;
-  readonly status: string | undefined;
-}
-
-/** Tells a player who is present what the game is waiting for. */
-function Absent({ invitation: { players, settings }, me, status }: AbsentProps) {
-  const name = nameOf(players?.find((owner) => owner !== me) ?? "");
-  const waiting = !players
-    ? t("Waiting for more players to accept…")
-    : settings.seats === 2
-      ? t("Waiting for {name} to open this page…", { name })
-      : t("Waiting for the others to open this page…");
-  return (
-    <>
-      <h2 aria-live="polite">{status ?? waiting}</h2>
-      <p>
-        {t("The game starts only when everyone is here. You can leave, and come back from your inbox.")}{" "}
-        {settings.stake !== "0" && t("You are not charged until then.")}
-      </p>
+      </div>
+      {!isSharing && !isReady && addFunds}
+      <Failure problem={own.problem} />
     </>
   );
 }
