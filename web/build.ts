@@ -20,6 +20,7 @@ const TEXTS = /\.(js|json|css|html|svg)$/;
 
 /** The frame of all pages, and the modules for which another page would otherwise load the home page's chunk. */
 const SHELL = /(src.(app.start|ui.parts|chain.Starting|account.PlayerLink|chain.games)|api.hostedGames)\.tsx?$/;
+const ETHERS_BASICS = /ethers.lib\.esm.(address.address|hash.id|utils.maths|constants.(addresses|hashes))\.js$/;
 const STAKING_ABIS =
   /abi.(cosStaking|delegation|merkleAirdrop|nodeStaking|releaseSchedule|revenueSplitter|validatorRegistry|vesting)\.ts/;
 const EVENT_SENTENCES = /features.(explorer.sentences|\w+.explorer)\.ts$/;
@@ -33,6 +34,12 @@ const CHUNKS = [
   { name: "settings", tags: ["$initial" as const] },
   { name: "shell", test: SHELL },
   { name: "home", test: /features.home./ },
+  { name: "errors", test: /src.chain.(useAction|explain)\.tsx?$|sdk.errors\.ts$/ },
+  { name: "hashing", test: ETHERS_BASICS },
+  { name: "abiCoder", test: /protocol.contractAbi\.ts$/ },
+  { name: "wallets", test: /src.account.wallets.walletChoices\.ts$|src.chain.wallet\.ts$/ },
+  { name: "site", test: /src.chain.currentSite\.ts$/ },
+  { name: "transactions", test: /src.chain.(transact|spend)\.ts$/ },
   { name: "stakingAbis", test: STAKING_ABIS, includeDependenciesRecursively: false },
   { name: "sentences", test: EVENT_SENTENCES, includeDependenciesRecursively: false },
   { name: "inbox", test: INBOX_SOURCES, includeDependenciesRecursively: false },

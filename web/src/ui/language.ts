@@ -1,15 +1,13 @@
-import { setupI18n, type Messages } from "@lingui/core";
+/** Translations by message ID. As in gettext, a message's ID is its English text. */
+type Messages = Readonly<Record<string, string>>;
 
-/**
- * The Lingui instance. As in gettext, a message's ID is its English text, and each feature's `zh.json` holds the
- * Chinese translations. Only the `{name}` placeholder of ICU syntax is supported, so that the app does not need to load
- * the ICU parser.
- */
-export const i18n = setupI18n({ locale: "en-GB", messages: { "en-GB": {} } }).setMessagesCompiler((text) =>
-  text.split(/\{(\w+)\}/).map((part, at) => (at % 2 === 0 ? part : [part])),
-);
+/** The current locale and its translations, which come from the `zh.json` of each feature. */
+export const i18n = { locale: "en-GB", messages: {} as Messages };
 
-export const setLanguage = (locale: string, messages: Messages): void => i18n.loadAndActivate({ locale, messages });
+export function setLanguage(locale: string, messages: Messages): void {
+  i18n.locale = locale;
+  i18n.messages = messages;
+}
 
 /**
  * Removes spaces between Chinese characters. Chinese translations put spaces around placeholders, which is correct if
@@ -17,13 +15,10 @@ export const setLanguage = (locale: string, messages: Messages): void => i18n.lo
  */
 export const withoutGaps = (text: string): string => text.replace(/(\p{sc=Han}) (?=\p{sc=Han})/gu, "$1");
 
-/**
- * Translates a message and fills in its placeholders. Backslashes in the values are masked during translation, because
- * Lingui would otherwise interpret them as escape sequences.
- */
+/** Translates a message and fills in its placeholders, such as `{name}`. */
 export function t(text: string, values: Readonly<Record<string, unknown>> = {}): string {
-  const hidden = Object.entries(values).map(([name, value]) => [name, `${value ?? ""}`.replaceAll("\\", "\uffff")]);
-  return withoutGaps(i18n._(text, Object.fromEntries(hidden))).replaceAll("\uffff", "\\");
+  const message = Object.hasOwn(i18n.messages, text) ? (i18n.messages[text] as string) : text;
+  return withoutGaps(message.replace(/\{(\w+)\}/g, (_placeholder, name: string) => `${values[name] ?? ""}`));
 }
 
 /**
