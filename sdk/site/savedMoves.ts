@@ -13,6 +13,8 @@ export interface SavedMove extends Move {
   readonly nonce: number;
   /** True once the player has made a new move with this nonce or an earlier one. A replaced move is not sent again. */
   readonly isReplaced?: boolean;
+  /** True if the move is a resignation. The same empty move can also be a pass. */
+  readonly resigns?: true | undefined;
 }
 
 /** Parses a seat's stored moves. */

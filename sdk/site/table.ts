@@ -63,6 +63,11 @@ export interface TableView {
   readonly due: readonly number[];
   /** True if the player can resign now. See `Table.resign`. */
   readonly canResign: boolean;
+  /**
+   * The state of the player's latest resignation: `queued` until the session shows it, and then `done`. A queued one is
+   * being sent if `isSending` is true. Otherwise, it waits for a position in which the rules accept it.
+   */
+  readonly resignation?: "queued" | "done" | undefined;
   /** True once the pot has been paid out. */
   readonly isPaid: boolean;
   /**
@@ -307,7 +312,7 @@ export class Table {
    * @returns The same as `play`, or `ILLEGAL` if `view.canResign` is false once any update in progress has finished.
    */
   resign(): Promise<BoardError | undefined> {
-    return this.mutex.runExclusive(async () => (this.view.canResign ? this.queue({ move: "0x" }) : "ILLEGAL"));
+    return this.mutex.runExclusive(async () => (this.view.canResign ? this.queue({ move: "0x" }, true) : "ILLEGAL"));
   }
 
   /**
@@ -469,7 +474,7 @@ export class Table {
   }
 
   /** Validates and stores a move, and wakes the `follow` loop. It must be called while holding the mutex. */
-  private async queue(move: Move): Promise<BoardError | undefined> {
+  private async queue(move: Move, resigns?: true): Promise<BoardError | undefined> {
     if (!isEncodableMove(move.move)) return "MALFORMED";
     const { session, seat, position } = this.view;
     if (session === undefined || seat === undefined || position?.canPlay !== true) return "BUSY";
@@ -477,7 +482,7 @@ export class Table {
     if ((move.nonce ?? nonce) !== nonce) return "BUSY";
     if ((await this.after(session, seat, move.move)) === undefined) return "ILLEGAL";
     const settled = this.posted.isFast ? nonce : Number(this.posted.table?.nonces[seat] ?? 0);
-    const saved = withMove(this.saved, { ...move, nonce }, settled);
+    const saved = withMove(this.saved, { ...move, nonce, resigns }, settled);
     const stored = this.options.store.put(this.name, JSON.stringify(saved));
     if (
       !(await stored.then(
@@ -523,6 +528,7 @@ export class Table {
     const shares = await sharesOf(rules, session.state, seats);
     const turn = await rules.turn(getBytes(session.state));
     const canPlay = seat !== undefined && !isElsewhere && next === undefined && shares === null;
+    const resigned = this.saved.findLast((each) => each.resigns && !each.isReplaced);
     this.show({
       phase: shares === null ? "playing" : "over",
       session,
@@ -533,6 +539,7 @@ export class Table {
       due:
         shares === null ? [...session.players.keys()].filter((each) => turn === ANYONE || turn === BigInt(each)) : [],
       canResign: canPlay && (await this.resigns(session, seat)),
+      resignation: resigned && (resigned.nonce < nonce ? "done" : "queued"),
       isSending: next !== undefined,
       ...(next === undefined && { forcing: undefined, awaitsCertificate: false }),
     });

@@ -53,7 +53,6 @@ describe("Web app: sample game boards on a small phone", () => {
     expect(await page.locator(".board iframe").getAttribute("allow")).to.equal(null);
     await button(page, "Mute sound").click();
     await thief(7).press("Enter");
-    // The other cards stay enabled until the host has accepted the move.
     await boardOf(page).getByRole("button", { name: "7, sent" }).waitFor();
     await thief(6).waitFor();
     expect(await inBoard("sounds")).to.equal(0);

@@ -58,9 +58,8 @@ describe("Web app: invitations and bot opponents", () => {
     await button(second, "Yes, resign").click();
     await see(first, /^You won/);
     await button(first, "Yes, resign").click();
-    await see(first, "Your resignation was not sent.");
+    await see(first, "The game ended before your resignation took effect.");
     await audit(first, "resignation-not-sent");
-    await button(first, "Cancel").click();
     await second.goto(url);
     await see(second, "This game has started.");
   });

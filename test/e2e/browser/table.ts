@@ -1,6 +1,5 @@
-import type { FrameLocator, Locator, Page } from "playwright-core";
-import { until } from "../../support/until";
-import { SLOW, whileWatching } from "./holder";
+import type { Frame, FrameLocator, Page } from "playwright-core";
+import { whileWatching } from "./holder";
 import { pressAsPlayer } from "./person";
 
 /** Returns the board that a page shows. */
@@ -71,53 +70,26 @@ export async function showHand(page: Page, hand: "Rock" | "Paper" | "Scissors"):
   await boardOf(page).getByRole("button", { name: hand }).click();
 }
 
-const isTableUrl = (url: string): boolean => url.includes("/table/");
-
-/** The time limit of the first attempt at a click. */
-const FIRST_CLICK_MS = 1_500;
 /** More button presses than a player needs for any of the games. */
 const MAX_PRESSES = 500;
 
-/**
- * Presses a button as soon as it appears, unless the game ends first. Throws instead of trying again after two minutes.
- *
- * A click has to be abandoned if its button is disabled meanwhile. On a busy machine, however, every attempt could
- * exceed a fixed limit, so each attempt gets more time than the one before.
- */
-async function pressUnlessEnded(button: Locator, hasEnded: () => Promise<boolean>): Promise<void> {
-  let attempts = 0;
-  let cause: unknown;
-  const press = async (): Promise<boolean> => {
-    if (await hasEnded()) return true;
-    try {
-      // Unlike a locator, a handle does not move on to the board of a tournament's next game.
-      const [element] = await button.elementHandles();
-      await element?.click({ timeout: ++attempts * FIRST_CLICK_MS });
-      return element !== undefined;
-    } catch (error) {
-      cause = error;
-      return false;
-    }
-  };
-  await until(`${button} is pressed or the game ends`, press, { ...SLOW, details: () => String(cause ?? "") });
+/** Returns the frame of the board that a page shows now. Unlike `boardOf`, it never moves on to a later game's board. */
+export async function boardFrameOf(page: Page): Promise<Frame> {
+  const frame = await (await page.locator(".board iframe").elementHandle()).contentFrame();
+  if (frame === null) throw new Error(`The board at ${page.url()} has no frame.`);
+  return frame;
 }
 
 /** Plays to the game's end: each page presses the last button of its board that is enabled and has one of these names. */
 export async function playOut(pages: readonly Page[], name: RegExp): Promise<void> {
   const play = async (page: Page): Promise<void> => {
-    const button = boardOf(page).getByRole("button", { name, disabled: false }).last();
-    // In a tournament, the next table replaces the result after a few seconds, which can pass between two checks.
-    const start = page.url();
-    const isAtNextTable = (): boolean => page.url() !== start && [start, page.url()].every(isTableUrl);
-    let isOver = false;
-    const hasEnded = async (): Promise<boolean> => {
-      isOver ||= (await page.locator(".ending").isVisible()) || isAtNextTable();
-      return isOver;
-    };
-    for (let presses = 0; !isOver; presses++) {
-      if (presses === MAX_PRESSES) throw new Error(`The game at ${start} did not end after ${presses} button presses.`);
-      await pressUnlessEnded(button, hasEnded);
+    const button = (await boardFrameOf(page)).getByRole("button", { name, disabled: false }).last();
+    const ended = page.locator(".ending").waitFor({ timeout: 0 });
+    for (let presses = 0; presses < MAX_PRESSES; presses++) {
+      const hasEnded = await Promise.race([ended.then(() => true), button.click().then(() => false)]);
+      if (hasEnded) return;
     }
+    throw new Error(`The game at ${page.url()} did not end after ${MAX_PRESSES} button presses.`);
   };
   await Promise.all(pages.map(play));
 }

@@ -516,6 +516,21 @@ describe("Table: a player's client for a rollup game", () => {
   );
 
   it(
+    "reports a resignation as queued while the sequencer rejects it, also after a reload, and as done once it is executed",
+    withGame(async (game) => {
+      game.fetcher = rejecting("BUSY");
+      const first = await game.open();
+      expect(first.view.resignation).to.equal(undefined);
+      await first.resign();
+      await game.close();
+      const table = await game.open();
+      expect(table.view).to.include({ resignation: "queued", isSending: true });
+      game.fetcher = fetch;
+      await until("the resignation is executed", () => table.view.resignation === "done");
+    }),
+  );
+
+  it(
     "rejects a resignation, which is sent as an empty move, if an incoming state would make the rules treat that move as a pass",
     withGame(async (game) => {
       const rules = await rulesOfCode(SAMPLE_RULES.TicTacToe);

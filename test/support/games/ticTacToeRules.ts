@@ -11,7 +11,9 @@ export function ticTacToeRules(call: RulesCall): RulesResult {
     const shares = ticTacToe.result(view);
     return { over: shares !== undefined, shareBps: (shares ?? [5_000, 5_000]).map(BigInt) };
   }
-  const cell = call.move[0] ?? 9;
-  if (!ticTacToe.choices(view, call.player).includes(cell)) return undefined;
-  return { state: getBytes(toBeHex(BigInt(hexlify(call.state)) | (1n << BigInt(cell + 9 * call.player)), 3)) };
+  const withBits = (bits: number) => ({ state: getBytes(toBeHex(BigInt(hexlify(call.state)) | BigInt(bits), 3)) });
+  const [cell] = call.move;
+  // The empty move resigns, which stores the player's number plus one above the 18 bits of the cells.
+  if (cell === undefined) return ticTacToe.result(view) ? undefined : withBits((call.player + 1) << 18);
+  return ticTacToe.choices(view, call.player).includes(cell) ? withBits(1 << (cell + 9 * call.player)) : undefined;
 }

@@ -37,6 +37,9 @@ export function mount<View, Choice>(
   summaryOf?: (view: View) => GameSummary,
 ): void {
   const seen: View[] = [];
+  /** True until the host has answered a choice. It would ignore a second one, so the board offers none meanwhile. */
+  let isChoosing = false;
+  let draw = (): void => undefined;
   connect((table) => {
     document.documentElement.lang = table.language;
     moveUnasked(game, table, bot).catch(() => {
@@ -51,16 +54,19 @@ export function mount<View, Choice>(
     seen.push(view);
     setMuted(table.isMuted === true);
     if (table.shares !== null && summaryOf !== undefined) void table.summarize(summaryOf(view));
-    const choices = table.canPlay ? game.choices(view, table.seat ?? -1) : [];
-    render(
-      <Board
-        table={table}
-        view={view}
-        seen={seen}
-        choices={choices}
-        choose={(choice) => void choose(game, table, choice)}
-      />,
-      document.body,
-    );
+    const send = async (choice: Choice): Promise<void> => {
+      isChoosing = true;
+      draw();
+      await choose(game, table, choice).finally(() => {
+        isChoosing = false;
+        draw();
+      });
+    };
+    draw = () => {
+      const choices = table.canPlay && !isChoosing ? game.choices(view, table.seat ?? -1) : [];
+      const props = { table, view, seen, choices };
+      render(<Board {...props} choose={(choice) => void send(choice)} />, document.body);
+    };
+    draw();
   });
 }

@@ -211,8 +211,6 @@ for (const [name, start] of Object.entries({ Chromium: startChromium, Firefox: s
       await press("Sign in");
       await untilInPage('document.querySelector("dialog button")');
       await withoutFrames();
-      // The page takes the focus back in an effect, which runs after the next paint.
-      await page.evaluate("new Promise((resolve) => requestAnimationFrame(() => setTimeout(resolve)))");
       await page.keyboard.press("Escape");
       await report("table", 2);
       expect(await reports("key")).to.deep.equal([]);

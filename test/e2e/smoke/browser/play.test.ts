@@ -153,17 +153,9 @@ describe("Web app: two players without a wallet", () => {
     await boardOf(bob.page).getByRole("img", { name: "Opponent: 4 coins" }).waitFor();
     await expectAccessible(bob.page);
     await playOut([ada.page, bob.page], /^Send/);
-    // Both are paired again by themselves.
+    for (const { page } of [ada, bob]) await button(page, "Next game").click();
     await button(ada.page, "Resign").click();
-    // A third game would replace the result after four seconds, so Ada cannot reach the lobby until her next page load.
-    await ada.page.evaluate(`(() => {
-      const { send } = WebSocket.prototype;
-      WebSocket.prototype.send = function (data) {
-        if (data !== '{"type":"hello"}') send.call(this, data);
-      };
-    })()`);
     await button(ada.page, "Yes, resign").click();
-    await button(bob.page, "Leave tournament").click();
     await see(region(bob.page, "Result"), /^Quest( complete)?: Twins$/);
     await audit(bob.page, "quest-result-phone");
 

@@ -6,7 +6,7 @@ import { readyNetwork } from "../../chain/networkState";
 /** How long a tournament's scores remain visible after it ends. */
 const SHOWN_SECONDS = 86_400;
 
-/** ID of the game whose tournament this tab has joined. The player is automatically matched again after each game. */
+/** ID of the game whose tournament this tab has joined. Its result cards offer the next game instead of a rematch. */
 export const joinedGame = signal<number | undefined>(undefined);
 
 /** Returns the indexer's path for a tournament's scores. */

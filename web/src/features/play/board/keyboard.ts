@@ -1,5 +1,5 @@
 import { useSignal } from "@preact/signals";
-import { useEffect, useLayoutEffect } from "preact/hooks";
+import { useLayoutEffect } from "preact/hooks";
 
 /** Matches every element that accepts typed text. An input type that is not listed here counts as a text field. */
 const TEXT_FIELDS =
@@ -43,7 +43,8 @@ export function useKeyboardNeeded(): boolean | undefined {
       ended.abort();
     };
   }, []);
-  // If a removed frame had the focus, Chromium would send the keys nowhere.
-  useEffect(() => void (isNeeded.value === true && window.focus()), [isNeeded.value]);
+  // If a removed frame had the focus, Chromium would send the keys nowhere. The page takes the focus back before the
+  // next paint, so that no key press is lost.
+  useLayoutEffect(() => void (isNeeded.value === true && window.focus()), [isNeeded.value]);
   return isNeeded.value;
 }

@@ -3,7 +3,6 @@ import { tableName } from "../../../../../protocol/layer2/tableName";
 import type { L2Session } from "../../../../../sdk/layer2/sequencerApi";
 import { seatOf } from "../../../../../sdk/site/playerAccount";
 import { remembered } from "../../../account/remembered";
-import { Failure } from "../../../chain/useAction";
 import { t } from "../../../ui/language";
 import { timeText } from "../../../ui/text";
 import { ChatButton } from "../../friends/ChatButton";
@@ -12,6 +11,7 @@ import { Ending } from "../table/Ending";
 import { FinishedTable } from "../table/FinishedTable";
 import { deadlineOf, secondsUntil } from "../table/format";
 import { boardOf, resultOf, type LiveTableProps } from "../table/LiveTable";
+import { Notice } from "../table/Notice";
 import { onlineTable } from "../table/players";
 import { Stage } from "../table/Stage";
 import { useTable } from "../table/useTable";
@@ -104,8 +104,7 @@ export function MatchTable({ game, session: first, playerAccount }: LiveTablePro
           />
         )
       }
-    >
-      <Failure problem={problem ?? tableProblem} />
-    </Stage>
+      notices={<Notice isProblem text={problem ?? tableProblem} />}
+    />
   );
 }

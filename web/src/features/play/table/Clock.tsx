@@ -1,7 +1,8 @@
 import { useSignal } from "@preact/signals";
 import { useEffect } from "preact/hooks";
 import type { TableView } from "../../../../../sdk/site/table";
-import { clockOf, secondsUntil, turnOf } from "./format";
+import { clockOf, secondsUntil, turnNoticeOf } from "./format";
+import { Notice } from "./Notice";
 
 const HURRY_SECONDS = 15;
 
@@ -15,10 +16,10 @@ function useTicks(): number {
   return ticks.value;
 }
 
-/** Shows whose turn it is. The text also changes while the table does not, because a deadline can pass. */
-export function TurnStatus({ view }: { readonly view: TableView }) {
+/** Explains an unusual turn. The text also changes while the table does not, because a deadline can pass. */
+export function TurnNotice({ view }: { readonly view: TableView }) {
   useTicks();
-  return <>{turnOf(view)}</>;
+  return <Notice text={turnNoticeOf(view)} />;
 }
 
 /** Counts down to a deadline. */

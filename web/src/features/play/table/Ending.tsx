@@ -19,8 +19,6 @@ import { ResultCard } from "./ResultCard";
 
 /** How often to poll for the other players' rematch requests, and how long to keep polling. */
 const REMATCH_MS = { every: 6_000, max: 180_000 } as const;
-/** How long a tournament player sees a game's result before being matched again. */
-const RESULT_MS = 4_000;
 /** Maximum number of quests on the result card. The game's page lists all of them. */
 const MAX_QUESTS = 2;
 
@@ -39,10 +37,10 @@ interface EndingProps {
 
 /** The result card of an online game, with the payout, the rating change, the quest progress and a rematch. */
 export function Ending(props: EndingProps) {
-  const { game, result, seat, isPaid, isProvisional, isFresh = false, warning } = props;
+  const { game, result, seat, isProvisional, warning } = props;
   const rematch = (
     <div>
-      {seat !== undefined && isPaid && <Rematch game={game} result={result} isFresh={isFresh} />}
+      {seat !== undefined && <Rematch {...props} />}
       <a class="button" href={backPath(game)}>
         {t("New game")}
       </a>
@@ -139,46 +137,27 @@ function RatingChange({ result: { table, seats }, seat, isProvisional }: SeatedP
   );
 }
 
-function Rematch({
-  game,
-  result: { table, seats, stake, moveSeconds },
-  isFresh,
-}: Pick<EndingProps, "game" | "result" | "isFresh">) {
+/** The button for a rematch, or for a tournament's next game. No game starts by itself, which would replace the result. */
+function Rematch({ game, result: { table, seats, stake, moveSeconds }, isPaid, isFresh }: EndingProps) {
   const seeking = useSeeking(game);
   const isArmed = useArmed();
   const isLate = useArmed(REMATCH_MS.max);
-  const settings = useOffered(game, seats.length)?.find(
-    (each) => each.stake === stake && each.moveSeconds === moveSeconds,
-  );
+  const offered = useOffered(game, seats.length);
+  const settings = offered?.find((each) => each.stake === stake && each.moveSeconds === moveSeconds);
   const read = () => ask<WaitingPlayers[]>(server, `/lobby?room=${table}`);
   const isAsked = useCachedQuery(`rematch ${table}`, read, {
     everyMs: () => (isFresh && !isLate ? REMATCH_MS.every : undefined),
   }).value?.length;
   const item = BigInt(sessionStorage.getItem(`item ${game.id}`) ?? 0);
   const isInTournament = isFresh && stake === "0" && joinedGame.value === game.id && tournamentOf(game.id)?.isRunning;
-  const goesOn = useArmed(RESULT_MS) && isInTournament && settings !== undefined;
-  useEffect(() => void (goesOn && seeking.seek(settings, item)), [goesOn]);
-  if (settings === undefined) return null;
-  if (isInTournament) {
-    const leave = (): void => {
-      joinedGame.value = undefined;
-      seeking.cancel();
-    };
-    return (
-      <>
-        <button aria-busy onClick={leave}>
-          {t("Leave tournament")}
-        </button>
-        <Failure problem={seeking.problem} />
-      </>
-    );
-  }
-  const ticket = rematchOf(settings, table, seats);
+  if (offered !== undefined && settings === undefined) return null;
+  const ticket = settings && (isInTournament ? settings : rematchOf(settings, table, seats));
+  const canSeek = ticket !== undefined && isPaid && isArmed && !seeking.isBusy;
   return (
     <>
       {seeking.stage === undefined ? (
-        <button class="primary" disabled={!isArmed || seeking.isBusy} onClick={() => seeking.seek(ticket, item)}>
-          {isAsked ? t("Accept rematch") : t("Rematch")}
+        <button class="primary" disabled={!canSeek} onClick={() => ticket && seeking.seek(ticket, item)}>
+          {isInTournament ? t("Next game") : isAsked ? t("Accept rematch") : t("Rematch")}
         </button>
       ) : (
         <button aria-busy onClick={seeking.cancel}>

@@ -13,11 +13,9 @@ import { playOnHere } from "../../../account/player";
 import { ChatButton } from "../../friends/ChatButton";
 import { isUnavailable, requireNetwork } from "../../../chain/networkState";
 import { t } from "../../../ui/language";
-import { showSheet } from "../../../ui/Sheet";
 import { timeText } from "../../../ui/text";
 import { ActionForm, Failure } from "../../../chain/useAction";
 import { useArmed } from "../../../ui/useArmed";
-import { UserFacingError } from "../../../ui/userFacingError";
 import { sound } from "../board/sound";
 import { localize } from "../../../chain/games";
 import { wagerText } from "../../../chain/tableSettings";
@@ -26,14 +24,16 @@ import { useCounting } from "../quests";
 import { keepSeat, signedSeat } from "../signedSeats";
 import { useTurnAlert } from "./attention";
 import { mayBeAway } from "./away";
-import { Clock, TurnStatus } from "./Clock";
+import { Clock, TurnNotice } from "./Clock";
 import { Ending } from "./Ending";
 import { FinishedTable } from "./FinishedTable";
+import { Notice } from "./Notice";
 import { onlineTable } from "./players";
 import { Stage } from "./Stage";
+import { useResignation } from "./useResignation";
 import { useTable } from "./useTable";
 import { useWait } from "./useWait";
-import { deadlineOf, secondsUntil } from "./format";
+import { deadlineOf, secondsUntil, turnOf } from "./format";
 
 /** How long a newly opened table ignores input. A tap during this time was probably meant for the previous screen. */
 const GREETING_MS = 1_200;
@@ -75,7 +75,8 @@ export function LiveTable({ game, session: first, playerAccount }: LiveTableProp
   const clock = { seats: due, deadlineMs, moveSeconds: session.moveSeconds };
   const wait = useWait(session.deadline);
   const isHeld = position?.canPlay === true && mayBeAway(session, wait.seconds, chainSeconds(requireNetwork()));
-  const mayPlay = isArmed && !isHeld;
+  const resignation = useResignation(table, view);
+  const mayPlay = isArmed && !isHeld && !resignation.isDue;
   const play = async (move: Move) => {
     if (table === undefined || !mayPlay) return "BUSY";
     wait.moved();
@@ -107,6 +108,18 @@ export function LiveTable({ game, session: first, playerAccount }: LiveTableProp
       {isPlaying && due.includes(at) && <Clock deadline={deadline} />}
     </>
   );
+  const notices = (
+    <>
+      {view && isPlaying && !view.isElsewhere && <TurnNotice view={view} />}
+      <Notice isProblem text={problem ?? resignation.problem} />
+      {view && <Trouble view={view} table={table} />}
+      {isHeld && due.includes(seat ?? -1) && (
+        <button class="primary" onClick={wait.returned}>
+          {t("Continue the game")}
+        </button>
+      )}
+    </>
+  );
   return (
     <Stage
       {...onlineTable(game, owners, session, extra)}
@@ -119,11 +132,11 @@ export function LiveTable({ game, session: first, playerAccount }: LiveTableProp
       play={play}
       cover={!isArmed && greeting}
       status={
-        isArmed &&
-        view &&
-        (isPlaying ? !view.isElsewhere && <TurnStatus view={view} /> : t("Waiting for the other players…"))
+        resignation.status ??
+        (isArmed && view && (isPlaying ? !view.isElsewhere && turnOf(view) : t("Waiting for the other players…")))
       }
-      actions={table && view?.canResign && isPlaying && <button onClick={() => resign(table)}>{t("Resign")}</button>}
+      actions={resignation.button}
+      notices={notices}
       record={wordToHex(session.opening)}
       result={
         result && (
@@ -134,18 +147,11 @@ export function LiveTable({ game, session: first, playerAccount }: LiveTableProp
             isPaid={view?.isPaid === true}
             isProvisional={view?.isProvisional !== false}
             isFresh={hasRun.current}
+            warning={resignation.note ?? uncounted}
           />
         )
       }
-    >
-      {isHeld && due.includes(seat ?? -1) && (
-        <button class="primary" onClick={wait.returned}>
-          {t("Continue the game")}
-        </button>
-      )}
-      <Failure problem={problem ?? (result ? uncounted : undefined)} />
-      {view && <Trouble view={view} table={table} />}
-    </Stage>
+    />
   );
 }
 
@@ -162,22 +168,6 @@ export function boardOf(session: L2Session, { manifest, listedBoard }: GameWithR
   return board;
 }
 
-/** Asks the player to confirm a resignation. The sheet stays open until the table has accepted it. */
-function resign(table: Table): void {
-  const send = async (): Promise<void> => {
-    if ((await table.resign()) === undefined) return;
-    throw new UserFacingError(
-      "NOT_RESIGNED",
-      t("Your resignation was not sent. If the game is still in progress, try again in a moment."),
-    );
-  };
-  showSheet(t("Resign"), (done) => (
-    <ActionForm look="primary" label={t("Yes, resign")} action={() => send().then(done)}>
-      <p>{t("You will lose this game and any wager.")}</p>
-    </ActionForm>
-  )).catch(() => undefined);
-}
-
 /**
  * Shows a warning if the sequencer is unavailable or contradicts the posted batches, or if another device has taken
  * over the seat.
@@ -187,16 +177,18 @@ function Trouble({ view, table }: { readonly view: TableView; readonly table: Ta
   return (
     <>
       {unavailableSince !== undefined && !isUnavailable.value && (
-        <Failure
-          problem={t(
+        <Notice
+          isProblem
+          text={t(
             "The game server has not responded since {time}. Keep this page open, so that it can send your moves again.",
             { time: timeText(unavailableSince / 1_000) },
           )}
         />
       )}
       {differs && (
-        <Failure
-          problem={t(
+        <Notice
+          isProblem
+          text={t(
             "The game server’s state of this table differs from the blockchain’s. This page is following the blockchain and sending your moves there.",
           )}
         />

@@ -49,6 +49,8 @@ interface StageProps {
   readonly play?: Play;
   /** Rendered over the board. */
   readonly cover?: ComponentChildren;
+  /** Messages and buttons that come and go. They lie over the top of the board, so that they move nothing. */
+  readonly notices?: ComponentChildren;
   /** The text below the player's own row, and the buttons next to it, while the game is running. */
   readonly status?: ComponentChildren;
   readonly actions?: ComponentChildren;
@@ -56,7 +58,7 @@ interface StageProps {
   readonly record?: GameRecord | undefined;
   /** A `ResultCard`. It is mounted once the game is over and the board's last animation has ended. */
   readonly result: ComponentChildren;
-  /** Rendered below the player's own row. */
+  /** The hidden boards that play the bots' seats. */
   readonly children?: ComponentChildren;
 }
 
@@ -113,12 +115,13 @@ export function Stage(props: StageProps) {
         <EndedGameContext.Provider value={ended || undefined}>
           <div hidden={!isCovered}>{ended && props.result}</div>
         </EndedGameContext.Provider>
+        <div class="table-notices">{props.notices}</div>
       </div>
       <ThirdPartyNotice game={game} />
       {players[seat ?? -1]?.row && <Seats {...props} isOwn />}
       {props.children}
       {ended ? (
-        <div class="table-status" hidden={isCovered}>
+        <div class="table-status">
           {view.value === "replay" && record !== undefined && (
             <Replay
               record={record}

@@ -31,18 +31,25 @@ export function clockOf(seconds: number): string {
   return parts.map((part, at) => `${part}`.padStart(at === 0 ? 1 : 2, "0")).join(":");
 }
 
-/** Returns the status text for a table: whose turn it is, or why the player's move is delayed. */
-export function turnOf({
+/** Returns the text below the board. It is short, so that its row never grows. `turnNoticeOf` gives the details. */
+export function turnOf({ isSending, awaitsCertificate, session, seat, due }: TableView): string {
+  if (awaitsCertificate) return t("Waiting for the validators to certify both moves…");
+  if (isSending) return t("Sending your move…");
+  if (seat === undefined) return t("You are spectating.");
+  if (session === undefined || !due.includes(seat)) return t("Waiting for opponent");
+  return session.extensions > 0 ? t("Your move (clock restarted)") : t("Your move");
+}
+
+/** Explains why the player's move is delayed or the clock is unusual. Returns undefined for a normal turn. */
+export function turnNoticeOf({
   isSending,
   delay,
   rejection,
   forcing,
-  awaitsCertificate,
   session,
   seat,
   due,
-}: TableView): string {
-  if (awaitsCertificate) return t("Your hidden move will be revealed once the validators have certified both moves.");
+}: TableView): string | undefined {
   if (forcing === "accepted") return t("The game server did not accept your move, so it is being sent on-chain.");
   if (forcing === "rejected") {
     return t("Neither the game server nor the blockchain has accepted your move yet. Keep this page open.");
@@ -51,20 +58,18 @@ export function turnOf({
     const reason = DELAYS[delay ?? ""] ?? t("the game server rejected it");
     return t("Your move is delayed because {reason}. Keep this page open while it retries.", { reason });
   }
-  if (isSending) return t("Sending your move…");
-  if (seat === undefined) return t("You are spectating.");
-  if (session === undefined) return t("Waiting for opponent");
-  return due.includes(seat) ? ownTurnOf(session) : opponentsTurnOf(session);
+  if (isSending || seat === undefined || session === undefined) return undefined;
+  return due.includes(seat) ? ownTurnNoticeOf(session) : opponentsTurnNoticeOf(session);
 }
 
-function ownTurnOf(session: L2Session): string {
+function ownTurnNoticeOf(session: L2Session): string | undefined {
   if (secondsUntil(deadlineOf(session)) < 0) return t("You are out of time. Move now, before the timeout is claimed");
   if (session.extraTimeUntil !== undefined) return t("Your move. The game was interrupted, so you have extra time.");
-  return session.extensions > 0 ? t("Your move (clock restarted)") : t("Your move");
+  return undefined;
 }
 
 /** An outage is inferred from the missing timeout, because the sequencer may be unable to report it. */
-function opponentsTurnOf(session: L2Session): string {
+function opponentsTurnNoticeOf(session: L2Session): string | undefined {
   const left = secondsUntil(deadlineOf(session));
   if (left < -SUSPENDED_SECONDS) {
     return t(
@@ -75,5 +80,5 @@ function opponentsTurnOf(session: L2Session): string {
   if (session.extraTimeUntil !== undefined || session.extensions > 0) {
     return t("The game was interrupted, so your opponent has extra time. If they move late, you get extra time too.");
   }
-  return t("Waiting for opponent");
+  return undefined;
 }

@@ -19,6 +19,9 @@ export function showMenu({ manifest }: HostedGame, clock: string | undefined, re
     <>
       <RulesList manifest={manifest} />
       {clock && <p>{clock}</p>}
+      {clock && manifest.live && (
+        <p>{t("You cannot resign a real-time match. If you leave, it goes on without you.")}</p>
+      )}
       <div class="actions">
         {hasTurns && remembered.value && <Lazy isQuiet load={notificationSwitch} props={{ label: undefined }} />}
         <button onClick={() => [reload, done].forEach((step) => step())}>{t("Reload board")}</button>
