@@ -3,6 +3,8 @@ import { expect } from "chai";
 import { Wallet } from "ethers";
 import { ethers } from "hardhat";
 import { nodeOf } from "../../protocol/names";
+import { requireAddress } from "../../web/src/ui/review";
+import { shortHex } from "../../web/src/ui/text";
 import { UserFacingError } from "../../web/src/ui/userFacingError";
 import { payingTo, resolveAccount } from "../../web/src/chain/receiver";
 import { transact } from "../../web/src/chain/transact";
@@ -34,6 +36,26 @@ describe("Web app: account names", () => {
       "NOT_A_RECEIVER",
       "NOT_AN_ADDRESS",
     ]);
+  });
+
+  it("never resolves a generated name, and warns about a registered name that imitates one [WEBAPP-30]", async () => {
+    const { site, user, reviews } = scene;
+    const attacker = Wallet.createRandom().address;
+    await boughtFor(home, "brave-otter-42", attacker);
+    for (const text of ["Brave Otter 42", " brave otter42", "@Brave Otter 42", "勇敢水獭 42", "勇敢水獭４２"]) {
+      expect(await codeOf(resolveAccount(site, text)), text).to.equal("GENERATED_NAME");
+    }
+    await payingTo(user, await resolveAccount(site, "brave-otter-42")).review({ title: "Pay" });
+    expect(reviews[0]).to.include({ name: "@brave-otter-42", to: attacker });
+    expect(reviews[0]?.warning).to.contain("generated name");
+  });
+
+  it("refuses to show a review that has a name but no complete address [WEBAPP-30]", () => {
+    const named = { title: "Pay", name: "@ada" };
+    const { address } = Wallet.createRandom();
+    expect(() => requireAddress(named)).to.throw();
+    expect(() => requireAddress({ ...named, to: shortHex(address) })).to.throw();
+    expect(() => requireAddress({ ...named, to: address })).not.to.throw();
   });
 
   it("accepts only addresses on a network without the name registry", async () => {

@@ -4,6 +4,7 @@ import { setTimeout as delay } from "node:timers/promises";
 import { formatEther } from "ethers";
 import type { FastifyInstance, FastifyRequest } from "fastify";
 import { botLevelOf } from "../../../protocol/api/bots";
+import { generatedName } from "../../../protocol/api/generatedName";
 import type { HostedGame } from "../../../protocol/api/hostedGames";
 import type { GameResult } from "../../../protocol/api/indexerApi";
 import { INVITATION_ID } from "../../../protocol/api/invitations";
@@ -159,7 +160,8 @@ async function pageOf(request: FastifyRequest, config: Config, network: ReadyNet
       : askSelf<Record<string, string>>(app, client, `/api/names?accounts=${owners.join()}`),
   ]);
   if (game === undefined) return undefined;
-  const isChinese = (subject.language ?? headers["accept-language"])?.startsWith("zh") === true;
+  const language = subject.language ?? headers["accept-language"] ?? "en";
+  const isChinese = language.startsWith("zh");
   const { manifest, isListed, path } = game;
   const [texts, { name, line }] = isChinese
     ? [CHINESE, manifest.translations["zh-Hans"] ?? manifest]
@@ -167,7 +169,7 @@ async function pageOf(request: FastifyRequest, config: Config, network: ReadyNet
   const nameOf = (owner: string): string => {
     const level = botLevelOf(network, owner);
     const known = names?.[owner];
-    return level ? texts.bots[level] : known ? shownName(known) : owner.slice(0, 6);
+    return level ? texts.bots[level] : known ? shownName(known) : generatedName(owner, language);
   };
   const amount = `${formatEther(terms?.stake ?? 0).replace(/\.0$/, "")} ${nativeSymbolOf(network)}`;
   const table = terms && (terms.stake === "0" ? texts.free(terms.seats) : texts.wager(terms.seats, amount));

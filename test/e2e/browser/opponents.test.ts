@@ -1,6 +1,7 @@
 import { expect } from "chai";
 import { getBytes } from "ethers";
 import type { Browser } from "playwright-core";
+import { generatedName } from "../../../protocol/api/generatedName";
 import type { Playground } from "../../../devnet/site/playground";
 import type { GameResult, Player } from "../../../protocol/api/indexerApi";
 import type { ReadyNetwork } from "../../../protocol/api/siteNetwork";
@@ -28,7 +29,7 @@ describe("Web app: invitations and bot opponents", () => {
 
   it("lets a player accept an invitation while its sender is away, and takes no wager until the sender returns to start the game [INVITE-2]", async () => {
     const url = await invite(ada.page, "tic-tac-toe");
-    const name = (await accountOf(ada.page)).toLowerCase().slice(0, 6);
+    const name = generatedName(await accountOf(ada.page), "en");
     await audit(ada.page, "invitation-sent");
     await ada.page.goto("about:blank");
     expect(await (await fetch(url)).text()).to.contain(`content="${name} invites you to play Tic-tac-toe"`);

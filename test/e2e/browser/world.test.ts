@@ -114,7 +114,7 @@ describe("Web app: 3D world", () => {
       button(bob, "Wear Top hat").click(),
     ]);
     await say(bob, "Good evening");
-    await see(ada.getByRole("list", { name: "Chat" }), /^0x\w+…\w+$/);
+    await see(ada.getByRole("list", { name: "Chat" }), /^[A-Z]\w+ [A-Z]\w+ \d\d$/);
     await picture(bob, "world-chat");
     await button(ada, "Mute").click();
     await ada.getByText("Good evening").waitFor({ state: "detached" });

@@ -3,6 +3,7 @@ import { once } from "node:events";
 import { join } from "node:path";
 import { expect } from "chai";
 import { WebSocket } from "ws";
+import { generatedName } from "../../../protocol/api/generatedName";
 import {
   INVITATION_SECONDS,
   MAX_INVITATIONS,
@@ -281,7 +282,7 @@ describe("Web server: link previews", () => {
       const pageAt = async (path: string, headers = {}) => (await fetch(site.server.origin + path, { headers })).text();
       const page = await pageAt(`/i/${id}`);
       expect(tagsOf(page)).to.deep.include({
-        title: `${ada.address.slice(0, 6)} invites you to play ${name}`,
+        title: `${generatedName(ada.address, "en")} invites you to play ${name}`,
         description: "2 players, 0.0000000000000001 BNB each. Three in a row.",
         url: `${site.server.origin}/i/${id}`,
       });
@@ -301,7 +302,7 @@ describe("Web server: link previews", () => {
         startBy: BigInt(Math.floor(Date.now() / 1_000) + 60),
       });
       expect(tagsOf(await pageAt(`/table/${tableName(session)}`)).title).to.equal(
-        `${name}: ${ada.address.slice(0, 6)}`,
+        `${name}: ${generatedName(ada.address, "en")}`,
       );
       expect(tagsOf(await pageAt("/play/tic-tac-toe")).title).to.equal(name);
       for (const path of ["/", "/play/nothing", "/play/..%2Fnetwork", "/table/9-z", "/i/000000000000", "/i/%22"]) {

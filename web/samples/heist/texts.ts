@@ -29,7 +29,7 @@ function duelOf(table: BoardTable, sides: Sides): string {
   const duel = sides.map(({ last }) => last).join(say(" vs. ", " 对 "));
   if (taker === undefined) return say(`${duel}: tie.`, `${duel}，平手。`);
   const name = nameOf(taker.seat, table);
-  return say(`${duel}: ${name.toLowerCase()} ${taker.seat === table.seat ? "win" : "wins"}.`, `${duel}，${name}得手。`);
+  return say(`${duel}: ${taker.seat === table.seat ? "you win" : `${name} wins`}.`, `${duel}，${name}得手。`);
 }
 
 /**

@@ -13,7 +13,7 @@ function wordsFor({ quantity, face }: LiarsDiceBid): string {
   return say(`${quantity || "no"}\u00a0${FACE_NAMES[face - 1]}${ending}`, `${quantity} 个 ${face}`);
 }
 
-/** Joins a player's name and an English verb, such as "You bid" or "Opponent bids". */
+/** Joins a player's name and an English verb, such as "You bid" or "Easy bot bids". */
 const does = (player: number, table: BoardTable, verb: string): string =>
   `${nameOf(player, table)} ${verb}${player === table.seat ? "" : "s"}`;
 

@@ -11,22 +11,13 @@ import {
   type CycleView,
   type Heading,
 } from "../../../sdk/games/lightCycles";
-import { say } from "../shell/mount";
+import { nameOf, say } from "../shell/mount";
 import { Prompt } from "../shell/Prompt";
 import { setMuted, useSounds } from "../shell/sound";
 import { Arena, fractionOf } from "./arena";
 import { lookOf, type Look } from "./looks";
 import { standingOf, type Prediction } from "./playback";
-import {
-  bannerOf,
-  isAboutToStart,
-  isTouchScreen,
-  placeOf,
-  playerName,
-  promptOf,
-  resultOf,
-  type Situation,
-} from "./texts";
+import { bannerOf, isAboutToStart, isTouchScreen, placeOf, promptOf, resultOf, type Situation } from "./texts";
 import { headingOf, useControls, useHasFocus } from "./useControls";
 import "./board.css";
 
@@ -89,7 +80,7 @@ function Scores({ table, view, seat, points, crashed, scorers }: Situation) {
             <svg viewBox="-1.3 -1.3 2.6 2.6" aria-hidden="true">
               <path d={look.emblem} />
             </svg>
-            <bdi>{playerName(player, table)}</bdi>
+            <bdi>{nameOf(player, table)}</bdi>
             <span role="img" aria-label={say(`${count} of ${view.pointsToWin} points`, `${count} 分`)}>
               {Array.from({ length: view.pointsToWin }, (_, point) => (
                 <i key={point} class={point < count ? "won" : ""} />

@@ -14,10 +14,6 @@ export interface Situation extends Standing {
 
 export const isTouchScreen = (): boolean => matchMedia("(pointer: coarse)").matches;
 
-export function playerName(seat: number, table: BoardTable): string {
-  return (seat !== table.seat && table.names?.[seat]) || nameOf(seat, table);
-}
-
 const roundName = ({ round }: LightCyclesView): string => say(`Round ${round + 1}`, `第 ${round + 1} 回合`);
 
 /** Describes a cycle's place and heading, for a screen reader. */
@@ -35,7 +31,7 @@ export function resultOf({ table, view, seat, points, scorers }: Situation): str
   const isMatchOver = view.phase === "matchOver";
   const winners = isMatchOver ? scorers.filter((scorer) => points[scorer] === view.pointsToWin) : scorers;
   const [winner = seat] = winners;
-  const name = playerName(winner, table);
+  const name = nameOf(winner, table);
   if (winners.length > 1) {
     return isMatchOver ? say("The win is shared", "并列获胜") : say("A tie: each scores a point", "同时撞毁，各得一分");
   }
@@ -44,7 +40,7 @@ export function resultOf({ table, view, seat, points, scorers }: Situation): str
 }
 
 function scoreOf({ table, points }: Situation): string {
-  return points.map((count, seat) => `${playerName(seat, table)} ${count}`).join(" · ");
+  return points.map((count, seat) => `${nameOf(seat, table)} ${count}`).join(" · ");
 }
 
 function goalOf({ view: { pointsToWin }, points }: Situation): string {

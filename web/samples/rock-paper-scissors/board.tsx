@@ -36,7 +36,7 @@ function Board({ table, view, seen, choices, choose }: BoardProps<RockPaperSciss
   const verdict =
     winner === undefined
       ? say("draw", "平局")
-      : say(`point to ${nameOf(winner, table).toLowerCase()}`, `${nameOf(winner, table)}得分`);
+      : say(`point to ${winner === table.seat ? "you" : nameOf(winner, table)}`, `${nameOf(winner, table)}得分`);
   return (
     <div class="hands">
       <p>{say(`Round ${round} of ${view.rounds}`, `第 ${round} 局，共 ${view.rounds} 局`)}</p>

@@ -21,8 +21,9 @@ export const say = (english: string, chinese: string): string =>
   document.documentElement.lang.startsWith("zh") ? chinese : english;
 
 /** Names a seat as the player at `seat` would. */
-export function nameOf(player: number, { seat, seats }: BoardTable): string {
+export function nameOf(player: number, { seat, seats, names }: BoardTable): string {
   if (player === seat) return say("You", "你");
+  if (names?.[player]) return names[player];
   return seats === 2 && seat !== null ? say("Opponent", "对方") : say(`Player ${player + 1}`, `${player + 1} 号玩家`);
 }
 

@@ -1,7 +1,8 @@
 import { signal } from "@preact/signals";
 import { botLevelOf, type BotLevel } from "../../../protocol/api/bots";
+import { generatedName } from "../../../protocol/api/generatedName";
 import { readyNetwork, server } from "../chain/networkState";
-import { t } from "../ui/language";
+import { i18n, t } from "../ui/language";
 import { shortHex } from "../ui/text";
 import { currentNameService, formatName } from "../chain/deployedApps";
 
@@ -51,7 +52,13 @@ export function knownName(address: string): string | undefined {
   return name && formatName(name);
 }
 
-/** Returns an account's name, or its shortened address if it has no known name. */
+/** Returns a player's registered name, or else the name that is generated from their address. */
+export const playerName = (address: string): string => knownName(address) ?? generatedName(address, i18n.locale);
+
+/**
+ * Returns an account's registered name, or else its shortened address. Use it instead of `playerName` for an account
+ * that receives funds or has authority, such as a validator, because anyone can copy a generated name.
+ */
 export const accountText = (address: string): string => knownName(address) ?? shortHex(address);
 
 /**

@@ -6,7 +6,7 @@ import { amountText } from "../ui/text";
 import { remembered } from "../account/remembered";
 import { useAccountSummary } from "../account/accountSummary";
 import { t } from "../ui/language";
-import { accountText } from "../account/knownNames";
+import { playerName } from "../account/knownNames";
 import { dueEntries } from "../account/dueEntries";
 import { Lazy } from "../ui/Lazy";
 
@@ -30,7 +30,7 @@ export function AccountBar() {
   const summary = useAccountSummary().value;
   const hasFailed = useSignal(false);
   if (address !== undefined) {
-    const account = accountText(address);
+    const account = playerName(address);
     const count = dueEntries().length + (summary?.tables.length ?? 0);
     return (
       <div class="account" data-account={address}>
@@ -51,7 +51,7 @@ export function AccountBar() {
           )}
         </a>
         {readyNetwork() && <Lazy key={address} isQuiet load={inboxWatch} props={{ account: address.toLowerCase() }} />}
-        <a href="/account">
+        <a href="/account" title={account}>
           <span class="visually-hidden">{t("Your account, {account}", { account })}</span>
           <Avatar address={address} />
         </a>

@@ -78,7 +78,7 @@ export function payingTo(user: ConnectedAccount, account: Account): ConnectedAcc
   const review: Reviewer = async (terms) => {
     const resolver = await names.loadResolver();
     const warning = [await resolver.warningFor(user.site, name), terms.warning].filter(Boolean).join(" ");
-    await user.review({ ...terms, name: names.format(name), ...(warning && { warning }) });
+    await user.review({ ...terms, name: names.format(name), to: terms.to ?? address, ...(warning && { warning }) });
     if ((await resolver.ownerOf(user.site, name)) !== address) throw nameMoved(names.format(name));
   };
   return { ...user, review };

@@ -1,4 +1,4 @@
-import type { Review, Reviewer } from "./review";
+import { requireAddress, type Review, type Reviewer } from "./review";
 import { showSheet } from "./Sheet";
 import { amountTextUp } from "./text";
 import { useArmed } from "./useArmed";
@@ -28,6 +28,7 @@ interface ContentProps {
 
 /** Shows the details of a payment, and the button that confirms it. */
 export function ReviewContent({ terms, label, confirm }: ContentProps) {
+  requireAddress(terms);
   const isArmed = useArmed();
   const texts = { ...terms, gas: terms.gas && amountTextUp(terms.gas.wei, terms.gas.nativeToken) };
   const rows = (Object.keys(ROWS) as (keyof typeof ROWS)[]).filter((row) => texts[row] !== undefined);

@@ -23,6 +23,11 @@ export interface Review {
   readonly warning?: string;
 }
 
+/** Throws if a review names its recipient without the complete address, because names can be imitated. */
+export function requireAddress({ name, to = "" }: Review): void {
+  if (name !== undefined && !/^0x[0-9a-f]{40}$/i.test(to)) throw new Error(`The review of ${name} has no address.`);
+}
+
 /** Asks a person to confirm a payment. Rejects with UserFacingError `CANCELLED` if they do not. */
 export type Reviewer = (review: Review) => Promise<void>;
 

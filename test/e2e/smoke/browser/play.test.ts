@@ -54,7 +54,7 @@ describe("Web app: two players without a wallet", () => {
 
   async function expectEnd(winner: Page, payment: string): Promise<void> {
     const loser = winner === ada.page ? bob.page : ada.page;
-    await Promise.all([see(winner, "You won!"), see(winner, payment), see(loser, /^0x\w{4} won\.$/)]);
+    await Promise.all([see(winner, "You won!"), see(winner, payment), see(loser, /^[A-Z]\w+ [A-Z]\w+ \d\d won\.$/)]);
     tables.push(bob.page.url());
   }
 
@@ -150,7 +150,9 @@ describe("Web app: two players without a wallet", () => {
     await bySeats(ada.page, bob.page);
     await boardOf(ada.page).getByRole("button", { name: "Send 8" }).click();
     await boardOf(bob.page).getByRole("button", { name: "Send 7" }).click();
-    await boardOf(bob.page).getByRole("img", { name: "Opponent: 4 coins" }).waitFor();
+    await boardOf(bob.page)
+      .getByRole("img", { name: /^[A-Z]\w+ [A-Z]\w+ \d\d: 4 coins$/ })
+      .waitFor();
     await expectAccessible(bob.page);
     await playOut([ada.page, bob.page], /^Send/);
     for (const { page } of [ada, bob]) await button(page, "Next game").click();

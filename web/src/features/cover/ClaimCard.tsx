@@ -1,7 +1,7 @@
 import { useSignal, useSignalEffect } from "@preact/signals";
 import { CalendarButton } from "../../account/Positions";
 import { hashFile } from "../attachments/hashFile";
-import { AccountName } from "../../account/AccountName";
+import { PlayerName } from "../../account/PlayerName";
 import { accountText } from "../../account/knownNames";
 import { AmountField, FileField, Terms } from "../../ui/fields";
 import { t } from "../../ui/language";
@@ -98,7 +98,7 @@ function Evidence({ club, claim }: ClaimProps) {
       )}
       <ul class="rows">
         {claim.payers.map(({ address, vote: named }) => (
-          <Row key={`${address} ${named}`} title={<AccountName address={address} />}>
+          <Row key={`${address} ${named}`} title={<PlayerName address={address} />}>
             {named === undefined ? <small>{t("No vote (counts as 0)")}</small> : amountText(named, club.token)}
           </Row>
         ))}

@@ -1,6 +1,6 @@
 import { isStaying, tallyOf } from "../../../../protocol/apps/cover/club";
 import { AccountField, useTypedAccount } from "../../account/AccountField";
-import { AccountName } from "../../account/AccountName";
+import { PlayerName } from "../../account/PlayerName";
 import { accountText } from "../../account/knownNames";
 import { useCachedQuery } from "../../chain/queries";
 import { t } from "../../ui/language";
@@ -28,7 +28,7 @@ export function Members({ site, club, me }: ClubProps) {
             key={person.address}
             title={
               <a href={`/players/${person.address}`}>
-                <AccountName address={person.address} />
+                <PlayerName address={person.address} />
               </a>
             }
             detail={amountText(person.balance, club.token)}
@@ -59,7 +59,7 @@ export function Members({ site, club, me }: ClubProps) {
             {club.members
               .filter((member) => isStaying(member) && member.address !== me?.address)
               .map(({ address }) => (
-                <Row key={address} title={<AccountName address={address} />}>
+                <Row key={address} title={<PlayerName address={address} />}>
                   <ActionForm label={t("Vote to expel")} action={() => expel(voter, club, address)} />
                 </Row>
               ))}

@@ -1,5 +1,5 @@
 import { useDueEntries } from "../../account/dueEntries";
-import { accountText } from "../../account/knownNames";
+import { playerName } from "../../account/knownNames";
 import type { InboxEntry } from "../../chain/webApps";
 import { plural, t } from "../../ui/language";
 import { currentChat, unread } from "./session";
@@ -23,7 +23,13 @@ function entries(): readonly InboxEntry[] {
     const team = chat.lists.teams.find(({ id }) => id === key);
     const count = messages.filter(({ conversation }) => conversation === key).length;
     const title = plural(count, "{count} new message", "{count} new messages");
-    return { key, title, detail: team?.name ?? accountText(account ?? key), href: `/friends/${account ?? key}` };
+    const sender = account === undefined ? t("Unknown player") : playerName(account);
+    return {
+      key,
+      title,
+      detail: team ? t("Team: {name}", { name: team.name }) : sender,
+      href: `/friends/${account ?? key}`,
+    };
   });
   // Anyone can send a request, so all of them share one entry.
   const requests = unread.value.length - messages.length;

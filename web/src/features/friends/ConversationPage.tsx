@@ -5,7 +5,7 @@ import { CHAT_LIMITS } from "../../../../protocol/nostr/chat";
 import type { Team } from "../../../../sdk/chat/lists";
 import type { Message } from "../../../../sdk/chat/messages";
 import { sharedIn } from "../attachments/sharedFile";
-import { accountText } from "../../account/knownNames";
+import { playerName } from "../../account/knownNames";
 import { NoSuchPage } from "../../ui/NoSuchPage";
 import { plural, t } from "../../ui/language";
 import { Empty, Title } from "../../ui/parts";
@@ -39,9 +39,12 @@ export function ConversationPage({ id }: { readonly id: string }) {
     [key, chat.accounts.get(key)].includes(id.toLowerCase()),
   );
   const conversation = team?.id ?? friend;
+  // A team's creator chooses its name, which without the prefix could imitate a player's.
+  const teamTitle = team && t("Team: {name}", { name: team.name });
+  const title = isAccount ? { text: playerName(id), id } : { text: teamTitle ?? t("Friends") };
   return (
     <div class="column friends">
-      <Title text={team?.name ?? (isAccount ? accountText(id) : t("Friends"))} back="/friends" />
+      <Title {...title} back="/friends" />
       <WithChat>
         {(chat) =>
           conversation !== undefined ? (

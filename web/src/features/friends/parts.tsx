@@ -5,7 +5,7 @@ import { useRef } from "preact/hooks";
 import type { Chat } from "../../../../sdk/chat/chat";
 import type { Message } from "../../../../sdk/chat/messages";
 import type { UserFacingError } from "../../ui/userFacingError";
-import { AccountName } from "../../account/AccountName";
+import { PlayerName } from "../../account/PlayerName";
 import { explain } from "../../chain/explain";
 import { readyNetwork } from "../../chain/networkState";
 import { Starting } from "../../chain/Starting";
@@ -64,7 +64,7 @@ function TurnOn() {
 /** Shows the name of the account that a chat key belongs to. */
 export function Person({ of }: { readonly of: string }) {
   const account = currentChat()?.accounts.get(of);
-  return account === undefined ? <span>{t("Unknown player")}</span> : <AccountName address={account} />;
+  return account === undefined ? <span>{t("Unknown player")}</span> : <PlayerName address={account} />;
 }
 
 /** Stands in for chat content that this app cannot display. */

@@ -6,7 +6,7 @@ export const DIRECTORY: readonly DirectoryEntry[] = [
     group: "community",
     href: "/market/names",
     name: t("Names"),
-    line: t("Get a name to use instead of your address."),
+    line: t("Choose your own name, and get paid with it."),
     icon: "M3 4h9l9 9-8 8-10-9zM8 9h.1",
   },
   {

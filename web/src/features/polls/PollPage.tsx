@@ -7,8 +7,8 @@ import { currentSite } from "../../chain/currentSite";
 import { UserFacingError, type UserFacingErrorCode } from "../../ui/userFacingError";
 import type { Site } from "../../chain/site";
 import type { ConnectedAccount } from "../../chain/transact";
-import { AccountName } from "../../account/AccountName";
-import { accountText } from "../../account/knownNames";
+import { PlayerName } from "../../account/PlayerName";
+import { playerName } from "../../account/knownNames";
 import { NoSuchPage } from "../../ui/NoSuchPage";
 import { MINUTE_MS, useCachedQuery } from "../../chain/queries";
 import { t } from "../../ui/language";
@@ -52,7 +52,7 @@ function Shown({ site, pollId }: { readonly site: Site; readonly pollId: string 
         </h2>
         <p class="row">
           <StageBadge stage={poll.stage} />
-          <small>{t("Poll by {creator}", { creator: accountText(poll.creator) })}</small>
+          <small>{t("Poll by {creator}", { creator: playerName(poll.creator) })}</small>
         </p>
         {user === undefined ? (
           poll.stage !== "ended" && <SignInButton />
@@ -68,7 +68,7 @@ function Shown({ site, pollId }: { readonly site: Site; readonly pollId: string 
           {poll.members.map(({ address, hasKey }) => (
             <li key={address}>
               <a href={`/players/${address}`}>
-                <AccountName address={address} />
+                <PlayerName address={address} />
               </a>
               {hasKey && <small>{t("Joined")}</small>}
             </li>

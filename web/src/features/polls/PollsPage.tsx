@@ -3,7 +3,7 @@ import type { Page } from "../../../../protocol/api/indexerApi";
 import type { ListedPoll, PollList } from "../../../../protocol/apps/polls/pollsApi";
 import { AccountFrame, type AccountProps } from "../../account/AccountFrame";
 import { askLists } from "../../chain/events";
-import { accountText } from "../../account/knownNames";
+import { playerName } from "../../account/knownNames";
 import { useCachedQuery } from "../../chain/queries";
 import { t } from "../../ui/language";
 import { ListState, Pager } from "../../ui/lists";
@@ -52,7 +52,7 @@ function List({ user, list }: AccountProps & { readonly list: PollList }) {
       <ListState of={query} />
       <ul class="rows">
         {page?.rows.map(({ pollId, creator, question, stage }) => {
-          const by = t("Poll by {creator}", { creator: accountText(creator) });
+          const by = t("Poll by {creator}", { creator: playerName(creator) });
           // Hide the question of a poll from an unknown creator until the user opens that poll.
           const [title, detail] = list === "strangers" ? [by] : [question, by];
           const link = (

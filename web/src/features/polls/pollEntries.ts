@@ -1,6 +1,6 @@
 import type { ListedPoll } from "../../../../protocol/apps/polls/pollsApi";
 import { connectedAccount } from "../../account/connectedAccount";
-import { accountText } from "../../account/knownNames";
+import { playerName } from "../../account/knownNames";
 import { gather } from "../../chain/position";
 import type { InboxEntry } from "../../chain/webApps";
 import { t } from "../../ui/language";
@@ -25,6 +25,6 @@ export function duePolls(polls: readonly ListedPoll[]): Promise<readonly InboxEn
 export const strangersPolls = (polls: readonly ListedPoll[]): readonly InboxEntry[] =>
   polls.map(({ pollId, creator }) => ({
     key: pollId,
-    title: t("Poll by {creator}", { creator: accountText(creator) }),
+    title: t("Poll by {creator}", { creator: playerName(creator) }),
     href: `/polls/${pollId}`,
   }));

@@ -1,7 +1,7 @@
 import { useSignal } from "@preact/signals";
 import { passDays } from "../../chain/localNetwork";
 import type { Site } from "../../chain/site";
-import { knownName } from "../../account/knownNames";
+import { knownName, playerName } from "../../account/knownNames";
 import { refreshNetwork, requireNetwork } from "../../chain/networkState";
 import { chainSeconds } from "../../../../sdk/site/server";
 import { LANGUAGES, choose, language, theme } from "../../ui/settings";
@@ -28,6 +28,7 @@ export function AccountPage() {
     <SiteFrame title={t("Account")}>
       {user && account && (
         <div key={user.address}>
+          <p>{t("You play as {name}.", { name: playerName(user.address) })}</p>
           <p class="identity">
             <Avatar address={user.address} /> <code>{user.address}</code>
           </p>

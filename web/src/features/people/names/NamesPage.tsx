@@ -3,6 +3,7 @@ import { useEffect } from "preact/hooks";
 import type { Page } from "../../../../../protocol/api/indexerApi";
 import type { IndexedName } from "../../../../../protocol/apps/people/namesApi";
 import { labelsOf } from "../../../../../protocol/names";
+import { generatedName } from "../../../../../protocol/api/generatedName";
 import { shownName } from "../../../../../protocol/api/shownName";
 import { connectedAccount, requireAccount } from "../../../account/connectedAccount";
 import { SiteFrame, type AccountProps } from "../../../account/AccountFrame";
@@ -12,7 +13,7 @@ import type { Site } from "../../../chain/site";
 import { MarketTabs } from "../../market/MarketTabs";
 import { useApi, useCachedQuery } from "../../../chain/queries";
 import { TextField } from "../../../ui/fields";
-import { t } from "../../../ui/language";
+import { i18n, t } from "../../../ui/language";
 import { Age, Badge, Row, Section, Skeleton } from "../../../ui/parts";
 import { amountText } from "../../../ui/text";
 import { ActionForm, Failure } from "../../../chain/useAction";
@@ -59,7 +60,7 @@ function Names({ site }: { readonly site: Site }) {
         <Offers site={site} text={text} free={free} shown={shown} />
       ) : (
         <p class="muted">
-          {t("A name is shown instead of your address, and others can send payments to it. It never expires.")}{" "}
+          {t("A registered name replaces your generated one, and others can send payments to it. It never expires.")}{" "}
           {free && t("Names ending in @{free} are free and need no gas.", { free })}
         </p>
       )}
@@ -181,7 +182,8 @@ function Own({ user, shown }: AccountProps & { readonly shown: string }) {
   const names = [...new Set([shown, ...(query.value?.rows ?? []).map(({ name }) => name)])].filter(Boolean);
   if (names.length === 0) return null;
   const label = t("Remove primary name");
-  const hide = () => showName(user, undefined, label).then(() => t("Others now see your address"));
+  const text = generatedName(user.address, i18n.locale);
+  const hide = () => showName(user, undefined, label).then(() => t("Others now see you as {text}", { text }));
   return (
     <Section title={t("Your names")}>
       <ul class="rows">

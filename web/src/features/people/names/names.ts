@@ -1,7 +1,8 @@
 import { ZeroAddress } from "ethers";
 import { NAME_LOOKUP } from "../../../../../protocol/abi/nameLookup";
 import type { IndexedName } from "../../../../../protocol/apps/people/namesApi";
-import { labelFault, labelsOf, meansAddress, nodeOf } from "../../../../../protocol/names";
+import { ensName, labelFault, labelsOf, meansAddress, nodeOf } from "../../../../../protocol/names";
+import { spellsGeneratedName } from "../../../../../protocol/api/generatedName";
 import { shownName } from "../../../../../protocol/api/shownName";
 import { ask } from "../../../../../sdk/site/server";
 import { t } from "../../../ui/language";
@@ -49,18 +50,36 @@ export async function holderOfName(site: Site, name: string): Promise<string | u
   return holder === ZeroAddress ? undefined : holder;
 }
 
-/** Returns a warning if the indexer reports an older name that resembles this one, or if the indexer is unavailable. */
+/** Returns a warning if a name resembles a generated name or an older name, or if the indexer cannot tell. */
 export async function likenessOf({ server }: Site, name: string): Promise<string | undefined> {
+  const given = shownName(name);
+  const [label = ""] = labelsOf(name);
+  if (spellsGeneratedName(label)) {
+    return t("{given} looks like a generated name, but anyone could have registered it. Check the address.", { given });
+  }
   const found = await ask<IndexedName>(server, `/api/names/${name}`).catch(() => undefined);
   if (found === undefined) return t("Could not check for look-alike names. Check the spelling carefully.");
   if (found.resembles === undefined) return undefined;
-  const given = shownName(name);
   const older = shownName(found.resembles);
   return t("{given} looks like the older name {older}. Check the spelling carefully.", { given, older });
 }
 
+/**
+ * Parses a recipient's name. A generated name gets its own error, because the usual advice to use hyphens would lead
+ * to whoever has registered that spelling.
+ */
+function parseRecipient(text: string): string {
+  if (ensName(text) === undefined && spellsGeneratedName(text)) {
+    throw new UserFacingError(
+      "GENERATED_NAME",
+      t("Several players can have this generated name. Enter an address or a registered name."),
+    );
+  }
+  return parseName(text);
+}
+
 export const NAME_RESOLVER: NameResolver = {
-  parse: (text) => (meansAddress(text.trim()) ? undefined : parseName(text)),
+  parse: (text) => (meansAddress(text.trim()) ? undefined : parseRecipient(text)),
   ownerOf: holderOfName,
   warningFor: likenessOf,
 };

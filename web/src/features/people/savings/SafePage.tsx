@@ -6,7 +6,7 @@ import { AccountFrame, type AccountProps } from "../../../account/AccountFrame";
 import { Send } from "../../../account/Positions";
 import { UserFacingError } from "../../../ui/userFacingError";
 import type { ConnectedAccount } from "../../../chain/transact";
-import { AccountName } from "../../../account/AccountName";
+import { PlayerName } from "../../../account/PlayerName";
 import { MINUTE_MS, useCachedQuery } from "../../../chain/queries";
 import { Age, Empty, Pending, Row, Section } from "../../../ui/parts";
 import { amountText } from "../../../ui/text";
@@ -147,7 +147,7 @@ function Owners({ user, savings: { safe, key, partners } }: SavingsProps) {
     <Section title={t("Owners")}>
       <ul class="rows">
         {[key, ...partners].map((owner) => (
-          <Row key={owner} title={<AccountName address={owner} />}>
+          <Row key={owner} title={<PlayerName address={owner} />}>
             <span>{owner === key ? t("Main key") : t("Recovery partner")}</span>
           </Row>
         ))}

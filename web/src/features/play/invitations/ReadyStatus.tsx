@@ -1,6 +1,7 @@
 import type { Invitation } from "../../../../../protocol/api/invitations";
 import type { ReadyCheck } from "../../../../../protocol/api/lobby";
 import { PlayerLink, nameOf } from "../../../account/PlayerLink";
+import { PlayerName } from "../../../account/PlayerName";
 import { t } from "../../../ui/language";
 
 interface CheckProps {
@@ -12,12 +13,15 @@ interface CheckProps {
 /** Lists an invitation's seats, and who is ready. A free seat has a row too, so nothing moves when it is taken. */
 export function Seats({ invitation: { host, guests, settings }, check }: CheckProps) {
   const owners = [host, ...guests];
+  // A wager can go to any of the players, and anyone can copy a generated name.
+  const player = (owner: string) =>
+    BigInt(settings.stake) > 0n ? <PlayerName address={owner} /> : <PlayerLink owner={owner} />;
   const rows = Array.from({ length: settings.seats }, (_, at) => {
     const owner = owners[at];
     const isReady = check?.ready.some((each) => each === owner);
     return (
       <li key={owner ?? at}>
-        {owner === undefined ? <span class="muted">{t("Open seat")}</span> : <PlayerLink owner={owner} />}
+        {owner === undefined ? <span class="muted">{t("Open seat")}</span> : player(owner)}
         {check && (
           <span key={isReady} class="badge" data-ready={isReady}>
             {isReady ? t("Ready") : t("Not ready")}

@@ -1,7 +1,7 @@
 import "../play.css";
 import type { GameResult, Page, Player } from "../../../../../protocol/api/indexerApi";
 import { Inventory } from "../../market/Inventory";
-import { knownName } from "../../../account/knownNames";
+import { playerName } from "../../../account/knownNames";
 import { Lazy } from "../../../ui/Lazy";
 import { NoSuchPage } from "../../../ui/NoSuchPage";
 import { money } from "../../../chain/networkState";
@@ -31,7 +31,7 @@ function Profile({ owner }: { readonly owner: string }) {
   };
   return (
     <div class="column">
-      <Title text={knownName(owner) ?? nameOf(owner)} back="/" />
+      <Title text={playerName(owner)} back="/" />
       <p>
         <a href={`/explorer/addresses/${owner}`}>
           <Identity address={owner} />

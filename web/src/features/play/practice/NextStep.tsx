@@ -1,5 +1,5 @@
 import { useEffect, useMemo } from "preact/hooks";
-import { knownName } from "../../../account/knownNames";
+import { playerName } from "../../../account/knownNames";
 import { remembered } from "../../../account/remembered";
 import { readyNetwork } from "../../../chain/networkState";
 import { Failure, useAction } from "../../../chain/useAction";
@@ -37,7 +37,7 @@ export function NextStep({ hasWon, overviewPath }: NextStepProps) {
     return () => clearTimeout(timer);
   }, [isReady, account]);
   if (!isReady) return null;
-  const name = account && knownName(account);
+  const name = account && playerName(account);
   const detail = name ? t("You play as {name}.", { name }) : t("Get a rating and earn items.");
   return (
     <>

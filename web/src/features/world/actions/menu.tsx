@@ -18,7 +18,7 @@ import type { World } from "../world";
 import { assetsOf, parcelOn } from "../contracts";
 import { vouch } from "../creations/tokenGate";
 import { asksOf, parcelName } from "./parcel";
-import { accountText } from "../../../account/knownNames";
+import { playerName } from "../../../account/knownNames";
 
 /**
  * Opens the world menu, which shows the parcel's owner, the visitor's avatar settings and links to the other world
@@ -46,7 +46,7 @@ function Menu({ world, done }: { readonly world: World; readonly done: () => voi
       {parcel?.holder && (
         <p>
           <a href={`/players/${parcel.holder}`} onClick={done}>
-            {t("Owned by {holder}", { holder: accountText(parcel.holder) })}
+            {t("Owned by {holder}", { holder: playerName(parcel.holder) })}
           </a>
         </p>
       )}

@@ -24,7 +24,7 @@ import { buyCreation, worldOf } from "../contracts";
 import { sidesOf } from "../models/glb";
 import { UNPLACED, WEARABLE, readModels } from "../models/readModels";
 import { useOwnCreations, withMetadata, type ListedCreation } from "./creations";
-import { accountText } from "../../../account/knownNames";
+import { playerName } from "../../../account/knownNames";
 
 export const KINDS = { model: t("Model"), wearable: t("Wearable"), ticket: t("Ticket") };
 
@@ -134,7 +134,7 @@ function Tile({
   };
   const facts = [
     KINDS[creation.kind],
-    t("by {maker}", { maker: accountText(creator) }),
+    t("by {maker}", { maker: playerName(creator) }),
     t("{left} left", { left }),
     bound && t("non-transferable"),
   ];

@@ -14,7 +14,7 @@ import type { Town } from "../view/town";
 import { freePlace } from "./arrival";
 import { ChatForm, ChatLog, ControlsHint, type Line } from "./Chat";
 import { readWearable } from "./wearable";
-import { accountText } from "../../../account/knownNames";
+import { playerName } from "../../../account/knownNames";
 
 /** Maximum number of chat lines on screen. */
 const MAX_LINES = 4;
@@ -39,7 +39,7 @@ function ownAlias(): string {
 }
 
 const nameOf = ({ key, account, alias = key.slice(0, 4) }: Omit<Visitor, "pose">): string =>
-  account ? accountText(account) : t("Visitor {key}", { key: alias });
+  account ? playerName(account) : t("Visitor {key}", { key: alias });
 
 /** The parts of the world's state that chat and presence depend on. */
 interface WorldState {
