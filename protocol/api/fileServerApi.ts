@@ -32,7 +32,7 @@ export interface FileAvailability {
   readonly isHere: boolean;
   /** The origins of the server's peers that claim to serve the file. */
   readonly peers: readonly string[];
-  /** The file's magnet link. It is absent unless this server has the file. */
+  /** The file's magnet link. It is absent unless this server has the file and seeds it. */
   readonly magnet?: string | undefined;
 }
 

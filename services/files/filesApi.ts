@@ -196,7 +196,8 @@ function addTorrents(app: FastifyInstance, { torrents, peers, bans, allowance, s
     allowance.require(clientOf(request), EXPENSIVE_REQUEST_COST);
     const torrent = await torrentOf(request, cid);
     const serving = await peers.serving(cid);
-    const magnet = torrent && magnetLink(torrent, [originOf(request), ...serving]);
+    // A magnet link has no metadata, and most clients can fetch that only from a seeder.
+    const magnet = settings.seeding && torrent && magnetLink(torrent, [originOf(request), ...serving]);
     return { isHere: torrent !== undefined, peers: serving, magnet };
   });
 }

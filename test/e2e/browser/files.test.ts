@@ -25,7 +25,10 @@ describe("Web app: file storage page", () => {
       await see(page, fileIdOf(buffer).cid);
       const [download] = await Promise.all([page.waitForEvent("download"), link(page, "Download").click()]);
       expect(buffer.equals(readFileSync(await download.path()))).to.equal(true);
-      expect(await link(page, "Magnet link").getAttribute("href")).to.include(encodeURIComponent(webApp.filesOrigin));
+      // This site does not seed, so a magnet link would find no peer.
+      expect(await link(page, "Magnet link").count()).to.equal(0);
+      const [torrent] = await Promise.all([page.waitForEvent("download"), link(page, "Torrent file").click()]);
+      expect(readFileSync(await torrent.path(), "latin1")).to.include(`${webApp.filesOrigin}/files/`);
       await audit(page, "files");
       await page.reload();
       await act(button(page, "Remove file"));

@@ -33,6 +33,13 @@ describe("File server: torrents", () => {
     );
   });
 
+  it("offers the torrent file but no magnet link if it does not seed", async () => {
+    const { url, put } = await town.start();
+    await put([FILE], { account: BOB });
+    expect(await (await fetch(`${url}/files/${cid}/servers`)).json()).to.deep.equal({ isHere: true, peers: [] });
+    expect((await fetch(`${url}/torrents/${cid}`)).status).to.equal(200);
+  });
+
   it("seeds pieces until a peer sends an oversized message, and stops seeding a blocked file", async () => {
     const { server, close } = createSeeder(started.host);
     await once(server.listen(0, "127.0.0.1"), "listening");
