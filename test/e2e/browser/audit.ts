@@ -3,6 +3,10 @@ import { join } from "node:path";
 import { expect } from "chai";
 import type { Frame, Page } from "playwright-core";
 import { WEB_APP_DIRECTORY } from "../../../services/web/webConfig";
+import { CLIPPED_TEXTS } from "./clippedText";
+
+/** The width in pixels up to which a screen counts as a phone's. */
+const MAX_PHONE_WIDTH = 480;
 
 const AXE = readFileSync(require.resolve("axe-core/axe.min.js"), "utf8");
 /** Script that runs in the page and returns axe's violations. Axe takes long to describe the elements that pass, unless it is told not to. */
@@ -16,10 +20,20 @@ async function injectAxe(into: Page | Frame): Promise<void> {
   if (await into.evaluate<boolean>("typeof axe === 'undefined'")) await into.evaluate(AXE);
 }
 
-/** Expects that axe finds no accessibility violations in a page. */
+/** Returns the texts that are cut off in a page and in its board. */
+export async function clippedTextsOf(page: Page): Promise<readonly string[]> {
+  const board = await (await page.$(".board iframe"))?.contentFrame();
+  const inBoard = await board?.evaluate<string[]>(CLIPPED_TEXTS);
+  return [...(await page.evaluate<string[]>(CLIPPED_TEXTS)), ...(inBoard ?? [])];
+}
+
+/** Expects that axe finds no accessibility violations in a page, and that no text is cut off on a phone. */
 export async function expectAccessible(page: Page): Promise<void> {
   await injectAxe(page);
   expect(await page.evaluate(violations({})), page.url()).to.deep.equal([]);
+  if ((page.viewportSize()?.width ?? Infinity) <= MAX_PHONE_WIDTH) {
+    expect(await clippedTextsOf(page), `text that is cut off in ${page.url()}`).to.deep.equal([]);
+  }
   // A board is a part of its page, and has no landmarks of its own.
   const board = await (await page.$(".board iframe"))?.contentFrame();
   if (board) await injectAxe(board);
