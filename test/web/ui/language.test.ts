@@ -6,6 +6,7 @@ import { CONDITIONS } from "../../../services/indexer/api/queries/conditions";
 import { plural, rich, setLanguage, t } from "../../../web/src/ui/language";
 import { dayText, durationText } from "../../../web/src/ui/text";
 import { SOURCES, findTexts } from "../../support/web/texts";
+import { translationFaults } from "../../support/web/translationFaults";
 import { applicationOf } from "../../../tools/lint/applications";
 
 const placeholdersOf = (text: string): string => [...new Set(text.match(/\{\w+\}/g))].sort().join();
@@ -56,6 +57,23 @@ describe("Web app: translations", () => {
         .map(([text]) => `${file} has a text of ${owners.get(text)}: ${text}`),
     );
     expect(misplaced).to.deep.equal([]);
+  });
+
+  it("keeps the numbers, units, negations, glossary terms and sentences of every text in its translation", () => {
+    const faults = chinese.flatMap(([id, text]) =>
+      translationFaults(id, text).map((fault) => `“${fault}” differs: ${id} → ${text}`),
+    );
+    expect(faults).to.deep.equal([]);
+  });
+
+  it("finds each kind of difference in a wrong translation", () => {
+    const english = "You cannot withdraw 5 BNB for seven days. Your wager is safe.";
+    const faultsOf = (text: string) => translationFaults(english, text);
+    expect(faultsOf("七天内无法提现 5 BNB。你的赌注是安全的。")).to.deep.equal([]);
+    expect(faultsOf("七天内无法提现 50 BNB。你的赌注是安全的。")).to.deep.equal(["5", "50"]);
+    expect(faultsOf("三小时内无法提现 5 COS。你的赌注是安全的。")).to.deep.equal(["7", "days", "BNB"]);
+    expect(faultsOf("七天内可以提现 5 BNB。你的押金是安全的。")).to.deep.equal(["cannot", "wager"]);
+    expect(faultsOf("七天内无法提现 5 BNB 赌注。")).to.deep.equal(["a sentence"]);
   });
 
   it("leaves backslash escapes in an untrusted placeholder value unchanged", () => {

@@ -33,7 +33,7 @@ export function showdownPrompt(table: BoardTable, { hands, quantity, face, loser
     ),
     detail:
       found < quantity
-        ? say(`It was a bluff. The table has ${words}.`, `是吹牛：全桌只有 ${words}。`)
+        ? say(`It was a bluff. The table has ${words}.`, `是吹牛：全桌有 ${words}。`)
         : say(`The bid was true. The table has ${words}.`, `没有吹牛：全桌有 ${words}。`),
   };
 }
@@ -54,7 +54,7 @@ function hintFor(view: LiarsDiceView): string | undefined {
   const words = wordsFor(bid);
   return say(
     `The bid claims at least ${words} among all ${total} dice. Bid higher, or call it a lie.`,
-    `不信全桌有 ${words}？那就喊“开”，否则叫得更大。`,
+    `对方称全桌 ${total} 颗骰子中至少有 ${words}。叫得更大，或者喊“开”。`,
   );
 }
 

@@ -81,7 +81,10 @@ function Scores({ table, view, seat, points, crashed, scorers }: Situation) {
               <path d={look.emblem} />
             </svg>
             <bdi>{nameOf(player, table)}</bdi>
-            <span role="img" aria-label={say(`${count} of ${view.pointsToWin} points`, `${count} 分`)}>
+            <span
+              role="img"
+              aria-label={say(`${count} of ${view.pointsToWin} points`, `${count} 分，${view.pointsToWin} 分获胜`)}
+            >
               {Array.from({ length: view.pointsToWin }, (_, point) => (
                 <i key={point} class={point < count ? "won" : ""} />
               ))}

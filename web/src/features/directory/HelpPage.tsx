@@ -27,6 +27,11 @@ export function HelpPage() {
         </p>
         <p>
           {t(
+            "At a fast table, you trust the game server with your wager, because it could ignore your move until your time runs out. At a protected table, you have time to send the move through the blockchain instead.",
+          )}
+        </p>
+        <p>
+          {t(
             "Real-time matches are different. This site referees them and publishes only the result, so you trust the site to referee fairly. Your page warns you if the result differs from the match that it showed you.",
           )}
         </p>

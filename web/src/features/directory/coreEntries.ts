@@ -50,7 +50,7 @@ export const CORE_ENTRIES: readonly DirectoryEntry[] = [
     group: "network",
     href: "/explorer",
     name: t("Explorer"),
-    line: t("Look up and verify any game or transfer."),
+    line: t("Look up games and transfers, and verify batches."),
     icon: "M11 4a7 7 0 1 0 0 14 7 7 0 0 0 0-14M16 16l5 5",
   },
   {

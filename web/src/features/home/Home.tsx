@@ -105,7 +105,7 @@ function Hero({ playing }: { readonly playing: number }) {
         {t("Play Heist now")}
       </a>
       <p>
-        {isVisitor ? t("Free, two minutes, no sign-up.") : t("Every result is on the blockchain.")}{" "}
+        {isVisitor ? t("Free, two minutes, no sign-up.") : t("Online duels settle on-chain.")}{" "}
         <a href="/help">{t("How it works")}</a>
       </p>
     </div>
@@ -132,9 +132,12 @@ function Tile({ game: { path, manifest }, playing, waiting }: TileProps) {
       <a href={`/play/${path}`}>
         <img src={fileUrl(manifest.picture)} alt="" />
         <strong>{name}</strong>
-        <p key={live} class={live && "live"}>
-          {live || line}
-        </p>
+        <p>{line}</p>
+        {live && (
+          <span key={live} class="live">
+            {live}
+          </span>
+        )}
       </a>
     </li>
   );

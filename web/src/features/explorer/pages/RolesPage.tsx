@@ -24,7 +24,7 @@ export function RolesPage() {
         </li>
         <li>
           {rich(
-            "{strong} can delay and reorder your transactions until you force them through layer 1. It could steal from layer 2 only if nobody challenges its invalid batch before it is final.",
+            "{strong} can delay and reorder your transactions until you force them through layer 1. At a fast table, that is enough to take your wager. It could steal other funds only if nobody challenges its invalid batch before it is final.",
             { strong: <strong>{t("A sequencer")}</strong> },
           )}
         </li>
