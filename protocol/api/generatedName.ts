@@ -25,7 +25,7 @@ export function generatedName(address: string, language: string): string {
   const isChinese = language.startsWith("zh");
   const seed = Number.parseInt(address.slice(-8), 16);
   const words = (isChinese ? CHINESE : ENGLISH).map((list, at) => list.split(" ")[(seed >>> (5 * at)) % 32]);
-  return `${words.join(isChinese ? "" : " ")} ${10 + ((seed >>> 10) % 90)}`;
+  return `${words.join(isChinese ? "的" : " ")} ${10 + ((seed >>> 10) % 90)}`;
 }
 
 /** Returns true if a text spells a generated name in either language, ignoring case, spaces and punctuation. */
@@ -33,6 +33,6 @@ export function spellsGeneratedName(text: string): boolean {
   const letters = text.normalize("NFKC").replace(/[^\p{L}\d]/gu, "");
   return [ENGLISH, CHINESE].some((lists) => {
     const words = lists.map((list) => `(${list.replaceAll(" ", "|")})`);
-    return new RegExp(`^${words.join("")}\\d\\d$`, "i").test(letters);
+    return new RegExp(`^${words.join("的?")}\\d\\d$`, "i").test(letters);
   });
 }

@@ -13,13 +13,13 @@ describe("Generated player names", () => {
     const address = "0x13dbabcdefabcdefabcdefabcdefabcdffffffff";
     expect(generatedName(address, "en-GB")).to.equal("Witty Tiger 43");
     expect(generatedName(getAddress(address), "fr")).to.equal("Witty Tiger 43");
-    expect(generatedName(address, "zh-Hans")).to.equal("风趣老虎 43");
+    expect(generatedName(address, "zh-Hans")).to.equal("风趣的老虎 43");
   });
 
   it("has a distinct pair of words for each value of the lowest ten bits, in both languages", () => {
     for (const [language, pattern] of [
       ["en", /^[A-Z][a-z]{2,5} [A-Z][a-z]{2,5} [1-9]\d$/],
-      ["zh-Hans", /^\p{sc=Han}{3,4} [1-9]\d$/u],
+      ["zh-Hans", /^\p{sc=Han}{4,5} [1-9]\d$/u],
     ] as const) {
       const names = namesIn(language);
       expect(names.filter((name) => !pattern.test(name))).to.deep.equal([]);

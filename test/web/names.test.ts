@@ -42,7 +42,7 @@ describe("Web app: account names", () => {
     const { site, user, reviews } = scene;
     const attacker = Wallet.createRandom().address;
     await boughtFor(home, "brave-otter-42", attacker);
-    for (const text of ["Brave Otter 42", " brave otter42", "@Brave Otter 42", "勇敢水獭 42", "勇敢水獭４２"]) {
+    for (const text of ["Brave Otter 42", " brave otter42", "@Brave Otter 42", "勇敢的水獭 42", "勇敢水獭４２"]) {
       expect(await codeOf(resolveAccount(site, text)), text).to.equal("GENERATED_NAME");
     }
     await payingTo(user, await resolveAccount(site, "brave-otter-42")).review({ title: "Pay" });

@@ -304,6 +304,9 @@ describe("Web server: link previews", () => {
       expect(tagsOf(await pageAt(`/table/${tableName(session)}`)).title).to.equal(
         `${name}: ${generatedName(ada.address, "en")}`,
       );
+      expect(tagsOf(await pageAt(`/table/${tableName(session)}`, { "accept-language": "zh-CN" })).title).to.contain(
+        generatedName(ada.address, "zh-Hans"),
+      );
       expect(tagsOf(await pageAt("/play/tic-tac-toe")).title).to.equal(name);
       for (const path of ["/", "/play/nothing", "/play/..%2Fnetwork", "/table/9-z", "/i/000000000000", "/i/%22"]) {
         expect(await pageAt(path), path).to.equal(PAGE);
