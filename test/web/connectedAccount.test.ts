@@ -32,6 +32,7 @@ import { codeOf } from "../support/failures";
 import { parts } from "../support/scenes/deployment";
 import { deployForWebApp, accountScene, signerAs } from "../support/scenes/accountScene";
 import { until } from "../support/until";
+import { paidIn } from "../support/web/reviews";
 
 const DAY = 86_400;
 const THOUSAND = parseEther("1000");
@@ -272,7 +273,7 @@ describe("Web app: a user with a connected wallet", () => {
     scene.script.wallet = fail(SIGN, { code: 4200 });
     const before = await nativeBalance();
     await spend(user, spending);
-    expect(scene.reviews.map(({ leaves }) => leaves)).to.deep.equal([
+    expect(scene.reviews.map(paidIn)).to.deep.equal([
       "1000.000000000000000001 COS",
       "1 BNB",
       "1000.000000000000000001 COS",

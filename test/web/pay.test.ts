@@ -13,6 +13,7 @@ import { codeOf } from "../support/failures";
 import { buyName } from "../support/scenes/buyName";
 import { deployForWebApp, accountScene, signerAs } from "../support/scenes/accountScene";
 import { runIndexer } from "../support/scenes/runningIndexer";
+import { paidIn } from "../support/web/reviews";
 
 const SHOP = new Wallet(id("shop")).address;
 const HUNDRED = parseEther("100");
@@ -57,7 +58,8 @@ describe("Web app: shop checkout", () => {
     const checkout = await open(listed, "&name=bakery");
     expect(quoteOf(checkout, HUNDRED).mined).to.equal("0.5 HOST");
     await payBill(user, checkout, HUNDRED);
-    expect(reviews[0]).to.include({ name: "@thief", to: SHOP, leaves: "101 COS", arrives: "100 COS", fee: "1 COS" });
+    expect(reviews[0]).to.include({ name: "@thief", to: SHOP, arrives: "100 COS", fee: "1 COS" });
+    expect(paidIn(reviews[0])).to.equal("101 COS");
     expect(await codeOf(payBill(user, checkout, HUNDRED))).to.equal("BILL_PAID");
     expect(await paidOf(site, checkout, "latest")).to.equal(HUNDRED);
   });

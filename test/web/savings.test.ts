@@ -15,6 +15,8 @@ import { moduleOf, readWaiting, warningsOf, type ScheduledTx } from "../../web/s
 import { codeOf } from "../support/failures";
 import { DAY, ONE, startSavingsScene, type SavingsScene } from "../support/scenes/savingsScene";
 import JUDGED from "../vectors/safeTransaction.json";
+import { paidIn } from "../support/web/reviews";
+import { reviewTotal } from "../../web/src/ui/reviewTotal";
 
 const FRIEND = Wallet.createRandom().address;
 
@@ -83,6 +85,20 @@ describe("Web app: savings Safe, co-owned by partners who can help recover it", 
       scheduledTxs: [],
       hasMore: false,
     });
+  });
+
+  it("reviews and lists three payments of 2 BNB as 6 BNB, with three tips in the total [WEBAPP-25]", async () => {
+    const payment = { token: scene.nativeToken, to: FRIEND, amount: 2n * ONE };
+    const schedule = async (runs: number) =>
+      paying(scene.site, await read(), payment, { notBefore: 0, everySeconds: DAY, runs });
+    await transact(ada, await schedule(3));
+    const review = scene.reviews.at(-1)!;
+    const [scheduledTx] = (await read()).scheduledTxs;
+    expect([paidIn(review), review.warning]).to.deep.equal(["6 BNB (3 × 2 BNB)", undefined]);
+    const total = 6n * ONE + 3n * BigInt(scheduledTx?.call?.tip ?? 0) + (review.gas?.wei ?? 0n);
+    expect(reviewTotal(review).map(({ amount }) => amount)).to.deep.equal([total]);
+    expect(scheduledTxText(scene.site, safe, scheduledTx!)).to.contain("6 BNB (3 × 2 BNB)");
+    expect((await schedule(6)).terms?.warning).to.match(/needs 2\.0\d+ BNB more/);
   });
 
   it("lists a thief's scheduled owner change above 20 scheduled payments, and drops it once the owners replace the stolen key", async () => {

@@ -16,6 +16,7 @@ import { offerFor, swap } from "../../web/src/features/swap/swap";
 import { optionsFor, parts } from "../support/scenes/deployment";
 import { deployForWebApp, accountScene, signerAs } from "../support/scenes/accountScene";
 import { differences, writeDeploymentFile, errorMessageOf, run } from "../tasks/support";
+import { paidIn } from "../support/web/reviews";
 
 const ONE = parseEther("1");
 const PLENTY = parseEther("100000");
@@ -183,7 +184,7 @@ describe("Web app: token swaps", () => {
     const { trade, GOLD, HOST, reviews, gold, user, router } = await setup();
     const expected = outOf(outOf(ONE, 1_000n, 10_000n), 10_000n, 1_000n);
     expect(await trade(GOLD, HOST)).to.equal(expected);
-    expect(reviews.map(({ leaves, arrives, warning }) => [leaves, arrives, warning])).to.deep.equal([
+    expect(reviews.map((review) => [paidIn(review), review.arrives, review.warning])).to.deep.equal([
       ["1 GOLD", `${ethers.formatEther(expected - expected / 200n)} HOST or more`, undefined],
     ]);
     expect(await gold.allowance(user.address, router)).to.equal(0);

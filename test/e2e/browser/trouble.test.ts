@@ -8,7 +8,7 @@ import { ask } from "../../../sdk/site/server";
 import { tablesOffered } from "../../../sdk/site/tableSettings";
 import type { Fetch } from "../../../sdk/transport/fetch";
 import { picture } from "./audit";
-import { button, see } from "./holder";
+import { button, confirm, see } from "./holder";
 import { newPerson, pressAsPlayer, startBrowser, type Passkeys, type Person } from "./person";
 import { playground } from "./playground";
 import { boardOf, bySeats, chooseTable, mark, meet, showHand, turn } from "./table";
@@ -126,6 +126,8 @@ describe("Web app: interruptions during a game", () => {
     await button(device, "Restore account").click();
     await device.getByRole("link", { name: "Return to game" }).click();
     await button(device, "Continue on this device").click();
+    await see(device.getByRole("dialog"), "Total authorized");
+    await confirm(device);
     await mark(device, 8);
     await mark(bob, 1);
     await see(ada, "You continued this game on another device.");

@@ -171,7 +171,7 @@ describe("Web app: with a browser extension wallet", () => {
     await wallet.emit("accountsChanged");
     await see(page, "You have nothing staked");
     await button(page, LOCK).click();
-    await see(page.getByRole("dialog"), "You have 0 BNB on Home and need 1 BNB more.");
+    await see(page.getByRole("dialog"), /^You need 1\.00\d+ BNB more$/);
     await button(page, "Cancel").click();
     wallet.key = key;
     await wallet.emit("accountsChanged");

@@ -35,6 +35,9 @@ import { codeOf, failureOf } from "../../support/failures";
 import { accountOf, balanceOf, now } from "../../support/layer2/sequencer";
 import { VENUE, walletOf, withScene, type Scene } from "../../support/scenes/layer2Scene";
 import { randomWallet } from "../../support/randomWallet";
+import { paidIn } from "../../support/web/reviews";
+import { readSpendable } from "../../../web/src/chain/spendable";
+import { shortfallText } from "../../../web/src/features/wallet/funding/shortfallText";
 
 const WAGER = 10n ** 17n;
 const BUDGET = 5n * WAGER;
@@ -372,7 +375,8 @@ describe("Web app: a player with an L2 account", () => {
       const to = randomWallet().address;
       await withdraw(user, nativeToken, FUNDS / 2n, to);
       expect(reviews).to.have.lengthOf(1);
-      expect(reviews[0]).to.include({ to, leaves: "5 BNB", arrives: "4.994999999999999993 BNB" });
+      expect(reviews[0]).to.include({ to, arrives: "4.994999999999999993 BNB" });
+      expect(paidIn(reviews[0])).to.equal("5 BNB");
       const [exit] = (await scene.api.exitsOf(user.address.toLowerCase())) as [Exit];
       expect(exit).to.include({ receiver: to.toLowerCase(), amount: FUNDS / 2n, fee: FUNDS / 2_000n + 7n });
       const isPaid = async () => (await inTransit(user)).map(({ state }) => state === "Paid");
@@ -465,6 +469,50 @@ describe("Web app: a player with an L2 account", () => {
         expect(await codeOf(waiting)).to.equal("WAITED");
       }));
 
+    it("can spend its game balance on the home chain, and exactly its Max is covered with gas to spare [WEBAPP-25]", () =>
+      withScene(rules, FUNDS, async (scene) => {
+        const { user, nativeToken: token } = accountAt(scene, { wei: WAGER, max: FUNDS });
+        const { held, max } = await readSpendable(user.site, token, user.address);
+        expect(held).to.equal(FUNDS + WAGER);
+        const { plans, gap } = await plansFor(user, { token, amount: max, held: WAGER, message: "" });
+        expect([plans.length, gap?.missing]).to.deep.equal([1, 0n]);
+        expect(plans[0]?.terms.moves).to.match(/^10 BNB/);
+      }));
+
+    it("can spend only its balance on the home chain while the sequencer is unavailable", () =>
+      withScene(rules, FUNDS, async (scene) => {
+        const { user, nativeToken } = accountAt(scene, { wei: WAGER, isUnavailable: true });
+        expect(await readSpendable(user.site, nativeToken, user.address)).to.include({ held: WAGER });
+      }));
+
+    it("is asked for more only if both layers together lack funds, and adding the named amount is enough [WEBAPP-25]", () =>
+      withScene(rules, FUNDS, async (scene) => {
+        const { user, nativeToken: token } = accountAt(scene, { max: FUNDS });
+        const offerFor = async (amount: bigint, held: bigint) => {
+          const shortfall = { token, amount, held, message: "" };
+          const found = await plansFor(user, shortfall);
+          return { ...found, title: shortfallText(shortfall, found).title };
+        };
+        expect(await offerFor(WAGER, 0n)).to.include({ title: "Move BNB to continue" });
+        const short = await offerFor(FUNDS + WAGER, 0n);
+        expect(short.plans).to.deep.equal([]);
+        expect(short.title).to.match(/^You need 0\.11\d* BNB more$/);
+        expect((await offerFor(FUNDS + WAGER, short.gap?.missing ?? 0n)).plans).to.have.lengthOf(1);
+      }));
+
+    it("is told the price of a token that it cannot afford, and how much BNB is missing [WEBAPP-25]", () =>
+      withScene(rules, FUNDS, async (scene) => {
+        const { user, nativeToken } = accountAt(scene, { wei: 0n, max: FUNDS });
+        const quotePurchase = async () => ({ costWei: 120n * WAGER, minOut: FUNDS, buy: async () => undefined });
+        installApps([{ contract: "SwapRouter", wallet: { quotePurchase } }]);
+        const token = { ...nativeToken, symbol: "GOLD", address: walletOf(5).address, asset: undefined };
+        const shortfall = { token, amount: FUNDS, held: 30n * WAGER, message: "" };
+        const found = await plansFor(user, shortfall).finally(() => installApps([]));
+        const { title, sentences } = shortfallText(shortfall, found);
+        expect([found.plans, title]).to.deep.equal([[], "You need 7 GOLD more"]);
+        expect(sentences.join()).to.match(/7 GOLD is about 12 BNB.*have 10 BNB.*need 2\.01\d* BNB/);
+      }));
+
     it("sees the full price of a token purchase, even if only part of it has to be withdrawn from L2", () =>
       withScene(rules, FUNDS, async (scene) => {
         const { user, nativeToken } = accountAt(scene, { wei: 9n * WAGER, max: FUNDS });
@@ -474,7 +522,7 @@ describe("Web app: a player with an L2 account", () => {
         const { plans } = await plansFor(user, { token, amount: 1n, held: 0n, message: "" }).finally(() =>
           installApps([]),
         );
-        expect(plans[0]?.terms.leaves).to.equal("1 BNB");
+        expect(paidIn(plans[0]?.terms)).to.equal("1 BNB");
         expect(plans[0]?.terms.moves).to.match(/^0\.10\d+ BNB/);
       }));
   });

@@ -7,10 +7,10 @@ import { UserFacingError, dynamicCode } from "../ui/userFacingError";
 import { useGame, localize } from "../chain/games";
 import { nativeToken } from "../chain/networkState";
 import { NoSuchPage } from "../ui/NoSuchPage";
-import { AmountField, Terms } from "../ui/fields";
+import { DecimalField, Terms } from "../ui/fields";
 import { t } from "../ui/language";
 import { Skeleton } from "../ui/parts";
-import { exactText, momentText, parseAmountOrZero } from "../ui/text";
+import { momentText, parseAmountOrZero } from "../ui/text";
 import { ActionForm } from "../chain/useAction";
 import { l2Signer } from "../chain/layer2";
 import { AccountFrame, type AccountProps } from "./AccountFrame";
@@ -44,7 +44,7 @@ function Grant({ user }: AccountProps) {
       title: t("Authorize a client to play {name}", { name }),
       to: key,
       when: t("Until {time}.", { time: momentText(expiry) }),
-      leaves: t("up to {amount}", { amount: exactText(budget, nativeToken()) }),
+      budget: { ...nativeToken(), amount: budget },
       warning: t(
         "Confirm only if this link came from a game client on your own device. The client can wager and lose your funds, up to the spending limit.",
       ),
@@ -61,11 +61,9 @@ function Grant({ user }: AccountProps) {
       <ActionForm look="primary" label={t("Authorize for 1 day")} action={action}>
         <Terms of={{ [t("Game")]: name }} />
         {game.isListed && site.network.wagers?.enabled !== false && (
-          <AmountField
-            label={t("Spending limit (leave empty for free games only)")}
+          <DecimalField
+            label={t("Spending limit in {symbol} (leave empty for free games only)", nativeToken())}
             value={typed}
-            unit={nativeToken()}
-            held={undefined}
           />
         )}
       </ActionForm>

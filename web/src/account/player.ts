@@ -27,6 +27,7 @@ import {
 } from "../../../sdk/site/playerAccount";
 import { ServerError } from "../../../sdk/site/server";
 import { UserFacingError } from "../ui/userFacingError";
+import type { Review } from "../ui/review";
 import { review } from "../ui/ReviewSheet";
 import { exactText, percentText } from "../ui/text";
 import { t } from "../ui/language";
@@ -75,13 +76,12 @@ export async function becomePlayer(
   if (game === undefined) throw new ServerError("NO_GAME");
   const [pot = 0n] = paidOf(stake, game.rakeBps, [10_000n, ...Array<bigint>(settings.seats - 1).fill(0n)]);
   const amount = exactText(stake, nativeToken());
-  const whole = money(BUDGET_WAGERS * stake);
-  const grant = t("You also authorize this browser to wager up to {whole} in total.", { whole });
   await review({
     title: t("Play for {amount}", { amount }),
-    leaves: amount,
+    ...grantTerms(known, stake),
+    pays: { ...nativeToken(), amount: stake },
     arrives: t("{pot} if you win", { pot: exactText(pot, nativeToken()) }),
-    when: `${t("When all players have joined.")} ${(known?.budget ?? 0n) < stake ? grant : ""}`,
+    when: t("When all players have joined."),
     fee:
       game.rakeBps === 0 ? t("None") : t("The game’s fee is {share} of the pot.", { share: percentText(game.rakeBps) }),
     ...("moveSeconds" in settings && isLiveTable(settings) && { warning: matchWarning() }),
@@ -89,12 +89,24 @@ export async function becomePlayer(
   return enter(server, ready, owner, store, stake);
 }
 
-/** Moves the player's seat in a game session from another device to this browser. */
+/** Describes the session key that a wager needs. Returns undefined if this browser's key has enough budget left. */
+function grantTerms(known: PlayerAccount | undefined, stake: bigint): Pick<Review, "effect" | "budget"> | undefined {
+  if ((known?.budget ?? 0n) >= stake) return undefined;
+  const amount = BUDGET_WAGERS * stake;
+  return {
+    effect: t("You also authorize this browser to wager up to {whole} in total.", { whole: money(amount) }),
+    budget: { ...nativeToken(), amount },
+  };
+}
+
+/** Moves the player's seat in a game session from another device to this browser. A new budget is reviewed first. */
 export async function playOnHere(session: SessionId): Promise<void> {
   const owner = player.value;
   const found = await apiOf(server).session(session);
   const seat = found && seatOf(found, owner?.address);
   if (owner === undefined || found === undefined || seat === undefined) throw new ServerError("UNKNOWN_LEAF");
+  const grant = grantTerms(await knownPlayer({ account: seat.account }), found.stake);
+  if (grant !== undefined) await review({ title: t("Continue on this device"), ...grant });
   await takeOverSeat(server, requireNetwork(), owner, store, found, seat);
 }
 

@@ -17,7 +17,8 @@ export function ComponentsPage() {
   const receiver = useSignal("");
   const token = useSignal("COS");
   const rows = ["final", "late", "halted"];
-  const action = () => review({ title: "ReviewSheet", leaves: "12.5 COS", to: ADDRESS }).then(() => "Toast");
+  const action = () =>
+    review({ title: "ReviewSheet", pays: { ...UNIT, amount: 125n * 10n ** 17n }, to: ADDRESS }).then(() => "Toast");
   return (
     <div lang="en">
       <Title text="Components" back="/" />

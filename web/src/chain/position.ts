@@ -1,9 +1,5 @@
-import type { Unit } from "../ui/text";
+import type { Amount, Unit } from "../ui/text";
 import type { Action } from "./transact";
-
-export interface Amount extends Unit {
-  readonly amount: bigint;
-}
 
 export const amountOf = (amount: bigint, { symbol, decimals, isItem, itemId }: Unit): Amount => ({
   amount,

@@ -7,9 +7,17 @@ import { UserFacingError } from "../ui/userFacingError";
 import type { Entry } from "./journal";
 import { asReverted } from "./reverted";
 import { nativeTokenOf, type Token } from "./site";
-import { amountText, exactText } from "../ui/text";
+import { amountText } from "../ui/text";
 import type { Funder } from "./shortfall";
-import { requireFunds, requireGas, reviewSteps, transact, type Action, type ConnectedAccount } from "./transact";
+import {
+  requireFunds,
+  requireGas,
+  reviewOf,
+  reviewSteps,
+  transact,
+  type Action,
+  type ConnectedAccount,
+} from "./transact";
 import { signTyped, typedFields } from "./wallet";
 import { t } from "../ui/language";
 
@@ -70,8 +78,8 @@ export async function checkSpending(from: string, spending: Spending, fund?: Fun
  * grants exactly the required amount, using a permit if possible and an approval otherwise.
  */
 export async function spend(user: ConnectedAccount, given: Spending): Promise<Entry> {
-  const { token, amount, label, call, withPermit } = given;
-  const spending = { ...given, terms: { leaves: exactText(amount, token), ...given.terms } };
+  const { token, amount, call, withPermit } = given;
+  const spending = { ...given, terms: { ...given.terms, pays: { ...token, amount } } };
   await checkSpending(user.address, spending, user.fund);
   const needsNone = token.address === ZeroAddress || token.address === call.to;
   if (needsNone || (await erc20(token).read("allowance", [user.address, call.to])) >= amount) {
@@ -81,11 +89,7 @@ export async function spend(user: ConnectedAccount, given: Spending): Promise<En
   const price = BigInt(await token.chain.rpc("eth_gasPrice"));
   // Check for gas now, so that the user does not sign a permit that cannot be used.
   await requireGas(user, token.chain, (call.value ?? 0n) + MIN_SPENDING_GAS * price, given.verb);
-  const reviewed = await reviewSteps(user, {
-    title: label,
-    ...spending.terms,
-    gas: { wei: SPENDING_GAS * price, nativeToken: nativeTokenOf(token.chain) },
-  });
+  const reviewed = await reviewSteps(user, reviewOf(spending, token.chain, SPENDING_GAS * price));
   const permit = withPermit && (await signPermit(user, token, call.to, amount));
   if (permit && withPermit) return transact(reviewed, { ...spending, call: withPermit(permit) });
   const approval = erc20(token).call("approve", [call.to, amount]);

@@ -1,4 +1,4 @@
-import { isHexString, toQuantity } from "ethers";
+import { ZeroAddress, isHexString, toQuantity } from "ethers";
 import { withGasMargin } from "../../../protocol/gasMargin";
 import { getNativeBalance, isContract, simulate, type Call, type Chain } from "./chain";
 import { UserFacingError, mayHaveGone, type UserFacingErrorCode } from "../ui/userFacingError";
@@ -8,7 +8,7 @@ import { Reverted } from "./reverted";
 import type { Review, Reviewer } from "../ui/review";
 import type { Funder, Need } from "./shortfall";
 import { nativeTokenOf, type Site } from "./site";
-import { amountTextUp, balanceText, exactText, type Unit } from "../ui/text";
+import { amountTextUp, balanceText, type Amount, type Unit } from "../ui/text";
 import { askWallet, prepareWallet, type OnSigned, type WalletAccount } from "./wallet";
 import { t } from "../ui/language";
 
@@ -30,11 +30,22 @@ export interface Action {
   readonly call: Call;
   /** See `Need.verb`. */
   readonly verb?: string;
-  /**
-   * The details to show in the review, other than gas. By default, the review shows the call's value as the amount
-   * sent.
-   */
-  readonly terms?: Omit<Review, "title" | "gas">;
+  /** The details to show in the review, other than the gas and the call's value. See `reviewOf`. */
+  readonly terms?: Omit<Review, "title" | "gas"> & {
+    readonly pays?: (Amount & { readonly address?: string }) | undefined;
+  };
+}
+
+/**
+ * Returns the review of an action whose gas costs at most `wei`. The call's value always counts toward the total: as
+ * the payment if the action names none, and otherwise as a surcharge, as far as it is not that payment.
+ */
+export function reviewOf({ label, call: { value = 0n }, terms }: Action, chain: Chain, wei: bigint): Review {
+  const nativeToken = nativeTokenOf(chain);
+  const pays = terms?.pays;
+  const amount = value - (pays?.address === ZeroAddress ? pays.amount : 0n);
+  const rest = amount > 0n && { [pays ? "surcharge" : "pays"]: { ...nativeToken, amount } };
+  return { title: label, ...terms, ...rest, gas: { wei, nativeToken } };
 }
 
 export function connectAccount(
@@ -108,7 +119,8 @@ export async function gasOf(chain: Chain, call: Call, from: string): Promise<{ g
  * Simulates a transaction, asks the user to review it, sends it through the wallet, and waits until it has succeeded.
  * @throws UserFacingError if any of these steps fails.
  */
-export async function transact(user: ConnectedAccount, { label, call, terms, verb }: Action): Promise<Entry> {
+export async function transact(user: ConnectedAccount, action: Action): Promise<Entry> {
+  const { label, call, verb } = action;
   const { site, wallet, journal, address: from } = user;
   const { chainId, to, data, value = 0n } = call;
   const chain = site.chain(chainId);
@@ -118,8 +130,7 @@ export async function transact(user: ConnectedAccount, { label, call, terms, ver
   await requireFunds({ token: nativeToken, amount: value, held: await getNativeBalance(chain, from), verb }, user.fund);
   const { gas, fee } = await gasOf(chain, call, from);
   await requireGas(user, chain, value + fee, verb);
-  const leaves = value === 0n ? undefined : exactText(value, nativeToken);
-  await user.review({ title: label, leaves, ...terms, gas: { wei: fee, nativeToken } });
+  await user.review(reviewOf(action, chain, fee));
   await prepareWallet(user, chain);
 
   const [count, { number }] = await Promise.all([

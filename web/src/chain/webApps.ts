@@ -4,7 +4,8 @@ import type { Server } from "../../../sdk/site/server";
 import type { IconName } from "../ui/icons";
 import type { Chain } from "./chain";
 import type { Found } from "./events";
-import type { Amount, Position } from "./position";
+import type { Amount } from "../ui/text";
+import type { Position } from "./position";
 import type { Site, Token } from "./site";
 import type { ConnectedAccount } from "./transact";
 

@@ -1,4 +1,5 @@
 import { requireAddress, type Review, type Reviewer } from "./review";
+import { paymentText, totalText } from "./reviewTotal";
 import { showSheet } from "./Sheet";
 import { amountTextUp } from "./text";
 import { useArmed } from "./useArmed";
@@ -6,15 +7,19 @@ import { t } from "./language";
 
 const ROWS = {
   effect: t("Effect"),
-  leaves: t("You pay"),
-  moves: t("Withdrawn first"),
+  pays: t("You pay"),
+  moves: t("You move"),
   arrives: t("Amount received"),
   name: t("Name"),
   to: t("To"),
   when: t("When"),
   fee: t("Fee"),
   gas: t("Max gas fee"),
-} as const satisfies Omit<Record<keyof Review, string>, "title" | "warning">;
+  total: t("Total authorized"),
+} as const satisfies Omit<
+  Record<keyof Review | "total", string>,
+  "title" | "warning" | "surcharge" | "times" | "budget"
+>;
 
 /** Opens the confirmation sheet that is shown before every payment. */
 export const review: Reviewer = (terms) =>
@@ -30,7 +35,12 @@ interface ContentProps {
 export function ReviewContent({ terms, label, confirm }: ContentProps) {
   requireAddress(terms);
   const isArmed = useArmed();
-  const texts = { ...terms, gas: terms.gas && amountTextUp(terms.gas.wei, terms.gas.nativeToken) };
+  const texts = {
+    ...terms,
+    pays: terms.pays && paymentText(terms.pays, terms.times),
+    gas: terms.gas && amountTextUp(terms.gas.wei, terms.gas.nativeToken),
+    total: totalText(terms),
+  };
   const rows = (Object.keys(ROWS) as (keyof typeof ROWS)[]).filter((row) => texts[row] !== undefined);
   return (
     <>

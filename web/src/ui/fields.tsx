@@ -82,8 +82,8 @@ export const CheckField = ({ label, value }: FieldProps<boolean>) => (
 
 interface AmountProps extends FieldProps {
   readonly unit: Unit;
-  /** The user's balance, or undefined if it is not known yet. */
-  readonly held: bigint | undefined;
+  /** The balance that the amount is taken from. For a payment on a chain, it comes from `useSpendable`. */
+  readonly held?: bigint | undefined;
   /** The amount that the Max button fills in. Defaults to the balance. */
   readonly max?: bigint | undefined;
 }

@@ -1,4 +1,4 @@
-import type { Unit } from "./text";
+import type { Amount, Unit } from "./text";
 
 /**
  * The details of a payment that the user is asked to confirm. Every value is derived from the data that will be signed.
@@ -7,8 +7,15 @@ export interface Review {
   readonly title: string;
   /** Describes what the call does, apart from any payment. */
   readonly effect?: string | undefined;
-  readonly leaves?: string | undefined;
-  /** Funds that are first moved between the user's own balances. They are not paid in addition to `leaves`. */
+  /** The amount of one payment. It is not a text, so that the review can add up its total. See `reviewTotal`. */
+  readonly pays?: Amount | undefined;
+  /** The most that each payment costs in addition to `pays` and gas. `fee` describes it. */
+  readonly surcharge?: Amount | undefined;
+  /** The number of payments. The default is one. */
+  readonly times?: number;
+  /** The most that a session key may spend without another review, including `pays`. */
+  readonly budget?: Amount | undefined;
+  /** Funds that are moved between the user's own balances. They are not paid in addition to `pays`. */
   readonly moves?: string | undefined;
   readonly arrives?: string | undefined;
   /** The name that the user entered for the recipient. */

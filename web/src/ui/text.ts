@@ -10,6 +10,10 @@ export interface Unit {
   readonly itemId?: bigint | undefined;
 }
 
+export interface Amount extends Unit {
+  readonly amount: bigint;
+}
+
 export const DAY_SECONDS = 86_400n;
 
 /** Formats an amount at full precision, in a form that `parseAmount` accepts. */

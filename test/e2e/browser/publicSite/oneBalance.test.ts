@@ -11,6 +11,7 @@ import { SLOW, accountOf, act, balance, button, confirm, position, see } from ".
 import { newPerson, startBrowser, type Person } from "../person";
 import { startPublicPlayground } from "../playground";
 import { chooseTable } from "../table";
+import { signUpWith } from "../fundedPlayer";
 
 /** A pool in which 100 COS cost 0.01 BNB, and which is so deep that the players do not move each other's price. */
 const POOL = { cos: parseEther("2000000"), bnb: parseEther("200") };
@@ -50,28 +51,11 @@ describe("Web app: a player with funds on only one layer", () => {
     }
   });
 
-  /** Creates a passkey account that has `amount` BNB in one place, and nothing anywhere else. */
   async function playerWith(amount: string, place: "layer 1" | "layer 2", scheme: "light" | "dark"): Promise<Page> {
     const person = await newPerson(browser, local.webApp.url, "phone", "prf", scheme);
     people.push(person);
-    const { page } = person;
-    await page.goto("/wallet");
-    await button(page, "Sign in or sign up").click();
-    await button(page, "Create account").click();
-    const to = await accountOf(page);
-    const value = parseEther(amount);
-    const { home } = local.network;
-    const faucet = home.account(ACCOUNTS.faucet);
-    const { rollup } = home.deployment;
-    if (rollup === undefined) throw new Error("not the home chain");
-    const payment = { ...AMPLE_GAS, value: value + 2n * (await rollup.rollup.depositPrice()) };
-    const sending =
-      place === "layer 1"
-        ? faucet.sendTransaction({ to, value })
-        : rollup.vault.connect(faucet).deposit(0, value, to, 0, payment);
-    await (await sending).wait();
-    if (place === "layer 2") await see(balance(page, "Game balance"), `${amount} BNB`);
-    return page;
+    await signUpWith(person.page, local, amount, place);
+    return person.page;
   }
 
   /** Accepts the offer that covers a shortfall, and confirms the action's own review once the funds have arrived. */
@@ -89,7 +73,7 @@ describe("Web app: a player with funds on only one layer", () => {
     await page.goto("/market");
     await act(button(page, /^Buy for/).first());
     await page.goto("/swap");
-    await see(page, /^You can also pay from your game balance/);
+    await see(page, /^Balance: 1\.1\d+ BNB$/);
     await page.getByLabel("Amount").fill("0.1");
     await button(page, "Swap 0.1 BNB for COS").click();
     await acceptAndConfirm(page, /^Move 0\.10\d+ BNB and swap$/, "move-and-swap");

@@ -41,13 +41,7 @@ export function ClaimCard(props: ClaimProps) {
           clears={amount}
           action={() => vote(me.user, club, claim, amount.value)}
         >
-          <AmountField
-            label={t("Amount per member (0 to reject)")}
-            value={amount}
-            unit={club.token}
-            held={undefined}
-            max={asked}
-          />
+          <AmountField label={t("Amount per member (0 to reject)")} value={amount} unit={club.token} max={asked} />
         </ActionForm>
       )}
       {me && !isVoting && (!isCut || me.claimId === id) && (

@@ -1,8 +1,6 @@
 import { useSignal } from "@preact/signals";
 import { isStaying, refillsUntil } from "../../../../protocol/apps/cover/club";
-import { balanceOf } from "../../chain/spend";
 import { hashFile } from "../attachments/hashFile";
-import { useCachedQuery } from "../../chain/queries";
 import { AmountField, FileField, Terms } from "../../ui/fields";
 import { t } from "../../ui/language";
 import { amountText, exactText, momentText } from "../../ui/text";
@@ -10,6 +8,7 @@ import { ActionForm } from "../../chain/useAction";
 import { deposit, giveNotice, join, openClaim, withdraw } from "./acts";
 import { lockedOf, type Club } from "./clubs";
 import type { Me } from "./parts";
+import { useSpendable } from "../../account/spendable";
 
 interface OwnProps {
   readonly club: Club;
@@ -74,16 +73,14 @@ function statusText({ club: { cap, token, now }, me }: OwnProps): string {
   }
 }
 
-function Deposit({ club, me: { user, address, status } }: OwnProps) {
+function Deposit({ club, me: { user, status } }: OwnProps) {
   const amount = useSignal("");
-  const held = useCachedQuery(`cover funds ${club.id} ${address}`, () => balanceOf(club.token, address), {
-    topics: [address],
-  });
+  const spendable = useSpendable(club.token);
   return (
     <details open={status === "short"}>
       <summary>{t("Add to your balance")}</summary>
       <ActionForm look="primary" label={t("Deposit")} clears={amount} action={() => deposit(user, club, amount.value)}>
-        <AmountField label={t("Amount to add")} value={amount} unit={club.token} held={held.value} />
+        <AmountField label={t("Amount to add")} value={amount} unit={club.token} {...spendable} />
       </ActionForm>
     </details>
   );
@@ -107,13 +104,7 @@ function NewClaim({ club, me }: OwnProps) {
         action={async () => openClaim(me.user, club, amount.value, file.value ? (await hashFile(file.value)).hash : "")}
       >
         <FileField label={t("Evidence of the loss")} value={file} />
-        <AmountField
-          label={t("Amount to request per member")}
-          value={amount}
-          unit={club.token}
-          held={undefined}
-          max={club.cap}
-        />
+        <AmountField label={t("Amount to request per member")} value={amount} unit={club.token} max={club.cap} />
       </ActionForm>
     </details>
   );

@@ -29,6 +29,7 @@ import { BPS, YEAR_SECONDS, cosStake, dailyPaid, dailyReward, type Pool, type St
 import { plural, t } from "../../ui/language";
 import { AccountName } from "../../account/AccountName";
 import { appLinks } from "../../chain/deployedApps";
+import { SpendableBalance, useSpendable } from "../../account/spendable";
 
 const YEAR_DAYS = 365n;
 
@@ -170,6 +171,7 @@ function Nodes({ site, view: { nodes, nodePool } }: ViewProps) {
       />
       <p>{t("No early withdrawal. Rewards are paid at the end.")}</p>
       {obstacle === undefined ? <Send action={action} /> : <p class="note">{obstacle}</p>}
+      <SpendableBalance token={nativeTokenOf(site.home)} />
       <p class="muted">
         {t("A node is a stake that earns COS and a share of game revenue. There is no software to run.")}
       </p>
@@ -181,6 +183,7 @@ function Nodes({ site, view: { nodes, nodePool } }: ViewProps) {
 function CosForm({ site, view }: ViewProps) {
   const { terms, pool, minimum, cooldownSeconds } = view.cos;
   const typed = useSignal("");
+  const spendable = useSpendable(site.cos);
   const chosen = useSignal("0");
   const term = terms[Number(chosen.value)] as LockPeriod;
   const prepare = () => cosStake(site, view.cos, term, parseAmount(typed.value, site.cos));
@@ -198,7 +201,7 @@ function CosForm({ site, view }: ViewProps) {
   return (
     <section class="panel" aria-label={t("Stake COS")}>
       <ActionForm look="primary" clears={typed} label={valid?.label ?? t("Stake COS")} action={action}>
-        <AmountField label={t("COS to stake")} value={typed} unit={site.cos} held={view.cosHeld} />
+        <AmountField label={t("COS to stake")} value={typed} unit={site.cos} {...spendable} />
         <SelectField label={t("Lock period")} value={chosen} options={options} />
         <Terms
           of={{
@@ -229,6 +232,7 @@ function DelegationForm({ site, view }: ViewProps) {
   const open = view.delegation.validators.filter(({ closed }) => !closed);
   const indexed = useApi<Validators>("/validators").value?.validators;
   const typed = useSignal("");
+  const spendable = useSpendable(site.cos);
   const chosen = useSignal("");
   const spending = () => {
     if (!open.some(({ address }) => address === chosen.value)) {
@@ -271,7 +275,7 @@ function DelegationForm({ site, view }: ViewProps) {
               </label>
             ))}
         </div>
-        <AmountField label={t("COS to delegate")} value={typed} unit={site.cos} held={view.cosHeld} />
+        <AmountField label={t("COS to delegate")} value={typed} unit={site.cos} {...spendable} />
         <Terms of={{ [t("Slashing risk")]: percentText(2_000) }} />
       </ActionForm>
       <p class="muted">

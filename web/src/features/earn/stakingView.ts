@@ -5,7 +5,6 @@ import { airdropsOf, vestingsOf } from "./grants";
 import { cosOffer, nodeOffers, readPool, type CosOffer, type NodeOffer, type Pool } from "./pools";
 import type { Position } from "../../chain/position";
 import type { Site } from "../../chain/site";
-import { balanceOf } from "../../chain/spend";
 import { stakesOf } from "./stakes";
 
 /** All the data that the Earn page shows. */
@@ -15,8 +14,6 @@ export interface StakingView {
   readonly nodes: readonly NodeOffer[];
   readonly cos: CosOffer;
   readonly delegation: DelegationOffer;
-  /** The account's COS balance, or undefined if no account is connected. */
-  readonly cosHeld: bigint | undefined;
   readonly positions: Found<Position>;
 }
 
@@ -40,11 +37,10 @@ export async function readStaking(site: Site, account: string | undefined): Prom
       isComplete: nodes.isComplete && cosStakes.isComplete,
     };
   };
-  const [nodes, cos, cosHeld, positions] = await Promise.all([
+  const [nodes, cos, positions] = await Promise.all([
     nodeOffers(site, nodePool, account),
     cosOffer(site, cosPool),
-    account === undefined ? undefined : balanceOf(site.cos, account),
     account === undefined ? { rows: [], isComplete: true } : positionsOf(account),
   ]);
-  return { now, nodePool, nodes, cos, delegation, cosHeld, positions };
+  return { now, nodePool, nodes, cos, delegation, positions };
 }

@@ -18,6 +18,7 @@ import { itemUnit } from "../../chain/itemName";
 import { requireOpenLane } from "../wallet/bridge/bridgeTransfer";
 import { messageProgress } from "../wallet/bridge/progress";
 import type { ItemRoute } from "../../chain/webApps";
+import { approveItems } from "../../chain/approveItems";
 
 /**
  * A bridge transfer of game items. `fee` is the fee that was shown to the user, and the transaction pays exactly that
@@ -95,13 +96,14 @@ export async function bridgeItem(user: ConnectedAccount, transfer: ItemBridgeTra
   const assets = site.contract("GameAssets", GAME_ASSETS);
   if (from === site.home && !(await assets.read("isApprovedForAll", [address, end.address]))) {
     const call = assets.call("setApprovalForAll", [end.address, true]);
-    await transact(user, { label: t("Approve the bridge to transfer your items"), call });
+    await approveItems(user, t("Approve the bridge to transfer your items"), call);
   }
-  const placeholders = { amount: exactText(amount, await itemUnit(site, id)), name: to.name };
+  const unit = await itemUnit(site, id);
+  const placeholders = { amount: exactText(amount, unit), name: to.name };
   await transact(user, {
     label: t("Send {amount} to {name}", placeholders),
     terms: {
-      leaves: placeholders.amount,
+      pays: { ...unit, amount },
       arrives: t("{amount} on {name}", placeholders),
       to: receiver,
       when: t("After the validators sign and deliver the transfer."),

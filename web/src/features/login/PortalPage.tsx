@@ -16,7 +16,7 @@ import { useCachedQuery } from "../../chain/queries";
 import { AmountField, Terms } from "../../ui/fields";
 import { t } from "../../ui/language";
 import { Pending } from "../../ui/parts";
-import { durationText, exactAmount, exactText, momentText, parseAmountOrZero } from "../../ui/text";
+import { durationText, exactAmount, momentText, parseAmountOrZero } from "../../ui/text";
 import { ActionForm, Failure } from "../../chain/useAction";
 import { PROVIDER_NAMES, askIdentity, finishLogin, prove, rethrow, visitProvider, wayBack } from "./identity";
 
@@ -149,7 +149,7 @@ function ByKey({ request: { game, query, origin, key, budget: asked } }: { reado
       await review({
         title: t("Allow {name} to wager your funds", { name: localize(game.manifest).name }),
         to: origin,
-        leaves: t("up to {amount}", { amount: exactText(budget, nativeToken()) }),
+        budget: { ...nativeToken(), amount: budget },
         when: t("Until {time}.", { time: momentText(expiry) }),
         warning: t("The game can wager and lose your funds up to this spending limit. It cannot access the rest."),
       });
@@ -175,10 +175,9 @@ function ByKey({ request: { game, query, origin, key, budget: asked } }: { reado
       <ActionForm look="primary" label={user ? t("Log in") : t("Sign in or sign up")} action={logIn}>
         {asked > 0n && (
           <AmountField
-            label={t("Spending limit (leave empty for free games only)")}
+            label={t("Spending limit in {symbol} (leave empty for free games only)", nativeToken())}
             value={typed}
             unit={nativeToken()}
-            held={undefined}
             max={asked}
           />
         )}

@@ -1,6 +1,6 @@
 import { useSignal } from "@preact/signals";
 import { nativeToken } from "../../chain/networkState";
-import { AmountField } from "../../ui/fields";
+import { DecimalField } from "../../ui/fields";
 import { t } from "../../ui/language";
 import { showSheet } from "../../ui/Sheet";
 import { parseAmount } from "../../ui/text";
@@ -16,7 +16,7 @@ export function Sell({ name, sell }: { readonly name: string; readonly sell: (pr
         label={t("Continue")}
         action={async () => void (parseAmount(typed.value, nativeToken()) && done())}
       >
-        <AmountField label={t("Price")} value={typed} unit={nativeToken()} held={undefined} />
+        <DecimalField label={t("Price in {symbol}", nativeToken())} value={typed} />
       </ActionForm>
     ));
     await sell(parseAmount(typed.value, nativeToken()));

@@ -12,7 +12,8 @@ import { signTyped } from "../../chain/wallet";
 import { t } from "../../ui/language";
 import { exactText, momentText } from "../../ui/text";
 import type { CatalogueItem } from "./catalogue";
-import { OFFER_SECONDS } from "./trade";
+import { OFFER_SECONDS, itemAmount } from "./trade";
+import { approveItems } from "../../chain/approveItems";
 
 const marketOf = ({ site }: ConnectedAccount) => site.client(MarketClient);
 
@@ -56,16 +57,13 @@ export async function list(
   );
   const [approval, { proceeds }] = await Promise.all([market.fund(order), market.proceeds(order)]);
   if (approval !== undefined) {
-    await transact(user, {
-      label: t("Approve the marketplace to transfer your items"),
-      call: callOn(site.home, approval),
-    });
+    await approveItems(user, t("Approve the marketplace to transfer your items"), callOn(site.home, approval));
   }
   const fee = unitPrice - proceeds;
   const nativeToken = nativeTokenOf(site.home);
   await review({
     title: t("Sell {name} for {price}", { name, price: exactText(unitPrice, nativeToken) }),
-    leaves: `1 × ${name}`,
+    pays: itemAmount(1n, name),
     arrives: exactText(proceeds, nativeToken),
     fee: exactText(fee, nativeToken),
     when: t("When it sells. The listing expires on {time}. Withdraw the proceeds from the Wallet page.", {

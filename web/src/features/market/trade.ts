@@ -9,7 +9,7 @@ import { requireItemRoom } from "../../chain/depositRoom";
 import { nativeTokenOf } from "../../chain/site";
 import { requireGas, transact, type ConnectedAccount } from "../../chain/transact";
 import { t } from "../../ui/language";
-import { amountTextUp, exactText, momentText, percentText } from "../../ui/text";
+import { amountTextUp, exactText, momentText, percentText, type Amount } from "../../ui/text";
 import {
   accountsOf,
   balancesIn,
@@ -20,6 +20,7 @@ import {
   sequencerOf,
   vaultOf,
 } from "../../chain/layer2";
+import { approveItems } from "../../chain/approveItems";
 
 const BUY_SECONDS = 120;
 /** A lower bound on the gas limit of an item deposit. */
@@ -29,6 +30,13 @@ export const OFFER_SECONDS = 30 * 86_400;
 type Item = LeafNamed<"Item">;
 /** A layer 2 item that has a sell offer attached. */
 type Offered = Item & { readonly offer: NonNullable<Item["offer"]> };
+
+export const itemAmount = (amount: bigint, name: string): Amount => ({
+  amount,
+  symbol: name,
+  decimals: 0,
+  isItem: true,
+});
 
 const marketOf = async (api: SequencerApi, id: bigint) => (await api.marketsOf(id)).find(({ asset }) => asset === 0);
 
@@ -63,7 +71,7 @@ export async function buy(user: ConnectedAccount, item: Offered, name: string): 
   const balance = await requireL2Funds(user, nativeToken, price, t("buy"));
   await review({
     title: label,
-    leaves: exactText(price, nativeToken),
+    pays: { ...nativeToken, amount: price },
     arrives: `1 × ${name}`,
     when: t("Instantly, on layer 2."),
     fee: t("None"),
@@ -101,7 +109,7 @@ export async function offer(user: ConnectedAccount, item: Item, price: bigint, n
     );
     await review({
       title: t("Sell {name} for {price}", { name, price: exactText(price, nativeToken) }),
-      leaves: `1 × ${name}`,
+      pays: itemAmount(1n, name),
       arrives: exactText(left, nativeToken),
       when: t("When it sells. The listing expires on {time}.", { time: momentText(until) }),
       fee: percentText(market.royaltyBps + market.feeBps),
@@ -125,19 +133,12 @@ export async function takeOut(user: ConnectedAccount, item: Item, name: string):
   const label = t("Withdraw {name} to {chain}", { name, chain: site.home.name });
   await review({
     title: label,
-    leaves: `1 × ${name}`,
+    pays: itemAmount(1n, name),
     to: address,
     when: t("Around {time}. This cannot be undone.", { time }),
     fee: t("You pay gas to claim it on the Wallet page."),
   });
   await sendOnLayer2(user, { label, account: item.account }, (client) => client.withdrawItem(item, 1n));
-}
-
-/** Approves `operator` to transfer the connected account's items, unless it is already approved. */
-async function approveItems(user: ConnectedAccount, operator: string, label: string): Promise<void> {
-  const assets = user.site.contract("GameAssets", GAME_ASSETS);
-  if (await assets.read("isApprovedForAll", [user.address, operator])) return;
-  await transact(user, { label, call: assets.call("setApprovalForAll", [operator, true]) });
 }
 
 /** Deposits items into the user's layer 2 account that has the highest native token balance. */
@@ -152,12 +153,16 @@ export async function bringIn(user: ConnectedAccount, id: bigint, amount: bigint
     site.home.rpc("eth_gasPrice"),
   ]);
   await requireGas(user, site.home, fee + DEPOSIT_GAS * BigInt(gasPrice));
-  await approveItems(user, vault.address, t("Approve the layer 2 vault to transfer your items"));
+  const assets = site.contract("GameAssets", GAME_ASSETS);
+  if (!(await assets.read("isApprovedForAll", [address, vault.address]))) {
+    const approval = assets.call("setApprovalForAll", [vault.address, true]);
+    await approveItems(user, t("Approve the layer 2 vault to transfer your items"), approval);
+  }
   await transact(user, {
     label: t("Deposit {what}", { what: name }),
     call: vault.call("depositItems", [id, amount, address, balance?.account ?? 0], fee),
     terms: {
-      leaves: `${amount} × ${name}`,
+      pays: itemAmount(amount, name),
       fee: t("up to {amount}", { amount: amountTextUp(fee, nativeTokenOf(site.home)) }),
     },
   });

@@ -1,6 +1,5 @@
 import { useSignal } from "@preact/signals";
 import { AccountFrame, type AccountProps } from "../../account/AccountFrame";
-import { balanceOf } from "../../chain/spend";
 import { accountText } from "../../account/knownNames";
 import { MINUTE_MS, useCachedQuery } from "../../chain/queries";
 import { AmountField, Terms } from "../../ui/fields";
@@ -10,6 +9,7 @@ import { DAY_SECONDS, amountText, momentText, parseAmount } from "../../ui/text"
 import { ActionForm } from "../../chain/useAction";
 import { claim, collect, lock, maxMined, readMinings, unlock, type Mining } from "./mining";
 import { PayTabs, WashNote } from "./parts";
+import { useSpendable } from "../../account/spendable";
 
 export const MiningPage = () => <AccountFrame title={t("Payments")} back="/wallet" Content={Campaigns} />;
 
@@ -33,12 +33,10 @@ function Campaigns({ user }: AccountProps) {
 }
 
 function Campaign({ user, mining }: AccountProps & { readonly mining: Mining }) {
-  const { site, address } = user;
+  const { site } = user;
   const { token, campaign, account } = mining;
   const typed = useSignal("");
-  const held = useCachedQuery(`lockable ${token.address} ${address}`, () => balanceOf(token, address), {
-    topics: [address],
-  });
+  const spendable = useSpendable(token);
   const { symbol } = token;
   const tokens = (amount: bigint): string => amountText(amount, token);
   const time = momentText((campaign.settledAt / DAY_SECONDS + 1n) * DAY_SECONDS);
@@ -73,7 +71,7 @@ function Campaign({ user, mining }: AccountProps & { readonly mining: Mining }) 
         label={t("Lock {amount}", { amount: symbol })}
         action={async () => lock(user, token, parseAmount(typed.value, token))}
       >
-        <AmountField label={t("{symbol} to lock", { symbol })} value={typed} unit={token} held={held.value} />
+        <AmountField label={t("{symbol} to lock", { symbol })} value={typed} unit={token} {...spendable} />
       </ActionForm>
       <Terms
         of={{

@@ -5,7 +5,7 @@ import { SiteFrame } from "../../account/AccountFrame";
 import { currentSite } from "../../chain/currentSite";
 import type { Site } from "../../chain/site";
 import { useCachedQuery } from "../../chain/queries";
-import { CheckField, DecimalField, Terms } from "../../ui/fields";
+import { AmountField, CheckField, Terms } from "../../ui/fields";
 import { Identity } from "../../ui/Identity";
 import { t } from "../../ui/language";
 import { Age, Empty, Pending } from "../../ui/parts";
@@ -13,6 +13,7 @@ import { exactText, ifValid, percentText } from "../../ui/text";
 import { ActionForm, Failure } from "../../chain/useAction";
 import { parseBill, parsePayment, payBill, quoteOf, readCheckout, type Bill, type Checkout } from "./bill";
 import { DamagedLink, WashNote, useQueryText } from "./parts";
+import { SpendableBalance, useSpendable } from "../../account/spendable";
 
 /**
  * Checkout page that opens from a shop's payment link.
@@ -71,6 +72,9 @@ function Payment({ site, offered }: { readonly site: Site; readonly offered: Che
   const amount = ifValid(due) ?? 0n;
   const { commission, mined } = quoteOf(checkout, amount);
   const cos = (wei: bigint): string => exactText(wei, site.cos);
+  const spendable = useSpendable(site.cos);
+  // The commission is paid in addition to the amount.
+  const max = spendable && (spendable.max * 10_000n) / (10_000n + (checkout.mining ? commissionBps : 0n));
   const terms = {
     ...(asked !== undefined && paid > 0n && { [t("Paid so far")]: cos(paid) }),
     [t("Shop receives")]: cos(amount),
@@ -87,7 +91,11 @@ function Payment({ site, offered }: { readonly site: Site; readonly offered: Che
       label={label}
       action={async () => payBill(await requireAccount(), checkout, due())}
     >
-      {asked === undefined && <DecimalField label={t("Amount in COS")} value={typed} />}
+      {asked === undefined ? (
+        <AmountField label={t("Amount in COS")} value={typed} unit={site.cos} held={spendable?.held} max={max} />
+      ) : (
+        <SpendableBalance token={site.cos} />
+      )}
       <Terms of={terms} />
       {offered.mining ? (
         <CheckField

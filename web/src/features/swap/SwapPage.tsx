@@ -4,7 +4,7 @@ import { ZeroAddress } from "ethers";
 import { useLocation } from "preact-iso/router";
 import { minAmountOut } from "../../../../sdk/chain/swapRouter";
 import { AccountFrame, type AccountProps } from "../../account/AccountFrame";
-import { useAccountSummary } from "../../account/accountSummary";
+import { useSpendable } from "../../account/spendable";
 import { UserFacingError } from "../../ui/userFacingError";
 import type { Token } from "../../chain/site";
 import { balanceOf } from "../../chain/spend";
@@ -13,17 +13,12 @@ import { AmountField, SelectField, Terms } from "../../ui/fields";
 import { Icon } from "../../ui/Icon";
 import { t } from "../../ui/language";
 import { Age } from "../../ui/parts";
-import { amountText, exactAmount, ifValid, parseAmount, percentText, withoutDust } from "../../ui/text";
+import { amountText, exactAmount, ifValid, parseAmount, percentText } from "../../ui/text";
 import { ActionForm } from "../../chain/useAction";
 import { routesOf } from "../wallet/bridge/progress";
 import { offerFor, swap, warningOf, type Offer } from "./swap";
 
 const SLIPPAGES = [50, 100, 300, 1_000].map((bps) => [`${bps}`, percentText(bps)] as const);
-/**
- * Amount of gas that the Max button reserves when selling the native token. It covers this swap and a few more
- * transactions.
- */
-const RESERVED_GAS = 2_000_000n;
 
 export const SwapPage = () => <AccountFrame title={t("Swap")} back="/wallet" Content={Swap} />;
 
@@ -37,7 +32,6 @@ function Swap({ user }: AccountProps) {
   const others = tokens.filter((token) => token !== from);
   const to = others.find(({ address }) => address === bought.value) ?? (others[0] as Token);
   bought.value = to.address;
-  const inGames = withoutDust(useAccountSummary().value?.nativeBalance ?? 0n, from);
   return (
     <div class="column">
       <div class="pair way of-two">
@@ -54,9 +48,6 @@ function Swap({ user }: AccountProps) {
         <SelectField label={t("You buy")} value={bought} options={optionsOf(others)} />
       </div>
       <SwapForm key={`${from.address} ${to.address}`} user={user} from={from} to={to} />
-      {from.address === ZeroAddress && inGames > 0n && (
-        <p>{t("You can also pay from your game balance of {amount}.", { amount: amountText(inGames, from) })}</p>
-      )}
       <p class="muted">
         {t(
           "Each token trades against COS in public pools that this site does not operate. A token’s issuer can freeze a pool’s tokens.",
@@ -66,22 +57,13 @@ function Swap({ user }: AccountProps) {
   );
 }
 
-/** Reads an account's token balance, and the amount that the Max button fills in after reserving gas. */
-async function readHeld(token: Token, account: string): Promise<{ readonly held: bigint; readonly max: bigint }> {
-  const held = await balanceOf(token, account);
-  const reserved = token.address === ZeroAddress ? RESERVED_GAS * BigInt(await token.chain.rpc("eth_gasPrice")) : 0n;
-  return { held, max: held > reserved ? held - reserved : 0n };
-}
-
 function SwapForm({ user, from, to }: AccountProps & Pick<Offer, "from" | "to">) {
   const { site, address } = user;
   const go = useLocation().route;
   const typed = useSignal("");
   const slippage = useSignal("50");
   const place = useSignal(site.home.name);
-  const balance = useCachedQuery(`swappable ${from.address} ${address}`, () => readHeld(from, address), {
-    topics: [address],
-  });
+  const spendable = useSpendable(from);
   const amount = ifValid(() => parseAmount(typed.value, from));
   const read = async (): Promise<{ readonly offer?: Offer; readonly problem?: string }> => {
     try {
@@ -108,20 +90,14 @@ function SwapForm({ user, from, to }: AccountProps & Pick<Offer, "from" | "to">)
     return label;
   };
   const places = [
-    [site.home.name, t("Keep on this chain")] as const,
+    [site.home.name, t("Keep on {chain}", { chain: site.home.name })] as const,
     ...remoteChains.map((chain) => [chain, t("Bridge to {chain}", { chain })] as const),
   ];
   return (
     <>
       <ActionForm look="primary" clears={typed} label={label} action={action}>
-        <AmountField
-          label={t("Amount")}
-          value={typed}
-          unit={from}
-          held={balance.value?.held}
-          max={balance.value?.max}
-        />
-        <div class="pair">
+        <AmountField label={t("Amount")} value={typed} unit={from} {...spendable} />
+        <div class="pair wide-end">
           <SelectField label={t("Max slippage")} value={slippage} options={SLIPPAGES} />
           <SelectField label={t("After the swap")} value={place} options={places} />
         </div>
@@ -135,7 +111,7 @@ function SwapForm({ user, from, to }: AccountProps & Pick<Offer, "from" | "to">)
           }}
         />
       </ActionForm>
-      <Age of={query.failure ? query : balance} source={site.home.name} />
+      <Age of={query} source={site.home.name} />
       <div class="verdict" role="status">
         {problem && (
           <p key={problem} class="problem">

@@ -1,7 +1,6 @@
 import type { ComponentChildren } from "preact";
 import { useGames } from "../../chain/games";
-import type { Amount } from "../../chain/position";
-import { balanceText, withoutDust } from "../../ui/text";
+import { balanceText, withoutDust, type Amount } from "../../ui/text";
 import { catalogueOf } from "../market/catalogue";
 import { t } from "../../ui/language";
 

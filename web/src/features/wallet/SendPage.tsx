@@ -1,4 +1,4 @@
-import { useSignal } from "@preact/signals";
+import { useSignal, type Signal } from "@preact/signals";
 import { AccountFrame, type AccountProps } from "../../account/AccountFrame";
 import { UserFacingError } from "../../ui/userFacingError";
 import { payingTo } from "../../chain/receiver";
@@ -8,9 +8,12 @@ import { AmountField, SelectField } from "../../ui/fields";
 import { Age, Empty, Skeleton } from "../../ui/parts";
 import { amountText, ifValid, parseAmount, shortHex, withoutDust } from "../../ui/text";
 import { ActionForm } from "../../chain/useAction";
+import type { Token } from "../../chain/site";
+import type { WalletAsset } from "./assets";
 import { useAssets } from "./useAssets";
 import { t } from "../../ui/language";
 import { formatName } from "../../chain/deployedApps";
+import { useSpendable } from "../../account/spendable";
 
 export const SendPage = () => <AccountFrame title={t("Send")} back="/wallet" Content={Send} />;
 
@@ -56,10 +59,28 @@ function Send({ user }: AccountProps) {
       <ActionForm look="primary" clears={typed} label={t("Send {what}", { what })} action={action}>
         <SelectField label={t("Asset")} value={chosen} options={options} />
         <AccountField label={t("Recipient on {place}", { place })} of={receiver} />
-        <AmountField label={t("Amount")} value={typed} unit={asset} held={all} max={free} />
+        {asset.token ? (
+          <TokenAmount asset={asset} token={asset.token} value={typed} />
+        ) : (
+          <AmountField label={t("Amount")} value={typed} unit={asset} held={all} max={free} />
+        )}
         {free < all && <p class="muted">{t("{frozen} is frozen or non-transferable.", { frozen })}</p>}
       </ActionForm>
       {ages}
     </div>
   );
+}
+
+interface TokenAmountProps {
+  readonly asset: WalletAsset;
+  readonly token: Token;
+  readonly value: Signal<string>;
+}
+
+/** The amount of a token on a chain. Unless the game balance adds to it, Max empties the account and keeps no gas. */
+function TokenAmount({ asset: { amount, free }, token, value }: TokenAmountProps) {
+  const spendable = useSpendable(token);
+  const transferable = spendable ? spendable.max - (amount - free) : 0n;
+  const max = transferable > free ? transferable : free;
+  return <AmountField label={t("Amount")} value={value} unit={token} held={spendable?.held} max={max} />;
 }

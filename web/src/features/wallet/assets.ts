@@ -6,9 +6,9 @@ import { eventsOf, type Found } from "../../chain/events";
 import { UserFacingError } from "../../ui/userFacingError";
 import { itemUnit } from "../../chain/itemName";
 import { gather } from "../../chain/position";
-import type { Site } from "../../chain/site";
+import type { Site, Token } from "../../chain/site";
 import { balanceOf } from "../../chain/spend";
-import { amountText, exactText, shortHex, type Unit } from "../../ui/text";
+import { amountText, shortHex, type Unit } from "../../ui/text";
 import { gasOf, requireFunds, transact, type Action, type ConnectedAccount } from "../../chain/transact";
 import { t } from "../../ui/language";
 import { remoteItemsOn } from "../../chain/webApps";
@@ -29,6 +29,8 @@ export interface WalletAsset extends Unit {
   readonly amount: bigint;
   /** The transferable part of `amount`, which excludes anything frozen, bound to the account or equipped. */
   readonly free: bigint;
+  /** Set for a token on a chain, but not for an item or a game balance. */
+  readonly token?: Token;
   /** True for the native token, which pays the gas for sending the other assets. */
   readonly paysGas?: boolean;
   /**
@@ -41,7 +43,7 @@ export interface WalletAsset extends Unit {
 const paymentOf = (amount: bigint, unit: Unit, to: string, { name }: Chain): Omit<Action, "call"> => ({
   label: t("Send {amount} to {address}", { amount: amountText(amount, unit), address: shortHex(to) }),
   verb: t("send"),
-  terms: { leaves: exactText(amount, unit), to, when: t("Immediately, on {name}.", { name }) },
+  terms: { pays: { ...unit, amount }, to, when: t("Immediately, on {name}.", { name }) },
 });
 
 async function requireReceiver(site: Site, chain: Chain, to: string): Promise<void> {
@@ -81,7 +83,17 @@ export async function assetsOn(site: Site, chain: Chain, account: string): Promi
       const call = paysGas ? { ...payment, value } : contract.call("transfer", [to, value]);
       return transact(user, { ...paymentOf(value, token, to, chain), call });
     };
-    return { key: `${chain.chainId}-${address}`, place: chain.name, symbol, decimals, amount, free, paysGas, send };
+    return {
+      key: `${chain.chainId}-${address}`,
+      place: chain.name,
+      symbol,
+      decimals,
+      amount,
+      free,
+      token,
+      paysGas,
+      send,
+    };
   });
   const [held, items] = await Promise.all([Promise.all(tokens), itemsOf(site, chain, account)]);
   return { rows: [...held, ...items.rows], isComplete: items.isComplete };

@@ -19,7 +19,7 @@ import {
 } from "../../chain/layer2";
 import type { Site, Token } from "../../chain/site";
 import type { ConnectedAccount } from "../../chain/transact";
-import { amountText, exactText, shortHex, type Unit } from "../../ui/text";
+import { amountText, shortHex, type Unit } from "../../ui/text";
 import { t } from "../../ui/language";
 
 const place = t("Layer 2");
@@ -57,7 +57,7 @@ function reviewTransfer(
   const warning = t(
     "This address has never been used on layer 2. Exchanges and smart wallets cannot receive layer 2 transfers, so use Withdraw to send to one.",
   );
-  const terms = { title, leaves: exactText(amount, unit), to, when: t("Instantly, on layer 2."), fee: t("None") };
+  const terms = { title, pays: { ...unit, amount }, to, when: t("Instantly, on layer 2."), fee: t("None") };
   return review({ ...terms, ...(isNew && { warning }) });
 }
 

@@ -69,7 +69,7 @@ async function reviewWithdrawal(
   const { arrives, fee, when } = withdrawalTerms(site, token, parts, max);
   await review({
     title: t("Withdraw {what}", { what }),
-    leaves: exactText(sum(parts), token),
+    pays: { ...token, amount: sum(parts) },
     to,
     arrives,
     fee,

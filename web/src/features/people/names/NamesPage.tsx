@@ -20,6 +20,7 @@ import { ActionForm, Failure } from "../../../chain/useAction";
 import { TYPING_MS } from "../../../account/AccountField";
 import { noteName } from "../../../account/knownNames";
 import { FREE_NAMES, begunPurchase, buyName, priceOf, primaryOf, showName, takeFreeName } from "./takeName";
+import { SpendableBalance } from "../../../account/spendable";
 
 /** Marketplace page where users claim free names, buy names and choose their primary name. */
 export function NamesPage() {
@@ -55,6 +56,7 @@ function Names({ site }: { readonly site: Site }) {
   const free = shown === "" ? domain : undefined;
   return (
     <div class="column">
+      <SpendableBalance token={site.cos} />
       <TextField label={t("Search for a name")} value={typed} placeholder={t("a to z, digits and hyphens")} />
       {text.trim() !== "" && text === settled.value ? (
         <Offers site={site} text={text} free={free} shown={shown} />

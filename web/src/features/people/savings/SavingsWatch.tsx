@@ -1,6 +1,6 @@
 import { useCachedQuery } from "../../../chain/queries";
 import { notesOf, watchedBy } from "./watched";
-import type { Amount } from "../../../chain/position";
+import type { Amount } from "../../../ui/text";
 import type { ConnectedAccount } from "../../../chain/transact";
 
 /**

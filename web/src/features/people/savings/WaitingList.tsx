@@ -71,7 +71,7 @@ function ScheduledTxRow({
       <div class="row">
         {mayCancel && <Send action={cancel} look="plain" />}
         {run && dueAt <= now && (address === key || !administers) && (
-          <Send action={{ ...run, terms: { effect: text } }} />
+          <Send action={{ ...run, terms: { effect: scheduledTxText(site, safe, { ...scheduledTx, runs: 1 }) } }} />
         )}
       </div>
     </li>

@@ -9,9 +9,8 @@ import { payingTo } from "../../../chain/receiver";
 import { balanceOf } from "../../../chain/spend";
 import { requireFunds, transact } from "../../../chain/transact";
 import { AccountField, useTypedAccount } from "../../../account/AccountField";
-import { useCachedQuery } from "../../../chain/queries";
 import { AmountField, DayField, SelectField, TextField } from "../../../ui/fields";
-import { amountText, dayText, exactText, parseAmount } from "../../../ui/text";
+import { amountText, dayText, parseAmount } from "../../../ui/text";
 import { ActionForm } from "../../../chain/useAction";
 import { queryOf, stepsOf, type Change } from "./joint";
 import { ONCE, callOf, goingAlone, paying, type Timing } from "./scheduledTxs";
@@ -19,6 +18,7 @@ import { DAY, RulesForm, durations } from "./RulesForm";
 import { moduleOf, type Holding, type Savings } from "./savings";
 import { requireKeys } from "./setUp";
 import { t } from "../../../ui/language";
+import { useSpendable } from "../../../account/spendable";
 
 /**
  * How far ahead of the inactivity deadline the calendar reminder is set. After that deadline, recovery partners can
@@ -95,28 +95,22 @@ function PutIn({ user, savings }: SavingsProps) {
   const { token, field } = useHolding(savings);
   const typed = useSignal("");
   const { site, address } = user;
-  const held = useCachedQuery(`held ${token.address} ${address}`, () => balanceOf(token, address)).value;
+  const { held, max: all = 0n } = useSpendable(token) ?? {};
   const action = async (): Promise<string> => {
     const amount = parseAmount(typed.value, token);
     const to = savings.safe;
     await requireFunds({ token, amount, held: await balanceOf(token, address) }, user.fund);
     const label = t("Deposit {amount}", { amount: amountText(amount, token) });
     const call = { ...callOf({ token, to, amount }), chainId: site.home.chainId };
-    return (await transact(user, { label, call, terms: { leaves: exactText(amount, token), to } })).label;
+    return (await transact(user, { label, call, terms: { pays: { ...token, amount }, to } })).label;
   };
   // Leave 0.01 of the native token with the main key, which pays the gas for all its savings transactions.
-  const max = token.address === ZeroAddress && held !== undefined ? held - 10n ** 16n : held;
+  const max = token.address === ZeroAddress ? all - 10n ** 16n : all;
   return (
     <Folded title={t("Deposit to savings")}>
       <ActionForm look="primary" clears={typed} label={t("Deposit")} action={action}>
         {field}
-        <AmountField
-          label={t("Amount to deposit")}
-          value={typed}
-          unit={token}
-          held={held}
-          max={max && max > 0n ? max : 0n}
-        />
+        <AmountField label={t("Amount to deposit")} value={typed} unit={token} held={held} max={max > 0n ? max : 0n} />
       </ActionForm>
     </Folded>
   );

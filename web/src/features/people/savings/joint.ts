@@ -7,7 +7,7 @@ import { UserFacingError } from "../../../ui/userFacingError";
 import type { Site, Token } from "../../../chain/site";
 import { transact, type ConnectedAccount } from "../../../chain/transact";
 import { signTyped, typedFields } from "../../../chain/wallet";
-import { durationText, exactText, ifValid } from "../../../ui/text";
+import { durationText, exactText, ifValid, type Amount } from "../../../ui/text";
 import { callOf, type Payment } from "./scheduledTxs";
 import type { Savings } from "./savings";
 import { plural, t } from "../../../ui/language";
@@ -29,6 +29,7 @@ export interface Change {
 /** A call that the Safe makes, together with a description generated from the same values. */
 export interface Step extends SafeCall {
   readonly text: string;
+  readonly pays?: Amount;
 }
 
 type State = Pick<Savings, "safe" | "key" | "owners" | "threshold" | "delaySeconds" | "idleSeconds" | "holdings">;
@@ -110,7 +111,7 @@ export function stepsOf(site: Site, state: State, change: Change): readonly Step
       amount: exactText(payment.amount, payment.token),
       to: payment.to,
     });
-    steps.push({ text, ...callOf(payment) });
+    steps.push({ text, pays: { ...payment.token, amount: payment.amount }, ...callOf(payment) });
   }
   if (steps.length === 0) throw new UserFacingError("NO_CHANGE", t("There are no changes to propose."));
   return steps;
@@ -206,13 +207,15 @@ export function jointOf(site: Site, savings: Savings, text: string) {
 
 export const effectOf = (steps: readonly Step[]): string => steps.map(({ text }) => text).join(" ");
 
+const termsOf = (steps: readonly Step[]) => ({ effect: effectOf(steps), pays: steps.find(({ pays }) => pays)?.pays });
+
 /**
  * Prompts the connected account to sign the Safe transaction. Returns the link's query string with all signatures
  * collected so far.
  */
 export async function signJoint(user: ConnectedAccount, joint: Joint): Promise<string> {
   const { savings, steps, transaction: message, hash, signatures, unsigned } = joint;
-  await user.review({ title: t("Sign"), effect: effectOf(steps) });
+  await user.review({ title: t("Sign"), ...termsOf(steps) });
   const domain = { verifyingContract: savings.safe };
   const own = await signTyped(user, user.site.home, { domain, types: TYPES, message });
   if (ifValid(() => recoverAddress(hash, own)) !== user.address) {
@@ -230,5 +233,5 @@ export async function signJoint(user: ConnectedAccount, joint: Joint): Promise<s
 export function sendJoint(user: ConnectedAccount, { savings, steps, transaction, signatures }: Joint) {
   const data = executionOf(transaction, savings.owners, signatures);
   const call = { chainId: user.site.home.chainId, to: savings.safe, data };
-  return transact(user, { label: t("Execute"), call, terms: { effect: effectOf(steps) } });
+  return transact(user, { label: t("Execute"), call, terms: termsOf(steps) });
 }

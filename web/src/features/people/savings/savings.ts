@@ -5,10 +5,10 @@ import { SAFE } from "../../../../../protocol/abi/safe";
 import { ownersOf } from "../../../../../sdk/chain/safeOwners";
 import { ask } from "../../../../../sdk/site/server";
 import { Contract, timeOf } from "../../../chain/chain";
-import { amountOf, gather, type Amount } from "../../../chain/position";
+import { amountOf, gather } from "../../../chain/position";
 import type { Site, Token } from "../../../chain/site";
 import { balanceOf } from "../../../chain/spend";
-import { ifValid } from "../../../ui/text";
+import { ifValid, type Amount } from "../../../ui/text";
 
 /**
  * Number of most recent scheduled transactions that are always read from the chain, regardless of what the indexer

@@ -5,9 +5,20 @@ import { SENTINEL, type SafeCall } from "../../../../../protocol/safe";
 import { UserFacingError } from "../../../ui/userFacingError";
 import { nativeTokenOf, type Site, type Token } from "../../../chain/site";
 import type { Action } from "../../../chain/transact";
-import { amountText, durationText, exactText, ifValid, isSameAddress, momentText, shortHex } from "../../../ui/text";
+import {
+  amountText,
+  amountTextUp,
+  durationText,
+  exactText,
+  ifValid,
+  isSameAddress,
+  momentText,
+  shortHex,
+  type Amount,
+} from "../../../ui/text";
 import { moduleOf, type Holding, type ScheduledTx, type Savings, type Waiting } from "./savings";
 import { t } from "../../../ui/language";
+import { paymentText } from "../../../ui/reviewTotal";
 
 /**
  * Amount of gas that a keeper's tip pays for. It is twice the keeper's gas limit for one execution, so the tip is still
@@ -44,14 +55,15 @@ export async function paying(site: Site, savings: Savings, payment: Payment, tim
   const { token, to, amount } = payment;
   const { notBefore, everySeconds, runs } = timing;
   const { amount: held, left } = holdings.find((each) => each.token.address === token.address) as Holding;
-  const names = { amount: amountText(amount, token), to: shortHex(to) };
+  const total = amount * BigInt(runs);
+  const names = { amount: amountText(total, token), to: shortHex(to) };
   if (amount > held) {
     throw new UserFacingError(
       "TOO_LITTLE",
       t("The savings account has only {amount}.", { amount: amountText(held, token) }),
     );
   }
-  const terms = { leaves: exactText(amount, token), to };
+  const terms = { pays: { ...token, amount }, to };
   if (notBefore === 0 && runs === 1 && amount <= left) {
     const call = moduleOf(site).call("pay", [safe, token.address, to, amount]);
     return { label: t("Pay {amount} to {to}", names), call, terms: { ...terms, when: t("Immediately") } };
@@ -60,23 +72,28 @@ export async function paying(site: Site, savings: Savings, payment: Payment, tim
   const wanted = TIP_GAS * BigInt(await site.home.rpc("eth_gasPrice"));
   // Omit the tip if the Safe cannot afford it, because execution would then revert.
   const tip = (holdings[0] as Holding).amount < call.value + wanted ? 0n : wanted;
+  const nativeToken = nativeTokenOf(site.home);
+  const lacks = total + (token.address === ZeroAddress ? tip * BigInt(runs) : 0n) - held;
+  const warnings = [
+    lacks > 0n &&
+      t("The savings account needs {amount} more to make all these payments.", { amount: amountTextUp(lacks, token) }),
+    tip === 0n &&
+      t(
+        "The savings account cannot cover the tip for automatic execution, so execute this payment yourself within 14 days after it is due.",
+      ),
+  ].filter(Boolean);
   return {
     label: t("Schedule {amount} to {to}", names),
     call: moduleOf(site).call("schedule", [safe, { ...call, tip }, notBefore, everySeconds, runs]),
     terms: {
       ...terms,
       when: timesOf({ dueAt: Math.max(notBefore, now + delaySeconds), everySeconds, runs }),
-      ...(tip === 0n
-        ? {
-            warning: t(
-              "The savings account cannot cover the tip for automatic execution, so execute this payment yourself within 14 days after it is due.",
-            ),
-          }
-        : {
-            fee: t("{tip} per payment, as a tip for whoever executes it", {
-              tip: exactText(tip, nativeTokenOf(site.home)),
-            }),
-          }),
+      times: runs,
+      ...(tip > 0n && {
+        surcharge: { ...nativeToken, amount: tip },
+        fee: t("{tip} per payment, as a tip for whoever executes it", { tip: exactText(tip, nativeToken) }),
+      }),
+      ...(warnings.length > 0 && { warning: warnings.join(" ") }),
     },
   };
 }
@@ -119,7 +136,7 @@ export function goingAlone(site: Site, { safe, key, owners }: Waiting): readonly
 export function scheduledTxText(
   site: Site,
   safe: string,
-  { call, administers }: ScheduledTx,
+  { call, administers, runs }: ScheduledTx,
   who = getAddress,
 ): string {
   if (call === undefined && administers !== true) return t("Unknown transaction (the indexer has no details)");
@@ -135,15 +152,17 @@ export function scheduledTxText(
   if (call === undefined || administers === true) return t("Change to the Safe’s settings, which could take all funds");
   const nativeToken = nativeTokenOf(site.home);
   const value = BigInt(call.value);
-  if (call.data === "0x") return t("Pay {amount} to {to}", { amount: exactText(value, nativeToken), to: who(call.to) });
+  const payment = (pays: Amount, to: string): string =>
+    t("Pay {amount} to {to}", { amount: paymentText(pays, runs), to: who(to) });
+  if (call.data === "0x") return payment({ ...nativeToken, amount: value }, call.to);
   const token = site.listedAt(call.to);
   const [to, amount] = ifValid(() => [...COS_TOKEN.decodeFunctionData("transfer", call.data)]) ?? [];
   if (token !== undefined && to !== undefined && value === 0n) {
-    return t("Pay {amount} to {to}", { amount: exactText(amount as bigint, token), to: who(to as string) });
+    return payment({ ...token, amount: amount as bigint }, to as string);
   }
   return t("Unknown call to {to} with {amount}, which could also take tokens", {
     to: who(call.to),
-    amount: exactText(value, nativeToken),
+    amount: paymentText({ ...nativeToken, amount: value }, runs),
   });
 }
 
@@ -156,5 +175,5 @@ export const scheduledTxTerms = (site: Site, scheduledTx: ScheduledTx): string =
     ? timesOf(scheduledTx)
     : t("{times}. Tip: {tip}", {
         times: timesOf(scheduledTx),
-        tip: exactText(BigInt(scheduledTx.call.tip), nativeTokenOf(site.home)),
+        tip: paymentText({ ...nativeTokenOf(site.home), amount: BigInt(scheduledTx.call.tip) }, scheduledTx.runs),
       });

@@ -7,7 +7,6 @@ import { bridgeSeconds } from "../../../chain/events";
 import { UserFacingError } from "../../../ui/userFacingError";
 import { payingTo, type Account } from "../../../chain/receiver";
 import { nativeTokenOf, type Site, type Token } from "../../../chain/site";
-import { balanceOf } from "../../../chain/spend";
 import { AccountField, useTypedAccount } from "../../../account/AccountField";
 import { explain } from "../../../chain/explain";
 import { Lazy } from "../../../ui/Lazy";
@@ -21,6 +20,7 @@ import { checkBridgeTransfer, bridgeToken, quote, type BridgeTransfer } from "./
 import { routesOf, type Route } from "./progress";
 import { t } from "../../../ui/language";
 import { remoteItemsOn, type ItemRoute } from "../../../chain/webApps";
+import { useSpendable } from "../../../account/spendable";
 
 const LAYER2 = t("Layer 2");
 
@@ -127,9 +127,9 @@ function BridgeForm({ user, route, name }: AccountProps & { readonly route: Rout
   const { route: go, query } = useLocation();
   const typed = useSignal((query.token === from.symbol && query.amount) || "");
   const receiver = useTypedAccount(site, address);
-  const read = () => Promise.all([quote(route), balanceOf(from, address)]);
-  const result = useCachedQuery(`quote ${name} ${address}`, read, { topics: [address] });
-  const [quoted, held] = result.value ?? [];
+  const result = useCachedQuery(`quote ${name} ${address}`, () => quote(route), { topics: [address] });
+  const quoted = result.value;
+  const spendable = useSpendable(from);
   const seconds = useCachedQuery(`time ${name}`, () => bridgeSeconds(site, from.chain.chainId, to.chain.chainId)).value;
   const transfer = ({ address: target }: Account): BridgeTransfer => {
     if (quoted === undefined) {
@@ -141,7 +141,7 @@ function BridgeForm({ user, route, name }: AccountProps & { readonly route: Rout
   const trial = ["trial", name, address, valid?.receiver, valid?.amount, valid?.fee].join();
   const tried = useCachedQuery(trial, async () => valid && simulateBridgeTransfer(address, valid)).value;
   const price = tried?.price ?? quoted;
-  const isLimited = quoted !== undefined && held !== undefined && quoted.available < held;
+  const isLimited = quoted !== undefined && spendable !== undefined && quoted.available < spendable.held;
   const action = async (): Promise<void> => {
     const account = await receiver.resolve();
     await bridgeToken(payingTo(user, account), { ...transfer(account), ...price });
@@ -152,7 +152,7 @@ function BridgeForm({ user, route, name }: AccountProps & { readonly route: Rout
   return (
     <>
       <ActionForm look="primary" clears={typed} label={t("Send {what} to {chain}", { what, chain })} action={action}>
-        <AmountField label={t("Amount")} value={typed} unit={from} held={held} />
+        <AmountField label={t("Amount")} value={typed} unit={from} {...spendable} />
         <AccountField
           label={t("Recipient on {chain}", { chain })}
           of={receiver}
@@ -196,6 +196,8 @@ async function simulateBridgeTransfer(
         : t("Simulation passed on both chains.");
     return { verdict, price };
   } catch (error) {
-    return { verdict: await explain(error) };
+    // The funds may be in the game balance. The shortfall sheet knows, and opens when the form is submitted.
+    const isUnfunded = error instanceof UserFacingError && error.code === "TOO_LITTLE";
+    return { verdict: isUnfunded ? t("Continue to see how to fund this transfer.") : await explain(error) };
   }
 }

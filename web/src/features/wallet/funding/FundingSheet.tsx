@@ -1,5 +1,6 @@
 import "../wallet.css";
 import { signal, type Signal } from "@preact/signals";
+import { ZeroAddress } from "ethers";
 import { Positions } from "../../../account/Positions";
 import { chainSeconds } from "../../../../../sdk/site/server";
 import { explain } from "../../../chain/explain";
@@ -13,6 +14,7 @@ import { showSheet } from "../../../ui/Sheet";
 import { exactAmount } from "../../../ui/text";
 import { UserFacingError } from "../../../ui/userFacingError";
 import { plansFor, type Plan, type Plans } from "./plans";
+import { shortfallText } from "./shortfallText";
 
 interface Choices extends Plans {
   /** The reason why no plans could be made, if a server was unavailable. */
@@ -32,9 +34,7 @@ export async function fund(user: ConnectedAccount, shortfall: Shortfall): Promis
   const closed = new AbortController();
   const status = signal<string | undefined>(undefined);
   let outcome: Promise<void> | undefined;
-  const title = shortfall.isForFees
-    ? t("You need {symbol} for fees", { symbol: shortfall.token.symbol })
-    : t("You need more {symbol}", { symbol: shortfall.token.symbol });
+  const { title, sentences } = shortfallText(shortfall, choices);
   await showSheet(title, (done) => {
     const choose = (plan: Plan): void => {
       if (outcome !== undefined) return;
@@ -47,7 +47,17 @@ export async function fund(user: ConnectedAccount, shortfall: Shortfall): Promis
       });
       outcome.then(done, done);
     };
-    return <Content user={user} shortfall={shortfall} choices={choices} status={status} choose={choose} leave={done} />;
+    return (
+      <Content
+        user={user}
+        shortfall={shortfall}
+        choices={choices}
+        sentences={sentences}
+        status={status}
+        choose={choose}
+        leave={done}
+      />
+    );
   }).finally(() => closed.abort());
   if (outcome === undefined) throw new UserFacingError("CANCELLED", t("Cancelled."));
   return outcome;
@@ -62,6 +72,7 @@ interface SourceProps {
 
 interface ContentProps extends SourceProps {
   readonly choices: Choices;
+  readonly sentences: readonly string[];
   /** The progress of the chosen plan, or undefined until the user has chosen one. */
   readonly status: Signal<string | undefined>;
   readonly choose: (plan: Plan) => void;
@@ -70,7 +81,8 @@ interface ContentProps extends SourceProps {
 /** Removes the link of a position, which would open a page behind the sheet. */
 const withoutLink = ({ link: _, ...position }: Position): Position => position;
 
-function Content({ choices: { plans, pending, problem }, status, choose, ...source }: ContentProps) {
+function Content({ choices, sentences, status, choose, ...source }: ContentProps) {
+  const { plans, pending, problem } = choices;
   const text = status.value;
   return (
     <div class="funding">
@@ -84,7 +96,7 @@ function Content({ choices: { plans, pending, problem }, status, choose, ...sour
       </div>
       {text === undefined && (
         <>
-          <p>{source.shortfall.message}</p>
+          {sentences.length > 0 && <p>{sentences.join(" ")}</p>}
           <Failure problem={problem} />
           <Positions rows={pending.map(withoutLink)} now={BigInt(chainSeconds(source.user.site.network))} />
           {plans.map((plan, at) => (
@@ -92,7 +104,7 @@ function Content({ choices: { plans, pending, problem }, status, choose, ...sour
               <ReviewContent terms={plan.terms} label={plan.terms.title} confirm={() => choose(plan)} />
             </section>
           ))}
-          {plans.every(({ isSlow }) => isSlow) && <OtherSources {...source} isOnly={plans.length === 0} />}
+          {plans.every(({ isSlow }) => isSlow) && <OtherSources {...source} choices={choices} />}
         </>
       )}
     </div>
@@ -104,12 +116,13 @@ function OtherSources({
   user: { site, address },
   shortfall,
   leave,
-  isOnly,
-}: SourceProps & { readonly isOnly: boolean }) {
+  choices: { plans, price },
+}: SourceProps & { readonly choices: Choices }) {
   const { token, amount, held } = shortfall;
   const { symbol, chain, exchange } = token;
-  const look = isOnly ? "button primary" : "button";
-  if (chain === site.home) {
+  const look = plans.length === 0 ? "button primary" : "button";
+  // The deposit page is only for the native token, so it helps with another token only if that can be bought.
+  if (chain === site.home && (token.address === ZeroAddress || price !== undefined)) {
     return (
       <a class={look} href="/wallet/add" onClick={leave}>
         {t("Add funds")}
@@ -128,7 +141,7 @@ function OtherSources({
       <p>
         <code>{address}</code>
       </p>
-      {exchange !== undefined && (
+      {exchange !== undefined && chain !== site.home && (
         <a class={look} href={`/wallet/bridge?${new URLSearchParams(bridge)}`} onClick={leave}>
           {t("Bridge to {chain}", { chain: chain.name })}
         </a>

@@ -7,7 +7,7 @@ import type { Shortfall } from "../../../chain/shortfall";
 import { nativeTokenOf, type Site, type Token } from "../../../chain/site";
 import { balanceOf } from "../../../chain/spend";
 import { withinGas, type ConnectedAccount } from "../../../chain/transact";
-import { appsOn } from "../../../chain/webApps";
+import { appsOn, type Purchase } from "../../../chain/webApps";
 import { t } from "../../../ui/language";
 import type { Review } from "../../../ui/review";
 import { amountText, amountTextUp, durationText, exactText, roundUp } from "../../../ui/text";
@@ -16,9 +16,9 @@ import { deposit } from "../deposit";
 import { withdraw, withdrawalTerms, maxInstantWithdrawal, netOf } from "../withdrawals";
 import { pendingDeposits, pendingWithdrawals } from "../inTransit";
 import { cancellable } from "./cancellable";
+import { RESERVED_GAS } from "../../../chain/spendable";
+import type { L2Holder } from "../../../../../sdk/layer2/sequencerApi";
 
-/** Gas that a withdrawal pays for in addition to the shortfall, so that the next few transactions need no other one. */
-const RESERVED_GAS = 2_000_000n;
 /** An upper bound on the gas limit of a swap, or of a deposit with its approval. */
 const STEP_GAS = 700_000n;
 /** How often a balance is read while funds are on their way. Polling slows down once they are late. */
@@ -40,11 +40,30 @@ export interface Plan {
   run(progress: Progress): Promise<void>;
 }
 
+/** How an account's own funds in one token compare with a need, counting both layers and the transfers between them. */
+export interface Gap {
+  readonly token: Token;
+  readonly owned: bigint;
+  /** The amount that has to come from elsewhere, including fees. It is 0 if moving the account's own funds is enough. */
+  readonly missing: bigint;
+}
+
+/** The cost of buying `amount` of a token, and how the account's native tokens compare with it. */
+export interface Price {
+  readonly amount: bigint;
+  readonly costWei: bigint;
+  readonly gap: Gap;
+}
+
 export interface Plans {
   /** The possible plans, fastest first. */
   readonly plans: readonly Plan[];
   /** Transfers between the layers that are already on their way to the place of the shortfall. */
   readonly pending: readonly Position[];
+  /** Omitted for a remote chain, to which no plan moves funds. */
+  readonly gap?: Gap;
+  /** Omitted unless the missing token is for sale. */
+  readonly price?: Price | undefined;
 }
 
 /** The state from which plans are made. */
@@ -53,6 +72,8 @@ interface Context {
   readonly verb: string;
   readonly gasPrice: bigint;
   readonly pending: readonly Position[];
+  /** The layer 2 accounts to withdraw from. There are none if the shortfall is on layer 2. */
+  readonly accounts: readonly L2Holder[];
 }
 
 /** A balance that has to reach `amount`. */
@@ -65,20 +86,43 @@ type Amounts = Readonly<Record<"lacks" | "reserve" | "max", bigint>>;
 export async function plansFor(user: ConnectedAccount, shortfall: Shortfall): Promise<Plans> {
   const { token, isLayer2, verb = t("continue") } = shortfall;
   if (token.chain !== user.site.home) return { plans: [], pending: [] };
-  const [price, pending] = await Promise.all([
-    token.chain.rpc("eth_gasPrice"),
+  const [gasPrice, pending, accounts] = await Promise.all([
+    token.chain.rpc("eth_gasPrice").then(BigInt),
     (isLayer2 ? pendingDeposits : pendingWithdrawals)(user),
+    isLayer2 ? [] : accountsOf(user.site, user.address),
   ]);
-  const context = { user, verb, gasPrice: BigInt(price), pending: pending.filter(({ holds }) => holds) };
-  const found = await Promise.all(
+  const context = { user, verb, gasPrice, pending: pending.filter(({ holds }) => holds), accounts };
+  const [gap, move, purchase] = await Promise.all(
     isLayer2
-      ? [depositPlan(context, shortfall)]
-      : [purchasePlan(context, shortfall), withdrawalPlan(context, shortfall)],
+      ? [gapOnLayer2(context, shortfall), depositPlan(context, shortfall), undefined]
+      : [gapOnChain(context, shortfall), withdrawalPlan(context, shortfall), purchaseOffer(context, shortfall)],
   );
-  const plans = found.flatMap((plan): Plan[] =>
+  const plans = [purchase?.plan, move].flatMap((plan): Plan[] =>
     plan === undefined ? [] : [{ ...plan, run: (progress) => plan.run(progress).catch(asFundingError) }],
   );
-  return { plans, pending: context.pending };
+  return { plans, pending: context.pending, gap, price: purchase?.price };
+}
+
+/** Compares a need on the home chain with the account's funds, once its whole game balance is withdrawn. */
+function gapOnChain(context: Context, { token, amount, held, isForFees }: Target & Pick<Shortfall, "isForFees">): Gap {
+  const { user, gasPrice, pending, accounts } = context;
+  const listed = user.site.listedAt(token.address) ?? token;
+  const balances = balancesIn(accounts, listed.asset);
+  const onChain = held + sumIn(pending, token);
+  const lacks = amount - onChain - netFrom(user.site, listed, balances, totalOf(balances));
+  // Someone who adds exactly the missing amount must not be stopped again by the gas fee.
+  const gas = token.address === ZeroAddress && !isForFees ? STEP_GAS * gasPrice : 0n;
+  return { token, owned: onChain + totalOf(balances), missing: lacks > 0n ? lacks + gas : 0n };
+}
+
+/** Compares a need on layer 2 with the account's funds, once its whole balance on the home chain is deposited. */
+async function gapOnLayer2({ user, gasPrice, pending }: Context, { token, amount, held }: Target): Promise<Gap> {
+  const onLayer2 = held + sumIn(pending, token);
+  if (onLayer2 >= amount) return { token, owned: onLayer2, missing: 0n };
+  const [onChain, fee] = await Promise.all([balanceOf(token, user.address), depositFee(user.site)]);
+  const fees = token.address === ZeroAddress ? fee + STEP_GAS * gasPrice : 0n;
+  const lacks = amount + fees - onLayer2 - onChain;
+  return { token, owned: onLayer2 + onChain, missing: lacks > 0n ? lacks : 0n };
 }
 
 /** Returns the error for an action that was not sent because its funds have not arrived. `status` says where they are. */
@@ -154,7 +198,7 @@ async function depositPlan(context: Context, { token, amount, held }: Target): P
   return {
     terms: {
       title: t("Deposit {amount} and {verb}", { amount: amountText(moved, token), verb }),
-      leaves: t("{amount} on {name}", { amount: exactText(moved, token), name: site.home.name }),
+      moves: t("{amount} on {name}", { amount: exactText(moved, token), name: site.home.name }),
       arrives: t("{amount} in your game balance", { amount: exactText(moved, token) }),
       when: t("In about a minute. Withdrawing later can take up to {site}.", {
         site: durationText(site.network.challengeSeconds),
@@ -171,6 +215,10 @@ async function depositPlan(context: Context, { token, amount, held }: Target): P
   };
 }
 
+/** Returns the amount that arrives if `gross` is withdrawn from the balances. Each balance pays its own fee. */
+const netFrom = (site: Site, token: Token, balances: readonly Balance[], gross: bigint): bigint =>
+  partsOf(balances, gross).reduce((sum, part) => sum + netOf(site, token, part.amount), 0n);
+
 /**
  * Returns the amount to withdraw so that at least `lacks` arrives after fees, or undefined if the balances are too low.
  * It adds as much of `reserve` as the balances allow, unless that would exceed the fast withdrawal limit `max`.
@@ -182,17 +230,16 @@ export function amountToWithdraw(
   { lacks, reserve, max }: Amounts,
 ): bigint | undefined {
   const total = totalOf(balances);
-  const netFrom = (gross: bigint): bigint =>
-    partsOf(balances, gross).reduce((sum, part) => sum + netOf(site, token, part.amount), 0n);
+  const net = (gross: bigint): bigint => netFrom(site, token, balances, gross);
   // An amount that is small compared with the fixed fee cannot offer that fee, and would wait for the challenge period.
   const smallest = token.asset === 0 ? 3n * BigInt(site.network.exitFee) : 0n;
   let gross = roundUp(lacks + reserve > smallest ? lacks + reserve : smallest, token);
-  while (gross < total && netFrom(gross) < lacks + reserve) {
-    gross = roundUp(gross + lacks + reserve - netFrom(gross), token);
+  while (gross < total && net(gross) < lacks + reserve) {
+    gross = roundUp(gross + lacks + reserve - net(gross), token);
   }
   if (gross > total) gross = total;
-  if (gross > max && netFrom(max) >= lacks) gross = max;
-  return netFrom(gross) >= lacks ? gross : undefined;
+  if (gross > max && net(max) >= lacks) gross = max;
+  return net(gross) >= lacks ? gross : undefined;
 }
 
 /** Prepares a withdrawal to the account itself. Returns undefined if nothing is missing or the balances are too low. */
@@ -208,7 +255,8 @@ function withdrawalOf(user: ConnectedAccount, token: Token, balances: readonly B
     what: amountText(gross, token),
     terms: {
       ...terms,
-      leaves: t("{amount} from your game balance", { amount: exactText(gross, token) }),
+      surcharge: { ...token, amount: gross - netFrom(site, token, balances, gross) },
+      moves: t("{amount} from your game balance", { amount: exactText(gross, token) }),
       arrives: t("{amount} on {name}", { amount: terms.arrives, name: site.home.name }),
     },
     /** Sends the withdrawal, after another review if its fee has changed or it is slower. Returns true if it is fast. */
@@ -231,12 +279,12 @@ const slowWithdrawal = (amount: string): UserFacingError =>
 
 /** Returns a plan that withdraws the missing amount from the game balance to the account on the home chain. */
 async function withdrawalPlan(context: Context, { token: wanted, amount, held }: Target): Promise<Plan | undefined> {
-  const { user, verb, gasPrice, pending } = context;
-  const { site, address } = user;
+  const { user, verb, gasPrice, pending, accounts } = context;
+  const { site } = user;
   const token = site.listedAt(wanted.address);
   if (token?.asset === undefined) return undefined;
   const isNative = token.asset === 0;
-  const [accounts, max] = await Promise.all([accountsOf(site, address), isNative ? maxInstantWithdrawal(site) : 0n]);
+  const max = isNative ? await maxInstantWithdrawal(site) : 0n;
   const wait: Plan["run"] = (progress) => arrival(user, token, amount, progress);
   const soon = pending.filter(({ isMoving, holds }) => isMoving && holds !== undefined && holds.amount <= max);
   if (held + sumIn(soon, token) >= amount) return waitingPlan(context, wait);
@@ -276,14 +324,9 @@ async function withdrawalPlan(context: Context, { token: wanted, amount, held }:
   };
 }
 
-/**
- * Returns a plan that buys the missing tokens with the native token. If the account has too little of that on the home
- * chain, the plan first withdraws it from the game balance.
- */
-async function purchasePlan(context: Context, shortfall: Shortfall): Promise<Plan | undefined> {
-  const { token, amount, held, feeWei = 0n } = shortfall;
-  const { user, verb, gasPrice } = context;
-  const { site, address } = user;
+/** Quotes the missing tokens in the native token. It has a plan only if the account can afford them. */
+async function purchaseOffer(context: Context, { token, amount, held, feeWei = 0n }: Shortfall) {
+  const { site, address } = context.user;
   const quote = appsOn(site.home).find(({ wallet }) => wallet?.quotePurchase)?.wallet?.quotePurchase;
   if (quote === undefined || token.address === ZeroAddress) return undefined;
   const [purchase, nativeHeld] = await Promise.all([
@@ -291,9 +334,27 @@ async function purchasePlan(context: Context, shortfall: Shortfall): Promise<Pla
     getNativeBalance(site.home, address),
   ]);
   if (purchase === undefined) return undefined;
+  const { costWei } = purchase;
+  const wei = costWei + feeWei + STEP_GAS * context.gasPrice;
+  const native = { token: nativeTokenOf(site.home), amount: wei, held: nativeHeld };
+  const price: Price = { amount: amount - held, costWei, gap: gapOnChain(context, native) };
+  return { price, plan: await purchasePlan(context, { token, amount, held }, purchase, native) };
+}
+
+/**
+ * Returns a plan that buys the missing tokens with the native token. If the account has too little of that on the home
+ * chain, the plan first withdraws it from the game balance.
+ */
+async function purchasePlan(
+  context: Context,
+  { token, amount }: Target,
+  purchase: Purchase,
+  native: Target,
+): Promise<Plan | undefined> {
+  const { user, verb, gasPrice } = context;
+  const { site } = user;
+  const { token: nativeToken, held: nativeHeld } = native;
   const wei = STEP_GAS * gasPrice;
-  const nativeToken = nativeTokenOf(site.home);
-  const native = { token: nativeToken, amount: purchase.costWei + feeWei + wei, held: nativeHeld };
   const move = nativeHeld < native.amount ? await withdrawalPlan(context, native) : undefined;
   if (move === undefined && nativeHeld < purchase.costWei) return undefined;
   const effect = t("Buys {amount} or more for {price}", {
@@ -308,10 +369,11 @@ async function purchasePlan(context: Context, shortfall: Shortfall): Promise<Pla
     terms: {
       title: t("Get {symbol} and {verb}", { symbol: token.symbol, verb }),
       effect,
-      leaves: exactText(purchase.costWei, nativeToken),
-      moves: move?.terms.leaves,
+      pays: { ...nativeToken, amount: purchase.costWei },
+      moves: move?.terms.moves,
       when: move?.terms.when ?? t("Immediately, on {name}.", { name: site.home.name }),
       fee: move?.terms.fee,
+      surcharge: move?.terms.surcharge,
       gas: { wei, nativeToken },
       ...(purchase.warning && { warning: purchase.warning }),
     },

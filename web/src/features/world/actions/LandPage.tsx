@@ -20,6 +20,7 @@ import { MarketTabs } from "../../market/MarketTabs";
 import { worldOf } from "../contracts";
 import { around, distance, isClaimable, isPlaza, keyOf, readGrid, type Cell, type Grid } from "../land/grid";
 import { asksOf, buyParcel, claim, parcelName } from "./parcel";
+import { SpendableBalance } from "../../../account/spendable";
 
 const PLAZA = { x: 0, y: 0 };
 /** Number of unclaimed parcels that are offered. The town's map shows all of them. */
@@ -79,6 +80,7 @@ function Parcels({ site }: { readonly site: Site }) {
         {next && <a href={`${path}?before=${encodeURIComponent(next)}`}>{t("Search further from the plaza")}</a>}
       </Section>
       <Section title={t("Available to claim")}>
+        <SpendableBalance token={site.cos} />
         {unclaimed.length === 0 && <p class="muted">{t("Walk to the edge of the town to find unclaimed land.")}</p>}
         <ul class="games">
           {unclaimed.map((cell) => (

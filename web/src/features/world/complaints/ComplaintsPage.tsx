@@ -16,6 +16,7 @@ import { amountText, dayText, durationText } from "../../../ui/text";
 import { ActionForm } from "../../../chain/useAction";
 import { blockText, filesOf, stageOf, statementOf, subjectName, useFiles } from "./arbitration";
 import { ComplaintsFrame, StageBadge, type Arbitration } from "./parts";
+import { SpendableBalance } from "../../../account/spendable";
 
 /**
  * Page with the form for filing a complaint or an appeal, and the list of all complaints. The URL parameter `subject`
@@ -72,6 +73,7 @@ function ComplaintForm({ site, rules, given }: Arbitration & { readonly given: s
           </p>
         )}
         <StatementField label={t("Your reason")} value={reason} />
+        <SpendableBalance token={site.cos} />
         <Terms
           of={{
             [t("Ruling")]: t("{from} to {to} after filing", { from, to }),

@@ -12,7 +12,7 @@ import { currentSite } from "../../../chain/currentSite";
 import type { Site } from "../../../chain/site";
 import { transact, type ConnectedAccount } from "../../../chain/transact";
 import { useCachedQuery } from "../../../chain/queries";
-import { AmountField } from "../../../ui/fields";
+import { DecimalField } from "../../../ui/fields";
 import { Icon } from "../../../ui/Icon";
 import { t } from "../../../ui/language";
 import { Age, Empty, Section, Skeleton } from "../../../ui/parts";
@@ -25,6 +25,7 @@ import { sidesOf } from "../models/glb";
 import { UNPLACED, WEARABLE, readModels } from "../models/readModels";
 import { useOwnCreations, withMetadata, type ListedCreation } from "./creations";
 import { playerName } from "../../../account/knownNames";
+import { SpendableBalance } from "../../../account/spendable";
 
 export const KINDS = { model: t("Model"), wearable: t("Wearable"), ticket: t("Ticket") };
 
@@ -94,6 +95,7 @@ function Lists({ site, kind }: { readonly site: Site; readonly kind?: keyof type
         </Section>
       )}
       <Section title={t("For sale")}>
+        <SpendableBalance token={site.cos} />
         <Age of={query} />
         {rows === undefined ? (
           <Skeleton />
@@ -221,7 +223,7 @@ function Price({ site, listed: { id, price } }: { readonly site: Site; readonly 
         label={t("Continue")}
         action={async () => void (parseAmount(typed.value, site.cos) && done())}
       >
-        <AmountField label={t("Price in COS")} value={typed} unit={site.cos} held={undefined} />
+        <DecimalField label={t("Price in COS")} value={typed} />
       </ActionForm>
     ));
     const wanted = parseAmount(typed.value, site.cos);
