@@ -29,6 +29,6 @@ interface GameRating {
   readonly versions?: readonly number[] | undefined;
 }
 
-/** Returns a player's rating in any version of a game, or `FIRST_RATING` if they have none. */
-export const ratingIn = (ratings: readonly GameRating[], id: number): number =>
-  ratings.find(({ gameId, versions }) => gameId === id || versions?.includes(id))?.rating ?? FIRST_RATING;
+/** Finds the one of a player's ratings that belongs to any version of a game. */
+export const findRating = <Rating extends GameRating>(ratings: readonly Rating[], id: number): Rating | undefined =>
+  ratings.find(({ gameId, versions }) => gameId === id || versions?.includes(id));

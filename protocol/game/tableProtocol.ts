@@ -59,10 +59,23 @@ export interface TableMessage {
   readonly startsIn?: number;
 }
 
+/** One round of a single-player game, scored as in golf. Both numbers are integers from 1 to 99. */
+export interface RoundSummary {
+  /** The number of attempts that a good player needs. */
+  readonly par: number;
+  /** The number of attempts that the player took, including any penalties. */
+  readonly attempts: number;
+}
+
 /** What a board reports about a finished game, for the host's result screen. It has no effect on the payout. */
 export interface GameSummary {
   /** Each seat's final score, as integers from -999,999 to 999,999. Leave it out if the game has no scores. */
   readonly scores?: readonly number[] | undefined;
+  /**
+   * Up to nine rounds of a single-player game. The host shows them as a scorecard, with a trophy if the total is at most
+   * par. A run without rounds gets no trophy.
+   */
+  readonly rounds?: readonly RoundSummary[] | undefined;
   /** How long the host should let the board's last animation run before it shows the result, at most 5,000 ms. */
   readonly animationMs?: number | undefined;
 }
@@ -126,8 +139,8 @@ export type HostMessage = TableMessage | ResponseMessage;
  */
 export const BOARD_LIMITS = { move: MAX_MOVE_BYTES, note: 1_024, data: 2_048, perSecond: 10 } as const;
 
-/** The limits on a `GameSummary`: the number of scores, the magnitude of each, and the animation's duration. */
-export const SUMMARY_LIMITS = { scores: 8, score: 999_999, animationMs: 5_000 } as const;
+/** The limits on a `GameSummary`: the number and size of its scores and rounds, and the animation's duration. */
+export const SUMMARY_LIMITS = { scores: 8, score: 999_999, rounds: 9, attempts: 99, animationMs: 5_000 } as const;
 
 /**
  * Returns the HTTP headers of a response that contains a board. Without `sandbox`, a board would have the storage and

@@ -7,6 +7,7 @@ import {
   type BoardError,
   type GameSummary,
   type HostMessage,
+  type RoundSummary,
   type TableMessage,
 } from "../../protocol/game/tableProtocol";
 import { isHexBytes } from "../../protocol/hex";
@@ -45,6 +46,14 @@ const isScore = (value: unknown): boolean =>
 
 const areScores = (value: unknown): value is number[] =>
   Array.isArray(value) && value.length <= SUMMARY_LIMITS.scores && Array.from(value).every(isScore);
+
+const isAttempts = (value: unknown): boolean =>
+  typeof value === "number" && Number.isInteger(value) && value >= 1 && value <= SUMMARY_LIMITS.attempts;
+
+const areRounds = (value: unknown): value is RoundSummary[] =>
+  Array.isArray(value) &&
+  value.length <= SUMMARY_LIMITS.rounds &&
+  Array.from(value).every((round) => isAttempts(round?.par) && isAttempts(round?.attempts));
 
 const isInput = (value: unknown): value is number => typeof value === "number" && (value & ABSENT) === value;
 
@@ -106,9 +115,10 @@ export class BoardHost {
     return error === undefined ? {} : { error };
   }
 
-  private summarize({ scores, animationMs = 0 }: Record<string, unknown>): Partial<ResponseMessage> {
+  private summarize({ scores, rounds, animationMs = 0 }: Record<string, unknown>): Partial<ResponseMessage> {
     if (!(scores === undefined || areScores(scores)) || !isDuration(animationMs)) return { error: "MALFORMED" };
-    this.options.onSummary?.({ scores, animationMs });
+    if (!(rounds === undefined || areRounds(rounds))) return { error: "MALFORMED" };
+    this.options.onSummary?.({ scores, animationMs, ...(rounds && { rounds }) });
     return {};
   }
 }

@@ -1,6 +1,9 @@
 /** The constants of the `Putt` sample. See `contracts/game/samples/Putt.sol`. */
 export const PUTT = { columns: 9, rows: 13, holes: 5, maxStrokes: 8, maxPower: 127, coinPoints: 75 } as const;
 
+/** Each hole's par, which is two more than its number of barriers. Every possible course can be played in par. */
+export const PARS = [3, 4, 4, 5, 5] as const;
+
 const TILES = ["grass", "wall", "sand", "water"] as const;
 const PHASES = ["aiming", "splashed", "sunk", "missed", "gaveUp"] as const;
 const UNITS_PER_TILE = 4_096;
@@ -21,6 +24,12 @@ export const NEXT_HOLE = Uint8Array.of(0);
  */
 export const shotOf = (angle: number, power: number): Uint8Array =>
   Uint8Array.from([Math.cos(angle), Math.sin(angle)], (part) => Math.trunc(part * power * PUTT.maxPower));
+
+/** Returns the result of a hole that is over. A missed hole counts one stroke more than the limit, as it does in points. */
+export function strokesOfHole({ phase, strokes }: Pick<PuttView, "phase" | "strokes">): number | undefined {
+  if (phase === "sunk") return strokes;
+  return phase === "missed" ? PUTT.maxStrokes + 1 : undefined;
+}
 
 /** Decodes a state of `Putt`. Holes count from 0, and `path` has the ball's position after each tick of the last shot. */
 export function readPutt(state: Uint8Array) {

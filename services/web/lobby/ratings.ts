@@ -1,5 +1,5 @@
 import type { Player } from "../../../protocol/api/indexerApi";
-import { ratingIn } from "../../../protocol/game/rating";
+import { FIRST_RATING, findRating } from "../../../protocol/game/rating";
 import { growingCache } from "../../../runtime/growingCache";
 import type { Client } from "../../../runtime/http/client";
 import { fetchFor } from "../../../runtime/http/fetchFor";
@@ -29,7 +29,7 @@ export class Ratings {
     if (known !== undefined && this.clock.monotonic() < known.until) return known.rating;
     const indexer = { origin: this.indexer, fetcher: fetchFor(source) };
     const player = await ask<Player>(indexer, `/api/players/${owner}`).catch(() => undefined);
-    const rating = ratingIn(player?.ratings ?? [], gameId);
+    const rating = findRating(player?.ratings ?? [], gameId)?.rating ?? FIRST_RATING;
     if (player !== undefined) this.known.set(name, { rating, until: this.clock.monotonic() + RATING_MS });
     return rating;
   }

@@ -60,7 +60,7 @@ describe("BoardHost", () => {
     expect(sent).to.deep.equal([{ type: "response", id: 1, hash: keccak256("0x01") }]);
   });
 
-  it("forwards a game summary only if its scores and animation time are within their limits", async () => {
+  it("forwards a game summary only if its scores, rounds and animation time are within their limits", async () => {
     const summaries: GameSummary[] = [];
     const options = { isBot: false, language: "en", onSummary: (each: GameSummary) => void summaries.push(each) };
     host = new BoardHost(
@@ -76,12 +76,21 @@ describe("BoardHost", () => {
       ...["15:13", ["Enter your recovery phrase"], [1.5], [NaN], [1e6], Array(2), Array(9).fill(0)].map((scores) => ({
         scores,
       })),
+      ...["3", [null], Array(1), [{ par: 3 }], [{ par: "Sign in", attempts: 1 }], [{ par: 3, attempts: 100 }]].map(
+        (rounds) => ({ rounds }),
+      ),
+      { rounds: Array(10).fill({ par: 3, attempts: 3 }) },
       ...[5_001, -1, NaN, Infinity, "1"].map((animationMs) => ({ animationMs })),
     ];
     for (const summary of invalid) await host.receive({ type: "summary", id: 1, ...summary });
     expect(sent).to.deep.equal(invalid.map(() => ({ type: "response", id: 1, error: "MALFORMED" })));
     await host.receive({ type: "summary", id: 2, scores: [15, -3], animationMs: 5_000, title: "You won" });
-    expect(summaries).to.deep.equal([{ scores: [15, -3], animationMs: 5_000 }]);
+    const rounds = [{ par: 3, attempts: 9 }];
+    await host.receive({ type: "summary", id: 3, rounds });
+    expect(summaries).to.deep.equal([
+      { scores: [15, -3], animationMs: 5_000 },
+      { scores: undefined, animationMs: 0, rounds },
+    ]);
   });
 
   it("accepts at most ten requests per second from a game's UI", async () => {

@@ -1,7 +1,16 @@
 import { render } from "preact";
 import { useEffect, useMemo, useState } from "preact/hooks";
 import { connect, type BoardTable } from "../../../sdk/board/connect";
-import { NEXT_HOLE, PUTT, readPutt, shotOf, type Point, type PuttView } from "../../../sdk/games/putt";
+import {
+  NEXT_HOLE,
+  PARS,
+  PUTT,
+  readPutt,
+  shotOf,
+  strokesOfHole,
+  type Point,
+  type PuttView,
+} from "../../../sdk/games/putt";
 import { say } from "../shell/mount";
 import { setMuted, useSounds } from "../shell/sound";
 import { Arrow, Coin, Course, at } from "./art";
@@ -17,6 +26,8 @@ interface Props {
   readonly view: PuttView;
   /** The state before the last move, if the board was showing it. Only then is the shot animated. */
   readonly before: PuttView | undefined;
+  /** The strokes of each hole, or 0 if its result is not known yet. */
+  readonly results: Uint8Array;
 }
 
 /** Returns how many ticks of the last shot have been shown. With reduced motion, its whole trail appears at once. */
@@ -36,12 +47,21 @@ function useTicks({ view: { path, moves }, before }: Props): number {
   return ticks;
 }
 
-function messageOf({ phase, strokes }: PuttView): string {
+/** Compares a number of strokes with par, such as "1 under par". */
+function parText(strokes: number, par: number): string {
+  const gap = Math.abs(strokes - par);
+  if (gap === 0) return say("Par", "标准杆");
+  return strokes < par
+    ? say(`${gap} under par`, `低于标准杆 ${gap} 杆`)
+    : say(`${gap} over par`, `高于标准杆 ${gap} 杆`);
+}
+
+function messageOf({ hole, phase, strokes }: PuttView): string {
   if (phase === "splashed") return say("Splash! That costs a stroke.", "落水了！罚一杆。");
   if (phase === "missed") return say("Out of strokes", "杆数用完了");
   if (phase !== "sunk") return "";
-  const title = strokes === 1 ? say("Hole in one!", "一杆进洞！") : say(`Sunk in ${strokes}`, `${strokes} 杆进洞`);
-  return `${title} +${100 * (PUTT.maxStrokes + 1 - strokes)}`;
+  const title = strokes === 1 ? say("Hole in one!", "一杆进洞！") : parText(strokes, PARS[hole] ?? 0);
+  return `${title} · +${100 * (PUTT.maxStrokes + 1 - strokes)}`;
 }
 
 /** Describes where the cup is, for a screen reader. */
@@ -66,7 +86,7 @@ function progressOf(before: PuttView, view: PuttView, trail: readonly Point[]) {
 }
 
 function Board(props: Props) {
-  const { table, view, before } = props;
+  const { table, view, before, results } = props;
   const trail = view.path.slice(0, useTicks(props));
   const isRolling = trail.length < view.path.length;
   const { coins, points, strokes, ball } = isRolling && before ? progressOf(before, view, trail) : view;
@@ -76,7 +96,8 @@ function Board(props: Props) {
   const canShoot = table.canPlay && !isRolling && !isHoleOver;
   const { aim, handlers } = useAim(canShoot && (({ angle, power }) => void table.play(shotOf(angle, power))));
   useEffect(() => {
-    const timer = isHoleOver && table.canPlay ? setTimeout(() => table.play(NEXT_HOLE), RESULT_MS) : undefined;
+    const timer =
+      isHoleOver && table.canPlay ? setTimeout(() => table.play(NEXT_HOLE, { note: results }), RESULT_MS) : undefined;
     return () => clearTimeout(timer);
   }, [isHoleOver, table.canPlay]);
   useSounds(before && view.path.length > 0 && view.moves, { knock: 0 });
@@ -98,6 +119,16 @@ function Board(props: Props) {
         <Figure label={say("Score", "得分")} value={`${points}`} />
         <Figure label={say("Strokes", "杆数")} value={`${Math.min(strokes, PUTT.maxStrokes)}/${PUTT.maxStrokes}`} />
       </dl>
+      <ol class="scorecard" aria-label={say("Strokes per hole", "每洞杆数")}>
+        {PARS.map((par, hole) => (
+          <HoleResult
+            key={hole}
+            par={par}
+            strokes={hole < view.hole || (hole === view.hole && isHoleOver) ? (results[hole] ?? 0) : 0}
+            isCurrent={hole === view.hole}
+          />
+        ))}
+      </ol>
       <svg key={view.hole} viewBox={`-0.3 -0.3 ${PUTT.columns + 0.6} ${PUTT.rows + 0.6}`} aria-hidden="true">
         {course}
         <polyline class="trail" points={trail.join(" ")} />
@@ -122,6 +153,21 @@ const Figure = ({ label, value }: Readonly<Record<"label" | "value", string>>) =
   </div>
 );
 
+interface HoleResultProps {
+  readonly par: number;
+  /** It is 0 until the hole is over. */
+  readonly strokes: number;
+  readonly isCurrent: boolean;
+}
+
+const HoleResult = ({ par, strokes, isCurrent }: HoleResultProps) => (
+  <li aria-current={isCurrent} class={strokes > 0 && strokes <= par ? "made" : undefined}>
+    <small>{say(`Par ${par}`, `标准 ${par}`)}</small> <strong>{strokes || "–"}</strong>
+  </li>
+);
+
+/** A state has only the current hole. The host keeps the earlier results as a note, in case the board is reloaded. */
+const results = new Uint8Array(PUTT.holes);
 let before: PuttView | undefined;
 let last: PuttView | undefined;
 connect((table) => {
@@ -130,6 +176,11 @@ connect((table) => {
   last = view;
   document.documentElement.lang = table.language;
   setMuted(table.isMuted === true);
-  if (table.shares !== null) void table.summarize({ animationMs: view.path.length * TICK_MS + RESULT_MS });
-  render(<Board table={table} view={view} before={before} />, document.body);
+  if (table.note !== null) results.set(table.note);
+  results[view.hole] = strokesOfHole(view) ?? 0;
+  if (table.shares !== null) {
+    const rounds = PARS.map((par, hole) => ({ par, attempts: results[hole] || PUTT.maxStrokes + 1 }));
+    void table.summarize({ rounds, animationMs: view.path.length * TICK_MS + RESULT_MS });
+  }
+  render(<Board table={table} view={view} before={before} results={results} />, document.body);
 });

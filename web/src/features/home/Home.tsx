@@ -13,7 +13,7 @@ import { t } from "../../ui/language";
 import { Age } from "../../ui/parts";
 import { EntryCard } from "../inbox/EntryCard";
 import { OpenTables } from "../play/OpenTables";
-import { DailyCard, QuestCard, TournamentCard, WatchCard } from "./cards";
+import { BotRecordCard, DailyCard, QuestCard, TournamentCard, WatchCard } from "./cards";
 
 /** Polling interval for the number of players. The server sends no change notification for it. */
 const ACTIVITY_MS = 31_000;
@@ -76,6 +76,9 @@ export function Home() {
           .map((entry) => (
             <EntryCard key={entry.key} entry={entry} />
           ))}
+        {games.map((game) => (
+          <BotRecordCard key={game.path} game={game} />
+        ))}
         {games.map(
           (game) => game.id !== 0 && isSinglePlayer(game.manifest) && <DailyCard key={game.path} game={game} />,
         )}

@@ -12,6 +12,7 @@ import { Icon } from "../../ui/Icon";
 import { t } from "../../ui/language";
 import { Card } from "../../ui/parts";
 import { durationText } from "../../ui/text";
+import { botRecordOf, recordText, recordTitle } from "../play/progress/botRecords";
 import { useLeaderboard } from "../play/useLeaderboard";
 import { useQuests } from "../play/useQuests";
 import { scoresPath, tournamentOf } from "../play/tournament";
@@ -30,6 +31,20 @@ export function DailyCard({ game }: GameProps) {
       picture={<img src={fileUrl(game.manifest.picture)} alt="" />}
       title={t("Daily challenge: {name}", { name })}
       detail={count ? t("{count}-day streak", { count }) : line}
+    />
+  );
+}
+
+/** Shows this browser's record against a game's bots. Renders nothing before the first such game. */
+export function BotRecordCard({ game }: GameProps) {
+  const record = botRecordOf(game);
+  if (record === undefined) return null;
+  return (
+    <Card
+      href={`/play/${game.path}`}
+      picture={<img src={fileUrl(game.manifest.picture)} alt="" />}
+      title={`${localize(game.manifest).name} · ${recordTitle(record)}`}
+      detail={recordText(record)}
     />
   );
 }

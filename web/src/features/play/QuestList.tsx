@@ -21,11 +21,12 @@ export const QuestList = (props: QuestListProps) =>
 
 function Rows({ game, owner }: QuestListProps) {
   const { quests, achievements } = useQuests(game, owner);
-  const rows = quests.map(({ quest, reward, isClaimed, isDone, counts }) => {
+  const rows = quests.map(({ quest, reward, isClaimed, isDone, isPending, counts }) => {
     const until = countsUntil(quest);
-    const state = isDone
-      ? t("Completed. You will get the reward once your games are finalized.")
-      : until < Date.now() / 1_000 + FAR_SECONDS && t("Games count until {time}.", { time: momentText(until) });
+    const state =
+      isDone && !isPending
+        ? t("Completed. You will get the reward once your games are finalized.")
+        : until < Date.now() / 1_000 + FAR_SECONDS && t("Games count until {time}.", { time: momentText(until) });
     return (
       <Row
         key={quest.id}

@@ -27,6 +27,8 @@ interface Started {
   readonly run: Run;
   readonly day: number;
   readonly seed: string;
+  /** The last note that the board attached to a move. */
+  readonly note?: string | undefined;
 }
 
 function describe(error: unknown): string {
@@ -36,10 +38,10 @@ function describe(error: unknown): string {
     : t("The game’s rules failed. Report this to the game’s developer.");
 }
 
-const positionOf = ({ states, moves, score }: Run): Position => ({
+const positionOf = ({ states, moves, score }: Run, note: string | undefined): Position => ({
   seat: 0,
   seats: 1,
-  note: null,
+  note: note ?? null,
   nonce: moves.length,
   state: bytesToHex(states.at(-1) ?? new Uint8Array()),
   shares: score === undefined ? null : [10_000],
@@ -61,12 +63,12 @@ function Attempt({ game: newest, again }: { readonly game: GameWithRules; again(
       })
       .catch(fail);
   }, []);
-  const play: Play = async ({ move, nonce }) => {
+  const play: Play = async ({ move, nonce, note }) => {
     const current = started.peek();
     if (!current || problem.peek() || (nonce ?? current.run.moves.length) !== current.run.moves.length) return "BUSY";
     try {
       if (!current.run.play(hexToBytes(move))) return "ILLEGAL";
-      started.value = { ...current };
+      started.value = { ...current, note: note ?? current.note };
       return;
     } catch (error) {
       fail(error);
@@ -74,7 +76,7 @@ function Attempt({ game: newest, again }: { readonly game: GameWithRules; again(
     }
   };
   // An attempt stays on its own version of the game.
-  const { game = newest, run, day = 0, seed = "" } = started.value ?? {};
+  const { game = newest, run, day = 0, seed = "", note } = started.value ?? {};
   // Saving starts here, because the result card appears only after the board's last animation.
   const saving = useSaving(
     run?.score === undefined ? undefined : { gameId: game.id, day, seed, score: run.score, log: encodeLog(run.moves) },
@@ -88,7 +90,7 @@ function Attempt({ game: newest, again }: { readonly game: GameWithRules; again(
       record={undefined}
       back={`/play/${game.path}`}
       badge={run ? dateOf(day) : t("Loading…")}
-      position={run && positionOf(run)}
+      position={run && positionOf(run, note)}
       status={t("Daily challenge")}
       actions={<button onClick={again}>{t("Restart")}</button>}
       result={

@@ -1,11 +1,15 @@
-import { useEffect, useRef } from "preact/hooks";
+import { useContext, useEffect, useRef } from "preact/hooks";
 import type { HostedGame } from "../../../../../protocol/api/hostedGames";
 import { localize } from "../../../chain/games";
+import { Failure } from "../../../chain/useAction";
 import { t } from "../../../ui/language";
 import { useArmed } from "../../../ui/useArmed";
 import { sound } from "../board/sound";
 import { Confetti, Share, Trophy } from "../table/ResultCard";
+import { EndedGameContext } from "../table/useEnding";
+import { earnsTrophy } from "./par";
 import { SaveButton, type Saving } from "./saveRun";
+import { Scorecard, parText } from "./Scorecard";
 import { dateOf, scoreText } from "./texts";
 
 interface ResultProps {
@@ -16,12 +20,14 @@ interface ResultProps {
   again(): void;
 }
 
-/** The result card of a run. Once the run is saved, it shows the player's rank and streak. */
+/** The result card of a run. A run at or under par earns a trophy. Once the run is saved, the card shows the player's rank and streak. */
 export function RunResult({ game, day, score, saving, again }: ResultProps) {
   const heading = useRef<HTMLHeadingElement>(null);
   const isArmed = useArmed();
+  const rounds = useContext(EndedGameContext)?.rounds ?? [];
+  const place = earnsTrophy(rounds) ? "won" : "drawn";
   useEffect(() => {
-    sound("won");
+    sound(place);
     if (document.querySelector("dialog[open]") === null) heading.current?.focus();
   }, []);
   const { own, players, streak: count } = saving.board ?? {};
@@ -32,35 +38,45 @@ export function RunResult({ game, day, score, saving, again }: ResultProps) {
   const title = `${localize(game.manifest).name} · ${dateOf(day)}`;
   const facts = [title, t("Score: {score}", { score: scoreText(own?.score ?? score) }), rank, streak];
   return (
-    <section class="ending" data-place="won" data-armed={isArmed} aria-label={t("Result")}>
-      {own?.score === score && <Confetti />}
+    <section class="ending" data-place={place} data-armed={isArmed} aria-label={t("Result")}>
+      {(rounds.length > 0 ? place === "won" : own?.score === score) && <Confetti />}
       <div class="result-facts" role="status">
-        <Trophy />
+        {place === "won" && <Trophy />}
         <h2 ref={heading} tabIndex={-1}>
           {scoreText(score)}
         </h2>
-        <p>{title}</p>
-        {own && (
-          <div class="result-row">
-            <div>
-              <strong>{rank}</strong>
-              <small>{t("Your best today: {score}", { score: scoreText(own.score) })}</small>
-            </div>
-            <strong>{streak}</strong>
+        <p>{rounds.length > 0 ? `${title} · ${parText(rounds)}` : title}</p>
+        {rounds.length > 0 && <Scorecard rounds={rounds} />}
+        <div class="result-row">
+          <div key={own === undefined}>
+            <strong>{rank ?? t("Not ranked yet")}</strong>
+            <small>
+              {own
+                ? t("Your best today: {score}", { score: scoreText(own.score) })
+                : t("Saved scores get a rank and a streak.")}
+            </small>
           </div>
-        )}
+          {own && <strong>{streak}</strong>}
+        </div>
       </div>
       <div class="result-actions">
-        <SaveButton saving={saving} look="primary" />
-        <button class={saving.canSave ? undefined : "primary"} disabled={saving.isBusy} onClick={again}>
-          {t("Play again")}
-        </button>
+        <div>
+          {saving.canSave || saving.isBusy ? (
+            <SaveButton saving={saving} look="primary" />
+          ) : (
+            <button disabled>{own ? t("Score saved") : t("Score not saved")}</button>
+          )}
+          <button class={saving.canSave ? undefined : "primary"} disabled={saving.isBusy} onClick={again}>
+            {t("Play again")}
+          </button>
+        </div>
         <div>
           <a class="button" href={`/play/${game.path}`}>
             {t("Leaderboard")}
           </a>
           <Share path={`/play/${game.path}`} text={facts.filter(Boolean).join("\n")} />
         </div>
+        <Failure problem={saving.problem} />
       </div>
     </section>
   );

@@ -82,19 +82,11 @@ export function useSaving(finished: FinishedRun | undefined): Saving {
   };
 }
 
-/** Shows why saving has failed, and a button for as long as another attempt can succeed. */
-export function SaveButton({ saving, look }: { readonly saving: Saving; readonly look?: "primary" }) {
-  return (
-    <>
-      <Failure problem={saving.problem} />
-      {(saving.canSave || saving.isBusy) && (
-        <button class={look} aria-busy={saving.isBusy} aria-disabled={saving.isBusy} onClick={saving.save}>
-          {t("Save my score")}
-        </button>
-      )}
-    </>
-  );
-}
+export const SaveButton = ({ saving, look }: { readonly saving: Saving; readonly look?: "primary" }) => (
+  <button class={look} aria-busy={saving.isBusy} aria-disabled={saving.isBusy} onClick={saving.save}>
+    {t("Save my score")}
+  </button>
+);
 
 /** Offers to save a run of today from an earlier visit, if it would improve the player's score. */
 export function UnsavedScore({ gameId, board }: { readonly gameId: number; readonly board: Leaderboard | undefined }) {
@@ -107,7 +99,8 @@ export function UnsavedScore({ gameId, board }: { readonly gameId: number; reado
   return (
     <>
       {run && <p key={run.score}>{t("Your score of {score} is not saved yet.", { score: scoreText(run.score) })}</p>}
-      <SaveButton saving={saving} />
+      <Failure problem={saving.problem} />
+      {(saving.canSave || saving.isBusy) && <SaveButton saving={saving} />}
     </>
   );
 }

@@ -9,6 +9,8 @@ import { BoardFeed } from "../board/boardFeed";
 import { BoardFrame } from "../board/BoardFrame";
 import { Pills } from "../Pills";
 import { NextStep } from "../practice/NextStep";
+import { BotRecordRow } from "../progress/BotRecordViews";
+import { useBotRecording } from "../progress/recordBotGame";
 import { placeOf } from "../table/place";
 import { ResultCard } from "../table/ResultCard";
 import { Stage } from "../table/Stage";
@@ -75,6 +77,8 @@ function Match({ game, back, seats, again }: MatchProps) {
   const outcome = useLocalMatch(game, feeds);
   useBoardControls(own, outcome === undefined);
   const shares = typeof outcome === "object" ? outcome : null;
+  const hasWon = shares !== null && placeOf(shares, 0) === "won";
+  useBotRecording(game, shares === null ? undefined : { hasWon });
   const botNames = bots.map((_, at) => (bots.length === 1 ? t("Bot") : t("Bot {number}", { number: at + 2 })));
   const sizes = game.manifest.tables.map((each) => [`${each.seats}`, `${each.seats - 1}`] as const);
   const opponents = sizes.length > 1 && <Pills label={t("Opponents")} value={seats} of={sizes} />;
@@ -105,7 +109,8 @@ function Match({ game, back, seats, again }: MatchProps) {
       }
       result={
         <ResultCard rematch={restart(t("Rematch"))}>
-          {game.isListed && <NextStep hasWon={shares !== null && placeOf(shares, 0) === "won"} overviewPath={back} />}
+          <BotRecordRow game={game} />
+          {game.isListed && <NextStep hasWon={hasWon} overviewPath={back} />}
           {opponents}
         </ResultCard>
       }

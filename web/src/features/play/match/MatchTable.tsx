@@ -39,7 +39,7 @@ export function MatchTable({ game, session: first, playerAccount }: LiveTablePro
   const { session = first, position, phase, isSending = false } = view ?? {};
   const seat = view?.seat ?? seatOf(session, remembered.value?.address)?.player;
   const { match, state, problem, postError } = useOnlineMatch({ game, token, session, seat, table });
-  const result = position?.shares && resultOf(session, position.shares);
+  const result = position?.shares && resultOf(session, position.shares, position.state);
   const hasWager = session.stake > 0n;
   const time = refundTimeOf(session);
   const unsettled: Unsettled = { match: state, isSeated: seat !== undefined, hasWager, time, isSending, postError };

@@ -11,6 +11,8 @@ import { fileUrl, localize } from "../../../chain/games";
 import { SeatCard } from "../lobby/SeatCard";
 import { TournamentCard } from "../lobby/TournamentCard";
 import { PlayerLink } from "../../../account/PlayerLink";
+import { BotRecordSection } from "../progress/BotRecordViews";
+import { ProvisionalNote, ratingText } from "../progress/ratings";
 import { QuestList } from "../QuestList";
 import { RulesList } from "../RulesList";
 
@@ -41,6 +43,7 @@ export function GameOverview({ game, practicePath }: OverviewProps) {
         <section class="seat-card" aria-label={t("Play online")}>
           <SeatCard game={game} />
         </section>
+        <BotRecordSection game={game} />
         <Section title={t("Rules")}>
           <RulesList manifest={manifest} />
         </Section>
@@ -56,14 +59,15 @@ function Ranking({ game }: { readonly game: GameWithRules }) {
   const rows = useApi<Page<Rating>>(`/games/${game.id}/ranking?limit=10`, () => undefined).value?.rows;
   return (
     <Section title={t("Leaderboard")}>
-      {rows?.length === 0 && <p class="muted">{t("Nobody is ranked yet. Play 10 different opponents to qualify.")}</p>}
+      {rows?.length === 0 && <p class="muted">{t("Nobody is ranked yet. Play one rated game to appear here.")}</p>}
       <ol class="rows">
-        {rows?.map(({ owner, rating, games, wins }) => (
+        {rows?.map(({ owner, rating, games, wins, isProvisional }) => (
           <Row key={owner} title={<PlayerLink owner={owner} />} detail={t("{wins} of {games} won", { wins, games })}>
-            <strong>{rating}</strong>
+            <strong>{ratingText(rating, isProvisional)}</strong>
           </Row>
         ))}
       </ol>
+      {rows?.some(({ isProvisional }) => isProvisional) && <ProvisionalNote />}
     </Section>
   );
 }

@@ -12,6 +12,7 @@ import { Age, Row, Section, Title } from "../../../ui/parts";
 import { momentText } from "../../../ui/text";
 import { useGames, localize } from "../../../chain/games";
 import { nameOf } from "../../../account/PlayerLink";
+import { ProvisionalNote, ratingText } from "../progress/ratings";
 import { QuestList } from "../QuestList";
 import { placeOf } from "../table/place";
 
@@ -42,16 +43,17 @@ function Profile({ owner }: { readonly owner: string }) {
       <Section title={t("Ratings")}>
         {results?.length === 0 && <p class="muted">{t("No games recorded yet.")}</p>}
         <ul class="rows">
-          {player.value?.ratings.map(({ gameId, rating, wins, games }) => (
+          {player.value?.ratings.map(({ gameId, rating, wins, games, isProvisional }) => (
             <Row
               key={gameId}
               title={<a href={`/play/${gameId}`}>{gameName(gameId)}</a>}
               detail={t("{wins} of {games} won", { wins, games })}
             >
-              <strong>{rating}</strong>
+              <strong>{ratingText(rating, isProvisional)}</strong>
             </Row>
           ))}
         </ul>
+        {player.value?.ratings.some(({ isProvisional }) => isProvisional) && <ProvisionalNote />}
       </Section>
       <Inventory owner={owner} />
       {games

@@ -13,6 +13,9 @@ import { placeOf } from "../table/place";
 import { ResultCard } from "../table/ResultCard";
 import { Stage } from "../table/Stage";
 import { BoardFrame } from "../board/BoardFrame";
+import { hasLevels } from "../progress/botRecords";
+import { BotRecordRow } from "../progress/BotRecordViews";
+import { useBotRecording } from "../progress/recordBotGame";
 import { NextStep } from "./NextStep";
 
 /** How long a bot waits before a choice, so that the player can follow the game. */
@@ -31,8 +34,7 @@ interface PracticeProps {
  * bytecode. A sample game has bots of three levels, and any other game uses the bot that is built into its board.
  */
 export function Practice({ game, back, level }: PracticeProps) {
-  const isSample = game.path !== `${game.id}`;
-  const first = isSample ? (BOT_LEVELS.find((each) => each === level) ?? "easy") : undefined;
+  const first = hasLevels(game) ? (BOT_LEVELS.find((each) => each === level) ?? "easy") : undefined;
   const round = useSignal({ count: 0, level: first });
   const again = (next: BotLevel | undefined): void => {
     round.value = { count: round.value.count + 1, level: next };
@@ -90,10 +92,11 @@ function useLocalGame({ code, callGas, path }: GameWithRules, seats: number, lev
 function Round({ game, back, level, again }: RoundProps) {
   const seats = Math.min(...game.manifest.tables.map((each) => each.seats));
   const { table, positions = [], turn = 0n, hasFailed } = useLocalGame(game, seats, level);
-  if (hasFailed) return <p class="problem">{t("The practice game failed to load. Reload the page.")}</p>;
   const shares = positions[0]?.shares;
   const isTheirs = turn > 0n && turn < seats;
   const hasWon = shares ? placeOf(shares, 0) === "won" : false;
+  useBotRecording(game, shares ? { hasWon, level } : undefined);
+  if (hasFailed) return <p class="problem">{t("The practice game failed to load. Reload the page.")}</p>;
   const bots = Array.from({ length: seats - 1 }, () => ({ name: level ? botName(level) : t("Bot"), isBot: true }));
   const harder = level && hasWon ? BOT_LEVELS[BOT_LEVELS.indexOf(level) + 1] : undefined;
   const rematch = (
@@ -115,16 +118,10 @@ function Round({ game, back, level, again }: RoundProps) {
       status={isTheirs ? t("The bot is thinking") : t("Your move")}
       result={
         <ResultCard rematch={rematch}>
+          <BotRecordRow game={game}>
+            {harder && <button onClick={() => again(harder)}>{t("Level up")}</button>}
+          </BotRecordRow>
           <NextStep hasWon={hasWon} overviewPath={back} />
-          {harder && (
-            <div class="result-row">
-              <div>
-                <strong>{t("Too easy?")}</strong>
-                <small>{t("Next opponent: {name}", { name: botName(harder) })}</small>
-              </div>
-              <button onClick={() => again(harder)}>{t("Level up")}</button>
-            </div>
-          )}
         </ResultCard>
       }
     >

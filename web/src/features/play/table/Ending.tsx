@@ -1,30 +1,26 @@
-import { useEffect } from "preact/hooks";
-import { includesBot } from "../../../../../protocol/api/bots";
-import type { HostedGame } from "../../../../../protocol/api/hostedGames";
+import type { GameWithRules } from "../../../../../protocol/api/hostedGames";
 import type { GameResult } from "../../../../../protocol/api/indexerApi";
 import { rematchOf, type WaitingPlayers } from "../../../../../protocol/api/lobby";
 import { ask } from "../../../../../sdk/site/server";
-import { money, readyNetwork, server } from "../../../chain/networkState";
-import { SOON_MS, useCachedQuery } from "../../../chain/queries";
+import { money, server } from "../../../chain/networkState";
+import { useCachedQuery } from "../../../chain/queries";
 import { t } from "../../../ui/language";
 import { Failure } from "../../../chain/useAction";
 import { useArmed } from "../../../ui/useArmed";
 import { useOffered } from "../../../chain/tableSettings";
 import { joinedGame, tournamentOf } from "../tournament";
-import { useQuests } from "../useQuests";
 import { useSeeking } from "../useSeeking";
 import { backPath } from "../tablePaths";
-import { refreshRatings } from "./players";
+import { Change } from "./Change";
+import { Progress } from "./Progress";
 import { ResultCard } from "./ResultCard";
 
 /** How often to poll for the other players' rematch requests, and how long to keep polling. */
 const REMATCH_MS = { every: 6_000, max: 180_000 } as const;
-/** Maximum number of quests on the result card. The game's page lists all of them. */
-const MAX_QUESTS = 2;
 
 interface EndingProps {
-  readonly game: HostedGame;
-  readonly result: Pick<GameResult, "table" | "sessionId" | "seats" | "shares" | "stake" | "paid" | "moveSeconds">;
+  readonly game: GameWithRules;
+  readonly result: Omit<GameResult, "gameId" | "time" | "asset">;
   readonly seat: number | undefined;
   readonly isPaid: boolean;
   /** True until a batch on layer 1 contains the result. */
@@ -37,7 +33,11 @@ interface EndingProps {
 
 /** The result card of an online game, with the payout, the rating change, the quest progress and a rematch. */
 export function Ending(props: EndingProps) {
-  const { game, result, seat, isProvisional, warning } = props;
+  const { game, result, seat, isPaid, isProvisional, isFresh = false, warning } = props;
+  // The player's own last move ends the game on screen before the table is over, and so before it is provisional.
+  const isPending = isProvisional === true || !isPaid;
+  const referee = game.manifest.live ? `${t("This site refereed the match.")} ` : "";
+  const pending = t("Pending until it is on-chain. Keep this page open.");
   const rematch = (
     <div>
       {seat !== undefined && <Rematch {...props} />}
@@ -49,12 +49,11 @@ export function Ending(props: EndingProps) {
   return (
     <ResultCard rematch={rematch} shareUrl={`/table/${result.table}`}>
       <Failure problem={warning} />
-      <small>
-        {game.manifest.live && `${t("This site refereed the match.")} `}
-        {isProvisional ? t("Provisional until it is on-chain. Keep this page open.") : t("This result is on-chain.")}
-      </small>
+      <Either isFirst={isPending} texts={[referee + pending, referee + t("This result is on-chain.")]} />
       {result.stake !== "0" && <Payout {...props} />}
-      {seat !== undefined && <Progress {...props} seat={seat} />}
+      {seat !== undefined && (
+        <Progress game={game} result={result} seat={seat} isPending={isPending} isFresh={isFresh} />
+      )}
     </ResultCard>
   );
 }
@@ -69,73 +68,20 @@ function Payout({ result: { paid, stake }, seat, isPaid }: EndingProps) {
       ? t("The payout was {amount} on a wager of {staked}.", { amount, staked })
       : t("You wagered {staked} and received {amount}.", { amount, staked });
   return (
-    <p class="result-row" key={isPaid}>
-      <small>{isPaid ? payment : t("Paying out the pot…")}</small>
-      {isPaid && seat !== undefined && <Change by={received - BigInt(stake)} format={money} />}
-    </p>
-  );
-}
-
-/** Shows a gain or a loss with its sign. */
-const Change = ({ by, format }: { readonly by: bigint; readonly format: (size: bigint) => string }) => (
-  <strong class={by > 0n ? "gain" : by < 0n ? "loss" : ""} translate={false}>
-    {by < 0n ? `−${format(-by)}` : `+${format(by)}`}
-  </strong>
-);
-
-type SeatedProps = EndingProps & { readonly seat: number };
-
-function Progress(props: SeatedProps) {
-  const { game, result, seat } = props;
-  if (includesBot(readyNetwork(), result.seats)) {
-    return <p class="muted">{t("Games against bots do not count toward ratings or quests.")}</p>;
-  }
-  return (
-    <>
-      <RatingChange {...props} />
-      {game.manifest.items.length > 0 && <Quests game={game} owner={result.seats[seat]} />}
-    </>
-  );
-}
-
-/** Shows the progress of the quests whose rewards the player has not received yet. */
-function Quests({ game, owner }: { readonly game: HostedGame; readonly owner: string | undefined }) {
-  const open = useQuests(game, owner).quests.filter(({ isClaimed }) => !isClaimed);
-  return open.slice(0, MAX_QUESTS).map(({ quest, reward: { name, picture }, isDone, counts, fraction }) => (
-    <div key={quest.id} class="result-row">
-      <img src={picture} alt="" />
-      <div>
-        <strong>{isDone ? t("Quest complete: {name}", { name }) : t("Quest: {name}", { name })}</strong>
-        <small>{isDone ? t("The reward arrives once your games are finalized.") : counts}</small>
-        {!isDone && <progress value={fraction} aria-hidden="true" />}
-      </div>
-    </div>
-  ));
-}
-
-/** Shows the player's new rating. The indexer computes it as soon as the result is on-chain. */
-function RatingChange({ result: { table, seats }, seat, isProvisional }: SeatedProps) {
-  const isDue = !isProvisional;
-  const path = `/api/results/${table}`;
-  const read = async () => (isDue ? ask<GameResult>(server, path) : undefined);
-  const indexed = useCachedQuery(`${path} ${isDue}`, read, {
-    everyMs: (found) => (isDue && found === undefined ? SOON_MS : undefined),
-  }).value;
-  const rating = indexed?.ratings?.[seat];
-  useEffect(() => rating && refreshRatings(seats), [rating?.after]);
-  return (
     <p class="result-row">
-      {t("Rating")}
-      {rating === undefined ? (
-        <small>{indexed ? t("This game was not rated") : t("Updates once the result is on-chain")}</small>
-      ) : (
-        <span>
-          <strong>{rating.after}</strong> <Change by={BigInt(rating.after - rating.before)} format={String} />
-        </span>
-      )}
+      <Either isFirst={isPaid} texts={[payment, t("Paying out the pot…")]} />
+      {seat !== undefined && <Change by={received - BigInt(stake)} format={money} />}
     </p>
   );
 }
+
+/** Shows one of two texts in the space of the longer one, so that switching between them moves nothing. */
+const Either = ({ isFirst, texts }: { readonly isFirst: boolean; readonly texts: readonly [string, string] }) => (
+  <small class="either">
+    <span aria-hidden={!isFirst}>{texts[0]}</span>
+    <span aria-hidden={isFirst}>{texts[1]}</span>
+  </small>
+);
 
 /** The button for a rematch, or for a tournament's next game. No game starts by itself, which would replace the result. */
 function Rematch({ game, result: { table, seats, stake, moveSeconds }, isPaid, isFresh }: EndingProps) {

@@ -20,7 +20,6 @@ import { sound } from "../board/sound";
 import { localize } from "../../../chain/games";
 import { wagerText } from "../../../chain/tableSettings";
 import { nameOf } from "../../../account/PlayerLink";
-import { useCounting } from "../quests";
 import { keepSeat, signedSeat } from "../signedSeats";
 import { useTurnAlert } from "./attention";
 import { mayBeAway } from "./away";
@@ -30,6 +29,7 @@ import { FinishedTable } from "./FinishedTable";
 import { Notice } from "./Notice";
 import { onlineTable } from "./players";
 import { Stage } from "./Stage";
+import { useCounting } from "./useCounting";
 import { useResignation } from "./useResignation";
 import { useTable } from "./useTable";
 import { useWait } from "./useWait";
@@ -47,13 +47,14 @@ export interface LiveTableProps {
 }
 
 /** Returns the result of a session in the form that the indexer will report. */
-export function resultOf(session: LiveTableProps["session"], shares: readonly number[]) {
+export function resultOf(session: LiveTableProps["session"], shares: readonly number[], state: string) {
   const { opening, players, moveSeconds, stake, game } = session;
   return {
     table: tableName(session),
     sessionId: wordToHex(opening),
     seats: players.map(({ owner }) => owner),
     shares: [...shares],
+    state,
     moveSeconds,
     stake: `${stake}`,
     paid: paidOf(stake, game.rakeBps, shares.map(BigInt)).map(String),
@@ -100,7 +101,7 @@ export function LiveTable({ game, session: first, playerAccount }: LiveTableProp
       {stake === 0n ? t("Free") : t("{amount} each", { amount: wagerText(session) })}
     </p>
   );
-  const result = position?.shares && resultOf(session, position.shares);
+  const result = position?.shares && resultOf(session, position.shares, position.state);
   const isPlaying = phase === "playing";
   const extra = (at: number) => (
     <>

@@ -70,7 +70,7 @@ export function Stage(props: StageProps) {
   const { game, players, seat, position, play, record, feed } = props;
   const isMatch = game.manifest.live === true;
   const hasBoard = !isMatch || feed !== undefined;
-  const { isShown, isFresh, scores, onSummary } = useEnding(position);
+  const { isShown, isFresh, scores, rounds, onSummary } = useEnding(position);
   const isFirstGame = useFirstGame(game, isFresh && isShown && seat !== undefined) && seat !== undefined;
   const loads = useSignal(0);
   const view = useSignal<"result" | "board" | "replay">("result");
@@ -84,6 +84,7 @@ export function Stage(props: StageProps) {
       game,
       seat,
       scores,
+      rounds,
       isFresh,
       names: players.map(({ name }) => name),
       shares: position.shares,

@@ -2,7 +2,7 @@ import type { ComponentChildren } from "preact";
 import { includesBot } from "../../../../../protocol/api/bots";
 import type { HostedGame } from "../../../../../protocol/api/hostedGames";
 import type { Player } from "../../../../../protocol/api/indexerApi";
-import { ratingIn } from "../../../../../protocol/game/rating";
+import { FIRST_RATING, findRating } from "../../../../../protocol/game/rating";
 import { ask } from "../../../../../sdk/site/server";
 import { PlayerLink, nameOf } from "../../../account/PlayerLink";
 import { money, readyNetwork, server } from "../../../chain/networkState";
@@ -10,6 +10,7 @@ import { invalidateAll } from "../../../chain/invalidateAll";
 import { queries, useCachedQuery } from "../../../chain/queries";
 import { clockText } from "../../../chain/tableSettings";
 import { t } from "../../../ui/language";
+import { ratingText } from "../progress/ratings";
 import { backPath } from "../tablePaths";
 import type { StagePlayer } from "./Stage";
 
@@ -48,5 +49,10 @@ export function refreshRatings(owners: readonly string[]): void {
 
 function RatingOf({ owner, gameId }: { readonly owner: string; readonly gameId: number }) {
   const ratings = useCachedQuery(ratingKey(owner), () => ask<Player>(server, `/api/players/${owner}`)).value?.ratings;
-  return <small>{ratings && ratingIn(ratings, gameId)}</small>;
+  const { rating = FIRST_RATING, isProvisional = true } = findRating(ratings ?? [], gameId) ?? {};
+  return (
+    <small title={isProvisional ? t("Provisional rating") : undefined}>
+      {ratings && ratingText(rating, isProvisional)}
+    </small>
+  );
 }

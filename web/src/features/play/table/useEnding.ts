@@ -18,6 +18,8 @@ export interface EndedGame {
   readonly shares: readonly number[];
   /** Each seat's score, if the board reported one. */
   readonly scores: readonly number[] | undefined;
+  /** The rounds of a single-player game, if the board reported them. */
+  readonly rounds: GameSummary["rounds"];
   /** True if the game ended while this page was open. */
   readonly isFresh: boolean;
   /** Absent if the page has no board, as after a real-time match that it did not play. */
@@ -41,7 +43,7 @@ export function useEnding(position: Position | undefined) {
   const isOver = Boolean(position?.shares);
   hasRun.current ||= position?.shares === null;
   endedAt.current = isOver ? (endedAt.current ?? performance.now()) : undefined;
-  const { scores, animationMs = 0 } = summary.value;
+  const { scores, rounds, animationMs = 0 } = summary.value;
   useEffect(() => {
     // A player's own last move is shown before it is confirmed, so an ending can be taken back.
     if (endedAt.current === undefined) {
@@ -58,6 +60,7 @@ export function useEnding(position: Position | undefined) {
     isShown: isOver && (hasWaited.value || !hasRun.current),
     isFresh: hasRun.current,
     scores: scores?.length === position?.seats ? scores : undefined,
+    rounds,
     onSummary: (next: GameSummary): void => {
       summary.value = next;
     },

@@ -1,0 +1,54 @@
+import { signal } from "@preact/signals";
+import { BOT_LEVELS, type BotLevel } from "../../../../../protocol/api/bots";
+import type { HostedGame } from "../../../../../protocol/api/hostedGames";
+import { botName } from "../../../account/knownNames";
+import { t } from "../../../ui/language";
+
+/** This browser's results against the bots of one game. They unlock nothing, so there is no reason to forge them. */
+export interface BotRecord {
+  readonly games: number;
+  readonly wins: number;
+  /** The number of wins since the last loss or draw. */
+  readonly streak: number;
+  readonly bestStreak: number;
+  /** The levels that the player has beaten. The bots that are built into a board have no level. */
+  readonly beaten: readonly BotLevel[];
+  /** The table of the last online game that was counted. */
+  readonly table?: string | undefined;
+}
+
+export type RecordedGame = Pick<HostedGame, "path" | "id" | "versions">;
+
+/** Changes whenever this page stores a record, which re-renders the components that have read one. */
+export const recordRevision = signal(0);
+
+const isSample = ({ path, id }: RecordedGame): boolean => path !== `${id}`;
+
+/** Returns true if a game can be practiced against bots of three levels, which holds for the turn-based samples. */
+export const hasLevels = (game: HostedGame): boolean => isSample(game) && !game.manifest.live;
+
+/** All versions of a game share a record. A sample is known by its name, because it has no ID while a network starts. */
+export const recordKey = (game: RecordedGame): string =>
+  `bots ${isSample(game) ? game.path : (game.versions?.[0] ?? game.id)}`;
+
+/** Returns the record of a game from `localStorage`, or undefined if there is none or it is corrupt. */
+export function botRecordOf(game: RecordedGame): BotRecord | undefined {
+  void recordRevision.value;
+  try {
+    const record = JSON.parse(localStorage.getItem(recordKey(game)) ?? "") as BotRecord;
+    const counts = [record.games, record.wins, record.streak, record.bestStreak];
+    const beaten = BOT_LEVELS.filter((level) => record.beaten.includes(level));
+    return counts.every((count) => Number.isInteger(count) && count >= 0) ? { ...record, beaten } : undefined;
+  } catch {
+    return undefined;
+  }
+}
+
+/** Names the hardest level that the player has beaten. */
+export function recordTitle({ beaten }: BotRecord): string {
+  const hardest = beaten.at(-1);
+  return hardest ? t("{name} beaten", { name: botName(hardest) }) : t("Against bots");
+}
+
+export const recordText = (record: BotRecord): string =>
+  t("{wins} of {games} won · Streak {streak} · Best {bestStreak}", { ...record });

@@ -1,0 +1,38 @@
+import { useLayoutEffect } from "preact/hooks";
+import type { BotLevel } from "../../../../../protocol/api/bots";
+import { botRecordOf, recordKey, recordRevision, type BotRecord, type RecordedGame } from "./botRecords";
+
+const NO_GAMES: BotRecord = { games: 0, wins: 0, streak: 0, bestStreak: 0, beaten: [] };
+
+export interface BotGame {
+  readonly hasWon: boolean;
+  readonly level?: BotLevel | undefined;
+  /** The name of an online game's table, which keeps a second tab from counting the game again. */
+  readonly table?: string;
+}
+
+/** Adds a finished game against bots to this browser's record. */
+export function recordBotGame(game: RecordedGame, { hasWon, level, table }: BotGame): void {
+  const old = botRecordOf(game) ?? NO_GAMES;
+  if (table !== undefined && table === old.table) return;
+  const streak = hasWon ? old.streak + 1 : 0;
+  const record: BotRecord = {
+    games: old.games + 1,
+    wins: old.wins + Number(hasWon),
+    streak,
+    bestStreak: Math.max(old.bestStreak, streak),
+    beaten: hasWon && level !== undefined ? [...old.beaten, level] : old.beaten,
+    table: table ?? old.table,
+  };
+  try {
+    localStorage.setItem(recordKey(game), JSON.stringify(record));
+  } catch {
+    // If the storage is full, the player can still play, but the record stays as it was.
+  }
+  recordRevision.value++;
+}
+
+/** Records a game once, as soon as it has a result. */
+export function useBotRecording(game: RecordedGame, result: BotGame | undefined): void {
+  useLayoutEffect(() => result && recordBotGame(game, result), [result === undefined]);
+}
