@@ -1,4 +1,5 @@
 import { expect } from "chai";
+import { wordToHex } from "../../../protocol/hex";
 import { sendOnce, type Call, type SendDeps } from "../../../relayer/layer2/contract/sendOnce";
 import { openPostgres } from "../../../runtime/sql/postgres";
 import type { SqlEngine } from "../../../runtime/sql/sqlEngine";
@@ -7,6 +8,7 @@ import { Quests } from "../../../services/sponsor/quests";
 import { sponsorSettings } from "../../../services/sponsor/sponsorConfig";
 import type { SponsorDeps } from "../../../services/sponsor/sponsorDeps";
 import { GWEI, openTables, type SponsorDb } from "../../../services/sponsor/sponsorTables";
+import { expectedProgress } from "../../../web/src/features/play/progress/recentGames";
 import { codeOf } from "../../support/failures";
 import { startPostgres, type LocalPostgres } from "../../support/store/postgres";
 
@@ -133,12 +135,27 @@ describe("Sponsor: claiming quest rewards for players (PostgreSQL)", () => {
       });
     };
     const claims = () => world.sent.filter((key) => key.startsWith("quest")).map((key) => Number(key.slice(-2)));
-    return { world, node, budget, sit, win, claims, step: () => quests.step(signal).catch(() => undefined) };
+    return { quests, world, node, budget, sit, win, claims, step: () => quests.step(signal).catch(() => undefined) };
   }
 
   it("rejects a game against a bot with NOT_SPONSORED [BOTS-6]", async () => {
     expect(await codeOf(scene().sit(WITH_BOT))).to.equal("NOT_SPONSORED");
     expect(await db.selectFrom("sponsor_seats").selectAll().execute()).to.deep.equal([]);
+  });
+
+  it("lists a game as pending until its totals include it, so that a page's expected progress never changes", async () => {
+    const { quests, win, step } = scene();
+    const ended = [{ sessionId: wordToHex(100n), hasWon: true, achievements: "0" }];
+    const expected = async () => (await quests.progress(ownerOf(1))).map((each) => expectedProgress(each, ended));
+    await win(1);
+    const seat = await db.selectFrom("sponsor_seats").selectAll().executeTakeFirstOrThrow();
+    expect(await expected()).to.deep.equal([{ played: 1, won: 1, achievements: "0", isPending: true }]);
+    await step();
+    const counted = [{ played: 1, won: 1, achievements: "0", isPending: false }];
+    expect(await expected()).to.deep.equal(counted);
+    // A game is stored before its seat is deleted, so a request can find both.
+    await db.insertInto("sponsor_seats").values(seat).execute();
+    expect(await expected()).to.deep.equal(counted);
   });
 
   it("enforces an IP address's budget when several requests arrive at the same time", async () => {

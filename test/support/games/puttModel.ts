@@ -133,3 +133,11 @@ export function puttAt(ball: Vector, cup: Vector): Vector {
   const [x, y] = inTiles([cup[0] - ball[0], cup[1] - ball[1]]);
   return vectorOf(Math.atan2(y, x), (Math.hypot(x, y) + 3) / 18);
 }
+
+export type Hole = ReturnType<typeof holeOf>;
+
+/** Returns the next shot of a player who finishes a hole within `strokesLeft`. */
+export function skilledShot({ course, cup }: Hole, ball: Vector, strokesLeft: number): Vector {
+  const putt = puttAt(ball, cup);
+  return roll(course, ball, putt, cup) === "sunk" ? putt : (approach(course, ball, strokesLeft - 1)?.[0] ?? putt);
+}

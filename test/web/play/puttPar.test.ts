@@ -14,15 +14,15 @@ import {
   inTiles,
   puttAt,
   roll,
+  skilledShot,
   teeAt,
   vectorOf,
+  type Hole,
   type Vector,
 } from "../../support/games/puttModel";
 import { Random } from "../../support/random";
 
-type Hole = ReturnType<typeof holeOf>;
-/** Chooses the next shot, given the position of the ball and the strokes that par still allows. */
-type Strategy = (hole: Hole, ball: Vector, strokesLeft: number) => Vector;
+type Strategy = typeof skilledShot;
 
 const KINDS = ["grass", "wall", "sand", "water"];
 const TEN_YEARS = 3_653;
@@ -31,11 +31,6 @@ const hasTrophy = (results: readonly number[]): boolean =>
   earnsTrophy(PARS.map((par, hole) => ({ par, attempts: results[hole] ?? 0 })));
 
 const straightAhead = (power: number): Vector => vectorOf(-Math.PI / 2, power);
-
-const skilled: Strategy = ({ course, cup }, ball, strokesLeft) => {
-  const putt = puttAt(ball, cup);
-  return roll(course, ball, putt, cup) === "sunk" ? putt : (approach(course, ball, strokesLeft - 1)?.[0] ?? putt);
-};
 
 /** Plays a day's holes on the deployed bytecode, checks each shot against the model, and returns each hole's result. */
 async function playOnRules(day: number, strategy: Strategy): Promise<number[]> {
@@ -98,7 +93,7 @@ describe("Putt: par and the trophy", () => {
 
   it("gives the trophy to a player who aims, but not to one who shoots straight ahead", async () => {
     for (let day = 0; day < 3; day++) {
-      expect(hasTrophy(await playOnRules(day, skilled))).to.equal(true);
+      expect(hasTrophy(await playOnRules(day, skilledShot))).to.equal(true);
       expect(hasTrophy(await playOnRules(day, () => straightAhead(0.5)))).to.equal(false);
     }
   });

@@ -4,7 +4,8 @@ import type { HostedGame } from "../../../../../protocol/api/hostedGames";
 import { botName } from "../../../account/knownNames";
 import { t } from "../../../ui/language";
 import { Row, Section } from "../../../ui/parts";
-import { botRecordOf, hasLevels, recordText, recordTitle } from "./botRecords";
+import { botRecordOf, hasLevels } from "./botRecords";
+import { recordText, recordTitle } from "./recordTexts";
 
 interface RecordProps {
   readonly game: HostedGame;

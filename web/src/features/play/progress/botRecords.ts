@@ -1,8 +1,6 @@
 import { signal } from "@preact/signals";
 import { BOT_LEVELS, type BotLevel } from "../../../../../protocol/api/bots";
 import type { HostedGame } from "../../../../../protocol/api/hostedGames";
-import { botName } from "../../../account/knownNames";
-import { t } from "../../../ui/language";
 
 /** This browser's results against the bots of one game. They unlock nothing, so there is no reason to forge them. */
 export interface BotRecord {
@@ -43,12 +41,3 @@ export function botRecordOf(game: RecordedGame): BotRecord | undefined {
     return undefined;
   }
 }
-
-/** Names the hardest level that the player has beaten. */
-export function recordTitle({ beaten }: BotRecord): string {
-  const hardest = beaten.at(-1);
-  return hardest ? t("{name} beaten", { name: botName(hardest) }) : t("Against bots");
-}
-
-export const recordText = (record: BotRecord): string =>
-  t("{wins} of {games} won · Streak {streak} · Best {bestStreak}", { ...record });

@@ -18,7 +18,10 @@ export interface RecentGame extends QuestGame, Pick<GameResult, "table" | "sessi
 export const recentGames = signal<readonly RecentGame[]>([]);
 
 /** Returns a player's quest progress as it will be once the sponsor has counted these games. */
-export function expectedProgress(progress: QuestProgress, games: readonly RecentGame[]) {
+export function expectedProgress(
+  progress: QuestProgress,
+  games: readonly (QuestGame & Pick<RecentGame, "sessionId">)[],
+) {
   const uncounted = games.filter(({ sessionId }) => progress.pending.includes(sessionId));
   return { ...sumOf(uncounted, progress), isPending: uncounted.length > 0 };
 }

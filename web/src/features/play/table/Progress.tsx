@@ -18,6 +18,9 @@ import { Change } from "./Change";
 import { placeOf } from "./place";
 import { refreshRatings } from "./players";
 
+/** Maximum number of quests on the result card. The game's page lists all of them. */
+const MAX_QUESTS = 2;
+
 interface ProgressProps {
   readonly game: GameWithRules;
   readonly result: Pick<GameResult, "table" | "sessionId" | "seats" | "shares" | "stake" | "state">;
@@ -30,10 +33,7 @@ interface ProgressProps {
 
 const readApi: ReadApi = (path) => ask(server, `/api${path}`);
 
-/**
- * The rows of an online game's result card that show what the player has gained apart from money. Each row has its final
- * height before its figures arrive, so that the card's buttons do not move.
- */
+/** The rows of an online game's result card that show what the player has gained apart from money. */
 export function Progress(props: ProgressProps) {
   const reason = whyUncounted(readyNetwork(), props.result.seats);
   if (reason === "bot") return <BotProgress {...props} />;
@@ -60,7 +60,7 @@ function CountedProgress(props: ProgressProps) {
   return (
     <>
       <RatingChange {...props} />
-      {game.manifest.items.length > 0 && <Quest game={game} owner={result.seats[seat]} />}
+      {game.manifest.items.length > 0 && <Quests game={game} owner={result.seats[seat]} />}
     </>
   );
 }
@@ -123,23 +123,22 @@ function RatingChange({ game, result, seat, isPending }: ProgressProps) {
   );
 }
 
-/** Shows one quest whose reward the player has not received yet. The game's page lists all of them. */
-function Quest({ game, owner }: { readonly game: GameWithRules; readonly owner: string | undefined }) {
+/** Shows the progress of the quests whose rewards the player has not received yet. */
+function Quests({ game, owner }: { readonly game: GameWithRules; readonly owner: string | undefined }) {
   const { quests, hasProgress } = useQuests(game, owner);
-  const open = quests.filter(({ isClaimed }) => !isClaimed);
-  const shown = open.find(({ isDone, isPending }) => isPending || !isDone) ?? open[0];
-  if (shown === undefined || !hasProgress) return <div key="empty" class="result-row quest-row" />;
-  const { reward, isDone, isPending, counts, fraction } = shown;
-  const { name, picture } = reward;
-  const isEarned = isDone && !isPending;
-  return (
-    <div class="result-row quest-row">
-      <img src={picture} alt="" />
-      <div key={isEarned}>
-        <strong>{isDone ? t("Quest complete: {name}", { name }) : t("Quest: {name}", { name })}</strong>
-        <small>{isEarned ? t("The reward arrives once your games are finalized.") : counts}</small>
-        {!isEarned && <progress value={fraction} aria-hidden="true" />}
+  // Without the sponsor's response, the counts would be zero, as if the game had not counted.
+  const open = hasProgress ? quests.filter(({ isClaimed }) => !isClaimed) : [];
+  return open.slice(0, MAX_QUESTS).map(({ quest, reward: { name, picture }, isDone, isPending, counts, fraction }) => {
+    const isEarned = isDone && !isPending;
+    return (
+      <div key={quest.id} class="result-row quest-row">
+        <img src={picture} alt="" />
+        <div key={isEarned}>
+          <strong>{isDone ? t("Quest complete: {name}", { name }) : t("Quest: {name}", { name })}</strong>
+          <small>{isEarned ? t("The reward arrives once your games are finalized.") : counts}</small>
+          {!isEarned && <progress value={fraction} aria-hidden="true" />}
+        </div>
       </div>
-    </div>
-  );
+    );
+  });
 }
