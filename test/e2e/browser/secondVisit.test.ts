@@ -1,5 +1,6 @@
 import { expect } from "chai";
 import type { Browser, Locator, Page } from "playwright-core";
+import { LOCAL } from "../../../devnet/differences";
 import type { Playground } from "../../../devnet/site/playground";
 import { DAILY_PATH, type Leaderboard } from "../../../protocol/api/daily";
 import type { GameResult } from "../../../protocol/api/indexerApi";
@@ -83,7 +84,7 @@ describe("Web app: progress that is worth a second visit", () => {
     return person.page;
   }
 
-  /** Keeps a picture of a page in Chinese. */
+  /** Reloads a page in Chinese, and audits it once it shows a text. */
   async function auditInChinese(page: Page, text: string, name: string): Promise<void> {
     await page.evaluate('localStorage.language = "zh-Hans"');
     await page.reload();
@@ -97,7 +98,7 @@ describe("Web app: progress that is worth a second visit", () => {
   async function withoutBlocks(meanwhile: () => Promise<void>): Promise<void> {
     const { node } = local.network.home;
     await node.rpc("evm_setIntervalMining", [0]);
-    await meanwhile().finally(() => node.rpc("evm_setIntervalMining", [BLOCK_SECONDS]));
+    await meanwhile().finally(() => node.rpc("evm_setIntervalMining", [1_000 * LOCAL.chains.blockSeconds]));
   }
 
   before(async () => {
@@ -157,7 +158,7 @@ describe("Web app: progress that is worth a second visit", () => {
     await see(cardOf(first), /^\d of 1 won/);
     await audit(first, "record-match");
     const page = await returnLater(first);
-    await see(homeCard(page, "Light Cycles"), /^\d of 1 won/);
+    await see(homeCard(page, "Light cycles"), /^\d of 1 won/);
   });
 
   it("gives Putt's trophy for a run in par, and keeps the result of each hole when the board is reloaded", async () => {
@@ -165,7 +166,7 @@ describe("Web app: progress that is worth a second visit", () => {
     await page.goto("/play/putt?run");
     const reloadBoard = async (): Promise<void> => {
       await button(page, "Rules").click();
-      await button(page.getByRole("dialog"), "Reload the board").click();
+      await button(page.getByRole("dialog"), "Reload board").click();
     };
     const results = await playPutt(page, skilledShot, reloadBoard);
     await cardOf(page).locator(".trophy").waitFor();
