@@ -15,9 +15,18 @@ const NO_GAMES: QuestTotals = { played: 0, won: 0, achievements: "0" };
 export const isQuestWin = (shares: readonly (number | bigint)[], seat: number): boolean =>
   Number(shares[seat] ?? 0) * shares.length > 10_000;
 
-/** Adds games to a player's totals. The sponsor reports these totals, and the result card shows them in advance. */
+/** Adds games to a player's totals. */
 export const sumOf = (games: readonly QuestGame[], before = NO_GAMES): QuestTotals => ({
   played: before.played + games.length,
   won: before.won + games.filter(({ hasWon }) => hasWon).length,
   achievements: `${games.reduce((bits, game) => bits | BigInt(game.achievements), BigInt(before.achievements))}`,
 });
+
+/** Returns a player's progress as it will be once the sponsor has counted those of `games` that it lists as pending. */
+export function expectedProgress(
+  progress: QuestProgress,
+  games: readonly (QuestGame & { readonly sessionId: string })[],
+) {
+  const uncounted = games.filter(({ sessionId }) => progress.pending.includes(sessionId));
+  return { ...sumOf(uncounted, progress), isPending: uncounted.length > 0 };
+}

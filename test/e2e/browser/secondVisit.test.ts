@@ -180,7 +180,7 @@ describe("Web app: progress that is worth a second visit", () => {
     expect(await buttonsOf(page)).to.deep.equal(buttons);
     await audit(page, "putt-saved");
     await button(page, "Play again").click();
-    await see(boardOf(page), "Pull back, then let go");
+    await boardOf(page).getByText("Pull back, then let go").waitFor();
     await audit(page, "putt-board");
   });
 

@@ -1,4 +1,5 @@
 import { expect } from "chai";
+import { expectedProgress } from "../../../protocol/game/questProgress";
 import { wordToHex } from "../../../protocol/hex";
 import { sendOnce, type Call, type SendDeps } from "../../../relayer/layer2/contract/sendOnce";
 import { openPostgres } from "../../../runtime/sql/postgres";
@@ -8,7 +9,6 @@ import { Quests } from "../../../services/sponsor/quests";
 import { sponsorSettings } from "../../../services/sponsor/sponsorConfig";
 import type { SponsorDeps } from "../../../services/sponsor/sponsorDeps";
 import { GWEI, openTables, type SponsorDb } from "../../../services/sponsor/sponsorTables";
-import { expectedProgress } from "../../../web/src/features/play/progress/recentGames";
 import { codeOf } from "../../support/failures";
 import { startPostgres, type LocalPostgres } from "../../support/store/postgres";
 

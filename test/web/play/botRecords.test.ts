@@ -1,48 +1,44 @@
 import { expect } from "chai";
-import { botRecordOf, recordKey } from "../../../web/src/features/play/progress/botRecords";
+import { readRecord, recordKey } from "../../../web/src/features/play/progress/botRecords";
 import { recordBotGame } from "../../../web/src/features/play/progress/recordBotGame";
 
 const HEIST = { id: 4, path: "heist" };
 
 describe("Web app: records against bots", () => {
-  const original = Object.getOwnPropertyDescriptor(globalThis, "localStorage");
   const items = new Map<string, string>();
   let isFull = false;
+  const storage = {
+    getItem: (key: string) => items.get(key) ?? null,
+    setItem(key: string, text: string): void {
+      if (isFull) throw new Error("The storage is full.");
+      items.set(key, text);
+    },
+  };
 
   beforeEach(() => {
     items.clear();
     isFull = false;
-    const setItem = (key: string, text: string): void => {
-      if (isFull) throw new Error("The storage is full.");
-      items.set(key, text);
-    };
-    const value = { getItem: (key: string) => items.get(key) ?? null, setItem };
-    Object.defineProperty(globalThis, "localStorage", { value, configurable: true });
-  });
-  after(() => {
-    if (original === undefined) Reflect.deleteProperty(globalThis, "localStorage");
-    else Object.defineProperty(globalThis, "localStorage", original);
   });
 
   it("counts wins and streaks, and lists each beaten level once from the easiest", () => {
-    for (const level of ["medium", "easy", "easy"] as const) recordBotGame(HEIST, { hasWon: true, level });
-    recordBotGame(HEIST, { hasWon: false, level: "hard" });
-    recordBotGame(HEIST, { hasWon: true });
+    for (const level of ["medium", "easy", "easy"] as const) recordBotGame(storage, HEIST, { hasWon: true, level });
+    recordBotGame(storage, HEIST, { hasWon: false, level: "hard" });
+    recordBotGame(storage, HEIST, { hasWon: true });
     const record = { games: 5, wins: 4, streak: 1, bestStreak: 3, beaten: ["easy", "medium"] };
-    expect(botRecordOf(HEIST)).to.deep.equal(record);
+    expect(readRecord(storage, HEIST)).to.deep.equal(record);
   });
 
   it("counts an online game once if two tabs show its result", () => {
-    for (const table of ["1-a", "1-a", "1-b"]) recordBotGame(HEIST, { hasWon: true, table });
-    expect(botRecordOf(HEIST)).to.include({ games: 2 });
+    for (const table of ["1-a", "1-a", "1-b"]) recordBotGame(storage, HEIST, { hasWon: true, table });
+    expect(readRecord(storage, HEIST)).to.include({ games: 2 });
   });
 
   it("keeps a record when a sample gets its ID or a studio publishes a version, and shares none between games", () => {
-    recordBotGame({ ...HEIST, id: 0 }, { hasWon: true });
-    recordBotGame({ id: 7, path: "7" }, { hasWon: false });
-    expect(botRecordOf(HEIST)).to.include({ games: 1, wins: 1 });
-    expect(botRecordOf({ id: 9, path: "9", versions: [7, 9] })).to.include({ games: 1, wins: 0 });
-    expect(botRecordOf({ id: 8, path: "8" })).to.equal(undefined);
+    recordBotGame(storage, { ...HEIST, id: 0 }, { hasWon: true });
+    recordBotGame(storage, { id: 7, path: "7" }, { hasWon: false });
+    expect(readRecord(storage, HEIST)).to.include({ games: 1, wins: 1 });
+    expect(readRecord(storage, { id: 9, path: "9", versions: [7, 9] })).to.include({ games: 1, wins: 0 });
+    expect(readRecord(storage, { id: 8, path: "8" })).to.equal(undefined);
   });
 
   it("treats a corrupt record as none, and replaces it after the next game", () => {
@@ -50,16 +46,16 @@ describe("Web app: records against bots", () => {
     const faults = [{ wins: "1" }, { games: -1 }, { streak: 0.5 }, { beaten: null }];
     for (const text of ["", "{", "null", "7", "[]", ...faults.map((fault) => JSON.stringify({ ...valid, ...fault }))]) {
       items.set(recordKey(HEIST), text);
-      expect(botRecordOf(HEIST), text).to.equal(undefined);
-      recordBotGame(HEIST, { hasWon: true });
-      expect(botRecordOf(HEIST), text).to.deep.equal(valid);
+      expect(readRecord(storage, HEIST), text).to.equal(undefined);
+      recordBotGame(storage, HEIST, { hasWon: true });
+      expect(readRecord(storage, HEIST), text).to.deep.equal(valid);
     }
   });
 
   it("keeps the old record if the storage is full", () => {
-    recordBotGame(HEIST, { hasWon: true });
+    recordBotGame(storage, HEIST, { hasWon: true });
     isFull = true;
-    recordBotGame(HEIST, { hasWon: true });
-    expect(botRecordOf(HEIST)).to.include({ games: 1 });
+    recordBotGame(storage, HEIST, { hasWon: true });
+    expect(readRecord(storage, HEIST)).to.include({ games: 1 });
   });
 });

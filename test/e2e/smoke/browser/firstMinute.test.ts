@@ -1,11 +1,10 @@
 import { expect } from "chai";
-import type { Browser, Locator, Page } from "playwright-core";
+import type { Browser, Locator } from "playwright-core";
 import type { ReadyNetwork } from "../../../../protocol/api/siteNetwork";
 import type { Playground } from "../../../../devnet/site/playground";
-import { until } from "../../../support/until";
 import { audit } from "../../browser/audit";
 import { beatTheBot } from "../../browser/beatTheBot";
-import { SLOW, button, confirm, link, region, see, useWallet } from "../../browser/holder";
+import { button, confirm, link, region, see, useWallet } from "../../browser/holder";
 import { ANIMATED, DEVICES, newPerson, pressAsPlayer, startBrowser, type Person } from "../../browser/person";
 import { playground } from "../../browser/playground";
 import { boardOf, chooseTable, meet } from "../../browser/table";

@@ -1,14 +1,14 @@
 import type { HostedGame } from "../../../../protocol/api/hostedGames";
 import type { GameQuests, IndexedQuest } from "../../../../protocol/api/indexerApi";
 import type { QuestProgress } from "../../../../protocol/api/siteNetwork";
-import type { QuestTotals } from "../../../../protocol/game/questProgress";
+import { expectedProgress, type QuestTotals } from "../../../../protocol/game/questProgress";
 import { ask } from "../../../../sdk/site/server";
 import { localize } from "../../chain/games";
 import { server } from "../../chain/networkState";
 import { MINUTE_MS, SOON_MS, useApi, useCachedQuery } from "../../chain/queries";
 import { t } from "../../ui/language";
 import { catalogueOf } from "../market/catalogue";
-import { expectedProgress, recentGames } from "./progress/recentGames";
+import { recentGames } from "./progress/recentGames";
 import { isOpen, questsPath } from "./quests";
 
 const has = (bits: string | undefined, bit: number): boolean => ((BigInt(bits ?? 0) >> BigInt(bit)) & 1n) === 1n;

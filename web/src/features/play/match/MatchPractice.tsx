@@ -10,7 +10,7 @@ import { BoardFrame } from "../board/BoardFrame";
 import { Pills } from "../Pills";
 import { NextStep } from "../practice/NextStep";
 import { BotRecordRow } from "../progress/BotRecordViews";
-import { useBotRecording } from "../progress/recordBotGame";
+import { useBotRecording } from "../progress/useBotRecording";
 import { placeOf } from "../table/place";
 import { ResultCard } from "../table/ResultCard";
 import { Stage } from "../table/Stage";

@@ -15,7 +15,7 @@ import { Stage } from "../table/Stage";
 import { BoardFrame } from "../board/BoardFrame";
 import { hasLevels } from "../progress/botRecords";
 import { BotRecordRow } from "../progress/BotRecordViews";
-import { useBotRecording } from "../progress/recordBotGame";
+import { useBotRecording } from "../progress/useBotRecording";
 import { NextStep } from "./NextStep";
 
 /** How long a bot waits before a choice, so that the player can follow the game. */

@@ -4,8 +4,8 @@ import type { HostedGame } from "../../../../../protocol/api/hostedGames";
 import { botName } from "../../../account/knownNames";
 import { t } from "../../../ui/language";
 import { Row, Section } from "../../../ui/parts";
-import { botRecordOf, hasLevels } from "./botRecords";
-import { recordText, recordTitle } from "./recordTexts";
+import { hasLevels } from "./botRecords";
+import { botRecordOf, recordText, recordTitle } from "./shownRecords";
 
 interface RecordProps {
   readonly game: HostedGame;

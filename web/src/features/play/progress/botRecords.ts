@@ -1,6 +1,6 @@
-import { signal } from "@preact/signals";
 import { BOT_LEVELS, type BotLevel } from "../../../../../protocol/api/bots";
 import type { HostedGame } from "../../../../../protocol/api/hostedGames";
+import type { TextStore } from "../../../chain/journal";
 
 /** This browser's results against the bots of one game. They unlock nothing, so there is no reason to forge them. */
 export interface BotRecord {
@@ -17,9 +17,6 @@ export interface BotRecord {
 
 export type RecordedGame = Pick<HostedGame, "path" | "id" | "versions">;
 
-/** Changes whenever this page stores a record, which re-renders the components that have read one. */
-export const recordRevision = signal(0);
-
 const isSample = ({ path, id }: RecordedGame): boolean => path !== `${id}`;
 
 /** Returns true if a game can be practiced against bots of three levels, which holds for the turn-based samples. */
@@ -29,11 +26,10 @@ export const hasLevels = (game: HostedGame): boolean => isSample(game) && !game.
 export const recordKey = (game: RecordedGame): string =>
   `bots ${isSample(game) ? game.path : (game.versions?.[0] ?? game.id)}`;
 
-/** Returns the record of a game from `localStorage`, or undefined if there is none or it is corrupt. */
-export function botRecordOf(game: RecordedGame): BotRecord | undefined {
-  void recordRevision.value;
+/** Returns the stored record of a game, or undefined if there is none or it is corrupt. */
+export function readRecord(storage: TextStore, game: RecordedGame): BotRecord | undefined {
   try {
-    const record = JSON.parse(localStorage.getItem(recordKey(game)) ?? "") as BotRecord;
+    const record = JSON.parse(storage.getItem(recordKey(game)) ?? "") as BotRecord;
     const counts = [record.games, record.wins, record.streak, record.bestStreak];
     const beaten = BOT_LEVELS.filter((level) => record.beaten.includes(level));
     return counts.every((count) => Number.isInteger(count) && count >= 0) ? { ...record, beaten } : undefined;

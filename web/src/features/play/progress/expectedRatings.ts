@@ -1,11 +1,11 @@
 import { MAX_STANDINGS, type GameResult, type IndexedStandings } from "../../../../../protocol/api/indexerApi";
 import { mergeStandings, rateGame } from "../../../../../protocol/game/standings";
-import type { RecentGame } from "./recentGames";
 
 /** Fetches a path of the indexer's API. */
 export type ReadApi = <Value>(path: string) => Promise<Value>;
 
-type RatedTable = Pick<RecentGame, "gameId" | "table" | "seats" | "shares">;
+/** A finished game, whose `gameId` is the ID of its first version. */
+type RatedTable = Pick<GameResult, "gameId" | "table" | "seats" | "shares">;
 
 export interface RatingChanges {
   /** Undefined if the game is not rated. */

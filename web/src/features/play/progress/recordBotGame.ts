@@ -1,6 +1,6 @@
-import { useLayoutEffect } from "preact/hooks";
 import type { BotLevel } from "../../../../../protocol/api/bots";
-import { botRecordOf, recordKey, recordRevision, type BotRecord, type RecordedGame } from "./botRecords";
+import type { TextStore } from "../../../chain/journal";
+import { readRecord, recordKey, type BotRecord, type RecordedGame } from "./botRecords";
 
 const NO_GAMES: BotRecord = { games: 0, wins: 0, streak: 0, bestStreak: 0, beaten: [] };
 
@@ -12,8 +12,8 @@ export interface BotGame {
 }
 
 /** Adds a finished game against bots to this browser's record. */
-export function recordBotGame(game: RecordedGame, { hasWon, level, table }: BotGame): void {
-  const old = botRecordOf(game) ?? NO_GAMES;
+export function recordBotGame(storage: TextStore, game: RecordedGame, { hasWon, level, table }: BotGame): void {
+  const old = readRecord(storage, game) ?? NO_GAMES;
   if (table !== undefined && table === old.table) return;
   const streak = hasWon ? old.streak + 1 : 0;
   const record: BotRecord = {
@@ -25,14 +25,8 @@ export function recordBotGame(game: RecordedGame, { hasWon, level, table }: BotG
     table: table ?? old.table,
   };
   try {
-    localStorage.setItem(recordKey(game), JSON.stringify(record));
+    storage.setItem(recordKey(game), JSON.stringify(record));
   } catch {
     // If the storage is full, the player can still play, but the record stays as it was.
   }
-  recordRevision.value++;
-}
-
-/** Records a game once, as soon as it has a result. */
-export function useBotRecording(game: RecordedGame, result: BotGame | undefined): void {
-  useLayoutEffect(() => result && recordBotGame(game, result), [result === undefined]);
 }

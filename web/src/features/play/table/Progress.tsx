@@ -12,7 +12,7 @@ import { BotRecordRow } from "../progress/BotRecordViews";
 import { recentGames, type RecentGame } from "../progress/recentGames";
 import { expectedRatings, indexedRatings, type ReadApi } from "../progress/expectedRatings";
 import { ratingText } from "../progress/ratings";
-import { useBotRecording } from "../progress/recordBotGame";
+import { useBotRecording } from "../progress/useBotRecording";
 import { useQuests } from "../useQuests";
 import { Change } from "./Change";
 import { placeOf } from "./place";
