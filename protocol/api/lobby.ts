@@ -72,6 +72,7 @@ export type MatchmakingError =
   | "WAGERS_DISABLED"
   | "NOT_OFFERED"
   | "INVITATION_ONLY"
+  | "ACCOUNT_REQUIRED"
   | RoomError;
 
 export type FromLobby =
@@ -162,6 +163,14 @@ export const rematchOf = (settings: TableSettings, table: string, owners: readon
   room: table,
   players: [...owners.slice(1), ...owners.slice(0, 1)],
 });
+
+/** Returns true if a guest may submit a ticket. It must be for a free table, and belong to an invitation or a rematch. */
+export const admitsGuests = ({
+  stake,
+  room,
+  players,
+}: Pick<MatchmakingTicket, "stake" | "room" | "players">): boolean =>
+  stake === "0" && room !== undefined && players !== undefined;
 
 /** Returns a ticket in a canonical form. The lobby only matches tickets for which it is the same. */
 export const poolOf = (ticket: MatchmakingTicket): string =>

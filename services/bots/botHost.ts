@@ -3,6 +3,7 @@ import { LRUCache } from "lru-cache";
 import { hasBots } from "../../protocol/api/bots";
 import type { GameWithRules } from "../../protocol/api/hostedGames";
 import { CLIENT_SUBJECT } from "../../protocol/api/tokens";
+import { isGuest } from "../../protocol/layer2/guest";
 import { orAborted } from "../../runtime/async/abort";
 import { Operations } from "../../runtime/async/operations";
 import { describeError } from "../../runtime/errors";
@@ -88,6 +89,8 @@ export class BotHost {
     const session = await this.apiFor(asker).session(leaf);
     if (session === undefined) throw notFound("UNKNOWN_TABLE", "There is no table at this leaf.");
     const weight = await this.weightOf(session, client);
+    const opener = session.players[0] && (await this.apiFor(asker).account(session.players[0].account));
+    if (opener && isGuest(opener)) throw notForBots("Bots do not play against guests. Sign up first.");
     const row = await this.deps.tables.add({ ...asker, opening: `${session.opening}`, leaf: BigInt(leaf), weight });
     const running = row === undefined ? this.running.get(`${session.opening}`) : this.start(row);
     if ((await running?.started) !== true) throw botsUnavailable();

@@ -172,6 +172,8 @@ export interface Entities {
   pair: number;
   /** Addresses that have taken a seat in a session that has not ended, keyed by session ID. */
   sitters: readonly string[];
+  /** Marks a session that started with a guest and has not ended, keyed by session ID. */
+  guestGame: true;
   /**
    * A signed sell order, keyed by item ID, price and order hash. `checkedAt` is the key of the latest event that could
    * have invalidated the order, as of its last simulation.

@@ -4,6 +4,7 @@ import { ROLLUP } from "../../protocol/abi/rollup";
 import { ROLLUP_VAULT, type RollupVaultAbi } from "../../protocol/abi/rollupVault";
 import { CLIENT_TOKEN_SECONDS } from "../../protocol/api/tokens";
 import { isTestChain } from "../../protocol/chains";
+import { isGuest } from "../../protocol/layer2/guest";
 import { PRICE_MARGIN } from "../../protocol/layer2/l1QueueFee";
 import { encodeSigned, type LeafContext, type Transaction } from "../../protocol/layer2/transactions/transactions";
 import { restorePoint } from "../../runtime/backup/restoreMarker";
@@ -15,7 +16,7 @@ import { checkDeposit, type DepositCheck, type VaultReader } from "../../sdk/lay
 import { payable } from "../../sdk/layer2/l2Account";
 import type { L2Signer } from "../../sdk/layer2/l2Signer";
 import { ASSET } from "../../sdk/layer2/rollupClient";
-import type { LeafNamed, Submitted } from "../../sdk/layer2/sequencerApi";
+import type { L2Holder, LeafNamed, Submitted } from "../../sdk/layer2/sequencerApi";
 import { Mutex } from "../../sdk/mutex";
 import { ACCOUNT_CHARGE } from "./budget";
 import { UNAFFORDABLE, succeeded } from "./sponsorAccount";
@@ -54,8 +55,8 @@ const tokenUsed = (): HttpError =>
     "A client token buys one account and one gift. Get another token from /tokens/challenge.",
   );
 
-/** A balance leaf, with the nonce that its account has reached by executed transactions. */
-type Balance = LeafNamed<"Balance"> & { readonly nonce: bigint };
+/** A balance leaf, with its account's keys and the nonce that it has reached by executed transactions. */
+type Balance = LeafNamed<"Balance"> & Pick<L2Holder, "nonce" | "keys">;
 
 /** A transfer from the purse. `amount` is what the player receives, and `charge` is what the budget records, in wei. */
 interface Grant {
@@ -173,6 +174,7 @@ export class Onboarding {
     const amount = payable(config.gift);
     if (!this.hasGifts) throw new HttpError(409, "NO_GIFT", "Only test networks have gifts.");
     const isNeeded: Grant["isNeeded"] = async (held) => {
+      if (held !== undefined && isGuest(held)) throw new HttpError(409, "NO_GIFT", "A guest cannot hold funds.");
       if (held !== undefined && held.amount >= (config.stake > 0n ? config.stake : amount)) return false;
       if (await db.selectFrom("sponsor_gifts").select("owner").where("owner", "=", owner).executeTakeFirst()) {
         throw new HttpError(409, "NO_GIFT", "This player has already received a gift.");
@@ -500,7 +502,9 @@ export class Onboarding {
   /** Returns an owner's largest BNB balance, or undefined if there is none. */
   private async richest(owner: string): Promise<Balance | undefined> {
     const accounts = await this.deps.sequencer.accountsOf(owner);
-    const balances = accounts.flatMap(({ balances: own, nonce }) => own.map((balance) => ({ ...balance, nonce })));
+    const balances = accounts.flatMap(({ balances: own, nonce, keys }) =>
+      own.map((balance) => ({ ...balance, nonce, keys })),
+    );
     return balances.filter(({ asset }) => asset === ASSET.BNB).sort((a, b) => Number(b.amount - a.amount))[0];
   }
 }

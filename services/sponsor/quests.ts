@@ -7,11 +7,13 @@ import type { QuestProgress } from "../../protocol/api/siteNetwork";
 import { whyUncounted } from "../../protocol/game/countedGames";
 import { isQuestWin, sumOf } from "../../protocol/game/questProgress";
 import { wordToHex } from "../../protocol/hex";
+import { isGuest } from "../../protocol/layer2/guest";
 import { abiBatch } from "../../relayer/layer2/contract/rollupCalls";
 import type { Follower } from "../../relayer/layer2/follower/follower";
 import { ReadCache } from "../../runtime/chain/readCache";
 import { ContractRevert } from "../../runtime/errors";
 import { HttpError, notFound } from "../../runtime/http/httpError";
+import type { L2Session } from "../../sdk/layer2/sequencerApi";
 import { Mutex } from "../../sdk/mutex";
 import { lacking, type Counted } from "./questGames";
 import { RewardGas } from "./rewardGas";
@@ -88,6 +90,9 @@ export class Quests {
         "Only games between different people with accounts count toward quests.",
       );
     }
+    if (await this.hasGuest(session)) {
+      throw new HttpError(409, "NOT_SPONSORED", "Games with a guest do not count toward quests.");
+    }
     const player = { quest, owner };
     const terms = config.games.includes(Number(session.game.gameId))
       ? await this.openFor(client, player, signal)
@@ -109,6 +114,15 @@ export class Quests {
     };
     // Without the mutex, concurrent requests would all pass the same budget check.
     await this.mutex.runExclusive(() => this.watch(row, shareOf(client), costs));
+  }
+
+  /** Returns true if a guest sits at a table. Throws BUSY if the sequencer is unavailable. */
+  private async hasGuest({ stake, players }: L2Session): Promise<boolean> {
+    if (stake !== 0n) return false;
+    const accounts = await Promise.all(players.map(({ account }) => this.deps.sequencer.account(account))).catch(() => {
+      throw new HttpError(503, "BUSY", "The sequencer is unavailable. Try again later.");
+    });
+    return accounts.some((account) => account !== undefined && isGuest(account));
   }
 
   /**

@@ -24,15 +24,10 @@ import type { IndexerStore } from "../indexerStore";
 import { countSale, recordCollection } from "./gameStats";
 import { HistoryWriter, deleteHistory, encodeReplay } from "./history";
 import { describeStep, fieldsOf, ownerOf, resultOf, saleOf } from "./layer2Events";
-import { recordResults, type Ending } from "./results";
+import { recordResults, recordSeating, type Ending } from "./results";
 
 /** Each batch deletes at most as many expired events as it adds, plus this number. The cap keeps every write short. */
 const MORE_DELETED = 10_000;
-/**
- * Maximum number of addresses that are remembered per session. A cap is needed because seats can be taken and left any
- * number of times.
- */
-const MAX_SITTERS = 32;
 
 /** The parts of `RollupReaders` that re-executing a batch needs. */
 interface Readers extends Pick<RollupReaders, "crypto"> {
@@ -185,11 +180,7 @@ async function execute(
       args,
     };
     history.add(event, [...subjects, `batch:${hash}`]);
-    if (args.sitter !== undefined) {
-      changes.update("sitters", `${args.sessionId}`, (known = []) =>
-        [...new Set([...known, args.sitter as string])].slice(-MAX_SITTERS),
-      );
-    }
+    recordSeating(changes, args);
     if (name === "ItemBuy" && args.result === "Applied") countSale(changes, saleOf(replay, args));
   };
   const slices = new TimeSlices();

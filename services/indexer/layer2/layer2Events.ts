@@ -1,7 +1,8 @@
 import { keccak256 } from "ethers";
 import { wordToHex } from "../../../protocol/hex";
 import type { BatchReplay } from "../../../protocol/layer2/batches/batchReplay";
-import { encodeLeaf, type Leaf, type LeafOf } from "../../../protocol/layer2/ledger/leaves";
+import { isGuest } from "../../../protocol/layer2/guest";
+import { encodeLeaf, type Leaf, type LeafOf, type SessionLeaf } from "../../../protocol/layer2/ledger/leaves";
 import { tableName } from "../../../protocol/layer2/tableName";
 import { paidOf } from "../../../protocol/layer2/transition/turns";
 import { signingOf } from "../../../protocol/layer2/transactions/signing";
@@ -18,6 +19,15 @@ export function ownerOf(replay: BatchReplay, leaf: Leaf | undefined): string | u
   if (leaf === undefined) return undefined;
   if ("owner" in leaf) return toJson(leaf.owner);
   return "account" in leaf ? ownerOf(replay, replay.peek(leaf.account)) : undefined;
+}
+
+/** Returns true if a session is a free game whose seats are all taken, at least one of them by a guest. */
+function startsWithGuest(replay: BatchReplay, { stake, joined, players, seats }: Omit<SessionLeaf, "kind">): boolean {
+  if (stake !== 0n || joined < players) return false;
+  return seats.some((seat) => {
+    const { account } = replay.peek(seat.balance) as LeafOf<"Balance">;
+    return isGuest(replay.peek(account) as LeafOf<"Account">);
+  });
 }
 
 /** Returns the JSON of a leaf's or a transaction's fields, without its kind. */
@@ -90,6 +100,7 @@ export function describeStep(replay: BatchReplay, step: ExecutedStep) {
         ...((action.kind === "SessionOpen" || action.kind === "SessionJoin") && {
           sitter: ownerOf(replay, replay.peek(action.balance)),
         }),
+        ...(action.kind === "SessionJoin" && startsWithGuest(replay, leaf) && { hasGuest: true }),
         state: leaf.joined === leaf.players ? toJson(leaf.state) : undefined,
       });
     }

@@ -8,6 +8,12 @@ import type { IndexerStore } from "../indexerStore";
 import { countTable } from "./gameStats";
 import { dayId, readStandings, writeStandings, type GameDay } from "./standings";
 
+/**
+ * Maximum number of addresses that are remembered per session. A cap is needed because seats can be taken and left any
+ * number of times.
+ */
+const MAX_SITTERS = 32;
+
 /** A game that has ended. */
 export interface Ending extends GameResult {
   /** Key of its last event. */
@@ -15,9 +21,20 @@ export interface Ending extends GameResult {
 }
 
 /**
+ * Remembers who takes a seat, and whether a game starts with a guest. A player who becomes a guest later therefore cannot
+ * avoid a rated loss.
+ * @param args The arguments of a step's event, from `describeStep`.
+ */
+export function recordSeating(changes: Changes, { sessionId, sitter, hasGuest }: Record<string, unknown>): void {
+  if (typeof sitter !== "string") return;
+  changes.update("sitters", `${sessionId}`, (known = []) => [...new Set([...known, sitter])].slice(-MAX_SITTERS));
+  if (hasGuest === true) changes.set("guestGame", `${sessionId}`, true);
+}
+
+/**
  * Stores a batch's game results and updates the ratings in the order of those results. The outcome depends only on the
- * posted batches and on the list of bots. A game with a bot earns no rating, no tournament points and no opponent. All
- * versions of a game share their ratings.
+ * posted batches and on the list of bots. A game with a bot or a guest earns no rating, no tournament points and no
+ * opponent. All versions of a game share their ratings.
  */
 export async function recordResults(
   store: IndexerStore,
@@ -39,15 +56,17 @@ export async function recordResults(
   const changes = new Changes();
   const ids = endings.map(({ sessionId }) => sessionId);
   const sitters = await store.entities("sitters", ids);
+  const guestGames = await store.entities("guestGame", ids);
   for (const { key, ...result } of endings) {
     const { gameId, seats, table } = result;
     changes.set("result", table, result);
     changes.set("sitters", result.sessionId, undefined);
+    if (guestGames.has(result.sessionId)) changes.set("guestGame", result.sessionId, undefined);
     // Skip games with an owner who never sat down, as anyone can give away an account with a losing game.
     if (seats.some((owner) => sitters.get(result.sessionId)?.includes(owner) === false)) continue;
     countTable(changes, firstIdOf(gameId), seats, bots);
     for (const owner of seats) changes.set("played", `${owner}:${key}`, table);
-    if (whyUncounted({ bots }, seats) !== undefined) continue;
+    if (whyUncounted({ bots }, seats) !== undefined || guestGames.has(result.sessionId)) continue;
     const day = { gameId: firstIdOf(gameId), time };
     rate(changes, day, standings.get(day.gameId) as Standings, { key, ...result });
   }

@@ -6,6 +6,7 @@ import { isSinglePlayer, type GameWithRules } from "../../../protocol/api/hosted
 import { isLocalChain } from "../../../protocol/chains";
 import { RUN_LIMITS } from "../../../protocol/game/runs";
 import { isHexBytes } from "../../../protocol/hex";
+import { isGuest } from "../../../protocol/layer2/guest";
 import { clientOf, type Client } from "../../../runtime/http/client";
 import { subscriberOf } from "../../../runtime/http/clientIp";
 import { ClientRateLimit } from "../../../runtime/http/clientLimits";
@@ -144,6 +145,9 @@ async function requireSigner(
   ).catch((): never => {
     throw new HttpError(503, "SEQUENCER_UNAVAILABLE", "The sequencer is unavailable. Submit the run again later.");
   });
+  if (found !== undefined && isGuest(found.holder)) {
+    throw new HttpError(403, "ACCOUNT_REQUIRED", "A guest cannot submit a run. Sign up first.");
+  }
   if (found?.holder.owner === run.owner) return found.key.address;
   throw new HttpError(
     403,

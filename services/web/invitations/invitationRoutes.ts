@@ -89,7 +89,11 @@ export function addInvitations(
     const { settings } = action.type === "create" ? action : invitationOf(await store.get(action.id));
     const { challenge, ticket } = actionTicket(network.id, action, settings);
     const message = { type: "ticket", ticket, ...signed } as const;
-    const player = await check(config, client, challenge, message, clock.now() / 1_000).catch(unavailable);
+    const mayBeGuest = action.type !== "create" && settings.stake === "0";
+    const player = await check(config, client, challenge, message, clock.now() / 1_000, mayBeGuest).catch(unavailable);
+    if (player === "ACCOUNT_REQUIRED") {
+      throw new HttpError(403, player, "A guest can only accept invitations to free games. Sign up first.");
+    }
     if (typeof player === "string") {
       throw new HttpError(
         409,

@@ -5,12 +5,14 @@ import * as z from "zod";
 import {
   LOBBY_PATH,
   READY_CHECK_PATH,
+  admitsGuests,
   ticketMessage,
   type FromLobby,
   type MatchmakingError,
   type ToLobby,
 } from "../../../protocol/api/lobby";
 import { allowsWager } from "../../../protocol/api/siteNetwork";
+import { isGuest } from "../../../protocol/layer2/guest";
 import { MAX_PLAYERS } from "../../../protocol/layer2/transition/seats";
 import type { Client } from "../../../runtime/http/client";
 import { ClientRateLimit } from "../../../runtime/http/clientLimits";
@@ -229,6 +231,7 @@ export function readChainTime(app: FastifyInstance, source: Client, clock: Pick<
 /**
  * Checks that a matchmaking ticket is signed by one of the account's keys, and that this key may play the game and can
  * pay the wager. Throws if the sequencer is unavailable.
+ * @param mayBeGuest Whether the signer may be a guest. By default, that depends on the ticket.
  */
 export async function check(
   upstreams: Upstreams,
@@ -236,11 +239,13 @@ export async function check(
   challenge: string,
   { ticket, account, signature }: SignedTicket,
   nowSeconds: number,
+  mayBeGuest = admitsGuests(ticket),
 ): Promise<Omit<QueuedPlayer, "rating"> | MatchmakingError> {
   const signed = { account, signature, gameId: ticket.gameId, digest: hashMessage(ticketMessage(challenge, ticket)) };
   const found = await findSigner(upstreams, source, signed, nowSeconds);
   if (found === undefined || ticket.players?.includes(found.holder.owner) === false) return "FORGED";
   const { holder, key } = found;
+  if (isGuest(holder) && !mayBeGuest) return "ACCOUNT_REQUIRED";
   const wager = BigInt(ticket.stake);
   if (key.budget < wager || !holder.balances.some(({ asset, amount }) => asset === 0 && amount >= wager)) {
     return "UNDERFUNDED";

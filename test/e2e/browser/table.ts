@@ -29,6 +29,16 @@ export async function invite(page: Page, game: string): Promise<string> {
   return page.locator("[data-invitation]").innerText();
 }
 
+/** Accepts the invitation that a page shows. A visitor creates an account, instead of playing as a guest. */
+async function joinWithAccount(page: Page): Promise<void> {
+  const hasWager = (await page.locator(".invitation").getAttribute("data-stake")) !== "0";
+  if (!hasWager && (await page.evaluate("localStorage.player === undefined"))) {
+    await pressAsPlayer(page, "Sign in", false);
+    await page.locator("[data-account]").waitFor();
+  }
+  await pressAsPlayer(page, "Join game", hasWager);
+}
+
 /**
  * Accepts an invitation.
  * @param waiting The pages of the players who wait at their devices meanwhile, and so stay ready.
@@ -36,7 +46,7 @@ export async function invite(page: Page, game: string): Promise<string> {
 export async function follow(page: Page, link: string, waiting: readonly Page[] = []): Promise<void> {
   const accept = async (): Promise<void> => {
     await page.goto(link);
-    await pressAsPlayer(page, "Join game", (await page.locator(".invitation").getAttribute("data-stake")) !== "0");
+    await joinWithAccount(page);
   };
   const accepted = accept();
   await Promise.all([accepted, ...waiting.map((other) => whileWatching(other, accepted))]);

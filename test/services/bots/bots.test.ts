@@ -23,7 +23,7 @@ import { codeOf } from "../../support/failures";
 import { ticTacToeRules } from "../../support/games/ticTacToeRules";
 import { now } from "../../support/layer2/sequencer";
 import { VENUE, withScene, type Scene } from "../../support/scenes/layer2Scene";
-import { FREE, SILENT, startPlaySite } from "../../support/scenes/playScene";
+import { FREE, SILENT, newGuest, startPlaySite } from "../../support/scenes/playScene";
 import { startPostgres, type LocalPostgres } from "../../support/store/postgres";
 import { temporaryFolder } from "../../support/temporaryFolder";
 import { until } from "../../support/until";
@@ -144,6 +144,15 @@ describe("Bots service", () => {
         expect(await codeOf(ask(server, BOTS_PATH, { session: session.index })), `${at}`).to.equal("NOT_FOR_BOTS");
         expect((await api.session(session))?.players).to.have.lengthOf(1);
       }
+    }),
+  );
+
+  it(
+    "responds with NOT_FOR_BOTS for a guest's table [GUEST-1]",
+    withBots(async ({ server, bots }, scene) => {
+      const player = await newGuest(scene);
+      const ticket = { ...FREE, players: bots.slice(0, 1) };
+      expect(await codeOf(playBots({ server, player, ticket }))).to.equal("NOT_FOR_BOTS");
     }),
   );
 

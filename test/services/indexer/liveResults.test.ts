@@ -3,17 +3,19 @@ import { hexlify } from "ethers";
 import { LIVE_CALL_GAS } from "../../../protocol/game/live";
 import { BatchReplay } from "../../../protocol/layer2/batches/batchReplay";
 import type { ExecutedStep } from "../../../protocol/layer2/batches/segment";
+import { GUEST_MARK } from "../../../protocol/layer2/guest";
 import { Ledger } from "../../../protocol/layer2/ledger/ledger";
 import type { L1QueueEntry } from "../../../protocol/layer2/transactions/l1QueueEntries";
 import { signingOf } from "../../../protocol/layer2/transactions/signing";
-import type { Transaction } from "../../../protocol/layer2/transactions/transactions";
+import { SCOPE, type Transaction } from "../../../protocol/layer2/transactions/transactions";
 import type { RulesCall, RulesResult } from "../../../protocol/layer2/transition/rulesCall";
 import { Lock } from "../../../sdk/live/lock";
+import { Changes } from "../../../services/indexer/changes";
 import { IndexerStore } from "../../../services/indexer/indexerStore";
 import { describeStep, resultOf } from "../../../services/indexer/layer2/layer2Events";
-import { recordResults, type Ending } from "../../../services/indexer/layer2/results";
+import { recordResults, recordSeating, type Ending } from "../../../services/indexer/layer2/results";
 import { NEVER, OPEN_TABLE, TIME, contextOf, crypto, player, run, segmentOf, sign } from "../../support/layer2/ledger";
-import { balanceOf } from "../../support/layer2/sequencer";
+import { accountOf, balanceOf } from "../../support/layer2/sequencer";
 import { LIVE_TERMS, callerOf, mockLiveCode } from "../../support/live/liveTables";
 
 const GAME_LEAF = 5;
@@ -38,41 +40,72 @@ describe("Indexer: results of real-time matches", () => {
   });
   afterEach(() => store.close());
 
-  function send(seat: number, transaction: Transaction): void {
+  /** Executes a transaction, and stores what the indexer finds when it replays it. */
+  async function send(seat: number | undefined, transaction: Transaction): Promise<void> {
     const { nonce = 0n } = signingOf({ leaf: (index) => ledger.committedLeaf(index) }, transaction) ?? {};
-    run(ledger, segmentOf(0, [transaction, sign(player(seat).key, transaction, nonce, ledger)]), [], {}, callRules);
-  }
-
-  /** Replays the settlement of a session as the indexer does, and returns the result that it finds. */
-  function replaySettlement(session: number): Ending {
+    const body = segmentOf(
+      0,
+      seat === undefined ? [transaction] : [transaction, sign(player(seat).key, transaction, nonce, ledger)],
+    );
     const replay = new BatchReplay(ledger.state(), (index) => ledger.bytes(index));
+    const changes = new Changes();
+    const endings: Ending[] = [];
     let shares: readonly bigint[] = [];
-    let result: ReturnType<typeof resultOf>;
     const observe = (step: ExecutedStep): void => {
       const { name, args } = describeStep(replay, step);
-      result = resultOf(replay, name, args, shares);
+      expect(args.result, name).to.equal("Applied");
+      recordSeating(changes, args);
+      const result = resultOf(replay, name, args, shares);
+      if (result !== undefined) endings.push({ ...result, key: result.table, time: Number(TIME) });
     };
-    const segment = { body: segmentOf(0, [{ kind: "SessionSettle", session }]), claimed: new Uint8Array(32) };
+    const segment = { body, claimed: new Uint8Array(32) };
     const steps = replay.execute(segment, [], contextOf({ queueTo: ledger.queue }), observe);
     for (let step = steps.next(); step.done !== true;) {
       const response = callRules(step.value);
       if (response !== undefined && "over" in response) shares = response.shareBps;
       step = steps.next(response);
     }
-    return { ...result!, key: `${session}`, time: Number(TIME) };
+    run(ledger, body, [], {}, callRules);
+    await changes.write(store);
+    await recordResults(store, endings);
   }
 
-  /** Lets the first player win a free match with a lock of their own, and returns both ratings afterwards. */
-  async function winWithOwnLock(): Promise<readonly (number | undefined)[]> {
+  /**
+   * Lets the first player win a free match with a lock of their own, and returns both ratings afterwards.
+   * @param meanwhile Runs once the match has started.
+   */
+  async function winWithOwnLock(meanwhile?: () => Promise<void>): Promise<readonly (number | undefined)[]> {
     const lock = new Lock(2);
     const session = ledger.nextLeaf;
     const terms = { ...OPEN_TABLE, ...LIVE_TERMS, game: GAME_LEAF, stake: 0n, players: 2, setup: lock.setup };
-    send(0, { kind: "SessionOpen", balance: balanceOf(0), ...terms });
-    send(1, { kind: "SessionJoin", session, balance: balanceOf(1), item: 0, validUntil: NEVER });
-    send(0, { kind: "SessionMove", session, player: 0, move: lock.verdict([10_000n, 0n]) });
-    await recordResults(store, [replaySettlement(session)]);
+    await send(0, { kind: "SessionOpen", balance: balanceOf(0), ...terms });
+    await send(1, { kind: "SessionJoin", session, balance: balanceOf(1), item: 0, validUntil: NEVER });
+    await meanwhile?.();
+    await send(0, { kind: "SessionMove", session, player: 0, move: lock.verdict([10_000n, 0n]) });
+    await send(undefined, { kind: "SessionSettle", session });
     return Promise.all(OWNERS.map(async (owner) => (await store.entity("rating", `${owner}:1`))?.rating));
   }
+
+  function becomeGuest(seat: number): Promise<void> {
+    const mark = { key: player(seat).address, asset: GUEST_MARK, budget: 0n };
+    const rights = { expiry: NEVER, scope: SCOPE.Games, gameId: 0n };
+    return send(seat, { kind: "GrantKey", account: accountOf(seat), slot: 1, ...mark, ...rights });
+  }
+
+  for (const [seat, role] of ["winner", "loser"].entries()) {
+    it(`gives nobody a rating or tournament points if the ${role} started as a guest, even after removing the mark [GUEST-2]`, async () => {
+      await becomeGuest(seat);
+      const removeMark = () => send(seat, { kind: "RevokeKey", account: accountOf(seat), slot: 1 });
+      expect(await winWithOwnLock(removeMark)).to.deep.equal([undefined, undefined]);
+      const kinds = ["points", "pair", "guestGame", "played"] as const;
+      const sizes = await Promise.all(kinds.map(async (kind) => (await store.entitiesUnder(kind)).size));
+      expect(sizes).to.deep.equal([0, 0, 0, 2]);
+    });
+  }
+
+  it("rates a game whose loser became a guest after it had started [GUEST-2]", async () => {
+    expect(await winWithOwnLock(() => becomeGuest(1))).to.deep.equal([1_516, 1_484]);
+  });
 
   it("rates three self-made wins between two accounts on one day, and changes no rating for the fourth", async () => {
     expect(await winWithOwnLock()).to.deep.equal([1_516, 1_484]);

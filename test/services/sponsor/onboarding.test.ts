@@ -12,6 +12,7 @@ import { sponsorSettings } from "../../../services/sponsor/sponsorConfig";
 import type { SponsorDeps } from "../../../services/sponsor/sponsorDeps";
 import { openTables } from "../../../services/sponsor/sponsorTables";
 import { VENUE, walletOf, withScene, type Scene } from "../../support/scenes/layer2Scene";
+import { newGuest } from "../../support/scenes/playScene";
 import { startRemoteSigner } from "../../support/scenes/signerStub";
 import { randomWallet } from "../../support/randomWallet";
 
@@ -28,7 +29,7 @@ describe("Sponsor: new player accounts and welcome gifts", () => {
   const config = { ...sponsorSettings.parse({}), games: [], stake: 1_000n };
   let now = 0;
 
-  /** Returns the guests' duties of two processes with one database and one purse. */
+  /** Returns the onboarding duties of two processes with one database and one purse. */
   async function twoProcesses({ api }: Pick<Scene, "api">, chainId: bigint, changes = {}, key: Key = walletOf(0)) {
     const clock = { now: () => now, monotonic: () => now };
     const db = await openTables(openSqlite(":memory:"));
@@ -125,6 +126,14 @@ describe("Sponsor: new player accounts and welcome gifts", () => {
       const ada = newPlayer();
       await one.fund(ada, client());
       expect(await outcomeOf(other.fund(ada, client("b")))).to.equal("NO_GIFT");
+    }));
+
+  it("rejects a gift for a guest with NO_GIFT [GUEST-1]", () =>
+    funded(async (scene) => {
+      const [onboarding] = await twoProcesses(scene, 97n);
+      const { address } = await newGuest(scene);
+      expect(await outcomeOf(onboarding.fund(address, client()))).to.equal("NO_GIFT");
+      expect(await amountsOf(scene, address)).to.deep.equal([1n]);
     }));
 
   it("gives accounts and gifts to 30 players behind one IP address with the default limits", () =>

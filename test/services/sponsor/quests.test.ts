@@ -1,6 +1,7 @@
 import { expect } from "chai";
 import { expectedProgress } from "../../../protocol/game/questProgress";
 import { wordToHex } from "../../../protocol/hex";
+import { GUEST_MARK } from "../../../protocol/layer2/guest";
 import { sendOnce, type Call, type SendDeps } from "../../../relayer/layer2/contract/sendOnce";
 import { openPostgres } from "../../../runtime/sql/postgres";
 import type { SqlEngine } from "../../../runtime/sql/sqlEngine";
@@ -17,6 +18,8 @@ const PROOF = "0x01";
 const BROKEN = "0xbad0";
 /** The leaf of the only table at which the opponent is a bot. */
 const WITH_BOT = 199;
+/** The leaves of the tables at which the player, and the opponent, is a guest. */
+const WITH_GUEST = [197, 198];
 const TERMS = { gameId: 1n, until: 2n ** 39n, claims: 9n, played: 0n, won: 1n, achievements: 0n };
 const { signal } = new AbortController();
 const ownerOf = (player: number): string => `0x${`${player}`.padStart(40, "0")}`;
@@ -77,8 +80,14 @@ describe("Sponsor: claiming quest rewards for players (PostgreSQL)", () => {
       opening: BigInt(leaf),
       lifeSeconds: 1_000 * leaf,
       game: { gameId: 1n },
-      players: [{ owner: ownerOf(Math.floor(leaf / 100)) }, { owner: leaf === WITH_BOT ? "bot" : "person" }],
+      stake: 0n,
+      players: [
+        { owner: ownerOf(Math.floor(leaf / 100)), account: Number(leaf === WITH_GUEST[0]) },
+        { owner: leaf === WITH_BOT ? "bot" : "person", account: Number(leaf === WITH_GUEST[1]) },
+      ],
     });
+    /** Only account 1 is a guest's. */
+    const account = async (index: number) => ({ keys: [{ asset: index === 1 ? GUEST_MARK : 0 }] });
     /** Only players from number 50 on have no BNB. */
     const balanceOf = async (owner: string) => (Number(owner.slice(-2)) < 50 ? 10n ** 18n : 0n);
     const budget = new Budget(
@@ -103,7 +112,7 @@ describe("Sponsor: claiming quest rewards for players (PostgreSQL)", () => {
       db,
       clock,
       config: { games: [1], bots: { bot: "easy" } },
-      sequencer: { session },
+      sequencer: { session, account },
       log: { info: () => undefined },
       budget,
       account: {
@@ -137,6 +146,11 @@ describe("Sponsor: claiming quest rewards for players (PostgreSQL)", () => {
     const claims = () => world.sent.filter((key) => key.startsWith("quest")).map((key) => Number(key.slice(-2)));
     return { quests, world, node, budget, sit, win, claims, step: () => quests.step(signal).catch(() => undefined) };
   }
+
+  it("rejects a guest's game, and a game against a guest, with NOT_SPONSORED [GUEST-2]", async () => {
+    for (const leaf of WITH_GUEST) expect(await codeOf(scene().sit(leaf))).to.equal("NOT_SPONSORED");
+    expect(await db.selectFrom("sponsor_seats").selectAll().execute()).to.deep.equal([]);
+  });
 
   it("rejects a game against a bot with NOT_SPONSORED [BOTS-6]", async () => {
     expect(await codeOf(scene().sit(WITH_BOT))).to.equal("NOT_SPONSORED");

@@ -19,7 +19,7 @@ import { RETAINED_DAYS, RunStore, type RunTables } from "../../../services/web/d
 import { codeOf } from "../../support/failures";
 import { ticTacToeRules } from "../../support/games/ticTacToeRules";
 import { withScene } from "../../support/scenes/layer2Scene";
-import { NETWORK, startPlaySite } from "../../support/scenes/playScene";
+import { NETWORK, newGuest, startPlaySite } from "../../support/scenes/playScene";
 import { startPostgres, type LocalPostgres } from "../../support/store/postgres";
 import { temporaryFolder } from "../../support/temporaryFolder";
 
@@ -52,7 +52,7 @@ async function startSite(scene: Parameters<typeof startPlaySite>[0]) {
       ...sent,
     });
   };
-  return { server, time, ada, eve, day, seed, read, submit, close };
+  return { scene, server, time, ada, eve, day, seed, read, submit, close };
 }
 
 const withSite = (test: (site: Awaited<ReturnType<typeof startSite>>) => Promise<void>) => () =>
@@ -79,6 +79,15 @@ describe("Daily challenge API (scores of single-player game runs)", () => {
       expect(await read(`?player=${ada.address}`))
         .to.include({ day: day + 1, players: 0, streak: 1 })
         .and.not.include({ seed });
+    }),
+  );
+
+  it(
+    "rejects a guest's run with ACCOUNT_REQUIRED [GUEST-1]",
+    withSite(async ({ scene, submit }) => {
+      const signer = await newGuest(scene);
+      const submitted = submit({ owner: signer.address }, { account: signer.account.index }, { signer });
+      expect(await codeOf(submitted)).to.equal("ACCOUNT_REQUIRED");
     }),
   );
 

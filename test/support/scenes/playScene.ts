@@ -9,11 +9,12 @@ import { manifestSchema } from "../../../protocol/game/manifest";
 import { createLog } from "../../../runtime/log/log";
 import type { Clock } from "../../../runtime/ports";
 import { systemClock } from "../../../runtime/systemClock";
+import { enterAsGuest } from "../../../sdk/site/guest";
 import { enter, keyOwner, memoryKeyStore, type PlayerAccount } from "../../../sdk/site/playerAccount";
 import type { Server } from "../../../sdk/site/server";
 import { webSettings, type WebConfig } from "../../../services/web/webConfig";
 import { buildWeb } from "../../../services/web/webServer";
-import { now } from "../layer2/sequencer";
+import { balanceOf, now } from "../layer2/sequencer";
 import { temporaryFolder } from "../temporaryFolder";
 import { VENUE, walletOf, type Scene } from "./layer2Scene";
 
@@ -64,6 +65,18 @@ function appOf(name: string): string {
   };
   for (const [file, content] of Object.entries(files)) writeFileSync(join(folder, file), content);
   return folder;
+}
+
+/** Creates a guest. The scene's third player opens its account in the sponsor's place. */
+export function newGuest(scene: Scene, keys = memoryKeyStore()): Promise<PlayerAccount> {
+  const fetcher: Server["fetcher"] = async (url, init) => {
+    if (url.endsWith("/rpc")) return Response.json({ result: { timestamp: `${now()}` } });
+    if (!url.endsWith("/sponsor/accounts")) return fetch(url, init);
+    const { address } = JSON.parse(`${init.body}`) as { readonly address: string };
+    await (await scene.account(2)).transferToNew(balanceOf(2), address, 1n, 0);
+    return Response.json({});
+  };
+  return enterAsGuest({ origin: scene.baseUrl, fetcher }, NETWORK, keys);
 }
 
 export interface PlaySite {

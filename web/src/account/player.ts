@@ -5,7 +5,7 @@ import { paidOf } from "../../../protocol/layer2/transition/turns";
 import { ensureToken } from "../../../sdk/site/clientToken";
 import { apiOf } from "../../../sdk/site/siteL2";
 import { ownWords, signOut, store } from "./owner";
-import { remembered, type Remembered } from "./remembered";
+import { guest, remembered, type Remembered } from "./remembered";
 import { signIn } from "./SignInSheet";
 import { requireWagerAllowed } from "./wagerRules";
 import { nativeToken, money, requireNetwork, server } from "../chain/networkState";
@@ -52,14 +52,18 @@ function ownerOf(account: Remembered): Owner {
  * Prepares the user to play at a table. It prompts them to sign in if necessary, and to confirm the wager if the table
  * has one. Rejects with `CANCELLED` if the user cancels or `signal` has aborted. If the balance is too low, it first
  * offers a deposit (see `fundWager`).
+ * @param isInvited True for an invitation or a rematch, at whose free table this browser's guest may play instead.
  */
 export async function becomePlayer(
   settings: TableSettings | Pick<TableSettings, "gameId" | "stake" | "seats">,
   signal: AbortSignal,
+  isInvited = false,
 ): Promise<PlayerAccount> {
   const ready = requireNetwork();
   const api = apiOf(server);
   const stake = BigInt(settings.stake);
+  const asGuest = isInvited && stake === 0n && player.value === undefined ? await knownPlayer() : undefined;
+  if (asGuest !== undefined) return asGuest;
   // The proof of work runs while the user signs in.
   void ensureToken(server);
   const owner = ownerOf(await signIn());
@@ -110,9 +114,10 @@ export async function playOnHere(session: SessionId): Promise<void> {
   await takeOverSeat(server, requireNetwork(), owner, store, found, seat);
 }
 
-/** Returns the player's account using the session key stored in this browser, without prompting the user. */
+/** Returns the player's or the guest's account using the session key stored in this browser, without any prompt. */
 export async function knownPlayer(choosing?: Choosing): Promise<PlayerAccount | undefined> {
-  return player.value && returning(server, requireNetwork(), player.value.address, store, choosing);
+  const address = player.value?.address ?? guest.value;
+  return address === undefined ? undefined : returning(server, requireNetwork(), address, store, choosing);
 }
 
 /**

@@ -1,6 +1,7 @@
 import { signal } from "@preact/signals";
 
 const KEY = "player";
+const GUEST_KEY = "guest";
 
 /** A passkey's id, and the domain that it belongs to. */
 export interface Passkey {
@@ -27,7 +28,19 @@ const read = (): Remembered | undefined => (JSON.parse(localStorage.getItem(KEY)
  */
 export const remembered = signal(read());
 
+const readGuest = (): string | undefined => localStorage.getItem(GUEST_KEY) ?? undefined;
+
+/**
+ * The address of this browser's guest, in lower case. A guest is not signed in, so only invitations and tables know it,
+ * and every page that moves money asks for an account.
+ */
+export const guest = signal(readGuest());
+
+/** Returns the address under which this browser plays, in lower case. It is the signed-in account's, or the guest's. */
+export const playerAddress = (): string | undefined => remembered.value?.address.toLowerCase() ?? guest.value;
+
 addEventListener("storage", ({ key }) => {
+  guest.value = readGuest();
   if (key === KEY || key === null) remembered.value = read();
 });
 
@@ -40,4 +53,10 @@ export function remember(account: Remembered): void {
 export function forget(): void {
   localStorage.removeItem(KEY);
   remembered.value = undefined;
+}
+
+export function rememberGuest(address: string | undefined): void {
+  if (address === undefined) localStorage.removeItem(GUEST_KEY);
+  else localStorage.setItem(GUEST_KEY, address);
+  guest.value = address;
 }

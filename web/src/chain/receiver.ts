@@ -1,6 +1,7 @@
 import { getAddress, isAddress } from "ethers";
 import { UserFacingError } from "../ui/userFacingError";
 import type { Reviewer } from "../ui/review";
+import { isGuestAddress } from "./guests";
 import type { Site } from "./site";
 import type { ConnectedAccount } from "./transact";
 import { isSameAddress } from "../ui/text";
@@ -43,10 +44,22 @@ export interface Account {
 /**
  * Resolves an entered address or name to an account. Names are resolved on the home chain.
  * @param shown The account that was previously shown for this text.
- * @throws UserFacingError if `parseReceiver` rejects the address, if the name is unknown, or if it no longer belongs to
- * `shown`.
+ * @throws UserFacingError if `parseReceiver` rejects the address, if it is a guest's, if the name is unknown, or if it
+ * no longer belongs to `shown`.
  */
 export async function resolveAccount(site: Site, text: string, shown?: Account): Promise<Account> {
+  const account = await lookUp(site, text, shown);
+  // A payment on layer 1 must not depend on the sequencer, so an address that cannot be checked is accepted.
+  if (await isGuestAddress(site.server, account.address).catch(() => false)) {
+    throw new UserFacingError(
+      "NOT_A_RECEIVER",
+      t("That address is a guest’s, and cannot receive funds. Ask its player to sign up."),
+    );
+  }
+  return account;
+}
+
+async function lookUp(site: Site, text: string, shown: Account | undefined): Promise<Account> {
   const names = nameServiceOn(site.home);
   // An address needs no resolver, so paying one never depends on loading more code.
   if (names === undefined || /^(0x|$)/.test(text.trim())) return { address: parseReceiver(site, text) };

@@ -2,6 +2,7 @@ import { Lazy } from "../../ui/Lazy";
 import { t } from "../../ui/language";
 import { showSheet } from "../../ui/Sheet";
 import { chatNote } from "../../account/chatAccount";
+import { remembered } from "../../account/remembered";
 import type { TableProps } from "./TableChat";
 
 const tableChat = async () => (await import("./TableChat")).TableChat;
@@ -12,6 +13,8 @@ const turningOn = async () => (await import("./TableChat")).TurningOn;
  * button is pressed.
  */
 export function ChatButton(props: TableProps) {
+  // Chat needs an account, and a guest who signed in during a game would lose the seat.
+  if (remembered.value === undefined) return null;
   if (chatNote() !== null) return <Lazy isQuiet load={tableChat} props={props} />;
   const show = () => showSheet(t("Chat"), (done) => <Lazy load={turningOn} props={{ done }} />).catch(() => undefined);
   return (

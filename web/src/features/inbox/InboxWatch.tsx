@@ -1,6 +1,7 @@
 import { useSignal } from "@preact/signals";
 import { chatNote } from "../../account/chatAccount";
 import { useDueEntries } from "../../account/dueEntries";
+import { guest } from "../../account/remembered";
 import { homeChain } from "../../chain/deployedApps";
 import { SOON_MS, useCachedQuery } from "../../chain/queries";
 import type { DueEntries, InboxSource } from "../../chain/webApps";
@@ -11,6 +12,7 @@ import { useInboxSources } from "./sources";
 const MAX_SECONDS = 86_400;
 
 const chatEntries = async () => (await import("../friends/ChatEntries")).ChatEntries;
+const guestExit = async () => (await import("../invitations/GuestExit")).GuestExit;
 
 export interface SourceProps {
   readonly name: string;
@@ -19,10 +21,11 @@ export interface SourceProps {
   readonly account: string;
 }
 
-/** Keeps `dueEntries` up to date on every page. It renders nothing. */
+/** Keeps `dueEntries` up to date on every page, and retires a guest that has signed in. It renders nothing. */
 export const InboxWatch = ({ account }: Pick<SourceProps, "account">) => (
   <>
     {chatNote() !== null && <Lazy isQuiet load={chatEntries} props={{}} />}
+    {guest.value && <Lazy isQuiet load={guestExit} props={{}} />}
     {useInboxSources()?.map(([name, source]) => (
       <Watch key={name} name={name} source={source} account={account} />
     ))}

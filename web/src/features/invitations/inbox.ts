@@ -26,7 +26,7 @@ export const readInvitations = (ids: readonly string[]): Promise<readonly Invita
   ask(server, `${INVITATIONS_PATH}?ids=${ids.join()}`);
 
 /** Reads an account's open invitations, and forgets the others. It makes no request if there are none. */
-async function openInvitations(account: string): Promise<readonly Invitation[]> {
+export async function openInvitations(account: string): Promise<readonly Invitation[]> {
   const ids = idsOf(account);
   const found = ids.length === 0 ? [] : await readInvitations(ids);
   const open = found.filter(({ state, host, guests }) => state === "open" && [host, ...guests].includes(account));

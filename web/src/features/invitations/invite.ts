@@ -50,7 +50,7 @@ export async function confirmInvitation(
   item: bigint,
   prepared?: PlayerAccount,
 ): Promise<Invitation> {
-  const player = prepared ?? (await becomePlayer(settings, new AbortController().signal));
+  const player = prepared ?? (await becomePlayer(settings, new AbortController().signal, action.type !== "create"));
   // Fail now if the item is gone, and not when the other players are waiting.
   if (item !== 0n) await ownItem(player, item);
   const invitation = await sendAction(player, action, settings);

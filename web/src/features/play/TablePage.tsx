@@ -8,7 +8,8 @@ import { playsAt, seatOf, type PlayerAccount } from "../../../../sdk/site/player
 import { PostedApi } from "../../../../sdk/site/postedApi";
 import { ServerError } from "../../../../sdk/site/server";
 import { apiOf } from "../../../../sdk/site/siteL2";
-import { knownPlayer, playOnHere, player } from "../../account/player";
+import { knownPlayer, playOnHere } from "../../account/player";
+import { playerAddress } from "../../account/remembered";
 import { readyNetwork, requireNetwork, server } from "../../chain/networkState";
 import { Lazy } from "../../ui/Lazy";
 import { NoSuchPage } from "../../ui/NoSuchPage";
@@ -142,7 +143,7 @@ async function sceneOf(name: string): Promise<Scene> {
 }
 
 async function seatedIn(game: GameWithRules, session: L2Session, reader: PostedApi | undefined) {
-  const own = seatOf(session, player.value?.address);
+  const own = seatOf(session, playerAddress());
   const playerAccount = own && (await knownPlayer({ account: own.account, reader }));
   const kind =
     own === undefined || (playerAccount && playsAt(playerAccount, own)) ? ("live" as const) : ("locked" as const);

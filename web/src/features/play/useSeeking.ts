@@ -3,7 +3,7 @@ import { useEffect, useRef } from "preact/hooks";
 import { useLocation } from "preact-iso/router";
 import { includesBot } from "../../../../protocol/api/bots";
 import type { HostedGame } from "../../../../protocol/api/hostedGames";
-import type { MatchmakingTicket } from "../../../../protocol/api/lobby";
+import { admitsGuests, type MatchmakingTicket } from "../../../../protocol/api/lobby";
 import { tableName } from "../../../../protocol/layer2/tableName";
 import type { SessionId } from "../../../../sdk/layer2/terms";
 import { findTable, playBots } from "../../../../sdk/site/lobby";
@@ -43,7 +43,8 @@ export function useSeeking(game: HostedGame) {
     next.current = undefined;
     ended.current = new AbortController();
     const { signal } = ended.current;
-    const player = given ?? (await (await import("../../account/player")).becomePlayer(ticket, signal));
+    const player =
+      given ?? (await (await import("../../account/player")).becomePlayer(ticket, signal, admitsGuests(ticket)));
     const item = itemId === 0n ? undefined : await ownItem(player, itemId);
     activeTicket.value = ticket;
     sessionStorage.setItem(`item ${ticket.gameId}`, `${itemId}`);

@@ -10,7 +10,7 @@ import { chatNote } from "../../../account/chatAccount";
 import { NotificationSwitch } from "../../../account/NotificationSwitch";
 import { becomePlayer } from "../../../account/player";
 import { nameOf } from "../../../account/PlayerLink";
-import { remembered } from "../../../account/remembered";
+import { playerAddress, remembered } from "../../../account/remembered";
 import { onChange } from "../../../chain/changes";
 import { fileUrl, localize, useGame } from "../../../chain/games";
 import { server } from "../../../chain/networkState";
@@ -29,6 +29,7 @@ import { readInvitations } from "../../invitations/inbox";
 import { confirmInvitation, readiness, sendAction } from "../../invitations/invite";
 import { reviewedTerms } from "../../invitations/reviewedTerms";
 import { Seats, noteText, waitingText } from "./ReadyStatus";
+import { JoinForm } from "./JoinForm";
 import { useReadiness } from "./useReadiness";
 
 /** The polling intervals that notice an invitation's expiry, and a change to its ready check whose notification was lost. */
@@ -89,7 +90,7 @@ function WithGame(props: Omit<InvitationProps, "game">) {
 
 function Card({ invitation, check, game }: InvitationProps) {
   const { host, players, settings, state, expires } = invitation;
-  const me = remembered.value?.address.toLowerCase();
+  const me = playerAddress();
   const { name } = localize(game.manifest);
   const title =
     me !== host
@@ -142,16 +143,16 @@ function Status({ invitation, check, game, me }: InvitationProps & { readonly me
   const join = async () => void (await confirmInvitation({ type: "join", id }, settings, BigInt(item.value)));
   const leave = async (): Promise<void> => {
     readiness.value = undefined;
-    const player = await becomePlayer({ ...settings, stake: "0" }, new AbortController().signal);
+    const player = await becomePlayer({ ...settings, stake: "0" }, new AbortController().signal, true);
     await sendAction(player, { type: "leave", id }, settings);
   };
-  const equip = game.manifest.items.length > 0 && <Equip game={game} value={item} />;
+  const equip = remembered.value && game.manifest.items.length > 0 && <Equip game={game} value={item} />;
   const addFunds = <AddFunds wager={BigInt(settings.stake)} hasFailed={own.problem !== undefined} />;
   if (!isPlayer) {
     return offered === undefined ? null : (
       <>
         {players && <p>{t("All seats are taken. If one of them is yours, sign in to play.")}</p>}
-        <ActionForm look="primary" label={t("Join game")} action={join} />
+        <JoinForm invitation={invitation} join={join} />
         {equip}
         {addFunds}
       </>
@@ -165,7 +166,7 @@ function Status({ invitation, check, game, me }: InvitationProps & { readonly me
     <>
       <Preload game={game} />
       {isSharing ? (
-        <Share link={location.origin + invitationPath(id)} game={game} />
+        <Share link={location.origin + invitationPath(id)} game={game} isFree={settings.stake === "0"} />
       ) : (
         <div class="ready-check">
           <h2 aria-live="polite">{isEntering ? t("Starting the game…") : waitingText({ invitation, check }, me)}</h2>
@@ -191,7 +192,12 @@ function Status({ invitation, check, game, me }: InvitationProps & { readonly me
   );
 }
 
-function Share({ link, game }: { readonly link: string; readonly game: HostedGame }) {
+interface ShareProps extends Pick<InvitationProps, "game"> {
+  readonly link: string;
+  readonly isFree: boolean;
+}
+
+function Share({ link, game, isFree }: ShareProps) {
   const isCopied = useSignal(false);
   const share = async (): Promise<void> => {
     // Closing the share dialog is not an error.
@@ -208,7 +214,10 @@ function Share({ link, game }: { readonly link: string; readonly game: HostedGam
         {link}
       </p>
       <ActionForm look="primary" label={isCopied.value ? t("Copied") : t("Share link")} action={share} />
-      <p>{t("You can close this page. Your inbox shows when the invitation is accepted.")}</p>
+      <p>
+        {isFree ? t("Your friend needs no account.") : t("Your friend needs an account, unless you choose a free table.")}{" "}
+        {t("You can close this page. Your inbox shows when the invitation is accepted.")}
+      </p>
       <NotificationSwitch label={game.manifest.live ? t("Notify me when it is accepted") : undefined} />
       {chatNote() !== null && <Lazy isQuiet load={inviteFriends} props={{ link }} />}
     </>

@@ -2,6 +2,7 @@ import type { GameWithRules } from "../../../../../protocol/api/hostedGames";
 import type { GameResult } from "../../../../../protocol/api/indexerApi";
 import { rematchOf, type WaitingPlayers } from "../../../../../protocol/api/lobby";
 import { ask } from "../../../../../sdk/site/server";
+import { playerAddress } from "../../../account/remembered";
 import { money, server } from "../../../chain/networkState";
 import { useCachedQuery } from "../../../chain/queries";
 import { t } from "../../../ui/language";
@@ -38,9 +39,11 @@ export function Ending(props: EndingProps) {
   const isPending = isProvisional === true || !isPaid;
   const referee = game.manifest.live ? `${t("This site refereed the match.")} ` : "";
   const pending = t("Pending until it is on-chain. Keep this page open.");
+  // A guest who has signed up plays under another address, which the opponents' rematch would not invite.
+  const mayRematch = seat !== undefined && result.seats[seat] === playerAddress();
   const rematch = (
     <div>
-      {seat !== undefined && <Rematch {...props} />}
+      {mayRematch && <Rematch {...props} />}
       <a class="button" href={backPath(game)}>
         {t("New game")}
       </a>

@@ -15,6 +15,7 @@ import { ratingText } from "../progress/ratings";
 import { useBotRecording } from "../progress/useBotRecording";
 import { useQuests } from "../useQuests";
 import { Change } from "./Change";
+import { GuestResult, hasGuest } from "./guests";
 import { placeOf } from "./place";
 import { refreshRatings } from "./players";
 
@@ -38,7 +39,15 @@ export function Progress(props: ProgressProps) {
   const reason = whyUncounted(readyNetwork(), props.result.seats);
   if (reason === "bot") return <BotProgress {...props} />;
   if (reason !== undefined) return <p class="muted">{t("This game does not count toward ratings or quests.")}</p>;
-  return <CountedProgress {...props} />;
+  return hasGuest(props.result) ? <GuestProgress {...props} /> : <CountedProgress {...props} />;
+}
+
+function GuestProgress({ result: { table, seats }, seat }: ProgressProps) {
+  // The game is among the recent ones if it ended before the guest was recognized.
+  useLayoutEffect(() => {
+    recentGames.value = recentGames.peek().filter((each) => each.table !== table);
+  }, []);
+  return <GuestResult owner={seats[seat] ?? ""} />;
 }
 
 function BotProgress({ game, result: { table, seats, shares }, seat, isFresh }: ProgressProps) {

@@ -12,6 +12,7 @@ import { clockText } from "../../../chain/tableSettings";
 import { t } from "../../../ui/language";
 import { ratingText } from "../progress/ratings";
 import { backPath } from "../tablePaths";
+import { isKnownGuest } from "./guests";
 import type { StagePlayer } from "./Stage";
 
 const ratingKey = (owner: string): string => `rating ${owner}`;
@@ -49,6 +50,7 @@ export function refreshRatings(owners: readonly string[]): void {
 
 function RatingOf({ owner, gameId }: { readonly owner: string; readonly gameId: number }) {
   const ratings = useCachedQuery(ratingKey(owner), () => ask<Player>(server, `/api/players/${owner}`)).value?.ratings;
+  if (isKnownGuest(owner)) return <small>{t("Guest")}</small>;
   const { rating = FIRST_RATING, isProvisional = true } = findRating(ratings ?? [], gameId) ?? {};
   return (
     <small title={isProvisional ? t("Provisional rating") : undefined}>

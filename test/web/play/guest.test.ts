@@ -1,0 +1,97 @@
+import { expect } from "chai";
+import { GUEST_MARK, isGuest } from "../../../protocol/layer2/guest";
+import { SCOPE } from "../../../protocol/layer2/transactions/transactions";
+import type { SdkError } from "../../../sdk/errors";
+import { keyName, leaveBrowser, memoryKeyStore, type PlayerAccount } from "../../../sdk/site/playerAccount";
+import { resolveAccount } from "../../../web/src/chain/receiver";
+import type { Site } from "../../../web/src/chain/site";
+import { codeOf } from "../../support/failures";
+import { ticTacToeRules } from "../../support/games/ticTacToeRules";
+import { accountOf, now } from "../../support/layer2/sequencer";
+import { walletOf, withScene, type Scene } from "../../support/scenes/layer2Scene";
+import { FREE, NETWORK, newGuest } from "../../support/scenes/playScene";
+
+const inScene = (test: (scene: Scene) => Promise<void>) => () => withScene(ticTacToeRules, 1_000n, test);
+
+const open = ({ game }: Scene, { account, balance }: PlayerAccount, stake: bigint) =>
+  account.openSession(balance, { ...FREE, game, stake, players: 2, setup: new Uint8Array(), startBy: now() + 60n });
+
+/** Returns the reason why a transaction was not executed. */
+const rejectionOf = (sent: Promise<unknown>) =>
+  sent.then(
+    () => "executed",
+    ({ code, context }: SdkError) => context.error ?? code,
+  );
+
+/** Returns the part of a site that checks a receiver. */
+const siteAt = (origin: string): Site =>
+  ({
+    server: { origin, fetcher: fetch },
+    network: NETWORK,
+    home: {},
+    tokens: [],
+    chains: [],
+    contracts: {},
+  }) as unknown as Site;
+
+describe("Web app: guest accounts", () => {
+  it(
+    "stores only a key that can play free games, and can neither wager nor spend [GUEST-1]",
+    inScene(async (scene) => {
+      const keys = memoryKeyStore();
+      const stored: string[] = [];
+      const put = (name: string, value: string): Promise<void> => {
+        stored.push(name);
+        return keys.put(name, value);
+      };
+      const guest = await newGuest(scene, { ...keys, put });
+      expect(stored).to.deep.equal([keyName(NETWORK, guest.address)]);
+      expect(guest.key).not.to.equal(guest.address);
+
+      const { account, balance, address } = guest;
+      expect(await rejectionOf(open(scene, guest, 1n))).to.equal("OVER_BUDGET");
+      expect(await rejectionOf(account.transferToNew(balance, walletOf(0).address, 1n, 0))).to.equal("NOT_AUTHORIZED");
+      expect(await rejectionOf(account.revokeKey(address))).to.equal("NOT_AUTHORIZED");
+      expect(await rejectionOf(open(scene, guest, 0n))).to.equal("executed");
+    }),
+  );
+
+  it(
+    "leaves a revoked guest key without any use, and keeps the account marked [GUEST-3]",
+    inScene(async (scene) => {
+      const keys = memoryKeyStore();
+      const guest = await newGuest(scene, keys);
+      const { session } = await open(scene, guest, 0n);
+      await leaveBrowser(NETWORK, guest.address, guest, keys);
+      expect(await keys.get(keyName(NETWORK, guest.address))).to.equal(undefined);
+      expect((await scene.api.accountsOfKey(guest.key)).leaves).to.deep.equal([]);
+      expect(await rejectionOf(open(scene, guest, 0n))).to.equal("NOT_A_SIGNER");
+      expect(await rejectionOf(guest.account.leaveSession(session, guest.balance))).to.equal("NOT_A_SIGNER");
+      expect((await scene.api.accountsOf(guest.address)).map(isGuest)).to.deep.equal([true]);
+    }),
+  );
+
+  it(
+    "does not make a player a guest who is given a marked account",
+    inScene(async ({ api, account }) => {
+      const attacker = await account(0);
+      const victim = walletOf(1).address;
+      const rights = { expiry: now() + 600n, scope: SCOPE.Games, gameId: 0n, budget: 0n };
+      await attacker.grantKey({ ...rights, key: walletOf(0).address, asset: GUEST_MARK });
+      expect(isGuest((await api.account(accountOf(0)))!)).to.equal(true);
+      await attacker.changeOwner(victim);
+      expect((await api.accountsOf(victim)).map(isGuest)).to.deep.equal([false, false]);
+    }),
+  );
+
+  it(
+    "rejects a guest's address as a receiver with NOT_A_RECEIVER, and accepts any address while the sequencer is down [GUEST-1]",
+    inScene(async (scene) => {
+      const { address } = await newGuest(scene);
+      const site = siteAt(scene.baseUrl);
+      expect(await codeOf(resolveAccount(site, address))).to.equal("NOT_A_RECEIVER");
+      expect(await codeOf(resolveAccount(site, walletOf(0).address))).to.equal("done");
+      expect(await codeOf(resolveAccount(siteAt("http://127.0.0.1:9"), walletOf(0).address))).to.equal("done");
+    }),
+  );
+});
