@@ -19,7 +19,7 @@ export interface Invitation {
   readonly host: string;
   readonly settings: TableSettings;
   /** The addresses of the players who have accepted. */
-  readonly guests: readonly string[];
+  readonly invitees: readonly string[];
   /** All players, once every seat is accepted. Their order says nothing about their seats. */
   readonly players?: readonly string[] | undefined;
   readonly state: "open" | "cancelled" | "started";
@@ -33,7 +33,7 @@ export interface Invitation {
  * A change that a player asks for:
  * - `create` makes an invitation. `nonce` is a random secret, and `language` is that of the link's preview.
  * - `join` accepts an invitation, or reports that one of its players has come back and is waiting.
- * - `leave` gives up a guest's seat. For the host, it cancels the invitation.
+ * - `leave` gives up an invitee's seat. For the host, it cancels the invitation.
  * - `start` reports that the game has started, which uses up the invitation. Its players must be playing at `table`.
  */
 export type InvitationAction =

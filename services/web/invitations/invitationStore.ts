@@ -15,7 +15,7 @@ import type { SqlEngine } from "../../../runtime/sql/sqlEngine";
 const CAPACITY = { total: 200_000, address: 1_000, host: 3 * MAX_INVITATIONS } as const;
 /** The share of the total that a full database keeps. Choosing these invitations reads all rows, so it must be rare. */
 const KEPT_WHEN_FULL = 0.95;
-/** The minimum time between two calls by an invitation's host, and between two calls by any of its guests. */
+/** The minimum time between two calls by an invitation's host, and between two calls by any of its invitees. */
 const CALL_GAP_MS = 300_000;
 /** The number of attempts to change an invitation that other requests are changing too. */
 const ATTEMPTS = 8;
@@ -39,7 +39,7 @@ export interface InvitationRow {
   /** The player who last took the last seat or came back, and when. The others are to be notified. */
   caller: string;
   called_at: bigint;
-  /** The times of the last call by the host and by any guest. Like `called_at`, they are 0 before the first one. */
+  /** The times of the last call by the host and by any invitee. Like `called_at`, they are 0 before the first one. */
   host_called_at: bigint;
   guest_called_at: bigint;
 }
@@ -68,8 +68,8 @@ export const INVITATIONS_SCHEMA: StoreSchema = {
   ],
 };
 
-const guestsOf = ({ guests }: Pick<InvitationRow, "guests">): string[] => guests.split(" ").filter(Boolean);
-export const playersOf = (row: Pick<InvitationRow, "host" | "guests">): string[] => [row.host, ...guestsOf(row)];
+const inviteesOf = ({ guests }: Pick<InvitationRow, "guests">): string[] => guests.split(" ").filter(Boolean);
+export const playersOf = (row: Pick<InvitationRow, "host" | "guests">): string[] => [row.host, ...inviteesOf(row)];
 
 /** Returns the part of a stored invitation that anyone with its link may see. */
 export function invitationOf(row: InvitationRow): Invitation {
@@ -79,7 +79,7 @@ export function invitationOf(row: InvitationRow): Invitation {
     id: row.id,
     host: row.host,
     settings,
-    guests: guestsOf(row),
+    invitees: inviteesOf(row),
     state: row.state,
     players: all.length < settings.seats ? undefined : all,
     table: row.table_name || undefined,
@@ -248,7 +248,7 @@ export class InvitationStore {
 }
 
 /**
- * Returns the columns by which a player calls the others, or undefined if the last call was too recent. All guests share
+ * Returns the columns by which a player calls the others, or undefined if the last call was too recent. All invitees share
  * one limit, because anyone with the link can join and leave with any number of accounts.
  */
 function callOf(row: InvitationRow, player: string, now: bigint): Partial<InvitationRow> | undefined {
@@ -265,7 +265,7 @@ function changeOf(
   seated: readonly string[],
   now: bigint,
 ): Partial<InvitationRow> | undefined {
-  const { guests, players, settings } = invitationOf(row);
+  const { invitees, players, settings } = invitationOf(row);
   const isPlayer = playersOf(row).includes(player);
   if (action.type === "join") {
     if (row.state !== "open") {
@@ -274,7 +274,7 @@ function changeOf(
     if (isPlayer) return players && callOf(row, player, now);
     if (players) throw new HttpError(409, "INVITATION_FULL", "Other players have accepted this invitation.");
     const isLast = playersOf(row).length + 1 === settings.seats;
-    return { guests: [...guests, player].join(" "), ...(isLast && callOf(row, player, now)) };
+    return { guests: [...invitees, player].join(" "), ...(isLast && callOf(row, player, now)) };
   }
   if (!isPlayer) throw new HttpError(409, "NOT_INVITED", "Only the players of an invitation can change it.");
   if (row.state !== "open") return undefined;
@@ -284,5 +284,5 @@ function changeOf(
   }
   return player === row.host
     ? { state: "cancelled" }
-    : { guests: guests.filter((guest) => guest !== player).join(" ") };
+    : { guests: invitees.filter((invitee) => invitee !== player).join(" ") };
 }

@@ -134,10 +134,10 @@ export class Lobby {
     const { room } = match;
     if (isLiveTable(entry.ticket) && room === undefined) return;
     match.seated.add(entry);
-    const [opener, ...guests] = match.entries;
+    const [opener, ...others] = match.entries;
     if (entry !== opener) return match.seated.size === match.entries.length ? this.conclude(match, false) : undefined;
     const session = await this.ports.session(index, entry.source).catch(() => undefined);
-    if (session?.players[0]?.owner !== entry.owner || `${session.guests}` !== `${guests.map(({ owner }) => owner)}`) {
+    if (session?.players[0]?.owner !== entry.owner || `${session.guests}` !== `${others.map(({ owner }) => owner)}`) {
       return;
     }
     // The other players run the same check a little later, so it must hold for their whole time to join.
@@ -154,8 +154,8 @@ export class Lobby {
     match.session = id;
     match.until = this.ports.clock.monotonic() + SIT_MS;
     const table = toJson(session);
-    for (const guest of guests) {
-      this.ports.send(guest.client, { type: "join", session: index, table, ...passFor(match, guest) });
+    for (const other of others) {
+      this.ports.send(other.client, { type: "join", session: index, table, ...passFor(match, other) });
     }
   }
 
@@ -204,8 +204,8 @@ export class Lobby {
       const all = [first, ...others];
       const named = drawsOpener ? undefined : players?.[0];
       const opener = all.find(({ owner }) => owner === named) ?? (all[this.ports.draw(seats)] as Entry);
-      const guests = all.filter((each) => each !== opener);
-      const match: Match = { entries: [opener, ...guests], seated: new Set(), session: undefined, until: Infinity };
+      const invitees = all.filter((each) => each !== opener);
+      const match: Match = { entries: [opener, ...invitees], seated: new Set(), session: undefined, until: Infinity };
       for (const entry of all) entry.match = match;
       this.matches.add(match);
       this.readyChecks.matched(opener.ticket);

@@ -124,7 +124,7 @@ describe("Web app: installation and push notifications", () => {
   it("sends a push notification when a player's invitation is accepted and when it is the player's turn", async () => {
     const device = new PushDevice();
     const host = await newPerson(browser, local.webApp.url, "phone");
-    const guest = await newPerson(browser, local.webApp.url);
+    const invitee = await newPerson(browser, local.webApp.url);
     expect(await (await host.page.request.get("/push")).json()).to.have.keys("publicKey", "expiresAt");
     const service = await startListeningService(local, device);
     try {
@@ -141,16 +141,16 @@ describe("Web app: installation and push notifications", () => {
       await picture(host.page, "notifications");
       // If the host stayed on the page, the game would start at once, and there would be no reason to call them.
       await host.page.goto("/help");
-      await follow(guest.page, link);
+      await follow(invitee.page, link);
       expect(await deliver(host.page, await service.next())).to.deep.equal([
         "Your opponent is here",
         new URL(link).pathname,
       ]);
 
-      await whileWatching(guest.page, host.page.goto(link));
+      await whileWatching(invitee.page, host.page.goto(link));
       await button(host.page, "I’m ready").click();
-      const [first, second] = await bySeats(host.page, guest.page);
-      if (first === guest.page) await mark(first, 8);
+      const [first, second] = await bySeats(host.page, invitee.page);
+      if (first === invitee.page) await mark(first, 8);
       expect(await deliver(host.page, await service.next())).to.deep.equal([
         "Your move",
         new URL(host.page.url()).pathname,
@@ -160,6 +160,6 @@ describe("Web app: installation and push notifications", () => {
     } finally {
       await service.stop();
     }
-    await Promise.all([host.leave(), guest.leave()]);
+    await Promise.all([host.leave(), invitee.leave()]);
   });
 });

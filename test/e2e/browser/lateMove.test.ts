@@ -29,11 +29,11 @@ describe("Web app: a late move after an outage", () => {
   });
 
   async function meetAtFastTable(): Promise<readonly [Page, Page]> {
-    const [host, guest] = people.map(({ page }) => page) as [Page, Page];
+    const [host, invitee] = people.map(({ page }) => page) as [Page, Page];
     await chooseTable(host, "tic-tac-toe", true);
     await pressAsPlayer(host, "Invite a friend", false);
-    await follow(guest, await host.locator("[data-invitation]").innerText(), [host]);
-    return bySeats(host, guest);
+    await follow(invitee, await host.locator("[data-invitation]").innerText(), [host]);
+    return bySeats(host, invitee);
   }
 
   it("tells the waiting player that timeouts are suspended, and shows the extra time after the late move [SEQ-12]", async () => {

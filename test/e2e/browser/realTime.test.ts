@@ -121,18 +121,18 @@ describe("Web app: real-time matches", () => {
 
   it("plays a match of three invited players to the same result on every page", async () => {
     const host = await arrive("phone", "light");
-    const guests = [await arrive("phone"), await arrive("desktop")];
+    const invitees = [await arrive("phone"), await arrive("desktop")];
     await chooseTable(host, GAME, true);
     await host.getByRole("radiogroup", { name: "Players" }).getByRole("radio", { name: "3" }).check();
     await pressAsPlayer(host, "Invite a friend", false);
     const invitation = await host.locator("[data-invitation]").innerText();
-    for (const page of guests) await follow(page, invitation);
-    for (const page of guests) {
+    for (const page of invitees) await follow(page, invitation);
+    for (const page of invitees) {
       await page.locator(".table[data-seat]").waitFor();
       await loseMatch(page);
     }
     await expectPlainResult(host, "You won!");
-    for (const page of guests) await expectPlainResult(page, /won\.$/);
+    for (const page of invitees) await expectPlainResult(page, /won\.$/);
     await audit(host, "match-three-players");
   });
 
@@ -185,18 +185,18 @@ describe("Web app: real-time matches", () => {
     });
     after(() => proxy.stop());
 
-    /** Seats two new players at a table with a wager, which the guest loses. Each had 1 BNB, the site's gift to a new player. */
+    /** Seats two new players at a table with a wager, which the invitee loses. Each had 1 BNB, the site's gift to a new player. */
     async function meetWithWager() {
       const host = await arrive("phone", "light", proxy.origin);
-      const guest = await arrive("phone", "dark", proxy.origin);
-      await follow(guest, await invite(host, GAME), [host]);
-      await bySeats(host, guest);
-      await loseMatch(guest);
+      const invitee = await arrive("phone", "dark", proxy.origin);
+      await follow(invitee, await invite(host, GAME), [host]);
+      await bySeats(host, invitee);
+      await loseMatch(invitee);
       const api = apiOf({ origin: local.webApp.url, fetcher: fetch });
       const { stake } = (await api.session(Number.parseInt(tableOf(host))))!;
-      const owners = await Promise.all([host, guest].map(accountOf));
+      const owners = await Promise.all([host, invitee].map(accountOf));
       expect(stake > 0n).to.equal(true);
-      return { host, guest, stake, balances: () => Promise.all(owners.map((owner) => richestBalance(api, owner))) };
+      return { host, invitee, stake, balances: () => Promise.all(owners.map((owner) => richestBalance(api, owner))) };
     }
 
     it("offers the wager only by invitation, and warns before it is confirmed", async () => {
@@ -215,24 +215,24 @@ describe("Web app: real-time matches", () => {
     });
 
     it("pays the winner, who reloads the page in the middle of the match", async () => {
-      const { host, guest, stake, balances } = await meetWithWager();
+      const { host, invitee, stake, balances } = await meetWithWager();
       const { tick = 0 } = await untilRiding(host);
       await host.reload();
       await untilShown(host, "the match continues", (shown) => shown.tick! > tick);
       await expectPlainResult(host, "You won!");
-      await expectPlainResult(guest, /won\.$/);
-      for (const page of [host, guest]) await see(page, /^You wagered/);
+      await expectPlainResult(invitee, /won\.$/);
+      for (const page of [host, invitee]) await see(page, /^You wagered/);
       expect(await balances()).to.deep.equal([BNB + stake, BNB - stake]);
       await audit(host, "match-won");
-      await audit(guest, "match-lost");
+      await audit(invitee, "match-lost");
     });
 
     it("pays a winner who returns only after the verdict, although the loser never posts it", async () => {
-      const { host, guest, stake, balances } = await meetWithWager();
+      const { host, invitee, stake, balances } = await meetWithWager();
       const url = host.url();
-      await guest.evaluate(BREAK_STORAGE);
+      await invitee.evaluate(BREAK_STORAGE);
       await host.goto("about:blank");
-      await see(guest, "The result is not recorded yet");
+      await see(invitee, "The result is not recorded yet");
       expect(await balances()).to.deep.equal([BNB - stake, BNB - stake]);
       await host.goto(url);
       await expectPlainResult(host, "You won!");
@@ -241,21 +241,21 @@ describe("Web app: real-time matches", () => {
     });
 
     it("says when the wagers are refunded after the referee is killed, and gives a page without a token no board", async () => {
-      const { host, guest } = await meetWithWager();
+      const { host, invitee } = await meetWithWager();
       await untilShown(host, "the countdown runs", () => true);
       await local.site.without("live", async () => {
         await see(host, "Reconnecting to the referee…");
         await picture(host, "match-reconnecting");
       });
-      for (const page of [host, guest]) {
+      for (const page of [host, invitee]) {
         await see(page, "The match cannot continue");
         await see(page, /All wagers will be refunded at \d+:\d\d/);
       }
       await audit(host, "match-lost-referee");
-      await guest.evaluate(`localStorage.language = "zh-Hans"`);
-      await guest.reload();
-      await see(guest, "对战无法继续");
-      await audit(guest, "match-lost-referee-zh");
+      await invitee.evaluate(`localStorage.language = "zh-Hans"`);
+      await invitee.reload();
+      await see(invitee, "对战无法继续");
+      await audit(invitee, "match-lost-referee-zh");
 
       await host.evaluate(`delete localStorage["signed-seats"]`);
       await host.reload();

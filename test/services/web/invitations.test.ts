@@ -62,7 +62,7 @@ describe("Game invitations API", () => {
       await first.close();
       const site = await start();
       const accepted = await send(site, bob, { type: "join", id }, WAGER);
-      expect(accepted).to.deep.include({ host: ada.address, guests: [bob.address], settings: WAGER });
+      expect(accepted).to.deep.include({ host: ada.address, invitees: [bob.address], settings: WAGER });
       expect(await codeOf(send(site, eve, { type: "join", id }, WAGER))).to.equal("INVITATION_FULL");
       const seek = (player: PlayerAccount, onStage = (): void => undefined) =>
         findTable({
@@ -154,7 +154,7 @@ describe("Game invitations API", () => {
         "FORGED FORGED FORGED NOT_INVITED NOT_INVITED NOT_OFFERED NOT_OFFERED NOT_OFFERED",
       );
       await send(site, bob, { type: "join", id });
-      expect((await send(site, bob, { type: "leave", id })).guests).to.deep.equal([]);
+      expect((await send(site, bob, { type: "leave", id })).invitees).to.deep.equal([]);
       expect((await send(site, ada, { type: "leave", id })).state).to.equal("cancelled");
       expect(await codeOf(send(site, eve, { type: "join", id }))).to.equal("INVITATION_CLOSED");
     }),
@@ -168,19 +168,19 @@ describe("Game invitations API", () => {
       const sites = [await start({ store }), await start({ store }), await start({ store })] as const;
       try {
         const ada = await sites[0].player(0);
-        const guests = [await sites[0].player(1), await sites[0].player(2)] as const;
+        const invitees = [await sites[0].player(1), await sites[0].player(2)] as const;
         const socket = new WebSocket(`${sites[2].server.origin.replace("http", "ws")}/changes`);
         await once(socket, "open").then(() => socket.send(JSON.stringify([ada.address])));
         const accepted = new Promise((resolve) =>
           socket.on("message", async (data) => {
             const [found] = String(data).includes(ada.address) ? await read(sites[2], (await created).id) : [];
-            if (found?.players !== undefined) resolve(found.guests.length);
+            if (found?.players !== undefined) resolve(found.invitees.length);
           }),
         );
         const created = send(sites[0], ada, creation());
         const { id } = await created;
         const codes = await Promise.all(
-          guests.map((guest, at) => codeOf(send(sites[at]!, guest, { type: "join", id }))),
+          invitees.map((invitee, at) => codeOf(send(sites[at]!, invitee, { type: "join", id }))),
         );
         expect(codes).to.have.members(["done", "INVITATION_FULL"]);
         expect(await accepted).to.equal(1);
@@ -249,15 +249,15 @@ for (const kind of ["SQLite", "PostgreSQL"]) {
       expect((await rows()).length).to.be.within(19, 20);
     });
 
-    it("notifies players when all seats are taken, and then lets the host and the guests each trigger one reminder per five minutes [INVITE-6]", async () => {
+    it("notifies players when all seats are taken, and then lets the host and the invitees each trigger one reminder per five minutes [INVITE-6]", async () => {
       const id = await create("ada", "home", 3);
       const calls = new Map<bigint, string>();
       const join = async (player: string) =>
         act("join", id, player).then((row) => calls.set(row.called_at, row.caller));
       await join("bob");
-      for (const guest of ["eve", "eve", "mallory"]) {
-        for (const player of [guest, "bob", "ada"]) await join(player);
-        await act("leave", id, guest);
+      for (const invitee of ["eve", "eve", "mallory"]) {
+        for (const player of [invitee, "bob", "ada"]) await join(player);
+        await act("leave", id, invitee);
       }
       clock.time += 300_000;
       await join("dan");

@@ -29,7 +29,7 @@ export const readInvitations = (ids: readonly string[]): Promise<readonly Invita
 export async function openInvitations(account: string): Promise<readonly Invitation[]> {
   const ids = idsOf(account);
   const found = ids.length === 0 ? [] : await readInvitations(ids);
-  const open = found.filter(({ state, host, guests }) => state === "open" && [host, ...guests].includes(account));
+  const open = found.filter(({ state, host, invitees }) => state === "open" && [host, ...invitees].includes(account));
   const isClosed = (id: string): boolean => ids.includes(id) && open.every((each) => each.id !== id);
   if (open.length < ids.length) localStorage.setItem(keyOf(account), `${idsOf(account).filter((id) => !isClosed(id))}`);
   return open;

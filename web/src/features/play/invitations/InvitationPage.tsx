@@ -52,7 +52,7 @@ async function readInvitation(id: string): Promise<Omit<InvitationProps, "game">
   return { invitation, check: query && (await ask<ReadyCheck>(server, `${READY_CHECK_PATH}?${query}`)) };
 }
 
-/** Page of an invitation, on which its host shares it, its guests accept it, and all of them wait for each other. */
+/** Page of an invitation, on which its host shares it, its invitees accept it, and all of them wait for each other. */
 export const InvitationPage = ({ id }: { readonly id: string }) =>
   INVITATION_ID.test(id) ? <Loading key={id} id={id} /> : <NoSuchPage />;
 
@@ -125,10 +125,10 @@ function Card({ invitation, check, game }: InvitationProps) {
 }
 
 function Status({ invitation, check, game, me }: InvitationProps & { readonly me: string | undefined }) {
-  const { id, host, guests, players, settings, state, table } = invitation;
+  const { id, host, invitees, players, settings, state, table } = invitation;
   const item = useSignal((me && reviewedTerms(me, id, settings)?.item) ?? "0");
   const offered = useOffered(game, settings.seats)?.map((each) => JSON.stringify(settingsOf(each)));
-  const isPlayer = [host, ...guests].some((owner) => owner === me);
+  const isPlayer = [host, ...invitees].some((owner) => owner === me);
   const own = useReadiness(invitation, game, isPlayer, BigInt(item.value));
   // Another player can report the start before this page has confirmed its own seat.
   const isEntering = own.hasStarted || (state === "started" && own.stage === "sitting");

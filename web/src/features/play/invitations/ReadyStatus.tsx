@@ -2,6 +2,7 @@ import type { Invitation } from "../../../../../protocol/api/invitations";
 import type { ReadyCheck } from "../../../../../protocol/api/lobby";
 import { PlayerLink, nameOf } from "../../../account/PlayerLink";
 import { PlayerName } from "../../../account/PlayerName";
+import { remembered } from "../../../account/remembered";
 import { t } from "../../../ui/language";
 
 interface CheckProps {
@@ -11,8 +12,8 @@ interface CheckProps {
 }
 
 /** Lists an invitation's seats, and who is ready. A free seat has a row too, so nothing moves when it is taken. */
-export function Seats({ invitation: { host, guests, settings }, check }: CheckProps) {
-  const owners = [host, ...guests];
+export function Seats({ invitation: { host, invitees, settings }, check }: CheckProps) {
+  const owners = [host, ...invitees];
   // A wager can go to any of the players, and anyone can copy a generated name.
   const player = (owner: string) =>
     BigInt(settings.stake) > 0n ? <PlayerName address={owner} /> : <PlayerLink owner={owner} />;
@@ -53,7 +54,9 @@ export function noteText({ invitation: { settings }, check }: CheckProps): strin
   const hasFailed = check?.stage === "failed";
   const note = hasFailed
     ? t("The game did not start, because not every player could be seated.")
-    : t("The game starts when everyone is ready. You can leave, and come back from your inbox.");
+    : remembered.value === undefined
+      ? t("The game starts when everyone is ready. You can leave, and come back with the same link.")
+      : t("The game starts when everyone is ready. You can leave, and come back from your inbox.");
   if (settings.stake === "0") return note;
   return `${note} ${hasFailed ? t("Any wager that was taken is refunded within a minute.") : t("You are not charged until then.")}`;
 }
