@@ -137,8 +137,6 @@ describe("Web app: playing as a guest", () => {
       await until("the indexer has the result", async () => (await host.request.get(path)).ok(), SLOW);
       expect((await read<GameResult>(path)).ratings).to.equal(undefined);
     }
-    await requestFunds(server(), await accountOf(host));
-    await host.goto("/wallet/send");
     for (const owner of [guest, (await accountOf(host)).toLowerCase()]) {
       expect((await read<Player>(`/api/players/${owner}`)).ratings).to.deep.equal([]);
     }
@@ -163,6 +161,7 @@ describe("Web app: playing as a guest", () => {
 
   it("frees the seat of a waiting guest who signs up, so that the new account can take it [GUEST-3]", async () => {
     await openFreeInvitation("tic-tac-toe");
+    await requestFunds(server(), await accountOf(host));
     await host.goto("/wallet/send");
     await button(friend, "Play as guest").click();
     await button(friend, "You are ready").waitFor();
@@ -172,7 +171,7 @@ describe("Web app: playing as a guest", () => {
     const guest = await guestOf(friend);
     const key = await keyOf(guest);
 
-    await host.getByLabel("To", { exact: true }).fill(guest);
+    await host.getByLabel(/^Recipient/).fill(guest);
     await host.getByLabel(/^Amount/).fill("0.001");
     await host.locator("form .primary").click();
     await see(host, "That address is a guest’s, and cannot receive funds.");

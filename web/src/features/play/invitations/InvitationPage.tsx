@@ -215,7 +215,9 @@ function Share({ link, game, isFree }: ShareProps) {
       </p>
       <ActionForm look="primary" label={isCopied.value ? t("Copied") : t("Share link")} action={share} />
       <p>
-        {isFree ? t("Your friend needs no account.") : t("Your friend needs an account, unless you choose a free table.")}{" "}
+        {isFree
+          ? t("Your friend needs no account.")
+          : t("Your friend needs an account, unless you choose a free table.")}{" "}
         {t("You can close this page. Your inbox shows when the invitation is accepted.")}
       </p>
       <NotificationSwitch label={game.manifest.live ? t("Notify me when it is accepted") : undefined} />

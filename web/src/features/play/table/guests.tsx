@@ -32,8 +32,9 @@ export const hasGuest = ({ stake, seats }: { readonly stake: string; readonly se
 /** The row on the result card of a game with a guest. It offers the guest an account. */
 export function GuestResult({ owner }: { readonly owner: string }) {
   const { run, problem } = useAction();
-  if (!isKnownGuest(owner))
+  if (!isKnownGuest(owner)) {
     return <p class="muted">{t("Games with a guest do not count toward ratings or quests.")}</p>;
+  }
   const isSignedIn = remembered.value !== undefined;
   const signUp = (): void => run(async () => (await import("../../../account/SignUpSheet")).signUp());
   return (
