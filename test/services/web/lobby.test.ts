@@ -101,7 +101,7 @@ describe("Lobby: matchmaking", () => {
   });
 
   it("randomly picks who creates the table for an invitation, and makes no match if one player opts out of the random pick [INVITE-5]", async () => {
-    const invitation = { id: "id", host: "p1", guests: ["p0"], settings: TICKET, state: "open", expires: 0 } as const;
+    const invitation = { id: "id", host: "p1", invitees: ["p0"], settings: TICKET, state: "open", expires: 0 } as const;
     const invited = ticketOf({ ...invitation, players: ["p1", "p0"] });
     ticket(1, {}, { ...invited, drawsOpener: false });
     ticket(0, {}, invited);

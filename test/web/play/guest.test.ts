@@ -51,7 +51,7 @@ describe("Web app: guest accounts", () => {
       const { account, balance, address } = guest;
       expect(await rejectionOf(open(scene, guest, 1n))).to.equal("OVER_BUDGET");
       expect(await rejectionOf(account.transferToNew(balance, walletOf(0).address, 1n, 0))).to.equal("WRONG_SCOPE");
-      expect(await rejectionOf(account.revokeKey(address))).to.equal("NOT_AUTHORIZED");
+      expect(await rejectionOf(account.revokeKey(address))).to.equal("WRONG_SCOPE");
       expect(await rejectionOf(open(scene, guest, 0n))).to.equal("executed");
     }),
   );

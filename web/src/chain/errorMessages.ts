@@ -29,7 +29,7 @@ const SENTENCES: Readonly<Record<string, string>> = {
   REPLACED: t("You are now waiting for a game in another tab."),
   NOT_OFFERED: t("This site does not offer this table. Reload the page and choose another one."),
   INVITATION_ONLY: t("A real-time match can have a wager only between invited players. Invite a friend instead."),
-  ACCOUNT_REQUIRED: t("Guests can only play free games to which they are invited. Sign up to continue."),
+  ACCOUNT_REQUIRED: t("Guests can only play free games to which they are invited. Create an account to continue."),
   INVALID_LOCK: t("The site set up this match incorrectly, so you did not join it. Tell the site operator."),
   NOT_REFEREED: t("This site does not referee this game or table. Choose another game."),
   IN_A_MATCH: t("You are still in another real-time match. Return to it, or wait until it has ended."),
