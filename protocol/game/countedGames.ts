@@ -11,7 +11,7 @@ export type UncountedReason = "bot" | "guest" | "sameOwner";
 export function whyUncounted(
   site: Parameters<typeof includesBot>[0],
   owners: readonly string[],
-  hasGuest = false,
+  hasGuest: boolean,
 ): UncountedReason | undefined {
   if (includesBot(site, owners)) return "bot";
   if (hasGuest) return "guest";

@@ -83,15 +83,12 @@ export class Quests {
       throw notFound("UNKNOWN_TABLE", "No running table has this seat.");
     }
     const owners = session.players.map((each) => each.owner);
-    if (whyUncounted(config, owners) !== undefined) {
+    if (whyUncounted(config, owners, await this.hasGuest(session)) !== undefined) {
       throw new HttpError(
         409,
         "NOT_SPONSORED",
         "Only games between different people with accounts count toward quests.",
       );
-    }
-    if (await this.hasGuest(session)) {
-      throw new HttpError(409, "NOT_SPONSORED", "Games with a guest do not count toward quests.");
     }
     const player = { quest, owner };
     const terms = config.games.includes(Number(session.game.gameId))

@@ -66,7 +66,7 @@ export async function recordResults(
     if (seats.some((owner) => sitters.get(result.sessionId)?.includes(owner) === false)) continue;
     countTable(changes, firstIdOf(gameId), seats, bots);
     for (const owner of seats) changes.set("played", `${owner}:${key}`, table);
-    if (whyUncounted({ bots }, seats) !== undefined || guestGames.has(result.sessionId)) continue;
+    if (whyUncounted({ bots }, seats, guestGames.has(result.sessionId)) !== undefined) continue;
     const day = { gameId: firstIdOf(gameId), time };
     rate(changes, day, standings.get(day.gameId) as Standings, { key, ...result });
   }

@@ -93,6 +93,7 @@ describe("Web app: invitations and bot opponents", () => {
     await until("the bot has sealed its choice", isSealed, SLOW);
     await local.site.without("bots", () => boardOf(page).getByRole("button", { name: "Send 4" }).click());
     await playOut([page], /^Send/);
+    await see(page.locator(".ending"), /^\d of 1 won/);
     await audit(page, "bot-result");
     await until("the indexer has the result", async () => (await page.request.get(`/api/results/${table}`)).ok(), SLOW);
     // Both players made every move, so the bot did not lose by a timeout.

@@ -159,6 +159,7 @@ describe("Web app: progress that is worth a second visit", () => {
     await audit(first, "record-match");
     const page = await returnLater(first);
     await see(homeCard(page, "Light cycles"), /^\d of 1 won/);
+    await auditInChinese(page, "人机对战", "record-home");
   });
 
   it("gives Putt's trophy for a run in par, and keeps the result of each hole when the board is reloaded", async () => {
@@ -184,14 +185,20 @@ describe("Web app: progress that is worth a second visit", () => {
     await audit(page, "putt-board");
   });
 
-  it("gives no trophy for a run over par", async () => {
+  it("gives no trophy for a run over par, and says so in Chinese", async () => {
     const page = await arrive("light");
+    await page.goto("/");
+    await page.evaluate('localStorage.language = "zh-Hans"');
     await page.goto("/play/putt?run");
     // The ball rolls away from the barriers, and so never into water.
-    await playPutt(page, () => [0, 12]);
-    await see(cardOf(page), "24 over par");
-    expect(await cardOf(page).locator(".trophy, .confetti").count()).to.equal(0);
-    await audit(page, "putt-over-par");
+    await playPutt(
+      page,
+      () => [0, 12],
+      () => picture(page, "putt-board-zh"),
+    );
+    await see(page, "高于标准杆 24 杆");
+    expect(await page.locator(".trophy, .confetti").count()).to.equal(0);
+    await audit(page, "putt-over-par-zh");
   });
 
   it("shows the rating and quest progress as pending before the result is on chain, and the same figures afterwards", async () => {
@@ -220,7 +227,7 @@ describe("Web app: progress that is worth a second visit", () => {
       await picture(winner, "pending-result");
     });
     const shifts = await watchLayout(winner);
-    for (const text of ["Confirmed", "1516? +16"]) await see(rating, text);
+    for (const text of ["On-chain", "1516? +16"]) await see(rating, text);
     await whileWatching(winner, see(quest, /^Games 1\/2 · Wins 1\/1$/));
     expect(await buttonsOf(winner)).to.deep.equal(buttons);
     expectStill(await shifts(), "while the result is confirmed");
@@ -228,7 +235,7 @@ describe("Web app: progress that is worth a second visit", () => {
     const table = /table\/([\w-]+)/.exec(winner.url())?.[1] ?? "";
     const { ratings = [] } = (await (await winner.request.get(`/api/results/${table}`)).json()) as GameResult;
     expect(ratings.map(({ after }) => after)).to.have.members([1_516, 1_484]);
-    await auditInChinese(loser, "已确认", "confirmed-result");
+    await auditInChinese(loser, "1484?", "confirmed-result");
 
     const owner = (await accountOf(winner)).toLowerCase();
     await winner.goto("/play/heist");

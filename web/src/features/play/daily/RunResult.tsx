@@ -7,7 +7,7 @@ import { useArmed } from "../../../ui/useArmed";
 import { sound } from "../board/sound";
 import { Confetti, Share, Trophy } from "../table/ResultCard";
 import { EndedGameContext } from "../table/useEnding";
-import { earnsTrophy } from "./par";
+import { earnsTrophy, overPar } from "./par";
 import { SaveButton, type Saving } from "./saveRun";
 import { Scorecard, parText } from "./Scorecard";
 import { dateOf, scoreText } from "./texts";
@@ -47,6 +47,7 @@ export function RunResult({ game, day, score, saving, again }: ResultProps) {
         </h2>
         <p>{rounds.length > 0 ? `${title} · ${parText(rounds)}` : title}</p>
         {rounds.length > 0 && <Scorecard rounds={rounds} />}
+        {overPar(rounds) > 0 && <p class="muted">{t("Finish at or under par to earn the trophy.")}</p>}
         <div class="result-row">
           <div key={own === undefined}>
             <strong>{rank ?? t("Not ranked yet")}</strong>

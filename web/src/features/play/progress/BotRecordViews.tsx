@@ -40,7 +40,7 @@ export function BotRecordSection({ game }: RecordProps) {
           <Row
             key={level}
             title={botName(level)}
-            detail={record.beaten.includes(level) ? t("Beaten") : t("Not beaten yet")}
+            detail={record.beaten.includes(level) ? <span class="beaten">{t("Beaten")}</span> : t("Not beaten yet")}
           >
             {hasLevelLinks && (
               <a class="button" href={`/play/${game.path}?bot=${level}`}>

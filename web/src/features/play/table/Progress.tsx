@@ -36,10 +36,11 @@ const readApi: ReadApi = (path) => ask(server, `/api${path}`);
 
 /** The rows of an online game's result card that show what the player has gained apart from money. */
 export function Progress(props: ProgressProps) {
-  const reason = whyUncounted(readyNetwork(), props.result.seats);
+  const reason = whyUncounted(readyNetwork(), props.result.seats, hasGuest(props.result));
   if (reason === "bot") return <BotProgress {...props} />;
+  if (reason === "guest") return <GuestProgress {...props} />;
   if (reason !== undefined) return <p class="muted">{t("This game does not count toward ratings or quests.")}</p>;
-  return hasGuest(props.result) ? <GuestProgress {...props} /> : <CountedProgress {...props} />;
+  return <CountedProgress {...props} />;
 }
 
 function GuestProgress({ result: { table, seats }, seat }: ProgressProps) {
@@ -115,7 +116,7 @@ function RatingChange({ game, result, seat, isPending }: ProgressProps) {
   const rating = changes?.ratings?.[seat];
   const isIndexed = changes?.isPending === false;
   useEffect(() => void (isIndexed && refreshRatings(seats)), [isIndexed]);
-  const state = isIndexed ? t("Confirmed") : t("Pending");
+  const state = isIndexed ? t("On-chain") : t("Pending");
   return (
     <div class="result-row rating-row">
       <div>
