@@ -1,10 +1,10 @@
 import { expect } from "chai";
 import { Wallet } from "ethers";
 import type { Browser, Page } from "playwright-core";
-import { audit } from "./audit";
+import { audit, clippedTextsOf } from "./audit";
 import { signUpWith } from "./fundedPlayer";
 import { SLOW, button, confirm, see } from "./holder";
-import { DEVICES, newPerson, startBrowser, type Person } from "./person";
+import { newPerson, startBrowser, type Person } from "./person";
 import { playground } from "./playground";
 import { chooseTable } from "./table";
 
@@ -38,16 +38,6 @@ const PAGES = {
   "/pay/mining": "0 GOLD",
   [`/pay/${PAYEE}`]: "0 COS",
 };
-
-/** Script that lists the select elements whose chosen option does not fit beside the arrow. */
-const CLIPPED_OPTIONS = `[...document.querySelectorAll("select")].flatMap((select) => {
-  const { font, paddingLeft, paddingRight } = getComputedStyle(select);
-  const canvas = document.createElement("canvas").getContext("2d");
-  canvas.font = font;
-  const text = select.selectedOptions[0]?.text ?? "";
-  const room = select.clientWidth - parseFloat(paddingLeft) - parseFloat(paddingRight) - 16;
-  return select.clientWidth > 0 && canvas.measureText(text).width > room ? [text] : [];
-})`;
 
 describe("Web app: money screens on a phone, with funds only on layer 2 [WEBAPP-25]", () => {
   let browser: Browser;
@@ -83,9 +73,7 @@ describe("Web app: money screens on a phone, with funds only on layer 2 [WEBAPP-
       for (const [path, balance] of Object.entries(PAGES)) {
         await page.goto(path, { waitUntil: "networkidle" });
         if (balance !== undefined) await see(page.getByRole("main"), new RegExp(`^(Balance: |可用 )?${balance}$`));
-        const clipped = await page.evaluate<string[]>(CLIPPED_OPTIONS);
-        const width = await page.evaluate<number>("document.documentElement.scrollWidth");
-        if (clipped.length > 0 || width > DEVICES.phone.viewport.width) faults.push(`${path}: ${width}, ${clipped}`);
+        faults.push(...(await clippedTextsOf(page)).map((text) => `${path}: ${text}`));
         await audit(page, `money-${language}-page${path.slice(0, 17).replaceAll("/", "-")}`);
       }
       expect(faults).to.deep.equal([]);
