@@ -15,9 +15,8 @@ const deviceOf = (page: Page): string => (page.viewportSize()?.width === 390 ? "
 /** Plays a game, and expects that neither a page nor its board shifts meanwhile. */
 async function expectSteady(pages: readonly Page[], name: string, play: () => Promise<unknown>): Promise<void> {
   const watch = async (page: Page) => {
-    const ofPage = await watchLayout(page);
     await boardOf(page).locator("body > *").first().waitFor({ state: "attached" });
-    return { page, ofPage, ofBoard: await watchLayout(await boardFrameOf(page)) };
+    return { page, ofPage: await watchLayout(page), ofBoard: await watchLayout(await boardFrameOf(page)) };
   };
   const watched = await Promise.all(pages.map(watch));
   await play();
@@ -137,7 +136,7 @@ describe("Web app: nothing moves or gets lost at a table", () => {
         return region(page, "Result").isVisible();
       };
       await until("the run has ended", hasEnded, SLOW);
-      await see(page, /^Rank \d/);
+      await see(page, "Score saved");
     };
     for (const page of pages) await page.goto("/play/putt?run");
     await expectSteady(pages, "Putt", () => Promise.all(pages.map(play)));

@@ -172,7 +172,7 @@ function Loot({ count, to }: { readonly count: number; readonly to: SlotProps["s
 }
 
 const LaterSafes = ({ values }: { readonly values: readonly number[] }) => (
-  <p class="later">
+  <p key={values.length} class="later">
     {values.length === 0 ? say("Last safe", "最后一个保险箱") : say("Still to come", "剩余保险箱")}{" "}
     {values.map((value) => (
       <b key={value}>{value} </b>

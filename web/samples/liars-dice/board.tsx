@@ -82,7 +82,8 @@ function Board(props: Props) {
     const isDue = !showdown && view.phase === "bid" && view.turn === player;
     return (
       <Seat
-        key={player}
+        // The player's own row has another width in each of these states, so it is replaced instead of rearranged.
+        key={player === table.seat ? `${hand.length} ${isOpen} ${isLoser}` : player}
         table={table}
         player={player}
         hand={hand}
@@ -104,9 +105,9 @@ function Board(props: Props) {
       <CurrentBid {...props} bid={bid} isCalled={isCalling || view.phase === "show"} />
       <Prompt {...(verdict ?? biddingPrompt(table, view))} />
       {table.seat !== null && <ul class="cups own">{seats[table.seat]}</ul>}
-      {isPlaying && (
-        <Tray mode={showdown ? "showdown" : "bidding"}>
-          {table.shares !== null ? null : showdown ? (
+      {table.seat !== null && (
+        <Tray mode={!isPlaying ? "empty" : showdown ? "showdown" : "bidding"}>
+          {!isPlaying || table.shares !== null ? null : showdown ? (
             <Action class="raise next" run={!isCalling && dismiss}>
               {say("Next round", "下一轮")}
             </Action>
@@ -180,7 +181,7 @@ function CurrentBid({ table, view, seen, bid, isCalled }: Props & { bid: LiarsDi
   );
 }
 
-/** Holds the player's buttons. When they are replaced, the keyboard focus moves on to the new ones. */
+/** Holds the player's buttons, and keeps their space while there are none. When they are replaced, the keyboard focus moves on to the new ones. */
 function Tray({ mode, children }: { readonly mode: string; readonly children: ComponentChildren }) {
   const tray = useRef<HTMLDivElement>(null);
   useLayoutEffect(() => {

@@ -50,11 +50,13 @@ function Board({ table, view, seen, choices, choose }: BoardProps<RockPaperSciss
         ))}
       </div>
       <p aria-live="polite">
-        {words
-          ? say(`${words[0]} vs. ${words[1]?.toLowerCase()}: ${verdict}`, `${words.join("对")}：${verdict}`)
-          : "\u00a0"}
+        <span key={view.played}>
+          {words
+            ? say(`${words[0]} vs. ${words[1]?.toLowerCase()}: ${verdict}`, `${words.join("对")}：${verdict}`)
+            : "\u00a0"}
+        </span>
       </p>
-      {table.seat !== null && table.shares === null && (
+      {table.seat !== null && (
         <div class="choices">
           {HANDS.map((hand) => (
             <button

@@ -9,8 +9,8 @@ import { createRulesEvm } from "../../../../../sdk/rules/evmRules";
 import { Run, RunError } from "../../../../../sdk/rules/run";
 import { ask } from "../../../../../sdk/site/server";
 import { server } from "../../../chain/networkState";
-import { Failure } from "../../../chain/useAction";
 import { t } from "../../../ui/language";
+import { Notice } from "../table/Notice";
 import { Stage } from "../table/Stage";
 import { RunResult } from "./RunResult";
 import { retryUnsavedRun, useSaving } from "./saveRun";
@@ -96,8 +96,7 @@ function Attempt({ game: newest, again }: { readonly game: GameWithRules; again(
       result={
         run?.score !== undefined && <RunResult game={game} day={day} saving={saving} again={again} score={run.score} />
       }
-    >
-      <Failure problem={problem.value} />
-    </Stage>
+      notices={<Notice isProblem text={problem.value} />}
+    />
   );
 }

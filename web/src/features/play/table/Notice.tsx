@@ -3,7 +3,7 @@ import { t } from "../../../ui/language";
 import { Glyph } from "../board/Glyph";
 
 /**
- * A message among a `Stage`'s notices. It lies over the board, so the player can dismiss it until its text changes.
+ * A message among a `Stage`'s notices. It lies over the bar, so the player can dismiss it until its text changes.
  * @param isProblem True for a failure, which screen readers announce at once.
  */
 export function Notice({

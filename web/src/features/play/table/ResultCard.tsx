@@ -47,7 +47,7 @@ function Card({ ended, rematch, shareUrl, children }: ResultCardProps & { readon
           <Glyph name="close" />
         </button>
       )}
-      <div class="result-facts" role="status">
+      <div class="result-facts" role="status" data-has-quests={game.manifest.items.length > 0}>
         {place === "won" && <Trophy />}
         <h2 ref={heading} tabIndex={-1}>
           {titleOf(ended)}

@@ -49,7 +49,7 @@ interface StageProps {
   readonly play?: Play;
   /** Rendered over the board. */
   readonly cover?: ComponentChildren;
-  /** Messages and buttons that come and go. They lie over the top of the board, so that they move nothing. */
+  /** Messages and buttons that come and go. They lie over the bar, so they move nothing and leave the board free. */
   readonly notices?: ComponentChildren;
   /** The text below the player's own row, and the buttons next to it, while the game is running. */
   readonly status?: ComponentChildren;
@@ -98,6 +98,7 @@ export function Stage(props: StageProps) {
   return (
     <div class="table" data-seat={seat}>
       <Bar {...props} reload={() => loads.value++} />
+      <div class="table-notices">{props.notices}</div>
       <Seats {...props} isOwn={false} />
       <div class="table-board">
         <div inert={isCovered}>
@@ -116,7 +117,6 @@ export function Stage(props: StageProps) {
         <EndedGameContext.Provider value={ended || undefined}>
           <div hidden={!isCovered}>{ended && props.result}</div>
         </EndedGameContext.Provider>
-        <div class="table-notices">{props.notices}</div>
       </div>
       <ThirdPartyNotice game={game} />
       {players[seat ?? -1]?.row && <Seats {...props} isOwn />}
