@@ -2,7 +2,7 @@ import { readFile } from "node:fs/promises";
 import { expect } from "chai";
 import type { Browser, Page } from "playwright-core";
 import { audit } from "./audit";
-import { SLOW, button, confirm, link, pay, useWallet, whileWatching } from "./holder";
+import { SLOW, button, confirm, confirmPayment, link, pay, useWallet, whileWatching } from "./holder";
 import { newPerson, startBrowser, type Person } from "./person";
 import { playground } from "./playground";
 
@@ -31,7 +31,7 @@ async function write(page: Page, label: string, warning?: string): Promise<strin
     await confirm(page);
     await shows(page, "Publishes");
   }
-  await confirm(page);
+  await confirmPayment(page);
   await page.waitForURL(({ href }) => href !== before, SLOW);
   return page.url();
 }

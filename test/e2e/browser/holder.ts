@@ -1,5 +1,6 @@
 import { parseEther } from "ethers";
 import type { Locator, Page } from "playwright-core";
+import { expectStillAfter } from "./layoutShift";
 
 /** Time for what relayers and sequencer do on a busy machine. */
 export const SLOW = { timeout: 120_000 } as const;
@@ -14,31 +15,43 @@ export const position = (page: Page, title: string | RegExp): Locator =>
 export const see = (within: Page | Locator, text: string | RegExp): Promise<void> =>
   within.getByText(text).first().waitFor();
 
-/** Confirms the review of a payment. */
+/** Confirms a review, and does not wait for what follows. Use it for a wager, or for a payment that stays pending. */
 export const confirm = (page: Page): Promise<void> => button(page.getByRole("dialog"), "Confirm").click();
 
-/** Clicks a button and confirms its review. */
+/** Confirms a review, waits until the action has ended or needs another review, and expects that the page stays still. */
+export const confirmPayment = (page: Page): Promise<void> =>
+  expectStillAfter(page, async () => {
+    await confirm(page);
+    await page.locator(".progress-sheet").waitFor({ state: "detached" });
+  });
+
+/** Clicks a button and confirms its review, as `confirmPayment` does. The action may fail. */
 export async function pay(target: Locator): Promise<void> {
   await target.click();
-  await confirm(target.page());
+  await confirmPayment(target.page());
 }
 
-/** Clicks a button, confirms a review if there is one, and waits until the action is done; throws the page's words if it fails. */
-export async function act(target: Locator): Promise<void> {
-  await target.click();
-  await target.page().locator("dialog, .toast, button + .problem").first().waitFor(SLOW);
-  if (await target.page().getByRole("dialog").isVisible()) await confirm(target.page());
+/**
+ * Clicks a button, confirms a review if there is one, waits until the action is done, and expects that the page stays
+ * still. Throws the page's error message if the action fails.
+ */
+export function act(target: Locator): Promise<void> {
   const page = target.page();
-  const outcome = await page
-    .locator(".toast, button + .problem")
-    .first()
-    .innerText(SLOW)
-    .catch(async (cause: unknown) => {
-      throw new Error(`The action never finished. The page shows:\n${await page.locator("body").innerText()}`, {
-        cause,
+  return expectStillAfter(page, async () => {
+    await target.click();
+    await page.locator("dialog, .toast, button + .problem").first().waitFor(SLOW);
+    if (await page.getByRole("dialog").isVisible()) await confirm(page);
+    const outcome = await page
+      .locator(".toast, button + .problem")
+      .first()
+      .innerText(SLOW)
+      .catch(async (cause: unknown) => {
+        throw new Error(`The action never finished. The page shows:\n${await page.locator("body").innerText()}`, {
+          cause,
+        });
       });
-    });
-  if (!outcome.startsWith("Done")) throw new Error(outcome);
+    if (!outcome.startsWith("Done")) throw new Error(outcome);
+  });
 }
 
 export const link = (within: Page | Locator, name: string | RegExp): Locator =>
@@ -105,7 +118,7 @@ export async function withdraw(page: Page, to = ""): Promise<readonly [bigint, b
   const amount = await page.getByLabel("Amount").inputValue();
   await button(page, /^Withdraw \d/).click();
   const [arrives = ""] = (await page.locator("dialog dd").nth(1).innerText()).split(" ");
-  await confirm(page);
+  await confirmPayment(page);
   await position(page, "Withdrawal of").waitFor();
   return [parseEther(amount), parseEther(arrives)];
 }

@@ -1,5 +1,7 @@
+import { setTimeout as sleep } from "node:timers/promises";
 import { expect } from "chai";
-import type { Frame, Page } from "playwright-core";
+import type { Frame, Page, Request } from "playwright-core";
+import { until } from "../../support/until";
 
 /** The cumulative layout shift must stay below this during a game and after each money action. */
 export const MAX_SHIFT = 0.02;
@@ -58,4 +60,53 @@ export function expectStill(shifts: readonly Shift[], when: string): void {
     ({ at, score, moved }) => `${score.toFixed(4)} at ${Math.round(at)} ms: ${moved.join("; ")}`,
   );
   expect(total, [`the cumulative layout shift ${when}`, ...lines, ""].join("\n")).to.be.below(MAX_SHIFT);
+}
+
+/** A page has settled after this long without a layout shift, if no request is in flight. */
+const QUIET_MS = 1_000;
+
+/** A script that records when the page is handed back to the user: when a progress sheet closes, or a toast appears. */
+const OBSERVE_RETURN = `(() => {
+  const times = {};
+  new MutationObserver((changes) => {
+    for (const { target, addedNodes } of changes) {
+      if (target.matches(".progress-sheet:not([open])")) times.closed ??= performance.now();
+      if (addedNodes[0]?.className === "toast") times.toast = performance.now();
+    }
+  }).observe(document.body, { subtree: true, childList: true, attributeFilter: ["open"] });
+  return times;
+})()`;
+
+/**
+ * Runs a money action, and expects that the page stays still from the moment that the user can touch it again until it
+ * has settled. That moment is when the progress sheet closes or, for an action without a review, when its toast
+ * appears. If neither happens, all shifts count.
+ */
+export async function expectStillAfter(page: Page, action: () => Promise<void>): Promise<void> {
+  const readShifts = await watchLayout(page);
+  const times = await page.evaluateHandle<{ closed?: number; toast?: number }>(OBSERVE_RETURN);
+  await action();
+  const shifts = await shiftsOnceSettled(page, readShifts);
+  const { closed, toast } = await times.jsonValue();
+  const start = closed ?? toast ?? 0;
+  const counted = shifts.filter(({ at }) => at >= start).map((shift) => ({ ...shift, at: shift.at - start }));
+  expectStill(counted, `after an action on ${page.url()}`);
+}
+
+async function shiftsOnceSettled(page: Page, read: () => Promise<readonly Shift[]>): Promise<readonly Shift[]> {
+  const requests = new Set<Request>();
+  const begin = (request: Request): void => void requests.add(request);
+  const end = (request: Request): void => void requests.delete(request);
+  page.on("request", begin).on("requestfinished", end).on("requestfailed", end);
+  let shifts = await read();
+  const hasSettled = async (): Promise<boolean> => {
+    const count = shifts.length;
+    await sleep(QUIET_MS);
+    const isIdle = requests.size === 0;
+    shifts = await read();
+    return isIdle && shifts.length === count;
+  };
+  await until("the page has settled", hasSettled);
+  page.off("request", begin).off("requestfinished", end).off("requestfailed", end);
+  return shifts;
 }

@@ -3,7 +3,7 @@ import { parseEther } from "ethers";
 import type { Browser, Page } from "playwright-core";
 import { LONG_WAIT, until } from "../../support/until";
 import { audit, picture } from "./audit";
-import { SLOW, accountOf, act, button, confirm, link, pay, region, see, useWallet } from "./holder";
+import { SLOW, accountOf, act, button, confirmPayment, link, pay, region, see, useWallet } from "./holder";
 import { newPerson, startBrowser, type Person } from "./person";
 import { playground } from "./playground";
 
@@ -75,7 +75,7 @@ describe("Web app: player names", () => {
     await button(page, "Send 1 BNB").click();
     await see(page.getByRole("dialog"), address);
     expect(await page.locator("dialog dd").allInnerTexts()).to.include("ada@guest");
-    await confirm(page);
+    await confirmPayment(page);
     await page.locator(".toast").waitFor(SLOW);
     expect(await (await playground()).network.home.provider.getBalance(address)).to.equal(parseEther("1"));
   });

@@ -55,15 +55,6 @@ async function launch(flags: readonly string[]): Promise<Browser> {
   return chromium.launch({ executablePath, args: process.getuid?.() === 0 ? [...args, "--no-sandbox"] : args });
 }
 
-/**
- * A script that delivers a click to the button or link on which it began. Playwright checks only where the pointer goes
- * down, so it would not notice that a click was lost because a list was refreshed before the pointer came up.
- */
-const CAPTURE_CLICKS = `if (window === top) addEventListener("pointerdown", ({ isTrusted, target, pointerId }) => {
-  const control = target.closest("button, a");
-  if (isTrusted && control?.isConnected) control.setPointerCapture(pointerId);
-})`;
-
 /** A player with a separate browser. */
 export interface Person {
   readonly context: BrowserContext;
@@ -91,7 +82,6 @@ export async function newPerson(
   });
   // Other networks and tests share the CPU, so any step can take long. The limit only ends a test that hangs.
   context.setDefaultTimeout(SLOW.timeout);
-  await context.addInitScript(CAPTURE_CLICKS);
   const problems: string[] = [];
   // A local site serves user content from the same port at 127.0.0.1.
   const ownOrigins = [origin, origin.replace("//localhost:", "//127.0.0.1:")];

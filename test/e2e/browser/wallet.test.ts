@@ -15,6 +15,7 @@ import {
   balance,
   button,
   confirm,
+  confirmPayment,
   delegate,
   fillBridge,
   open,
@@ -154,7 +155,7 @@ describe("Web app: with a browser extension wallet", () => {
     await open(page, "Earn", "Nodes");
     await see(page, "Core nodes open once 4 cellular nodes have been staked.");
     await button(page, LOCK).dblclick();
-    await confirm(page);
+    await confirmPayment(page);
     await position(page, "Cellular node").waitFor();
     expect(signings()).to.deep.equal([SEND]);
     expect([...wallet.knownChains]).to.deep.equal([1, 31_337]);
@@ -198,7 +199,8 @@ describe("Web app: with a browser extension wallet", () => {
     });
     const tab = await person.context.newPage();
     await tab.goto("/earn/nodes");
-    await pay(button(tab, LOCK));
+    await button(tab, LOCK).click();
+    await confirm(tab);
     await see(page, "pending. If it takes too long");
     await tab.close();
     await page.reload();
@@ -221,6 +223,7 @@ describe("Web app: with a browser extension wallet", () => {
       await page.locator("dialog .primary:enabled").waitFor();
       await tabTo(button(page, "Confirm"));
       await page.keyboard.press("Enter");
+      await see(page, /^Done: Stake/);
     };
     await tabTo(button(page, LOCK));
     await page.keyboard.press("Enter");
@@ -344,7 +347,10 @@ describe("Web app: with a browser extension wallet", () => {
 
   it("keeps an amount that the user typed while the previous payment was being sent", async () => {
     await fillSend("BNB on Home", Wallet.createRandom().address, "0.001");
-    during(SEND, () => page.getByLabel("Amount").fill("0.002"));
+    during(SEND, async () => {
+      await button(page, "Hide").click();
+      await page.getByLabel("Amount").fill("0.002");
+    });
     await act(button(page, "Send 0.001 BNB"));
     expect(await page.getByLabel("Amount").inputValue()).to.equal("0.002");
   });

@@ -13,7 +13,7 @@ import { until } from "../../support/until";
 import { stack } from "../../support/world/models";
 import { StaticFileServer } from "../../support/world/staticFileServer";
 import { audit, picture } from "./audit";
-import { SLOW, act, button, confirm, link, pay, region, see, useWallet } from "./holder";
+import { SLOW, act, button, confirmPayment, link, pay, region, see, useWallet } from "./holder";
 import { DEVICES, newPerson, startBrowser, type Person } from "./person";
 import { playground } from "./playground";
 import { bySeats, mark } from "./table";
@@ -146,7 +146,7 @@ describe("Web app: 3D world", () => {
     await see(bob, "Ada’s garden");
     await button(bob, "Enter with a ticket").click();
     await see(bob.getByRole("dialog"), "1 × Ada’s ticket");
-    await confirm(bob);
+    await confirmPayment(bob);
     await see(bob, "The door is open");
     await button(bob, "Enter with a ticket").waitFor({ state: "detached" });
     await picture(bob, "world-entered");

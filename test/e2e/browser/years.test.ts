@@ -126,8 +126,6 @@ describe("Web app: a new user on a phone over four years", () => {
     const node = position(page, "Cellular node");
     await button(node, "Withdraw 1 BNB").waitFor();
     await act(button(node, /^Claim/));
-    // The claim changes the node's card after the toast appears, which moves the buttons below it.
-    await button(node, /^Restake until/).waitFor();
     await act(button(page, "Settle past weeks"));
     const before = await home.provider.getBalance(address);
     await act(button(page, /^Claim [\d.]+ BNB$/));

@@ -12,7 +12,7 @@ import { forget, remember, remembered, type Remembered } from "./remembered";
 import { installedWallets, walletChoices } from "./wallets/walletChoices";
 import { t } from "../ui/language";
 
-const review: Reviewer = async (terms) => (await import("../ui/ReviewSheet")).review(terms);
+const review: Reviewer = async (terms) => (await import("../chain/reviewPayment")).reviewPayment(terms);
 
 /** The signed-in account, together with the wallet or key that signs for it. */
 export const connectedAccount = computed(() => {

@@ -30,9 +30,6 @@ function RoutePage({ route: { load, app }, id }: { readonly route: PageRoute; re
 const home = async () => (await import("../features/home/Home")).Home;
 const HomePage = () => <Lazy load={home} props={{}} />;
 
-/** The pages that show the player's open tables in their own layout. */
-const LISTS_OPEN_TABLES = ["/", "/inbox"];
-
 const PAGES = ROUTES.map((route) => {
   const Page = () => <RoutePage route={route} id={useRoute().params.id ?? ""} />;
   return <Route key={route.pattern} path={route.pattern} component={Page} />;
@@ -96,16 +93,8 @@ function Shell() {
         <MainTabs />
         <AccountBar />
       </header>
-      {isUnavailable.value && (
-        <p class="halt" role="alert">
-          {t("This site’s server is not responding. Reconnecting…")}
-        </p>
-      )}
-      {network.value?.state === "ready" && <Halts />}
       <main ref={main} id="main" tabIndex={-1}>
         <Boundary>
-          <Banners />
-          {!LISTS_OPEN_TABLES.includes(path) && <OpenTables />}
           <Router>
             {[<Route path="/" component={HomePage} />, ...PAGES, <Route default component={OtherPage} />]}
           </Router>
@@ -113,6 +102,19 @@ function Shell() {
         <Toast path={path} />
       </main>
       <Footer />
+      {/* A notice can appear at any time, so it comes after the content, which it would otherwise push down. */}
+      <div class="notices">
+        {isUnavailable.value && (
+          <p class="halt" role="alert">
+            {t("This site’s server is not responding. Reconnecting…")}
+          </p>
+        )}
+        {network.value?.state === "ready" && <Halts />}
+        <Boundary>
+          <Banners />
+          {path !== "/inbox" && <OpenTables />}
+        </Boundary>
+      </div>
     </>
   );
 }

@@ -5,7 +5,7 @@ import { momentText } from "../ui/text";
 import { useApi } from "../chain/queries";
 
 /**
- * A banner shown above every page while part of the system is halted. It has its own error boundary, so a malformed
+ * A banner shown on every page while part of the system is halted. It has its own error boundary, so a malformed
  * indexer response cannot break the page.
  */
 export function Halts() {

@@ -1,4 +1,5 @@
 import { render } from "preact";
+import { holdWhilePressed } from "../ui/holdWhilePressed";
 import { t } from "../ui/language";
 import { App } from "./App";
 import { followSite } from "../chain/changes";
@@ -16,6 +17,7 @@ function obstacle(): string | undefined {
   return t("This browser is too old. Update it, or update iOS on an iPhone.");
 }
 
+holdWhilePressed();
 installApps(APPS);
 installFunder(async (user, shortfall) =>
   (await import("../features/wallet/funding/FundingSheet")).fund(user, shortfall),

@@ -38,10 +38,10 @@ export class Site {
   /** IDs of the messages, withdrawals and claims that are known to be finished, and no longer need polling. */
   readonly finished = new Set<string | number>();
   /**
-   * Leaf indices of the withdrawals that this page has started or has seen pending. They remain listed after they are
-   * paid.
+   * The withdrawals, by leaf index, and the deposits, by journal ID, that this page has started or has seen pending.
+   * They remain listed after they have arrived.
    */
-  readonly awaited = new Set<number>();
+  readonly awaited = new Set<string | number>();
   private readonly constants = new Map<string, unknown>();
   private readonly clients = new Map<unknown, unknown>();
 

@@ -1,42 +1,76 @@
 import { signal, useSignal, type Signal } from "@preact/signals";
 import type { ComponentChildren } from "preact";
+import { useEffect, useRef } from "preact/hooks";
 import { UserFacingError, isPending, mayHaveGone } from "../ui/userFacingError";
 import { explain } from "./explain";
 import { readAgain } from "./queries";
-import { lastDone } from "../ui/Toast";
+import { t } from "../ui/language";
+import { showToast } from "../ui/showToast";
+import { toast } from "../ui/Toast";
 
 /** Number of actions currently running in this tab. */
 export const running = signal(0);
 
+/** While a progress sheet is open, `close` closes it once the page behind it has been painted. */
+export const progressSheet: { close?: (() => Promise<void>) | undefined } = {};
+
 export interface ActionState {
   readonly isBusy: boolean;
   readonly problem: string | undefined;
-  /** Runs an action, unless one is already running. The action may resolve to a success message to show. */
+  /**
+   * Runs an action, unless one is already running. The action may resolve to a success message, which is shown once the
+   * page shows the action's effects.
+   */
   run(action: () => Promise<string | void>): void;
 }
 
 export function useAction(): ActionState {
   const isBusy = useSignal(false);
   const problem = useSignal<string | undefined>(undefined);
+  const isMounted = useRef(true);
+  useEffect(
+    () => () => {
+      isMounted.current = false;
+    },
+    [],
+  );
+  const fail = async (error: unknown): Promise<void> => {
+    const path = location.pathname;
+    const text = await explain(error);
+    problem.value = text;
+    // The new data can remove the form together with its error, for example if someone else has bought the item.
+    void refreshPage().then(() => isMounted.current || running.value > 0 || showToast(text, path, window));
+  };
   const run = async (action: () => Promise<string | void>): Promise<void> => {
     if (isBusy.value) return;
     isBusy.value = true;
     problem.value = undefined;
-    lastDone.value = undefined;
+    toast.value = undefined;
     running.value++;
+    let outcome: string | undefined;
     try {
       const text = await action();
-      if (text) lastDone.value = { text, path: location.pathname };
+      if (text) outcome = t("Done: {text}", { text });
+      const refreshing = refreshPage();
+      if (text || progressSheet.close) await refreshing;
     } catch (error) {
+      if (isPending(error)) outcome = error.message;
       const isCancelled = error instanceof UserFacingError && error.code === "CANCELLED";
-      if (isPending(error)) lastDone.value = { text: error.message, path: location.pathname, isPending: true };
-      else if (!isCancelled) problem.value = await explain(error);
+      if (isCancelled || outcome) void readAgain();
+      else await fail(error);
     }
     isBusy.value = false;
     running.value--;
-    void readAgain();
+    await progressSheet.close?.();
+    if (outcome) showToast(outcome, location.pathname, window);
   };
   return { isBusy: isBusy.value, problem: problem.value, run: (action) => void run(action) };
+}
+
+/** Fetches all data again, and resolves once the page shows it. */
+async function refreshPage(): Promise<void> {
+  void readAgain();
+  await import("./settlePage").then(({ settlePage }) => settlePage()).catch(() => undefined);
 }
 
 export function Failure({ problem }: { readonly problem: string | undefined }) {

@@ -16,22 +16,28 @@ interface LazyProps<Props> {
  */
 const loaded = new WeakMap<object, { readonly Page: unknown }>();
 
+/** The loader functions whose code is being downloaded. */
+export const loadingParts = new Set<object>();
+
 /** Renders a component whose code is loaded the first time it is shown. */
 export function Lazy<Props extends object>({ load, props, isQuiet }: LazyProps<Props>) {
   type Loaded = { readonly Page: ComponentType<Props> };
   const page = useSignal<Loaded | "failed" | undefined>(loaded.get(load) as Loaded | undefined);
   useEffect(() => {
     if (page.value !== undefined) return;
-    load().then(
-      (Page) => {
-        const result = { Page };
-        page.value = result;
-        loaded.set(load, result);
-      },
-      () => {
-        page.value = "failed";
-      },
-    );
+    loadingParts.add(load);
+    load()
+      .finally(() => loadingParts.delete(load))
+      .then(
+        (Page) => {
+          const result = { Page };
+          page.value = result;
+          loaded.set(load, result);
+        },
+        () => {
+          page.value = "failed";
+        },
+      );
   }, []);
   if (isQuiet && typeof page.value !== "object") return null;
   if (page.value === "failed") {

@@ -5,9 +5,8 @@ import { AMPLE_GAS } from "../../../../devnet/economy";
 import { ACCOUNTS } from "../../../../devnet/network";
 import type { Playground } from "../../../../devnet/site/playground";
 import { SWAP_ROUTER } from "../../../../protocol/abi/swapRouter";
-import { until } from "../../../support/until";
 import { audit } from "../audit";
-import { SLOW, accountOf, act, balance, button, confirm, position, see } from "../holder";
+import { accountOf, act, balance, button, confirm, confirmPayment, position, see } from "../holder";
 import { newPerson, startBrowser, type Person } from "../person";
 import { startPublicPlayground } from "../playground";
 import { chooseTable } from "../table";
@@ -66,7 +65,7 @@ describe("Web app: a player with funds on only one layer", () => {
     await see(sheet.locator("dt"), /^Fee$/);
     await audit(page, picture);
     await button(sheet, offer).click();
-    await confirm(page);
+    await confirmPayment(page);
   }
 
   async function swapAndBuyAnItem(page: Page): Promise<void> {
@@ -125,9 +124,6 @@ describe("Web app: a player with funds on only one layer", () => {
 
     // The sequencer executes a withdrawal, but no response about it arrives until after a reload.
     await page.goto("/wallet/cash-out");
-    const account = await accountOf(page);
-    const { provider } = local.network.home;
-    const before = await provider.getBalance(account);
     await page.route("**/rollup/transactions/*", (route) => route.abort());
     await page.route("**/rollup/transactions", (route) => route.fetch().then(() => route.abort()));
     await page.route("**/sponsor/forces", (route) => route.abort());
@@ -142,10 +138,10 @@ describe("Web app: a player with funds on only one layer", () => {
     await audit(page, "pending-row");
     await page.unrouteAll({ behavior: "ignoreErrors" });
     await see(page, /^Withdraw .*: confirmed\./);
-    // The page does not list a withdrawal that was already paid when it was loaded.
-    const isPaid = async (): Promise<boolean> => (await provider.getBalance(account)) > before;
-    if (!(await isPaid())) await position(page, "Withdrawal of").waitFor();
-    await until("the withdrawal is paid", isPaid, SLOW);
+    const paid = position(page, "Withdrawal of").getByText("Paid", { exact: true });
+    await paid.waitFor();
+    await page.reload();
+    await paid.waitFor();
   }
 
   /** Runs a journey for a new player. Returns its failure together with the text of the page, or nothing. */

@@ -1,10 +1,9 @@
 import { expect } from "chai";
 import { Wallet, parseEther } from "ethers";
-import type { Browser, Locator, Page } from "playwright-core";
+import type { Browser, Page } from "playwright-core";
 import { AMPLE_GAS } from "../../../../devnet/economy";
 import { giveTestFunds } from "../../../../devnet/site/faucet";
 import type { Playground } from "../../../../devnet/site/playground";
-import { LONG_WAIT, until } from "../../../support/until";
 import { audit } from "../audit";
 import { SLOW, act, button, link, open, pay, region, seeInInbox, useWallet, whileWatching } from "../holder";
 import { newPerson, startBrowser, type Person } from "../person";
@@ -13,32 +12,17 @@ import { passSeconds, playgroundForTimeTravel } from "../playground";
 const fileOf = (text: string) => ({ name: "bill.txt", mimeType: "text/plain", buffer: Buffer.from(text) });
 const watch = (page: Page, text: string | RegExp) => whileWatching(page, page.getByText(text).first().waitFor(SLOW));
 
-/** Loads a page again until it shows something: the site keeps the chain's answers for a moment. */
-async function reloadFor(wanted: Locator): Promise<Locator> {
-  // Each attempt waits longer, because on a busy machine every attempt could exceed a fixed limit.
-  let attempts = 0;
-  await until(
-    `the page shows ${wanted}`,
-    async () => {
-      await wanted.page().reload();
-      await region(wanted.page(), "Your maximum loss").waitFor(SLOW);
-      return wanted.waitFor({ timeout: ++attempts * 1_000 }).then(
-        () => true,
-        () => false,
-      );
-    },
-    LONG_WAIT,
-  );
-  return wanted;
-}
-
 /** Ada and Bob have browsers, and the other three only keys. It moves the clocks by weeks, so the signer sets expire. */
 describe("Web app: mutual cover clubs", () => {
   let browser: Browser;
   let local: Playground;
   let people: readonly [Person, Person];
 
-  const passDays = (days: number) => passSeconds(days * 86_400);
+  /** Lets days pass, after which a member opens the club's page again. */
+  async function returnAfter(days: number, page: Page): Promise<void> {
+    await passSeconds(days * 86_400);
+    await page.reload();
+  }
 
   async function friendWithKey() {
     const { provider, deployment } = local.network.home;
@@ -98,15 +82,15 @@ describe("Web app: mutual cover clubs", () => {
     await act(button(ada, "Vote to admit"));
     await eve.enter(clubId);
 
-    await passDays(31);
-    await (await reloadFor(ada.getByText("File a claim"))).click();
+    await returnAfter(31, ada);
+    await ada.getByText("File a claim").click();
     await ada.getByLabel("Evidence of the loss").setInputFiles(fileOf("A bike: 40 COS"));
     await ada.getByLabel("Amount to request per member").fill("10");
     await audit(ada, "cover-claim");
     await act(button(ada, "Submit claim"));
     const { claimId } = await local.network.home.deployment.mutual!.memberOf(clubId, adas);
     await Promise.all([
-      reloadFor(button(bob, "Submit vote")),
+      watch(bob, "Submit vote"),
       ...[cy, di, eve].map(({ send }, at) => send("vote", claimId, parseEther(`${[5, 8, 10][at]}`))),
     ]);
     await seeInInbox(bob, "A claim needs your vote");
@@ -124,10 +108,10 @@ describe("Web app: mutual cover clubs", () => {
     await audit(bob, "cover-vote");
     await act(button(bob, "Leave club"));
 
-    await passDays(8);
-    await act(await reloadFor(button(ada, "Settle claim")));
-    await passDays(7);
-    await reloadFor(bob.getByText("You are not a member."));
+    await returnAfter(8, ada);
+    await act(button(ada, "Settle claim"));
+    await returnAfter(7, bob);
+    await watch(bob, "You are not a member.");
     await button(bob, "Max").click();
     await act(button(bob, "Withdraw"));
     expect(await local.tokens.cos.home.balanceOf(bobs)).to.equal(parseEther("9995"));

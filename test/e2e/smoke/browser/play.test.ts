@@ -11,6 +11,7 @@ import {
   button,
   withdraw,
   confirm,
+  confirmPayment,
   link as linkTo,
   region,
   see,
@@ -256,7 +257,7 @@ describe("Web app: two players without a wallet", () => {
     await button(page, "Continue").click();
     for (const text of ["Approve the marketplace to transfer", "0.002775 BNB"]) {
       await see(page.getByRole("dialog"), text);
-      await confirm(page);
+      await confirmPayment(page);
     }
     await button(region(page, "On Home"), "Cancel listing (0.003 BNB)").waitFor();
     await audit(page, "market-phone");

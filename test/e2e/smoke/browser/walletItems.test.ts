@@ -10,7 +10,7 @@ import {
   act,
   balance,
   button,
-  confirm,
+  confirmPayment,
   link,
   open,
   pay,
@@ -84,7 +84,7 @@ describe("Web app: bridging items", () => {
       await pay(send);
       await see(page.getByRole("dialog"), /2 × Item #2 \(game \d+\) on Remote/);
       await picture(page, "items-review");
-      await confirm(page);
+      await confirmPayment(page);
       await position(page, /^2 × Item.*to Remote/).waitFor(SLOW);
 
       // The receiver becomes a contract after the page has tried the delivery.
@@ -92,7 +92,7 @@ describe("Web app: bridging items", () => {
       await (await fill(page, "Home", "Remote", "1", receiver)).click();
       await page.getByRole("dialog").waitFor();
       await (await stranger.sendTransaction({ data: REJECTING_RECEIVER })).wait();
-      await confirm(page);
+      await confirmPayment(page);
       await page.waitForURL(/\/wallet$/);
       await (await fill(page, "Home", "Remote", "1", receiver)).click();
       await see(page, "The recipient cannot receive items.");

@@ -1,5 +1,5 @@
 import { useSignal } from "@preact/signals";
-import { useEffect } from "preact/hooks";
+import { useEffect, useLayoutEffect } from "preact/hooks";
 import { LAYER_2, isOpen, type Entry } from "../../chain/journal";
 import type { ConnectedAccount } from "../../chain/transact";
 import { readAgain } from "../../chain/queries";
@@ -40,6 +40,8 @@ export function Unfinished({ user: { journal, site } }: { readonly user: Connect
     const isLeft = (entry: Entry): boolean => isOpen(entry) && (running.value === 0 || Date.now() > entry.at + SLOW_MS);
     shown.value = journal.entries().filter((entry) => isLeft(entry) || shown.value.some(({ id }) => id === entry.id));
   };
+  // A transaction that an action leaves pending is listed before the action's progress sheet closes.
+  useLayoutEffect(update, [running.value]);
   useEffect(() => {
     let polls = 0;
     const poll = async (): Promise<void> => {
@@ -61,12 +63,15 @@ export function Unfinished({ user: { journal, site } }: { readonly user: Connect
     }, POLL_MS);
     return () => clearInterval(timer);
   }, [journal]);
+  // The list keeps its height when a transaction is confirmed, so that the form below it stays in place.
+  const keepHeight = (list: HTMLElement | null): void =>
+    list?.style.setProperty("min-height", `${shown.value.length && list.offsetHeight}px`);
   const forget = (id: string): void => {
     journal.forget(id);
     update();
   };
   return (
-    <div role="status">
+    <div ref={keepHeight} class="unfinished" role="status">
       {shown.value.map((entry) => (
         <p key={entry.id + entry.state} class="note">
           {entry.label}: {stateText(entry)} {entry.chainId !== LAYER_2 && <code>{entry.hash}</code>}{" "}

@@ -1,5 +1,6 @@
 import { useSignal } from "@preact/signals";
 import type { IndexedEvent, Page } from "../../../../protocol/api/indexerApi";
+import { msUntilFirst } from "../../chain/deadlines";
 import { askLists } from "../../chain/events";
 import { connectedAccount } from "../../account/connectedAccount";
 import { SignInButton, SiteFrame } from "../../account/AccountFrame";
@@ -16,7 +17,7 @@ import { Age, Pending, Row, Section } from "../../ui/parts";
 import { amountText, exactText, isSameAddress, momentText } from "../../ui/text";
 import { riskOf, tokenWarning } from "./acts";
 import { ClaimCard } from "./ClaimCard";
-import { lockedOf, readClaims, readClub, readPerson } from "./clubs";
+import { deadlinesOf, lockedOf, readClaims, readClub, readPerson } from "./clubs";
 import { Members } from "./Members";
 import { OwnPart } from "./OwnPart";
 import type { ClubProps } from "./parts";
@@ -39,8 +40,10 @@ function Shown({ site, id }: { readonly site: Site; readonly id: bigint }) {
     const [claims, person] = await Promise.all([readClaims(site, club), user && readPerson(site, club, user.address)]);
     return { club, claims, person };
   };
-  // Also poll, because no event is emitted when a deadline passes.
-  const result = useCachedQuery(key, read, { topics: ["indexer", user?.address], everyMs: () => MINUTE_MS });
+  const result = useCachedQuery(key, read, {
+    topics: ["indexer", user?.address],
+    everyMs: (value) => Math.min(MINUTE_MS, msUntilFirst(value ? deadlinesOf(value.club, value.claims) : [])),
+  });
   if (result.value === undefined) return <Pending of={result} />;
   if (result.value === null) return <p>{t("This club does not exist on this network.")}</p>;
   const { club, claims, person } = result.value;

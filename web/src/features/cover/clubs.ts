@@ -135,6 +135,13 @@ export async function readClaims(site: Site, { members, now }: Club): Promise<re
   return claims.flat().sort((one, other) => Number(one.id - other.id));
 }
 
+/** Returns the future times at which the status of a member or a claim changes. */
+export function deadlinesOf({ members, now }: Club, claims: readonly OpenClaim[]): readonly bigint[] {
+  const ofMembers = members.flatMap(({ coveredFrom, leavesAt, motionEndsAt }) => [coveredFrom, leavesAt, motionEndsAt]);
+  const ofClaims = claims.flatMap(({ endsAt, expiresAt }) => [endsAt, expiresAt]);
+  return [...ofMembers, ...ofClaims].filter((time) => time > now);
+}
+
 export const readEvents = <Name extends EventName<MutualAbi>>(
   site: Site,
   name: Name,

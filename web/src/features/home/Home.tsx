@@ -12,7 +12,6 @@ import { Starting } from "../../chain/Starting";
 import { t } from "../../ui/language";
 import { Age } from "../../ui/parts";
 import { EntryCard } from "../inbox/EntryCard";
-import { OpenTables } from "../play/OpenTables";
 import { BotRecordCard, DailyCard, QuestCard, TournamentCard, WatchCard } from "./cards";
 
 /** Polling interval for the number of players. The server sends no change notification for it. */
@@ -66,7 +65,6 @@ export function Home() {
   return (
     <>
       <Hero playing={activity?.players ?? 0} />
-      <OpenTables />
       <Age of={query} />
       <ul class="games featured">{tiles(false)}</ul>
       <Starting />

@@ -1,5 +1,6 @@
 import { useLocation } from "preact-iso/router";
 import { useAccountSummary } from "../../account/accountSummary";
+import { t } from "../../ui/language";
 import { Lazy } from "../../ui/Lazy";
 import { doubtedTables } from "./signedSeats";
 import { backdropPath } from "./tablePaths";
@@ -18,8 +19,15 @@ export function OpenTables() {
   const doubted = doubtedTables();
   const hidden = doubted.filter((name) => ![...told, shown].includes(Number.parseInt(name)));
   const tables = told.filter((index) => index !== shown);
-  return [
-    ...tables.slice(0, MAX_TABLES).map((index) => <Lazy key={index} load={openTable} props={{ index }} />),
-    ...hidden.slice(0, MAX_TABLES).map((name) => <Lazy key={name} load={hiddenTable} props={{ name }} />),
-  ];
+  if (tables.length + hidden.length === 0) return null;
+  return (
+    <nav aria-label={t("Your games")}>
+      {tables.slice(0, MAX_TABLES).map((index) => (
+        <Lazy key={index} isQuiet load={openTable} props={{ index }} />
+      ))}
+      {hidden.slice(0, MAX_TABLES).map((name) => (
+        <Lazy key={name} isQuiet load={hiddenTable} props={{ name }} />
+      ))}
+    </nav>
+  );
 }

@@ -18,38 +18,40 @@ const FILL_SECONDS = 120n;
 
 type AnyExit = LeafNamed<"Exit" | "ItemExit">;
 
-/**
- * Returns the connected account's deposits that layer 2 has not credited yet, and its withdrawals that layer 1 has not
- * paid out yet.
- */
+/** Returns the connected account's deposits and withdrawals that are on their way or have just arrived. */
 export async function inTransit(user: ConnectedAccount): Promise<readonly Position[]> {
-  return (await Promise.all([pendingDeposits(user), pendingWithdrawals(user)])).flat();
+  return (await Promise.all([recentDeposits(user), pendingWithdrawals(user)])).flat();
 }
 
 /** Returns the deposits that were sent from this browser and that layer 2 has not credited yet. */
-export async function pendingDeposits({ site, address, journal }: ConnectedAccount): Promise<readonly Position[]> {
+export async function pendingDeposits(user: ConnectedAccount): Promise<readonly Position[]> {
+  return (await recentDeposits(user)).filter(({ isMoving }) => isMoving);
+}
+
+/** Returns the pending deposits, and those that were credited while this page was open. */
+async function recentDeposits({ site, address, journal }: ConnectedAccount): Promise<readonly Position[]> {
   const { pending } = await sequencerOf(site).info();
   return journal.entries().flatMap(({ id, logs = [] }): Position[] => {
     const { args } = emittedIn({ logs }, [site.contracts.RollupVault], ROLLUP_VAULT, "Deposited")[0] ?? {};
-    if (args === undefined || args.entry < pending.queue || !isSameAddress(args.to, address)) return [];
+    if (args === undefined || !isSameAddress(args.to, address)) return [];
     const holds = amountOf(args.amount, unitOf(site, Number(args.asset)));
-    const amount = amountText(holds.amount, holds);
-    return [
-      {
-        key: id,
-        title: t("Deposit of {amount}", { amount }),
-        state: t("Confirmed. It will be in your game balance shortly."),
-        holds,
-        isMoving: true,
-      },
-    ];
+    const names = { key: id, title: t("Deposit of {amount}", { amount: amountText(holds.amount, holds) }) };
+    if (args.entry < pending.queue) return site.awaited.has(id) ? [{ ...names, state: t("Arrived.") }] : [];
+    site.awaited.add(id);
+    return [{ ...names, state: t("Confirmed. It will be in your game balance shortly."), holds, isMoving: true }];
   });
 }
 
-/** Returns the withdrawals that layer 1 has not paid out yet, and those that were paid while this page was open. */
+/**
+ * Returns the withdrawals that layer 1 has not paid out yet, and those that were paid while this page was open. The
+ * newest one is also listed for as long as it offers a fee, so that a user who comes back sees that it was paid.
+ */
 export async function pendingWithdrawals(user: ConnectedAccount): Promise<readonly Position[]> {
-  const leaves = await sequencerOf(user.site).exitsOf(user.address.toLowerCase());
-  return gather(leaves.toReversed(), (exit) => withdrawalPosition(user, exit));
+  const { site, address } = user;
+  const leaves = (await sequencerOf(site).exitsOf(address.toLowerCase())).toReversed();
+  const [newest] = leaves;
+  if (newest?.kind === "Exit" && chainSeconds(site.network) < newest.fillDeadline) site.awaited.add(newest.index);
+  return gather(leaves, (exit) => withdrawalPosition(user, exit));
 }
 
 async function withdrawalPosition(user: ConnectedAccount, exit: AnyExit): Promise<readonly Position[]> {
@@ -116,15 +118,17 @@ async function withdrawalState(
   // Proofs always refer to the newest batch, so store the posting time from the first proof seen.
   const key = `exit:${site.network.id}:${leaf}`;
   const postedAt = store.getItem(key) ?? (await api.proof(leaf, "posted"))?.batch.postedAt;
-  if (postedAt === undefined) return { state: t("Processing. You can close this page."), isMoving: true };
-  store.setItem(key, `${postedAt}`);
-  const from = BigInt(postedAt);
-  const until = BigInt(postedAt) + BigInt(site.network.challengeSeconds);
-  const isMoving = exit.kind === "Exit" && exit.fee > 0n && chainSeconds(site.network) < from + FILL_SECONDS;
+  if (postedAt !== undefined) store.setItem(key, `${postedAt}`);
+  const now = BigInt(chainSeconds(site.network));
+  const from = BigInt(postedAt ?? now);
+  const until = from + BigInt(site.network.challengeSeconds);
+  const processing = { state: t("Processing. You can close this page."), isMoving: true };
+  if (exit.kind === "Exit" && exit.fee > 0n && now < from + FILL_SECONDS) return processing;
+  // The dates are an estimate until the batch is posted. Adding them only then would move the page.
+  if (postedAt === undefined) return { ...processing, lock: { from, until } };
   const time = momentText(until);
   return {
     state: t("Processing. If it is not paid sooner, you can claim it after {time}.", { time }),
     lock: { from, until },
-    isMoving,
   };
 }

@@ -1,6 +1,5 @@
-import { chainSeconds } from "../../../../sdk/site/server";
+import { msUntilFirst } from "../../chain/deadlines";
 import type { Found } from "../../chain/events";
-import { requireNetwork } from "../../chain/networkState";
 import type { Position } from "../../chain/position";
 import { SOON_MS, useCachedQuery } from "../../chain/queries";
 import type { ConnectedAccount } from "../../chain/transact";
@@ -9,20 +8,12 @@ import { t } from "../../ui/language";
 import { bridgeTransfersOf } from "./bridge/progress";
 import { owedOn } from "./owed";
 
-/** Maximum delay that `setTimeout` supports. */
-const MAX_MS = 2 ** 31 - 1;
-
 export const extensionsOf = ({ site }: ConnectedAccount) => appsOn(site.home).flatMap(({ wallet }) => wallet ?? []);
 
-/**
- * Returns the milliseconds until the positions should be refetched, to pick up changes that emit no event, such as a
- * lock expiring. Returns undefined if no such change is expected.
- */
-function nextChange(found: Found<Position> | undefined): number | undefined {
+/** Returns the milliseconds until the positions may change without an event, as they do when a lock expires. */
+function nextChange(found: Found<Position> | undefined): number {
   if (found?.rows.some(({ isMoving }) => isMoving)) return SOON_MS;
-  const ends = found?.rows.flatMap(({ lock, action }) => (lock && !action ? [Number(lock.until)] : [])) ?? [];
-  const ms = 1_000 * (Math.min(...ends) - chainSeconds(requireNetwork()));
-  return ms > MAX_MS ? undefined : Math.max(ms, SOON_MS);
+  return msUntilFirst(found?.rows.flatMap(({ lock, action }) => (lock && !action ? [lock.until] : [])) ?? []);
 }
 
 /**

@@ -4,7 +4,7 @@ import type { Amount } from "../../../ui/text";
 import type { ConnectedAccount } from "../../../chain/transact";
 
 /**
- * Shows the savings alert banners at the top of every page. The banner code is loaded only if the account watches at
+ * Shows the savings alert banners on every page. The banner code is loaded only if the account watches at
  * least one Safe.
  */
 export function SavingsWatch({ account }: { readonly account: string }) {

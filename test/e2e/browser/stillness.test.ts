@@ -1,0 +1,118 @@
+import { expect } from "chai";
+import { Wallet } from "ethers";
+import type { Browser, Page } from "playwright-core";
+import { audit, picture } from "./audit";
+import { button, confirm, link, position, see, useWallet } from "./holder";
+import { InstalledWallet } from "./installedWallet";
+import { expectStill, watchLayout } from "./layoutShift";
+import { newPerson, startBrowser, type Person } from "./person";
+import { playground } from "./playground";
+
+const HALT = { level: "halted", what: "Layer 2 is frozen", meaning: "Nothing moves." };
+
+/** A script that resolves to the text of the page at the moment when a toast appears. */
+const TEXT_AT_TOAST = `new Promise((resolve) => {
+  const check = () => document.querySelector(".toast") && resolve(document.body.innerText);
+  new MutationObserver(check).observe(document.body, { subtree: true, childList: true });
+})`;
+
+/**
+ * A script that presses a position's button, reports a sign-out in another tab, and resolves to true if the button
+ * outlasts the press. The events come from one script, so that a busy machine cannot lengthen the press.
+ */
+const SIGN_OUT_WHILE_PRESSED = `(async () => {
+  const pressed = document.querySelector(".positions button");
+  pressed.dispatchEvent(new PointerEvent("pointerdown", { bubbles: true }));
+  localStorage.removeItem("player");
+  dispatchEvent(new StorageEvent("storage", { key: "player" }));
+  await new Promise((resolve) => setTimeout(resolve));
+  pressed.dispatchEvent(new PointerEvent("pointercancel", { bubbles: true }));
+  return pressed.isConnected;
+})()`;
+
+describe("Web app: nothing moves under the user's finger, and nothing disappears unread [WEBAPP-21]", () => {
+  let browser: Browser;
+  let person: Person;
+  let page: Page;
+  let wallet: InstalledWallet;
+
+  before(async () => {
+    browser = await startBrowser();
+    const local = await playground();
+    person = await newPerson(browser, local.webApp.url, "phone");
+    page = person.page;
+    wallet = await new InstalledWallet(person.context, local.network).install("Own");
+    await useWallet(page, "Own");
+  });
+  afterEach(async () => {
+    wallet.onPrompt = () => undefined;
+    await page.unrouteAll({ behavior: "ignoreErrors" });
+  });
+  after(() => person.leave().finally(() => browser.close()));
+
+  /** Holds back the wallet's next prompt, and returns a function that lets the user respond to it. */
+  function delayPrompt(): (response?: Promise<void>) => void {
+    let respond: (response?: Promise<void>) => void = () => undefined;
+    const responded = new Promise<void>((resolve) => {
+      respond = resolve;
+    });
+    wallet.onPrompt = () => responded;
+    return respond;
+  }
+
+  it("covers the page while a payment is in progress, and reports it only once the page shows it", async () => {
+    await page.goto("/earn");
+    await page.getByLabel("COS to stake").fill("100");
+    const respond = delayPrompt();
+    await button(page, /^Stake 100 COS/).click();
+    await confirm(page);
+    await button(page.getByRole("dialog"), "Hide").waitFor();
+    await audit(page, "progress-sheet");
+    const text = page.evaluate<string>(TEXT_AT_TOAST);
+    respond();
+    expect(await text).to.match(/Stake \d+: 100 COS/);
+    expect(await page.locator("dialog[open]").count()).to.equal(0);
+    await position(page, /Stake \d+: 100 COS/).waitFor();
+    await picture(page, "toast");
+  });
+
+  it("shows a payment's error in a toast if the user has left its form", async () => {
+    await page.goto("/wallet/send");
+    await page.getByLabel("Recipient").fill(Wallet.createRandom().address);
+    await page.getByLabel("Amount").fill("1");
+    const respond = delayPrompt();
+    await button(page, /^Send 1 /).click();
+    await confirm(page);
+    await button(page, "Hide").click();
+    await link(page, "Back").click();
+    await see(page, "Total balance");
+    respond(Promise.reject({ code: 4001 }));
+    await see(page.locator(".toast"), "You rejected the request in your wallet.");
+  });
+
+  it("does not move the page when a notice arrives late, and lets the user scroll clear of it", async () => {
+    const requested = new Promise<() => Promise<void>>((resolve) => {
+      void page.route("**/api/operations", (route) => resolve(() => route.fulfill({ json: [HALT] })));
+    });
+    await page.goto("/earn");
+    await see(page, "Network totals");
+    const readShifts = await watchLayout(page);
+    const respond = await requested;
+    await respond();
+    const notice = page.getByRole("complementary", { name: "Halted" });
+    await notice.waitFor();
+    expectStill(await readShifts(), "after a late notice");
+    await audit(page, "late-notice");
+    await page.getByRole("contentinfo").getByRole("link", { name: "Settings" }).click();
+    await page.waitForURL(/\/account$/);
+  });
+
+  it("keeps a pressed button in place until it is released, even if the page's data changes", async () => {
+    await page.goto("/earn");
+    const unstake = button(page, /^Unstake/);
+    await unstake.waitFor();
+    const isKept = await page.evaluate<boolean>(SIGN_OUT_WHILE_PRESSED);
+    expect(isKept).to.equal(true);
+    await unstake.waitFor({ state: "detached" });
+  });
+});
