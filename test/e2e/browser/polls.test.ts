@@ -60,10 +60,8 @@ describe("Web app: anonymous polls", () => {
       await seeInInbox(guest, /^Poll by/);
       await audit(guest, "polls");
       await link(guest, /^Poll by/).click();
-      await Promise.all([
-        ...[creator, guest].map((page) => act(button(page, "Join poll"))),
-        ...others.map((voter) => takePart(voter, poll)),
-      ]);
+      await Promise.all(others.map((voter) => takePart(voter, poll)));
+      for (const page of [creator, guest]) await act(button(page, "Join poll"));
 
       for (const page of [creator, guest]) await page.getByRole("radio", { name: "Bob" }).check(SLOW);
       await seeInInbox(guest, "A poll is waiting for your vote");
