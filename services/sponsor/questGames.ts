@@ -1,4 +1,4 @@
-import { sumOf, type QuestGame } from "../../protocol/game/questProgress";
+import { sumOf, type QuestGame } from "../../protocol/progress/questProgress";
 
 /** A quest's requirements, as stored in `GameQuests`. */
 export interface Requirements {

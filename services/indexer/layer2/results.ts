@@ -1,7 +1,7 @@
 import type { BotRoster } from "../../../protocol/api/bots";
 import type { GameResult, Standings } from "../../../protocol/api/indexerApi";
-import { whyUncounted } from "../../../protocol/game/countedGames";
-import { isWithinDailyLimit, mergeStandings, pointsOf, rateGame } from "../../../protocol/game/standings";
+import { whyUncounted } from "../../../protocol/progress/countedGames";
+import { isWithinDailyLimit, mergeStandings, pointsOf, rateGame } from "../../../protocol/progress/standings";
 import { Changes } from "../changes";
 import { firstIdsOf } from "../gameVersions";
 import type { IndexerStore } from "../indexerStore";

@@ -1,5 +1,5 @@
 import type { Standings } from "../../../protocol/api/indexerApi";
-import { isProvisional, pairKeysOf } from "../../../protocol/game/standings";
+import { isProvisional, pairKeysOf } from "../../../protocol/progress/standings";
 import type { Changes } from "../changes";
 import { sortable, type Entities } from "../entities";
 import type { IndexerStore } from "../indexerStore";

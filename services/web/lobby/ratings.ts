@@ -1,5 +1,5 @@
 import type { Player } from "../../../protocol/api/indexerApi";
-import { FIRST_RATING, findRating } from "../../../protocol/game/rating";
+import { FIRST_RATING, findRating } from "../../../protocol/progress/rating";
 import { growingCache } from "../../../runtime/growingCache";
 import type { Client } from "../../../runtime/http/client";
 import { fetchFor } from "../../../runtime/http/fetchFor";

@@ -1,5 +1,5 @@
 import { expect } from "chai";
-import { ratingsAfter } from "../../../protocol/game/rating";
+import { ratingsAfter } from "../../../protocol/progress/rating";
 import { Changes } from "../../../services/indexer/changes";
 import { IndexerStore } from "../../../services/indexer/indexerStore";
 import { recordResults, type Ending } from "../../../services/indexer/layer2/results";

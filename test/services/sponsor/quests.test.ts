@@ -1,5 +1,5 @@
 import { expect } from "chai";
-import { expectedProgress } from "../../../protocol/game/questProgress";
+import { expectedProgress } from "../../../protocol/progress/questProgress";
 import { wordToHex } from "../../../protocol/hex";
 import { GUEST_MARK } from "../../../protocol/layer2/guest";
 import { sendOnce, type Call, type SendDeps } from "../../../relayer/layer2/contract/sendOnce";

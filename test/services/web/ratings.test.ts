@@ -1,6 +1,6 @@
 import { expect } from "chai";
 import fastify from "fastify";
-import { FIRST_RATING } from "../../../protocol/game/rating";
+import { FIRST_RATING } from "../../../protocol/progress/rating";
 import { anonymousClient } from "../../../runtime/http/client";
 import { RATING_MS, Ratings } from "../../../services/web/lobby/ratings";
 

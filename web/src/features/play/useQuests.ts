@@ -1,7 +1,7 @@
 import type { HostedGame } from "../../../../protocol/api/hostedGames";
 import type { GameQuests, IndexedQuest } from "../../../../protocol/api/indexerApi";
 import type { QuestProgress } from "../../../../protocol/api/siteNetwork";
-import { expectedProgress, type QuestTotals } from "../../../../protocol/game/questProgress";
+import { expectedProgress, type QuestTotals } from "../../../../protocol/progress/questProgress";
 import { ask } from "../../../../sdk/site/server";
 import { localize } from "../../chain/games";
 import { server } from "../../chain/networkState";

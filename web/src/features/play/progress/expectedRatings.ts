@@ -1,5 +1,5 @@
 import { MAX_STANDINGS, type GameResult, type IndexedStandings } from "../../../../../protocol/api/indexerApi";
-import { mergeStandings, rateGame } from "../../../../../protocol/game/standings";
+import { mergeStandings, rateGame } from "../../../../../protocol/progress/standings";
 
 /** Fetches a path of the indexer's API. */
 export type ReadApi = <Value>(path: string) => Promise<Value>;

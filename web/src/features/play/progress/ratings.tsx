@@ -1,4 +1,4 @@
-import { MIN_OPPONENTS } from "../../../../../protocol/game/standings";
+import { MIN_OPPONENTS } from "../../../../../protocol/progress/standings";
 import { t } from "../../../ui/language";
 
 /** Formats a rating. As in chess, a question mark means that it is provisional. */

@@ -1,6 +1,6 @@
 import { signal } from "@preact/signals";
 import type { GameResult } from "../../../../../protocol/api/indexerApi";
-import type { QuestGame } from "../../../../../protocol/game/questProgress";
+import type { QuestGame } from "../../../../../protocol/progress/questProgress";
 
 /** An online game that counts, and whose end the player has seen before it was on chain. */
 export interface RecentGame extends QuestGame, Pick<GameResult, "table" | "sessionId" | "seats" | "shares"> {

@@ -2,7 +2,7 @@ import type { ComponentChildren } from "preact";
 import { includesBot } from "../../../../../protocol/api/bots";
 import type { HostedGame } from "../../../../../protocol/api/hostedGames";
 import type { Player } from "../../../../../protocol/api/indexerApi";
-import { FIRST_RATING, findRating } from "../../../../../protocol/game/rating";
+import { FIRST_RATING, findRating } from "../../../../../protocol/progress/rating";
 import { ask } from "../../../../../sdk/site/server";
 import { PlayerLink, nameOf } from "../../../account/PlayerLink";
 import { money, readyNetwork, server } from "../../../chain/networkState";
