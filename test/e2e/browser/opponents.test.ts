@@ -69,7 +69,7 @@ describe("Web app: invitations and bot opponents", () => {
     await chooseTable(ada.page, "heist", true);
     await pressAsPlayer(ada.page, "Invite a friend", false);
     await bob.page.goto(await ada.page.locator("[data-invitation]").innerText());
-    await button(bob.page, "Play as guest").waitFor();
+    await button(bob.page, /^(Join game|Play as guest)$/).waitFor();
     await button(ada.page, "Cancel invitation").click();
     await see(bob.page, "This invitation was cancelled.");
     await bob.page.goto("/i/000000000000");
