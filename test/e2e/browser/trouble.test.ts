@@ -47,7 +47,9 @@ describe("Web app: interruptions during a game", () => {
     await see(ada, "Waiting for opponent");
     await ada.reload();
     await showHand(bob, "Scissors");
-    await boardOf(bob).getByText("Scissors vs. rock: point to opponent").waitFor();
+    await boardOf(bob)
+      .getByText(/^Scissors vs. rock: point to [A-Z]/)
+      .waitFor();
   });
 
   it("reconnects after going offline during the opponent's move, and announces the player's turn on other pages", async () => {

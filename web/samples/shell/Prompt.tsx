@@ -7,7 +7,10 @@ export interface PromptProps {
   readonly hint?: string | false | undefined;
 }
 
-/** Says what is happening at the table. Screen readers announce each change. A new text gets new elements, so that it replaces the old one instead of moving it. */
+/**
+ * Says what is happening at the table. Screen readers announce each change. A new text gets new elements, so that it
+ * replaces the old one instead of moving it.
+ */
 export const Prompt = ({ title, detail, hint }: PromptProps) => (
   <p class="prompt" aria-live="polite" aria-atomic="true">
     <strong key={`${title} ${hint || detail}`}>{title}</strong>{" "}

@@ -96,7 +96,9 @@ describe("Web app: two players without a wallet", () => {
     await see(ada.page, "Waiting for opponent");
     expect(await boardOf(bob.page).locator(".side path").count()).to.equal(0);
     await showHand(bob.page, "Paper");
-    await boardOf(ada.page).getByText("Rock vs. paper: point to opponent").waitFor();
+    await boardOf(ada.page)
+      .getByText(/^Rock vs. paper: point to [A-Z]/)
+      .waitFor();
     await boardOf(bob.page).getByText("Paper vs. rock: point to you").waitFor();
     await showHand(ada.page, "Scissors");
     await showHand(bob.page, "Rock");
@@ -196,7 +198,7 @@ describe("Web app: two players without a wallet", () => {
     await page.getByText("gets 100% of the pot").waitFor(SLOW);
     await page.getByRole("slider").fill("2");
     await boardOf(page)
-      .getByText(/^(Rock vs. paper|Paper vs. rock): point to player/)
+      .getByText(/^(Rock vs. paper|Paper vs. rock): point to [A-Z]/)
       .waitFor();
     await expectAccessible(page);
     await page.goto("/play/heist");
