@@ -44,7 +44,7 @@ function Add({ user }: AccountProps) {
       <Section title={t("Your deposit address")}>
         <p class="note">
           {t(
-            "Send {coin} to this address from an exchange or wallet. Use only the {chain} network. When it arrives, deposit it to your game balance here.",
+            "Send {coin} to this address from an exchange or wallet. Use only the {chain} network. To play with it, deposit it here when it arrives. Staking needs no deposit.",
             { coin, chain },
           )}
         </p>

@@ -29,10 +29,10 @@ export function shortfallText(shortfall: Shortfall, { plans, pending, gap, price
   }
   const names = { owned: balanceText(gap.owned, token), chain };
   const sentence = isLayer2
-    ? t("You have {owned}. Some of it has to move from {chain} to your game balance first.", names)
+    ? t("You have {owned}. The amount for this has to move from {chain} to your game balance first.", names)
     : isForFees
       ? t("You have {owned}. A little of it has to move from your game balance to {chain} to pay the fees.", names)
-      : t("You have {owned}. Some of it has to move from your game balance to {chain} first.", names);
+      : t("You have {owned}. The amount for this has to move from your game balance to {chain} first.", names);
   return { title: t("Move {symbol} to continue", { symbol }), sentences: [sentence] };
 }
 
