@@ -68,16 +68,13 @@ describe("Web app: mutual cover clubs", () => {
     await audit(bob, "cover-list");
     await link(region(bob, "Club invitations"), `Club ${clubId}`).click();
     await watch(bob, "After you give notice, they can take at most 20 COS more.");
-    await Promise.all([act(button(bob, "Join club")), cy.enter(clubId), di.enter(clubId)]);
-    await Promise.all([
-      ...[cy, di].map(({ send }) => send("admit", clubId, eve.address)),
-      ...[ada, bob].map((page) =>
-        page
-          .getByLabel("Amount to add")
-          .fill("40")
-          .then(() => act(button(page, "Deposit"))),
-      ),
-    ]);
+    await Promise.all([cy.enter(clubId), di.enter(clubId)]);
+    await act(button(bob, "Join club"));
+    await Promise.all([cy, di].map(({ send }) => send("admit", clubId, eve.address)));
+    for (const page of [ada, bob]) {
+      await page.getByLabel("Amount to add").fill("40");
+      await act(button(page, "Deposit"));
+    }
     await watch(ada, "Votes: 2 of 3 needed");
     await act(button(ada, "Vote to admit"));
     await eve.enter(clubId);
