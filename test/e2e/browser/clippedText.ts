@@ -39,7 +39,8 @@ export const CLIPPED_TEXTS = `{
   }
 
   // The text in a field has no box of its own, so it is measured in the field's font.
-  const ruler = document.createElement("canvas").getContext("2d");
+  // An offscreen canvas also works in tests that disable the canvas element to simulate a browser without WebGL.
+  const ruler = new OffscreenCanvas(1, 1).getContext("2d");
   for (const field of document.querySelectorAll("select, input:placeholder-shown")) {
     if (!field.checkVisibility()) continue;
     const text = field.selectedOptions?.[0]?.text ?? field.placeholder ?? "";
