@@ -106,7 +106,7 @@ describe("Web app: two players without a wallet", () => {
     const card = region(bob.page, "Result");
     for (const text of ["2 : 0", "+0.1 BNB", "1516? +16"]) await see(card, text);
     await see(bob.page.locator(".seats li", { hasText: "You" }), "1516");
-    await see(region(ada.page, "Result"), "1484 −16");
+    await see(region(ada.page, "Result"), "1484? −16");
     await audit(bob.page, "rated-phone");
     await button(card, "Verify").click();
     await see(bob.page, "They lead to this result.");
