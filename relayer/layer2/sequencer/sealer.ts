@@ -51,9 +51,10 @@ export class Sealer {
 
   async begin(recovered: RecoveredState, signal: AbortSignal): Promise<void> {
     const { assembler, nextHeader } = recovered;
+    const { clock } = this.deps;
     const next = this.nextBatch(recovered);
     await assembler.begin(nextHeader.known(...next) ?? (await nextHeader.read(...next, signal)));
-    recovered.openedAt = this.deps.clock.monotonic();
+    recovered.openedAt = { monotonic: clock.monotonic(), now: clock.now() };
     recovered.holdMs = recovered.batcher.budget.holdMs(recovered.engine);
     this.opened.notify();
   }
@@ -78,7 +79,8 @@ export class Sealer {
     const isFlooded = (batch?.header.entries.length ?? 0) >= MAX_FORCED;
     const mayHurry = batcher.unposted < this.options.maxUnposted * EARLY_SHARE;
     const max = isFlooded ? Math.max(holdMs, mayHurry ? Math.min(usual, EARLY_MS) : usual) : usual;
-    return max - (this.deps.clock.monotonic() - openedAt);
+    const { clock } = this.deps;
+    return max - Math.max(clock.monotonic() - openedAt.monotonic, clock.now() - openedAt.now);
   }
 
   async seal(recovered: RecoveredState): Promise<void> {

@@ -2,11 +2,8 @@ import { setTimeout as sleep } from "node:timers/promises";
 import { expect } from "chai";
 import type { Browser, Page } from "playwright-core";
 import type { Playground } from "../../../devnet/site/playground";
-import { serverAt } from "../../../sdk/command/studio";
-import { PostedApi } from "../../../sdk/site/postedApi";
-import { until } from "../../support/until";
 import { audit } from "./audit";
-import { SLOW, see } from "./holder";
+import { see } from "./holder";
 import { newPerson, pressAsPlayer, startBrowser, type Person } from "./person";
 import { playground } from "./playground";
 import { boardOf, bySeats, chooseTable, follow, turn } from "./table";
@@ -43,9 +40,6 @@ describe("Web app: a late move after an outage", () => {
     const [ada, bob] = await meetAtFastTable();
     await bob.emulateMedia({ colorScheme: "dark" });
     await turn(ada);
-    // A move is late by its batch's timestamp, so it must not get into the batch that starts the game.
-    const index = Number(/table\/(\d+)/.exec(ada.url())?.[1]);
-    await until("the table is posted", () => new PostedApi(serverAt(local.webApp.url)).table(index), SLOW);
     await local.site.without("sequencer", async () => {
       await bob.getByText(/timeouts are suspended/).waitFor(OVERDUE);
       await audit(bob, "timeouts-suspended");

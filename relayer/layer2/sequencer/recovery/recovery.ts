@@ -52,7 +52,8 @@ export interface RecoveredState extends PendingIndexes {
   isUnannounced: boolean;
   /** Timestamp of the latest sealed batch. */
   time: bigint;
-  openedAt: number;
+  /** When the open batch got its timestamp, on both clocks, because the monotonic one stops in a suspended machine. */
+  openedAt: { readonly monotonic: number; readonly now: number };
   /** How long the open batch stays open if it could not consume all L1 queue entries (see `WorkBudget.holdMs`). */
   holdMs: number;
 }
@@ -149,7 +150,7 @@ export class Recovery {
         foreign === undefined
           ? continued(log, replay, indexes, head)
           : await this.takeOver(log, head, foreign, attempt);
-      const recovered = await this.settleIn(restored, head.number, budget, attempt);
+      const recovered = await this.settleIn(restored, head, budget, attempt);
       await session.adopt();
       this.isConfirmed = false;
       const { transactions } = attempt;
@@ -248,7 +249,7 @@ export class Recovery {
    */
   private async settleIn(
     { engine, indexes, time, sealed, log }: Restored,
-    head: bigint,
+    head: ChainHead,
     budget: WorkBudget,
     { signal, isTakeOver }: Attempt,
   ): Promise<RecoveredState> {
@@ -270,9 +271,11 @@ export class Recovery {
       written = await log.write(records);
       deps.emit({ kind: "rebased", from, ...counts });
     } else written = log;
-    const batcher = new Batcher(deps.chain, deps.emit, head, budget);
+    const batcher = new Batcher(deps.chain, deps.emit, head.number, budget);
     for (const batch of batches) batcher.add(batch);
     this.found.progress.sealed = engine.sealed;
+    // A batch ages during an outage too. Otherwise, a late move would get the timestamp from before the outage.
+    const ageMs = 1_000 * Number(head.now - (engine.open?.header.time ?? head.now));
     return {
       ...(await indexes.promote(signal)),
       log: written,
@@ -282,7 +285,7 @@ export class Recovery {
       nextHeader: new NextHeader(deps.queue, deps.clock),
       isUnannounced: isTakeOver,
       time: batches.findLast(({ header }) => header.number === engine.sealed)?.header.time ?? time,
-      openedAt: deps.clock.monotonic(),
+      openedAt: { monotonic: deps.clock.monotonic(), now: deps.clock.now() - ageMs },
       holdMs: 0,
     };
   }

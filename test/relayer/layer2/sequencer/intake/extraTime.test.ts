@@ -246,6 +246,28 @@ describe("Sequencer: extra time after a late move", () => {
     });
   }
 
+  it("gives extra time after a late move if the sequencer crashed while the previous move's batch was open [SEQ-12]", async () => {
+    await begin();
+    await move(0, 1);
+    await scene.stop();
+    scene.jump(100);
+    await scene.start();
+    await move(1, 0);
+    await expectExtraTime();
+  });
+
+  it("gives extra time after a late move if the machine was suspended while the previous move's batch was open [SEQ-12]", async () => {
+    let suspendedMs = 0;
+    await begin();
+    await scene.stop();
+    await scene.start({ clock: { ...scene.clock, monotonic: () => scene.clock.monotonic() - suspendedMs } });
+    await move(0, 1);
+    suspendedMs = 100_000;
+    await outage(100);
+    await move(1, 0);
+    await expectExtraTime();
+  });
+
   it("gives extra time if moves that were made before an outage are executed again after it [SEQ-12]", async () => {
     await begin();
     await move(0, 1);
