@@ -4,6 +4,8 @@ import { MaxUint256, Wallet, ZeroAddress, id, parseEther, toBeHex } from "ethers
 import { ethers } from "hardhat";
 import type { Page } from "../../protocol/api/indexerApi";
 import type { IndexedPayment } from "../../protocol/apps/mining/paymentsApi";
+import { GUEST_MARK } from "../../protocol/layer2/guest";
+import type { Fetch } from "../../sdk/transport/fetch";
 import { Site } from "../../web/src/chain/site";
 import { newBill, paidOf, parseBill, payBill, quoteOf, readCheckout } from "../../web/src/features/mining/bill";
 import { claim, lock, readMinings, unlock } from "../../web/src/features/mining/mining";
@@ -43,10 +45,11 @@ async function shopScene() {
       contracts: [{ chainId: home.deploymentFile.chainId, address: `${listed.target}` }],
     },
   ];
-  const site = new Site(scene.site.server, scene.site.network, { ...scene.site, tokens });
+  const config = { ...scene.site, tokens };
+  const site = new Site(scene.site.server, scene.site.network, config);
   const open = (token = listed, more = "") =>
     readCheckout(site, parseBill(site, SHOP, newBill(site, "100", `${token.target}`) + more)!);
-  return { ...scene, home, mining, listed, imitation, site, open, user: { ...scene.user, site } };
+  return { ...scene, home, mining, listed, imitation, config, site, open, user: { ...scene.user, site } };
 }
 
 describe("Web app: shop checkout", () => {
@@ -81,6 +84,19 @@ describe("Web app: shop checkout", () => {
     for (const payee of ["bakery", SHOP.slice(0, -1), ZeroAddress, site.cos.address, `${mining.target}`]) {
       expect(parseBill(site, payee, ""), payee).to.equal(undefined);
     }
+  });
+
+  it("rejects with NOT_A_RECEIVER before any review if a payment link names a guest [GUEST-1]", async () => {
+    const { site, config, user, reviews, open } = await shopScene();
+    const checkout = await open();
+    const guestAccounts = JSON.stringify({ accounts: [{ keys: [{ asset: GUEST_MARK }] }] });
+    const fetcher: Fetch = async (url, init) =>
+      url.endsWith(`/rollup/owners/${SHOP.toLowerCase()}/accounts`)
+        ? new Response(guestAccounts)
+        : site.server.fetcher(url, init);
+    const siteWithGuest = new Site({ ...site.server, fetcher }, site.network, config);
+    expect(await codeOf(payBill({ ...user, site: siteWithGuest }, checkout, HUNDRED))).to.equal("NOT_A_RECEIVER");
+    expect(reviews).to.deep.equal([]);
   });
 
   it("charges no commission on a payment if the shop's reward token is not listed by the site or has no rewards left", async () => {

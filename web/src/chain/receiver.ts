@@ -49,14 +49,19 @@ export interface Account {
  */
 export async function resolveAccount(site: Site, text: string, shown?: Account): Promise<Account> {
   const account = await lookUp(site, text, shown);
+  await rejectGuest(site, account.address);
+  return account;
+}
+
+/** Throws UserFacingError `NOT_A_RECEIVER` if an address is a guest's, because nobody could spend what it receives. */
+export async function rejectGuest(site: Site, address: string): Promise<void> {
   // A payment on layer 1 must not depend on the sequencer, so an address that cannot be checked is accepted.
-  if (await isGuestAddress(site.server, account.address).catch(() => false)) {
+  if (await isGuestAddress(site.server, address).catch(() => false)) {
     throw new UserFacingError(
       "NOT_A_RECEIVER",
       t("That address is a guest’s, and cannot receive funds. Ask its player to sign up."),
     );
   }
-  return account;
 }
 
 async function lookUp(site: Site, text: string, shown: Account | undefined): Promise<Account> {
