@@ -13,6 +13,7 @@ import { t } from "../../ui/language";
 import { exactText, momentText } from "../../ui/text";
 import type { CatalogueItem } from "./catalogue";
 import { OFFER_SECONDS, itemAmount } from "./trade";
+import { purchaseTerms } from "../../chain/purchaseTerms";
 import { approveItems } from "../../chain/approveItems";
 
 const marketOf = ({ site }: ConnectedAccount) => site.client(MarketClient);
@@ -30,7 +31,7 @@ export async function fill(user: ConnectedAccount, { order, signature }: Indexed
     label: t("Buy {name}", { name }),
     verb: t("buy"),
     call: callOn(user.site.home, await marketOf(user).fill({ order: marketOrderOf(order), signature }, 1n, agreed)),
-    terms: { arrives: `1 × ${name}` },
+    terms: purchaseTerms(name, order.maker),
   });
 }
 

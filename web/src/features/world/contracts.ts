@@ -4,6 +4,7 @@ import { GAME_ASSETS } from "../../../../protocol/abi/gameAssets";
 import { WORLD } from "../../../../protocol/abi/world";
 import { timeOf } from "../../chain/chain";
 import { UserFacingError } from "../../ui/userFacingError";
+import { purchaseTerms } from "../../chain/purchaseTerms";
 import type { Site } from "../../chain/site";
 import { spend } from "../../chain/spend";
 import type { ConnectedAccount } from "../../chain/transact";
@@ -43,7 +44,7 @@ export async function requireUnblocked(site: Site, id: bigint): Promise<void> {
  */
 export async function buyCreation(user: ConnectedAccount, id: bigint, name: string, shown?: bigint): Promise<void> {
   const { site } = user;
-  const [, price] = await worldOf(site).read("creationOf", [id]);
+  const [creator, price] = await worldOf(site).read("creationOf", [id]);
   if (price === 0n) {
     throw new UserFacingError("NOT_FOR_SALE", t("The creator is not selling this here. Check the marketplace."));
   }
@@ -56,6 +57,6 @@ export async function buyCreation(user: ConnectedAccount, id: bigint, name: stri
     token: site.cos,
     amount: price,
     call: worldOf(site).call("buy", [id, price]),
-    terms: { arrives: `1 × ${name}` },
+    terms: purchaseTerms(name, creator),
   });
 }
