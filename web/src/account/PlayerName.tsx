@@ -1,6 +1,6 @@
 import { Identity } from "../ui/Identity";
 import { shortHex } from "../ui/text";
-import { playerName } from "./knownNames";
+import { knownName, playerName } from "./knownNames";
 
 /**
  * Shows a player's avatar, name and shortened address. Use it where the user decides whom to trust, such as in a list
@@ -11,3 +11,7 @@ export const PlayerName = ({ address }: { readonly address: string }) => (
     <small class="muted">{shortHex(address)}</small>
   </Identity>
 );
+
+/** Names a player inside a sentence. As in `PlayerName`, a generated name comes with the shortened address. */
+export const playerText = (address: string): string =>
+  knownName(address) ?? `${playerName(address)} (${shortHex(address)})`;

@@ -1,8 +1,7 @@
 import { useSignal, useSignalEffect } from "@preact/signals";
 import { CalendarButton } from "../../account/Positions";
 import { hashFile } from "../attachments/hashFile";
-import { PlayerName } from "../../account/PlayerName";
-import { accountText } from "../../account/knownNames";
+import { PlayerName, playerText } from "../../account/PlayerName";
 import { AmountField, FileField, Terms } from "../../ui/fields";
 import { t } from "../../ui/language";
 import { Row } from "../../ui/parts";
@@ -20,7 +19,7 @@ export function ClaimCard(props: ClaimProps) {
   const amount = useSignal("");
   const { id, claimant, asked, award, isVoting } = claim;
   const own = claim.payers.find(({ address }) => isSameAddress(me?.address, address));
-  const title = t("Claim {id} by {claimant}", { id, claimant: accountText(claimant) });
+  const title = t("Claim {id} by {claimant}", { id, claimant: playerText(claimant) });
   const isCut = award > club.room;
   return (
     <section class="panel" aria-label={title}>

@@ -7,7 +7,7 @@ import { SignInButton, SiteFrame } from "../../account/AccountFrame";
 import { currentSite } from "../../chain/currentSite";
 import type { Site } from "../../chain/site";
 import { sentenceOf } from "../explorer/sentence";
-import { accountText } from "../../account/knownNames";
+import { playerText } from "../../account/PlayerName";
 import { NoSuchPage } from "../../ui/NoSuchPage";
 import { MINUTE_MS, useCachedQuery } from "../../chain/queries";
 import { SelectField, Terms } from "../../ui/fields";
@@ -100,7 +100,7 @@ function History({ site, club, me }: ClubProps) {
     topics: ["indexer", me?.address],
     everyMs: () => MINUTE_MS,
   });
-  const who = (address: string): string => (isSameAddress(me?.address, address) ? t("you") : accountText(address));
+  const who = (address: string): string => (isSameAddress(me?.address, address) ? t("you") : playerText(address));
   return (
     <Section title={t("Club activity")}>
       <SelectField

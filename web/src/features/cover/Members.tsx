@@ -1,7 +1,6 @@
 import { isStaying, tallyOf } from "../../../../protocol/apps/cover/club";
 import { AccountField, useTypedAccount } from "../../account/AccountField";
-import { PlayerName } from "../../account/PlayerName";
-import { accountText } from "../../account/knownNames";
+import { PlayerName, playerText } from "../../account/PlayerName";
 import { useCachedQuery } from "../../chain/queries";
 import { t } from "../../ui/language";
 import { Age, Row, Section } from "../../ui/parts";
@@ -73,7 +72,7 @@ export function Members({ site, club, me }: ClubProps) {
 function Motion({ club, me, person }: ClubProps & { readonly person: Person }) {
   const tally = tallyOf(person, club.members, club.now);
   if (tally.votes === 0 || person.status === "leaving") return null;
-  const values = { ...tally, account: accountText(person.address), time: momentText(person.motionEndsAt) };
+  const values = { ...tally, account: playerText(person.address), time: momentText(person.motionEndsAt) };
   const [act, label, text] = isStaying(person)
     ? [
         expel,

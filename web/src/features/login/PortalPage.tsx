@@ -9,7 +9,7 @@ import { after } from "../../../../sdk/site/layer1";
 import { Devices } from "../../account/Devices";
 import { connectedAccount, requireAccount } from "../../account/connectedAccount";
 import { SiteFrame } from "../../account/AccountFrame";
-import { accountText } from "../../account/knownNames";
+import { playerText } from "../../account/PlayerName";
 import { useGame, localize } from "../../chain/games";
 import { nativeToken } from "../../chain/networkState";
 import { useCachedQuery } from "../../chain/queries";
@@ -101,7 +101,7 @@ function Question({ request }: { readonly request: Request }) {
   useEffect(() => void (rejection && game.isListed && location.replace(rejection)), [rejection]);
   const state = new URLSearchParams(query).get("state");
   const declined = { error: "access_denied", iss: location.origin + IDENTITY_PATH, ...(state !== null && { state }) };
-  const account = connectedAccount.value && { [t("Account")]: accountText(connectedAccount.value.address) };
+  const account = connectedAccount.value && { [t("Account")]: playerText(connectedAccount.value.address) };
   const isFaulty = Boolean(rejection) || failure === "REQUEST_REJECTED";
   const providers = key !== null || demandsKey(query) || isFaulty ? [] : (greeting?.providers ?? []);
   const isWebsite = origin.startsWith("https:");
