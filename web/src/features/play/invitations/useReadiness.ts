@@ -4,6 +4,7 @@ import type { HostedGame } from "../../../../../protocol/api/hostedGames";
 import { ticketOf, type Invitation } from "../../../../../protocol/api/invitations";
 import { ServerError } from "../../../../../sdk/site/server";
 import { useAction } from "../../../chain/useAction";
+import { joinedGame } from "../tournament";
 import { useSeeking } from "../useSeeking";
 import { confirmInvitation, preparedPlayer, readiness, sendAction } from "../../invitations/invite";
 import { INPUT_EVENTS, isPresent } from "../../invitations/presence";
@@ -78,6 +79,8 @@ export function useReadiness(invitation: Invitation, game: HostedGame, isPlayer:
     const { player } = ready;
     const onStart = (table: string): void => {
       hasStarted.value = true;
+      // The result card of a friend's game offers a rematch, even if this tab has joined a tournament before.
+      joinedGame.value = undefined;
       expire();
       sendAction(player, { type: "start", id, table }, ready.settings).catch(() => undefined);
     };
