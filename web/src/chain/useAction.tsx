@@ -11,6 +11,9 @@ import { toast } from "../ui/Toast";
 /** Number of actions currently running in this tab. */
 export const running = signal(0);
 
+/** Number of actions that this tab has started. */
+let started = 0;
+
 /** While a progress sheet is open, `close` closes it once the page behind it has been painted. */
 export const progressSheet: { close?: (() => Promise<void>) | undefined } = {};
 
@@ -36,10 +39,12 @@ export function useAction(): ActionState {
   );
   const fail = async (error: unknown): Promise<void> => {
     const path = location.pathname;
+    const latest = started;
     const text = await explain(error);
     problem.value = text;
     // The new data can remove the form together with its error, for example if someone else has bought the item.
-    void refreshPage().then(() => isMounted.current || running.value > 0 || showToast(text, path, window));
+    // The error then becomes a toast, unless the user has gone on to another action.
+    void refreshPage().then(() => isMounted.current || started > latest || showToast(text, path, window));
   };
   const run = async (action: () => Promise<string | void>): Promise<void> => {
     if (isBusy.value) return;
@@ -47,6 +52,7 @@ export function useAction(): ActionState {
     problem.value = undefined;
     toast.value = undefined;
     running.value++;
+    started++;
     let outcome: string | undefined;
     try {
       const text = await action();
