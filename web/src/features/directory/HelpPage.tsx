@@ -88,7 +88,7 @@ function questions(): readonly (readonly [question: string, answer: string])[] {
     [
       t("Do I need an account?"),
       t(
-        "Not for practice against a bot. To play other people, create an account with a passkey, or connect a wallet. This site never gets your key.",
+        "Not for practice against a bot, or for a free game to which a friend invites you. For other games, create an account with a passkey, or connect a wallet. This site never gets your key.",
       ),
     ],
     [
