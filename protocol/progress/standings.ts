@@ -37,8 +37,8 @@ export interface RatedGame {
 }
 
 /**
- * Computes how a game that counts (see `whyUncounted`) changes the standings. The indexer stores the outcome, and the result card
- * shows it in advance.
+ * Computes how a game that counts (see `whyUncounted`) changes the standings. The indexer stores the outcome, and the
+ * result card shows it in advance.
  */
 export function rateGame(before: Standings, { seats, shares }: Pick<GameResult, "seats" | "shares">): RatedGame {
   const counts = (seat: number, other: number): boolean =>

@@ -25,7 +25,7 @@ export const NEXT_HOLE = Uint8Array.of(0);
 export const shotOf = (angle: number, power: number): Uint8Array =>
   Uint8Array.from([Math.cos(angle), Math.sin(angle)], (part) => Math.trunc(part * power * PUTT.maxPower));
 
-/** Returns the result of a hole that is over. A missed hole counts one stroke more than the limit, as it does in points. */
+/** Returns the strokes of a finished hole. A missed hole counts one more than the limit, as it does in the score. */
 export function strokesOfHole({ phase, strokes }: Pick<PuttView, "phase" | "strokes">): number | undefined {
   if (phase === "sunk") return strokes;
   return phase === "missed" ? PUTT.maxStrokes + 1 : undefined;

@@ -204,8 +204,8 @@ export class Lobby {
       const all = [first, ...others];
       const named = drawsOpener ? undefined : players?.[0];
       const opener = all.find(({ owner }) => owner === named) ?? (all[this.ports.draw(seats)] as Entry);
-      const invitees = all.filter((each) => each !== opener);
-      const match: Match = { entries: [opener, ...invitees], seated: new Set(), session: undefined, until: Infinity };
+      const joiners = all.filter((each) => each !== opener);
+      const match: Match = { entries: [opener, ...joiners], seated: new Set(), session: undefined, until: Infinity };
       for (const entry of all) entry.match = match;
       this.matches.add(match);
       this.readyChecks.matched(opener.ticket);

@@ -181,7 +181,10 @@ function CurrentBid({ table, view, seen, bid, isCalled }: Props & { bid: LiarsDi
   );
 }
 
-/** Holds the player's buttons, and keeps their space while there are none. When they are replaced, the keyboard focus moves on to the new ones. */
+/**
+ * Holds the player's buttons, and keeps their space while there are none. When they are replaced, the keyboard focus
+ * moves on to the new ones.
+ */
 function Tray({ mode, children }: { readonly mode: string; readonly children: ComponentChildren }) {
   const tray = useRef<HTMLDivElement>(null);
   useLayoutEffect(() => {

@@ -48,7 +48,7 @@ export interface WebApp {
   readonly parentTab?: string;
   /** Returns the links that the application adds to menus, given the optional contracts of the home chain. */
   readonly links?: (contracts: OptionalContracts) => Readonly<Partial<Record<Menu, Links>>>;
-  /** A notice above every page, for the account that is signed in. */
+  /** A notice on every page, for the account that is signed in. */
   readonly banner?: LoadComponent<{ readonly account: string }>;
   readonly inbox?: () => Promise<InboxSource>;
   /** Loads the application's entries on the "All apps" page. */

@@ -20,7 +20,10 @@ interface ResultProps {
   again(): void;
 }
 
-/** The result card of a run. A run at or under par earns a trophy. Once the run is saved, the card shows the player's rank and streak. */
+/**
+ * The result card of a run. A run at or under par earns a trophy. Once the run is saved, the card shows the player's
+ * rank and streak.
+ */
 export function RunResult({ game, day, score, saving, again }: ResultProps) {
   const heading = useRef<HTMLHeadingElement>(null);
   const isArmed = useArmed();

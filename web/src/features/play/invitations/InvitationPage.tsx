@@ -32,7 +32,7 @@ import { Seats, noteText, waitingText } from "./ReadyStatus";
 import { JoinForm } from "./JoinForm";
 import { useReadiness } from "./useReadiness";
 
-/** The polling intervals that notice an invitation's expiry, and a change to its ready check whose notification was lost. */
+/** How often to poll for an invitation's expiry, and for its ready check in case a notification is lost. */
 const POLL_MS = { expiry: 120_000, check: 15_000 } as const;
 
 const inviteFriends = async () => (await import("../../friends/InviteFriends")).InviteFriends;
@@ -43,7 +43,7 @@ interface InvitationProps {
   readonly game: HostedGame;
 }
 
-/** Reads an invitation and, if it is waiting for its players to be ready, its ready check. Returns null if it has expired. */
+/** Reads an invitation and, once all its seats are accepted, its ready check. Returns null if it has expired. */
 async function readInvitation(id: string): Promise<Omit<InvitationProps, "game"> | null> {
   const [invitation] = await readInvitations([id]);
   if (invitation === undefined) return null;

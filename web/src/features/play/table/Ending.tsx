@@ -35,7 +35,7 @@ interface EndingProps {
 /** The result card of an online game, with the payout, the rating change, the quest progress and a rematch. */
 export function Ending(props: EndingProps) {
   const { game, result, seat, isPaid, isProvisional, isFresh = false, warning } = props;
-  // The player's own last move ends the game on screen before the table is over, and so before it is provisional.
+  // The player's own last move ends the game on screen before the table is over and sets `isProvisional`.
   const isPending = isProvisional === true || !isPaid;
   const referee = game.manifest.live ? `${t("This site refereed the match.")} ` : "";
   const pending = t("Pending until it is on-chain. Keep this page open.");

@@ -25,6 +25,7 @@ export function useResignation(table: Table | undefined, view: TableView | undef
     // After any other rejection, the table has changed, and its next view causes another attempt.
     if ((await table?.resign()) === "NOT_STORED") fail();
   };
+  /** True once the table has queued this resignation. Until then, `done` can refer to an earlier one. */
   const isQueued = useRef(false);
   isQueued.current = isWanted.value && (isQueued.current || resignation === "queued");
   useEffect(() => {
@@ -41,7 +42,9 @@ export function useResignation(table: Table | undefined, view: TableView | undef
   const isLocked = isPending || hasResigned;
   const share = position?.shares?.[seat];
   const isLate = isWanted.value && share !== undefined && (resignation === undefined || share > 0);
-  const waitingText = (): string => {
+  const statusText = (): string | undefined => {
+    if (!isPending) return hasResigned ? t("You have resigned.") : undefined;
+    if (canResign) return t("Sending your resignation…");
     if (!isSending) return t("You will resign as soon as the rules allow it.");
     return resignation === "queued" ? t("Sending your resignation…") : t("You will resign once your move is sent.");
   };
@@ -49,13 +52,7 @@ export function useResignation(table: Table | undefined, view: TableView | undef
     /** True while the board must not move, because its move would take the resignation's place. */
     isDue: isWanted.value && canResign,
     /** What the resignation is waiting for, or that it has taken effect in a game that goes on. */
-    status: isPending
-      ? canResign
-        ? t("Sending your resignation…")
-        : waitingText()
-      : hasResigned
-        ? t("You have resigned.")
-        : undefined,
+    status: statusText(),
     problem: hasFailed.value
       ? t("This browser could not send your resignation. Reload the page and try again.")
       : undefined,
@@ -69,6 +66,7 @@ export function useResignation(table: Table | undefined, view: TableView | undef
   };
 }
 
+/** The second click of a double click on Resign can land on the sheet's button, and does not count as a confirmation. */
 const askToResign = (): Promise<void> =>
   showSheet(t("Resign"), (done) => (
     <div class="stack">
