@@ -27,7 +27,7 @@ describe("Generated player names", () => {
     }
   });
 
-  it("generates no name that the registry accepts, or that a registered name is shown as [WEBAPP-30]", () => {
+  it("generates no name that the registry accepts, or that a registered name is shown as [WEBAPP-23]", () => {
     for (const name of [...namesIn("en"), ...namesIn("zh-Hans")]) {
       expect(ensName(name), name).to.equal(undefined);
       expect(name).not.to.match(/@|\.cos$/);

@@ -38,7 +38,7 @@ describe("Web app: account names", () => {
     ]);
   });
 
-  it("never resolves a generated name, and warns about a registered name that imitates one [WEBAPP-30]", async () => {
+  it("never resolves a generated name, and warns about a registered name that imitates one [WEBAPP-23]", async () => {
     const { site, user, reviews } = scene;
     const attacker = Wallet.createRandom().address;
     await boughtFor(home, "brave-otter-42", attacker);
@@ -50,7 +50,7 @@ describe("Web app: account names", () => {
     expect(reviews[0]?.warning).to.contain("generated name");
   });
 
-  it("refuses to show a review that has a name but no complete address [WEBAPP-30]", () => {
+  it("refuses to show a review that has a name but no complete address [WEBAPP-23]", () => {
     const named = { title: "Pay", name: "@ada" };
     const { address } = Wallet.createRandom();
     expect(() => requireAddress(named)).to.throw();

@@ -87,7 +87,7 @@ describe("Web app: savings Safe, co-owned by partners who can help recover it", 
     });
   });
 
-  it("reviews and lists three payments of 2 BNB as 6 BNB, with three tips in the total [WEBAPP-25]", async () => {
+  it("reviews and lists three payments of 2 BNB as 6 BNB, with three tips in the total [WEBAPP-22]", async () => {
     const payment = { token: scene.nativeToken, to: FRIEND, amount: 2n * ONE };
     const schedule = async (runs: number) =>
       paying(scene.site, await read(), payment, { notBefore: 0, everySeconds: DAY, runs });

@@ -39,7 +39,7 @@ describe("Web app: text at phone width", () => {
   });
 
   for (const language of ["en", "zh-Hans"]) {
-    it(`cuts off no text on any page without a parameter, or in any sample game, in the ${language} locale [WEBAPP-31]`, async () => {
+    it(`cuts off no text on any page without a parameter, or in any sample game, in the ${language} locale [WEBAPP-24]`, async () => {
       const { page, leave } = await newPerson(browser, (await playground()).webApp.url, "phone");
       await useWallet(page);
       const address = await accountOf(page);

@@ -39,7 +39,7 @@ const PAGES = {
   [`/pay/${PAYEE}`]: "0 COS",
 };
 
-describe("Web app: money screens on a phone, with funds only on layer 2 [WEBAPP-25]", () => {
+describe("Web app: money screens on a phone, with funds only on layer 2 [WEBAPP-22]", () => {
   let browser: Browser;
   let person: Person;
   let page: Page;

@@ -30,7 +30,7 @@ const SIGN_OUT_WHILE_PRESSED = `(async () => {
   return pressed.isConnected;
 })()`;
 
-describe("Web app: nothing moves under the user's finger, and nothing disappears unread [WEBAPP-35]", () => {
+describe("Web app: nothing moves under the user's finger, and nothing disappears unread [WEBAPP-25]", () => {
   let browser: Browser;
   let person: Person;
   let page: Page;

@@ -5,7 +5,7 @@ import { nativeTokenOf } from "../../../web/src/chain/site";
 import { reviewOf, type Action } from "../../../web/src/chain/transact";
 import { totalText } from "../../../web/src/ui/reviewTotal";
 
-describe("Web app: the total that a review authorizes [WEBAPP-25]", () => {
+describe("Web app: the total that a review authorizes [WEBAPP-22]", () => {
   const chain = { chainId: 1, nativeSymbol: "BNB" } as Chain;
   const to = Wallet.createRandom().address;
   const bnb = (amount: string) => ({ ...nativeTokenOf(chain), amount: parseEther(amount) });

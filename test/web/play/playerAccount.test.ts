@@ -469,7 +469,7 @@ describe("Web app: a player with an L2 account", () => {
         expect(await codeOf(waiting)).to.equal("WAITED");
       }));
 
-    it("can spend its game balance on the home chain, and exactly its Max is covered with gas to spare [WEBAPP-25]", () =>
+    it("can spend its game balance on the home chain, and exactly its Max is covered with gas to spare [WEBAPP-22]", () =>
       withScene(rules, FUNDS, async (scene) => {
         const { user, nativeToken: token } = accountAt(scene, { wei: WAGER, max: FUNDS });
         const { held, max } = await readSpendable(user.site, token, user.address);
@@ -485,7 +485,7 @@ describe("Web app: a player with an L2 account", () => {
         expect(await readSpendable(user.site, nativeToken, user.address)).to.include({ held: WAGER });
       }));
 
-    it("is asked for more only if both layers together lack funds, and adding the named amount is enough [WEBAPP-25]", () =>
+    it("is asked for more only if both layers together lack funds, and adding the named amount is enough [WEBAPP-22]", () =>
       withScene(rules, FUNDS, async (scene) => {
         const { user, nativeToken: token } = accountAt(scene, { max: FUNDS });
         const offerFor = async (amount: bigint, held: bigint) => {
@@ -500,7 +500,7 @@ describe("Web app: a player with an L2 account", () => {
         expect((await offerFor(FUNDS + WAGER, short.gap?.missing ?? 0n)).plans).to.have.lengthOf(1);
       }));
 
-    it("is told the price of a token that it cannot afford, and how much BNB is missing [WEBAPP-25]", () =>
+    it("is told the price of a token that it cannot afford, and how much BNB is missing [WEBAPP-22]", () =>
       withScene(rules, FUNDS, async (scene) => {
         const { user, nativeToken } = accountAt(scene, { wei: 0n, max: FUNDS });
         const quotePurchase = async () => ({ costWei: 120n * WAGER, minOut: FUNDS, buy: async () => undefined });
