@@ -18,7 +18,7 @@ import { itemUnit } from "../../chain/itemName";
 import { requireOpenLane } from "../wallet/bridge/bridgeTransfer";
 import { messageProgress } from "../wallet/bridge/progress";
 import type { ItemRoute } from "../../chain/webApps";
-import { approveItems } from "../../chain/approveItems";
+import { approveItems } from "../../chain/itemReviews";
 
 /**
  * A bridge transfer of game items. `fee` is the fee that was shown to the user, and the transaction pays exactly that

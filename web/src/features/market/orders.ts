@@ -13,8 +13,7 @@ import { t } from "../../ui/language";
 import { exactText, momentText } from "../../ui/text";
 import type { CatalogueItem } from "./catalogue";
 import { OFFER_SECONDS, itemAmount } from "./trade";
-import { purchaseTerms } from "../../chain/purchaseTerms";
-import { approveItems } from "../../chain/approveItems";
+import { approveItems, purchaseTerms } from "../../chain/itemReviews";
 
 const marketOf = ({ site }: ConnectedAccount) => site.client(MarketClient);
 

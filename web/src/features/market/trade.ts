@@ -20,7 +20,7 @@ import {
   sequencerOf,
   vaultOf,
 } from "../../chain/layer2";
-import { approveItems } from "../../chain/approveItems";
+import { approveItems } from "../../chain/itemReviews";
 
 const BUY_SECONDS = 120;
 /** A lower bound on the gas limit of an item deposit. */

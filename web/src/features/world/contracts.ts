@@ -4,7 +4,7 @@ import { GAME_ASSETS } from "../../../../protocol/abi/gameAssets";
 import { WORLD } from "../../../../protocol/abi/world";
 import { timeOf } from "../../chain/chain";
 import { UserFacingError } from "../../ui/userFacingError";
-import { purchaseTerms } from "../../chain/purchaseTerms";
+import { purchaseTerms } from "../../chain/itemReviews";
 import type { Site } from "../../chain/site";
 import { spend } from "../../chain/spend";
 import type { ConnectedAccount } from "../../chain/transact";

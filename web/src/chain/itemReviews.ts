@@ -1,4 +1,6 @@
+import { getAddress } from "ethers";
 import { t } from "../ui/language";
+import type { Review } from "../ui/review";
 import type { Call } from "./chain";
 import { transact, type ConnectedAccount } from "./transact";
 
@@ -7,3 +9,9 @@ export async function approveItems(user: ConnectedAccount, label: string, call: 
   const effect = t("This approval covers all your items, including future ones, and does not expire.");
   await transact(user, { label, call, terms: { effect } });
 }
+
+/** Describes the purchase of one item. It shows the seller's address, because anyone can copy a generated name. */
+export const purchaseTerms = (name: string, seller: string): Pick<Review, "effect" | "arrives"> => ({
+  effect: t("You are buying from {address}.", { address: getAddress(seller) }),
+  arrives: `1 × ${name}`,
+});
