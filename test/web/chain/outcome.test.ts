@@ -21,7 +21,7 @@ describe("Web app: hasSucceeded for ERC-4337 bundles", () => {
   });
   const succeeded = (data: string, ...emitters: readonly string[]): boolean =>
     hasSucceeded(
-      { status: "0x1", from: BUNDLER, to: ENTRY_POINT, logs: emitters.map(failure) },
+      { status: "0x1", blockNumber: "0x1", from: BUNDLER, to: ENTRY_POINT, logs: emitters.map(failure) },
       ACCOUNT,
       askedOf(RECEIVER, data, 1n),
     );

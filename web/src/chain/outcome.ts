@@ -26,6 +26,7 @@ export interface ReceiptLog {
 
 export interface Receipt {
   readonly status: string;
+  readonly blockNumber: string;
   readonly from: string;
   readonly to: string | null;
   readonly logs: readonly ReceiptLog[];

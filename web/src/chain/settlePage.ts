@@ -1,6 +1,8 @@
 import { loadingParts } from "../ui/Lazy";
 import { nextPaint } from "../ui/nextPaint";
-import { queries } from "./queries";
+import { currentSite } from "./currentSite";
+import { queries, readAgain } from "./queries";
+import { untilIndexed } from "./untilIndexed";
 
 /** The longest time for which an unresponsive server can delay the outcome of an action. */
 const MAX_WAIT_MS = 10_000;
@@ -11,11 +13,16 @@ const isLoading = (): boolean =>
   loadingParts.size > 0 ||
   queries.isFetching({ predicate: ({ state }) => state.isInvalidated || state.data === undefined }) > 0;
 
-/** Resolves once the page has loaded and painted all code and data that is missing or was invalidated. */
+/**
+ * Resolves once the page has loaded and painted all code and data that is missing or was invalidated, including what
+ * the indexer derives from the user's latest transaction.
+ */
 export async function settlePage(): Promise<void> {
-  const deadline = performance.now() + MAX_WAIT_MS;
+  const signal = AbortSignal.timeout(MAX_WAIT_MS);
+  const site = currentSite.value;
+  if (site && (await untilIndexed(site, signal))) void readAgain();
   let quietPaints = 0;
-  while (quietPaints < QUIET_PAINTS && performance.now() < deadline) {
+  while (quietPaints < QUIET_PAINTS && !signal.aborted) {
     await nextPaint();
     quietPaints = isLoading() ? 0 : quietPaints + 1;
   }

@@ -42,6 +42,8 @@ export class Site {
    * They remain listed after they have arrived.
    */
   readonly awaited = new Set<string | number>();
+  /** The block of the user's latest transaction on the home chain, until the page has waited for the indexer to read it. */
+  unindexedBlock: number | undefined;
   private readonly constants = new Map<string, unknown>();
   private readonly clients = new Map<unknown, unknown>();
 

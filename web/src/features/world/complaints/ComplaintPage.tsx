@@ -125,7 +125,7 @@ function Responses({ site, rules, complaint: { id, closed } }: Props) {
   const response = async (): Promise<string> => {
     const call = filesOf(site).call("respond", [id, statementOf(text.value, rules)]);
     await transact(await requireAccount(), { label, call });
-    return t("Your response was posted and will appear in a moment.");
+    return t("Your response was posted.");
   };
   return (
     <Section title={t("Responses")}>

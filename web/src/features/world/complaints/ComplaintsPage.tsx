@@ -59,7 +59,7 @@ function ComplaintForm({ site, rules, given }: Arbitration & { readonly given: s
     }
     const call = filesOf(site).call("complain", [subject, statementOf(reason.value, rules)]);
     await spend(await requireAccount(), { label, call, token: site.cos, amount: rules.fee });
-    return t("Your complaint was filed and will appear in the list in a moment.");
+    return t("Your complaint was filed.");
   };
   const from = durationText(rules.responseSeconds);
   const to = durationText(rules.expirySeconds);
