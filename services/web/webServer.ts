@@ -156,7 +156,14 @@ export async function buildWeb(config: WebConfig, clock: Clock, log: Log): Promi
   const invitations = addInvitations(app, config, { clock, log, notify: changes.notify });
   addLinkPreviews(app, config, invitations, clock);
   // The invitations' sweep reports a database that is down.
-  addLobby(app, config, clock, changes, log, (id) => void invitations?.announce(id).catch(() => undefined));
+  addLobby(
+    app,
+    config,
+    clock,
+    changes,
+    log,
+    ({ id, players }) => void invitations?.announce(id, players).catch(() => undefined),
+  );
   addDailyRoutes(app, config, clock, log);
   await addGameRoutes(app, config);
   const chains = { limits: new CallLimits(config, clock), clock, log };

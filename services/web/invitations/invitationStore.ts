@@ -181,13 +181,17 @@ export class InvitationStore {
     throw new HttpError(503, "BUSY", "Other players are changing this invitation. Try again.");
   }
 
-  /** Marks an open invitation as changed, so that every web server tells its players' pages to read it again. */
-  async announce(id: string): Promise<void> {
+  /**
+   * Marks an open invitation as changed, so that every web server tells its players' pages to read it again. It does
+   * nothing unless `players` are the invitation's own, because anyone with the link can put its ID in a ticket.
+   */
+  async announce(id: string, players: readonly string[]): Promise<void> {
+    const [host = "", ...invitees] = players;
     const db = await this.db();
     const row = await db
       .updateTable("invitations")
       .set((column) => ({ changed_at: this.now(), version: column("version", "+", 1n) }))
-      .where((where) => where.and({ id, state: "open" }))
+      .where((where) => where.and({ id, state: "open", host, guests: invitees.join(" ") }))
       .returning(["host", "guests"])
       .executeTakeFirst();
     if (row !== undefined) this.onChange(playersOf(row));

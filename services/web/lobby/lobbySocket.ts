@@ -32,6 +32,7 @@ import { LiveGames } from "./liveGames";
 import { Lobby, type QueuedPlayer } from "./lobby";
 import { Occupancy } from "./occupancy";
 import { Ratings } from "./ratings";
+import type { ClaimedInvitation } from "./readyChecks";
 import { RefereeRooms } from "./refereeRooms";
 import { SharedRead } from "./sharedRead";
 import { sequencerFor, type Upstreams } from "./upstreams";
@@ -82,7 +83,7 @@ type SignedTicket = Extract<ToLobby, { type: "ticket" }>;
 /**
  * Serves the matchmaking lobby at `LOBBY_PATH`, as a WebSocket for players and a GET route that lists who is waiting.
  * The WebSocket also serves subscriptions to `changes`, so that a player needs only one connection.
- * @param onReadyCheck Called with the ID of each invitation whose ready check has changed.
+ * @param onReadyCheck Called with each invitation whose ready check has changed.
  */
 export function addLobby(
   app: FastifyInstance,
@@ -90,7 +91,7 @@ export function addLobby(
   clock: Pick<Clock, "monotonic" | "now">,
   changes?: Pick<ChangeStream, "subscriptions">,
   log?: Pick<Log, "warn">,
-  onReadyCheck?: (id: string) => void,
+  onReadyCheck?: (invitation: ClaimedInvitation) => void,
 ): void {
   const challenges = new Challenges();
   const occupancy = new Occupancy(config.sockets ?? MAX_CONNECTIONS, clock, (client) => sockets.drop(client));
@@ -151,7 +152,7 @@ export function addLobby(
   const timer = setInterval(() => {
     occupancy.dropIdle((client) => lobby.has(client));
     void lobby.step();
-    for (const id of lobby.readyChecks.takeChanges()) onReadyCheck?.(id);
+    for (const invitation of lobby.readyChecks.takeChanges()) onReadyCheck?.(invitation);
   }, STEP_MS).unref();
   addQueueRoutes(app, lobby);
   app.addHook("preClose", async () => {

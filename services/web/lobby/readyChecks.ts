@@ -21,9 +21,15 @@ interface Outcome {
   readonly until: number;
 }
 
-/** Returns the ID of the invitation that a ticket is for, or undefined for any other ticket. */
-const invitationOf = ({ room, players, drawsOpener }: MatchmakingTicket): string | undefined =>
-  players !== undefined && drawsOpener === true ? room : undefined;
+/** An invitation as a ticket describes it. The lobby has verified only that one of `players` signed the ticket. */
+export interface ClaimedInvitation {
+  readonly id: string;
+  readonly players: readonly string[];
+}
+
+/** Returns the invitation that a ticket is for, or undefined for any other ticket. */
+const invitationOf = ({ room, players, drawsOpener }: MatchmakingTicket): ClaimedInvitation | undefined =>
+  room !== undefined && players !== undefined && drawsOpener === true ? { id: room, players } : undefined;
 
 /**
  * Keeps the ready checks of invitations. A player is ready exactly while the lobby has their ticket, so a check cannot
@@ -34,7 +40,7 @@ export class ReadyChecks {
   private readonly members = new Map<string, Set<Member>>();
   /** The outcome of the last match, by pool. */
   private readonly outcomes = new Map<string, Outcome>();
-  private readonly changed = new Set<string>();
+  private readonly changed = new Map<string, ClaimedInvitation>();
 
   constructor(private readonly clock: Pick<Clock, "monotonic">) {}
 
@@ -73,23 +79,23 @@ export class ReadyChecks {
     this.outcomes.set(poolOf(ticket), { ticket, hasBegun, until });
   }
 
-  /** Forgets old outcomes, and returns the IDs of the invitations whose checks have changed since the last call. */
-  takeChanges(): readonly string[] {
+  /** Forgets old outcomes, and returns the invitations whose checks have changed since the last call. */
+  takeChanges(): readonly ClaimedInvitation[] {
     const now = this.clock.monotonic();
     for (const [pool, { ticket, until }] of this.outcomes) {
       if (now < until) continue;
       this.outcomes.delete(pool);
       this.markChanged(ticket);
     }
-    const ids = [...this.changed];
+    const invitations = [...this.changed.values()];
     this.changed.clear();
-    return ids;
+    return invitations;
   }
 
   /** Returns false, and does nothing, if the ticket is not for an invitation. */
   private markChanged(ticket: MatchmakingTicket): boolean {
-    const id = invitationOf(ticket);
-    if (id !== undefined) this.changed.add(id);
-    return id !== undefined;
+    const invitation = invitationOf(ticket);
+    if (invitation !== undefined) this.changed.set(JSON.stringify(invitation), invitation);
+    return invitation !== undefined;
   }
 }

@@ -128,6 +128,42 @@ describe("Game invitations API", () => {
   );
 
   it(
+    "does not change an invitation for a stranger's ticket that names it [INVITE-7]",
+    withSites(async (start) => {
+      const store = { sqlite: join(temporaryFolder("invitations-"), "store.sqlite") };
+      const site = await start({ store });
+      const { server } = site;
+      const ada = await site.player(0);
+      const bob = await site.player(1);
+      const eve = await site.player(2);
+      const accepted = async () => send(site, bob, { type: "join", id: (await send(site, ada, creation())).id });
+      const target = await accepted();
+      const other = await accepted();
+      const engine = openEngine<InvitationTables>(store, () => undefined);
+      const versionOf = async ({ id }: Invitation) => {
+        const query = engine.db.selectFrom("invitations").select("version").where("id", "=", id);
+        return (await query.executeTakeFirstOrThrow()).version;
+      };
+      const before = await versionOf(target);
+      const waiting = new AbortController();
+      const { signal } = waiting;
+      const forged = { ...ticketOf(target)!, players: [ada.address, eve.address] };
+      const path = `${READY_CHECK_PATH}?${new URLSearchParams({ pool: poolOf(forged) })}`;
+      const seeking = [findTable({ server, player: eve, ticket: forged, signal })];
+      try {
+        await until("the lobby has Eve's ticket", async () => (await ask<ReadyCheck>(server, path)).ready.length > 0);
+        // The lobby announces changes in order, so Eve's ticket has been handled once Bob's has.
+        seeking.push(findTable({ server, player: bob, ticket: ticketOf(other)!, signal }));
+        await until("Bob's ticket is announced", async () => (await versionOf(other)) !== before);
+        expect(await versionOf(target)).to.equal(before);
+      } finally {
+        waiting.abort();
+        await Promise.all(seeking).finally(() => engine.close());
+      }
+    }),
+  );
+
+  it(
     "lets only an invitation's own players create or change it, and only with table settings that the site offers [INVITE-1]",
     withSites(async (start) => {
       const site = await start();

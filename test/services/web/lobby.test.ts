@@ -116,7 +116,7 @@ describe("Lobby: matchmaking", () => {
     const invited = { ...TICKET, room: "id", players: ["p0", "p1"], drawsOpener: true };
     /** Returns the check, followed by the invitations whose pages are told to read it again. */
     const report = (): string => {
-      const changes = lobby.readyChecks.takeChanges();
+      const changes = lobby.readyChecks.takeChanges().map(({ id }) => id);
       const { stage, ready } = lobby.readyChecks.of(poolOf(invited));
       return `${stage} [${ready}] ${changes}`.trim();
     };
