@@ -3,6 +3,7 @@ import { GUEST_MARK, isGuest } from "../../../protocol/layer2/guest";
 import { SCOPE } from "../../../protocol/layer2/transactions/transactions";
 import type { SdkError } from "../../../sdk/errors";
 import { keyName, leaveBrowser, memoryKeyStore, type PlayerAccount } from "../../../sdk/site/playerAccount";
+import type { Fetch } from "../../../sdk/transport/fetch";
 import { resolveAccount } from "../../../web/src/chain/receiver";
 import type { Site } from "../../../web/src/chain/site";
 import { codeOf } from "../../support/failures";
@@ -23,12 +24,18 @@ const rejectionOf = (sent: Promise<unknown>) =>
     ({ code, context }: SdkError) => context.error ?? code,
   );
 
+/** The home chain's responses about an address that has never been used there. */
+const UNUSED: Record<string, string> = { eth_getTransactionCount: "0x0", eth_getCode: "0x" };
+
+/** A sequencer that claims that every address is a guest's. */
+const lying: Fetch = async () => Response.json({ accounts: [{ keys: [{ asset: GUEST_MARK }] }] });
+
 /** Returns the part of a site that checks a receiver. */
-const siteAt = (origin: string): Site =>
+const siteAt = (origin: string, fetcher: Fetch = fetch, responses = UNUSED): Site =>
   ({
-    server: { origin, fetcher: fetch },
+    server: { origin, fetcher },
     network: NETWORK,
-    home: {},
+    home: { rpc: async (method: string) => responses[method] },
     tokens: [],
     chains: [],
     contracts: {},
@@ -94,4 +101,18 @@ describe("Web app: guest accounts", () => {
       expect(await codeOf(resolveAccount(siteAt("http://127.0.0.1:9"), walletOf(0).address))).to.equal("done");
     }),
   );
+
+  it("accepts the user's own address as a receiver, even if the sequencer calls it a guest's [GUEST-1]", async () => {
+    const { address } = walletOf(0);
+    const site = siteAt("", lying);
+    expect(await codeOf(resolveAccount(site, address))).to.equal("NOT_A_RECEIVER");
+    expect(await resolveAccount(site, address, undefined, address.toLowerCase())).to.deep.equal({ address });
+  });
+
+  it("accepts a contract or an address that has sent a transaction, whatever the sequencer says [GUEST-1]", async () => {
+    const { address } = walletOf(0);
+    for (const used of [{ eth_getTransactionCount: "0x1" }, { eth_getCode: "0x60" }]) {
+      expect(await resolveAccount(siteAt("", lying, { ...UNUSED, ...used }), address)).to.deep.equal({ address });
+    }
+  });
 });

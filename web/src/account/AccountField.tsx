@@ -26,15 +26,15 @@ export interface TypedAccount {
 
 /**
  * Manages the state of an `AccountField`, and resolves the entered address or name as the user types.
- * @param whenEmpty The address to use when the field is empty.
+ * @param own The user's own address, which is used when the field is empty.
  */
-export function useTypedAccount(site: Site, whenEmpty = ""): TypedAccount {
+export function useTypedAccount(site: Site, own = ""): TypedAccount {
   const text = useSignal("");
   const found = useSignal<{ readonly of?: string; readonly account?: Account; readonly problem?: string }>({});
-  const current = (): string => text.value.trim() || whenEmpty;
+  const current = (): string => text.value.trim() || own;
   const of = current();
   const lookUp = async (): Promise<void> => {
-    const outcome = await resolveAccount(site, of).then(
+    const outcome = await resolveAccount(site, of, undefined, own).then(
       (account) => ({ account }),
       async (error: unknown) => ({ problem: await explain(error) }),
     );
@@ -48,7 +48,7 @@ export function useTypedAccount(site: Site, whenEmpty = ""): TypedAccount {
     const typed = current();
     const before = found.value;
     const shown = before.of === typed ? before.account : undefined;
-    const account = await resolveAccount(site, typed, shown).catch(async (error: UserFacingError) => {
+    const account = await resolveAccount(site, typed, shown, own).catch(async (error: UserFacingError) => {
       // Show the name's new address in the field before the form can be submitted again.
       if (error.code === "NAME_MOVED") await lookUp();
       throw error;

@@ -44,24 +44,42 @@ export interface Account {
 /**
  * Resolves an entered address or name to an account. Names are resolved on the home chain.
  * @param shown The account that was previously shown for this text.
+ * @param own The user's own address. The sequencer is not asked about it, so that it cannot block a withdrawal.
  * @throws UserFacingError if `parseReceiver` rejects the address, if it is a guest's, if the name is unknown, or if it
  * no longer belongs to `shown`.
  */
-export async function resolveAccount(site: Site, text: string, shown?: Account): Promise<Account> {
+export async function resolveAccount(site: Site, text: string, shown?: Account, own?: string): Promise<Account> {
   const account = await lookUp(site, text, shown);
-  await rejectGuest(site, account.address);
+  if (!isSameAddress(own, account.address)) await rejectGuest(site, account.address);
   return account;
 }
 
 /** Throws UserFacingError `NOT_A_RECEIVER` if an address is a guest's, because nobody could spend what it receives. */
 export async function rejectGuest(site: Site, address: string): Promise<void> {
-  // A payment on layer 1 must not depend on the sequencer, so an address that cannot be checked is accepted.
-  if (await isGuestAddress(site.server, address).catch(() => false)) {
+  if (await isKeylessGuest(site, address)) {
     throw new UserFacingError(
       "NOT_A_RECEIVER",
       t("That address is a guest’s, and cannot receive funds. Ask its player to sign up."),
     );
   }
+}
+
+/**
+ * Returns true if the sequencer reports an address as a guest's, and the home chain shows no use of it. A payment on
+ * layer 1 must not depend on the sequencer, so the first check that disagrees or fails decides without the others.
+ */
+function isKeylessGuest({ server, home }: Site, address: string): Promise<boolean> {
+  const checks = [
+    isGuestAddress(server, address),
+    home.rpc("eth_getTransactionCount", address, "latest").then((count) => Number(count) === 0),
+    home.rpc("eth_getCode", address, "latest").then((code) => code === "0x"),
+  ];
+  return new Promise((resolve) => {
+    const results = checks.map(async (check) => {
+      if (!(await check.catch(() => false))) resolve(false);
+    });
+    void Promise.all(results).then(() => resolve(true));
+  });
 }
 
 async function lookUp(site: Site, text: string, shown: Account | undefined): Promise<Account> {
