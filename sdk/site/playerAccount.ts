@@ -45,6 +45,8 @@ export interface Owner {
   readonly address: string;
   /** Returns a signer for the owner's layer 2 transactions. This call, and each signature, may prompt the user. */
   signer(network: ReadyNetwork): Promise<L2Signer>;
+  /** Called with a session key's new budget, in wei, before the owner signs it. If it rejects, nothing is signed. */
+  approveBudget?(budget: bigint): Promise<void>;
 }
 
 /**
@@ -146,12 +148,14 @@ export async function enter(
   }
   const known = await returning(server, network, owner.address, keys, { stake });
   if (known !== undefined && known.budget >= stake) return known;
+  const budget = BUDGET_WAGERS * stake;
+  await owner.approveBudget?.(budget);
   const signer = await owner.signer(network);
   const account = known?.account.index ?? (await openedAccount(server, owner.address));
   return grant(server, network, keys, {
     address: owner.address,
     account: new L2Account(apiOf(server), account, signer),
-    budget: BUDGET_WAGERS * stake,
+    budget,
   });
 }
 
@@ -167,12 +171,12 @@ export async function takeOverSeat(
   { stake, ...session }: SessionId & { readonly stake: bigint },
   seat: Pick<Seat, "account" | "player">,
 ): Promise<void> {
-  const account = new L2Account(apiOf(server), seat.account, await owner.signer(network));
   const known = await returning(server, network, owner.address, keys, { account: seat.account });
-  const { key } =
-    known !== undefined && known.budget >= stake
-      ? known
-      : await grant(server, network, keys, { address: owner.address, account, budget: BUDGET_WAGERS * stake });
+  const isCovered = known !== undefined && known.budget >= stake;
+  const budget = BUDGET_WAGERS * stake;
+  if (!isCovered) await owner.approveBudget?.(budget);
+  const account = new L2Account(apiOf(server), seat.account, await owner.signer(network));
+  const { key } = isCovered ? known : await grant(server, network, keys, { address: owner.address, account, budget });
   await account.giveSeat(session, seat.player, key);
 }
 

@@ -1,6 +1,8 @@
 import { expect } from "chai";
-import { ZeroAddress, getBytes, hexlify, keccak256, toQuantity } from "ethers";
+import { ZeroAddress, getBytes, hexlify, keccak256, toBeHex, toQuantity } from "ethers";
+import { ROLLUP } from "../../../protocol/abi/rollup";
 import { ROLLUP_VAULT } from "../../../protocol/abi/rollupVault";
+import { PRICE_MARGIN } from "../../../protocol/layer2/l1QueueFee";
 import type { RulesResult } from "../../../protocol/layer2/transition/rulesCall";
 import { exitBytes, type Exit } from "../../../sdk/layer2/exit";
 import type { L2Session } from "../../../sdk/layer2/sequencerApi";
@@ -24,6 +26,8 @@ import { memoryTextStore } from "../../../devnet/traffic/newcomer";
 import { encodeLeaf } from "../../../protocol/layer2/ledger/leaves";
 import { keyWallet } from "../../../web/src/chain/keyWallet";
 import type { Review } from "../../../web/src/ui/review";
+import { reviewTotal } from "../../../web/src/ui/reviewTotal";
+import { UserFacingError } from "../../../web/src/ui/userFacingError";
 import { Site, type Token } from "../../../web/src/chain/site";
 import { connectAccount } from "../../../web/src/chain/transact";
 import { installApps } from "../../../web/src/chain/webApps";
@@ -42,6 +46,7 @@ import { shortfallText } from "../../../web/src/features/wallet/funding/shortfal
 const WAGER = 10n ** 17n;
 const BUDGET = 5n * WAGER;
 const FUNDS = 100n * WAGER;
+const DEPOSIT_PRICE = 1_000n;
 const TICKET: MatchmakingTicket = {
   gameId: 1,
   stake: `${WAGER}`,
@@ -99,6 +104,7 @@ function serverOf({ baseUrl, api }: Scene, script: Script): Server {
     if (method === "eth_gasPrice") return "0x1";
     if (method === "eth_getBalance") return toQuantity(script.wei ?? 0n);
     if (method !== "eth_call") return { timestamp: toQuantity(now() - (script.lag ?? 0n)) };
+    if (ROLLUP.parseTransaction(params[0])?.name === "depositPrice") return toBeHex(DEPOSIT_PRICE, 32);
     const call = ROLLUP_VAULT.parseTransaction(params[0]);
     const views: Record<string, unknown> = {
       owed: script.owed ?? 0n,
@@ -343,6 +349,27 @@ describe("Web app: a player with an L2 account", () => {
       expect([first.owner.prompts, second.owner.prompts]).to.deep.equal([1, 1]);
     }));
 
+  it("has every new budget approved before its owner signs, both to sign in and to move a seat [WEBAPP-22]", () =>
+    withScene(rules, FUNDS, async (scene) => {
+      const first = deviceOf(scene, 0);
+      const session = await first.open();
+      const asked: bigint[] = [];
+      const approveBudget = async (budget: bigint): Promise<void> => {
+        asked.push(budget);
+        throw new UserFacingError("CANCELLED", "");
+      };
+      await enter(first.server, NETWORK, { ...first.owner, approveBudget }, first.keys, WAGER);
+      expect(asked).to.deep.equal([]);
+
+      const { server, owner, keys } = deviceOf(scene, 0);
+      const declining = { ...owner, approveBudget };
+      const seat = { account: accountOf(0), player: 0 };
+      expect(await codeOf(enter(server, NETWORK, declining, keys, WAGER))).to.equal("CANCELLED");
+      expect(await codeOf(takeOverSeat(server, NETWORK, declining, keys, session, seat))).to.equal("CANCELLED");
+      expect(asked).to.deep.equal([BUDGET, BUDGET]);
+      expect(owner.prompts).to.equal(0);
+    }));
+
   it("derives signed deadlines from L1's clock instead of the sequencer's [WEBAPP-9]", () =>
     withScene(rules, FUNDS, async (scene) => {
       const { seek } = deviceOf(scene, 0, { lag: 1_000n });
@@ -467,6 +494,15 @@ describe("Web app: a player with an L2 account", () => {
         const closed = new AbortController();
         const waiting = plans[0]!.run({ signal: closed.signal, report: () => closed.abort({ code: "WAITED" }) });
         expect(await codeOf(waiting)).to.equal("WAITED");
+      }));
+
+    it("sees the deposit fee in the total of a plan that deposits the missing amount [WEBAPP-22]", () =>
+      withScene(rules, FUNDS, async (scene) => {
+        const { user, nativeToken: token } = accountAt(scene, { wei: FUNDS });
+        const { plans } = await plansFor(user, { token, amount: WAGER, held: 0n, isLayer2: true, message: "" });
+        const { terms } = plans[0]!;
+        const total = reviewTotal(terms).map(({ amount }) => amount);
+        expect(total).to.deep.equal([PRICE_MARGIN * DEPOSIT_PRICE + terms.gas!.wei]);
       }));
 
     it("can spend its game balance on the home chain, and exactly its Max is covered with gas to spare [WEBAPP-22]", () =>

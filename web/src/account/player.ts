@@ -80,9 +80,11 @@ export async function becomePlayer(
   if (game === undefined) throw new ServerError("NO_GAME");
   const [pot = 0n] = paidOf(stake, game.rakeBps, [10_000n, ...Array<bigint>(settings.seats - 1).fill(0n)]);
   const amount = exactText(stake, nativeToken());
+  const title = t("Play for {amount}", { amount });
+  const budget = (known?.budget ?? 0n) < stake ? BUDGET_WAGERS * stake : 0n;
   await review({
-    title: t("Play for {amount}", { amount }),
-    ...grantTerms(known, stake),
+    title,
+    ...(budget > 0n && budgetTerms(budget)),
     pays: { ...nativeToken(), amount: stake },
     arrives: t("{pot} if you win", { pot: exactText(pot, nativeToken()) }),
     when: t("When all players have joined."),
@@ -90,18 +92,22 @@ export async function becomePlayer(
       game.rakeBps === 0 ? t("None") : t("The game’s fee is {share} of the pot.", { share: percentText(game.rakeBps) }),
     ...("moveSeconds" in settings && isLiveTable(settings) && { warning: matchWarning() }),
   });
-  return enter(server, ready, owner, store, stake);
+  // The key's budget may have run out during the review, for example in another tab.
+  return enter(server, ready, withBudgetReview(owner, title, budget), store, stake);
 }
 
-/** Describes the session key that a wager needs. Returns undefined if this browser's key has enough budget left. */
-function grantTerms(known: PlayerAccount | undefined, stake: bigint): Pick<Review, "effect" | "budget"> | undefined {
-  if ((known?.budget ?? 0n) >= stake) return undefined;
-  const amount = BUDGET_WAGERS * stake;
-  return {
-    effect: t("You also authorize this browser to wager up to {whole} in total.", { whole: money(amount) }),
-    budget: { ...nativeToken(), amount },
-  };
-}
+const budgetTerms = (amount: bigint): Pick<Review, "effect" | "budget"> => ({
+  effect: t("You also authorize this browser to wager up to {whole} in total.", { whole: money(amount) }),
+  budget: { ...nativeToken(), amount },
+});
+
+/** Returns an owner who reviews a session key's budget before signing it, if it is more than the `reviewed` one. */
+const withBudgetReview = (owner: Owner, title: string, reviewed = 0n): Owner => ({
+  ...owner,
+  async approveBudget(budget) {
+    if (budget > reviewed) await review({ title, ...budgetTerms(budget) });
+  },
+});
 
 /** Moves the player's seat in a game session from another device to this browser. A new budget is reviewed first. */
 export async function playOnHere(session: SessionId): Promise<void> {
@@ -109,9 +115,14 @@ export async function playOnHere(session: SessionId): Promise<void> {
   const found = await apiOf(server).session(session);
   const seat = found && seatOf(found, owner?.address);
   if (owner === undefined || found === undefined || seat === undefined) throw new ServerError("UNKNOWN_LEAF");
-  const grant = grantTerms(await knownPlayer({ account: seat.account }), found.stake);
-  if (grant !== undefined) await review({ title: t("Continue on this device"), ...grant });
-  await takeOverSeat(server, requireNetwork(), owner, store, found, seat);
+  await takeOverSeat(
+    server,
+    requireNetwork(),
+    withBudgetReview(owner, t("Continue on this device")),
+    store,
+    found,
+    seat,
+  );
 }
 
 /** Returns the player's or the guest's account using the session key stored in this browser, without any prompt. */

@@ -204,6 +204,7 @@ async function depositPlan(context: Context, { token, amount, held }: Target): P
         site: durationText(site.network.challengeSeconds),
       }),
       fee: t("up to {amount}", { amount: amountTextUp(fee, nativeToken) }),
+      surcharge: { ...nativeToken, amount: fee },
       gas: { wei, nativeToken },
     },
     async run(progress) {
