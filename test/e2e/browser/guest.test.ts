@@ -7,7 +7,7 @@ import { apiOf } from "../../../sdk/site/siteL2";
 import { requestFunds } from "../../../sdk/site/sponsor";
 import { until } from "../../support/until";
 import { audit } from "./audit";
-import { SLOW, accountOf, button, see } from "./holder";
+import { SLOW, accountOf, button, link, see } from "./holder";
 import { loseMatch, newRider, untilRiding } from "./match";
 import { pressAsPlayer, startBrowser, type Person } from "./person";
 import { playground } from "./playground";
@@ -88,7 +88,7 @@ describe("Web app: playing as a guest", () => {
     return account!.keys[1]!.address;
   }
 
-  it("makes a first move in two taps without a prompt, plays on after a reload and in a rematch, earns nothing, and signs up [GUEST-2, GUEST-3]", async () => {
+  it("makes a first move in two taps without a prompt, returns to the table from another page, plays a rematch, earns nothing, and signs up [GUEST-2, GUEST-3]", async () => {
     await openFreeInvitation("tic-tac-toe");
     await audit(host, "guest-share");
     await audit(friend, "guest-invitation");
@@ -101,7 +101,8 @@ describe("Web app: playing as a guest", () => {
     await see(host.locator(".table"), /^Guest$/);
     await audit(friend, "guest-table");
 
-    await friend.reload();
+    await friend.goto("/");
+    await link(friend, "Return to game").click();
     await mark(first, 1);
     await mark(second, 4);
     await mark(first, 2);

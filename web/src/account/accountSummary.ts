@@ -1,7 +1,7 @@
 import { readyNetwork, server } from "../chain/networkState";
 import { useCachedQuery, type QueryResult } from "../chain/queries";
 import { ask } from "../../../sdk/site/server";
-import { remembered } from "./remembered";
+import { playerAddress } from "./remembered";
 
 /** The summary of a player's L2 accounts that is shown on every page. */
 export interface AccountSummary {
@@ -18,11 +18,11 @@ interface Account {
 }
 
 /**
- * Returns the signed-in player's account summary and keeps it up to date. It avoids the SDK's client, which the initial
+ * Returns the account summary of the signed-in player or guest, and keeps it up to date. It avoids the SDK's client, which the initial
  * bundle does not include.
  */
 export function useAccountSummary(): QueryResult<AccountSummary | undefined> {
-  const owner = readyNetwork() && remembered.value?.address.toLowerCase();
+  const owner = readyNetwork() && playerAddress();
   return useCachedQuery(`summary ${owner}`, async () => (owner ? readAccountSummary(owner) : undefined), {
     topics: [owner],
   });

@@ -9,7 +9,9 @@ import { bridgeOf, gatewayOf } from "../../chain/bridge";
 import { callOn, type Call } from "../../chain/chain";
 import { server } from "../../chain/networkState";
 import { ServerError, ask } from "../../../../sdk/site/server";
-import type { Site } from "../../chain/site";
+import { currentSite } from "../../chain/currentSite";
+import { nativeTokenOf, type Site } from "../../chain/site";
+import { SpendableBalance } from "../../account/spendable";
 import { WalletAction } from "../../account/WalletAction";
 import { DecimalField } from "../../ui/fields";
 import { t } from "../../ui/language";
@@ -74,10 +76,16 @@ export function Help({ remedy, message }: { readonly remedy: Remedy; readonly me
     return { chainId, to: site.chain(chainId).gateway, data: own, errors: [GATEWAY] };
   };
   const [label, explanation] = MESSAGES[remedy];
+  const sourceChain = currentSite.value?.chains.find(({ chainId }) => chainId === source);
   return (
     <>
       <p>{explanation}</p>
-      {remedy === "topUp" && <DecimalField label={t("Additional fee")} value={amount} />}
+      {remedy === "topUp" && sourceChain && (
+        <>
+          <DecimalField label={t("Additional fee in {symbol}", { symbol: sourceChain.nativeSymbol })} value={amount} />
+          <SpendableBalance token={nativeTokenOf(sourceChain)} />
+        </>
+      )}
       <WalletAction label={label} call={call} />
     </>
   );

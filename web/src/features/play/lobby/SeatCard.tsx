@@ -6,6 +6,7 @@ import type { TableSettings, WaitingPlayers } from "../../../../../protocol/api/
 import { equipmentId } from "../../../../../protocol/game/assetId";
 import { isFast, needsInvitation } from "../../../../../sdk/site/tableSettings";
 import { useAccountSummary } from "../../../account/accountSummary";
+import { remembered } from "../../../account/remembered";
 import { readyNetwork } from "../../../chain/networkState";
 import { Starting } from "../../../chain/Starting";
 import { t } from "../../../ui/language";
@@ -102,7 +103,8 @@ function labelOf(
 
 /** Links to the wallet if the balance is too low. A test network offers a gift first, so it waits for a failure. */
 export function AddFunds({ wager, hasFailed }: { readonly wager: bigint; readonly hasFailed: boolean }) {
-  const nativeBalance = useAccountSummary().value?.nativeBalance;
+  const summary = useAccountSummary().value;
+  const nativeBalance = remembered.value && summary?.nativeBalance;
   const mayGetGift = readyNetwork()?.isTestnet !== false && !hasFailed;
   if (mayGetGift || nativeBalance === undefined || nativeBalance >= wager) return null;
   return (

@@ -4,7 +4,7 @@ import type { L2Session } from "../../../../../sdk/layer2/sequencerApi";
 import { seatOf } from "../../../../../sdk/site/playerAccount";
 import { PostedApi } from "../../../../../sdk/site/postedApi";
 import { apiOf } from "../../../../../sdk/site/siteL2";
-import { remembered } from "../../../account/remembered";
+import { playerAddress } from "../../../account/remembered";
 import { server } from "../../../chain/networkState";
 import { MINUTE_MS, useCachedQuery } from "../../../chain/queries";
 import { t } from "../../../ui/language";
@@ -37,7 +37,7 @@ export function HiddenTable({ name }: { readonly name: string }) {
   const index = Number.parseInt(name);
   const read = async () => {
     const session = await (await new PostedApi(server).table(index))?.whole();
-    const sits = session?.players.some(({ owner }) => isSameAddress(remembered.value?.address, owner));
+    const sits = session?.players.some(({ owner }) => isSameAddress(playerAddress(), owner));
     return session !== undefined && sits === true && tableName(session) === name;
   };
   return useCachedQuery(`hidden table ${name}`, read, { everyMs: () => MINUTE_MS }).value === true ? (
@@ -47,7 +47,7 @@ export function HiddenTable({ name }: { readonly name: string }) {
 
 function Turn({ game, session }: { readonly game: GameWithRules; readonly session: L2Session }) {
   const { view } = useTable(game, session, undefined);
-  const seat = seatOf(session, remembered.value?.address)?.player ?? -1;
+  const seat = seatOf(session, playerAddress())?.player ?? -1;
   const { name } = localize(game.manifest);
   const isDue = view?.phase === "playing" && view.due.includes(seat);
   useTurnAlert(isDue, name);
