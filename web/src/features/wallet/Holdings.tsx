@@ -8,7 +8,7 @@ interface HoldingsProps {
   readonly title: ComponentChildren;
   /** Undefined while the amounts are loading or unavailable. */
   readonly amounts: readonly Amount[] | undefined;
-  /** A token whose row is shown even if the account has none of it. */
+  /** A token whose row is shown even if the account has none of it, so that its arrival moves nothing. */
   readonly always?: Amount;
   /** True for the home chain, from which items have to be deposited before a game can use them. */
   readonly isHome?: boolean;
@@ -18,7 +18,8 @@ interface HoldingsProps {
 export function Holdings({ title, amounts, always, isHome }: HoldingsProps) {
   const catalogue = useGames().value?.flatMap(catalogueOf);
   const held = amounts?.filter((each) => withoutDust(each.amount, each) > 0n);
-  const rows = held?.length === 0 && always ? [always] : held;
+  const isMissing = always && held?.every(({ symbol }) => symbol !== always.symbol);
+  const rows = held && isMissing ? [always, ...held] : held;
   if (rows?.length === 0) return null;
   return (
     <li>

@@ -87,7 +87,7 @@ function Wallet({ user }: AccountProps) {
                 title={isLayer2 ? t("Game balance") : t("On {name}", { name })}
                 amounts={value && sumsOf(value.rows)}
                 isHome={name === site.home.name}
-                {...(isLayer2 && { always: none })}
+                {...((isLayer2 || name === site.home.name) && { always: none })}
               />
             ))}
             <Holdings title={t("Locked")} amounts={lockedAmounts && sumsOf(lockedAmounts)} />
