@@ -2,7 +2,7 @@ import { expect } from "chai";
 import { Wallet } from "ethers";
 import type { Browser, Page } from "playwright-core";
 import { audit, picture } from "./audit";
-import { button, confirm, link, position, see, useWallet } from "./holder";
+import { act, button, confirm, link, position, see, useWallet } from "./holder";
 import { InstalledWallet } from "./installedWallet";
 import { expectStill, watchLayout } from "./layoutShift";
 import { newPerson, startBrowser, type Person } from "./person";
@@ -90,7 +90,7 @@ describe("Web app: nothing moves under the user's finger, and nothing disappears
     await see(page.locator(".toast"), "You rejected the request in your wallet.");
   });
 
-  it("does not move the page when a notice arrives late, and lets the user scroll clear of it", async () => {
+  it("does not move the page when a notice arrives late, shows a toast above it, and lets the user scroll clear of it", async () => {
     const requested = new Promise<() => Promise<void>>((resolve) => {
       void page.route("**/api/operations", (route) => resolve(() => route.fulfill({ json: [HALT] })));
     });
@@ -103,13 +103,17 @@ describe("Web app: nothing moves under the user's finger, and nothing disappears
     await notice.waitFor();
     expectStill(await readShifts(), "after a late notice");
     await audit(page, "late-notice");
+    await page.getByLabel("COS to stake").fill("100");
+    await act(button(page, /^Stake 100 COS/));
+    const toast = (await page.locator(".toast").boundingBox())!;
+    expect(toast.y + toast.height).to.be.at.most((await notice.boundingBox())!.y);
     await page.getByRole("contentinfo").getByRole("link", { name: "Settings" }).click();
     await page.waitForURL(/\/account$/);
   });
 
   it("keeps a pressed button in place until it is released, even if the page's data changes", async () => {
     await page.goto("/earn");
-    const unstake = button(page, /^Unstake/);
+    const unstake = button(page, /^Unstake/).first();
     await unstake.waitFor();
     const isKept = await page.evaluate<boolean>(SIGN_OUT_WHILE_PRESSED);
     expect(isKept).to.equal(true);
