@@ -2,7 +2,7 @@ import { useSignal } from "@preact/signals";
 import { useEffect, useMemo } from "preact/hooks";
 import { useLocation } from "preact-iso/router";
 import { remembered } from "../../account/remembered";
-import { onChange } from "../../chain/changes";
+import { useCachedQuery } from "../../chain/queries";
 import { Lazy } from "../../ui/Lazy";
 import { readyNetwork, server } from "../../chain/networkState";
 import { Starting } from "../../chain/Starting";
@@ -13,9 +13,6 @@ import { ActionForm } from "../../chain/useAction";
 import { isClaimable, keyOf, parseCell } from "./land/grid";
 import { World, type TableSpot } from "./world";
 import { WorldView } from "./WorldView";
-
-/** Minimum interval between grid refreshes triggered by events, which anyone can cause. */
-const REFRESH_MS = 1_000;
 
 // Code that signs transactions is loaded lazily, on first use.
 const parcelActions = () => import("./actions/parcel");
@@ -48,26 +45,8 @@ function Visit({ contract }: { readonly contract: string | undefined }) {
     document.title = `${t("World")} · COS GameNet`;
     history.replaceState(history.state, "", `/world?at=${here}`);
   }, [here, sit]);
-  useEffect(() => {
-    let timer: ReturnType<typeof setTimeout> | undefined;
-    const refresh = (): void => {
-      timer = undefined;
-      void world.land.refresh();
-    };
-    // Also subscribe to the account, because a parcel sale emits no `World` event but does mention the buyer and
-    // seller.
-    const cleanups = [contract, account].map(
-      (topic) =>
-        topic &&
-        onChange(topic, () => {
-          timer ??= setTimeout(refresh, REFRESH_MS);
-        }),
-    );
-    return () => {
-      clearTimeout(timer);
-      for (const cleanup of cleanups) if (cleanup) cleanup();
-    };
-  }, [account]);
+  // Also subscribe to the account, because a parcel sale emits no `World` event but does mention the buyer and seller.
+  useCachedQuery("land grid", () => world.land.refresh(), { topics: [contract, account] });
   const menu = <ActionForm label={t("More")} action={async () => (await import("./actions/menu")).showMenu(world)} />;
   return (
     <>
