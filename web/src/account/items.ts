@@ -3,9 +3,7 @@ import { firstItems, type LeafNamed, type SequencerApi } from "../../../sdk/laye
 import type { PlayerAccount } from "../../../sdk/site/playerAccount";
 import { ServerError } from "../../../sdk/site/server";
 import { apiOf } from "../../../sdk/site/siteL2";
-import { remembered } from "./remembered";
 import { readyNetwork, server } from "../chain/networkState";
-import { useCachedQuery, type QueryResult } from "../chain/queries";
 
 export type HeldItem = LeafNamed<"Item">;
 
@@ -14,11 +12,7 @@ async function itemsIn(api: SequencerApi, account: number): Promise<readonly Hel
   return rows.filter(({ amount }) => amount > 0n);
 }
 
-/** Reads an owner's items on layer 2. The owner defaults to the signed-in player. */
-export function useItems(owner = remembered.value?.address.toLowerCase()): QueryResult<readonly HeldItem[]> {
-  return useCachedQuery(`items ${owner}`, () => readItems(owner), { topics: [owner] });
-}
-
+/** Reads an owner's items on layer 2. */
 export async function readItems(owner: string | undefined): Promise<readonly HeldItem[]> {
   const api = apiOf(server);
   const accounts = owner === undefined || readyNetwork() === undefined ? [] : await api.accountsOf(owner);

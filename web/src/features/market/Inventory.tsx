@@ -1,7 +1,8 @@
 import type { ComponentChildren } from "preact";
 import type { HostedGame } from "../../../../protocol/api/hostedGames";
 import { useGames } from "../../chain/games";
-import { useItems, type HeldItem } from "../../account/items";
+import type { HeldItem } from "../../account/items";
+import { useItems } from "../../account/useItems";
 import { t } from "../../ui/language";
 import { Section } from "../../ui/parts";
 import { catalogueOf, type CatalogueItem } from "./catalogue";

@@ -6,12 +6,11 @@ import type { HostedGame } from "../../../../protocol/api/hostedGames";
 import { admitsGuests, type MatchmakingTicket } from "../../../../protocol/api/lobby";
 import { tableName } from "../../../../protocol/layer2/tableName";
 import type { SessionId } from "../../../../sdk/layer2/terms";
-import { findTable, playBots } from "../../../../sdk/site/lobby";
+import type { findTable } from "../../../../sdk/site/lobby";
 import type { PlayerAccount } from "../../../../sdk/site/playerAccount";
 import { isFast } from "../../../../sdk/site/tableSettings";
 import { readyNetwork, server } from "../../chain/networkState";
 import { useAction } from "../../chain/useAction";
-import { ownItem } from "../../account/items";
 import { keepFoundTable } from "./foundTable";
 import { keepSeat, signedSeat, type SignedSeat } from "./signedSeats";
 import { tablePath } from "./tablePaths";
@@ -43,9 +42,13 @@ export function useSeeking(game: HostedGame) {
     next.current = undefined;
     ended.current = new AbortController();
     const { signal } = ended.current;
-    const player =
-      given ?? (await (await import("../../account/player")).becomePlayer(ticket, signal, admitsGuests(ticket)));
-    const item = itemId === 0n ? undefined : await ownItem(player, itemId);
+    // The code that signs transactions is loaded only now, because many visitors only play a bot.
+    const [lobby, { becomePlayer }] = await Promise.all([
+      import("../../../../sdk/site/lobby"),
+      import("../../account/player"),
+    ]);
+    const player = given ?? (await becomePlayer(ticket, signal, admitsGuests(ticket)));
+    const item = itemId === 0n ? undefined : await (await import("../../account/items")).ownItem(player, itemId);
     activeTicket.value = ticket;
     sessionStorage.setItem(`item ${ticket.gameId}`, `${itemId}`);
     const { stake, moveSeconds, players = [] } = ticket;
@@ -59,7 +62,7 @@ export function useSeeking(game: HostedGame) {
       return loadAndFindMatch({ ...options, onMatch: (seat, matchToken) => keep(seat, { matchToken }) });
     };
     const isAgainstBots = includesBot(readyNetwork(), players) && !signal.aborted;
-    const find: typeof findTable = game.manifest.live ? findMatch : isAgainstBots ? playBots : findTable;
+    const find: typeof findTable = game.manifest.live ? findMatch : isAgainstBots ? lobby.playBots : lobby.findTable;
     const table = await find({
       server,
       player,

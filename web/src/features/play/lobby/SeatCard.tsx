@@ -12,7 +12,7 @@ import { Starting } from "../../../chain/Starting";
 import { t } from "../../../ui/language";
 import { Failure, useAction } from "../../../chain/useAction";
 import { useWaiting, localize } from "../../../chain/games";
-import { useItems } from "../../../account/items";
+import { useItems } from "../../../account/useItems";
 import { clockText, keyOf, wagerText, useOffered } from "../../../chain/tableSettings";
 import { Pills } from "../Pills";
 import { joinedGame, tournamentOf } from "../tournament";
