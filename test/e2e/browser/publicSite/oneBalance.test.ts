@@ -6,7 +6,7 @@ import { ACCOUNTS } from "../../../../devnet/network";
 import type { Playground } from "../../../../devnet/site/playground";
 import { SWAP_ROUTER } from "../../../../protocol/abi/swapRouter";
 import { audit } from "../audit";
-import { accountOf, act, balance, button, confirm, confirmPayment, position, see } from "../holder";
+import { act, balance, button, confirm, confirmPayment, position, see } from "../holder";
 import { newPerson, startBrowser, type Person } from "../person";
 import { startPublicPlayground } from "../playground";
 import { chooseTable } from "../table";
