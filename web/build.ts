@@ -34,7 +34,7 @@ const CHUNKS = [
   { name: "settings", tags: ["$initial" as const] },
   { name: "shell", test: SHELL },
   { name: "home", test: /features.home./ },
-  { name: "errors", test: /src.chain.(useAction|explain)\.tsx?$|sdk.errors\.ts$/ },
+  { name: "errors", test: /src.chain.(useAction|explain)\.tsx?$/ },
   { name: "hashing", test: ETHERS_BASICS },
   { name: "abiCoder", test: /protocol.contractAbi\.ts$/ },
   { name: "wallets", test: /src.account.wallets.walletChoices\.ts$|src.chain.wallet\.ts$/ },
