@@ -172,7 +172,7 @@ describe("Web app: 3D world", () => {
     for (const title of [/^Approve the marketplace/, /^Sell Parcel 0, 1 for/]) {
       await button(ada.getByRole("dialog", { name: title }), "Confirm").click();
     }
-    await ada.getByRole("dialog").waitFor({ state: "detached" });
+    await ada.getByRole("dialog").first().waitFor({ state: "detached" });
     await travel(bob, 0, 0);
     await travel(bob, 0, 1);
     await act(button(bob, "Buy this parcel"));
