@@ -1,11 +1,13 @@
 import { expect } from "chai";
+import { ZeroAddress } from "ethers";
+import { CORE_CONTRACT_NAMES, type CoreContractName } from "../../../protocol/api/onchainConfig";
 import { GUEST_MARK, isGuest } from "../../../protocol/layer2/guest";
 import { SCOPE } from "../../../protocol/layer2/transactions/transactions";
 import type { SdkError } from "../../../sdk/errors";
 import { keyName, leaveBrowser, memoryKeyStore, type PlayerAccount } from "../../../sdk/site/playerAccount";
 import type { Fetch } from "../../../sdk/transport/fetch";
 import { resolveAccount } from "../../../web/src/chain/receiver";
-import type { Site } from "../../../web/src/chain/site";
+import { Site } from "../../../web/src/chain/site";
 import { codeOf } from "../../support/failures";
 import { ticTacToeRules } from "../../support/games/ticTacToeRules";
 import { accountOf, now } from "../../support/layer2/sequencer";
@@ -30,16 +32,21 @@ const UNUSED: Record<string, string> = { eth_getTransactionCount: "0x0", eth_get
 /** A sequencer that claims that every address is a guest's. */
 const lying: Fetch = async () => Response.json({ accounts: [{ keys: [{ asset: GUEST_MARK }] }] });
 
-/** Returns the part of a site that checks a receiver. */
-const siteAt = (origin: string, fetcher: Fetch = fetch, responses = UNUSED): Site =>
-  ({
-    server: { origin, fetcher },
-    network: NETWORK,
-    home: { rpc: async (method: string) => responses[method] },
-    tokens: [],
-    chains: [],
-    contracts: {},
-  }) as unknown as Site;
+const HOME = { chainId: NETWORK.chainId, name: "Home", nativeSymbol: "BNB", walletRpc: "", gateway: ZeroAddress };
+const CONTRACTS = Object.fromEntries(CORE_CONTRACT_NAMES.map((name) => [name, ZeroAddress])) as Record<
+  CoreContractName,
+  string
+>;
+
+/** Returns a site whose home chain gives these responses, by RPC method. All other requests go to `sequencer`. */
+function siteAt(origin: string, sequencer: Fetch = fetch, responses = UNUSED): Site {
+  const fetcher: Fetch = async (url, init) => {
+    if (!url.endsWith("/rpc")) return sequencer(url, init);
+    const calls = JSON.parse(init.body ?? "[]") as readonly { id: number; method: string }[];
+    return Response.json(calls.map(({ id, method }) => ({ id, result: responses[method] })));
+  };
+  return new Site({ origin, fetcher }, NETWORK, { chains: [HOME], contracts: CONTRACTS, tokens: [] });
+}
 
 describe("Web app: guest accounts", () => {
   it(
