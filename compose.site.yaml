@@ -31,7 +31,7 @@ services:
   proxy:
     <<: *joined
     build: { context: ., target: proxy }
-    image: cos-gamenet-proxy:${RELAYER_VERSION:-2.0.0}
+    image: cos-gamenet-proxy:${RELAYER_VERSION:-3.0.0}
     init: true
     stop_grace_period: 30s
     read_only: true
@@ -50,7 +50,7 @@ services:
   site:
     <<: *joined
     build: .
-    image: cos-gamenet:${RELAYER_VERSION:-2.0.0}
+    image: cos-gamenet:${RELAYER_VERSION:-3.0.0}
     entrypoint: [node, dist/bin/site.js]
     command: [run, --config, /config/site.yaml]
     init: true

@@ -14,7 +14,7 @@ name: cos-gamenet
 
 x-relayer: &relayer
   build: .
-  image: cos-gamenet:${RELAYER_VERSION:-2.0.0}
+  image: cos-gamenet:${RELAYER_VERSION:-3.0.0}
   init: true
   restart: unless-stopped
   # The relayer takes up to 15 seconds to shut down gracefully.

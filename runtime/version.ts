@@ -22,7 +22,7 @@ export const BUILD: { readonly version: string; readonly commit: string } = {
   commit: releasedCommit() ?? (process.env.SOURCE_COMMIT || "unknown"),
 };
 
-/** The output of `--version`, such as `2.0.0 (commit 3fa9c1d07b2e)`. */
+/** The output of `--version`, such as `3.0.0 (commit 3fa9c1d07b2e)`. */
 export const VERSION_TEXT = `${BUILD.version} (commit ${BUILD.commit})`;
 
 /**
