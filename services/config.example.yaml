@@ -306,7 +306,7 @@ identity:
   # e.g. apple: { clientId: example.play.login, teamId: A1B2C3D4E5, keyId: F6G7H8J9K0, secretFile: keys/apple.p8 }
   {}
 
-# PostgreSQL database for the indexer, the sponsor, chat and the identity service. Several sites can share it. The
+# PostgreSQL database for all services except the sequencer, the keeper and files. Several sites can share it. The
 # environment variable DATABASE_URL overrides this setting. By default, each service uses a SQLite file. Every database
 # connection to another host uses verified TLS. For a private certificate authority, add
 # `?sslrootcert=keys/database-ca.pem` to the URL. See docs/guides/operate/failover.md.
