@@ -23,6 +23,12 @@ export interface EpochView {
   readonly signers: readonly string[];
 }
 
+interface FinalBlock {
+  readonly number: bigint;
+  /** Unix seconds. */
+  readonly timestamp: bigint;
+}
+
 /**
  * Returns how many seconds before its expiry a signer set should already have been renewed. The margin is zero on local
  * chains, where signer sets may be short-lived.
@@ -113,8 +119,13 @@ export class ChainAccess {
   }
 
   /** Returns the latest finalized block, as reported by the first RPC endpoint that responds. */
-  async finalBlock(signal: AbortSignal): Promise<{ readonly number: bigint; readonly timestamp: bigint }> {
-    const block = await this.request("eth_getBlockByNumber", [this.config.finality, false], signal);
+  async finalBlock(signal: AbortSignal): Promise<FinalBlock> {
+    return await this.finalBlockOf(this, signal);
+  }
+
+  /** Returns the latest finalized block, as reported by `endpoint`. */
+  async finalBlockOf(endpoint: Pick<ChainAccess, "request">, signal: AbortSignal): Promise<FinalBlock> {
+    const block = await endpoint.request("eth_getBlockByNumber", [this.config.finality, false], signal);
     const { number, timestamp } = fields(block, "final block");
     return { number: quantity(number, "block number"), timestamp: quantity(timestamp, "timestamp") };
   }

@@ -22,9 +22,12 @@ const OVERLAP_BLOCKS = 1_000n;
 const min = (one: bigint, other: bigint): bigint => (one < other ? one : other);
 const max = (one: bigint, other: bigint): bigint => (one > other ? one : other);
 
+/** What one RPC endpoint reports about a call. */
+type CallState = "pending" | "ended" | "unknown";
+
 /** A schedule after an update. */
 export interface UpdatedSchedule extends Schedule {
-  /** Why none of the gap could be searched. It is absent if the node has merely pruned those blocks. */
+  /** Why a gap remains, in which a call could be hidden. It is absent if the node has merely pruned those blocks. */
   readonly gapFailure?: unknown;
 }
 
@@ -68,23 +71,23 @@ export class ScheduleReader {
     return {
       searchedTo: to,
       gap: from <= last ? { from, to: last } : undefined,
-      calls: [...this.callsIn(search), ...calls],
+      calls: [...this.callsIn(search), ...calls.map((call) => withPlausibleBlock(call, to))],
     };
   }
 
-  /** Searches the newest blocks of the gap. Throws if none of them can be read, unless the node has pruned them. */
-  private async searchGap(schedule: Schedule): Promise<Schedule> {
+  /** Searches the newest blocks of the gap. */
+  private async searchGap(schedule: Schedule): Promise<UpdatedSchedule> {
     const { searchedTo, gap, calls } = schedule;
     if (gap === undefined) return schedule;
     const search = await this.search(gap.from, gap.to);
-    if (search.from > gap.to && search.isPruned !== true) {
-      throw new RelayerError("LOGS_INCOMPLETE", `the logs of block ${gap.to} cannot be read: ${search.failure}`);
-    }
-    return {
-      searchedTo,
-      gap: search.from > gap.from ? { from: gap.from, to: search.from - 1n } : undefined,
-      calls: [...calls, ...this.callsIn(search)],
-    };
+    const searched = { searchedTo, gap: undefined, calls: [...calls, ...this.callsIn(search)] };
+    if (search.from <= gap.from) return searched;
+    const rest = { from: gap.from, to: search.from - 1n };
+    if (search.isPruned === true) return { ...searched, gap: rest };
+    // Progress is not enough, because a role member can add logs faster than they are searched.
+    const cause = search.failure ?? "there are too many blocks or logs for one search";
+    const message = `blocks ${rest.from} to ${rest.to} have not been searched yet: ${cause}`;
+    return { ...searched, gap: rest, gapFailure: new RelayerError("LOGS_INCOMPLETE", message) };
   }
 
   /** Searches until it has read `MAX_PAGES` pages, or as much data as one page may hold. */
@@ -118,26 +121,33 @@ export class ScheduleReader {
   private async withoutEnded({ calls }: Schedule): Promise<readonly ScheduledCall[]> {
     const latest = new Map<string, ScheduledCall>();
     for (const call of calls) {
-      if (call.nonce > (latest.get(call.id)?.nonce ?? 0)) latest.set(call.id, call);
+      // Blocks are compared instead of nonces, because a false nonce could exceed that of every later scheduling.
+      if (call.block > (latest.get(call.id)?.block ?? -1)) latest.set(call.id, call);
     }
     const ordered = [...latest.values()].sort((a, b) => Number(b.isAdmission) - Number(a.isAdmission));
-    const { number: block } = await this.access.finalBlock(this.signal);
     const checked = ordered.slice(0, MAX_CHECKED_CALLS);
-    const ended = await Promise.all(checked.map((call) => this.hasEnded(call, block)));
-    return [...checked.filter((_, index) => !ended[index]), ...ordered.slice(MAX_CHECKED_CALLS)];
+    const reports = await this.access.survey((endpoint) => this.statesAt(endpoint, checked));
+    // A call whose state no endpoint knows counts as pending, so that an RPC rate limit cannot suppress its alert.
+    const remaining = checked.filter((_, index) => {
+      const states = reports.map((report) => report[index]);
+      return states.includes("pending") || !states.includes("ended");
+    });
+    return [...remaining, ...ordered.slice(MAX_CHECKED_CALLS)];
   }
 
   /**
-   * Returns true if every endpoint that responds reports that a call is not pending. A call whose state cannot be read
-   * counts as pending, so that an RPC rate limit cannot suppress its alert.
+   * Returns the state of each call at the endpoint's own finalized block. If one endpoint chose the block for all, it
+   * could name one that the others do not have, and so end an alert by itself.
    */
-  private async hasEnded(call: ScheduledCall, finalBlock: bigint): Promise<boolean> {
-    // The block is named, because a lagging node would report that a call which it has not seen yet is not pending.
-    const block = max(finalBlock, BigInt(call.block));
-    const readyTimes = await this.access.survey((endpoint) =>
-      scheduleOf({ getSchedule: (id) => this.getSchedule(endpoint, id, block) }, call.id),
-    );
-    return readyTimes.length > 0 && readyTimes.every((readyAt) => readyAt === 0n);
+  private async statesAt(endpoint: RpcClient, calls: readonly ScheduledCall[]): Promise<readonly CallState[]> {
+    const { number: block } = await this.access.finalBlockOf(endpoint, this.signal);
+    const manager = { getSchedule: (id: string) => this.getSchedule(endpoint, id, block) };
+    const stateOf = async (call: ScheduledCall): Promise<CallState> => {
+      if ((await scheduleOf(manager, call.id)) !== 0n) return "pending";
+      // A lagging node also returns zero for a call that it has not seen yet.
+      return block < call.block ? "unknown" : "ended";
+    };
+    return await Promise.all(calls.map((call) => stateOf(call).catch((): CallState => "unknown")));
   }
 
   private async getSchedule(endpoint: RpcClient, id: string, block: bigint): Promise<bigint> {
@@ -145,6 +155,14 @@ export class ScheduleReader {
     const result = await endpoint.request("eth_call", [call, toQuantity(block)], this.signal);
     return decodeCallResult(COUNCIL_ACCESS_MANAGER, "getSchedule", result as string);
   }
+}
+
+/**
+ * Forgets a call's block if it is far ahead of the finalized block. With a false block, the call would never end, and
+ * would replace every later scheduling. A true block is searched again when the endpoint reaches it.
+ */
+function withPlausibleBlock(call: ScheduledCall, finalBlock: bigint): ScheduledCall {
+  return call.block > finalBlock + OVERLAP_BLOCKS ? { ...call, block: 0 } : call;
 }
 
 /**

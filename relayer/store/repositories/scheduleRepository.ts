@@ -7,7 +7,7 @@ export interface ScheduledCall {
   readonly id: string;
   /** Counts how often this operation has been scheduled, so it tells a repeated call from the earlier one. */
   readonly nonce: number;
-  /** The number of the block in which the call was scheduled. */
+  /** The number of the block in which the call was scheduled, or 0 if the reported number was implausible. */
   readonly block: number;
   readonly caller: string;
   readonly target: string;

@@ -3,7 +3,8 @@ import { join } from "node:path";
 import { text } from "node:stream/consumers";
 import { loadFixture, mine, time } from "@nomicfoundation/hardhat-network-helpers";
 import { expect } from "chai";
-import { ZeroHash, concat, parseEther, toQuantity, type BaseContract } from "ethers";
+import { ZeroHash, concat, parseEther, toBeHex, toQuantity, type BaseContract } from "ethers";
+import { network } from "hardhat";
 import { stringify } from "yaml";
 import { registerOperator } from "../../../../deploy/operators";
 import { ChainAccess } from "../../../../relayer/app/chainAccess";
@@ -11,11 +12,12 @@ import { relayerChecks } from "../../../../relayer/app/checks/relayerChecks";
 import { MAX_CHECKED_CALLS, MAX_PAGES } from "../../../../relayer/app/checks/scheduleReader";
 import { runCheck, type StateCheck } from "../../../../relayer/app/checks/stateCheck";
 import { parseConfig } from "../../../../relayer/app/loadConfig";
+import type { ScheduledCall } from "../../../../relayer/store/repositories/scheduleRepository";
 import { Store } from "../../../../relayer/store/store";
 import { CheckMetrics } from "../../../../runtime/metrics/checkMetrics";
 import { systemClock } from "../../../../runtime/systemClock";
 import { startInProcessEndpoint, type InProcessEndpoint } from "../../../support/endpoints/inProcessEndpoint";
-import { listen } from "../../../support/endpoints/loopback";
+import { listen, listenForRpc } from "../../../support/endpoints/loopback";
 import { namedWallet } from "../../../support/namedWallet";
 import { executeDelayed, fundedAccount, loadMainnet, type Mainnet } from "../../../support/scenes/mainnet";
 import { temporaryFolder } from "../../../support/temporaryFolder";
@@ -23,6 +25,7 @@ import { temporaryFolder } from "../../../support/temporaryFolder";
 const DAY = 86_400;
 const WARNING = "CallScheduled";
 const CRITICAL = "RecoveryAdmissionScheduled";
+const FUTURE_BLOCK = toQuantity(10n ** 12n);
 const SOMEBODY = namedWallet("somebody").address;
 
 describe("Relayer health check: admin calls scheduled in the timelock", () => {
@@ -74,6 +77,18 @@ describe("Relayer health check: admin calls scheduled in the timelock", () => {
     return { problems: problems.map(({ name }) => name), alerts: values.map(({ labels }) => labels.problem) };
   }
 
+  /** Makes the RPC endpoint report a block from the far future as its latest. */
+  const futureHead = (method: string, result: unknown) =>
+    method === "eth_getBlockByNumber" ? { ...(result as object), number: FUTURE_BLOCK } : result;
+
+  /** Stores the pending calls as a lying RPC endpoint would have reported them. */
+  async function forgeStoredCalls(forged: Partial<ScheduledCall>): Promise<void> {
+    const key = { chainId: BigInt(mainnet.deployment.deploymentFile.chainId), manager: await manager().getAddress() };
+    const stored = (await store.schedules.load(key))!;
+    await store.schedules.save(key, { ...stored, calls: stored.calls.map((call) => ({ ...call, ...forged })) });
+  }
+
+  const labels = async () => (await metrics.scheduledCall.get()).values.map(({ labels }) => labels.operation);
   const NOTHING = { problems: [], alerts: [] };
   const registry = () => mainnet.deployment.validatorRegistry!;
   const manager = () => mainnet.deployment.accessManager.connect(mainnet.multisig);
@@ -158,7 +173,6 @@ describe("Relayer health check: admin calls scheduled in the timelock", () => {
   });
 
   it("gives the alert a new metric label, so that it fires again, if a canceled call is rescheduled [SCHEDULE-1]", async () => {
-    const labels = async () => (await metrics.scheduledCall.get()).values.map(({ labels }) => labels.operation);
     const id = await manager().hashOperation(mainnet.multisig, registry(), admission());
     await schedule(registry(), admission());
     await read();
@@ -200,6 +214,48 @@ describe("Relayer health check: admin calls scheduled in the timelock", () => {
       await honest.stop();
     }
   });
+
+  it("keeps the alert if one of two RPC endpoints reports that the call has ended in a block that only it has", async () => {
+    const liar = await listenForRpc(async ({ method, params }) => {
+      if (method === "eth_call") return ZeroHash;
+      if (method === "eth_getLogs") return [];
+      const real = params.map((param) => (param === FUTURE_BLOCK ? "latest" : param));
+      return futureHead(method, await network.provider.send(method, real));
+    });
+    try {
+      await schedule(registry(), admission());
+      await read();
+      start([liar.url, endpoint.url]);
+      expect((await read()).alerts).to.deep.equal([CRITICAL]);
+    } finally {
+      await liar.stop();
+    }
+  });
+
+  it("clears the alert for a call that an RPC endpoint has invented in a block from the far future", async () => {
+    await schedule(registry(), admission());
+    await mine(2_000);
+    await read();
+    await forgeStoredCalls({ id: toBeHex(1, 32), block: Number(FUTURE_BLOCK) });
+    await council().cancelAll(mainnet.multisig);
+    expect(await read()).to.deep.equal(NOTHING);
+  });
+
+  for (const [what, forged] of Object.entries({
+    nonce: { nonce: 2 ** 32 - 1 },
+    "nonce and block": { nonce: 2 ** 32 - 1, block: Number(FUTURE_BLOCK) },
+  })) {
+    it(`gives a rescheduled call a new label after an RPC endpoint has reported a huge ${what} for it`, async () => {
+      const id = await manager().hashOperation(mainnet.multisig, registry(), admission());
+      await schedule(registry(), admission());
+      await read();
+      await forgeStoredCalls(forged);
+      await council().cancelAll(mainnet.multisig);
+      await schedule(registry(), admission());
+      await read();
+      expect(await labels()).to.deep.equal([`${id}/2`]);
+    });
+  }
 
   it("raises a critical alert for an emergency validator admission even if an RPC endpoint first served forged calldata [SCHEDULE-1]", async () => {
     const { selector } = registry().interface.getFunction("admitByRecovery");
@@ -269,7 +325,51 @@ describe("Relayer health check: admin calls scheduled in the timelock", () => {
       await read();
     }
     expect(pages).to.be.at.most(2);
-    expect((await read()).alerts).to.deep.equal([CRITICAL, WARNING]);
+    expect(await read()).to.deep.equal({ problems: [CRITICAL, WARNING], alerts: [CRITICAL, WARNING] });
+  });
+
+  it("reports StateUnknown until it finds a call that is buried under the logs of another, which was canceled many times", async () => {
+    const calls = manager().interface;
+    const gateway = await mainnet.deployment.gateway.getAddress();
+    await read();
+    await schedule(registry(), admission());
+    for (let block = 0; block < 2 * MAX_PAGES + 5; block++) {
+      await manager().multicall([
+        calls.encodeFunctionData("schedule", [gateway, unpause(), 0]),
+        calls.encodeFunctionData("cancel", [mainnet.multisig.address, gateway, unpause()]),
+      ]);
+    }
+    // Providers limit the logs in a response. A low limit lets a small flood use up all pages.
+    falsify = (method, result) => {
+      if (method === "eth_getLogs" && (result as unknown[]).length > 1) {
+        throw new Error("query returned more than 1 results");
+      }
+      return result;
+    };
+    expect(await read()).to.deep.equal({ problems: ["StateUnknown"], alerts: [] });
+    falsify = (_, result) => result;
+    await mine(2_000);
+    start();
+    expect(await read()).to.deep.equal({ problems: [CRITICAL], alerts: [CRITICAL] });
+  });
+
+  it("raises a critical alert in every run until it reaches an admission behind a flood of canceled ones", async () => {
+    const address = await registry().getAddress();
+    const calls = manager().interface;
+    const id = await manager().hashOperation(mainnet.multisig, registry(), admission());
+    await schedule(registry(), admission());
+    for (let block = 0; block < 5; block++) {
+      const decoys = Array.from({ length: MAX_CHECKED_CALLS / 2 }, (_, index) => toBeHex(1_000 * block + index, 20));
+      await manager().multicall(
+        decoys.flatMap((decoy) => [
+          calls.encodeFunctionData("schedule", [address, admission(decoy), 0]),
+          calls.encodeFunctionData("cancel", [mainnet.multisig.address, address, admission(decoy)]),
+        ]),
+      );
+    }
+    await mine(2_000);
+    for (let run = 0; run < 3; run++) expect((await read()).alerts).to.include(CRITICAL);
+    expect(await labels()).to.deep.equal([`${id}/1`]);
   });
 
   it("reports an emergency validator admission amid a flood of other calls, with a bounded number of eth_call requests [SCHEDULE-2]", async () => {
