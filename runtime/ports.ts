@@ -95,8 +95,6 @@ export interface ProvenEpoch {
   readonly validUntil: bigint;
   /** Signer addresses in ascending order. Empty if the gateway has no epoch yet. */
   readonly signers: readonly string[];
-  /** Present if the signer set was installed by the `RECOVERY` role instead of by the validators. */
-  readonly restored?: true;
 }
 
 /** Reads a gateway's signer set with storage proofs. Signer set rotations are signed based on these reads. */

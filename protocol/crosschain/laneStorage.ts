@@ -72,12 +72,6 @@ export function readEpoch(value: bigint): { readonly set: string; readonly valid
 export const readCurrentEpoch = (value: bigint): bigint => bits(value, 0n, 64n);
 
 /**
- * Extracts the number of the latest epoch that was not installed by `restoreEpoch` from the value at
- * {@link QUORUM_SLOT}.
- */
-export const readElectedEpoch = (value: bigint): bigint => bits(value, 192n, 64n);
-
-/**
  * Decodes a signer set that is stored as contract code. The code is a `STOP` opcode followed by 20 bytes for each
  * signer.
  */

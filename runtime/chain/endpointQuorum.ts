@@ -5,7 +5,6 @@ import {
   epochSlot,
   laneSlots,
   readCurrentEpoch,
-  readElectedEpoch,
   readEpoch,
   readLaneState,
   readSignerSet,
@@ -178,7 +177,6 @@ export class EndpointQuorum implements ChainReader, EpochReader, StateReader, Bo
       epoch,
       validUntil,
       signers: readSignerSet(bytesToHex(await this.proofs.code(set, codeHash, signal))),
-      ...(readElectedEpoch(quorum) !== epoch && { restored: true }),
     };
   }
 

@@ -25,9 +25,6 @@ export class RotationAttestor {
   async step(signal: AbortSignal): Promise<void> {
     const rotation = await this.deps.epochs.current(signal);
     if (rotation.epoch === this.signed) return;
-    // Never sign an epoch restored by the RECOVERY role. Other gateways would treat the added keys as elected, and
-    // would then accept a restored set that consists of those keys alone.
-    if (rotation.restored) return;
     // A gateway accepts signatures from its own current signer set, which may be that of any earlier epoch.
     if (!(await this.wasMemberBefore(rotation.epoch, signal))) return;
     for (const target of this.targets) await this.sign(rotation, target, signal);

@@ -4,7 +4,7 @@ import { ethers } from "hardhat";
 import { encodeDelivery } from "../../../protocol/crosschain/delivery";
 import { loadFixture, time } from "@nomicfoundation/hardhat-network-helpers";
 import { headerDigest, rotationDigest, type Rotation } from "../../../protocol/crosschain/header";
-import { QUORUM_SLOT, readElectedEpoch } from "../../../protocol/crosschain/laneStorage";
+import { QUORUM_SLOT } from "../../../protocol/crosschain/laneStorage";
 import { quorumOf } from "../../../protocol/crosschain/quorum";
 import type { Gateway } from "../../../typechain-types";
 import {
@@ -637,7 +637,8 @@ describe("Gateway: validator quorum and signer sets", () => {
       const { gateway } = await load(ready);
       await time.increase(WEEK);
       await gateway.restoreEpoch(await nextRotation(2n, mixed(4, 4)));
-      expect(readElectedEpoch(BigInt(await ethers.provider.getStorage(gateway, QUORUM_SLOT)))).to.equal(1n);
+      const elected = BigInt(await ethers.provider.getStorage(gateway, QUORUM_SLOT)) >> 192n;
+      expect(elected).to.equal(1n);
       await time.increase(WEEK);
       await expect(gateway.restoreEpoch(await nextRotation(3n, mixed(0, 4))))
         .to.be.revertedWithCustomError(gateway, "TooFewSignersRetained")

@@ -70,13 +70,6 @@ describe("RotationAttestor", () => {
     for (const target of TARGETS) expect(await signed(target)).to.deep.equal([first, home.epoch]);
   });
 
-  it("signs no rotation to an epoch that an administrator restored on the gateway", async () => {
-    const restored = { ...home.epoch, restored: true };
-    home.epoch = restored;
-    await step(await attestor());
-    for (const target of TARGETS) expect(await signed(target)).to.deep.equal([]);
-  });
-
   it("signs each rotation only once, even after a restart [CASSINI-6]", async () => {
     const started = await attestor();
     for (const again of [started, started, await attestor()]) await step(again);

@@ -53,11 +53,6 @@ describe("EndpointQuorum.currentEpoch", () => {
     });
   });
 
-  it("marks the signer set as restored if its epoch number is higher than that of the last set that validators elected", async () => {
-    await node.rpc("hardhat_setStorageAt", [GATEWAY, QUORUM_SLOT, toBeHex((6n << 192n) | 7n, 32)]);
-    expect(await reader.currentEpoch(GATEWAY, await latest(), signal)).to.include({ epoch: 7n, restored: true });
-  });
-
   it("throws PROOF_INVALID if the signer set does not match the block's state", async () => {
     const block = await latest();
     await node.rpc("hardhat_setCode", [SET, concat(["0x00", ...SIGNERS.slice(1)])]);
