@@ -170,7 +170,7 @@ export interface Entities {
    * limits how many of those games are rated.
    */
   pair: number;
-  /** Addresses that have taken a seat in a session that has not ended, keyed by session ID. */
+  /** The address that took each seat of a session that has not ended, keyed by session ID. */
   sitters: readonly string[];
   /** Marks a session that started with a guest and has not ended, keyed by session ID. */
   guestGame: true;

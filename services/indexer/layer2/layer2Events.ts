@@ -5,7 +5,7 @@ import { isGuest } from "../../../protocol/layer2/guest";
 import { encodeLeaf, type Leaf, type LeafOf, type SessionLeaf } from "../../../protocol/layer2/ledger/leaves";
 import { tableName } from "../../../protocol/layer2/tableName";
 import { paidOf } from "../../../protocol/layer2/transition/turns";
-import { signingOf } from "../../../protocol/layer2/transactions/signing";
+import { leftSeat, signingOf } from "../../../protocol/layer2/transactions/signing";
 import { RESULT } from "../../../protocol/layer2/transition/result";
 import type { ExecutedStep } from "../../../protocol/layer2/batches/segment";
 import { toJson } from "../../../runtime/json";
@@ -100,6 +100,7 @@ export function describeStep(replay: BatchReplay, step: ExecutedStep) {
         ...((action.kind === "SessionOpen" || action.kind === "SessionJoin") && {
           sitter: ownerOf(replay, replay.peek(action.balance)),
         }),
+        ...(action.kind === "SessionLeave" && before?.kind === "Session" && { leftSeat: leftSeat(before, action) }),
         ...(action.kind === "SessionJoin" && startsWithGuest(replay, leaf) && { hasGuest: true }),
         state: leaf.joined === leaf.players ? toJson(leaf.state) : undefined,
       });

@@ -8,12 +8,6 @@ import type { IndexerStore } from "../indexerStore";
 import { countTable } from "./gameStats";
 import { dayId, readStandings, writeStandings, type GameDay } from "./standings";
 
-/**
- * Maximum number of addresses that are remembered per session. A cap is needed because seats can be taken and left any
- * number of times.
- */
-const MAX_SITTERS = 32;
-
 /** A game that has ended. */
 export interface Ending extends GameResult {
   /** Key of its last event. */
@@ -21,14 +15,18 @@ export interface Ending extends GameResult {
 }
 
 /**
- * Remembers who takes a seat, and whether a game starts with a guest. A player who becomes a guest later therefore cannot
- * avoid a rated loss.
+ * Remembers who has taken each seat, and whether a game starts with a guest. A player therefore cannot avoid a rated loss,
+ * or pass it to someone else, by giving the account away or by becoming a guest.
  * @param args The arguments of a step's event, from `describeStep`.
  */
-export function recordSeating(changes: Changes, { sessionId, sitter, hasGuest }: Record<string, unknown>): void {
-  if (typeof sitter !== "string") return;
-  changes.update("sitters", `${sessionId}`, (known = []) => [...new Set([...known, sitter])].slice(-MAX_SITTERS));
-  if (hasGuest === true) changes.set("guestGame", `${sessionId}`, true);
+export function recordSeating(changes: Changes, args: Record<string, unknown>): void {
+  const { sitter, leftSeat, hasGuest } = args;
+  const id = `${args.sessionId}`;
+  if (typeof sitter === "string") changes.update("sitters", id, (known = []) => [...known, sitter]);
+  if (typeof leftSeat === "number") {
+    changes.update("sitters", id, (known = []) => (known.length > 1 ? known.toSpliced(leftSeat, 1) : undefined));
+  }
+  if (hasGuest === true) changes.set("guestGame", id, true);
 }
 
 /**
@@ -38,11 +36,14 @@ export function recordSeating(changes: Changes, { sessionId, sitter, hasGuest }:
  */
 export async function recordResults(
   store: IndexerStore,
-  endings: readonly Ending[],
+  found: readonly Ending[],
   bots: BotRoster = {},
 ): Promise<void> {
-  const [first] = endings;
+  const [first] = found;
   if (first === undefined) return;
+  const ids = found.map(({ sessionId }) => sessionId);
+  const sitters = await store.entities("sitters", ids);
+  const endings = found.map((ending) => ({ ...ending, seats: [...(sitters.get(ending.sessionId) ?? ending.seats)] }));
   const firstIdOf = await firstIdsOf(
     store,
     endings.map(({ gameId }) => gameId),
@@ -54,16 +55,12 @@ export async function recordResults(
     standings.set(gameId, await readStandings(store, { gameId, time }, tables));
   }
   const changes = new Changes();
-  const ids = endings.map(({ sessionId }) => sessionId);
-  const sitters = await store.entities("sitters", ids);
   const guestGames = await store.entities("guestGame", ids);
   for (const { key, ...result } of endings) {
     const { gameId, seats, table } = result;
     changes.set("result", table, result);
     changes.set("sitters", result.sessionId, undefined);
     if (guestGames.has(result.sessionId)) changes.set("guestGame", result.sessionId, undefined);
-    // Skip games with an owner who never sat down, as anyone can give away an account with a losing game.
-    if (seats.some((owner) => sitters.get(result.sessionId)?.includes(owner) === false)) continue;
     countTable(changes, firstIdOf(gameId), seats, bots);
     for (const owner of seats) changes.set("played", `${owner}:${key}`, table);
     if (whyUncounted({ bots }, seats, guestGames.has(result.sessionId)) !== undefined) continue;

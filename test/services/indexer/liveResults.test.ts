@@ -76,15 +76,32 @@ describe("Indexer: results of real-time matches", () => {
    */
   async function winWithOwnLock(meanwhile?: () => Promise<void>): Promise<readonly (number | undefined)[]> {
     const lock = new Lock(2);
-    const session = ledger.nextLeaf;
-    const terms = { ...OPEN_TABLE, ...LIVE_TERMS, game: GAME_LEAF, stake: 0n, players: 2, setup: lock.setup };
-    await send(0, { kind: "SessionOpen", balance: balanceOf(0), ...terms });
-    await send(1, { kind: "SessionJoin", session, balance: balanceOf(1), item: 0, validUntil: NEVER });
+    const session = await open(0, lock);
+    await join(1, session);
     await meanwhile?.();
-    await send(0, { kind: "SessionMove", session, player: 0, move: lock.verdict([10_000n, 0n]) });
-    await send(undefined, { kind: "SessionSettle", session });
-    return Promise.all(OWNERS.map(async (owner) => (await store.entity("rating", `${owner}:1`))?.rating));
+    await finish(0, session, lock.verdict([10_000n, 0n]));
+    return ratings();
   }
+
+  /** Opens a free table, and returns its leaf index. */
+  async function open(signer: number, { seats, setup }: Lock): Promise<number> {
+    const session = ledger.nextLeaf;
+    const terms = { ...OPEN_TABLE, ...LIVE_TERMS, game: GAME_LEAF, stake: 0n, players: seats, setup };
+    await send(signer, { kind: "SessionOpen", balance: balanceOf(signer), ...terms });
+    return session;
+  }
+
+  const join = (signer: number, session: number): Promise<void> =>
+    send(signer, { kind: "SessionJoin", session, balance: balanceOf(signer), item: 0, validUntil: NEVER });
+
+  /** Posts a verdict for a seat, and settles the table. */
+  async function finish(signer: number, session: number, move: Uint8Array, seat = signer): Promise<void> {
+    await send(signer, { kind: "SessionMove", session, player: seat, move });
+    await send(undefined, { kind: "SessionSettle", session });
+  }
+
+  const ratings = () => Promise.all(OWNERS.map(async (owner) => (await store.entity("rating", `${owner}:1`))?.rating));
+  const seatsOfResults = async () => [...(await store.entitiesUnder("result")).values()].map(({ seats }) => seats);
 
   function becomeGuest(seat: number): Promise<void> {
     const mark = { key: player(seat).address, asset: GUEST_MARK, budget: 0n };
@@ -105,6 +122,37 @@ describe("Indexer: results of real-time matches", () => {
 
   it("rates a game whose loser became a guest after it had started [GUEST-2]", async () => {
     expect(await winWithOwnLock(() => becomeGuest(1))).to.deep.equal([1_516, 1_484]);
+  });
+
+  const giveAway = (seat: number, to: Uint8Array): Promise<void> =>
+    send(seat, { kind: "ChangeOwner", account: accountOf(seat), to });
+
+  for (const [title, receiver] of Object.entries({ "a stranger": 2, "the winner": 0 })) {
+    it(`rates the players who sat down if the loser gives the account to ${title} during the game`, async () => {
+      expect(await winWithOwnLock(() => giveAway(1, player(receiver).address))).to.deep.equal([1_516, 1_484]);
+      expect((await store.entitiesUnder("rating")).size).to.equal(2);
+      expect(await seatsOfResults()).to.deep.equal([OWNERS]);
+    });
+  }
+
+  it("rates the player who sat down if the account is given away before the game starts", async () => {
+    const lock = new Lock(2);
+    const session = await open(0, lock);
+    await giveAway(0, player(2).address);
+    await join(1, session);
+    await finish(1, session, lock.verdict([0n, 10_000n]));
+    expect(await ratings()).to.deep.equal([1_484, 1_516]);
+  });
+
+  it("records the players in the order of their seats after one of them has left and joined again", async () => {
+    const lock = new Lock(3);
+    const session = await open(0, lock);
+    await join(1, session);
+    await send(0, { kind: "SessionLeave", session, balance: balanceOf(0) });
+    await join(0, session);
+    await join(1, session);
+    await finish(1, session, lock.verdict([10_000n, 0n, 0n]), 0);
+    expect(await seatsOfResults()).to.deep.equal([[OWNERS[1], OWNERS[0], OWNERS[1]]]);
   });
 
   it("rates three self-made wins between two accounts on one day, and changes no rating for the fourth", async () => {

@@ -36,13 +36,13 @@ describe("Indexer: player ratings", () => {
     expect(await ratings("a", "b", "c")).to.deep.equal([1_516, 1_484, undefined]);
   });
 
-  it("does not rate a game whose winner is not one of the accounts that started it", async () => {
+  it("rates the player who took a seat, and not a stranger who owns its account at the end", async () => {
     const ending = win("a", "stranger");
     const changes = new Changes();
     changes.set("sitters", ending.sessionId, ["a", "b"]);
     await changes.write(store);
     await recordResults(store, [ending]);
-    expect(await ratings("a", "stranger")).to.deep.equal([undefined, undefined]);
+    expect(await ratings("a", "b", "stranger")).to.deep.equal([1_516, 1_484, undefined]);
   });
 
   it("gives no rating, tournament points or opponent count for a game with a bot [BOTS-6]", async () => {
