@@ -1,5 +1,12 @@
 import { BOTS_PATH } from "../../protocol/api/bots";
-import { SIT_MS, START_SECONDS, ticketMessage, type FromLobby, type MatchmakingTicket } from "../../protocol/api/lobby";
+import {
+  SIT_MS,
+  START_SECONDS,
+  settingsOf,
+  ticketMessage,
+  type FromLobby,
+  type MatchmakingTicket,
+} from "../../protocol/api/lobby";
 import { TOKEN_PARAMETER } from "../../protocol/api/tokens";
 import { isLiveTable } from "../../protocol/game/live";
 import { hexToBytes } from "../../protocol/hex";
@@ -13,7 +20,7 @@ import { after } from "./layer1";
 import type { FoundTable } from "./seatToken";
 import { ServerError, ask, type Server } from "./server";
 import { visitLobby, type LobbyVisit } from "./siteSocket";
-import { waitsOn } from "./tableSettings";
+import { reservesSeats, waitsOn } from "./tableSettings";
 
 const RETRY_MS = 700;
 /** The number of attempts to read a table at which the player may have a seat. */
@@ -127,7 +134,9 @@ export async function seekTable(seeking: Seeking, setupFor: SetupFor): Promise<F
 export async function playBots(seeking: Omit<Seeking, "signal">): Promise<FoundTable> {
   const { server, player, ticket, onStage } = seeking;
   if (ticket.stake !== "0" || isLiveTable(ticket)) throw new ServerError("NOT_FOR_BOTS");
-  const seat = new Seat({ ...seeking, signal: new AbortController().signal }, emptySetup);
+  // The caller has chosen the bots, so there is no offer from a lobby to check against the list of players.
+  const { signal } = new AbortController();
+  const seat = new Seat({ ...seeking, ticket: settingsOf(ticket), signal }, emptySetup);
   onStage?.("sitting");
   const failure = await seat
     .open({ type: "open", guests: ticket.players?.filter((owner) => owner !== player.address.toLowerCase()) ?? [] })
@@ -148,7 +157,10 @@ async function visit({ server, player, ticket, onStage, signal }: Seeking, seat:
   let fail = (_error: unknown): void => undefined;
   const ended = new Promise<void>((resolve, reject) => {
     end = resolve;
-    fail = reject;
+    fail = (error) => {
+      isOver = true;
+      reject(error);
+    };
   });
   const take = async (message: FromLobby): Promise<void> => {
     if (isOver) return;
@@ -171,7 +183,8 @@ async function visit({ server, player, ticket, onStage, signal }: Seeking, seat:
   try {
     signal.addEventListener("abort", end);
     lobby = await visitLobby(server, {
-      onMessage: (message) => void mutex.runExclusive(() => take(message)).catch(fail),
+      // A failure is recorded before the next message is taken, which could otherwise use up a `NONCE_MOVED` unseen.
+      onMessage: (message) => void mutex.runExclusive(() => take(message).catch(fail)),
       onClose: () => void mutex.waitForUnlock().then(end),
     });
     await ended;
@@ -185,13 +198,11 @@ async function visit({ server, player, ticket, onStage, signal }: Seeking, seat:
 
 /** Manages the seat for one matchmaking ticket, and ensures that the player takes at most one seat at a time. */
 class Seat {
-  /** The table that the player has opened or tried to join, and at which the player may therefore have a seat. */
-  private table: SessionId | undefined;
   /**
-   * True once the sequencer has acknowledged the seat. It prevents joining again, since layer 2 lets one owner take
-   * several seats at a table.
+   * The table that the player has opened or tried to join, and at which the player may therefore have a seat. While it
+   * is set, every offer is ignored. That includes one for the same table, at which an owner can take several seats.
    */
-  private isTaken = false;
+  private table: SessionId | undefined;
   /** The seat token and the session that came with the acknowledgement. */
   private issued: Receipt["seat"];
   /** The table, once it is known to be running with this player. */
@@ -213,7 +224,7 @@ class Seat {
   async open(offer: Offer<"open">): Promise<number | undefined> {
     const { guests } = offer;
     const { player, ticket, item = NO_ITEM } = this.seeking;
-    if (this.table !== undefined || !this.areWanted(guests)) return undefined;
+    if (this.table !== undefined || !reservesSeats(ticket, player.address.toLowerCase(), guests)) return undefined;
     const offered = parseGame(offer.game);
     const [games, now] = await Promise.all([offered ? [offered] : player.api.games(), this.timeOf(offer)]);
     const startBy = now + BigInt(START_SECONDS);
@@ -225,7 +236,6 @@ class Seat {
     const receipt = await player.account.openSession(player.balance, { ...settings, startBy, guests, item });
     this.table = receipt.session;
     this.issued = receipt.seat;
-    this.isTaken = true;
     this.seeking.onSeat?.(this.table);
     return this.table.index;
   }
@@ -237,7 +247,7 @@ class Seat {
   async join(offer: Offer<"join">): Promise<number | undefined> {
     const index = offer.session;
     const { player, ticket, item, signal, onSeat } = this.seeking;
-    if (this.isTaken) return undefined;
+    if (this.table !== undefined) return undefined;
     const now = await this.timeOf(offer);
     // The signature covers the table's terms, but not its opener. A wager does not rest on the lobby's word for that.
     let offered = ticket.stake === "0" ? parseSession(offer.table) : undefined;
@@ -253,7 +263,6 @@ class Seat {
       try {
         const receipt = await player.account.joinSession(found, player.balance, validUntil, item, setup);
         this.issued = receipt.seat;
-        this.isTaken = true;
         return index;
       } catch (error) {
         // Retry, because another player's item changes the signed terms, and a game cannot start while the L1 queue
@@ -296,7 +305,6 @@ class Seat {
     }
     // The wager's refund is only reported by the sequencer and not verified, so do not risk another one.
     if (ticket.stake !== "0") throw new ServerError("NOBODY_SAT");
-    this.isTaken = false;
     this.issued = undefined;
     this.table = undefined;
     this.leaving = undefined;
@@ -348,14 +356,5 @@ class Seat {
     if (this.issued === undefined) return undefined;
     const query = `?${TOKEN_PARAMETER}=${encodeURIComponent(this.issued.token)}`;
     return new SequencerApi(origin, (url, init) => fetcher(url + query, init)).session(table);
-  }
-
-  /**
-   * Returns true if the matchmaking ticket allows all of these players. A ticket without a list of players allows
-   * anyone.
-   */
-  private areWanted(owners: readonly string[]): boolean {
-    const { players } = this.seeking.ticket;
-    return players === undefined || owners.every((owner) => players.includes(owner));
   }
 }

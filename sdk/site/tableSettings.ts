@@ -82,6 +82,19 @@ export function tablesOffered(
 }
 
 /**
+ * Returns true if each seat of a table is reserved for a different player from the ticket's list. A table without invited
+ * players fails this check, because anyone can join it. A ticket without a list allows every table.
+ */
+export function reservesSeats(
+  { players, seats }: MatchmakingTicket,
+  opener: string,
+  guests: readonly string[],
+): boolean {
+  const owners = [opener, ...guests];
+  return players === undefined || (new Set(owners).size === seats && owners.every((owner) => players.includes(owner)));
+}
+
+/**
  * Returns true if a player with this matchmaking ticket may join the session. The lobby and the players' clients both
  * use this rule, so that the lobby never sends a player to a table that the player's client rejects.
  *
@@ -95,7 +108,7 @@ export function tablesOffered(
 export function waitsOn(session: L2Session, ticket: MatchmakingTicket, now: bigint, setup = "0x"): boolean {
   const { phase, state, game, stake, seats, moveSeconds, lifeSeconds, items, startBy, guests, players } = session;
   if (startBy < now || startBy > now + MAX_START_DELAY_SECONDS) return false;
-  if ([players[0]?.owner ?? "", ...guests].some((owner) => ticket.players?.includes(owner) === false)) return false;
+  if (!reservesSeats(ticket, players[0]?.owner ?? "", guests)) return false;
   const isUsual = phase === "waiting" && state === setup && game.asset === 0 && items.length > 0 === ticket.allowsItems;
   const wanted = [ticket.gameId, ticket.stake, ticket.seats, ticket.moveSeconds, ticket.lifeSeconds];
   return isUsual && `${[game.gameId, stake, seats, moveSeconds, lifeSeconds]}` === `${wanted}`;

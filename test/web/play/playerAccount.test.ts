@@ -274,6 +274,47 @@ describe("Web app: a player with an L2 account", () => {
       expect(await seek([join(small)])).to.include({ opening: small.opening });
     }));
 
+  it("pays one wager if the sequencer hides the seat that it took, and the lobby sends it to the same table again", () =>
+    withScene(rules, FUNDS, async (scene) => {
+      const table = await deviceOf(scene, 1).open({ players: 3 });
+      const { seek, signIn } = deviceOf(scene, 0);
+      const player = await signIn();
+      const { api } = player;
+      const submit = api.submit.bind(api);
+      const session = api.session.bind(api);
+      let isHidden = false;
+      api.submit = async (...given) => {
+        const [receipt] = await submit(...given);
+        api.submit = submit;
+        isHidden = true;
+        return [{ hash: `${receipt?.hash}`, error: "WRONG_PHASE", message: "" }];
+      };
+      // The sequencer denies the table after each failure, and shows it again for the next offer.
+      let reads = 0;
+      api.session = async (id) => (isHidden && [0, 2].includes(reads++) ? undefined : session(id));
+      const outcome = await failureOf(seek([table, table, table].map(join), { ...TICKET, seats: 3 }, player));
+      expect([(await signIn()).budget, outcome]).to.deep.equal([BUDGET - WAGER, "NOBODY_SAT"]);
+    }));
+
+  const [SELF = "", FRIEND = "", THIRD = ""] = [0, 1, 2].map((number) => walletOf(number).address.toLowerCase());
+  const AMONG_FRIENDS = { ...TICKET, seats: 3, players: [SELF, FRIEND, THIRD] };
+  const WRONG_GUESTS = {
+    "anyone can join": [],
+    "one player has two seats": [FRIEND, FRIEND],
+    "the opener has two seats": [SELF, FRIEND],
+  };
+  for (const [title, guests] of Object.entries(WRONG_GUESTS)) {
+    it(`neither opens nor joins a table at which ${title}, if its ticket lists the players`, () =>
+      withScene(rules, FUNDS, async (scene) => {
+        const { seek, signIn } = deviceOf(scene, 0);
+        const table = await deviceOf(scene, 1).open({ players: 3, guests });
+        for (const offer of [{ type: "open", guests } as const, join(table)]) {
+          expect(await seek([offer], AMONG_FRIENDS), offer.type).to.equal(undefined);
+        }
+        expect(await signIn()).to.include({ budget: BUDGET });
+      }));
+  }
+
   it("leaves a table that no opponent joins, and stays in the matchmaking queue only if there is no wager", () =>
     withScene(rules, FUNDS, async (scene) => {
       const { seek, signIn } = deviceOf(scene, 0);
@@ -307,6 +348,16 @@ describe("Web app: a player with an L2 account", () => {
         "WRONG_PHASE",
         "NONCE_MOVED",
       ]);
+    }));
+
+  it("still has its retry stopped with NONCE_MOVED if the lobby sent a second offer behind the one that failed", () =>
+    withScene(rules, FUNDS, async (scene) => {
+      const script: Script = {};
+      const { signIn, seek } = deviceOf(scene, 0, script);
+      await signIn();
+      script.denies = true;
+      expect(await failureOf(seek([OPEN, OPEN]))).to.equal("WRONG_PHASE");
+      expect(await failureOf(seek([OPEN]))).to.equal("NONCE_MOVED");
     }));
 
   it("cannot wager with a session key made for free play, and is asked to sign again only once a key's wager budget is spent [WEBAPP-8]", () =>
