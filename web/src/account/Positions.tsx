@@ -34,16 +34,22 @@ const withName = ({ account, title, ...rest }: Position): Position => ({
   title: account === undefined ? title : title.replace(shortHex(account), accountText(account)),
 });
 
+/** Keeps a card from shrinking, for example when a withdrawal is paid and loses its progress bar. */
+function keepHeight(card: HTMLElement | null): void {
+  if (card) card.style.minHeight = `${card.getBoundingClientRect().height}px`;
+}
+
 /**
  * Lists positions with the next action available for each. A locked position also gets a progress bar from the start to
- * the end of its lock.
+ * the end of its lock. A transfer changes without the user's doing, so its card must keep its height: a link to the
+ * details holds the place of the button that a failure would add.
  */
 export function Positions({ rows, now = 0n }: PositionsProps) {
   if (rows.length === 0) return null;
   return (
     <ul class="positions">
-      {rows.map(withName).map(({ key, title, state, lock, action, option, link }) => (
-        <li key={key} class={action && "due"}>
+      {rows.map(withName).map(({ key, title, state, lock, action, option, link, isMoving }) => (
+        <li key={key} class={action && "due"} ref={isMoving ? keepHeight : null}>
           <h2 key={title}>{link === undefined ? title : <a href={link}>{title}</a>}</h2>
           <p key={state}>{state}</p>
           {lock && (
@@ -59,6 +65,11 @@ export function Positions({ rows, now = 0n }: PositionsProps) {
           )}
           <div class="row">
             {action && <Send action={action} />}
+            {link !== undefined && !action && !lock && (
+              <a class="button plain" href={link}>
+                {t("Details")}
+              </a>
+            )}
             {option && <Send action={option} look="plain" />}
             {lock && now < lock.until && (
               <CalendarButton

@@ -38,8 +38,8 @@ export class Site {
   /** IDs of the messages, withdrawals and claims that are known to be finished, and no longer need polling. */
   readonly finished = new Set<string | number>();
   /**
-   * The withdrawals, by leaf index, and the deposits, by journal ID, that this page has started or has seen pending.
-   * They remain listed after they have arrived.
+   * The withdrawals (by leaf index), deposits (by journal ID) and bridge transfers (by message ID) that this page has
+   * started or has seen pending. They remain listed after they have arrived.
    */
   readonly awaited = new Set<string | number>();
   /** The block of the user's latest transaction on the home chain, until the page has waited for the indexer to read it. */

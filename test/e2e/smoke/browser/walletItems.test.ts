@@ -106,6 +106,9 @@ describe("Web app: bridging items", () => {
       );
       await sendAcross(await fill(page, "Remote", "Home", "2"));
       await whileWatching(page, button(page, /^Reclaim 1 × Item/).waitFor(SLOW));
+      const failed = await position(page, /^1 × Item/).boundingBox();
+      const returning = await position(page, /^2 × Item.*to Home/).boundingBox();
+      expect(failed?.height, "the height of a failed transfer's card").to.equal(returning?.height);
       await audit(page, "items-wallet");
       await link(page.locator(".positions"), /^1 × Item/).click();
       await link(page, /^1 × Item #2 \(game \d+\)$/).waitFor(SLOW);

@@ -16,7 +16,7 @@ import { plural, t } from "../../ui/language";
 import { amountText, exactText, isSameAddress } from "../../ui/text";
 import { itemUnit } from "../../chain/itemName";
 import { requireOpenLane } from "../wallet/bridge/bridgeTransfer";
-import { messageProgress } from "../wallet/bridge/progress";
+import { isListed, messageProgress } from "../wallet/bridge/progress";
 import type { ItemRoute } from "../../chain/webApps";
 import { approveItems } from "../../chain/itemReviews";
 
@@ -114,8 +114,8 @@ export async function bridgeItem(user: ConnectedAccount, transfer: ItemBridgeTra
 }
 
 /**
- * Returns the connected account's unfinished item bridge transfers, plus the most recent transfer. They are collected
- * from this browser's transaction journal and from the indexer's list.
+ * Returns the connected account's listed item bridge transfers. They are collected from this browser's transaction
+ * journal and from the indexer's list.
  */
 export function itemBridgeTransfersOf(
   user: ConnectedAccount,
@@ -132,7 +132,7 @@ export function itemBridgeTransfersOf(
     const [from, to] = [0, 8].map((at) =>
       site.chains.find(({ chainId }) => chainId === Number(dataSlice(sendId, at, at + 8))),
     );
-    if (!from || !to || (age > 0 && site.finished.has(sendId))) return [];
+    if (!from || !to || !isListed(site, sendId, age)) return [];
     const placeholders = { amount: amountText(BigInt(amount), await itemUnit(site, BigInt(id))), name: to.name };
     // Verify the indexer's data on-chain. The bridge stores no entry for a fabricated or reclaimed transfer.
     const record = [sendId, address, to.chainId, BigInt(id), BigInt(amount)] as const;
@@ -140,8 +140,8 @@ export function itemBridgeTransfersOf(
       endOn(from).read("isRecorded", record),
       messageProgress(from, to, sendId),
     ]);
-    if (progress?.isFinished) site.finished.add(sendId);
-    if (!isRecorded || (age > 0 && progress?.isFinished)) return [];
+    (progress?.isFinished ? site.finished : site.awaited).add(sendId);
+    if (!isRecorded || !isListed(site, sendId, age)) return [];
     const failure = {
       state: t("The transfer failed on {name}. You can reclaim your items, but not the fee.", placeholders),
       action: {

@@ -14,8 +14,6 @@ import { t } from "../../../ui/language";
 
 /** Maximum number of indexer result pages to search for bridge transfers. */
 const PAGES = 2;
-/** Number of most recent bridge transfers that stay listed after they have finished. */
-const SHOWN = 1;
 
 /** A token, and its counterpart on another chain. */
 export interface Route {
@@ -51,9 +49,14 @@ export function sentBy({ tokens }: Site, entry: Entry): readonly Sent[] {
 }
 
 /**
- * Returns the connected account's unfinished bridge transfers and its most recent ones, including transfers sent from
- * other browsers.
+ * Returns true if a bridge transfer belongs in the wallet's list. A finished transfer stays there if it is the newest
+ * one, or if this page has seen it unfinished, so that nothing disappears unread.
+ * @param age The number of transfers that the account has sent since.
  */
+export const isListed = ({ finished, awaited }: Pick<Site, "finished" | "awaited">, id: string, age: number): boolean =>
+  age === 0 || !finished.has(id) || awaited.has(id);
+
+/** Returns the connected account's listed bridge transfers, including those sent from other browsers. */
 export async function bridgeTransfersOf({ site, address, journal }: ConnectedAccount): Promise<Found<Position>> {
   const indexed = await eventsOf(site, address, "Exchanged", PAGES);
   const known = indexed.rows
@@ -79,15 +82,14 @@ export async function bridgeTransfersOf({ site, address, journal }: ConnectedAcc
           isSameAddress(from.exchange, emitter) &&
           to.chain.chainId === Number(dataSlice(id, 8, 16)),
       );
-      if (route === undefined || (age >= SHOWN && site.finished.has(id))) return [];
+      if (route === undefined || !isListed(site, id, age)) return [];
       const { isFinished, isDelivered, ...progress } = await progressOf(route, id);
-      if (isFinished) site.finished.add(id);
+      (isFinished ? site.finished : site.awaited).add(id);
+      if (!isListed(site, id, age)) return [];
       const isOwn = receiver.endsWith(address.slice(2).toLowerCase());
       const title = t("{amount} to {name}", { amount: amountText(amount, route.from), name: route.to.chain.name });
       const holds = isFinished || isDelivered || !(isOwn || progress.action) ? undefined : amountOf(amount, route.from);
-      return isFinished && age >= SHOWN
-        ? []
-        : [{ key: id, title, link: `/explorer/messages/${id}`, holds, ...progress }];
+      return [{ key: id, title, link: `/explorer/messages/${id}`, holds, ...progress }];
     },
   );
   return { rows, isComplete: indexed.isComplete };
