@@ -87,8 +87,8 @@ interface IGameRegistry {
     /// @notice Registers a game with the caller as its developer. Anyone can call this. The registry checks that the
     /// bytecode at `rules` is pure and deploys a copy of it. Only the copy is used, so later changes at `rules` have
     /// no effect.
-    /// @dev Reverts with `NoCode` or `ImpureCode` if the bytecode fails the check, and with `RakeTooHigh`,
-    /// `CallGasOutOfRange` or `GameIdMismatch` if the corresponding argument is not accepted.
+    /// @dev Reverts with `NoCode`, `CodeTooLarge` or `ImpureCode` if the bytecode fails the check, and with
+    /// `RakeTooHigh`, `CallGasOutOfRange` or `GameIdMismatch` if the corresponding argument is not accepted.
     /// @param rakeBps The share of each pot that is taken as revenue, in basis points. At most `MAX_RAKE_BPS`.
     /// @param callGas Gas for each call to the rules, from 10,000 to 1,000,000. A call that needs more fails. Layer 2
     /// charges the full amount, regardless of how much a call uses.

@@ -7,6 +7,7 @@ export const GAME_REGISTRY = new ContractAbi<GameRegistryAbi>([
   "error AccessManagedRequiredDelay(address caller, uint32 delay)",
   "error AccessManagedUnauthorized(address caller)",
   "error CallGasOutOfRange(uint256 callGas, uint256 min, uint256 max)",
+  "error CodeTooLarge(uint256 size, uint256 max)",
   "error FailedDeployment()",
   "error GameCallFailed(uint256 gameId, bytes4 selector)",
   "error GameIdMismatch(uint256 gameId, uint256 expected)",
@@ -97,6 +98,7 @@ export interface GameRegistryAbi {
     AccessManagedRequiredDelay: readonly [caller: string, delay: Integer];
     AccessManagedUnauthorized: readonly [caller: string];
     CallGasOutOfRange: readonly [callGas: Integer, min: Integer, max: Integer];
+    CodeTooLarge: readonly [size: Integer, max: Integer];
     FailedDeployment: readonly [];
     GameCallFailed: readonly [gameId: Integer, selector: Bytes];
     GameIdMismatch: readonly [gameId: Integer, expected: Integer];

@@ -35,9 +35,13 @@ library PurityChecker {
     uint256 private constant RETURN_REST = 0x610000_80_600a_5f_39_5f_f3;
     uint256 private constant RETURN_REST_BYTES = 10;
     uint256 private constant SIZE_SHIFT = 56;
+    /// @dev The largest code that layer 2 nodes can execute. It equals the limit of EIP-170, but does not rise with it.
+    uint256 private constant MAX_CODE_BYTES = 24_576;
 
     /// @notice The account has no code: it is not a contract, or its constructor is still running.
     error NoCode(address account);
+    /// @notice The code is larger than layer 2 nodes can execute. Both sizes are in bytes.
+    error CodeTooLarge(uint256 size, uint256 max);
     /// @notice The code contains a forbidden opcode, and `offset` is the position of the first one. The opcode 0xEF
     /// at offset 0 indicates an EOA with delegated code (EIP-7702).
     error ImpureCode(address account, uint256 offset, uint8 opcode);
@@ -62,11 +66,12 @@ library PurityChecker {
     /// @notice Checks that the code of `account` is pure, deploys a copy of it and returns the copy's address.
     /// @dev The original cannot be trusted to stay in place. A contract whose constructor delegatecalls a
     /// SELFDESTRUCT is deleted at the end of the transaction, and different code can then be deployed at its address.
-    /// The copy has no such constructor.
+    /// The copy has no such constructor. Reverts with `NoCode`, `CodeTooLarge` or `ImpureCode`.
     function copyOf(address account) internal returns (address copy) {
         bytes memory code = _load(account);
-        _requirePure(account, code);
         uint256 size = code.length;
+        if (size > MAX_CODE_BYTES) revert CodeTooLarge(size, MAX_CODE_BYTES);
+        _requirePure(account, code);
         uint256 init = RETURN_REST | (size << SIZE_SHIFT);
         // Write the init code directly before the runtime code, over the array's length word, which is no longer
         // needed.

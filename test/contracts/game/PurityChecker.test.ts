@@ -169,6 +169,17 @@ describe("PurityChecker (checks that bytecode cannot access state or its environ
         .withArgs(CODE_AT);
     });
 
+    it("reverts with CodeTooLarge for more than 24,576 bytes, even if a hard fork allows such a contract", async () => {
+      const { checker } = await loadFixture(deployed);
+      // At 65,536 bytes, the size would no longer fit the copy's init code.
+      for (const size of [MAX_CODE_BYTES + 1, 65_536]) {
+        await setCode(CODE_AT, `0x${"7f".repeat(size)}`);
+        await expect(checker.copyOf(CODE_AT))
+          .to.be.revertedWithCustomError(checker, "CodeTooLarge")
+          .withArgs(size, MAX_CODE_BYTES);
+      }
+    });
+
     it("reverts with FailedDeployment if there is too little gas to deploy the copy", async () => {
       const { checker } = await loadFixture(deployed);
       const size = scaled(4_096, MAX_CODE_BYTES);
