@@ -76,7 +76,7 @@ const GUIDES_AND_CONCEPTS: Item[] = [
   group("Security", [
     ...pagesIn(
       "security",
-      "audit-guide scope threat-model known-issues before-mainnet admin-powers rollup-risks invariants",
+      "audit-guide scope results threat-model known-issues before-mainnet admin-powers rollup-risks invariants",
     ),
     page("project/security"),
   ]),
@@ -94,7 +94,7 @@ const REFERENCE: Item[] = [
   group("Configuration", pagesIn("reference/configuration")),
   ...["indexer-api", "errors", "roles", "constants"].map((name) => page(`reference/${name}`)),
   group("Monitoring", pagesIn("reference/monitoring", "metrics")),
-  group("Measurements", pagesIn("reference/results")),
+  page("reference/results/benchmarks"),
 ];
 
 export const SIDEBAR: DefaultTheme.Sidebar = { "/reference/": REFERENCE, "/": GUIDES_AND_CONCEPTS };

@@ -20,7 +20,12 @@ const vault = {
 };
 const fund = { type: "function", name: "fund", type_specific_fields: { parent: vault } };
 const taken = { type: "variable", name: "taken", type_specific_fields: { parent: fund } };
-const finding = (check: string, ...elements: Finding["elements"]): Finding => ({ check, description: "…", elements });
+const finding = (check: string, ...elements: Finding["elements"]): Finding => ({
+  check,
+  impact: "Low",
+  description: "…",
+  elements,
+});
 const reason = "because it is so, and nobody gains by it";
 
 describe("Slither triage", () => {

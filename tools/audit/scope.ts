@@ -1,5 +1,6 @@
-import { readFileSync, readdirSync } from "node:fs";
+import { readFileSync } from "node:fs";
 import { join } from "node:path";
+import { productionSources } from "../contractSources";
 import { moduleFolderOf } from "../modules";
 import { code, pageOf, table } from "../docs/blocks";
 
@@ -23,18 +24,14 @@ interface SourceFile {
 }
 
 function sourcesOf(root: string): readonly SourceFile[] {
-  return readdirSync(join(root, "contracts"), { recursive: true, encoding: "utf8" })
-    .map((file) => file.replaceAll("\\", "/"))
-    .filter((path) => path.endsWith(".sol") && !/^(mocks|games)\//.test(path))
-    .sort()
-    .map((path) => {
-      const source = readFileSync(join(root, "contracts", path), "utf8");
-      return {
-        path,
-        lines: countSourceLines(source),
-        hasCode: /^((abstract )?contract|library|function) /m.test(source),
-      };
-    });
+  return productionSources(root).map((path) => {
+    const source = readFileSync(join(root, "contracts", path), "utf8");
+    return {
+      path,
+      lines: countSourceLines(source),
+      hasCode: /^((abstract )?contract|library|function) /m.test(source),
+    };
+  });
 }
 
 const total = (files: readonly SourceFile[]): string =>

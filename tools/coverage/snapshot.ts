@@ -1,7 +1,7 @@
 import type { ExplainedGap } from "./gaps";
 import { byModule, percent, total, type CoverageStats, type Share } from "./stats";
 
-/** Content of `tools/snapshots/coverage.json`. */
+/** The results of a coverage run. */
 export interface CoverageSnapshot {
   readonly total: CoverageStats;
   readonly modules: Readonly<Record<string, CoverageStats>>;
@@ -17,11 +17,11 @@ export function snapshotOf(
   return { total: total(Object.values(contracts)), modules: byModule(contracts), contracts, gaps };
 }
 
-const said = (share: Share): string => `${share.covered} of ${share.all} (${percent(share).toFixed(2)} %)`;
+const said = (share: Share): string => `${share.covered} of ${share.all} (${percent(share).toFixed(2)}%)`;
 const row = (cells: readonly string[]): string => `| ${cells.join(" | ")} |`;
 const code = (text: string): string => `\`${text.replaceAll("|", "\\|")}\``;
 
-/** Formats the results as the Markdown tables that the reference shows. */
+/** Formats the results as the Markdown tables that `docs/security/results.md` shows. */
 export function tables({ total: all, modules, gaps }: CoverageSnapshot): string {
   const named = [...Object.entries(modules).map(([module, stats]) => [`\`${module}\``, stats] as const)];
   const stats = [...named, ["**Total**", all] as const].map(([name, { lines, branches }]) =>

@@ -1,7 +1,5 @@
 import { readFileSync, readdirSync } from "node:fs";
 import { join, parse } from "node:path";
-import { readRecord } from "../coverage/record";
-import { tables } from "../coverage/snapshot";
 import { measurements } from "../snapshots/gas";
 import { cell, code, pageOf, table, type Pages } from "../docs/blocks";
 
@@ -27,7 +25,7 @@ function resultsSection(root: string, file: string): readonly string[] {
   ];
 }
 
-/** Generates the pages of the recorded benchmark and coverage results. */
+/** Generates the page of the recorded benchmark results. */
 export function resultPages(root: string): Pages {
   const files = readdirSync(join(root, FOLDER)).filter((file) => file !== "mutation.json");
   const benchmarks = pageOf([
@@ -38,15 +36,5 @@ export function resultPages(root: string): Pages {
       "[`tools/bench`](../../../tools/bench) define each measurement.",
     ...files.sort().flatMap((file) => resultsSection(root, file)),
   ]);
-  const coverage = pageOf([
-    "# Test coverage",
-    "`npm run coverage` measures which lines and branches of the contracts the tests execute. The second table " +
-      "gives the reason for each line or branch that no test reaches. " +
-      "[How the code is tested](../../security/testing.md) describes the other methods.",
-    tables(readRecord()),
-  ]);
-  return new Map([
-    ["results/benchmarks.md", benchmarks],
-    ["results/coverage.md", coverage],
-  ]);
+  return new Map([["results/benchmarks.md", benchmarks]]);
 }

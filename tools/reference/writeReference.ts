@@ -88,7 +88,7 @@ async function main(): Promise<void> {
       ["roles.md", rolesPage()],
       ["constants.md", constantsPage(ROOT, build)],
     ]),
-    "benchmarks-and-coverage": resultPages(ROOT),
+    benchmarks: resultPages(ROOT),
   };
   for (const [name, pages] of Object.entries(sections)) {
     for (const [path, text] of pages) write(join(REFERENCE, path), text);

@@ -3,11 +3,12 @@ import { mkdtempSync, readFileSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join, resolve } from "node:path";
 import { writeBuildInfo } from "./buildInfo";
+import { SLITHER_RECORD, slitherRunOf } from "./record";
 import { compare, isOurs, notAnalysed, slitherOutputSchema, subjectOf, readTriage } from "./triage";
 
 /**
  * Runs Slither on the production contracts with `slither.config.json`. Exits with 1 if the findings differ from those explained
- * in `slither.triage.json`, and with 3 if Slither could not run.
+ * in `slither.triage.json`, and with 3 if Slither could not run. Records the number of findings by detector.
  */
 const REPOSITORY = resolve(__dirname, "../..");
 const NOT_RUN = 3;
@@ -39,6 +40,7 @@ function main(): number {
   const folder = mkdtempSync(join(tmpdir(), "slither-"));
   try {
     const file = join(folder, "findings.json");
+    const record = SLITHER_RECORD.start(REPOSITORY);
     writeBuildInfo(REPOSITORY, folder);
     // We use our own triage file, because Slither's triage identifies findings by line number.
     const args = [".", "--hardhat-artifacts-directory", folder, "--no-fail-pedantic", "--json", file];
@@ -55,11 +57,14 @@ function main(): number {
     const output = slitherOutputSchema.parse(JSON.parse(readFileSync(file, "utf8")));
     const triage = readTriage();
     const findings = [...notAnalysed(slither.stderr), ...output.results.detectors.filter(isOurs)];
-    const { unexplained, stale, triaged } = compare(findings, triage);
+    const outcome = compare(findings, triage);
+    const { unexplained, stale, triaged } = outcome;
     for (const finding of unexplained) console.log(`${finding.check} ${subjectOf(finding)}\n${finding.description}`);
     for (const entry of stale) console.log(`slither.triage.json explains a finding that does not exist: ${entry}`);
     console.log(`Slither ${VERSION}: ${triaged} kept for a reason, ${unexplained.length} without one`);
-    return unexplained.length + stale.length === 0 ? 0 : 1;
+    const run = slitherRunOf(VERSION, findings, outcome);
+    console.log(record(run));
+    return run.passed ? 0 : 1;
   } finally {
     rmSync(folder, { recursive: true, force: true });
   }

@@ -24,7 +24,14 @@ export const slitherOutputSchema = z.object({
   results: z
     .object({
       detectors: z
-        .array(z.object({ check: z.string(), description: z.string(), elements: z.array(elementSchema) }))
+        .array(
+          z.object({
+            check: z.string(),
+            impact: z.string(),
+            description: z.string(),
+            elements: z.array(elementSchema),
+          }),
+        )
         .default([]),
     })
     .default({ detectors: [] }),
@@ -82,7 +89,7 @@ export function notAnalysed(messages: string): readonly Finding[] {
     const element =
       method === undefined ? parent : { type: "function", name: method, type_specific_fields: { parent } };
     const elements = [{ ...element, source_mapping: { filename_relative: file } }];
-    found.set(name, { check: NOT_ANALYSED, description, elements });
+    found.set(name, { check: NOT_ANALYSED, impact: "Unknown", description, elements });
   }
   return [...found.values()];
 }

@@ -23,7 +23,7 @@ import { layoutOf, sizeOf, type Compiled } from "./views";
  *   read their diffs.
  * - The packed build for `npm start`, and the sample games' bytecode.
  * - The SDK's compiled EVM for game rules.
- * - The audit scope and the list of invariants in `docs/security`.
+ * - The audit scope, the list of invariants and the test results in `docs/security`.
  * - The token plan in `docs/concepts/economics.md`.
  * - The gas benchmark results.
  * - The rates and the capacity figures in the documentation.

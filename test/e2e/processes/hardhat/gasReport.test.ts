@@ -20,7 +20,7 @@ function parseGasTable(output: string): { readonly methods: string[]; readonly d
 }
 
 describe("REPORT_GAS=true npx hardhat test", () => {
-  it("attributes each call and each deployment to the right contract", async () => {
+  it("attributes each call and each deployment to the right contract, and uses BSC's gas limit", async () => {
     const sample = join(__dirname, "samples/knownCalls.ts");
     const { code, output } = await hardhat(["test", "--no-compile", sample], { REPORT_GAS: "true" });
     expect(code, output).to.equal(0);
@@ -38,5 +38,8 @@ describe("REPORT_GAS=true npx hardhat test", () => {
       "HookedERC20Mock.approve",
     ]);
     expect(deployments, output).to.include.members(["VestingFactory", "HookedERC20Mock"]).and.not.include("Vesting");
+    const [, gas = "", percent] =
+      /VestingFactory .*?([\d,]{7,}) +· +([\d.]+) %/.exec(stripVTControlCharacters(output)) ?? [];
+    expect(Number(percent), output).to.be.closeTo((100 * Number(gas.replaceAll(",", ""))) / 16_777_216, 0.05);
   });
 });

@@ -1,0 +1,35 @@
+import { createHash } from "node:crypto";
+import { readFileSync, readdirSync } from "node:fs";
+import { join } from "node:path";
+
+/** Lists the sources of the production contracts by their paths below `contracts`, without mocks and developers' games. */
+export function productionSources(root: string): readonly string[] {
+  return readdirSync(join(root, "contracts"), { recursive: true, encoding: "utf8" })
+    .map((file) => file.replaceAll("\\", "/"))
+    .filter((path) => path.endsWith(".sol") && !/^(mocks|games)\//.test(path))
+    .sort();
+}
+
+/** Returns the path below `contracts` of each production contract and library, by its name. */
+export function productionContracts(root: string): ReadonlyMap<string, string> {
+  const declarations = productionSources(root).flatMap((path) => {
+    const source = readFileSync(join(root, "contracts", path), "utf8");
+    return Array.from(source.matchAll(/^(?:contract|library) (\w+)/gm), ([, name = ""]) => [name, path] as const);
+  });
+  return new Map(declarations);
+}
+
+/** A shell command that prints the same hash as `hashSources`, so that an auditor need not trust this code. */
+export const HASH_COMMAND =
+  "find contracts -name '*.sol' ! -path 'contracts/mocks/*' ! -path 'contracts/games/*' |\n" +
+  "  LC_ALL=C sort | xargs shasum -a 256 | shasum -a 256";
+
+const sha256 = (data: string | Buffer): string => createHash("sha256").update(data).digest("hex");
+
+/** Returns the SHA-256 hash of the production sources' paths and contents. */
+export function hashSources(root: string): string {
+  const lines = productionSources(root).map(
+    (path) => `${sha256(readFileSync(join(root, "contracts", path)))}  contracts/${path}\n`,
+  );
+  return sha256(lines.join(""));
+}
