@@ -9,7 +9,7 @@ import { SdkError } from "../errors";
 import { Mutex } from "../mutex";
 import type { Exit, FillOffer } from "./exit";
 import { hashing } from "./l2Domain";
-import { L2Sender, keySlot } from "./l2Sender";
+import { L2Sender, keySlot, type SignedAs } from "./l2Sender";
 import type { L2Signer } from "./l2Signer";
 import type { SequencerApi, Receipt, ReceiptStatus, LeafNamed, LeafPage, L2Holder, L2Session } from "./sequencerApi";
 import {
@@ -56,6 +56,11 @@ export interface L2SessionSettings {
   readonly item?: ItemId;
   /** Set to true to let the other players bring an item even if the opening player brings none. */
   readonly allowsItems?: boolean;
+  /**
+   * Called with the session ID before the signature that pays the wager is sent. A dishonest sequencer can then open the
+   * session whatever it responds, so store the ID and look for it in the posted batches.
+   */
+  readonly onWager?: ((opening: bigint) => void) | undefined;
 }
 
 /** The permissions of a session key, which is a secondary key that signs for an account without wallet prompts. */
@@ -384,13 +389,15 @@ export class L2Account {
     const common = { stake: exact(terms.stake), moveSeconds, lifeSeconds, startBy };
     const items = item.index !== 0 || terms.allowsItems === true ? [item.id] : [];
     const seats = { players, item: item.index, allowsItems: items.length };
+    const openingFor = (signer: SignedAs): bigint => openingOf(signer, signer.slot, setup, hashing);
     const { receipt, index, signedAs, owners } = await this.create(
       guests,
       (bytes) => ({ kind: "SessionOpen", balance, game: game.index, setup, ...common, ...seats, guests: bytes }),
       { ...gameContext(game), id: item.id },
       terms.stake === 0n,
+      (signer) => terms.onWager?.(openingFor(signer)),
     );
-    const opening = openingOf(signedAs, signedAs.slot, setup, hashing);
+    const opening = openingFor(signedAs);
     const session = { index, opening, game, seats: players, guests: owners, state: hexlify(setup), items, ...common };
     return { ...receipt, session };
   }
@@ -592,10 +599,16 @@ export class L2Account {
     build: (addresses: Uint8Array) => Transaction,
     expected: LeafContext,
     isFree = false,
+    onSigned?: (signedAs: SignedAs) => void,
   ) {
     return this.queue.runExclusive(async () => {
       const owners = await Promise.all(accounts.map((account) => addressOf(account, this.sequencer.names)));
-      const { receipt, signedAs } = await this.sender.submit(build(getBytes(concat(owners))), expected, isFree);
+      const { receipt, signedAs } = await this.sender.submit(
+        build(getBytes(concat(owners))),
+        expected,
+        isFree,
+        onSigned,
+      );
       const [index] = receipt.leaves;
       if (index === undefined || signedAs === undefined) {
         throw new SdkError("SEQUENCER_FAILED", { context: { ...receipt } });

@@ -17,7 +17,7 @@ import type { L2Holder, SequencerApi, Receipt } from "./sequencerApi";
 /**
  * The account and nonce that a transaction is signed with, plus the signer's key slot. Slot 0 is the account's owner.
  */
-interface SignedAs extends SignerAccount {
+export interface SignedAs extends SignerAccount {
   readonly slot: number;
 }
 
@@ -77,13 +77,22 @@ export class L2Sender {
    * Signs a transaction and submits it to the sequencer. It throws the same errors as `L2Account.send`.
    * @param isFree True if the transaction risks no funds, and `expected` is its complete leaf context. It is then signed
    *   without any read, and signed again if that turns out to be stale. A dishonest sequencer could execute both copies.
+   * @param onSigned Called before a transaction that is not free is sent.
    */
-  async submit(transaction: Transaction, expected: LeafContext, isFree = false): Promise<Sent> {
+  async submit(
+    transaction: Transaction,
+    expected: LeafContext,
+    isFree = false,
+    onSigned?: (signedAs: SignedAs) => void,
+  ): Promise<Sent> {
     if (!TRANSACTIONS[transaction.kind].signed) {
       return { receipt: await this.deliver(transaction, encodeSigned({ transaction, signature: undefined })) };
     }
     const sent = isFree ? await this.submitFromMemory(transaction, expected) : undefined;
-    return sent ?? this.submitSigned(transaction, await this.signNext(transaction, expected));
+    if (sent !== undefined) return sent;
+    const next = await this.signNext(transaction, expected);
+    if (!isFree) onSigned?.(next.signedAs);
+    return this.submitSigned(transaction, next);
   }
 
   /** Submits a transaction with the remembered nonce. Returns `undefined` if there is none, or if it is stale. */

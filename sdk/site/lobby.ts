@@ -62,6 +62,8 @@ export interface Seeking {
    * that table, even if the sequencer later reports otherwise.
    */
   readonly onSeat?: (table: SessionId) => void;
+  /** Called with a table's session ID before the player's wager is sent to it. See `L2SessionSettings.onWager`. */
+  readonly onWager?: (opening: bigint) => void;
   /** Cancels matchmaking. */
   readonly signal: AbortSignal;
 }
@@ -223,7 +225,7 @@ class Seat {
    */
   async open(offer: Offer<"open">): Promise<number | undefined> {
     const { guests } = offer;
-    const { player, ticket, item = NO_ITEM } = this.seeking;
+    const { player, ticket, item = NO_ITEM, onWager } = this.seeking;
     if (this.table !== undefined || !reservesSeats(ticket, player.address.toLowerCase(), guests)) return undefined;
     const offered = parseGame(offer.game);
     const [games, now] = await Promise.all([offered ? [offered] : player.api.games(), this.timeOf(offer)]);
@@ -233,7 +235,7 @@ class Seat {
     const setup = await this.setupFor(offer);
     if (setup === undefined) return undefined;
     const settings = { ...ticket, game, stake: BigInt(ticket.stake), players: ticket.seats, setup: hexToBytes(setup) };
-    const receipt = await player.account.openSession(player.balance, { ...settings, startBy, guests, item });
+    const receipt = await player.account.openSession(player.balance, { ...settings, startBy, guests, item, onWager });
     this.table = receipt.session;
     this.issued = receipt.seat;
     this.seeking.onSeat?.(this.table);
@@ -246,7 +248,7 @@ class Seat {
    */
   async join(offer: Offer<"join">): Promise<number | undefined> {
     const index = offer.session;
-    const { player, ticket, item, signal, onSeat } = this.seeking;
+    const { player, ticket, item, signal, onSeat, onWager } = this.seeking;
     if (this.table !== undefined) return undefined;
     const now = await this.timeOf(offer);
     // The signature covers the table's terms, but not its opener. A wager does not rest on the lobby's word for that.
@@ -260,6 +262,7 @@ class Seat {
       if (setup === undefined || !waitsOn(found, ticket, now, setup)) return undefined;
       this.table = found;
       onSeat?.(found);
+      if (found.stake > 0n) onWager?.(found.opening);
       try {
         const receipt = await player.account.joinSession(found, player.balance, validUntil, item, setup);
         this.issued = receipt.seat;

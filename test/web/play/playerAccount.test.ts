@@ -6,6 +6,7 @@ import { PRICE_MARGIN } from "../../../protocol/layer2/l1QueueFee";
 import type { RulesResult } from "../../../protocol/layer2/transition/rulesCall";
 import { exitBytes, type Exit } from "../../../sdk/layer2/exit";
 import type { L2Session } from "../../../sdk/layer2/sequencerApi";
+import type { SessionId } from "../../../sdk/layer2/terms";
 import type { Fetch } from "../../../sdk/transport/fetch";
 import {
   enter,
@@ -31,6 +32,7 @@ import { UserFacingError } from "../../../web/src/ui/userFacingError";
 import { Site, type Token } from "../../../web/src/chain/site";
 import { connectAccount } from "../../../web/src/chain/transact";
 import { installApps } from "../../../web/src/chain/webApps";
+import { findPostedSession } from "../../../web/src/features/play/table/postedSession";
 import { withdraw, forceWithdrawal } from "../../../web/src/features/wallet/withdrawals";
 import { plansFor } from "../../../web/src/features/wallet/funding/plans";
 import { inTransit } from "../../../web/src/features/wallet/inTransit";
@@ -158,6 +160,20 @@ function serverOf({ baseUrl, api }: Scene, script: Script): Server {
   return { origin: baseUrl, fetcher, connect: () => lobbySaying(script.lobby ?? []) };
 }
 
+/** A site at which only the indexer responds. It has the scene's current leaves, and the events of one table. */
+function indexerOf({ baseUrl, api }: Scene, table: SessionId): Server {
+  const fetcher: Fetch = async (url) => {
+    const { pathname, searchParams } = new URL(url);
+    if (pathname === "/api/events") {
+      const isKnown = searchParams.get("subject") === `session:${toBeHex(table.opening, 32)}`;
+      return Response.json({ rows: isKnown ? [{ args: { session: table.index } }] : [] });
+    }
+    const leaf = await api.stateOf(Number(pathname.replace("/api/leaves/", "")));
+    return Response.json({ bytes: hexlify(encodeLeaf(leaf!)) });
+  };
+  return { origin: baseUrl, fetcher };
+}
+
 /** A socket of a lobby that says all of its messages at once, then closes. */
 function lobbySaying(messages: readonly FromLobby[]): SocketLike {
   const events = new EventTarget();
@@ -182,12 +198,15 @@ function deviceOf(scene: Scene, number: number, script: Script = {}) {
   const owner: Owner & { prompts: number } = { ...keyOwner(address, unlock), prompts: 0 };
   const server = serverOf(scene, script);
   const signIn = (wager = WAGER) => enter(server, NETWORK, owner, keys, wager);
+  /** The session IDs that `onWager` has reported. */
+  const wagers: bigint[] = [];
   /** Lets the lobby say these messages, once. */
   const seek = async (lobby: readonly FromLobby[], ticket = TICKET, player?: PlayerAccount) => {
     const ended = new AbortController();
     script.lobby = lobby;
     const onStage = (stage: string): void => void (stage === "offline" && ended.abort());
-    return findTable({ server, player: player ?? (await signIn()), ticket, onStage, signal: ended.signal });
+    const onWager = (opening: bigint): void => void wagers.push(opening);
+    return findTable({ server, player: player ?? (await signIn()), ticket, onStage, onWager, signal: ended.signal });
   };
   const open = async (more = {}): Promise<L2Session> => {
     const { account, balance } = await signIn();
@@ -201,7 +220,7 @@ function deviceOf(scene: Scene, number: number, script: Script = {}) {
     };
     return (await scene.api.session((await account.openSession(balance, { ...terms, ...more })).session)) as L2Session;
   };
-  return { server, owner, keys, signIn, seek, open };
+  return { server, owner, keys, signIn, seek, open, wagers };
 }
 
 const OPEN: FromLobby = { type: "open", guests: [walletOf(1).address.toLowerCase()] };
@@ -349,6 +368,27 @@ describe("Web app: a player with an L2 account", () => {
         "NONCE_MOVED",
       ]);
     }));
+
+  for (const role of ["opens", "joins"]) {
+    it(`finds its running game in the posted batches if it ${role} a table and the sequencer denies that`, () =>
+      withScene(rules, FUNDS, async (scene) => {
+        const script: Script = {};
+        const { signIn, seek, wagers } = deviceOf(scene, 0, script);
+        const accomplice = deviceOf(scene, 1);
+        const { account } = await signIn();
+        const offer = role === "opens" ? OPEN : join(await accomplice.open());
+        script.denies = true;
+        await failureOf(seek([offer]));
+        const [index = 0] = await scene.api.sessionsOf(account.index);
+        const { opening } = (await scene.api.session(index)) as L2Session;
+        expect(wagers).to.deep.equal([opening]);
+        if (role === "opens") await accomplice.seek([{ type: "join", session: index }]);
+
+        const indexer = indexerOf(scene, { index, opening });
+        expect(await findPostedSession(indexer, opening)).to.include({ index, opening, phase: "running" });
+        expect(await findPostedSession(indexer, opening + 1n)).to.equal(undefined);
+      }));
+  }
 
   it("still has its retry stopped with NONCE_MOVED if the lobby sent a second offer behind the one that failed", () =>
     withScene(rules, FUNDS, async (scene) => {

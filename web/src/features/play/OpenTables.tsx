@@ -2,7 +2,7 @@ import { useLocation } from "preact-iso/router";
 import { useAccountSummary } from "../../account/accountSummary";
 import { t } from "../../ui/language";
 import { Lazy } from "../../ui/Lazy";
-import { doubtedTables } from "./signedSeats";
+import { doubts } from "./signedSeats";
 import { backdropPath } from "./tablePaths";
 
 /** Maximum number of open tables to show. Each uses two subscription topics on the page's WebSocket. */
@@ -16,8 +16,7 @@ export function OpenTables() {
   const { path, query } = useLocation();
   const shown = Number.parseInt((backdropPath() ? query.sit : /^\/table\/(.*)/.exec(path)?.[1]) ?? "");
   const told = useAccountSummary().value?.tables ?? [];
-  const doubted = doubtedTables();
-  const hidden = doubted.filter((name) => ![...told, shown].includes(Number.parseInt(name)));
+  const hidden = doubts();
   const tables = told.filter((index) => index !== shown);
   if (tables.length + hidden.length === 0) return null;
   return (
@@ -25,8 +24,8 @@ export function OpenTables() {
       {tables.slice(0, MAX_TABLES).map((index) => (
         <Lazy key={index} isQuiet load={openTable} props={{ index }} />
       ))}
-      {hidden.slice(0, MAX_TABLES).map((name) => (
-        <Lazy key={name} isQuiet load={hiddenTable} props={{ name }} />
+      {hidden.slice(0, MAX_TABLES).map(({ opening }) => (
+        <Lazy key={opening} isQuiet load={hiddenTable} props={{ opening, known: [...told, shown] }} />
       ))}
     </nav>
   );

@@ -1,6 +1,7 @@
 import type { TableSettings } from "../../../../protocol/api/lobby";
 
 const KEY = "signed-seats";
+const DOUBTS_KEY = "doubted-sessions";
 const MAX_SEATS = 50;
 /**
  * How long to keep searching the posted batches for a seat that the player signed for but the sequencer does not
@@ -12,11 +13,6 @@ const DOUBT_MS = 86_400_000;
 export interface SignedSeat extends Pick<TableSettings, "stake" | "moveSeconds"> {
   /** The table's name, as returned by `tableName`. */
   readonly table: string;
-  /**
-   * When the seat was signed for, in Unix milliseconds. Set only for a protected table, and only until the game is
-   * known to have started.
-   */
-  readonly doubtedSince?: number | undefined;
   /**
    * CID of the board that the game started with. It is stored so that a manifest update cannot replace the board during
    * the game.
@@ -37,8 +33,22 @@ export function keepSeat(seat: SignedSeat): void {
   );
 }
 
-/**
- * Returns the names of tables whose games may be running even though the sequencer has not confirmed that they started.
- */
-export const doubtedTables = (): readonly string[] =>
-  all().flatMap(({ table, doubtedSince = 0 }) => (Date.now() < doubtedSince + DOUBT_MS ? [table] : []));
+/** A wager at a protected table whose game is not known to have started. */
+interface Doubt {
+  /** The session ID in decimal. The leaf index is not stored, because the sequencer can withhold or invent it. */
+  readonly opening: string;
+  /** When the search for the table ends, in Unix milliseconds. */
+  readonly until: number;
+}
+
+/** Returns the wagers whose games may be running although the sequencer has not confirmed it, newest first. */
+export const doubts = (): readonly Doubt[] =>
+  (JSON.parse(localStorage.getItem(DOUBTS_KEY) ?? "[]") as Doubt[]).filter(({ until }) => Date.now() < until);
+
+/** Starts or ends the search for a session in the posted batches. */
+export function setDoubted(session: bigint, isDoubted: boolean): void {
+  const opening = `${session}`;
+  const others = doubts().filter((each) => each.opening !== opening);
+  const kept = isDoubted ? [{ opening, until: Date.now() + DOUBT_MS }, ...others] : others;
+  localStorage.setItem(DOUBTS_KEY, JSON.stringify(kept));
+}

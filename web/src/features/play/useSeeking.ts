@@ -12,7 +12,7 @@ import { isFast } from "../../../../sdk/site/tableSettings";
 import { readyNetwork, server } from "../../chain/networkState";
 import { useAction } from "../../chain/useAction";
 import { keepFoundTable } from "./foundTable";
-import { keepSeat, signedSeat, type SignedSeat } from "./signedSeats";
+import { keepSeat, setDoubted, signedSeat, type SignedSeat } from "./signedSeats";
 import { tablePath } from "./tablePaths";
 
 interface SeekOptions {
@@ -52,7 +52,7 @@ export function useSeeking(game: HostedGame) {
     activeTicket.value = ticket;
     sessionStorage.setItem(`item ${ticket.gameId}`, `${itemId}`);
     const { stake, moveSeconds, players = [] } = ticket;
-    const keep = (session: SessionId, changes: Partial<SignedSeat>): void => {
+    const keep = (session: SessionId, changes?: Partial<SignedSeat>): void => {
       const table = tableName(session);
       keepSeat({ ...signedSeat(table), table, stake, moveSeconds, ...changes });
     };
@@ -72,10 +72,12 @@ export function useSeeking(game: HostedGame) {
       onStage: (reached) => {
         stage.value = reached;
       },
-      onSeat: (seat) => keep(seat, { doubtedSince: isFast(ticket) ? undefined : Date.now() }),
+      onSeat: keep,
+      onWager: (opening) => setDoubted(opening, !isFast(ticket)),
     });
     if (table === undefined) return next.current && sit(next.current, itemId);
-    keep(table, { doubtedSince: undefined });
+    keep(table);
+    setDoubted(table.opening, false);
     keepFoundTable(table);
     return tableName(table);
   };

@@ -2,7 +2,6 @@ import type { GameWithRules } from "../../../../../protocol/api/hostedGames";
 import { tableName } from "../../../../../protocol/layer2/tableName";
 import type { L2Session } from "../../../../../sdk/layer2/sequencerApi";
 import { seatOf } from "../../../../../sdk/site/playerAccount";
-import { PostedApi } from "../../../../../sdk/site/postedApi";
 import { apiOf } from "../../../../../sdk/site/siteL2";
 import { playerAddress } from "../../../account/remembered";
 import { server } from "../../../chain/networkState";
@@ -13,6 +12,7 @@ import { readGame, localize } from "../../../chain/games";
 import { useTurnAlert } from "./attention";
 import { Clock } from "./Clock";
 import { deadlineOf } from "./format";
+import { findPostedSession } from "./postedSession";
 import { useTable } from "./useTable";
 
 /** Reminder, shown on every page, of a table where the account has a seat. */
@@ -31,18 +31,15 @@ export function OpenTable({ index }: { readonly index: number }) {
 
 /**
  * Like `OpenTable`, but for a table that the sequencer does not report. It appears once a posted batch shows that the
- * game is running.
+ * game is running, unless its leaf index is among the `known` ones.
  */
-export function HiddenTable({ name }: { readonly name: string }) {
-  const index = Number.parseInt(name);
-  const read = async () => {
-    const session = await (await new PostedApi(server).table(index))?.whole();
-    const sits = session?.players.some(({ owner }) => isSameAddress(playerAddress(), owner));
-    return session !== undefined && sits === true && tableName(session) === name;
-  };
-  return useCachedQuery(`hidden table ${name}`, read, { everyMs: () => MINUTE_MS }).value === true ? (
-    <Line href={`/table/${name}`} text={t("You have a game in progress at table {table}.", { table: index })} />
-  ) : null;
+export function HiddenTable({ opening, known }: { readonly opening: string; readonly known: readonly number[] }) {
+  const read = () => findPostedSession(server, BigInt(opening));
+  const session = useCachedQuery(`hidden table ${opening}`, read, { everyMs: () => MINUTE_MS }).value;
+  if (session === undefined || known.includes(session.index)) return null;
+  if (!session.players.some(({ owner }) => isSameAddress(playerAddress(), owner))) return null;
+  const text = t("You have a game in progress at table {table}.", { table: session.index });
+  return <Line href={`/table/${tableName(session)}`} text={text} />;
 }
 
 function Turn({ game, session }: { readonly game: GameWithRules; readonly session: L2Session }) {
