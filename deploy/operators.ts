@@ -1,5 +1,6 @@
-import { SigningKey, type BaseWallet, type Provider, type Signer, type TransactionReceipt } from "ethers";
+import { TypedDataEncoder, type BaseWallet, type Provider, type Signer, type TransactionReceipt } from "ethers";
 import type { Rotation } from "../protocol/crosschain/header";
+import { SIGNER_CLAIM_TYPES, signerClaimDomain } from "../protocol/crosschain/signerClaim";
 import type { ContractTypes } from "./contracts";
 import { DeploymentError } from "./deploymentError";
 import { withGasMargin } from "../protocol/gasMargin";
@@ -77,8 +78,20 @@ export async function registerOperator(
 
 /** Returns a signature with which the signing key `attester` consents to being registered to the operator `account`. */
 export async function consentOf(registry: Registry, account: string, attester: BaseWallet): Promise<string> {
-  const digest = await registry.signerClaimDigest(account, attester.address);
-  return new SigningKey(attester.privateKey).sign(digest).compactSerialized;
+  const digest = await consentDigestOf(registry, account, attester.address);
+  return attester.signingKey.sign(digest).compactSerialized;
+}
+
+/**
+ * Computes the digest that a signing key signs as its consent. Never read it from the registry, because the RPC endpoint
+ * could return the hash of a transaction or of a slashable header instead.
+ */
+export async function consentDigestOf(registry: Registry, operator: string, signer: string): Promise<string> {
+  const provider = registry.runner?.provider;
+  if (provider == null) throw new DeploymentError("The validator registry is not connected to a provider.");
+  const { chainId } = await provider.getNetwork();
+  const domain = signerClaimDomain(chainId, await registry.getAddress());
+  return TypedDataEncoder.hash(domain, SIGNER_CLAIM_TYPES, { operator, signer });
 }
 
 /** Returns the position of the operator's core node in the pool at `address`, and stakes one if it has none. */

@@ -1,17 +1,11 @@
 import { Signature } from "ethers";
+import { SIGNER_CLAIM_TYPES, signerClaimDomain } from "../../protocol/crosschain/signerClaim";
 import type { KeyOptions } from "../../runtime/config/keystore";
 import { configError } from "../../runtime/config/settings";
 import { openKey } from "../../runtime/signers/openKey";
 import { RemoteKey } from "../../runtime/signers/remoteKey";
 import type { RelayerConfig } from "../config/config";
 import { announceWait } from "../../sdk/announceWait";
-
-const CLAIM_TYPES = {
-  SignerClaim: [
-    { name: "operator", type: "address" },
-    { name: "signer", type: "address" },
-  ],
-};
 
 /**
  * Signs the consent that the validator registry requires before it registers a signing key. The key is `nextSigner` if
@@ -37,8 +31,8 @@ export async function signConsent(
   if (key instanceof RemoteKey) {
     await announceWait("the remote signer", key.requireTypedData("validator", new AbortController().signal));
   }
-  const domain = { name: "ValidatorRegistry", version: "1", chainId: home.chainId, verifyingContract: home.registry };
-  const signing = key.signTypedData(domain, CLAIM_TYPES, { operator, signer: key.address });
+  const domain = signerClaimDomain(home.chainId, home.registry);
+  const signing = key.signTypedData(domain, SIGNER_CLAIM_TYPES, { operator, signer: key.address });
   const signature = await announceWait("the signer to sign the consent", signing);
   return { signer: key.address, consent: Signature.from(signature).compactSerialized };
 }

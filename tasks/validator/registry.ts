@@ -1,7 +1,7 @@
 import { Wallet } from "ethers";
 import type { ConfigurableTaskDefinition } from "hardhat/types";
 import type { ContractTypes } from "../../deploy/contracts";
-import { consentOf } from "../../deploy/operators";
+import { consentDigestOf, consentOf } from "../../deploy/operators";
 import { loadPrivateKey, terminalPrompt } from "../../runtime/config/keystore";
 import { TaskError } from "../taskError";
 import { openDeployment } from "../openDeployment";
@@ -93,7 +93,7 @@ export async function keyWithConsent(
   }
   const signer = parseAccount("signer", args.signer);
   if (args.consent === undefined) {
-    const digest = await registry.signerClaimDigest(operator, signer);
+    const digest = await consentDigestOf(registry, operator, signer);
     throw new TaskError(
       `--consent is missing. Run \`relayer keys consent ${operator}\` on the relayer's machine to get it. ` +
         `Alternatively, use the key ${signer} to sign the digest ${digest}, and pass the signature in its 64-byte ` +

@@ -1,6 +1,9 @@
 import { expect } from "chai";
+import { Transaction, Wallet, recoverAddress } from "ethers";
 import { ethers } from "hardhat";
-import { registerOperator } from "../../deploy/operators";
+import { consentOf, registerOperator } from "../../deploy/operators";
+import { keyWithConsent } from "../../tasks/validator/registry";
+import { startUnreliableEndpoint, type UnreliableEndpoint } from "../support/endpoints/unreliableEndpoint";
 import { errorOf } from "../support/expectError";
 import { attesters, deployHome, parts } from "../support/scenes/deployment";
 
@@ -37,5 +40,36 @@ describe("registerOperator", () => {
     const nonce = await operator.getNonce();
     await registerOperator(deployment, registration);
     expect(await operator.getNonce()).to.equal(nonce);
+  });
+});
+
+describe("A signing key's consent, if the RPC endpoint returns the hash of a mainnet transaction as the digest", () => {
+  const { unsignedHash } = Transaction.from({ chainId: 56n, to: Wallet.createRandom().address, value: 1n });
+  const key = Wallet.createRandom();
+  const operator = Wallet.createRandom().address;
+  let endpoint: UnreliableEndpoint;
+  before(async () => {
+    endpoint = await startUnreliableEndpoint();
+    endpoint.inject("eth_call", async () => unsignedHash, Infinity);
+  });
+  after(() => endpoint.stop());
+
+  async function connectRegistry() {
+    const registry = (await deployHome()).validatorRegistry!;
+    const digest = await registry.signerClaimDigest(operator, key.address);
+    return { registry: registry.connect(endpoint.provider), digest };
+  }
+
+  it("signs the registry's real digest, and not that transaction", async () => {
+    const { registry, digest } = await connectRegistry();
+    const consent = await consentOf(registry, operator, key);
+    expect(recoverAddress(unsignedHash, consent)).not.to.equal(key.address);
+    expect(recoverAddress(digest, consent)).to.equal(key.address);
+  });
+
+  it("asks the owner of an external key to sign the real digest", async () => {
+    const { registry, digest } = await connectRegistry();
+    const { message } = await errorOf(keyWithConsent(registry, operator, { signer: key.address }), Error);
+    expect(message).to.contain(digest).and.not.contain(unsignedHash);
   });
 });
