@@ -1,10 +1,10 @@
 import {
   AbstractSigner,
   JsonRpcApiProvider,
-  Network,
   toQuantity,
   type JsonRpcError,
   type JsonRpcResult,
+  type Network,
   type Provider,
   type Signer,
   type TransactionRequest,
@@ -33,7 +33,7 @@ const BLOCK_AT: Readonly<Record<string, number>> = {
 };
 
 /** A provider that can send raw JSON-RPC requests. */
-interface Requests {
+interface Requests extends Pick<Provider, "getNetwork"> {
   send(method: string, params: readonly unknown[]): Promise<unknown>;
 }
 
@@ -54,8 +54,9 @@ export class BalancedProvider extends JsonRpcApiProvider {
     super(undefined, { cacheTimeout: -1 });
   }
 
+  /** Uses the wrapped provider's chain. If the endpoint were asked again, it could choose the chain to sign for. */
   override _detectNetwork(): Promise<Network> {
-    this.chain ??= this.endpoint.send("eth_chainId", []).then((id) => Network.from(BigInt(id as string)));
+    this.chain ??= this.endpoint.getNetwork();
     return this.chain;
   }
 

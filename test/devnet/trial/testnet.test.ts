@@ -2,7 +2,7 @@ import { setBalance } from "@nomicfoundation/hardhat-network-helpers";
 import { existsSync, mkdirSync, writeFileSync } from "node:fs";
 import { dirname } from "node:path";
 import { expect } from "chai";
-import { Wallet, parseEther, parseUnits, toQuantity } from "ethers";
+import { Transaction, Wallet, parseEther, parseUnits, toQuantity } from "ethers";
 import { ethers } from "hardhat";
 import { BalancedProvider } from "../../../deploy/transactions/balancedEndpoint";
 import { sendStep } from "../../../deploy/transactions/transactions";
@@ -29,6 +29,19 @@ describe("A trial's connection to the testnet", () => {
     endpoint.inject("eth_getTransactionCount", async (pass, [, tag]) => (tag === "pending" ? "0x0" : pass()), Infinity);
     for (const value of [1n, 2n]) await sendStep(wallet, "Funding", { to, value }, { pollMs: 0 });
     expect(await ethers.provider.getBalance(to)).to.equal(3n);
+  });
+
+  it("signs for the testnet even if the endpoint reports another chain after the check", async () => {
+    // A transaction for chain 0 has no replay protection.
+    for (const later of [56, 0]) {
+      endpoint.reset();
+      endpoint.inject("eth_chainId", async () => toQuantity(97));
+      endpoint.inject("eth_chainId", async () => toQuantity(later), Infinity);
+      const wallet = Wallet.createRandom(await connectTestnet([endpoint.url], signal));
+      const request = { to: wallet.address, gasLimit: 21_000n, gasPrice: 1n };
+      const raw = await wallet.signTransaction(await wallet.populateTransaction(request));
+      expect(Transaction.from(raw).chainId).to.equal(97n);
+    }
   });
 
   it("rejects a URL that is not an HTTP URL without repeating it, because it may contain an API key", async () => {
