@@ -1,4 +1,5 @@
 import { parseEther } from "ethers";
+import { defaultMinGasPrice } from "../../protocol/chains";
 import { DeploymentError } from "../deploymentError";
 import { liveParameters, type DeploymentParameters } from "../parameters";
 import { DAY, MINUTE } from "../parameters/time";
@@ -7,6 +8,12 @@ import { RPC_SETTING, TRIAL_CHAIN_ID, TRIAL_NETWORK } from "./trialNetwork";
 
 /** The balance that a new trial starts with, in wei. It pays for the deployment, the validators and a site. */
 export const TRIAL_BUDGET = parseEther("0.05");
+
+/**
+ * The highest gas price that a trial's accounts pay by default, in wei. It is twice the testnet's minimum, which leaves
+ * room to replace a stuck transaction.
+ */
+export const TRIAL_MAX_GAS_PRICE = 2n * defaultMinGasPrice(TRIAL_CHAIN_ID);
 
 /** A validator's stake and the sequencer's bond, in wei. */
 export const TRIAL_STAKE = parseEther("0.0001");

@@ -3,17 +3,14 @@ import { getAddress, isAddress, parseUnits } from "ethers";
 import { DeploymentError } from "../../deploy/deploymentError";
 import { lostEndpoint, nodeErrorOf } from "../../deploy/rpcErrors";
 import { withTrialLock } from "../../deploy/trial/runningTrial";
-import { TRIAL_CHAIN_ID, testnetRpcUrls, trialPaths } from "../../deploy/trial/trialNetwork";
-import { defaultMinGasPrice } from "../../protocol/chains";
+import { testnetRpcUrls, trialPaths } from "../../deploy/trial/trialNetwork";
+import { TRIAL_MAX_GAS_PRICE } from "../../deploy/trial/trialParameters";
 import { printable } from "../../sdk/printable";
 import { INTERRUPTED, runAndExit } from "../runAndExit";
 import { endTrial } from "./endTrial";
 import { runTrial } from "./runTrial";
 
 // The entry point of `npm run trial`. See docs/tutorials/testnet-trial.md.
-
-/** Twice the testnet's minimum, which leaves room to replace a stuck transaction. */
-const DEFAULT_MAX_GAS_PRICE = 2n * defaultMinGasPrice(TRIAL_CHAIN_ID);
 
 function parseRecipient(value: string): string {
   if (!isAddress(value) || BigInt(getAddress(value)) === 0n) {
@@ -23,7 +20,7 @@ function parseRecipient(value: string): string {
 }
 
 function parseGasPrice(gwei: string): bigint {
-  if (!/^\d{1,3}(\.\d{1,9})?$/.test(gwei) || parseUnits(gwei, "gwei") < DEFAULT_MAX_GAS_PRICE) {
+  if (!/^\d{1,3}(\.\d{1,9})?$/.test(gwei) || parseUnits(gwei, "gwei") < TRIAL_MAX_GAS_PRICE) {
     throw new InvalidArgumentError("Expected a price in gwei that is at least 0.2.");
   }
   return parseUnits(gwei, "gwei");
@@ -48,7 +45,7 @@ runAndExit(async (signal) => {
     .description("Run a trial's four validators and its second chain, until Ctrl-C")
     .option("--site", "also serve the web app", false)
     .option("--max-gas-price <gwei>", "highest gas price to pay (default: 0.2)", parseGasPrice)
-    .action(({ site, maxGasPrice = DEFAULT_MAX_GAS_PRICE }: { site: boolean; maxGasPrice?: bigint }) =>
+    .action(({ site, maxGasPrice = TRIAL_MAX_GAS_PRICE }: { site: boolean; maxGasPrice?: bigint }) =>
       withTrialLock(paths, () => runTrial({ paths, hasSite: site, maxGasPrice, onReady }, signal)),
     );
   program
@@ -56,7 +53,7 @@ runAndExit(async (signal) => {
     .description("return the funds of all the trial's accounts, and delete its data")
     .requiredOption("--to <address>", "account that receives the funds", parseRecipient)
     .action(({ to }: { to: string }) => {
-      const { maxGasPrice = DEFAULT_MAX_GAS_PRICE } = program.opts<{ maxGasPrice?: bigint }>();
+      const { maxGasPrice = TRIAL_MAX_GAS_PRICE } = program.opts<{ maxGasPrice?: bigint }>();
       return withTrialLock(paths, () =>
         endTrial({ paths, urls: testnetRpcUrls(process.env), to, maxGasPrice }, signal),
       );

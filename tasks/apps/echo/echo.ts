@@ -20,6 +20,7 @@ import { withCommonParams, type CommonArgs } from "../../taskParams";
 import { finalStatusOf } from "../../transactions/delivery";
 import { eventIn, submit } from "../../transactions/submit";
 import { poll, waitForOf } from "../../waitFor";
+import { skipConfirmationIfCheap } from "./skipConfirmation";
 
 interface EchoArgs extends CommonArgs {
   readonly text: string;
@@ -49,17 +50,18 @@ withCommonParams(
   .addOptionalParam("chain", "Chain ID of the target chain (default: the only lane, or a trial's second chain)")
   .setAction(async (args: EchoArgs, hre): Promise<EchoResult> => {
     const isTrial = hre.network.name === TRIAL_NETWORK;
-    // The trial key exists to pay for this.
-    const yes = args.yes === true || (isTrial && !namesAccount(process.env));
-    const session = await openSession(hre, { ...args, yes });
+    const session = await openSession(hre, args);
     const source = await openGateway(session);
     const chainId = args.chain === undefined ? undefined : parseChainId("chain", args.chain);
     return withExplainedErrors(session, async () => {
       const target = isTrial ? await trialTarget(chainId) : await laneTarget(session, source, chainId);
       const chain = { key: "chain", named: target.endpoint, chainId: BigInt(target.deploymentFile.chainId) };
+      // The trial key exists to pay for this.
+      const usesTrialKey = isTrial && !namesAccount(process.env);
+      const sending = usesTrialKey ? await skipConfirmationIfCheap(session) : session;
       // `echo` announces its own waits.
       const silent = { ...session, waitFor: waitForOf({ quiet: true }) };
-      return onOtherChain(silent, chain, (provider) => echo(session, source, target, provider, args.text));
+      return onOtherChain(silent, chain, (provider) => echo(sending, source, target, provider, args.text));
     });
   });
 
