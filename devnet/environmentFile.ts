@@ -8,6 +8,7 @@ export function writeEnvironment(directory: string, variables: Readonly<Record<s
   const quoted = (value: string): string => `'${value.replaceAll("'", `'\\''`)}'`;
   const lines = Object.entries(variables).map(([key, value]) => `export ${key}=${quoted(value)}\n`);
   const file = join(directory, "environment.sh");
-  writeFileSync(file, lines.join(""));
+  // The variables may include private keys.
+  writeFileSync(file, lines.join(""), { mode: 0o600 });
   return file;
 }

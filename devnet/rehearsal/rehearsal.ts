@@ -9,6 +9,7 @@ import { writeEnvironment } from "../environmentFile";
 import { runAndExit } from "../runAndExit";
 import { placeSafeContracts } from "../safeContracts";
 import { ReceiptProvider } from "../../sdk/chain/receiptProvider";
+import { parseRehearsalChainId } from "./rehearsalChainId";
 import { rehearseSafe } from "./rehearsalSafe";
 import { createSafe } from "./safe";
 
@@ -29,10 +30,10 @@ async function runChain(signal: AbortSignal): Promise<void> {
     allowPositionals: true,
   });
   const port = Number(values.port ?? 0);
-  const chainId = Number(values["chain-id"]);
+  const chainId = parseRehearsalChainId(values["chain-id"]);
   const wrong = accounts.find((account) => !isAddress(account));
   if (wrong !== undefined) throw new Error(`${wrong} is not an address; ${USAGE}`);
-  if (!Number.isInteger(port) || !Number.isInteger(chainId)) throw new Error(USAGE);
+  if (!Number.isInteger(port)) throw new Error(USAGE);
 
   const started = startBscNode({ blockTime: BLOCK_SECONDS, port, chainId });
   const { endpoint, node, stop } = await started.catch((error: NodeJS.ErrnoException) => {
