@@ -4,6 +4,7 @@ import type { AddressInfo } from "node:net";
 import { text } from "node:stream/consumers";
 import { setTimeout as delay } from "node:timers/promises";
 import { toQuantity } from "ethers";
+import { rejectWebsites } from "../rejectWebsites.cjs";
 import { BlockTranslator } from "./blockTranslator";
 import { pendingTransaction } from "./blobQueue";
 import { checkLogRange, checkStateAge } from "./history";
@@ -100,6 +101,7 @@ export class BscEndpoint {
     const node = typeof target === "string" ? new NodeClient(target) : target;
     // Extend Node's 5 s default, because a task may leave a connection idle while it reads build artifacts.
     const server = createServer({ keepAliveTimeout: 60_000 });
+    rejectWebsites(server);
     try {
       const chain = await VotedChain.of(node, rules);
       server.listen(port, "127.0.0.1");

@@ -7,6 +7,7 @@
 require("../exitWithParent.cjs");
 const { network, run } = require("hardhat");
 const { TASK_NODE_CREATE_SERVER } = require("hardhat/builtin-tasks/task-names");
+const { rejectWebsites } = require("../rejectWebsites.cjs");
 
 async function main() {
   const { provider } = network;
@@ -15,6 +16,8 @@ async function main() {
   const server = await run(TASK_NODE_CREATE_SERVER, { hostname: "127.0.0.1", port: Number(process.argv[2]), provider });
   // Clients close idle connections. If the node did so too, it would sometimes close one that a request is just using.
   server._httpServer.keepAliveTimeout = 0;
+  // Hardhat allows every origin, and a trial's validators spend tBNB to relay whatever happens on this chain.
+  rejectWebsites(server._httpServer);
   await server.listen();
 }
 

@@ -11,6 +11,7 @@ import { buildWeb } from "../../services/web/webServer";
 import { ensureBuilt } from "../../tools/build/targets.cjs";
 import { LOCAL } from "../differences";
 import { freePort } from "../nodes/nodes";
+import { rejectWebsites } from "../rejectWebsites.cjs";
 import { controlRoutes, type Controls } from "./controlRoutes";
 
 /** The web app's default port. If it is in use, another port is chosen. */
@@ -90,6 +91,7 @@ export async function startFront(port = PORT, name = NAME): Promise<Front> {
     if (opened === undefined || /^\/(local\/|network$)/.test(asked.url ?? "")) own.routing(asked, response);
     else pass(asked, response, upstreamOf(asked, opened.site), agent);
   });
+  rejectWebsites(server);
   // Match the web server's timeout, or a busy client could send a request on a connection that is being closed.
   server.keepAliveTimeout = own.server.keepAliveTimeout;
   const tunnels = new Set<Duplex>();

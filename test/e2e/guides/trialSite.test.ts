@@ -39,6 +39,15 @@ describe("npm run trial -- --site", () => {
     await user.run(`npm run relayer -- doctor --config ${join(user.paths.data, "validator-1/relayer.yaml")}`);
   });
 
+  it("responds with 403 if another website asks the sponsor for a gift or calls the testnet's RPC endpoint", async () => {
+    const [, origin = ""] = /Open (\S+) to play/.exec(trial.output) ?? [];
+    const headers = { origin: "https://evil.example", "content-type": "application/json" };
+    for (const path of ["/sponsor/fund", "/rpc"]) {
+      const response = await fetch(origin + path, { method: "POST", headers, body: "{}" });
+      expect(response.status, path).to.equal(403);
+    }
+  });
+
   it("relays a message after a pause of eight days, with nobody jailed and the rollup not frozen", async () => {
     await trial.interrupt();
     const { validatorRegistry, rollup } = await user.contracts();
