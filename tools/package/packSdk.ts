@@ -4,6 +4,7 @@ import { tmpdir } from "node:os";
 import { join, parse, posix, resolve } from "node:path";
 import { build, transformSync } from "esbuild";
 import ts from "typescript";
+import { copyShipped } from "../release/shippedFiles";
 import { mergeImports } from "./mergeImports";
 import { publicDeclarations } from "./publicDeclarations";
 import { withShortConstants } from "./shortConstants";
@@ -89,7 +90,7 @@ async function main(): Promise<void> {
   const imported = await compile([...entries, COMMAND, DEV_PAGE, ...LIVE_TOOLS]);
   declare(entries);
   for (const [from, to] of INCLUDED) {
-    cpSync(join(ROOT, from), join(OUT, to), { recursive: true });
+    copyShipped(ROOT, from, join(OUT, to));
     if (from.endsWith(".md")) writeFileSync(join(OUT, to), withPackageLinks(from, to));
   }
   const names = entries.map((entry) => parse(entry).name);
