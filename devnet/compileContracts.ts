@@ -3,6 +3,7 @@ import { once } from "node:events";
 import { resolve } from "node:path";
 import { presentArtifacts } from "../deploy/build/packedArtifacts";
 import { buildArtifacts, type ArtifactSource } from "../deploy/contracts";
+import { childEnvironment } from "./childEnvironment";
 import { endWithParent } from "./endWithParent";
 
 const REPOSITORY = resolve(__dirname, "..");
@@ -19,6 +20,7 @@ export function currentArtifacts(say: (line: string) => void): Promise<ArtifactS
 export async function compileContracts(): Promise<void> {
   const child = spawn(process.execPath, [require.resolve("hardhat/internal/cli/cli"), "compile", "--quiet"], {
     cwd: REPOSITORY,
+    env: childEnvironment(),
     stdio: ["ignore", "inherit", "inherit"],
   });
   endWithParent(child);

@@ -4,6 +4,7 @@ import { createWriteStream, readFileSync, writeFileSync } from "node:fs";
 import { join, resolve } from "node:path";
 import { setTimeout as delay } from "node:timers/promises";
 import { builtProgram, ensureBuilt } from "../tools/build/targets.cjs";
+import { childEnvironment } from "./childEnvironment";
 import { endWithParent } from "./endWithParent";
 
 /** A process's folder and URL. */
@@ -110,7 +111,7 @@ async function run(
   const NODE_OPTIONS = preload === undefined ? "" : `${loader}--require ${JSON.stringify(preload)}`;
   const child = spawn(executable, args, {
     cwd: REPOSITORY,
-    env: { ...process.env, ...env, NODE_OPTIONS, PROCESS_DIRECTORY: directory },
+    env: childEnvironment({ ...env, NODE_OPTIONS, PROCESS_DIRECTORY: directory }),
     stdio: ["ignore", "pipe", "pipe"],
   });
   const log = createWriteStream(logPath, { flags: "a" });

@@ -7,6 +7,7 @@ import { tmpdir } from "node:os";
 import { join, resolve } from "node:path";
 import { setTimeout as delay } from "node:timers/promises";
 import type { HardhatNetworkUserConfig } from "hardhat/types";
+import { childEnvironment } from "../childEnvironment";
 import { endWithParent } from "../endWithParent";
 import { findAnvil } from "./findAnvil";
 
@@ -149,7 +150,7 @@ async function start(
 ): Promise<LocalNode> {
   const child = spawn(command, args, {
     cwd: REPOSITORY,
-    env: { ...process.env, ...environment },
+    env: childEnvironment(environment),
     stdio: ["ignore", "ignore", "pipe"],
   });
   let errors = "";

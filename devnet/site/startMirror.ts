@@ -2,6 +2,7 @@ import { spawn } from "node:child_process";
 import { once } from "node:events";
 import type { FileServerStatus } from "../../protocol/api/fileServerApi";
 import { builtProgram } from "../../tools/build/targets.cjs";
+import { childEnvironment } from "../childEnvironment";
 import { endWithParent } from "../endWithParent";
 import { freePort } from "../nodes/nodes";
 import { until } from "./passTime";
@@ -14,7 +15,7 @@ export async function startMirror(site: string, directory: string, owner?: strin
   const port = await freePort();
   const options = ["--site", site, "--directory", directory, "--port", `${port}`, ...(owner ? ["--owner", owner] : [])];
   const child = spawn(process.execPath, [await builtProgram("site"), "private", ...options], {
-    env: { ...process.env, NODE_OPTIONS: "" },
+    env: childEnvironment({ NODE_OPTIONS: "" }),
     stdio: ["ignore", "ignore", "inherit"],
   });
   endWithParent(child);
