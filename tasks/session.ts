@@ -4,6 +4,7 @@ import { parseUnits, type Provider } from "ethers";
 import type { HardhatRuntimeEnvironment } from "hardhat/types";
 import { DeploymentError } from "../deploy/deploymentError";
 import type { ArtifactSource } from "../deploy/contracts";
+import { isDevAccount } from "../deploy/parameters/accounts";
 import { EnvironmentReader, type Environment } from "../deploy/parameters/environment";
 import { feesOf, type Fees } from "../deploy/transactions/gasPrice";
 import { isLocalChain } from "../protocol/chains";
@@ -60,7 +61,7 @@ export interface Session {
   readonly provider: Provider;
   readonly artifacts: ArtifactSource;
   readonly deploymentPath: string;
-  /** Returns the sending account. Throws if no key is configured for it. */
+  /** Returns the sending account. Throws if it has no key, or has a publicly known key on a live network. */
   signer(): Promise<TaskSigner>;
   /**
    * Like `signer`, but returns undefined if no key is available. A task that only prints a call for someone else needs
@@ -116,7 +117,16 @@ export async function openSession(hre: HardhatRuntimeEnvironment, args: BuildArg
   const deploymentPath = args.deployment ?? deploymentPathOf(hre.network.name);
   const named = new NamedAccounts(hre.ethers.provider, deploymentPath, say);
   const from = args.from === undefined || /^\d+$/.test(args.from) ? undefined : await named.resolve("from", args.from);
-  const signer = async (): Promise<TaskSigner> => chooseSigner(hre, await signers(), from ?? args.from);
+  const signer = async (): Promise<TaskSigner> => {
+    const chosen = chooseSigner(hre, await signers(), from ?? args.from);
+    if (live && isDevAccount(chosen.address)) {
+      throw new TaskError(
+        `${chosen.address} is a development account whose private key is public, so anyone could take its funds and ` +
+          `roles on ${hre.network.name}. Use a key of your own, as described in docs/guides/deploy/signing.md.`,
+      );
+    }
+    return chosen;
+  };
   const provider = persistentProvider(hre);
   let expected = args.nonce;
   return {
@@ -132,8 +142,8 @@ export async function openSession(hre: HardhatRuntimeEnvironment, args: BuildArg
     signer,
     async signerAtHand() {
       if (live && trial === undefined && !namesAccount(process.env)) return undefined;
-      if (from === undefined) return chooseSigner(hre, await signers(), args.from);
-      return (await signers()).find(({ address }) => address === from);
+      const hasKey = from === undefined || (await signers()).some(({ address }) => address === from);
+      return hasKey ? signer() : undefined;
     },
     from,
     async nonce(account) {

@@ -10,30 +10,27 @@ const DEV_ACCOUNTS = 20;
 /** Addresses of the development accounts. They are derived only once, because that is slow. */
 let devAccounts: ReadonlySet<string> | undefined;
 
+/** Returns true if everyone knows the private key of a checksummed address, because development nodes use it. */
+export function isDevAccount(address: string): boolean {
+  devAccounts ??= deriveDevAccounts();
+  return devAccounts.has(address);
+}
+
 /**
  * Validates the accounts in the deployment parameters. An account that receives roles or funds must not be the
  * deployer, which keeps nothing after the deployment. On a live network, no account may have a publicly known private
  * key.
  */
 export class AccountRules {
-  private readonly known: ReadonlySet<string>;
-
   /**
    * @param deployer Undefined if no key is configured yet, which skips the rules that concern the deployer.
    * @param report Receives each problem, and throws a `DeploymentError` by default.
    */
   constructor(
     readonly deployer: string | undefined,
-    live: boolean,
+    private readonly live: boolean,
     readonly report: Report = throwInvalid,
-  ) {
-    if (live) {
-      devAccounts ??= deriveDevAccounts();
-      this.known = devAccounts;
-    } else {
-      this.known = new Set();
-    }
-  }
+  ) {}
 
   /**
    * Validates an account that will receive roles or funds. Rejects the zero address, the deployer and, on a live
@@ -53,12 +50,12 @@ export class AccountRules {
 
   /** Rejects a development account on a live network, because its private key is public. */
   requireSecret(key: string, account: string): void {
-    if (!this.known.has(account)) return;
+    if (!this.live || !isDevAccount(account)) return;
     this.report(key, `${account} is a development account whose private key is public. Use another account.`);
   }
 
   requireSecretDeployer(): void {
-    if (this.deployer === undefined || !this.known.has(this.deployer)) return;
+    if (!this.live || this.deployer === undefined || !isDevAccount(this.deployer)) return;
     this.report("DEPLOYER_KEY", "is a publicly known development key. Generate your own key.");
   }
 }
