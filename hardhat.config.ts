@@ -23,6 +23,7 @@ import "./tools/coverage/coverageTask";
 import "./tools/hardhat/fixedChainId";
 import { resolveByCode } from "./tools/hardhat/gasReport";
 import { loadTasks } from "./tools/hardhat/loadTasks";
+import "./tools/hardhat/redactedErrors";
 import "./tools/hardhat/steadyClock";
 import "./tools/hardhat/testTask";
 import "./tools/hardhat/traceRelease";

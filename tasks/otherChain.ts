@@ -1,6 +1,7 @@
-import { JsonRpcProvider, Network, isError } from "ethers";
+import { Network, isError, type JsonRpcProvider } from "ethers";
 import { isLocalChain } from "../protocol/chains";
 import { fileDeploymentStore, type DeploymentFile } from "../deploy/deploymentFile/deploymentFile";
+import { RedactingProvider } from "../deploy/redactingProvider";
 import { nodeErrorOf } from "../deploy/rpcErrors";
 import { withoutCredentials } from "../runtime/log/log";
 import { TaskError } from "./taskError";
@@ -50,7 +51,7 @@ export async function onOtherChain<Result>(
   requireUrl(`--${key}`, url);
   const given = `--${key} ${withoutCredentials(named)}`;
   const options = { staticNetwork: true, batchMaxCount: 1, cacheTimeout: -1 } as const;
-  const provider = new JsonRpcProvider(url, Network.from(chainId), options);
+  const provider = new RedactingProvider(url, Network.from(chainId), options);
   const read = async (): Promise<Result> => {
     const served = BigInt((await provider.send("eth_chainId", [])) as string);
     if (served !== chainId) {

@@ -1,5 +1,6 @@
-import { JsonRpcProvider, type Provider, type Signer, type TransactionReceipt } from "ethers";
+import type { JsonRpcProvider, Provider, Signer, TransactionReceipt } from "ethers";
 import { DeploymentError } from "../../deploy/deploymentError";
+import { RedactingProvider } from "../../deploy/redactingProvider";
 import { lostEndpoint, nodeErrorOf } from "../../deploy/rpcErrors";
 import { BalancedProvider } from "../../deploy/transactions/balancedEndpoint";
 import type { Request, SendOptions } from "../../deploy/transactions/sendAndConfirm";
@@ -19,7 +20,7 @@ import { say } from "../say";
 export async function connectTestnet(urls: readonly string[], signal: AbortSignal): Promise<Provider> {
   const url = await chooseEndpoint(urls, signal);
   const options = { staticNetwork: true, batchMaxCount: 1, cacheTimeout: -1 };
-  const endpoint = new JsonRpcProvider(url, TRIAL_CHAIN_ID, options);
+  const endpoint = new RedactingProvider(url, TRIAL_CHAIN_ID, options);
   const chainId = await endpoint.send("eth_chainId", []).catch((error: unknown) => {
     const reason = lostEndpoint(error) ?? nodeErrorOf(error).message;
     throw new DeploymentError(`cannot reach the RPC endpoint (${reason}). Check the URL.`, { key: RPC_SETTING });

@@ -1,0 +1,32 @@
+import { extendProvider } from "hardhat/config";
+import { ProviderWrapper } from "hardhat/plugins";
+import type { EIP1193Provider, RequestArguments } from "hardhat/types";
+import { EndpointRedactor } from "../../runtime/chain/endpoints/endpointRedactor";
+
+/** Removes the RPC URL's API key from errors, because providers repeat it in their messages and error pages. */
+class RedactedErrorsProvider extends ProviderWrapper {
+  constructor(
+    provider: EIP1193Provider,
+    private readonly url: string,
+  ) {
+    super(provider);
+  }
+
+  async request(args: RequestArguments): Promise<unknown> {
+    try {
+      return await this._wrappedProvider.request(args);
+    } catch (error) {
+      if (!(error instanceof Error)) throw error;
+      const message = new EndpointRedactor(this.url).whole(error.message);
+      if (message === error.message) throw error;
+      // The error is replaced, because its stack and other fields have copies of the message.
+      const { code, data } = error as Error & { readonly code?: unknown; readonly data?: unknown };
+      throw Object.assign(new Error(message), { code, data });
+    }
+  }
+}
+
+extendProvider((provider, { networks }, name) => {
+  const network = networks[name];
+  return network !== undefined && "url" in network ? new RedactedErrorsProvider(provider, network.url) : provider;
+});
