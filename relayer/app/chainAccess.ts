@@ -56,11 +56,11 @@ export class ChainAccess {
     this.endpoints = config.endpoints.map(({ url }) => new RpcClient(url, config.requestTimeoutMs));
   }
 
-  async request(method: string, params: readonly unknown[], signal: AbortSignal): Promise<unknown> {
+  async request(method: string, params: readonly unknown[], signal: AbortSignal, maxBytes?: number): Promise<unknown> {
     let failure: unknown;
     for (const endpoint of this.endpoints) {
       try {
-        return await endpoint.request(method, params, signal);
+        return await endpoint.request(method, params, signal, maxBytes);
       } catch (error) {
         // Keep an earlier error that says more, such as a limit on log requests to which the caller can adapt.
         const saysNothing = error instanceof RelayerError && rejectionOf(error) === "failed";

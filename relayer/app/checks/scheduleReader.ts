@@ -3,7 +3,7 @@ import { COUNCIL_ACCESS_MANAGER } from "../../../protocol/abi/councilAccessManag
 import { VALIDATOR_REGISTRY } from "../../../protocol/abi/validatorRegistry";
 import { decodeCallResult } from "../../../runtime/chain/callResult";
 import { toQuantity } from "../../../runtime/chain/endpoints/quantity";
-import type { RpcClient } from "../../../runtime/chain/endpoints/rpc";
+import type { Ask, RpcClient } from "../../../runtime/chain/endpoints/rpc";
 import { LogHistory, type LogSearch } from "../../../runtime/chain/logs/logHistory";
 import { PAGE_BYTES } from "../../../runtime/chain/logs/logPager";
 import { scheduleOf } from "../../../runtime/chain/scheduleOf";
@@ -43,7 +43,8 @@ export class ScheduleReader {
     private readonly manager: string,
     readonly signal: AbortSignal,
   ) {
-    this.history = new LogHistory((method, params) => access.request(method, params, signal), undefined, signal);
+    const ask: Ask = (method, params, maxBytes) => access.request(method, params, signal, maxBytes);
+    this.history = new LogHistory(ask, undefined, signal);
   }
 
   /** Adds the calls that were scheduled since `previous` was made, and removes those that have ended. */

@@ -20,8 +20,11 @@ export class RpcError extends Error {
   }
 }
 
-/** Sends a JSON-RPC request to an endpoint of the caller's choice, and returns its result. */
-export type Ask = (method: string, params: readonly unknown[]) => Promise<unknown>;
+/**
+ * Sends a JSON-RPC request to an endpoint of the caller's choice, and returns its result.
+ * @param maxBytes Maximum size of the response, for a transport that can enforce one.
+ */
+export type Ask = (method: string, params: readonly unknown[], maxBytes?: number) => Promise<unknown>;
 
 /**
  * Default maximum response size in bytes. Many requests run concurrently, and an endpoint could make every response

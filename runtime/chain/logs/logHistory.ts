@@ -52,7 +52,10 @@ export class LogHistory {
     private readonly pauseMs = 250,
     private readonly signal = new AbortController().signal,
   ) {
-    const source: LogSource = { ask: (method, params) => ask(method, params), failed: () => undefined };
+    const source: LogSource = {
+      ask: (method, params, _signal, maxBytes) => ask(method, params, maxBytes),
+      failed: () => undefined,
+    };
     this.pager = new LogPager(source, MAX_BLOCKS, pauseMs);
   }
 

@@ -1,5 +1,5 @@
 import { toBeHex, toQuantity } from "ethers";
-import { RpcError, type Ask } from "../../../../runtime/chain/endpoints/rpc";
+import { RpcError } from "../../../../runtime/chain/endpoints/rpc";
 import type { ChainLog } from "../../../../runtime/ports";
 
 export const ADDRESSES = Array.from({ length: 47 }, (_, at) => toBeHex(at + 1, 20));
@@ -41,7 +41,7 @@ export class LimitedChain {
     return logs;
   }
 
-  readonly ask: Ask = async (method, [first]) => {
+  readonly ask = async (method: string, [first]: readonly unknown[]): Promise<unknown> => {
     if (method === "eth_chainId") return "0x38";
     if (method === "eth_blockNumber") return toQuantity(this.head);
     if (method === "eth_getBlockByNumber") {

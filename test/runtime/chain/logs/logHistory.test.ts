@@ -2,6 +2,7 @@ import { readFileSync } from "node:fs";
 import { expect } from "chai";
 import { RpcError, type Ask } from "../../../../runtime/chain/endpoints/rpc";
 import { LogHistory } from "../../../../runtime/chain/logs/logHistory";
+import { PAGE_BYTES } from "../../../../runtime/chain/logs/logPager";
 import { expectDeepEqual } from "../../../support/expectDeepEqual";
 import { ADDRESSES, FILTER, LimitedChain, TOPICS, type Limits } from "./limitedChain";
 
@@ -124,6 +125,18 @@ describe("LogHistory", () => {
       return response;
     };
     expectDeepEqual(await search(ask), { from: 1n, to: BigInt(HEAD), logs: chain.logs(1, HEAD) });
+  });
+
+  it("limits the response for a page of several blocks to PAGE_BYTES", async () => {
+    const chain = new LimitedChain(HEAD, 10);
+    const limits: (number | undefined)[] = [];
+    const ask: Ask = (method, params, maxBytes) => {
+      if (method === "eth_getLogs" && "address" in (params[0] as object)) limits.push(maxBytes);
+      return chain.ask(method, params);
+    };
+    await search(ask);
+    expect(limits).to.not.have.length(0);
+    for (const limit of limits) expect(limit).to.be.at.most(PAGE_BYTES);
   });
 
   it("stops searching as soon as the caller's until callback returns true", async () => {
