@@ -39,9 +39,7 @@ export interface CertificateSource {
 
 /** Returns the source of each public domain's certificate, starting with that of `origin`. */
 export function certificateSources({ domains, acme }: ProxyConfig): readonly CertificateSource[] {
-  return domains.map(({ domain, own }) =>
-    own === undefined ? new AcmeSource(domain, acme, domains[0]?.domain ?? domain) : ownSource(domain, own),
-  );
+  return domains.map(({ domain, own }) => (own === undefined ? new AcmeSource(domain, acme) : ownSource(domain, own)));
 }
 
 /** Reads a PEM file. Throws unless it holds a certificate for the domain and the matching private key. */
@@ -80,7 +78,6 @@ class AcmeSource implements CertificateSource {
   constructor(
     readonly domain: string,
     private readonly acme: AcmeConfig,
-    private readonly mainDomain: string,
   ) {
     const digest = createHash("sha256").update(acme.server).digest("hex");
     this.folder = join(acme.directory, `${new URL(acme.server).hostname}-${digest.slice(0, 8)}`);
@@ -88,7 +85,11 @@ class AcmeSource implements CertificateSource {
   }
 
   read(): Certificate | undefined {
-    return this.readSeparate() ?? this.readCombined();
+    try {
+      return readCertificate(join(this.folder, "certificates", `${this.domain}.pem`), this.domain);
+    } catch {
+      return undefined;
+    }
   }
 
   async renew(now: number, signal: AbortSignal): Promise<void> {
@@ -105,31 +106,11 @@ class AcmeSource implements CertificateSource {
 
   /** Returns true if the certificate is missing, has another contact, or is in the last third of its lifetime. */
   private isDue(now: number): boolean {
-    const leaf = this.readSeparate()?.leaf;
+    const leaf = this.read()?.leaf;
     if (leaf === undefined || !existsSync(this.contactFile)) return true;
     if (readFileSync(this.contactFile, "utf8") !== this.acme.email) return true;
     const from = Date.parse(leaf.validFrom);
     const until = Date.parse(leaf.validTo);
     return until - now < (until - from) / 3;
-  }
-
-  private readSeparate(): Certificate | undefined {
-    try {
-      return readCertificate(join(this.folder, "certificates", `${this.domain}.pem`), this.domain);
-    } catch {
-      return undefined;
-    }
-  }
-
-  /** Returns the certificate for both domains that earlier versions obtained, if the configured authority issued it. */
-  private readCombined(): Certificate | undefined {
-    const stem = join(this.acme.directory, "certificates", this.mainDomain);
-    try {
-      const { certUrl } = JSON.parse(readFileSync(`${stem}.json`, "utf8")) as { readonly certUrl: string };
-      const isFromServer = new URL(certUrl).origin === new URL(this.acme.server).origin;
-      return isFromServer ? readCertificate(`${stem}.pem`, this.domain) : undefined;
-    } catch {
-      return undefined;
-    }
   }
 }

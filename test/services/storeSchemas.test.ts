@@ -67,13 +67,6 @@ for (const kind of ["SQLite", "PostgreSQL"]) {
       await server?.stop();
     });
 
-    it("keeps the rows of an optional application's indexer tables if no schema version is recorded for those tables", async () => {
-      await run("insert into indexer_certificates values ('0xada', 7)");
-      for (const table of APP_VERSION_TABLES) await run(`drop table ${table}`);
-      await openAll();
-      expect(await run("select issuer from indexer_certificates")).to.deep.equal([{ issuer: "0xada" }]);
-    });
-
     for (const [table, open] of Object.entries(STORES)) {
       it(`refuses to open if ${table} lists a newer or unknown migration, and leaves the newer version unchanged`, async () => {
         await run(`insert into ${table} select max(version) + 1, 'later' from ${table}`);

@@ -1,11 +1,10 @@
-import { execFile, execFileSync, spawn } from "node:child_process";
+import { execFileSync, spawn } from "node:child_process";
 import { X509Certificate } from "node:crypto";
 import { EventEmitter, once } from "node:events";
 import { readFileSync, readdirSync, writeFileSync } from "node:fs";
 import { createServer } from "node:http";
 import { delimiter, join } from "node:path";
 import { connect, type TLSSocket } from "node:tls";
-import { promisify } from "node:util";
 import { expect } from "chai";
 import { WebSocket, WebSocketServer } from "ws";
 import { stringify } from "yaml";
@@ -170,15 +169,6 @@ describe("The reverse proxy's certificates, from the Pebble test authority", () 
     return { path, pem, ca, key, serial: new X509Certificate(pem).serialNumber };
   }
 
-  /** Obtains one certificate for both domains, as earlier versions of the proxy did. Returns its serial number. */
-  async function obtainCombined(): Promise<string> {
-    const directory = join(folder, "data/site/proxy");
-    const account = ["--path", directory, "--server", staging, "--email", `hostmaster@${MAIN}`, "--accept-tos"];
-    const order = ["--pem", "--http", "--http.port", `${HOST}:${ports.http}`, "--domains", MAIN, "--domains", FILES];
-    await promisify(execFile)("lego", [...account, ...order, "run"]);
-    return new X509Certificate(readFileSync(join(directory, "certificates", `${MAIN}.pem`))).serialNumber;
-  }
-
   /** Puts a program on the PATH that reports the version of lego 5. */
   function installLego5(): void {
     const programs = temporaryFolder("programs-");
@@ -276,19 +266,7 @@ describe("The reverse proxy's certificates, from the Pebble test authority", () 
     });
   }
 
-  it("replace an earlier version's combined certificate, which stays in use only for a domain whose order fails", async () => {
-    const combined = await obtainCombined();
-    await breakDomain(FILES);
-    await (await start()).stop();
-    const proxy = await start();
-    expect((await served(MAIN))?.subjectAltName).to.equal(`DNS:${MAIN}`);
-    await proxy.checkBeforeExpiry(MAIN);
-    expect((await served(MAIN))?.subjectAltName).to.equal(`DNS:${MAIN}`);
-    expect(await serialOf(FILES)).to.equal(combined);
-  });
-
   it("come only from the new authority after proxy.acme.server has changed", async () => {
-    await obtainCombined();
     const before = await start();
     const stagingIssuer = (await served(MAIN))?.issuer;
     await before.stop();
