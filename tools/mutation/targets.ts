@@ -17,7 +17,21 @@ const TRANSITION_TESTS = [
   ...tests("layer2", "adversary/forgedWitnesses vectors fullTree equivalence"),
 ];
 
-/** The mutation testing targets: the contracts that hold value or judge fraud proofs, and their libraries. */
+/** The cross-chain libraries whose results the test vectors fix. */
+const CROSSCHAIN_CODECS = [
+  ...["SignerSet", "CompactSignature", "RecipientCall", "CompactAddress", "MessageCodec", "QCPHash"].map(
+    (name) => `crosschain/libraries/${name}.sol`,
+  ),
+  "crosschain/types/MessageId.sol",
+];
+
+const sampleGame = (name: string, ...libraries: string[]): Target => ({
+  sources: [`game/samples/${name}.sol`, ...libraries],
+  contracts: { [name]: `game/samples/${name}.sol` },
+  tests: tests("game", name),
+});
+
+/** The mutation testing targets: every core contract and library, and the applications' contracts that hold value. */
 export const TARGETS: readonly Target[] = [
   {
     sources: [
@@ -31,7 +45,13 @@ export const TARGETS: readonly Target[] = [
     ),
   },
   {
-    sources: ["layer2/Rollup.sol", "layer2/PosterBonds.sol", "layer2/L1Queue.sol", "layer2/BatchRateLimiter.sol"],
+    sources: [
+      "layer2/Rollup.sol",
+      "layer2/PosterBonds.sol",
+      "layer2/L1Queue.sol",
+      "layer2/BatchRateLimiter.sol",
+      "layer2/types/Batch.sol",
+    ],
     contracts: { Rollup: "layer2/Rollup.sol" },
     tests: tests(
       "layer2",
@@ -94,15 +114,14 @@ export const TARGETS: readonly Target[] = [
       "crosschain/Outbox.sol",
       "crosschain/Inbox.sol",
       "crosschain/Quorum.sol",
-      ...["FeeLedger", "SignerSet", "CompactSignature", "DeliveryCodec", "RecipientCall", "HashChain"].map(
-        (name) => `crosschain/libraries/${name}.sol`,
-      ),
+      ...["FeeLedger", "DeliveryCodec", "HashChain"].map((name) => `crosschain/libraries/${name}.sol`),
+      ...CROSSCHAIN_CODECS,
     ],
     contracts: { Gateway: "crosschain/Gateway.sol" },
     tests: tests("crosschain", "send fees results deliver lanes quorum retry partial minGas attacks"),
   },
   {
-    sources: ["SignerSet", "CompactSignature", "RecipientCall"].map((name) => `crosschain/libraries/${name}.sol`),
+    sources: CROSSCHAIN_CODECS,
     contracts: { CrosschainVectorsMock: "mocks/CrosschainVectorsMock.sol" },
     tests: tests("crosschain", "vectors"),
   },
@@ -110,6 +129,16 @@ export const TARGETS: readonly Target[] = [
     sources: ["qsc/QSC.sol", "qsc/QCPExchange.sol", "qsc/libraries/InboundLimit.sol"],
     contracts: { QSC: "qsc/QSC.sol" },
     tests: tests("qsc", "QSC QSCExchange QSCInbound"),
+  },
+  {
+    sources: ["qsc/QSCFactory.sol"],
+    contracts: { QSCFactory: "qsc/QSCFactory.sol" },
+    tests: tests("qsc", "QSCFactory"),
+  },
+  {
+    sources: ["qsc/LockboxTrial.sol"],
+    contracts: { LockboxTrial: "qsc/LockboxTrial.sol" },
+    tests: tests("qsc", "LockboxTrial"),
   },
   {
     sources: ["access/CouncilAccessManager.sol"],
@@ -160,7 +189,7 @@ export const TARGETS: readonly Target[] = [
     ],
   },
   {
-    sources: [...POOL, "staking/COSStaking.sol"],
+    sources: [...POOL, "staking/COSStaking.sol", "token/libraries/YearlyRate.sol"],
     contracts: { COSStaking: "staking/COSStaking.sol" },
     tests: ["test/contracts/staking/COSStaking.test.ts", "test/e2e/models/staking/COSStaking.test.ts"],
   },
@@ -258,6 +287,22 @@ export const TARGETS: readonly Target[] = [
     contracts: { GameRegistry: "game/GameRegistry.sol" },
     tests: tests("game", "GameRegistry callGas"),
   },
+  {
+    sources: ["game/libraries/GameCall.sol"],
+    contracts: { GameCallMock: "mocks/GameCallMock.sol" },
+    tests: tests("game", "GameCall"),
+  },
+  {
+    sources: ["game/libraries/PurityChecker.sol"],
+    contracts: { PurityCheckerMock: "mocks/PurityCheckerMock.sol" },
+    tests: tests("game", "PurityChecker"),
+  },
+  sampleGame("TicTacToe"),
+  sampleGame("RockPaperScissors"),
+  sampleGame("LiarsDice"),
+  sampleGame("Heist", "game/libraries/OwnItems.sol"),
+  sampleGame("Putt"),
+  sampleGame("LightCycles"),
   {
     sources: ["game/GameRevenue.sol"],
     contracts: { GameRevenue: "game/GameRevenue.sol" },
