@@ -1,4 +1,5 @@
 import { APP_MUTATIONS } from "./apps";
+import { EQUIVALENT_IN_HIDDEN_MOVE_GAMES } from "./equivalentHiddenMoves";
 import { EQUIVALENT_IN_LEDGER } from "./equivalentLedger";
 import type { Equivalent } from "./target";
 
@@ -448,6 +449,7 @@ export const EQUIVALENT: Readonly<Record<string, readonly Equivalent[]>> = {
       "writes the time that is there already once more",
     ],
   ],
+  ...EQUIVALENT_IN_HIDDEN_MOVE_GAMES,
   ...EQUIVALENT_IN_LEDGER,
   ...Object.fromEntries(APP_MUTATIONS.flatMap(({ equivalent = {} }) => Object.entries(equivalent))),
 };

@@ -9,6 +9,7 @@ import { heist } from "../../../sdk/games/heist";
 import { simpleHeist } from "../../../sdk/games/simplePlayers";
 import { rulesOfCode } from "../../../sdk/rules/ruleBook";
 import { GameErrors__factory, type Heist } from "../../../typechain-types";
+import { withMaxCallGas } from "../../support/games/boundedRules";
 import { Random } from "../../support/random";
 
 const ERRORS = { interface: GameErrors__factory.createInterface() };
@@ -32,7 +33,7 @@ async function deployed(): Promise<Heist> {
     rules.target,
     withGameId(await ethers.provider.getCode(rules), GAME),
   ]);
-  return rules;
+  return withMaxCallGas(rules);
 }
 
 /** Sends a thief of each player to the present safe. */
@@ -61,8 +62,21 @@ describe("Heist (a game in which two players secretly send thieves to compete fo
   });
 
   it("changes the strengths of a player's thieves if the player brings the Giant or Twins item, and ignores all other items", async () => {
-    const state = await round(rules, await rules.startWithItems("0x", [item(GIANT), item(TWINS)]), [6, 1]);
-    expect(read(state).players.map(({ last }) => last)).to.deep.equal([8, 1]);
+    const usual = { brought: 0n, strengths: [1, 2, 3, 4, 5, 6, 7] };
+    const giant = { brought: item(GIANT), strengths: [1, 2, 3, 4, 5, 5, 8] };
+    const twins = { brought: item(TWINS), strengths: [1, 1, 3, 4, 6, 6, 7] };
+    for (const crews of [
+      [giant, twins],
+      [twins, usual],
+      [usual, giant],
+    ]) {
+      const items = crews.map(({ brought }) => brought);
+      const start = await rules.startWithItems("0x", items);
+      for (let place = 0; place < 7; place++) {
+        const { players } = read(await round(rules, start, [place, place]));
+        expect(players.map(({ last }) => last)).to.deep.equal(crews.map(({ strengths }) => strengths[place]));
+      }
+    }
     expect(await rules.startWithItems("0x", [item(GIANT, GAME + 1n), item(3n)])).to.equal(fresh);
   });
 
@@ -71,6 +85,13 @@ describe("Heist (a game in which two players secretly send thieves to compete fo
     const { loot, safes } = read(tied);
     expect([1, 2, 3, 5, 6, 7].filter((value) => !safes.includes(value))).to.deep.equal([loot - 4]);
     expect(read(await round(rules, tied, [0, 1])).players.map(({ score }) => score)).to.deep.equal([0, loot]);
+  });
+
+  it("changes only the player's commitment in the state when a player commits", async () => {
+    const state = await round(rules, fresh, [4, 2]);
+    const seal = id("seal");
+    expect(await rules.play(state, 0, seal)).to.equal(concat([dataSlice(state, 0, 13), seal, ZeroHash]));
+    expect(await rules.play(state, 1, seal)).to.equal(concat([dataSlice(state, 0, 13), ZeroHash, seal]));
   });
 
   it("picks the next safe at random from the salts that the players reveal, and can pick any unopened safe", async () => {
@@ -99,6 +120,30 @@ describe("Heist (a game in which two players secretly send thieves to compete fo
       state = await round(rules, state, [place, place + 1]);
     }
     expect(await rules.outcome(state)).to.deep.equal([true, [0n, 10_000n]]);
+  });
+
+  for (const leader of [0, 1]) {
+    it(`ends if player ${leader} has 15 points, but continues at 14 points, so that the opponent can still draw`, async () => {
+      // The last safe is worth 7. The leader has only the weakest thief left, and the opponent only the strongest.
+      const places = leader === 0 ? [0, 6] : [6, 0];
+      const beforeLastSafe = (lead: number): string => {
+        const players = places.flatMap((place, player) => [0, 1 << place, player === leader ? lead : 21 - lead, 0, 4]);
+        return concat([...[...players, 0, 7, 0].map(byte), ZeroHash, ZeroHash]);
+      };
+      const shares = leader === 0 ? [10_000n, 0n] : [0n, 10_000n];
+      expect(await rules.outcome(beforeLastSafe(15))).to.deep.equal([true, shares]);
+      expect((await rules.outcome(beforeLastSafe(14))).over).to.equal(false);
+      const end = await round(rules, beforeLastSafe(14), places);
+      expect(await rules.outcome(end)).to.deep.equal([true, [5_000n, 5_000n]]);
+    });
+  }
+
+  it("reverts with NotYourTurn if a non-player resigns", async () => {
+    for (const player of [2n, 3n, 8n, MaxUint256]) {
+      await expect(rules.play(fresh, player, "0x"))
+        .to.be.revertedWithCustomError(ERRORS, "NotYourTurn")
+        .withArgs(player, MaxUint256);
+    }
   });
 
   it("gives the pot to the opponent if a player times out or resigns, and splits it if both time out", async () => {
@@ -131,6 +176,8 @@ describe("Heist (a game in which two players secretly send thieves to compete fo
     const sealed = put(put(fresh, 13, 1), 45, 1);
     for (const bad of [
       dataSlice(fresh, 1),
+      dataSlice(fresh, 0, 76), // a byte too few
+      concat([fresh, "0x00"]), // a byte too many
       put(fresh, 0, 3), // no such crew
       put(fresh, 5, 3), // nor for the second player
       put(fresh, 10, 0x7f), // a safe too many

@@ -13,6 +13,7 @@ import {
 } from "ethers";
 import { ethers } from "hardhat";
 import { GameErrors__factory, type GameCallMock, type LiarsDice } from "../../../typechain-types";
+import { withMaxCallGas } from "../../support/games/boundedRules";
 import { Random } from "../../support/random";
 import { SAMPLE_CALL_GAS } from "../../../protocol/game/sampleCallGas";
 import { rulesOfCode } from "../../../sdk/rules/ruleBook";
@@ -179,7 +180,7 @@ class Model {
 }
 
 async function deployed(): Promise<LiarsDice> {
-  return ethers.deployContract("LiarsDice");
+  return withMaxCallGas(await ethers.deployContract("LiarsDice"));
 }
 
 const secretOf = (model: Model, player: number): string => keccak256(concat([byte(model.round), byte(player), "0xaa"]));
@@ -332,6 +333,24 @@ describe("LiarsDice (game rules)", () => {
     });
   }
 
+  it("adds up the matching dice of all players who have shown", async () => {
+    const rules = await loadFixture(deployed);
+    const model = toBids(new Model(6, 1));
+    const playersWith = (face: number): number[] => model.living.filter((player) => model.handOf(player)[0] === face);
+    const face = [1, 2, 3, 4, 5, 6].find((each) => playersWith(each).length >= 2) ?? 0;
+    expect(playersWith(face).length).to.be.within(2, 5);
+    const order = new Set([...playersWith(face), ...model.living]);
+    model.raise(2, face);
+    model.doubt();
+    let state = model.encode();
+    for (const player of order) {
+      state = await rules.play(state, player, model.moveOf(player));
+      model.show(player);
+      expect(state).to.equal(model.encode());
+    }
+    expect(model.dice).to.deep.equal([1, 0, 1, 1, 1, 1]);
+  });
+
   it("gives the pot to the last player who has dice", async () => {
     const rules = await loadFixture(deployed);
     const model = toBids(new Model(2, 1));
@@ -436,6 +455,8 @@ describe("LiarsDice (game rules)", () => {
     const showing = bids.encode();
     const over = new Model(3, 2);
     over.expire();
+    const alone = new Model(1, 2);
+    alone.expire();
     const put = (state: string, at: number, value: number): string =>
       concat([dataSlice(state, 0, at), byte(value), dataSlice(state, at + 1)]);
     // The state without the third player's dice and commitment.
@@ -450,6 +471,8 @@ describe("LiarsDice (game rules)", () => {
       put(fresh, 0, 1), // one player
       put(fresh, 0, 2),
       put(fresh, 0, 7),
+      alone.encode(), // a finished game of one player
+      new Model(7, 2).encode(), // a well-formed game of seven players
       put(fresh, 1, 5), // no such phase
       put(fresh, 1, 1), // mixing without commitments
       put(fresh, 1, 2), // bidding before mixing
@@ -464,14 +487,15 @@ describe("LiarsDice (game rules)", () => {
       put(fresh, 8, 1), // one player has moved, without a commitment
       put(fresh, 8, 8), // a fourth player has moved
       put(fresh, 9, 6), // six dice
-      concat([dataSlice(fresh, 0, 9), "0x000002", dataSlice(fresh, 12)]), // one player with dice, but not over
+      concat([dataSlice(fresh, 0, 9), "0x020000", dataSlice(fresh, 12)]), // one player with dice, but not over
       concat([dataSlice(fresh, 0, 9), "0x000000", dataSlice(fresh, 12)]), // no player with dice
       put(fresh, 12, 1), // committed without a move
       put(bidding, 4, 7), // a bid above the number of dice
       put(bidding, 5, 7),
       put(bidding, 5, 0),
       put(bidding, 6, 3), // by a player that does not exist
-      withoutThird(put(bidding, 6, 2)), // by a player who is out
+      withoutThird(put(put(bidding, 6, 2), 3, 0)), // by a player who is out
+      put(bidding, 1, 1), // an otherwise valid bid in the mix phase
       put(bidding, 3, 2), // a skipped turn
       put(bidding, 7, 1), // matching dice before any were shown
       put(bidding, 8, 1), // a mark of moves in a phase with turns
