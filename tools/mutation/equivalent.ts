@@ -381,6 +381,74 @@ export const EQUIVALENT: Readonly<Record<string, readonly Equivalent[]>> = {
     ],
     ["uint256 greatest = 0;", "uint256 greatest = 1;", "overwritten before it decides anything"],
   ],
+  "game/libraries/GameCall.sol": [
+    [
+      "if staticcall(callGas, shr(96, shl(96, rules)), add(input, 32), mload(input), 0, 0) {",
+      "if staticcall(callGas, shr(96, shl(96, rules)), add(input, 32), mload(input), 1, 0) {",
+      "the output area is empty, so its offset has no effect",
+    ],
+    [
+      "if staticcall(callGas, shr(96, shl(96, rules)), add(input, 32), mload(input), 0, 0) {",
+      "if staticcall(callGas, shr(96, shl(96, rules)), add(input, 32), mload(input), 0, 1) {",
+      "copies one byte into the scratch space, which is always written before it is read",
+    ],
+    [
+      "mstore(0x40, and(add(add(returnData, size), 63), not(31)))",
+      "mstore(0x40, and(add(add(returnData, size), 63), not(1)))",
+      "reserves up to 30 more bytes, and no code needs an aligned free memory pointer",
+    ],
+  ],
+  "game/libraries/PurityChecker.sol": [
+    [
+      "mstore(end, not(0))",
+      "mstore(end, not(1))",
+      "turns one byte after the code into INVALID, so the scan stops at the next byte, which is also after the code",
+    ],
+    [
+      "mstore(add(end, 32), not(0))",
+      "mstore(add(end, 1), not(0))",
+      "still writes 33 forbidden bytes, and a final PUSH32 skips only 32 of them",
+    ],
+    [
+      "mstore(add(end, 32), not(0))",
+      "mstore(add(end, 32), not(1))",
+      "changes the 64th byte after the code, and the scan stops at the 33rd at the latest",
+    ],
+    [
+      "mstore(0x40, and(add(end, 95), not(31)))",
+      "mstore(0x40, and(add(end, 95), not(1)))",
+      "reserves up to 30 more bytes, and no code needs an aligned free memory pointer",
+    ],
+  ],
+  "game/samples/TicTacToe.sol": [
+    [
+      "if (cell > FULL || (board.first | board.second) & cell != 0) revert GameErrors.IllegalMove(move);",
+      "if (cell >= FULL || (board.first | board.second) & cell != 0) revert GameErrors.IllegalMove(move);",
+      "`cell` is a power of two, so it never equals 511",
+    ],
+    [
+      "uint256 lines = cells < 256 ? LINES_LOW : LINES_HIGH;",
+      "uint256 lines = cells <= 256 ? LINES_LOW : LINES_HIGH;",
+      "256 selects bit 0, which is clear in both tables",
+    ],
+  ],
+  "game/samples/RockPaperScissors.sol": [
+    [
+      "if (player >= PLAYERS || waiting & (1 << player) == 0) revert GameErrors.NotYourTurn(player, _turn(waiting));",
+      "if (player > PLAYERS || waiting & (1 << player) == 0) revert GameErrors.NotYourTurn(player, _turn(waiting));",
+      "`waiting` has only bits 0 and 1, so the second condition rejects player 2 with the same error",
+    ],
+    [
+      "bool second = game.late == 0 ? game.wins[1] > game.wins[0] : game.late == 1;",
+      "bool second = game.late == 0 ? game.wins[1] >= game.wins[0] : game.late == 1;",
+      "equal wins without a late player take the other branch",
+    ],
+    [
+      "return (first > second ? first - second : second - first) > game.rounds - game.played;",
+      "return (first >= second ? first - second : second - first) > game.rounds - game.played;",
+      "both differences are 0 if the wins are equal",
+    ],
+  ],
   "game/GameAssets.sol": [
     ["} else if (id.isKind(Kind.Character)) {", "} else if (true) {", "only characters have outfits"],
   ],

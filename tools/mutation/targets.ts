@@ -189,7 +189,7 @@ export const TARGETS: readonly Target[] = [
     ],
   },
   {
-    sources: [...POOL, "staking/COSStaking.sol", "token/libraries/YearlyRate.sol"],
+    sources: [...POOL, "staking/COSStaking.sol", "staking/IRevenuePool.sol", "token/libraries/YearlyRate.sol"],
     contracts: { COSStaking: "staking/COSStaking.sol" },
     tests: ["test/contracts/staking/COSStaking.test.ts", "test/e2e/models/staking/COSStaking.test.ts"],
   },
@@ -283,7 +283,7 @@ export const TARGETS: readonly Target[] = [
     ],
   },
   {
-    sources: ["game/GameRegistry.sol"],
+    sources: ["game/GameRegistry.sol", "game/libraries/GameCall.sol"],
     contracts: { GameRegistry: "game/GameRegistry.sol" },
     tests: tests("game", "GameRegistry callGas"),
   },
@@ -291,6 +291,11 @@ export const TARGETS: readonly Target[] = [
     sources: ["game/libraries/GameCall.sol"],
     contracts: { GameCallMock: "mocks/GameCallMock.sol" },
     tests: tests("game", "GameCall"),
+  },
+  {
+    sources: ["game/libraries/GameCall.sol"],
+    contracts: SESSION_EXECUTOR,
+    tests: tests("layer2", "ledger/seats"),
   },
   {
     sources: ["game/libraries/PurityChecker.sol"],
@@ -309,7 +314,7 @@ export const TARGETS: readonly Target[] = [
     tests: ["test/contracts/game/GameRevenue.test.ts"],
   },
   {
-    sources: ["game/GameEngine.sol"],
+    sources: ["game/GameEngine.sol", "game/libraries/GameCall.sol"],
     contracts: { GameEngine: "game/GameEngine.sol" },
     tests: ["test/contracts/game/GameEngine.test.ts", "test/e2e/models/game/GameEngine.test.ts"],
   },

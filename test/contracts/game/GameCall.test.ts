@@ -137,6 +137,23 @@ describe("GameCall (calls to untrusted game rules)", () => {
     }
   });
 
+  it("reverts with NotEnoughGas, which reports the remaining gas, unless the gas limit plus 30,000 gas is left", async () => {
+    const { call, rules } = await responding(encodeState(bytes(5)));
+    const required = 1_030_000n;
+    const expire = (gasLimit: bigint) => call.expire(rules, STATE, { gasLimit });
+    let gasBeforeCheck = 0n;
+    await expect(expire(required))
+      .to.be.revertedWithCustomError(call, "NotEnoughGas")
+      .withArgs((left: bigint) => {
+        gasBeforeCheck = required - left;
+        return gasBeforeCheck > 0n;
+      }, required);
+    await expect(expire(gasBeforeCheck + required - 1n))
+      .to.be.revertedWithCustomError(call, "NotEnoughGas")
+      .withArgs(required - 1n, required);
+    expect(await expire(gasBeforeCheck + required)).to.deep.equal([true, bytes(5)]);
+  });
+
   describe("input limits", () => {
     /** Rules that accept everything. */
     const willing = (): Promise<Fixture> => responding(encodeState(bytes(5)));
@@ -240,13 +257,6 @@ describe("GameCall (calls to untrusted game rules)", () => {
       }
       expect(seen.reverted).to.be.greaterThan(10);
       expect(seen.taken).to.be.greaterThan(10);
-    });
-
-    it("includes the remaining and the required gas in the NotEnoughGas error", async () => {
-      const { call, rules } = await responding(encodeState(bytes(5)));
-      await expect(call.expire(rules, STATE, { gasLimit: 1_000_000 }))
-        .to.be.revertedWithCustomError(call, "NotEnoughGas")
-        .withArgs((left: bigint) => left > 900_000n && left < 1_000_000n, 1_030_000);
     });
   });
 });

@@ -1,8 +1,9 @@
-import { loadFixture, setBalance, time } from "@nomicfoundation/hardhat-network-helpers";
+import { loadFixture, setBalance, setCode, time } from "@nomicfoundation/hardhat-network-helpers";
 import { expect } from "chai";
 import { ethers } from "hardhat";
-import { ZeroAddress, type Signer } from "ethers";
+import { ZeroAddress, hexlify, toBeHex, type Signer } from "ethers";
 import type { OperatorMock } from "../../../typechain-types";
+import { assemble } from "../../support/assemble";
 import { deploy } from "../../support/contracts/crosschain";
 import { BNB } from "../../support/contracts/revenue";
 import {
@@ -628,6 +629,25 @@ describe("GameEngine", () => {
   });
 
   describe("settlement", () => {
+    it("settles a game that a 256-byte move ends, although the move's event has left data in unallocated memory", async () => {
+      const fixture = await loaded();
+      const { engine, registry, rules, alice } = fixture;
+      // These single-player rules have a one-byte state, which is 1 after a long move. The game is then over.
+      const returnState = (outcomeOffset: number): Uint8Array =>
+        assemble(`PUSH0 CALLDATALOAD 0xe0 SHR ${rules.interface.getFunction("outcome").selector} EQ
+          ${toBeHex(outcomeOffset, 1)} JUMPI
+          0x20 PUSH0 MSTORE 0x01 0x20 MSTORE 0x0100 CALLDATASIZE GT 0x40 MSTORE8 0x60 PUSH0 RETURN`);
+      const returnOutcome = assemble(`JUMPDEST 0x44 CALLDATALOAD PUSH0 BYTE PUSH0 MSTORE
+        0x40 0x20 MSTORE 0x01 0x40 MSTORE 0x2710 0x60 MSTORE 0x80 PUSH0 RETURN`);
+      const address = ethers.Wallet.createRandom().address;
+      await setCode(address, hexlify(Uint8Array.of(...returnState(returnState(0).length), ...returnOutcome)));
+      await registry.registerGame(address, 0, 10_000, "", 0);
+      const session = await create(fixture, { players: 1 }, alice, 2n);
+      await expect(engine.connect(alice).playGame(session, `0x${"ff".repeat(256)}`))
+        .to.emit(engine, "SessionSettled")
+        .withArgs(session, [WAGER], 0);
+    });
+
     it("divides the wagers by the outcome's shares, after deducting the rake", async () => {
       const fixture = await loaded();
       const { engine, alice, bob } = fixture;

@@ -169,6 +169,14 @@ describe("RockPaperScissors (game rules)", () => {
     await expect(rules.play(state, 0, keccak256("0x"))).to.be.revertedWithCustomError(ERRORS, "GameIsOver");
   });
 
+  it("continues the game at two wins to one with two rounds left, whichever player leads", async () => {
+    const rules = await loadFixture(deployed);
+    for (const leader of [0, 1] as const) {
+      const state = encode({ ...fresh(5), results: [0, 1, leader] });
+      expect((await rules.outcome(state)).over).to.equal(false);
+    }
+  });
+
   it("splits the pot if both players have won the same number of rounds at the end", async () => {
     const rules = await loadFixture(deployed);
     const state = await after(rules, "0x02", [
@@ -229,6 +237,17 @@ describe("RockPaperScissors (game rules)", () => {
         let state = await rules.play(await rules.start("0x", 2), 0, commitment(0, 0, choice, SALT[0]));
         state = await rules.play(state, 1, commitment(0, 1, ROCK, SALT[1]));
         const bad = opening(choice, SALT[0]);
+        await expect(rules.play(state, 0, bad))
+          .to.be.revertedWithCustomError(ERRORS, "IllegalMove")
+          .withArgs(bad);
+      }
+    });
+
+    it("reverts with IllegalMove if the revealed salt is not 32 bytes long, even if it was committed", async () => {
+      const rules = await loadFixture(deployed);
+      for (const salt of ["0x", dataSlice(SALT[0], 1), concat([SALT[0], "0x00"])]) {
+        const state = encode({ ...fresh(3), committed: [commitment(0, 0, ROCK, salt), SALT[1]] });
+        const bad = opening(ROCK, salt);
         await expect(rules.play(state, 0, bad))
           .to.be.revertedWithCustomError(ERRORS, "IllegalMove")
           .withArgs(bad);

@@ -3,10 +3,18 @@ import { expect } from "chai";
 import { toBeHex } from "ethers";
 import { ethers } from "hardhat";
 import { GameErrors__factory, type TicTacToe } from "../../../typechain-types";
-import { EMPTY, mover, move, encode, type Position } from "./ticTacToeModel";
+import { EMPTY, LINES, mover, move, encode, type Position } from "./ticTacToeModel";
 
 async function deployed(): Promise<TicTacToe> {
   return ethers.deployContract("TicTacToe");
+}
+
+/** Returns the position in which each player has marked the listed cells. */
+function positionOf(first: readonly number[], second: readonly number[]): Position {
+  const cells = [...EMPTY.cells];
+  for (const cell of first) cells[cell] = 0;
+  for (const cell of second) cells[cell] = 1;
+  return { cells };
 }
 
 const ERRORS = { interface: GameErrors__factory.createInterface() };
@@ -84,6 +92,24 @@ describe("TicTacToe (game rules)", () => {
           .withArgs(bad);
       }
     });
+
+    it("reverts with IllegalState if a move or a timeout follows the end of the game", async () => {
+      const rules = await loadFixture(deployed);
+      const positions: readonly Position[] = [
+        // A player has moved after the opponent's line.
+        positionOf([0, 1, 2], [3, 4, 8]),
+        positionOf([0, 1, 6, 8], [3, 4, 5]),
+        // A player is late after a line, or after a draw.
+        { ...positionOf([0, 1, 2], [3, 4]), late: 1 },
+        { ...positionOf([0, 1, 8], [3, 4, 5]), late: 0 },
+        { ...positionOf([1, 3, 4, 6, 8], [0, 2, 5, 7]), late: 1 },
+      ];
+      for (const bad of positions.map(encode)) {
+        await expect(rules.play(bad, 0, "0x"))
+          .to.be.revertedWithCustomError(ERRORS, "IllegalState")
+          .withArgs(bad);
+      }
+    });
   });
 
   it("alternates turns through a full game, and splits the pot after a draw", async () => {
@@ -113,6 +139,15 @@ describe("TicTacToe (game rules)", () => {
       await expect(rules.play(state, cells.length % 2, "0x06")).to.be.revertedWithCustomError(ERRORS, "GameIsOver");
     });
   }
+
+  it("ends the game for each row, column and diagonal", async () => {
+    const rules = await loadFixture(deployed);
+    for (const line of LINES) {
+      const others = [...EMPTY.cells.keys()].filter((cell) => !line.includes(cell));
+      const state = encode(positionOf(line, others.slice(0, 2)));
+      expect(await rules.outcome(state), `cells ${line.join()}`).to.deep.equal([true, [10_000n, 0n]]);
+    }
+  });
 
   it("gives the pot to the opponent if a player times out", async () => {
     const rules = await loadFixture(deployed);

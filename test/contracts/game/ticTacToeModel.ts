@@ -6,7 +6,7 @@ export interface Position {
   readonly late?: 0 | 1;
 }
 
-const LINES: readonly (readonly [number, number, number])[] = [
+export const LINES: readonly (readonly [number, number, number])[] = [
   [0, 1, 2],
   [3, 4, 5],
   [6, 7, 8],

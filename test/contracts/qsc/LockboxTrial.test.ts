@@ -1,7 +1,7 @@
 import { loadFixture, setCode } from "@nomicfoundation/hardhat-network-helpers";
 import { expect } from "chai";
 import { Wallet, getCreateAddress } from "ethers";
-import { artifacts, ethers } from "hardhat";
+import { ethers } from "hardhat";
 import { lockboxRolesOf } from "../../support/contracts/lockbox";
 import { REMOTE, UNLIMITED, actors, at } from "../../support/contracts/qsc";
 
@@ -15,8 +15,8 @@ async function planned() {
     string,
     string,
   ];
-  const { deployedBytecode } = await artifacts.readArtifact("LockboxTrial");
-  for (const account of [holder, gateway]) await setCode(account, deployedBytecode);
+  const trialCode = await ethers.provider.getCode(await ethers.deployContract("LockboxTrial"));
+  for (const account of [holder, gateway]) await setCode(account, trialCode);
   await setCode(creator, CREATOR_CODE);
   const token = await ethers.deployContract("TaxingERC20Mock", [holder, 1_000n]);
   const factory = await ethers.getContractFactory("Lockbox");
@@ -26,7 +26,7 @@ async function planned() {
   const trial = await ethers.getContractAt("LockboxTrial", holder);
   const attempt = () =>
     trial.lockAndUnlock.staticCall(creator, data, lockbox, at(REMOTE, { address: counterpart }), 100n);
-  return { token, lockbox, attempt };
+  return { token, holder, lockbox, attempt };
 }
 
 describe("LockboxTrial: simulated lock and release of a token", function () {
@@ -35,6 +35,21 @@ describe("LockboxTrial: simulated lock and release of a token", function () {
     const plain = await attempt();
     await token.setTransferGas(1_000_000n);
     expect((await attempt()) - plain).to.be.closeTo(1_000_000n, 50_000n);
+  });
+
+  it("returns the gas cost of locking if it is higher than that of unlocking", async function () {
+    const { token, holder, lockbox, attempt } = await loadFixture(planned);
+    const plain = await attempt();
+    // A surcharge adds a storage write and an event to the transfers of one sender.
+    await token.setSurcharge(lockbox, -1n);
+    expect(await attempt()).to.equal(plain);
+    await token.setSurcharge(holder, 1n);
+    expect(await attempt()).to.be.greaterThan(plain);
+  });
+
+  it("reports support for a message attribute when it stands in for the gateway", async function () {
+    const trial = await ethers.deployContract("LockboxTrial");
+    expect(await trial.supportsAttribute("0x00000000")).to.equal(true);
   });
 
   it("reverts with the token's own error if the token can be locked but not released", async function () {

@@ -126,7 +126,25 @@ describe("QSCFactory", function () {
         .withArgs(issuer, 0n);
     });
 
-    for (const symbol of ["", "ABCDEFGHIJKL", "chaos", "CHAoS", "CHA OS", "CH@", "A/", "A:", "A[", "ÄB", "CHАOS"]) {
+    it("accepts a symbol of 11 characters that includes A, Z, 0 and 9", async function () {
+      const { code, factory, asIssuer, ...of } = await loadFixture(deployCertified);
+      await expect(asIssuer.createQSC(paramsOf(of, { symbol: "AZ09BCDEFGH" }), code)).to.emit(factory, "QSCCreated");
+    });
+
+    for (const symbol of [
+      "",
+      "ABCDEFGHIJKL",
+      "chaos",
+      "cHAOS",
+      "CHAoS",
+      "CHA OS",
+      "CH@",
+      "A/",
+      "A:",
+      "A[",
+      "ÄB",
+      "CHАOS",
+    ]) {
       it(`reverts with InvalidSymbol for "${symbol}", which is not 1 to 11 ASCII capital letters or digits`, async function () {
         const { code, factory, asIssuer, ...of } = await loadFixture(deployCertified);
         await expect(asIssuer.createQSC(paramsOf(of, { symbol }), code))

@@ -1,4 +1,5 @@
-import { getBytes, hexlify, type Addressable } from "ethers";
+import { setCode } from "@nomicfoundation/hardhat-network-helpers";
+import { dataSlice, getBytes, hexlify, keccak256, type Addressable } from "ethers";
 import { ethers, network } from "hardhat";
 import { FORBIDDEN } from "../../../protocol/layer2/work";
 import type { Ledger, Undo } from "../../../protocol/layer2/ledger/ledger";
@@ -44,6 +45,7 @@ export class Twins {
     private readonly address: string,
     readonly rules: RulesBookExecutor,
     readonly games: readonly GeneratedGame[],
+    private readonly codes: Map<string, Uint8Array>,
   ) {}
 
   static async deploy(): Promise<Twins> {
@@ -66,7 +68,15 @@ export class Twins {
         return new EvmRules(evm, code, callGas);
       },
     });
-    return new Twins(verifier, await verifier.getAddress(), responses, games);
+    return new Twins(verifier, await verifier.getAddress(), responses, games, codes);
+  }
+
+  /** Installs rules with this bytecode for both implementations, and returns their address. */
+  async installRules(code: Uint8Array): Promise<Uint8Array> {
+    const address = dataSlice(keccak256(code), 12);
+    await setCode(address, hexlify(code));
+    this.codes.set(address, code);
+    return getBytes(address);
   }
 
   /** Executes a segment in both, and commits TypeScript's result. The witness also has the `surplus` leaves. */

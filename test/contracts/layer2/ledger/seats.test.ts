@@ -3,6 +3,7 @@ import { hexlify } from "ethers";
 import { FREE_SEAT, NO_ADDRESS, RUNNING, WAITING } from "../../../../protocol/layer2/ledger/leaves";
 import { placedAt } from "../../../../protocol/layer2/transactions/transactions";
 import { RESULT } from "../../../../protocol/layer2/transition/result";
+import { assemble } from "../../../support/assemble";
 import { scripted } from "../../../support/contracts/gamesFixture";
 import { TIME } from "../../../support/layer2/ledger";
 import {
@@ -213,6 +214,21 @@ describe("L2 ledger (Solidity and TypeScript): opening, joining and leaving tabl
       [joinOf({ balance: 2 }), Applied],
     ]);
     expect(hexlify(scene.leaf(NEXT, "Session").state)).to.equal(scripted("nothing", "nothing", [0, 7, 0]));
+  });
+
+  it("passes to the game rules the item that the table's creator brought", async () => {
+    const scene = await Scene.open();
+    const session = await scene.start("0x0000", { item: SWORDS });
+    expect(hexlify(scene.leaf(session, "Session").state)).to.equal(scripted("nothing", "nothing", [7, 0]));
+  });
+
+  it("starts a table with items if the rules return a game state of the maximum length, 1,024 bytes", async () => {
+    const scene = await Scene.open();
+    // These rules answer every call with the ABI encoding of 1,024 zero bytes.
+    const rules = await scene.twins.installRules(assemble("0x20 PUSH0 MSTORE 0x0400 0x20 MSTORE 0x0440 PUSH0 RETURN"));
+    await scene.consume({ kind: "ListGame", queuedAt: TIME, gameId: 2n, rules, asset: 0, rakeBps: 0, callGas: 10_000 });
+    const session = await scene.start("0x", { game: NEXT, item: SWORDS });
+    expect(scene.leaf(session, "Session").state).to.deep.equal(new Uint8Array(1_024));
   });
 
   it("lets a joining player bring an item to a table whose creator brought none only if the creator set allowsItems", async () => {
