@@ -1,6 +1,7 @@
 import { APP_MUTATIONS } from "./apps";
 import { EQUIVALENT_IN_HIDDEN_MOVE_GAMES } from "./equivalentHiddenMoves";
 import { EQUIVALENT_IN_LEDGER } from "./equivalentLedger";
+import { EQUIVALENT_IN_PUTT_AND_CYCLES } from "./equivalentPuttAndCycles";
 import type { Equivalent } from "./target";
 
 /** Equivalent mutants by source. */
@@ -519,5 +520,6 @@ export const EQUIVALENT: Readonly<Record<string, readonly Equivalent[]>> = {
   ],
   ...EQUIVALENT_IN_HIDDEN_MOVE_GAMES,
   ...EQUIVALENT_IN_LEDGER,
+  ...EQUIVALENT_IN_PUTT_AND_CYCLES,
   ...Object.fromEntries(APP_MUTATIONS.flatMap(({ equivalent = {} }) => Object.entries(equivalent))),
 };

@@ -1,5 +1,7 @@
+import { getBytes } from "ethers";
 import { artifacts } from "hardhat";
 import { MAX_TICKS } from "../../../protocol/game/live";
+import { packWords } from "../../../protocol/game/liveMessages";
 import {
   KEEP_GOING,
   lightCyclesBot,
@@ -9,6 +11,7 @@ import {
   type LightCyclesView,
 } from "../../../sdk/games/lightCycles";
 import { liveRulesOfCode, type LiveRules } from "../../../sdk/live/liveRules";
+import type { LightCycles } from "../../../typechain-types";
 import { Random } from "../random";
 
 export async function lightCyclesRules(): Promise<LiveRules> {
@@ -18,21 +21,15 @@ export async function lightCyclesRules(): Promise<LiveRules> {
 /** Where a test puts a cycle. */
 export type Placement = readonly [x: number, y: number, heading: Heading];
 
-/** A match of `LightCycles` that a test advances by hand. Any call that reverts or breaks a limit fails the test. */
-export class LightCyclesMatch {
-  world: Uint8Array;
+/** The world and the inputs of a match of `LightCycles`, wherever its rules run. */
+abstract class Match {
   view: LightCyclesView;
   inputs: number[];
   ticks = 0;
 
-  constructor(
-    private readonly rules: LiveRules,
-    seats: number,
-    seed = 1,
-  ) {
-    this.world = rules.begin(seats, new Random(seed).bytes(32))!;
-    this.view = readLightCycles(this.world);
-    this.inputs = Array<number>(seats).fill(KEEP_GOING);
+  constructor(public world: Uint8Array) {
+    this.view = readLightCycles(world);
+    this.inputs = this.view.cycles.map(() => KEEP_GOING);
   }
 
   /** Moves the cycles before the first step, and optionally gives them points. */
@@ -56,11 +53,26 @@ export class LightCyclesMatch {
     this.inputs = this.inputs.map((input, seat) => lightCyclesBot(this.view, seat, input));
   }
 
-  tick(inputs: readonly number[] = this.inputs): void {
-    this.world = this.rules.tick(this.world, inputs)!;
-    this.view = readLightCycles(this.world);
+  protected finishTick(world: Uint8Array): void {
+    this.world = world;
+    this.view = readLightCycles(world);
     this.ticks += 1;
     if (this.ticks > MAX_TICKS) throw new Error("The match did not end in time.");
+  }
+}
+
+/** A match in the SDK's EVM that a test advances by hand. Any call that reverts or breaks a limit fails the test. */
+export class LightCyclesMatch extends Match {
+  constructor(
+    private readonly rules: LiveRules,
+    seats: number,
+    seed = 1,
+  ) {
+    super(rules.begin(seats, new Random(seed).bytes(32))!);
+  }
+
+  tick(inputs: readonly number[] = this.inputs): void {
+    this.finishTick(this.rules.tick(this.world, inputs)!);
   }
 
   /** Runs this many steps, or fewer if the round ends. */
@@ -73,6 +85,43 @@ export class LightCyclesMatch {
   /** Returns each seat's share in basis points, or `undefined` until the match is over. */
   shares(): readonly number[] | undefined {
     const { over, shareBps } = this.rules.standing(this.world, this.inputs.length)!;
+    return over ? shareBps.map(Number) : undefined;
+  }
+}
+
+/** A match that calls the contract on the chain, which is where coverage and mutation testing observe it. */
+export class ChainMatch extends Match {
+  private constructor(
+    private readonly contract: LightCycles,
+    world: Uint8Array,
+  ) {
+    super(world);
+  }
+
+  static async begin(contract: LightCycles, seats: number, seed = 1): Promise<ChainMatch> {
+    return new ChainMatch(contract, getBytes(await contract.begin(new Random(seed).bytes(32), seats)));
+  }
+
+  async tick(inputs: readonly number[] = this.inputs): Promise<void> {
+    this.finishTick(getBytes(await this.contract.tick(this.world, packWords(inputs))));
+  }
+
+  /** Takes the next step or starts the next round, without the ticks that only count the timer down. */
+  async advance(inputs: readonly number[] = this.inputs): Promise<void> {
+    this.ticks += this.view.timer - 1;
+    this.world[0] = 1;
+    await this.tick(inputs);
+  }
+
+  /** Runs this many steps, or fewer if the round ends. */
+  async step(count = 1): Promise<LightCyclesView> {
+    for (let step = 0; step < count && this.view.phase === "riding"; step++) await this.advance();
+    return this.view;
+  }
+
+  /** Returns each seat's share in basis points, or `undefined` until the match is over. */
+  async shares(): Promise<readonly number[] | undefined> {
+    const { over, shareBps } = await this.contract.standing(this.world);
     return over ? shareBps.map(Number) : undefined;
   }
 }

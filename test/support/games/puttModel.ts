@@ -1,7 +1,7 @@
 import { getBytes, solidityPackedKeccak256 } from "ethers";
 import { PUTT } from "../../../sdk/games/putt";
 
-// A model of `Putt.sol` without coins. It is fast enough to play every hole that the rules can generate.
+// A model of `Putt.sol`. It is fast enough to play every hole that the rules can generate.
 
 const { columns, rows } = PUTT;
 const TILE = 4_096;
@@ -10,6 +10,7 @@ const SAND = 2;
 const WATER = 3;
 const BALL_RADIUS = 800;
 const CUP_RADIUS = 1_600;
+const COIN_RADIUS = 2_000;
 const SINK_SPEED = 1_100;
 const REST_SPEED = 70;
 const MAX_TICKS = 120;
@@ -65,7 +66,8 @@ export function holeOf(setup: Uint8Array, hole: number) {
   const seed = solidityPackedKeccak256(["bytes"], [setup]);
   const dice = getBytes(solidityPackedKeccak256(["bytes32", "uint8"], [seed, hole]));
   const columnOf = (at: number): number => 1 + ((dice[at] ?? 0) % COLUMNS.length);
-  return { course: courseOf(hole, dice), cup: cupAt(columnOf(8)), tee: teeAt(columnOf(9)) };
+  const coins = [2, 5, 8].map((row, at): Vector => [(columnOf(5 + at) + 0.5) * TILE, (row + 0.5) * TILE]);
+  return { course: courseOf(hole, dice), coins, cup: cupAt(columnOf(8)), tee: teeAt(columnOf(9)) };
 }
 
 function kindAt(course: Uint8Array, x: number, y: number): number | undefined {
@@ -75,8 +77,21 @@ function kindAt(course: Uint8Array, x: number, y: number): number | undefined {
 
 const isWithin = (x: number, y: number, radius: number): boolean => x * x + y * y <= radius * radius;
 
-/** Plays a shot, and returns where the ball stops. Without `cup`, the ball rolls as if the course had none. */
-export function roll(course: Uint8Array, ball: Vector, shot: Vector, cup?: Vector): Vector | "sunk" | "splashed" {
+/** Returns true if a ball that takes this path collects the coin. */
+export const collects = (path: readonly Vector[], coin: Vector): boolean =>
+  path.some(([x, y]) => isWithin(x - coin[0], y - coin[1], COIN_RADIUS));
+
+/**
+ * Plays a shot, and returns where the ball stops. Without `cup`, the ball rolls as if the course had none.
+ * @param path Receives the ball's position after each tick.
+ */
+export function roll(
+  course: Uint8Array,
+  ball: Vector,
+  shot: Vector,
+  cup?: Vector,
+  path?: Vector[],
+): Vector | "sunk" | "splashed" {
   let x = ball[0] | 0;
   let y = ball[1] | 0;
   let dx = (16 * shot[0]) | 0;
@@ -86,6 +101,7 @@ export function roll(course: Uint8Array, ball: Vector, shot: Vector, cup?: Vecto
     else x += dx;
     if (kindAt(course, x, y + dy + (dy < 0 ? -BALL_RADIUS : BALL_RADIUS)) === WALL) dy = ((-dy * 7) / 8) | 0;
     else y += dy;
+    path?.push([x, y]);
     const kind = kindAt(course, x, y);
     if (kind === WATER) return "splashed";
     const kept = kind === SAND ? 860 : 972;
