@@ -6,6 +6,13 @@ import type { Equivalent } from "./target";
 
 /** Equivalent mutants by source. */
 export const EQUIVALENT: Readonly<Record<string, readonly Equivalent[]>> = {
+  "access/CouncilAccessManager.sol": [
+    [
+      "if (until > councilExpiresAt) until = councilExpiresAt;",
+      "if (until >= councilExpiresAt) until = councilExpiresAt;",
+      "assigns the value that it already has",
+    ],
+  ],
   "crosschain/Inbox.sol": [
     [
       "if (gasLimit < minGas) gasLimit = minGas;",
@@ -365,6 +372,26 @@ export const EQUIVALENT: Readonly<Record<string, readonly Equivalent[]>> = {
     ["if (until <= from) return;", "if (false) return;", "`until` is never before `from`"],
   ],
   "validators/ValidatorRegistry.sol": [
+    [
+      "if (epoch > 1 && _hasKeyOf(GATEWAY.signersOf(epoch - 1), account)) _latest.isPreviousSlashed = true;",
+      "if (epoch >= 1 && _hasKeyOf(GATEWAY.signersOf(epoch - 1), account)) _latest.isPreviousSlashed = true;",
+      "epoch 0 has no signers",
+    ],
+    [
+      "if (epoch > 1 && _hasKeyOf(GATEWAY.signersOf(epoch - 1), account)) _latest.isPreviousSlashed = true;",
+      "if (epoch > 0 && _hasKeyOf(GATEWAY.signersOf(epoch - 1), account)) _latest.isPreviousSlashed = true;",
+      "epoch 0 has no signers",
+    ],
+    [
+      "if (validUntil != 0) signers = GATEWAY.signersOf(epoch);",
+      "if (true) signers = GATEWAY.signersOf(epoch);",
+      "the registry's gateway has no signers for an epoch that the registry did not publish",
+    ],
+    [
+      "if (validUntil != 0) signers = GATEWAY.signersOf(epoch);",
+      "if (validUntil != 1) signers = GATEWAY.signersOf(epoch);",
+      "the registry's gateway has no signers for an epoch that the registry did not publish",
+    ],
     [
       "if (entering != address(0) && entering < before[i]) {",
       "if (entering != address(0) && entering <= before[i]) {",

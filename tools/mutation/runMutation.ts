@@ -48,7 +48,13 @@ function mutateInChild(source: string, fresh: boolean, first = 0): boolean {
   const triedBefore = triedOf(load(source, fresh).results);
   const args = [...process.execArgv, __filename, source, ...(fresh ? ["--fresh"] : [])];
   const env = { ...process.env, ...TEST_ENVIRONMENT, [FIRST_MUTANT]: `${first}` };
-  const { status } = spawnSync(process.execPath, args, { stdio: "inherit", env });
+  const { status, signal } = spawnSync(process.execPath, args, { stdio: "inherit", env });
+  if (signal !== null) {
+    console.error(
+      `The tests of ${source} ended with ${signal}, so its remaining mutants are untried. If this happens again at ` +
+        "the same mutant, it crashes the chain. Make the test fail before it sends that request.",
+    );
+  }
   if (status !== CONTINUE_IN_NEW_PROCESS) return status === 0;
   // A process that has reached the untried mutants has retested all survivors.
   const tried = triedOf(load(source).results);

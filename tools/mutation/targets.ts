@@ -128,7 +128,7 @@ export const TARGETS: readonly Target[] = [
   {
     sources: ["qsc/QSC.sol", "qsc/QCPExchange.sol", "qsc/libraries/InboundLimit.sol"],
     contracts: { QSC: "qsc/QSC.sol" },
-    tests: tests("qsc", "QSC QSCExchange QSCInbound"),
+    tests: tests("qsc", "QSC QSCExchange QSCInbound Lockbox"),
   },
   {
     sources: ["qsc/QSCFactory.sol"],
@@ -241,6 +241,7 @@ export const TARGETS: readonly Target[] = [
       "test/contracts/validators/ValidatorRegistry.test.ts",
       "test/contracts/validators/admission.test.ts",
       "test/contracts/validators/status.test.ts",
+      "test/contracts/validators/accountability.test.ts",
       "test/contracts/validators/authority.test.ts",
       "test/contracts/validators/equivocation.test.ts",
       "test/contracts/validators/Liveness.test.ts",

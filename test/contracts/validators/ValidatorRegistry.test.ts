@@ -265,6 +265,13 @@ describe("ValidatorRegistry", () => {
       );
     });
 
+    it("returns 0 from votesNeeded only for a genesis operator", async () => {
+      const { registry, member, others } = await setup();
+      expect(await registry.votesNeeded(member.address)).to.equal(0);
+      // More than two thirds of the smallest electorate, which is four.
+      expect(await registry.votesNeeded(others[0]!.address)).to.equal(3);
+    });
+
     it("registers a non-genesis operator as a candidate with an open admission proposal", async () => {
       const { registry, nodes, others, call } = await setup();
       const other = others[0]!;
@@ -621,6 +628,19 @@ describe("ValidatorRegistry", () => {
       expect((await registry.operatorOf(ZeroAddress)).status).to.equal(STATUS.none);
       // Regardless of the order, the higher bond then takes the seat.
       expect(await registry.nextActiveSetCandidate()).to.equal(others[1]!.address);
+    });
+
+    it("returns the first operator that ever registered from nextActiveSetCandidate if it is on standby", async () => {
+      const fixture = await loadFixture(deployFull);
+      const { registry, members, others } = fixture;
+      const [firstAddress] = await registry.operators();
+      const first = members.find(({ address }) => address === firstAddress)!;
+      await admit(fixture, others[0]!);
+      await registry.connect(first.account).revoke();
+      await registry.enterActiveSet(others[0]!.address);
+      await registry.connect(first.account).unjail();
+      await setBond(fixture, first, 1_000n);
+      expect(await registry.nextActiveSetCandidate()).to.equal(first.address);
     });
 
     it("puts a returning operator on standby if the set is full, until it outbids the lowest bond [VAL-4]", async () => {

@@ -367,7 +367,9 @@ describe("ValidatorRegistry: when a validator can be slashed", () => {
     for (const member of [late!, gone!]) await registry.connect(member.account).revoke();
     await time.increaseTo(await registry.closableAt(gone!.address));
     for (const member of [late!, gone!]) await registry.close(member.address);
-    await time.increaseTo(await nodes.withdrawableAt(late!.position));
+    const withdrawableAt = await nodes.withdrawableAt(late!.position);
+    expect(withdrawableAt, "the collateral is no longer bound").to.be.below(2n ** 64n - 1n);
+    await time.increaseTo(withdrawableAt);
     await nodes.connect(gone!.account).withdraw(gone!.position, gone!.payout);
     await expect(slashing.proveMessages(...messagesEvidence(gone!.key)))
       .to.be.revertedWithCustomError(registry, "NotSlashable")

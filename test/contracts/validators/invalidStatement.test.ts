@@ -495,6 +495,12 @@ describe("Slashing.proveInvalidRotation (proof that a validator signed a signer 
     ).to.emit(fixture.registry, "OperatorSlashed");
   });
 
+  it("slashes for a rotation to an unpublished epoch that has no expiry and no signers, like its empty record", async () => {
+    const { slashing, registry, members } = await loadFixture(deployPublished);
+    const statement = signedRotation(members[0]!.key, { epoch: 2n, validUntil: 0n, signers: [] });
+    await expect(slashing.proveInvalidRotation(LANE, statement)).to.emit(registry, "OperatorSlashed");
+  });
+
   it("slashes for a rotation to an unpublished epoch even if it keeps the current signers, for the home gateway or a remote one", async () => {
     const fixture = await loadFixture(deployPublished);
     const { slashing, members, home } = fixture;
