@@ -35,6 +35,18 @@ export const EQUIVALENT: Readonly<Record<string, readonly Equivalent[]>> = {
       "only needs one more unit of gas",
     ],
   ],
+  "layer2/BlobSegments.sol": [
+    [
+      "data = new bytes(count * ELEMENT_BYTES + 1);",
+      "data = new bytes(count * ELEMENT_BYTES + 0);",
+      "the last element then writes its trailing zero into free memory",
+    ],
+    [
+      "data = new bytes(count * ELEMENT_BYTES + 1);",
+      "data = new bytes(count * ELEMENT_BYTES + 2);",
+      "no caller reads the length or the extra byte",
+    ],
+  ],
   "crosschain/Quorum.sol": [
     [
       "$.opensAt = (opensAt > since ? opensAt : since) + ROTATION_DELAY;",

@@ -204,6 +204,24 @@ describe("Rollup: batches posted in blobs", () => {
     expect([...found]).to.deep.equal(["0x", last]);
   });
 
+  for (const elements of [31, 64]) {
+    it(`reads a segment whose body ends with the last byte of its ${elements} field elements`, async () => {
+      const length = MAX_BLOB_BODY - 31 * (64 - elements);
+      const element = concat([Uint8Array.of(0, length >> 8, length & 255), new Uint8Array(29).fill(0xab)]);
+      // A blob of equal elements has the same proof at every point, so one proof is enough.
+      const blob = getBytes(concat(Array.from({ length: BLOB_BYTES / 32 }, () => element)));
+      const proven = kzg.prove(blob, pointOf(0));
+      const only = openBlobSegment({ ...kzg, prove: () => proven }, [blob], 0);
+      expect(only.shown.values).to.have.length(elements);
+
+      const data = keccak256(concat(only.versionedHashes));
+      const last = random.bytes(32);
+      const found = await fixture.blobSegments.open(data, 1, 0, ethers.ZeroHash, last, encoded(only));
+      const [expected] = decodeBlobs([blob], 1, last);
+      expect(found.body).to.equal(hexlify(expected!.body));
+    });
+  }
+
   it("reverts with WrongElementCount unless a segment's proof covers every field element that its body occupies", async () => {
     const { blobSegments } = fixture;
     // Two elements hold the head and 28 bytes of the body.
