@@ -1,8 +1,10 @@
 import { readFileSync, readdirSync } from "node:fs";
-import { cpus } from "node:os";
+import { availableParallelism, cpus } from "node:os";
 
 /** Unit of CPU times in Linux's /proc. */
 const TICKS_PER_SECOND = 100;
+/** Above this share of a machine's cores, a delay is mostly time spent waiting for a core. */
+const SATURATED_SHARE = 0.8;
 
 /** Resources used by a process and all its descendants. */
 export interface Usage {
@@ -43,6 +45,10 @@ export function cpuMillisOf(pid: number): number {
 export function busyMillis(): number {
   return cpus().reduce((sum, { times }) => sum + times.user + times.nice + times.sys + times.irq, 0);
 }
+
+/** Returns true if a machine was too busy for a latency that was measured on it to be published. */
+export const isSaturated = (busyCores: number, cores = availableParallelism()): boolean =>
+  busyCores > SATURATED_SHARE * cores;
 
 /** Measures a process and its descendants. Works on Linux only. */
 export function usageOf(root: number): Usage {

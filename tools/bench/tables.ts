@@ -12,8 +12,9 @@ import { lowerPriority } from "../../runtime/priority";
 import { SequencerApi } from "../../sdk/layer2/sequencerApi";
 import { loadSiteConfig } from "../../services/supervisor/siteConfig";
 import { readArguments } from "../arguments";
+import { provenance } from "../provenance";
 import { forkPlayers, fund } from "./playersProcess";
-import { busyMillis, cpuMillisOf, residentMegabytes } from "./processTree";
+import { busyMillis, cpuMillisOf, isSaturated, residentMegabytes } from "./processTree";
 import { record, recorded } from "./record";
 import { GAME_TRANSACTIONS } from "./tables/game";
 import type { Players, PlayersOptions } from "./tables/players";
@@ -22,6 +23,7 @@ import { measureYardstick, type CpuCost } from "./tables/yardstick";
 // Plays many simultaneous games of tic-tac-toe at a site, and compares the site's CPU time with that of a minimal
 // server. The players, the site and the chains all run on this machine. A run with the default options is saved.
 // A later run with more tables sets the saved `mostTables` if its moves are fast enough, and withdraws it otherwise.
+// A run that saturates the machine changes nothing.
 
 const DEFAULTS = { tables: 1_000, "sdk-tables": 20 };
 /** The 95th percentile below which a machine counts as carrying its tables. */
@@ -232,6 +234,7 @@ async function main(): Promise<void> {
   await useFastKeccak();
   const { cost, yardstick, figures } = await runSite(tables, Math.min(tables, options["sdk-tables"]));
   const results = {
+    ...provenance(),
     tables,
     gameCpuRatio: rounded(cost.game / yardstick.game),
     moveCpuRatio: rounded(cost.move / yardstick.move),
@@ -241,6 +244,10 @@ async function main(): Promise<void> {
     ...figures,
   };
   console.log(results);
+  if (isSaturated(figures.machineCores)) {
+    console.log("The machine was saturated, so these results are not saved. Use fewer tables or a faster machine.");
+    return;
+  }
   if (options["sdk-tables"] === DEFAULTS["sdk-tables"]) save(results);
 }
 

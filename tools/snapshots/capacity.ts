@@ -18,6 +18,7 @@ const SLOWEST_SHOWN = 5;
 
 const number = z.number();
 const TABLES = z.object({
+  machine: z.string(),
   tables: number,
   moveP50Ms: number,
   moveP95Ms: number,
@@ -122,7 +123,7 @@ function siteTable(results: Tables): string {
     ["Memory that the site uses", `${exact(results.memoryMegabytes)} MB`],
     ["Most seated players with a 95th percentile below 250 ms", exact(2 * results.mostTables)],
   ];
-  return alignedTable(["Measurement", "Result"], rows);
+  return `${alignedTable(["Measurement", "Result"], rows)}\n\nThe machine had ${results.machine}.`;
 }
 
 /** Scales a site to a full rollup. Each figure leaves the margin below which `doctor` does not warn. */
