@@ -181,9 +181,10 @@ export function gasSection({ deployments, functions }: GasRun): Section {
       `BSC limits a transaction to ${number(MAX_TRANSACTION_GAS)} gas\n` +
         "([BEP-652](https://github.com/bnb-chain/BEPs/blob/master/BEPs/BEP-652.md), which adopts EIP-7825). The tables show the\n" +
         "gas of the transactions that the tests in `test/contracts` send, including intrinsic gas. The maximum is the highest\n" +
-        "that a test used, and [Gas and overflow bounds](bounds.md) has the worst cases. Its share is rounded up, and can exceed\n" +
-        "100% because Hardhat's chain does not enforce the limit. A call or deployment that another contract makes has no row\n" +
-        "of its own, and overloads of a function share a row.",
+        "that a test used, and [Gas and overflow bounds](bounds.md) has the worst cases. Its share is rounded up. Hardhat's chain\n" +
+        "does not enforce the limit, and some tests pass `Gateway.deliver` hundreds of messages, which a relayer would\n" +
+        "[split over several transactions](bounds.md#message-deliveries). A call or deployment that another contract makes has\n" +
+        "no row of its own, and overloads of a function share a row.",
       ...headed("### Gas by deployment", gasTable("Contract", deployments)),
       ...headed("### Gas by function", gasTable("Function", functions)),
     ],
