@@ -315,7 +315,9 @@ describe("Web app: a player with an L2 account", () => {
       expect([(await signIn()).budget, outcome]).to.deep.equal([BUDGET - WAGER, "NOBODY_SAT"]);
     }));
 
-  const [SELF = "", FRIEND = "", THIRD = ""] = [0, 1, 2].map((number) => walletOf(number).address.toLowerCase());
+  const SELF = walletOf(0).address.toLowerCase();
+  const FRIEND = walletOf(1).address.toLowerCase();
+  const THIRD = walletOf(2).address.toLowerCase();
   const AMONG_FRIENDS = { ...TICKET, seats: 3, players: [SELF, FRIEND, THIRD] };
   const WRONG_GUESTS = {
     "anyone can join": [],
