@@ -273,12 +273,18 @@ describe("Sponsor service: end to end", () => {
     await registry.connect(studio).setOperator(1, quests, true);
     const quest = { gameId: 1, until: 2n ** 32n, played: 0, claims: 9, achievements: 0, item, amount: 1 };
     for (const won of [1, 21]) await quests.connect(studio).defineQuest({ ...quest, won });
-    // A game counts only if its batch is not older than the quest. A batch's time can be a minute behind layer 1's.
-    const { since } = await quests.questOf(1);
-    await layer2.wait(61n);
-    await until("no older batch is open", async () => ((await api.info()).pending.time ?? since) >= since, WAIT);
     const ada = await guest();
     const bob = await guest();
+    // A game counts only if its batch is not older than the quest, and the sequencer can still open a batch with a
+    // header that it read earlier. Timestamps never decrease, so all batches after the first new one are new too.
+    const { since } = await quests.questOf(1);
+    const opensNewBatch = async (): Promise<boolean> => {
+      await ada.account.transfer(ada.balance.index, bob.balance.index, 1n, { receiver: bob.signer.address, asset: 0 });
+      const { pending } = await api.info();
+      return pending.time !== undefined && pending.time >= since;
+    };
+    await layer2.wait(61n);
+    await until("a batch is as new as the quest", opensNewBatch, WAIT);
     const [game] = await api.games();
     const terms = { players: 2, moveSeconds: 3_600, lifeSeconds: 720_000, setup: new Uint8Array(), stake: 0n };
     const startBy = (await client.time()) + 600n;
