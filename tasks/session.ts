@@ -9,7 +9,7 @@ import { EnvironmentReader, type Environment } from "../deploy/parameters/enviro
 import { feesOf, type Fees } from "../deploy/transactions/gasPrice";
 import { isLocalChain } from "../protocol/chains";
 import { deploymentFilePath } from "../deploy/deploymentFile/deploymentFile";
-import { TRIAL_NETWORK, trialPaths } from "../deploy/trial/trialNetwork";
+import { RPC_SETTING, TRIAL_NETWORK, trialPaths } from "../deploy/trial/trialNetwork";
 import type { LogSearch } from "../runtime/chain/logs/logHistory";
 import { counted } from "../protocol/counted";
 import { printable } from "../sdk/printable";
@@ -262,6 +262,28 @@ function chooseSigner(
   return found;
 }
 
+/** The environment variable that holds each network's RPC URL. */
+const RPC_SETTINGS: Readonly<Record<string, string>> = {
+  bsc: "BSC_RPC",
+  bscTestnet: RPC_SETTING,
+  custom: "CUSTOM_RPC",
+  [TRIAL_NETWORK]: RPC_SETTING,
+};
+
+/** Returns what to do if a network's RPC endpoint is unreachable. */
+function remedyFor(network: string): string {
+  if (network === "localhost") {
+    return (
+      "Start a node with `npx hardhat node`. Alternatively, run `npm start`, and then " +
+      "`. .data/local/environment.sh` in this terminal."
+    );
+  }
+  return (
+    `Check your connection, or set ${RPC_SETTINGS[network] ?? "the network's url"} to another RPC URL. ` +
+    "docs/guides/deploy/rpc-providers.md lists providers."
+  );
+}
+
 /** Runs a task's first RPC request, and converts a connection failure into an error that explains how to fix it. */
 async function reaching<Result>(hre: HardhatRuntimeEnvironment, action: () => Promise<Result>): Promise<Result> {
   const { name, config } = hre.network;
@@ -272,12 +294,7 @@ async function reaching<Result>(hre: HardhatRuntimeEnvironment, action: () => Pr
   } catch (error) {
     const lost = lostEndpoint(error);
     if (lost === undefined) throw error;
-    const remedy =
-      hre.network.name === "localhost"
-        ? "Start a node with `npx hardhat node`. Alternatively, run `npm start`, and then `. " +
-          ".data/local/environment.sh` in this terminal."
-        : "Check the RPC URL, or configure another one (see .env.example).";
-    throw new TaskError(`Cannot reach the RPC endpoint of ${hre.network.name} (${lost}). ${remedy}`, error);
+    throw new TaskError(`Cannot reach the RPC endpoint of ${name} (${lost}). ${remedyFor(name)}`, error);
   }
 }
 
