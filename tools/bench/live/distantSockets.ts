@@ -11,7 +11,10 @@ export interface Distance {
   readonly jitterMs: number;
 }
 
-/** A socket with a simulated delay. `terminate` breaks the connection, and loses the messages that are on their way. */
+/**
+ * A socket with a simulated delay. `terminate` breaks the connection, and loses the messages that are on their way. The
+ * `close` event always arrives, even if the server had already closed the connection.
+ */
 export type DistantSocket = SocketLike & Pick<WebSocket, "terminate">;
 
 /** The messages on their way in one direction, oldest first. As with TCP, none overtakes an earlier one. */
@@ -28,6 +31,7 @@ export class DistantSockets {
   wrap(socket: WebSocket, { delayMs, jitterMs }: Distance): DistantSocket {
     const up: Pipe = [];
     const down: Pipe = [];
+    let isBroken = false;
     const carry = (pipe: Pipe, deliver: () => void): void => {
       pipe.push({ arrivesAt: performance.now() + delayMs + Math.random() * jitterMs, deliver });
       this.busyPipes.add(pipe);
@@ -39,12 +43,14 @@ export class DistantSockets {
       send: (message) => carry(up, () => socket.readyState === WebSocket.OPEN && socket.send(message)),
       close: () => carry(up, () => socket.close()),
       terminate() {
-        up.length = 0;
-        down.length = 0;
+        isBroken = true;
         socket.terminate();
       },
       addEventListener(type: "open" | "close" | "error" | "message", listener: (event: { data: unknown }) => void) {
-        socket.addEventListener(type, (event) => carry(down, () => listener(event as MessageEvent)));
+        const deliver = (event: MessageEvent): void => {
+          if (!isBroken || type === "close") listener(event);
+        };
+        socket.addEventListener(type, (event) => carry(down, () => deliver(event as MessageEvent)));
       },
     };
   }
