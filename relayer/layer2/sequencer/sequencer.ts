@@ -85,6 +85,8 @@ const MAX_POSTING_RETRY_MS = 3_000;
 
 /** Amount of work executed before yielding to the event loop, in units of one transfer. */
 const CHUNK = 64;
+/** Maximum number of chunks that are executed before they are written to the log and acknowledged. */
+const CHUNKS_IN_GROUP = 4;
 /**
  * Rate limits, per source and in total, on searches for the nonce that an invalid signature was made for. Each search
  * costs up to 16 signature recoveries in the execution thread.
@@ -96,8 +98,8 @@ const ALL_SEARCHES = { perSecond: 20, burst: 200 };
  * leaves changed during verification.
  */
 const RECOVERIES = { perSecond: 50, burst: 100, clientsPerAddress: 4 };
-/** Maximum number of executed chunks that may be waiting to be written to disk. */
-const MAX_CHUNKS = 16;
+/** Maximum number of executed groups that may be waiting to be written to disk. */
+const MAX_GROUPS = 16;
 
 /**
  * Orders, executes and logs transactions, and posts them to layer 1 in batches. Acknowledged transactions are durable
@@ -125,7 +127,7 @@ export class Sequencer {
   /** Wakes the execution loop when there may be work to do. */
   private readonly notifier = new Notifier();
   private recovered: RecoveredState | undefined;
-  private chunks = 0;
+  private groups = 0;
   /** The period in which game moves are halted, as last read from L1. */
   private halt = NO_HALT;
 
@@ -462,32 +464,46 @@ export class Sequencer {
         await this.checks.steps.watch(() => this.sealer.seal(recovered));
         continue;
       }
-      if (this.mempool.length === 0 || this.chunks >= MAX_CHUNKS) {
+      if (this.mempool.length === 0 || this.groups >= MAX_GROUPS) {
         await notifier.wait(Math.max(1, this.sealer.nextSealMs(recovered)), signal);
         continue;
       }
-      await this.checks.steps.watch(() => this.executeChunk(recovered, signal));
+      await this.executeGroup(recovered, signal);
       // Yield to the event loop. Otherwise requests and timers could wait until the mempool is empty.
       await setImmediate();
     }
     await log.durable();
   }
 
-  private async executeChunk(recovered: RecoveredState, signal: AbortSignal): Promise<void> {
+  /**
+   * Executes chunks, and acknowledges them together. A write to the log has a high fixed cost, especially in PostgreSQL,
+   * so the chunks of a backlog share one. A seated player's transaction ends the group, because an opponent waits for it.
+   */
+  private async executeGroup(recovered: RecoveredState, signal: AbortSignal): Promise<void> {
     const accepted: Accepted[] = [];
-    const end = this.mempool.spent + CHUNK;
     try {
-      while (this.mempool.spent < end) {
-        const candidate = this.mempool.next();
-        if (candidate === undefined) break;
-        const result = await this.executeNext(recovered, candidate, signal);
-        if ("receipt" in result) {
-          candidate.executed(true);
-          accepted.push({ candidate, receipt: result.receipt });
-        } else this.reject(candidate, result.rejected);
+      for (let chunks = 1; ; chunks++) {
+        await this.checks.steps.watch(() => this.executeChunk(recovered, accepted, signal));
+        const isUrgent = accepted.some(({ candidate }) => candidate.isReserved || candidate.isSeated === true);
+        if (isUrgent || chunks === CHUNKS_IN_GROUP || this.mempool.length === 0 || signal.aborted) return;
+        await setImmediate();
       }
     } finally {
       if (accepted.length > 0) this.acknowledge(recovered, accepted);
+    }
+  }
+
+  /** Executes one chunk, and adds the transactions that were applied to `accepted`. */
+  private async executeChunk(recovered: RecoveredState, accepted: Accepted[], signal: AbortSignal): Promise<void> {
+    const end = this.mempool.spent + CHUNK;
+    while (this.mempool.spent < end) {
+      const candidate = this.mempool.next();
+      if (candidate === undefined) break;
+      const result = await this.executeNext(recovered, candidate, signal);
+      if ("receipt" in result) {
+        candidate.executed(true);
+        accepted.push({ candidate, receipt: result.receipt });
+      } else this.reject(candidate, result.rejected);
     }
   }
 
@@ -533,7 +549,7 @@ export class Sequencer {
     const { log, unpublished } = recovered;
     const changes = unpublished.splice(0);
     const receipts = accepted.map(({ receipt }) => receipt);
-    this.chunks += 1;
+    this.groups += 1;
     this.checks.writes
       .watch(() => log.durable())
       .then(
@@ -554,7 +570,7 @@ export class Sequencer {
         },
       )
       .finally(() => {
-        this.chunks -= 1;
+        this.groups -= 1;
         this.notifier.notify();
       });
   }

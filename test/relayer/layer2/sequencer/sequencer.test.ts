@@ -61,6 +61,26 @@ describeOnBothLogs("Sequencer", () => {
     expect(chain.prepared).to.deep.equal(chain.batches.slice(1).map(({ batch }) => batch.number));
   });
 
+  describe("with a backlog of transfers", () => {
+    const transfer = { kind: "Transfer", from: balanceOf(0), to: balanceOf(1), amount: 1n } as const;
+
+    /** Submits transfers at once, and returns the number of receipts that each write to the log has released. */
+    async function acknowledgedGroups(count: number, sender: string): Promise<readonly number[]> {
+      const backlog = Array.from({ length: count }, (_, nonce) => signed(transfer, 0, BigInt(nonce)));
+      const { sequencer, events } = await funded({ clock: stoppedClock() });
+      await sequencer.intake.submit(SOURCE, backlog, sender);
+      return events.flatMap((event) => (event.kind === "accepted" ? [event.count] : []));
+    }
+
+    it("acknowledges up to 256 of them after one write to the log", async () => {
+      expect(await acknowledgedGroups(300, SOURCE)).to.deep.equal([256, 44]);
+    });
+
+    it("acknowledges every chunk of 64 at once if they come from the seat lane", async () => {
+      expect(await acknowledgedGroups(80, "seat:1/a")).to.deep.equal([64, 16]);
+    });
+  });
+
   it("launches a rollup with one empty batch, and posts no second one after a restart", async () => {
     const directory = newDirectory();
     chain = new MemoryChain();
