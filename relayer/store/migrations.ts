@@ -341,4 +341,13 @@ export const MIGRATIONS: readonly Migration[] = [
       )`,
     ],
   },
+  {
+    // A batch consists mostly of signatures. PostgreSQL would try to compress it, and then discard the result.
+    name: "uncompressed transactions",
+    only: "postgres",
+    statements: [
+      `alter table transactions alter column data set storage external`,
+      `alter table transaction_attempts alter column raw set storage external`,
+    ],
+  },
 ];

@@ -15,8 +15,10 @@ import type { SqlEngine } from "./sqlEngine";
 
 export interface Migration {
   readonly name: string;
-  /** One statement each, valid on every database that the store supports. */
+  /** One statement each, valid on every database that the store supports unless `only` is set. */
   readonly statements: readonly string[];
+  /** The only database that needs the statements. Any other one just records the migration. */
+  readonly only?: SqlEngine["kind"];
 }
 
 /** The tables of one store. Several stores can share a database, and each has its own version. */
@@ -55,13 +57,17 @@ function requireKnown({ title, migrations }: StoreSchema, applied: readonly Appl
 }
 
 /** Returns the statements that apply and record the missing migrations. */
-function pendingStatements(schema: StoreSchema, applied: readonly Applied[]): readonly string[] {
+function pendingStatements(
+  schema: StoreSchema,
+  applied: readonly Applied[],
+  kind: SqlEngine["kind"],
+): readonly string[] {
   requireKnown(schema, applied);
-  return schema.migrations.flatMap(({ name, statements }, index) =>
-    index < applied.length
-      ? []
-      : [...statements, `insert into ${schema.versionTable} values (${index + 1}, '${name.replaceAll("'", "''")}')`],
-  );
+  return schema.migrations.flatMap(({ name, statements, only = kind }, index) => {
+    if (index < applied.length) return [];
+    const record = `insert into ${schema.versionTable} values (${index + 1}, '${name.replaceAll("'", "''")}')`;
+    return only === kind ? [...statements, record] : [record];
+  });
 }
 
 const appliedIn = async <Tables>(db: Kysely<Tables>, schema: StoreSchema): Promise<readonly Applied[]> =>
@@ -92,7 +98,7 @@ export async function migrate<Tables>(
       if (engine.kind === "postgres") await sql`select pg_advisory_xact_lock(${ADVISORY_LOCK})`.execute(tx);
       await sql.raw(createVersionTable(schema)).execute(tx);
       const applied = await appliedIn(tx, schema);
-      for (const statement of pendingStatements(schema, applied)) await sql.raw(statement).execute(tx);
+      for (const statement of pendingStatements(schema, applied, engine.kind)) await sql.raw(statement).execute(tx);
       return { from: applied.length, to: schema.migrations.length };
     });
   } finally {
@@ -104,7 +110,7 @@ export async function migrate<Tables>(
 export function migrateSync(database: LibsqlDatabase.Database, schema: StoreSchema): void {
   database.exec(createVersionTable(schema));
   const applied = database.prepare(selectApplied(schema)).all() as Applied[];
-  for (const statement of pendingStatements(schema, applied)) database.exec(statement);
+  for (const statement of pendingStatements(schema, applied, "sqlite")) database.exec(statement);
 }
 
 /**

@@ -151,8 +151,9 @@ const updateRow = (db: Kysely<Schema>, id: TransactionId) =>
     .where("sender", "=", senderOf(id))
     .where("key", "=", id.key);
 
-async function findRow(db: Kysely<Schema>, id: TransactionId): Promise<RowOf | undefined> {
-  return selectAccount(db, id).where("key", "=", id.key).executeTakeFirst();
+/** Reads a transaction's status and nonce without its calldata, which can be a whole batch. */
+async function findState(db: Kysely<Schema>, id: TransactionId): Promise<Pick<RowOf, "status" | "nonce"> | undefined> {
+  return selectAccount(db, id).clearSelect().select(["status", "nonce"]).where("key", "=", id.key).executeTakeFirst();
 }
 
 async function existing(db: Kysely<Schema>, id: TransactionId): Promise<TransactionRow> {
@@ -196,21 +197,21 @@ export class TransactionRepository implements TransactionStore {
 
   async reserve(request: TransactionRequest, floor: bigint): Promise<TransactionRow> {
     return this.locked(request, async (tx) => {
-      if ((await findRow(tx, request)) !== undefined) return existing(tx, request);
+      if ((await findState(tx, request)) !== undefined) return existing(tx, request);
       return insert(tx, request, await freeNonce(tx, request, floor, request.key));
     });
   }
 
   async reserveAt(request: TransactionRequest, nonce: bigint): Promise<TransactionRow | undefined> {
     return this.locked(request, async (tx) => {
-      if ((await findRow(tx, request)) !== undefined) return existing(tx, request);
+      if ((await findState(tx, request)) !== undefined) return existing(tx, request);
       return (await holder(tx, request, nonce)) === undefined ? insert(tx, request, nonce) : undefined;
     });
   }
 
   async reassign(id: TransactionId, nonce: bigint, floor: bigint): Promise<TransactionRow> {
     return this.locked(id, async (tx) => {
-      const row = await findRow(tx, id);
+      const row = await findState(tx, id);
       if (row?.nonce === nonce) {
         const next = await freeNonce(tx, id, floor, id.key);
         await updateRow(tx, id)
@@ -223,7 +224,7 @@ export class TransactionRepository implements TransactionStore {
 
   async addAttempt(id: TransactionId, attempt: TransactionAttempt): Promise<boolean> {
     return this.locked(id, async (tx) => {
-      const row = await findRow(tx, id);
+      const row = await findState(tx, id);
       if (row === undefined || !isOpen(row.status) || row.nonce !== attempt.nonce) return false;
       const { count } = await tx
         .selectFrom("transaction_attempts")
@@ -287,7 +288,7 @@ export class TransactionRepository implements TransactionStore {
 
   async reopen(id: TransactionId): Promise<TransactionRow> {
     return this.locked(id, async (tx) => {
-      const row = await findRow(tx, id);
+      const row = await findState(tx, id);
       if (row?.status === "mined" && (await holder(tx, id, row.nonce)) === undefined) {
         await updateRow(tx, id)
           .set({ status: "pending", ...NOT_MINED })
@@ -298,7 +299,7 @@ export class TransactionRepository implements TransactionStore {
   }
 
   async find(id: TransactionId): Promise<TransactionRow | undefined> {
-    const row = await findRow(this.db, id);
+    const row = await selectAccount(this.db, id).where("key", "=", id.key).executeTakeFirst();
     return row && completed(this.db, row);
   }
 

@@ -799,6 +799,17 @@ describe("Relayer Store", () => {
 
     shouldBehaveLikeAStore(freshLocation, emptyStore);
 
+    it("does not compress the calldata of a transaction or of its send attempts", async () => {
+      const { store } = await emptyStore();
+      const data = `0x${"00".repeat(10_000)}`;
+      const row = await store.transactions.reserve({ ...request("a"), data }, 0n);
+      await store.transactions.addAttempt(row, { ...attempt("one", 0n), raw: data });
+
+      const { rows } = await sql`select pg_column_compression(data) as data, pg_column_compression(raw) as raw
+        from transactions, transaction_attempts`.execute(store.engine.db);
+      expect(rows).to.deep.equal([{ data: null, raw: null }]);
+    });
+
     it("commits durable data synchronously if synchronous_commit is off by default [STORE-2] [STORE-5] [CHAIN-5] [EVIDENCE-1]", async () => {
       const { postgres } = await freshLocation();
       const store = await Store.open({ postgres: `${postgres}?options=-c%20synchronous_commit%3Doff` });

@@ -39,5 +39,10 @@ export const LOG_SCHEMA: StoreSchema = {
           add column is_contacted boolean not null default false`,
       ],
     },
+    {
+      // A frame consists mostly of signatures. PostgreSQL would try to compress it, and then discard the result.
+      name: "uncompressed frames",
+      statements: ["alter table sequencer_frames alter column bytes set storage external"],
+    },
   ],
 };

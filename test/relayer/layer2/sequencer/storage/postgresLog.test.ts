@@ -344,6 +344,12 @@ describe("PostgresLogStore: the sequencer's shared log", () => {
     expect(`${await log.readCheckpoint(log.checkpoints[0]!)}`).to.equal("state 0");
   });
 
+  it("does not compress frames", async () => {
+    await lead("a".repeat(10_000));
+    const rows = await query(`select pg_column_compression(bytes) as method from sequencer_frames where ${LAST}`);
+    expect(rows).to.deep.equal([{ method: null }]);
+  });
+
   it("throws DATA_TOO_NEW for a log frame or a database schema from a newer version", async () => {
     await lead("a");
     await query(`update sequencer_frames set format = format + 1, bytes = 'unreadable' where ${LAST}`);
