@@ -1,7 +1,7 @@
 import { task } from "hardhat/config";
 import { LANE_LIMITS } from "../../deploy/parameters/lanes";
 import { TaskError } from "../taskError";
-import { actForRole, withRoleParams, type RoleArgs, type RoleOutcome } from "../role/act";
+import { actForRole, doneBefore, withRoleParams, type RoleArgs, type RoleOutcome } from "../role/act";
 import { openDeployment } from "../openDeployment";
 import { openSession } from "../session";
 import { parseAccount, parseChainId, parseWhole } from "../parseValues";
@@ -40,19 +40,17 @@ withRoleParams(task("qcp:add-lane", "Permanently opens a lane to the gateway on 
           "other chain.",
       );
     }
-    if ((await gateway.laneChainIds()).includes(chainId)) {
-      const { remoteGateway } = await gateway.laneState(chainId);
-      const isRecorded = deploymentFile.lanes.some((lane) => lane.chainId === chainId.toString());
-      // If the deployment file lacks the lane, the multisig opened it elsewhere. Continue, so that its transaction is
-      // imported.
-      if (isRecorded || remoteGateway !== remote) {
-        throw new TaskError(
-          `A lane to chain ${chainId} is already open, to the gateway ${remoteGateway}. A lane is permanent and ` +
-            "cannot be replaced.",
-        );
-      }
-    }
     const data = gateway.interface.encodeFunctionData("addLane", [chainId, remote, limits]);
     const call = { to: await gateway.getAddress(), data };
-    return actForRole({ session, args, deploymentFile }, `Open the lane to ${remote} on chain ${chainId}`, call);
+    const context = { session, args, deploymentFile };
+    const what = `Open the lane to ${remote} on chain ${chainId}`;
+    if (!(await gateway.laneChainIds()).includes(chainId)) return actForRole(context, what, call);
+
+    const done = await doneBefore(context, what, call);
+    if (done !== undefined) return done;
+    const { remoteGateway } = await gateway.laneState(chainId);
+    throw new TaskError(
+      `A lane to chain ${chainId} is already open, to the gateway ${remoteGateway}. A lane is permanent and cannot be ` +
+        "replaced.",
+    );
   });

@@ -150,7 +150,9 @@ describe("Hardhat tasks", () => {
         ...deployment.deploymentFile.lanes,
         added,
       ]);
-      expect(await errorMessageOf(run(file, "qcp:add-lane", lane))).to.contain("A lane is permanent");
+      expect((await run<RoleOutcome>(file, "qcp:add-lane", lane)).outcome).to.equal("done");
+      const otherLimits = { ...lane, maxBytes: "2000" };
+      expect(await errorMessageOf(run(file, "qcp:add-lane", otherLimits))).to.contain("A lane is permanent");
     });
 
     it("schedules the call as the multisig, executes it after the timelock, and saves the lane in the deployment file", async () => {

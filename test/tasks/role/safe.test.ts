@@ -74,6 +74,8 @@ describe("Admin tasks with a Safe as the multisig", () => {
     // Once more, each enters what the Safe has executed.
     await all({});
     expect(await differences(fixture)).to.deep.equal([]);
+    // The first task has recorded the transaction for all four, so each must also accept one that is already recorded.
+    await all({});
   });
 
   it("refuse to append to a batch file that the Safe has already executed, since its calls would run twice", async () => {
