@@ -477,16 +477,18 @@ export class Sequencer {
 
   /**
    * Executes chunks, and acknowledges them together. A write to the log has a high fixed cost, especially in PostgreSQL,
-   * so the chunks of a backlog share one. A seated player's transaction ends the group, because an opponent waits for it.
+   * so the chunks of a backlog share one. An urgent transaction ends the group.
    */
   private async executeGroup(recovered: RecoveredState, signal: AbortSignal): Promise<void> {
     const accepted: Accepted[] = [];
     try {
       for (let chunks = 1; ; chunks++) {
         await this.checks.steps.watch(() => this.executeChunk(recovered, accepted, signal));
-        const isUrgent = accepted.some(({ candidate }) => candidate.isReserved || candidate.isSeated === true);
-        if (isUrgent || chunks === CHUNKS_IN_GROUP || this.mempool.length === 0 || signal.aborted) return;
+        const isUrgent = accepted.some(({ candidate }) => candidate.isUrgent);
+        if (isUrgent || chunks === CHUNKS_IN_GROUP || this.mempool.length === 0) return;
         await setImmediate();
+        // As before the first chunk, the batch must be open and not yet due. Otherwise `execute` takes the next step.
+        if (signal.aborted || recovered.engine.open === undefined || this.sealer.sealIsDue(recovered)) return;
       }
     } finally {
       if (accepted.length > 0) this.acknowledge(recovered, accepted);

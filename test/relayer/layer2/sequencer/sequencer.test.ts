@@ -1,5 +1,7 @@
+import { setImmediate } from "node:timers/promises";
 import { expect } from "chai";
 import { orAborted } from "../../../../runtime/async/abort";
+import { RelayerError } from "../../../../runtime/errors";
 import type { Clock } from "../../../../runtime/ports";
 import { systemClock } from "../../../../runtime/systemClock";
 import { describeOnBothLogs } from "../../../support/layer2/bothLogs";
@@ -16,6 +18,7 @@ import {
   balance,
   type Running,
 } from "../../../support/layer2/sequencer";
+import { SequencerScene } from "../../../support/layer2/sequencerScene";
 import { until } from "../../../support/until";
 
 const SOURCE = "127.0.0.1";
@@ -64,12 +67,35 @@ describeOnBothLogs("Sequencer", () => {
   describe("with a backlog of transfers", () => {
     const transfer = { kind: "Transfer", from: balanceOf(0), to: balanceOf(1), amount: 1n } as const;
 
-    /** Submits transfers at once, and returns the number of receipts that each write to the log has released. */
+    const backlogOf = (count: number): readonly Uint8Array[] =>
+      Array.from({ length: count }, (_, nonce) => signed(transfer, 0, BigInt(nonce)));
+    /** Returns the number of receipts that each write to the log has released. */
+    const groups = (): readonly number[] =>
+      running.events.flatMap((event) => (event.kind === "accepted" ? [event.count] : []));
+
     async function acknowledgedGroups(count: number, sender: string): Promise<readonly number[]> {
-      const backlog = Array.from({ length: count }, (_, nonce) => signed(transfer, 0, BigInt(nonce)));
-      const { sequencer, events } = await funded({ clock: stoppedClock() });
-      await sequencer.intake.submit(SOURCE, backlog, sender);
-      return events.flatMap((event) => (event.kind === "accepted" ? [event.count] : []));
+      const { sequencer } = await funded({ clock: stoppedClock() });
+      await sequencer.intake.submit(SOURCE, backlogOf(count), sender);
+      return groups();
+    }
+
+    /** Starts a sequencer with an open batch that contains one transfer. Returns the number of that batch. */
+    async function withOpenBatch(options: Parameters<typeof start>[2]): Promise<bigint> {
+      const { sequencer, events } = await funded(options);
+      await sequencer.intake.submit(SOURCE, [signed({ ...transfer, from: balanceOf(1), to: balanceOf(2) }, 1, 0n)]);
+      await setImmediate();
+      events.length = 0;
+      return sequencer.state!.engine.open!.header.number;
+    }
+
+    /** Submits two chunks of transfers, and runs `action` while the sequencer yields between them. */
+    async function submitAround(action: () => unknown) {
+      const results = running.sequencer.intake.submit(SOURCE, backlogOf(128));
+      results.catch(() => undefined);
+      await setImmediate();
+      expect(running.sequencer.waiting).to.equal(64);
+      await action();
+      return results;
     }
 
     it("acknowledges up to 256 of them after one write to the log", async () => {
@@ -78,6 +104,55 @@ describeOnBothLogs("Sequencer", () => {
 
     it("acknowledges every chunk of 64 at once if they come from the seat lane", async () => {
       expect(await acknowledgedGroups(80, "seat:1/a")).to.deep.equal([64, 16]);
+    });
+
+    it("acknowledges a chunk at once if it contains one of the sequencer's own timeouts", async () => {
+      // Without the results of a probe, the sequencer runs no rounds of timeouts by itself.
+      const scene = await SequencerScene.open(2, { isProbed: true, quotas: OPTIONS.quotas });
+      running = scene.running;
+      const session = await scene.created(0, scene.opening(0, { startBy: scene.chain.time + 10n }));
+      await scene.pass(20);
+      running.events.length = 0;
+
+      const backlog = scene.repeat(0, scene.paying(0), 200);
+      await setImmediate();
+      const result = await running.sequencer.intake.submitOwn({ kind: "SessionTimeout", session });
+      await backlog;
+      expect(result).to.have.property("receipt");
+      expect(groups()).to.have.length(2);
+    });
+
+    it("seals a batch that has become due before it executes the next chunk", async () => {
+      let now = Date.now();
+      const open = await withOpenBatch({ clock: { ...stoppedClock(), now: () => now } });
+      const results = await submitAround(() => {
+        now += OPTIONS.limits.ageMs;
+      });
+      const batches = results.map((result) => "receipt" in result && result.receipt.place.batch);
+      expect(batches).to.deep.equal([...Array(64).fill(open), ...Array(64).fill(open + 1n)]);
+    });
+
+    it("executes no further chunk once it is stopped", async () => {
+      await withOpenBatch({ clock: stoppedClock() });
+      const outcome = await submitAround(() => running.stop()).catch((error: unknown) => error);
+      expect(outcome).to.have.property("code", "BUSY");
+      expect(groups()).to.deep.equal([64]);
+    });
+
+    it("tries again to open a batch before the next chunk if that failed in the previous one", async () => {
+      const limits = { ...OPTIONS.limits, transactions: 60 };
+      await withOpenBatch({ clock: stoppedClock(), limits });
+      const { sequencer } = running;
+      const { engine } = sequencer.state!;
+      const { begin } = engine;
+      engine.begin = () => {
+        engine.begin = begin;
+        throw new RelayerError("ENDPOINT_UNAVAILABLE", "The endpoint is down.", { retriable: true });
+      };
+      const other = signed({ ...transfer, from: balanceOf(2) }, 2, 0n);
+      const results = await sequencer.intake.submit(SOURCE, [...backlogOf(64), other]);
+      expect(results[63]).to.have.nested.property("rejected.code", "BUSY");
+      expect(results[64]).to.have.property("receipt");
     });
   });
 
