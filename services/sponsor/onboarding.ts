@@ -143,7 +143,8 @@ export class Onboarding {
     const { address, reserve } = this.deps.account;
     const needed = formatEther(this.fullPurse + reserve);
     throw new Error(
-      `the sponsor's layer 2 balance is empty. It is refilled once a day if ${address} has more than ${needed} BNB`,
+      `the sponsor's layer 2 balance is empty. It is refilled once a day if ${address} has more than ${needed} BNB. ` +
+        "A refill that was just sent takes about a minute to arrive",
     );
   }
 
