@@ -1,7 +1,7 @@
 import { readFileSync } from "node:fs";
 import { resolve } from "node:path";
 import * as z from "zod";
-import type { WorkRates } from "../../protocol/layer2/batches/batchRateLimiter";
+import { WORK_RATES, type WorkRates } from "../../protocol/layer2/batches/batchRateLimiter";
 import { throwInvalid } from "../deploymentError";
 import type { Report } from "./problems";
 
@@ -68,6 +68,16 @@ export function derivedRates(results: unknown): { segmentMicros: number; gasPerM
     .map(({ micros, work }) => work / (micros / TARGET_SHARE - segmentMicros));
   const gasPerMicro = Math.floor(Math.min((TARGET_SHARE * costs.rulesWorstGasPerSecond) / 1e6, ...workPerMicro));
   return { segmentMicros, gasPerMicro };
+}
+
+/**
+ * Returns true if `after` records a smaller share than `before` for any kind of work. `requireFollowable` would then
+ * accept rates that it rejects with `before`.
+ */
+export function allowsFasterRates(before: unknown, after: unknown): boolean {
+  const earlier = followerShares(WORK_RATES, before) ?? {};
+  const later = followerShares(WORK_RATES, after) ?? {};
+  return Object.entries(later).some(([part, share]) => share < (earlier[part] ?? 0));
 }
 
 /** Reads the committed results of `npm run bench -- layer2`. */

@@ -5,7 +5,7 @@ import { NETWORK_KEYS } from "../../deploy/networkFile";
 import { cautionsOf, validateParameters } from "../../deploy/validateParameters";
 import { thrownBy } from "../support/expectError";
 import { WORK_RATES } from "../../protocol/layer2/batches/batchRateLimiter";
-import { derivedRates, requireFollowable } from "../../deploy/parameters/followerShare";
+import { allowsFasterRates, derivedRates, requireFollowable } from "../../deploy/parameters/followerShare";
 
 const account = (name: string): string => new Wallet(id(name)).address;
 const DEV = "0xf39Fd6e51aad88F6F4ce6aB8827279cffFb92266";
@@ -290,6 +290,29 @@ describe("liveParameters: deployment parameters for a live network", () => {
     requireFollowable({ ...WORK_RATES, segmentMicros: 300n, gasPerMicro: 21n }, costs);
     expect(derivedRates({ ...costs, rulesWorstGasPerSecond: 36e6 })).to.include({ gasPerMicro: 16 });
     expect(derivedRates({ ...costs, worstSegments: undefined })).to.equal(undefined);
+  });
+
+  it("detects benchmark results that would let a deployment choose faster rollup rates", () => {
+    const segmentsOf = (micros: number) => ({ full: { micros, work: 100_000 } });
+    const saved = {
+      followerBatchMs: 9,
+      followerBlobMs: 6,
+      worstSegments: segmentsOf(7_000),
+      rulesWorstGasPerSecond: 20e6,
+    };
+    const faster = [
+      { followerBatchMs: 4 },
+      { followerBlobMs: 2 },
+      { worstSegments: segmentsOf(3_000) },
+      { rulesWorstGasPerSecond: 68e6 },
+    ];
+    for (const change of faster) {
+      const changed = { ...saved, ...change };
+      expect(allowsFasterRates(saved, changed)).to.equal(true);
+      expect(allowsFasterRates(changed, saved)).to.equal(false);
+    }
+    expect(allowsFasterRates(saved, { ...saved, endToEndTps: 3_000 })).to.equal(false);
+    expect(allowsFasterRates({}, saved)).to.equal(false);
   });
 
   it("reads the treasury and community addresses for delegation, and defaults both to the multisig", () => {

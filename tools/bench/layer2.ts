@@ -1,5 +1,5 @@
 import { availableParallelism, cpus } from "node:os";
-import { derivedRates } from "../../deploy/parameters/followerShare";
+import { allowsFasterRates, derivedRates } from "../../deploy/parameters/followerShare";
 import { attackedTransfers } from "./layer2/attacked";
 import { contractGas } from "./layer2/contract";
 import { endToEnd } from "./layer2/endToEnd";
@@ -37,7 +37,13 @@ async function main(): Promise<void> {
   const results = recorded("layer2");
   for (const [index, [name, measure]] of chosen.entries()) {
     console.log(`measuring ${name} (${index + 1} of ${chosen.length}, after ${Math.round(process.uptime())} s)`);
-    Object.assign(results, await measureParts([measure]));
+    const measured = await measureParts([measure]);
+    // A deployment checks its permanent rates against these results, so a run on a fast machine must not relax them.
+    if (subjects.length === 0 && allowsFasterRates(results, { ...results, ...measured })) {
+      console.log(`The slower results for ${name} were kept. To replace them, run: npm run bench -- layer2 ${name}`);
+      continue;
+    }
+    Object.assign(results, measured);
     // Gas and charges are the same on every machine.
     if (name !== "contract" && name !== "players") {
       results.machines = { ...(results.machines as object), [name]: MACHINE };
