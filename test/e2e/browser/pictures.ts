@@ -1,10 +1,11 @@
 import { mkdirSync } from "node:fs";
 import { join } from "node:path";
+import type { Page } from "playwright-core";
 import { SLOW, act, button, delegate, fillBridge, link, open, position, see, useWallet, whileWatching } from "./holder";
 import { newPerson, startBrowser, type DEVICES } from "./person";
 import { playground } from "./playground";
 import { boardOf, meet } from "./table";
-import { WEBGL } from "./world";
+import { COUNT_DRAWING, WEBGL } from "./world";
 
 const FOLDER = join(__dirname, "../../../docs/pictures");
 
@@ -18,6 +19,15 @@ const WITH_GPU = `{
   };
   performance.now = () => now() / 10;
 }`;
+
+/** Opens the plaza, and waits until it is drawn. */
+async function enterWorld(page: Page): Promise<void> {
+  for (const script of [WITH_GPU, COUNT_DRAWING]) await page.addInitScript(script);
+  await page.setViewportSize({ width: 1280, height: 720 });
+  await page.goto("/world");
+  await page.getByRole("textbox", { name: "Say" }).waitFor();
+  await page.waitForFunction(() => Reflect.get(globalThis, "drawing").frames > 1, undefined, SLOW);
+}
 
 /** Entry point of `npm run pictures`: takes the documents' pictures of players and holders. */
 async function main(): Promise<void> {
@@ -69,17 +79,15 @@ async function main(): Promise<void> {
   await take(mobile, "bridge-phone-dark");
 
   await seed("world");
-  for (const { page } of [evening, holder]) {
-    await page.addInitScript(WITH_GPU);
-    await page.setViewportSize({ width: 1280, height: 720 });
-    await page.goto("/world");
-    await page.getByRole("textbox", { name: "Say" }).waitFor();
-  }
-  await evening.page.getByPlaceholder("1 nearby").waitFor();
-  await evening.page.mouse.click(790, 475);
-  await button(evening.page, /^Sit down/).waitFor(SLOW);
-  await evening.page.getByRole("textbox", { name: "Say" }).fill("A round, anybody?");
-  await evening.page.keyboard.press("Enter");
+  const walker = await person("desktop", "dark");
+  // The first visitor walks away before the second arrives, because two visitors in one place step aside at random.
+  await enterWorld(walker.page);
+  await walker.page.mouse.click(790, 475);
+  await button(walker.page, /^Sit down/).waitFor(SLOW);
+  await enterWorld(holder.page);
+  await walker.page.getByPlaceholder("1 nearby").waitFor(SLOW);
+  await walker.page.getByRole("textbox", { name: "Say" }).fill("A round, anybody?");
+  await walker.page.keyboard.press("Enter");
   await see(holder.page, "A round, anybody?");
   await holder.page.waitForTimeout(10_000);
   await take(holder, "world-desktop-light");
@@ -90,5 +98,6 @@ async function main(): Promise<void> {
 
 main().catch((error: unknown) => {
   console.error(error);
-  process.exitCode = 1;
+  // The browser and the network would keep this process running.
+  process.exit(1);
 });
