@@ -6,5 +6,7 @@ import type { Server } from "node:http";
  *
  * Programs, browser extensions and pages that are served from this machine can still use the server. Any page can send
  * GET requests, so those must not change anything.
+ *
+ * @param openPaths The exact paths that any page may use. They must not spend funds or reach a chain's accounts.
  */
-export function rejectWebsites(server: Server): void;
+export function rejectWebsites(server: Server, openPaths?: readonly string[]): void;

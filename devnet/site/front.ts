@@ -4,6 +4,8 @@ import { connect } from "node:net";
 import { pipeline, type Duplex } from "node:stream";
 import { parseEther } from "ethers";
 import type { Network, ReadyNetwork } from "../../protocol/api/siteNetwork";
+import { TOKENS_PATH } from "../../protocol/api/tokens";
+import { NOSTR_PATH } from "../../protocol/nostr/nostr";
 import { createLog } from "../../runtime/log/log";
 import { systemClock } from "../../runtime/systemClock";
 import { webSettings } from "../../services/web/webConfig";
@@ -17,6 +19,11 @@ import { controlRoutes, type Controls } from "./controlRoutes";
 /** The web app's default port. If it is in use, another port is chosen. */
 const PORT = 7_480;
 const NOWHERE = "http://127.0.0.1:9";
+/**
+ * The paths that the downloaded world viewer needs for chat. A page that is opened from disk has the origin `null`, so
+ * the server cannot tell it from a website's sandboxed frame.
+ */
+const VIEWER_PATHS = [TOKENS_PATH, NOSTR_PATH];
 export const NAME = "local network";
 
 /** The URLs of a site's web server, sequencer and referee. */
@@ -91,7 +98,7 @@ export async function startFront(port = PORT, name = NAME): Promise<Front> {
     if (opened === undefined || /^\/(local\/|network$)/.test(asked.url ?? "")) own.routing(asked, response);
     else pass(asked, response, upstreamOf(asked, opened.site), agent);
   });
-  rejectWebsites(server);
+  rejectWebsites(server, VIEWER_PATHS);
   // Match the web server's timeout, or a busy client could send a request on a connection that is being closed.
   server.keepAliveTimeout = own.server.keepAliveTimeout;
   const tunnels = new Set<Duplex>();

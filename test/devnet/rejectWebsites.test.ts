@@ -1,9 +1,11 @@
 import { once } from "node:events";
-import { request, type IncomingMessage, type OutgoingHttpHeaders } from "node:http";
+import { createServer, request, type IncomingMessage, type OutgoingHttpHeaders } from "node:http";
+import type { AddressInfo } from "node:net";
 import { expect } from "chai";
-import { WebSocket } from "ws";
+import { WebSocket, WebSocketServer } from "ws";
 import { BscEndpoint } from "../../devnet/bsc/endpoint";
 import { startHardhatNode, type LocalNode } from "../../devnet/nodes/nodes";
+import { rejectWebsites } from "../../devnet/rejectWebsites.cjs";
 import { accountOf } from "../support/localAccounts";
 
 /** The headers with which a browser sends a website's POST request. None of these requests needs a preflight. */
@@ -84,5 +86,34 @@ describe("The RPC servers of local chains", () => {
         expect(await statusOf(url, "POST", headers, { method: "eth_chainId" }), name).to.equal(200);
       }
     }
+  });
+});
+
+describe("rejectWebsites: open paths", () => {
+  const FROM_DISK = { origin: "null", "sec-fetch-site": "cross-site" };
+  const server = createServer((_request, response) => response.end());
+  let url: string;
+  before(async () => {
+    new WebSocketServer({ server });
+    rejectWebsites(server, ["/open"]);
+    await once(server.listen(0, "127.0.0.1"), "listening");
+    url = `http://127.0.0.1:${(server.address() as AddressInfo).port}`;
+  });
+  after(() => server.close().closeAllConnections());
+
+  it("accepts the requests and WebSockets of a page that was opened from disk", async () => {
+    expect(await statusOf(`${url}/open`, "POST", FROM_DISK)).to.equal(200);
+    expect(await opensSocket(`${url}/open?token=1`, "null")).to.equal(true);
+  });
+
+  it("rejects other paths, even if they contain an open path", async () => {
+    for (const path of ["/", "/opened", "/open/", "/open/..%2Ffaucet", "/faucet/open", "/faucet?/open"]) {
+      expect(await statusOf(url + path, "POST", FROM_DISK), path).to.equal(403);
+      expect(await opensSocket(url + path, "null"), path).to.equal(false);
+    }
+  });
+
+  it("rejects a domain that was rebound to this machine", async () => {
+    expect(await statusOf(`${url}/open`, "POST", { host: "evil.example" })).to.equal(403);
   });
 });
