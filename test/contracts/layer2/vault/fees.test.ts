@@ -97,6 +97,17 @@ describe("RollupVault: claimFees", () => {
     await expect(bank.claimFees(batch, bankOf.proof(7))).to.emit(bank, "FeesClaimed");
   });
 
+  it("reverts while the token rejects transfers, and pays all of the fees once it accepts them again", async () => {
+    const { bank, bankOf, batch, games } = await load(collectedGold);
+    await games.gold.setReturnsFalse(true);
+    await expect(bank.claimFees(batch, bankOf.proof(7))).to.be.revertedWithCustomError(
+      bank,
+      "SafeERC20FailedOperation",
+    );
+    await games.gold.setReturnsFalse(false);
+    await expect(bank.claimFees(batch, bankOf.proof(7))).to.changeTokenBalance(games.gold, bank, -RAKE);
+  });
+
   it("pays the configured share of BNB fees toward batch posting costs, and the rest as the game's revenue", async () => {
     const { bank, bankOf, batch, games } = await load(collectedBnb);
     const sent = bank.claimFees(batch, bankOf.proof(7));

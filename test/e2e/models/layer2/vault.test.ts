@@ -72,6 +72,12 @@ interface Exit {
 
 const isFees = ({ kind }: Leaf): boolean => kind === "FeeExit" || kind === "MarketExit";
 
+/** Returns true if a claim of the leaf credits SILVER to the game's revenue. */
+function creditsSilver(leaf: Exit["leaf"]): boolean {
+  if (leaf.kind === "FeeExit") return leaf.asset === SILVER_ASSET && leaf.amount > 0n;
+  return leaf.kind === "MarketExit" && leaf.asset === SILVER_ASSET && leaf.fees > 0n;
+}
+
 /** A leaf with its index. */
 interface Placed<Kind extends LeafKind = LeafKind> {
   readonly index: number;
@@ -440,6 +446,12 @@ class Run {
         "BatchNotFinal",
       );
       return this.count("early claim");
+    }
+    // Unlike a payout, revenue cannot be deferred. The leaf stays unclaimed until the token can be transferred again.
+    if (creditsSilver(exit.leaf) && !this.silverMoves) {
+      const sent = bank.claimFees(exit.batch, exit.proof, OVERRIDES);
+      await expect(sent).to.be.revertedWithCustomError(bank, "SafeERC20FailedOperation");
+      return this.count("blocked fees");
     }
     await this.pay(exit);
     this.count("claim");

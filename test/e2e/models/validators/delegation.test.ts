@@ -272,7 +272,7 @@ describe("Delegation: random operations against a reference model", () => {
       };
       const sharesNow = (pool: ModelPool): bigint => reading.pools[model.pools.indexOf(pool)]!.activeShares;
 
-      const operations: Record<string, () => Promise<boolean>> = {
+      const operations: Record<string, (step: number) => Promise<boolean>> = {
         delegate: async () => {
           const pool = one(model.pools);
           const account = one(everybody);
@@ -455,8 +455,10 @@ describe("Delegation: random operations against a reference model", () => {
           openPool(validator, timestamp, false);
           return true;
         },
-        close: async () => {
-          if (!chance(8)) return false;
+        close: async (step) => {
+          // Closing is rare, so that most pools stay open. A run that has not closed one by its middle does so next.
+          const isOverdue = step >= OPERATIONS / 2 && !done.has("close");
+          if (!chance(8) && !isOverdue) return false;
           const pool = one(model.pools);
           await attempt(() => acts.close(pool.validator), undefined);
           pool.closed = true;
@@ -520,7 +522,7 @@ describe("Delegation: random operations against a reference model", () => {
         const where = `seed ${seed}, step ${step}, ${name}`;
         const previous = reading;
         timestamp += 1n;
-        if (await operations[name]!()) done.set(name, (done.get(name) ?? 0) + 1);
+        if (await operations[name]!(step)) done.set(name, (done.get(name) ?? 0) + 1);
         reading = await read();
 
         let owed = 0n;
