@@ -4,7 +4,7 @@ import { openDeployment } from "../openDeployment";
 import { parseAccount } from "../parseValues";
 import { TaskError } from "../taskError";
 import { withExplainedErrors, openSession, type Session } from "../session";
-import { rehearse, submit } from "../transactions/submit";
+import { submitUnlessReverting } from "../transactions/submit";
 import { withCommonParams, type HistoryArgs } from "../taskParams";
 import { findHoldings, findPayouts, type Payout } from "./findPayouts";
 import { formatTotal } from "./total";
@@ -54,19 +54,14 @@ async function tokenAddress(session: Session, name: string): Promise<string> {
  * any payout could not be withdrawn.
  */
 async function withdrawAll(session: Session, payouts: readonly Payout[], to: string): Promise<void> {
-  const { address } = await session.signer();
   const failures: string[] = [];
   const paid: Payout[] = [];
   for (const payout of payouts) {
     const { amount, show, source, call } = payout;
     const what = `${show(amount)} from ${source}`;
-    const failure = await rehearse(session, address, call).catch((error: Error) => error);
-    if (failure instanceof Error) {
-      failures.push(`${what}: ${failure.message}`);
-      continue;
-    }
-    await submit(session, `Pay ${what} to ${to}`, call);
-    paid.push(payout);
+    const revert = await submitUnlessReverting(session, `Pay ${what} to ${to}`, call);
+    if (revert === undefined) paid.push(payout);
+    else failures.push(`${what}: ${revert}`);
   }
   if (paid.length > 0) session.say(`Paid a total of ${formatTotal(paid)} to ${to}.`);
   if (failures.length > 0) {

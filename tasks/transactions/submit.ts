@@ -1,5 +1,6 @@
 import { formatEther, type BaseContract, type Provider, type TransactionReceipt } from "ethers";
 import type { AbiTypes, ContractAbi, Decoded, EventFields, EventName } from "../../protocol/contractAbi";
+import { isRejectedCall } from "../../deploy/rpcErrors";
 import { feesOf, priceOf, type Fees } from "../../deploy/transactions/gasPrice";
 import { TransactionRejected, sendAndConfirm } from "../../deploy/transactions/sendAndConfirm";
 import { LOCAL_POLL_MS } from "../../deploy/transactions/transactions";
@@ -65,6 +66,25 @@ export async function submit(session: Session, what: string, call: Call): Promis
     session.say(`  mined in block ${receipt.blockNumber}, ${receipt.gasUsed} gas: ${receipt.hash}`);
     return receipt;
   });
+}
+
+/**
+ * Submits a call unless it reverts in simulation. Use it for each of several payouts, so that one that a token blocks
+ * does not hold up the others.
+ *
+ * @returns The reason for the revert, or undefined if the call was mined.
+ * @throws The errors of `submit` for any other failure, such as a lost connection.
+ */
+export async function submitUnlessReverting(session: Session, what: string, call: Call): Promise<string | undefined> {
+  const { address } = await session.signer();
+  try {
+    await rehearse(session, address, call);
+  } catch (error) {
+    if (!isRejectedCall(error instanceof TaskError ? error.cause : error)) throw error;
+    return (error as Error).message;
+  }
+  await submit(session, what, call);
+  return undefined;
 }
 
 /** A call with its description. */

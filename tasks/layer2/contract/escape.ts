@@ -7,6 +7,7 @@ import { openRollup } from "../layer2";
 import { TaskError } from "../../taskError";
 import { withExplainedErrors, openSession, type Session } from "../../session";
 import { withCommonParams, type CommonArgs } from "../../taskParams";
+import { runOf } from "../../taskRun";
 import { RPC_URLS_HELP, NODE_HELP, withChainData, type ChainDataArgs } from "./chainData";
 import type * as reexecutionModule from "./reexecution";
 import type * as escapePaymentsModule from "./escapePayments";
@@ -75,12 +76,19 @@ withCommonParams(
       const { replica } = reexecution;
       if (replica === undefined) throw new TypeError("The re-execution produced no layer 2 state");
       const sends = args.dryRun !== true;
+      runOf(hre).resume = "You can run this command again later. It skips everything that has been paid.";
       if (sends) await end(session, contracts, replica);
-      const scene = { session, contracts, replica, owner };
-      const leaves = await payLeaves(scene, sends);
+      const failures: string[] = [];
+      const scene = { session, contracts, replica, owner, sends, failures };
+      const leaves = await payLeaves(scene);
       const { queue, queueLength } = await contracts.rollup.head();
       const waiting = await deps.store.rollup.entries(deps.rollup, queue, queueLength);
-      const entries = await refund(scene, waiting, sends);
+      const entries = await refund(scene, waiting);
+      if (failures.length > 0) {
+        throw new TaskError(
+          ["These payments would revert, so their funds stay in the vault:", ...failures].join("\n  "),
+        );
+      }
       if (leaves.length + entries.length === 0) {
         session.say(`Nothing is left to recover${owner ? ` for ${owner}` : ""}`);
       }

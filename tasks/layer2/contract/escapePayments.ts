@@ -8,7 +8,7 @@ import { earningsOf } from "../earnings";
 import { assetOf } from "../layer2";
 import { TaskError } from "../../taskError";
 import type { Session } from "../../session";
-import { submit } from "../../transactions/submit";
+import { submit, submitUnlessReverting } from "../../transactions/submit";
 
 /** A vault call that pays out a state leaf or an L1 queue entry: its description and its calldata. */
 interface Payment {
@@ -22,6 +22,10 @@ interface Scene {
   readonly replica: Replica;
   /** The owner whose funds are paid out, or undefined to pay out everyone's. */
   readonly owner: string | undefined;
+  /** If false, the payments are only printed. */
+  readonly sends: boolean;
+  /** Collects the description and the revert reason of each payment that was skipped. */
+  readonly failures: string[];
 }
 
 /**
@@ -51,21 +55,30 @@ export async function end(session: Session, { rollup }: RollupContracts, replica
 
 /**
  * Pays out every unclaimed leaf of the final state that belongs to the selected owner, or to anyone if no owner is
- * selected. Returns the leaf indexes. If `sends` is false, it only prints the payments.
+ * selected. Returns the indexes of the paid leaves.
  */
-export async function payLeaves(scene: Scene, sends: boolean): Promise<readonly number[]> {
-  const { session, contracts, replica } = scene;
+export async function payLeaves(scene: Scene): Promise<readonly number[]> {
+  const { contracts, replica } = scene;
   const { vault } = contracts;
   const paid: number[] = [];
   for (let index = 1; index < replica.final.batch.state.nextLeaf; index++) {
     const payment = await paymentOf(scene, index);
     if (payment === undefined || (await vault.isClaimed(index))) continue;
     const { what, data } = payment;
-    if (sends) await submit(session, `Leaf ${index}: ${what}`, { to: await vault.getAddress(), data });
-    else session.say(`Leaf ${index}: ${what}`);
-    paid.push(index);
+    if (await pay(scene, { what: `Leaf ${index}: ${what}`, data })) paid.push(index);
   }
   return paid;
+}
+
+/** Sends or prints a payment. Returns false if it was skipped because it would revert. */
+async function pay({ session, contracts, sends, failures }: Scene, { what, data }: Payment): Promise<boolean> {
+  if (!sends) {
+    session.say(what);
+    return true;
+  }
+  const revert = await submitUnlessReverting(session, what, { to: await contracts.vault.getAddress(), data });
+  if (revert !== undefined) failures.push(`${what}: ${revert}`);
+  return revert === undefined;
 }
 
 function read({ replica }: Scene, index: number): (ProvenLeaf & { readonly content: Leaf }) | undefined {
@@ -153,13 +166,9 @@ function proofOf({ index, leaf, siblings }: ProvenLeaf): object {
 
 /**
  * Refunds the deposits of L1 queue entries that the last final state does not include, and returns their entry numbers.
- * If `sends` is false, it only prints the refunds.
  */
-export async function refund(
-  { session, contracts: { vault }, ...scene }: Scene,
-  waiting: ReadonlyMap<bigint, Uint8Array>,
-  sends: boolean,
-): Promise<readonly bigint[]> {
+export async function refund(scene: Scene, waiting: ReadonlyMap<bigint, Uint8Array>): Promise<readonly bigint[]> {
+  const { vault } = scene.contracts;
   const refunded: bigint[] = [];
   for (const [number, bytes] of waiting) {
     const entry = decodeL1QueueEntry(bytes);
@@ -168,9 +177,7 @@ export async function refund(
     if ((scene.owner !== undefined && scene.owner !== to) || (await vault.isRefunded(number))) continue;
     const what = `L1 queue entry ${number}: refund the deposit to ${to}`;
     const data = vault.interface.encodeFunctionData("refund", [number, bytes]);
-    if (sends) await submit(session, what, { to: await vault.getAddress(), data });
-    else session.say(what);
-    refunded.push(number);
+    if (await pay(scene, { what, data })) refunded.push(number);
   }
   return refunded;
 }

@@ -1,4 +1,4 @@
-import { loadFixture, setBalance, time } from "@nomicfoundation/hardhat-network-helpers";
+import { loadFixture, setBalance, setCode, time } from "@nomicfoundation/hardhat-network-helpers";
 import { expect } from "chai";
 import { getBytes, parseEther } from "ethers";
 import { ethers } from "hardhat";
@@ -18,6 +18,8 @@ const OTHER = 14;
 /** The first sample of the deployment: tic-tac-toe. */
 const GAME = 1n;
 const COS_ASSET = 1;
+/** Bytecode that reverts on every call. */
+const REVERTING_CODE = "0x60006000fd";
 const NOTHING = { leaves: [], entries: [] };
 
 /**
@@ -102,7 +104,7 @@ async function deadWithAssets() {
 }
 
 /** The user has bought an item of somebody else for 1,000, and a tenth of it is the royalty in the market at leaf 6. */
-async function deadWithMarket() {
+async function withMarket() {
   const fixture = await postedLayer2();
   const { rollup, vault, layer2 } = fixture;
   const { registry, assets } = fixture.deployment.games!;
@@ -128,7 +130,24 @@ async function deadWithMarket() {
   );
   await layer2.force(user, encodeTransaction({ kind: "ItemBuy", ...sale, into: 0, pay: 2, validUntil: NEVER }));
   await layer2.run([bodyOf(layer2, 3), bodyOf(layer2, 2)]);
-  return die({ ...fixture, royaltyReceiver });
+  return { ...fixture, royaltyReceiver };
+}
+
+const deadWithMarket = async () => die(await withMarket());
+
+/** After the market's leaf, a newcomer has 300 at leaf 8. A further deposit of 70 for the newcomer waits in the queue. */
+async function deadWithLaterFunds() {
+  const fixture = await withMarket();
+  const { rollup, vault, layer2 } = fixture;
+  const newcomer = ethers.Wallet.createRandom().address;
+  const deposit = async (amount: bigint): Promise<void> => {
+    const sent = await vault.deposit(0, amount, newcomer, 0, { value: amount + (await rollup.depositPrice()) });
+    layer2.recordEntry(await sent.wait());
+  };
+  await deposit(300n);
+  await layer2.run([bodyOf(layer2, 1)]);
+  await deposit(70n);
+  return die({ ...fixture, newcomer });
 }
 
 describe("layer2:escape", () => {
@@ -188,6 +207,22 @@ describe("layer2:escape", () => {
   it("pays out an L2 market's accrued royalties with --all", async () => {
     const { file, royaltyReceiver } = await loadFixture(deadWithMarket);
     expect(await escape(file, { all: true })).to.deep.equal({ leaves: [4, 5, 6], entries: [] });
+    expect(await ethers.provider.getBalance(royaltyReceiver)).to.equal(100n);
+  });
+
+  it("pays later leaves and refunds if one leaf's payment reverts, reports that leaf, and pays it in a later run", async () => {
+    const { file, vault, newcomer, royaltyReceiver } = await loadFixture(deadWithLaterFunds);
+    const revenue = await vault.REVENUE();
+    const code = await ethers.provider.getCode(revenue);
+    await setCode(revenue, REVERTING_CODE);
+    expect(await errorMessageOf(escape(file, { all: true })))
+      .to.match(/their funds stay in the vault:\n {2}Leaf 6: pay out/)
+      .and.contain("You can run this command again later");
+    expect(await ethers.provider.getBalance(newcomer)).to.equal(370n);
+    expect(await ethers.provider.getBalance(royaltyReceiver)).to.equal(0n);
+
+    await setCode(revenue, code);
+    expect(await escape(file, { all: true })).to.deep.equal({ leaves: [6], entries: [] });
     expect(await ethers.provider.getBalance(royaltyReceiver)).to.equal(100n);
   });
 
