@@ -45,7 +45,7 @@ import {
   type LeafProofStruct,
   type VaultFixture,
 } from "../../../support/layer2/vault";
-import { operationCount } from "../../../support/operationCount";
+import { operationCount, scaled } from "../../../support/operationCount";
 
 /** Tests invariants ROLLUP-1 and ROLLUP-7 of docs/specification/rollup-settlement.md. */
 const STEPS = operationCount(2_100);
@@ -437,8 +437,16 @@ class Run {
   private async claim(): Promise<void> {
     const { bank } = this.fixture;
     const open = this.exits.filter(({ proof }) => !this.claimed.has(proof.index));
-    if (open.length === 0) return this.deposit();
-    const exit = open.find((each) => this.isFinal(each)) ?? open[0]!;
+    const isBlocked = (exit: Exit): boolean => this.isFinal(exit) && creditsSilver(exit.leaf) && !this.silverMoves;
+    // The vault records a failed payout as owed, but a failed transfer of fees reverts and leaves the leaf unclaimed.
+    for (const { batch, proof } of open.filter(isBlocked)) {
+      const sent = bank.claimFees.staticCall(batch, proof);
+      await expect(sent).to.be.revertedWithCustomError(bank, "SafeERC20FailedOperation");
+      this.count("blocked fees");
+    }
+    const others = open.filter((each) => !isBlocked(each));
+    const exit = others.find((each) => this.isFinal(each)) ?? others[0];
+    if (exit === undefined) return this.deposit();
     if (!this.isFinal(exit)) {
       const call = isFees(exit.leaf) ? bank.claimFees : bank.claimExit;
       await expect(call.staticCall(exit.batch, exit.proof)).to.be.revertedWithCustomError(
@@ -446,12 +454,6 @@ class Run {
         "BatchNotFinal",
       );
       return this.count("early claim");
-    }
-    // Unlike a payout, revenue cannot be deferred. The leaf stays unclaimed until the token can be transferred again.
-    if (creditsSilver(exit.leaf) && !this.silverMoves) {
-      const sent = bank.claimFees(exit.batch, exit.proof, OVERRIDES);
-      await expect(sent).to.be.revertedWithCustomError(bank, "SafeERC20FailedOperation");
-      return this.count("blocked fees");
     }
     await this.pay(exit);
     this.count("claim");
@@ -673,7 +675,8 @@ describe("RollupVault: random operations against a reference model", () => {
     await run.leave();
     await run.expectEmpty();
     const paid = ["advance repaid", "late fill", "paid: MarketExit", "left: Market", "left: Session", "refund"];
-    for (const what of ["deposit", "batch", "claim", "owed", "lie", "withdrawal", ...paid]) {
+    const rare = scaled<string[]>([], ["blocked fees"]);
+    for (const what of ["deposit", "batch", "claim", "owed", "lie", "withdrawal", ...paid, ...rare]) {
       expect(run.counts.get(what) ?? 0, what).to.be.greaterThan(0);
     }
   });

@@ -456,7 +456,7 @@ describe("Delegation: random operations against a reference model", () => {
           return true;
         },
         close: async (step) => {
-          // Closing is rare, so that most pools stay open. A run that has not closed one by its middle does so next.
+          // Closing is rare, so that most pools stay open. In the second half of a run, the first one is certain.
           const isOverdue = step >= OPERATIONS / 2 && !done.has("close");
           if (!chance(8) && !isOverdue) return false;
           const pool = one(model.pools);
