@@ -13,7 +13,12 @@ import { boardOf } from "./table";
 const DUELS = ["heist", "liars-dice", "light-cycles", "rock-paper-scissors", "tic-tac-toe"];
 const LONG = "This sentence is much too long for a box that is one hundred pixels wide, or even for a whole phone.";
 
-describe("Web app: text at phone width", () => {
+/** The widths of common phones and tablets, and the first width after each of the header's breakpoints. */
+const WIDTHS = [360, 390, 449, 737, 768, 834, 960, 1_024, 1_088];
+/** Script that returns the number of pixels by which the header's content is wider than the header. */
+const HEADER_OVERFLOW = `(({ scrollWidth, clientWidth }) => scrollWidth - clientWidth)(document.querySelector("header"))`;
+
+describe("Web app: text on small screens", () => {
   let browser: Browser;
 
   before(async () => {
@@ -39,6 +44,26 @@ describe("Web app: text at phone width", () => {
   });
 
   for (const language of ["en", "zh-Hans"]) {
+    it(`fits the header on phones and tablets, before and after signing in, in the ${language} locale`, async () => {
+      const { page, leave } = await newPerson(browser, (await playground()).webApp.url);
+      const expectFit = async (state: string, last: string): Promise<void> => {
+        await page.evaluate(`localStorage.language = "${language}"`);
+        await page.goto("/");
+        await page.locator(last).waitFor();
+        for (const width of WIDTHS) {
+          await page.setViewportSize({ width, height: 900 });
+          expect(await page.evaluate(HEADER_OVERFLOW), `${state} at ${width} pixels`).to.equal(0);
+          await picture(page, `header-${state}-${language}-${width}`);
+        }
+        await page.evaluate(`localStorage.language = "en"`);
+      };
+      await page.goto("/");
+      await expectFit("visitor", ".account button");
+      await useWallet(page);
+      await expectFit("player", '.account a[href="/wallet"]');
+      await leave();
+    });
+
     it(`cuts off no text on any page without a parameter, or in any sample game, in the ${language} locale [WEBAPP-24]`, async () => {
       const { page, leave } = await newPerson(browser, (await playground()).webApp.url, "phone");
       await useWallet(page);
