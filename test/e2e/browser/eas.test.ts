@@ -124,4 +124,17 @@ describe("Web app: EAS attestations", () => {
     await link(mill, /^TEA-7/).click();
     await mill.locator(".trace").getByText("certified attester").waitFor(SLOW);
   });
+
+  it("keeps the rest of a trace's page in place when the indexer finishes syncing", async () => {
+    await mill.route("**/api/attestations?*", async (route) => {
+      const response = await route.fetch();
+      await route.fulfill({ response, json: { ...(await response.json()), isSyncing: true } });
+    });
+    await mill.reload();
+    await shows(mill, "indexer is still syncing");
+    const before = await mill.locator(".drop").boundingBox();
+    await mill.unrouteAll({ behavior: "wait" });
+    await shows(mill, "check another site too");
+    expect(await mill.locator(".drop").boundingBox()).to.deep.equal(before);
+  });
 });

@@ -150,7 +150,13 @@ function Trace({ found, trace }: Props & { readonly trace: Branch }) {
         </p>
       )}
       <Steps found={found} branch={trace} />
-      <p class="muted">{OTHER_STEPS[listing]}</p>
+      <div class="listing">
+        {Object.entries(OTHER_STEPS).map(([each, text]) => (
+          <p key={each} class="muted" aria-hidden={each !== listing}>
+            {text}
+          </p>
+        ))}
+      </div>
     </>
   );
 }
