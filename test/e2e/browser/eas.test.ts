@@ -3,7 +3,7 @@ import { expect } from "chai";
 import type { Browser, Page } from "playwright-core";
 import { audit } from "./audit";
 import { SLOW, button, confirm, confirmPayment, link, pay, useWallet, whileWatching } from "./holder";
-import { newPerson, startBrowser, type Person } from "./person";
+import { DEVICES, newPerson, startBrowser, type Person } from "./person";
 import { playground } from "./playground";
 
 const REPORT = "No residue was found.";
@@ -34,6 +34,30 @@ async function write(page: Page, label: string, warning?: string): Promise<strin
   await confirmPayment(page);
   await page.waitForURL(({ href }) => href !== before, SLOW);
   return page.url();
+}
+
+/** Returns the file drop's vertical offset at several widths, because two texts can wrap alike at one width. */
+async function dropOffsets(page: Page): Promise<readonly unknown[]> {
+  const offsets: unknown[] = [];
+  for (const width of [360, 430, 600, DEVICES.phone.viewport.width]) {
+    await page.setViewportSize({ ...DEVICES.phone.viewport, width });
+    offsets.push(await page.evaluate('document.querySelector(".drop").offsetTop'));
+  }
+  return offsets;
+}
+
+/** Reloads a page while the indexer reports that it is syncing, and expects that nothing moves when it has finished. */
+async function expectStillAfterSync(page: Page, syncingText: string, syncedText: string): Promise<void> {
+  await page.route("**/api/attestations?*", async (route) => {
+    const response = await route.fetch();
+    await route.fulfill({ response, json: { ...(await response.json()), isSyncing: true } });
+  });
+  await page.reload();
+  await shows(page, syncingText);
+  const before = await dropOffsets(page);
+  await page.unrouteAll({ behavior: "wait" });
+  await shows(page, syncedText);
+  expect(await dropOffsets(page)).to.deep.equal(before);
 }
 
 describe("Web app: EAS attestations", () => {
@@ -106,6 +130,7 @@ describe("Web app: EAS attestations", () => {
     await check(mill, await write(shop, "Give consent"));
     await pay(button(shop, "Revoke consent"));
     await shows(shop, "None found");
+    await expectStillAfterSync(shop, "response is incomplete", "None found");
     await mill.reload();
     await shows(mill, "found no consent");
   });
@@ -126,15 +151,6 @@ describe("Web app: EAS attestations", () => {
   });
 
   it("keeps the rest of a trace's page in place when the indexer finishes syncing", async () => {
-    await mill.route("**/api/attestations?*", async (route) => {
-      const response = await route.fetch();
-      await route.fulfill({ response, json: { ...(await response.json()), isSyncing: true } });
-    });
-    await mill.reload();
-    await shows(mill, "indexer is still syncing");
-    const before = await mill.locator(".drop").boundingBox();
-    await mill.unrouteAll({ behavior: "wait" });
-    await shows(mill, "check another site too");
-    expect(await mill.locator(".drop").boundingBox()).to.deep.equal(before);
+    await expectStillAfterSync(mill, "indexer is still syncing", "check another site too");
   });
 });

@@ -106,6 +106,28 @@ function Shown({ found }: Props) {
   );
 }
 
+interface ListingTextProps {
+  readonly listing: AttestationDetails["listing"];
+  readonly textOf: (listing: AttestationDetails["listing"]) => string;
+}
+
+/**
+ * Shows a text that depends on how complete the indexer's list is. It takes the room of the longest text, so that
+ * nothing moves when the indexer finishes syncing.
+ */
+function ListingText({ listing, textOf }: ListingTextProps) {
+  const texts = new Set([textOf("whole"), textOf("cut"), textOf("behind")]);
+  return (
+    <span class="listing">
+      {[...texts].map((text) => (
+        <span key={text} aria-hidden={text !== textOf(listing)}>
+          {text}
+        </span>
+      ))}
+    </span>
+  );
+}
+
 function Fields({ found: { attestation, marks, consents, isWithheld, listing } }: Props) {
   const { kind, text, subject, expires, document } = attestation;
   const until = Math.max(...consents.map((consent) => consent.expires ?? Infinity));
@@ -126,7 +148,8 @@ function Fields({ found: { attestation, marks, consents, isWithheld, listing } }
           [t("Subject")]: subject && <code>{subject}</code>,
           [t("Effective from")]: kind === "notice" && momentText(appliesFrom(attestation)),
           [t("Valid until")]: expires && momentText(expires),
-          [KINDS.consent]: needsConsent(kind) && (isWithheld ? noConsentText(listing) : given),
+          [KINDS.consent]:
+            needsConsent(kind) && (isWithheld ? <ListingText listing={listing} textOf={noConsentText} /> : given),
           "SHA-256": <code>{document}</code>,
         }}
       />
@@ -150,13 +173,9 @@ function Trace({ found, trace }: Props & { readonly trace: Branch }) {
         </p>
       )}
       <Steps found={found} branch={trace} />
-      <div class="listing">
-        {Object.entries(OTHER_STEPS).map(([each, text]) => (
-          <p key={each} class="muted" aria-hidden={each !== listing}>
-            {text}
-          </p>
-        ))}
-      </div>
+      <p class="muted">
+        <ListingText listing={listing} textOf={(each) => OTHER_STEPS[each]} />
+      </p>
     </>
   );
 }
