@@ -5,7 +5,7 @@ import { creationsOf } from "./creations";
 import { DeploymentError } from "./deploymentError";
 import { serializeArgs, type ContractDeployment } from "./deploymentFile/deploymentFile";
 import { hexToBytes } from "../protocol/hex";
-import { revertData } from "../protocol/revertData";
+import { parseRevert, revertData } from "../protocol/revertData";
 import { SAMPLE_CALL_GAS } from "../protocol/game/sampleCallGas";
 import type { Run } from "./deploymentRun";
 
@@ -132,7 +132,7 @@ async function rehearse(run: Run, name: ContractName, initCode: string): Promise
   } catch (cause) {
     const data = revertData(cause);
     const { abi } = await run.artifacts(name);
-    const known = data === undefined ? null : interfaceOf(abi).parseError(data);
+    const known = data === undefined ? null : parseRevert(interfaceOf(abi), data);
     const reason = known === null ? (cause as Error).message : `${known.name}(${known.args.join(", ")})`;
     throw new DeploymentError(`The constructor of ${name} reverts with these parameters: ${reason}`, { cause });
   }

@@ -1,5 +1,6 @@
 // eslint-disable-next-line no-restricted-imports -- This module is the typed wrapper around it.
 import { Interface, type ErrorFragment, type EventFragment, type FunctionFragment, type Result } from "ethers";
+import { parseRevert } from "./revertData";
 
 /** An argument of any Solidity integer type. Decoding always yields a `bigint`. */
 export type Integer = bigint | number;
@@ -170,9 +171,9 @@ export class ContractAbi<Abi extends AbiTypes> implements AnyAbi {
     return typed(this.dynamic.parseLog(log));
   }
 
-  /** Returns null if the selector is not one of this contract's errors. */
+  /** Returns null if the selector is not one of this contract's errors, or if the arguments are malformed. */
   parseError(data: Bytes): ParsedError<Abi> | null {
-    return typed(this.dynamic.parseError(data));
+    return typed(parseRevert(this.dynamic, data));
   }
 
   /** Returns the name of the error that revert data begins with, without decoding its arguments. */

@@ -1,7 +1,7 @@
 import { formatEther, type ErrorDescription } from "ethers";
 import { findExplanation } from "../protocol/errorExplanations";
 import { CONTRACT_NAMES, interfaceOf, type ArtifactSource } from "../deploy/contracts";
-import { revertData } from "../protocol/revertData";
+import { parseRevert, revertData } from "../protocol/revertData";
 import { classifyRejection } from "../protocol/broadcastError";
 import { CONTRACT_ERRORS } from "../protocol/allContractErrors";
 
@@ -21,7 +21,7 @@ async function revertOf(error: unknown, artifacts: ArtifactSource): Promise<Erro
   const data = revertData(error);
   if (data === undefined) return undefined;
   for (const name of CONTRACT_NAMES) {
-    const known = interfaceOf((await artifacts(name)).abi).parseError(data);
+    const known = parseRevert(interfaceOf((await artifacts(name)).abi), data);
     if (known !== null) return known;
   }
   return undefined;

@@ -25,11 +25,7 @@ export function contractError<Abi extends AbiTypes>(
   contract: ContractAbi<Abi>,
   { data }: ContractRevert,
 ): ParsedError<Abi> | undefined {
-  try {
-    return contract.parseError(data) ?? undefined;
-  } catch {
-    return undefined;
-  }
+  return contract.parseError(data) ?? undefined;
 }
 
 /** The name of a contract's error, or the revert data if it is not one of that contract's errors. */

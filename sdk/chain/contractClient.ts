@@ -9,6 +9,8 @@ import {
   type TransactionReceipt,
 } from "ethers";
 import type { AbiTypes, AnyAbi, Args, ContractAbi, FunctionName, Returned } from "../../protocol/contractAbi";
+import { withGasMargin } from "../../protocol/gasMargin";
+import { parseRevert } from "../../protocol/revertData";
 import { SdkError } from "../errors";
 import { explainContractError } from "./contractErrors";
 import { UNFUNDED } from "./preparedCall";
@@ -26,6 +28,14 @@ const RECEIPTS_AT_ONCE = 16;
  * each step.
  */
 const FIRST_DISTANCE = 16;
+
+/** The optional parts of a transaction that {@link ContractClient.write} sends. */
+export interface WriteOptions {
+  /** The amount of the native token to send, in wei. */
+  readonly value?: bigint;
+  /** The number of accounts that the call can pay in turn, each of which needs room in the gas limit. */
+  readonly recipients?: number;
+}
 
 /** A typed client for one contract. It reads through a provider and sends transactions through a signer. */
 export class ContractClient<Abi extends AbiTypes> {
@@ -55,7 +65,7 @@ export class ContractClient<Abi extends AbiTypes> {
   }
 
   /**
-   * Sends a transaction and waits for the given number of confirmations.
+   * Sends a transaction with a margin on its estimated gas, and waits until it is mined.
    * @throws `CHAIN_REVERTED` with the contract's error if the transaction reverts, `CHAIN_UNFUNDED` if the signer
    * cannot pay for it, or `CHAIN_FAILED` for any other failure.
    */
@@ -63,13 +73,14 @@ export class ContractClient<Abi extends AbiTypes> {
     signer: Signer,
     method: Name,
     args: Args<Abi, Name>,
-    value = 0n,
-    confirmations = 1,
+    { value = 0n, recipients = 0 }: WriteOptions = {},
   ): Promise<TransactionReceipt> {
     const data = this.abi.encodeFunctionData(method, args);
     try {
-      const sent = await signer.sendTransaction({ to: this.address, data, value });
-      const receipt = await sent.wait(confirmations);
+      const request = { to: this.address, data, value };
+      const gasLimit = withGasMargin(await signer.estimateGas(request), recipients);
+      const sent = await signer.sendTransaction({ ...request, gasLimit });
+      const receipt = await sent.wait();
       if (receipt === null) throw new SdkError("CHAIN_FAILED", { context: { method } });
       return receipt;
     } catch (cause) {
@@ -193,12 +204,7 @@ export class ContractClient<Abi extends AbiTypes> {
    * the error.
    */
   private errorIn(data: string): ErrorDescription | null {
-    try {
-      return (
-        [this.abi, ...this.calls].map((abi) => abi.dynamic.parseError(data)).find((error) => error !== null) ?? null
-      );
-    } catch {
-      return null;
-    }
+    const parsed = [this.abi, ...this.calls].map((abi) => parseRevert(abi.dynamic, data));
+    return parsed.find((error) => error !== null) ?? null;
   }
 }

@@ -1,6 +1,6 @@
 import type { AnyAbi, Bytes, Integer } from "../../protocol/contractAbi";
 import { findExplanation, type ErrorExplanations } from "../../protocol/errorExplanations";
-import { revertData } from "../../protocol/revertData";
+import { parseRevert, revertData } from "../../protocol/revertData";
 import { SdkError } from "../errors";
 
 /**
@@ -94,13 +94,8 @@ export function decodeRevert(cause: unknown, errors: KnownErrors): SdkError | un
   const data = revertData(cause);
   if (data === undefined) return undefined;
   for (const abi of errors.abis) {
-    try {
-      const parsed = abi.dynamic.parseError(data);
-      if (parsed !== null) return revertError(errors, parsed.name, parsed.args, cause);
-    } catch {
-      // The selector matches, but the arguments are malformed.
-      break;
-    }
+    const parsed = parseRevert(abi.dynamic, data);
+    if (parsed !== null) return revertError(errors, parsed.name, parsed.args, cause);
   }
   return revertError(errors, "unknown", [], cause);
 }

@@ -163,12 +163,8 @@ export class RollupClient {
    * @param signed The encoded transaction with its signature, such as the result of `L2Account.signOnly`.
    */
   async forceSigned(sender: Signer, signed: Uint8Array): Promise<TransactionReceipt> {
-    return this.rollup.write(
-      sender,
-      "force",
-      [signed],
-      PRICE_MARGIN * (await this.rollup.read("forcePrice", [signed])),
-    );
+    const value = PRICE_MARGIN * (await this.rollup.read("forcePrice", [signed]));
+    return this.rollup.write(sender, "force", [signed], { value });
   }
 
   /**
@@ -206,7 +202,8 @@ export class RollupClient {
    */
   async fillExit(payer: Signer, exit: Exit): Promise<TransactionReceipt> {
     const token = await this.vault.read("tokenOf", [exit.asset]);
-    return this.vault.write(payer, "fillExit", [exitBytes(exit)], token === ZeroAddress ? exit.amount - exit.fee : 0n);
+    const value = token === ZeroAddress ? exit.amount - exit.fee : 0n;
+    return this.vault.write(payer, "fillExit", [exitBytes(exit)], { value });
   }
 
   /**
@@ -272,13 +269,8 @@ export class RollupClient {
   ): Promise<TransactionReceipt> {
     const balances = players.map(({ balance }) => proofOf(balance));
     const accounts = players.map(({ account }) => proofOf(account));
-    return this.vault.write(sender, "escapeSession", [
-      session.batch,
-      proofOf(session),
-      proofOf(game),
-      balances,
-      accounts,
-    ]);
+    const args = [session.batch, proofOf(session), proofOf(game), balances, accounts] as const;
+    return this.vault.write(sender, "escapeSession", args, { recipients: players.length });
   }
 
   /**
@@ -320,12 +312,8 @@ export class RollupClient {
     event: QueueEvent["name"],
     nativeAmount = 0n,
   ): Promise<bigint> {
-    const receipt = await this.vault.write(
-      sender,
-      method,
-      args,
-      nativeAmount + PRICE_MARGIN * (await this.rollup.read("depositPrice", [])),
-    );
+    const value = nativeAmount + PRICE_MARGIN * (await this.rollup.read("depositPrice", []));
+    const receipt = await this.vault.write(sender, method, args, { value });
     for (const log of receipt.logs) {
       const parsed = ROLLUP_VAULT.parseLog(log);
       if (parsed?.name === event) return parsed.args.entry;

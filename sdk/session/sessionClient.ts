@@ -117,7 +117,7 @@ export class SessionClient {
   async create(player: Signer, gameId: bigint, settings: SessionSettings): Promise<bigint> {
     const value = settings.token === ZeroAddress ? settings.stake : 0n;
     const invited = await Promise.all(settings.invited.map((account) => addressOf(account, this.engine.provider)));
-    const receipt = await this.engine.write(player, "createGame", [gameId, { ...settings, invited }], value);
+    const receipt = await this.engine.write(player, "createGame", [gameId, { ...settings, invited }], { value });
     for (const log of receipt.logs) {
       if (log.address.toLowerCase() !== this.engine.address.toLowerCase()) continue;
       const event = GAME_ENGINE.parseLog(log);
@@ -141,7 +141,7 @@ export class SessionClient {
     if (stake !== shown.stake || getAddress(token) !== getAddress(shown.token)) {
       throw new SdkError("TERMS_CHANGED", { context: { sessionId, token, stake } });
     }
-    await this.engine.write(player, "joinGame", [sessionId], token === ZeroAddress ? stake : 0n);
+    await this.engine.write(player, "joinGame", [sessionId], { value: token === ZeroAddress ? stake : 0n });
   }
 
   /** Leaves a session that has not started yet. The player can then collect the wager with `withdraw`. */

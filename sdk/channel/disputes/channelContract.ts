@@ -14,6 +14,7 @@ import {
   type SignedState,
 } from "../../../protocol/game/channel";
 import { STATE_CHANNELS, type StateChannelsAbi } from "../../../protocol/abi/stateChannels";
+import type { Args, FunctionName } from "../../../protocol/contractAbi";
 import { addressOf } from "../../chain/addressOf";
 import { ContractClient } from "../../chain/contractClient";
 import { pause } from "../../chain/pause";
@@ -65,7 +66,7 @@ export class ChannelContract {
   deposit(account: Signer, participant: number): Promise<TransactionReceipt> {
     const { token, participants } = this.channel;
     const value = token === CHANNEL_BNB ? (participants[participant]?.deposit ?? 0n) : 0n;
-    return this.contract.write(account, "deposit", [this.channel, participant], value);
+    return this.contract.write(account, "deposit", [this.channel, participant], { value });
   }
 
   /** Takes back a deposit before all participants have paid. This cancels the channel permanently. */
@@ -78,7 +79,7 @@ export class ChannelContract {
    * a newer state is in dispute.
    */
   close(sender: Signer, { version, balances, signatures }: SignedClose): Promise<TransactionReceipt> {
-    return this.contract.write(sender, "close", [this.channel, version, balances, packSignatures(signatures)]);
+    return this.settle(sender, "close", [this.channel, version, balances, packSignatures(signatures)]);
   }
 
   /**
@@ -101,7 +102,7 @@ export class ChannelContract {
    * @param disputed The current on-chain state, from `disputedState`.
    */
   play(sender: Signer, disputed: ChannelState, participant: number, move: string): Promise<TransactionReceipt> {
-    return this.contract.write(sender, "play", [this.channel, disputed, participant, move]);
+    return this.settle(sender, "play", [this.channel, disputed, participant, move]);
   }
 
   /**
@@ -111,7 +112,7 @@ export class ChannelContract {
    * @param disputed The current on-chain state, from `disputedState`.
    */
   expire(sender: Signer, disputed: ChannelState): Promise<TransactionReceipt> {
-    return this.contract.write(sender, "expire", [this.channel, disputed]);
+    return this.settle(sender, "expire", [this.channel, disputed]);
   }
 
   /**
@@ -121,7 +122,7 @@ export class ChannelContract {
    * @param disputed The current on-chain state, from `disputedState`.
    */
   conclude(sender: Signer, disputed: ChannelState): Promise<TransactionReceipt> {
-    return this.contract.write(sender, "conclude", [this.channel, disputed]);
+    return this.settle(sender, "conclude", [this.channel, disputed]);
   }
 
   /** Sends everything that the contract owes to `account` in the channel's token to the address or name `to`. */
@@ -179,5 +180,14 @@ export class ChannelContract {
   /** Returns the final payouts in player order, or `undefined` if the channel is not closed or its log is not found. */
   payouts(): Promise<readonly bigint[] | undefined> {
     return this.logs.payouts();
+  }
+
+  /** Sends a call that can pay out the channel, with enough gas that no participant can make it revert. */
+  private settle<Name extends FunctionName<StateChannelsAbi>>(
+    sender: Signer,
+    method: Name,
+    args: Args<StateChannelsAbi, Name>,
+  ): Promise<TransactionReceipt> {
+    return this.contract.write(sender, method, args, { recipients: this.channel.participants.length });
   }
 }

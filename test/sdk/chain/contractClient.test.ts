@@ -1,6 +1,7 @@
 import { expect } from "chai";
 import type { Log, Provider, Signer } from "ethers";
 import { ContractAbi, type Integer } from "../../../protocol/contractAbi";
+import { withGasMargin } from "../../../protocol/gasMargin";
 import { ContractClient } from "../../../sdk/chain/contractClient";
 import { pause } from "../../../sdk/chain/pause";
 import { SdkError } from "../../../sdk/errors";
@@ -20,6 +21,7 @@ const ABI = new ContractAbi<PayerAbi>([
   "error NothingOwed(address account)",
 ]);
 const ACCOUNT = "0x000000000000000000000000000000000000000A";
+const ESTIMATE = 50_000n;
 
 /** Returns ethers' error for a revert. */
 function revert(data: string | null): Error {
@@ -78,25 +80,22 @@ describe("ContractClient", () => {
     }
   });
 
-  it("waits for a transaction's confirmations, and throws if it has no receipt or reverts", async () => {
+  it("sends a transaction with a gas margin, and throws if it has no receipt or reverts", async () => {
     const receipt = { hash: "0x01" };
     const sent: unknown[] = [];
-    const signer = (wait: (confirmations: number) => Promise<unknown>): Signer =>
+    const signer = (wait: () => Promise<unknown>): Signer =>
       ({
+        estimateGas: async () => ESTIMATE,
         sendTransaction: async (transaction: unknown) => {
           sent.push(transaction);
           return { wait };
         },
       }) as unknown as Signer;
     const client = clientOf({});
-    const waited: number[] = [];
-    const mined = async (confirmations: number): Promise<unknown> => {
-      waited.push(confirmations);
-      return receipt;
-    };
-    expect(await client.write(signer(mined), "pay", [5n], 9n, 3)).to.equal(receipt);
-    expect(sent).to.deep.equal([{ to: ADDRESS, data: ABI.encodeFunctionData("pay", [5n]), value: 9n }]);
-    expect(waited).to.deep.equal([3]);
+    const mined = signer(async () => receipt);
+    expect(await client.write(mined, "pay", [5n], { value: 9n })).to.equal(receipt);
+    const data = ABI.encodeFunctionData("pay", [5n]);
+    expect(sent).to.deep.equal([{ to: ADDRESS, data, value: 9n, gasLimit: withGasMargin(ESTIMATE) }]);
     expect(
       await failureOf(
         client.write(
@@ -112,7 +111,10 @@ describe("ContractClient", () => {
 
   it("throws CHAIN_UNFUNDED if the sender has insufficient funds", async () => {
     for (const words of ["insufficient funds for gas * price + value", "Sender doesn't have enough funds to send tx"]) {
-      const underfunded = { sendTransaction: () => Promise.reject(new Error(words)) } as unknown as Signer;
+      const underfunded = {
+        estimateGas: async () => ESTIMATE,
+        sendTransaction: () => Promise.reject(new Error(words)),
+      } as unknown as Signer;
       expect(await failureOf(clientOf({}).write(underfunded, "pay", [5n]))).to.deep.equal(["CHAIN_UNFUNDED", "pay"]);
     }
   });

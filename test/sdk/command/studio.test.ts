@@ -4,6 +4,7 @@ import type { AddressInfo } from "node:net";
 import { json } from "node:stream/consumers";
 import { expect } from "chai";
 import { Transaction, id, parseEther, toBeHex } from "ethers";
+import { withGasMargin } from "../../../protocol/gasMargin";
 import { CommandError } from "../../../sdk/command/commandError";
 import { withStudio, type Studio } from "../../../sdk/command/studio";
 import { RollupClient } from "../../../sdk/layer2/rollupClient";
@@ -72,7 +73,8 @@ describe("withStudio: protecting the developer's key from a malicious site", () 
     told.price = parseEther("0.02");
     expect(await run((studio) => list(studio).catch(() => list(studio)))).to.be.instanceOf(CommandError);
     told.price = 1n;
-    told.gasPrice = parseEther("1");
+    // The site estimates 1 gas, so the whole gas limit costs about 1 in the native token.
+    told.gasPrice = parseEther("1") / withGasMargin(1n);
     expect(await run(list)).to.be.instanceOf(CommandError);
     await run(list, { spend: "1.1" });
     expect(signed).to.deep.equal([parseEther("0.04"), 2n]);

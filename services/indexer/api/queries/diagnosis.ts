@@ -131,16 +131,13 @@ async function minGasOf(indexer: Indexer, source: number, target: number, signal
 }
 
 function reasonOf(data: string): string {
-  try {
-    const error = QSC.parseError(data) ?? LOCKBOX.parseError(data) ?? BRIDGED_ITEMS.parseError(data);
-    if (error === null) return `it reverts with ${data.slice(0, 10)}`;
-    return (
-      CONTRACT_ERRORS[error.name]?.[0] ??
-      `it reverts with ${error.name}(${shorten(error.args.join(", "), REASON_CHARACTERS)})`
-    );
-  } catch {
-    return "it reverts without a reason";
-  }
+  if (data.length < 10) return "it reverts without a reason";
+  const error = QSC.parseError(data) ?? LOCKBOX.parseError(data) ?? BRIDGED_ITEMS.parseError(data);
+  if (error === null) return `it reverts with ${data.slice(0, 10)}`;
+  return (
+    CONTRACT_ERRORS[error.name]?.[0] ??
+    `it reverts with ${error.name}(${shorten(error.args.join(", "), REASON_CHARACTERS)})`
+  );
 }
 
 /**
