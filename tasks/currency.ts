@@ -46,3 +46,14 @@ export async function openCurrency(session: Session, name: string): Promise<Curr
   const token = await openToken(session, name === "COS" ? await (await openCOS(session)).cos.getAddress() : name);
   return { address: await token.getAddress(), ...(await unitOf(token)) };
 }
+
+/**
+ * Returns a function that formats a token's amounts. It falls back to base units, because ERC-20 makes the symbol and
+ * the decimals optional, and a payment must not depend on them.
+ */
+export function formatterOf(session: Session, token: string): Promise<Unit["show"]> {
+  return openCurrency(session, token).then(
+    ({ show }) => show,
+    () => (amount) => `${amount} units of ${token}`,
+  );
+}

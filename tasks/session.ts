@@ -151,8 +151,8 @@ export async function openSession(hre: HardhatRuntimeEnvironment, args: BuildArg
       if (expected !== undefined && next !== expected) throw new TaskError(otherNonce(account.address, expected, next));
       expected = undefined;
       // A node behind a load balancer may not have seen this run's last transaction yet.
-      const last = runOf(hre).mined.findLast((each) => each.from === account.address);
-      return Math.max(next, (last?.nonce ?? -1) + 1);
+      const last = runOf(hre).lastNonces.get(account.address) ?? -1;
+      return Math.max(next, last + 1);
     },
     fees: live ? () => feesOf(provider, chainId, chosenGasPrice(process.env)) : undefined,
     async time() {

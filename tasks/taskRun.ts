@@ -7,7 +7,9 @@ import { TaskError } from "./taskError";
 /** What one run of a task has paid for so far. */
 export interface TaskRun {
   /** The transactions that have succeeded, oldest first. */
-  readonly mined: { readonly what: string; readonly hash: string; readonly from: string; readonly nonce: number }[];
+  readonly mined: { readonly what: string; readonly hash: string }[];
+  /** The nonce of each sender's last transaction that was included in a block, even if it reverted. */
+  readonly lastNonces: Map<string, number>;
   /** How to continue after an error. Set it once running the same command again would pay a second time. */
   resume?: string;
 }
@@ -15,15 +17,17 @@ export interface TaskRun {
 /** Hardhat gives each run of a task its own runtime environment object. */
 const runs = new WeakMap<HardhatRuntimeEnvironment, TaskRun>();
 
+const newRun = (): TaskRun => ({ mined: [], lastNonces: new Map() });
+
 /** Returns the run that uses this environment. Outside a task, it returns an empty run that nothing else sees. */
-export const runOf = (hre: HardhatRuntimeEnvironment): TaskRun => runs.get(hre) ?? { mined: [] };
+export const runOf = (hre: HardhatRuntimeEnvironment): TaskRun => runs.get(hre) ?? newRun();
 
 /**
  * Runs a task's action. If it fails after a transaction has succeeded, the error lists those transactions, because a
  * failed command otherwise looks as if it had paid nothing.
  */
 export async function trackRun<Result>(hre: HardhatRuntimeEnvironment, action: () => Promise<Result>): Promise<Result> {
-  const run: TaskRun = { mined: [] };
+  const run = newRun();
   runs.set(hre, run);
   try {
     return await action();

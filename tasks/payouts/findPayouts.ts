@@ -1,7 +1,7 @@
 import { ZeroAddress, dataSlice, getAddress, zeroPadValue } from "ethers";
 import type { DeployedContracts } from "../../deploy/deploymentFile/deployedContracts";
 import { RECENT_SECONDS, firstBlockOf, logHistoryOf } from "../../deploy/logHistory";
-import { openCurrency } from "../currency";
+import { formatterOf } from "../currency";
 import { missingLogs, type Session } from "../session";
 import type { Call } from "../transactions/submit";
 import { itemAmount, type Amount } from "./total";
@@ -95,15 +95,4 @@ export async function findPayouts(
     if (amount > 0n) found.push({ ...itemAmount(id, amount), source: "exits of layer 2", call });
   }
   return found;
-}
-
-/**
- * Returns a function that formats a token's amounts. It falls back to base units, because a game channel can use any
- * token, including one without a symbol or decimals.
- */
-function formatterOf(session: Session, token: string): Promise<Amount["show"]> {
-  return openCurrency(session, token).then(
-    ({ show }) => show,
-    () => (amount) => `${amount} units of ${token}`,
-  );
 }

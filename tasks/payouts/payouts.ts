@@ -59,9 +59,9 @@ async function withdrawAll(session: Session, payouts: readonly Payout[], to: str
   for (const payout of payouts) {
     const { amount, show, source, call } = payout;
     const what = `${show(amount)} from ${source}`;
-    const revert = await submitUnlessReverting(session, `Pay ${what} to ${to}`, call);
-    if (revert === undefined) paid.push(payout);
-    else failures.push(`${what}: ${revert}`);
+    const result = await submitUnlessReverting(session, `Pay ${what} to ${to}`, call);
+    if ("revert" in result) failures.push(`${what}: ${result.revert}`);
+    else paid.push(payout);
   }
   if (paid.length > 0) session.say(`Paid a total of ${formatTotal(paid)} to ${to}.`);
   if (failures.length > 0) {

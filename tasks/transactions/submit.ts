@@ -1,6 +1,6 @@
 import { formatEther, type BaseContract, type Provider, type TransactionReceipt } from "ethers";
 import type { AbiTypes, ContractAbi, Decoded, EventFields, EventName } from "../../protocol/contractAbi";
-import { isRejectedCall } from "../../deploy/rpcErrors";
+import { nodeErrorOf } from "../../deploy/rpcErrors";
 import { feesOf, priceOf, type Fees } from "../../deploy/transactions/gasPrice";
 import { TransactionRejected, sendAndConfirm } from "../../deploy/transactions/sendAndConfirm";
 import { LOCAL_POLL_MS } from "../../deploy/transactions/transactions";
@@ -22,6 +22,8 @@ export interface Call {
   readonly gasLimit?: bigint;
   /** A lower bound for the estimated gas limit, for calls that may need more gas by the time they are mined. */
   readonly minGasLimit?: bigint;
+  /** The number of accounts that the call pays in turn, each of which needs room in the estimated gas limit. */
+  readonly recipients?: number;
 }
 
 const LOCAL_WAIT: WaitOptions = { pollMs: LOCAL_POLL_MS, timeoutMs: 60_000 };
@@ -56,35 +58,45 @@ export async function submit(session: Session, what: string, call: Call): Promis
     await session.confirm(`${what}\n  as ${signer.address} on ${session.network} (chain ${session.chainId})${cost}`);
     const nonce = await session.nonce(signer);
     const options = { ...(!session.live && LOCAL_WAIT), say: session.say, fees: async () => fees };
+    const run = runOf(session.hre);
     const receipt = await sendAndConfirm(signer, { ...requestOf(call), gasLimit, nonce }, options).catch(
       (error: unknown) => {
+        if (error instanceof UnconfirmedError && isRevert(error)) run.lastNonces.set(signer.address, nonce);
         if (error instanceof UnconfirmedError) throw unconfirmed(what, nonce, error);
         throw error instanceof TransactionRejected ? rejected(what, nonce, error) : error;
       },
     );
-    runOf(session.hre).mined.push({ what, hash: receipt.hash, from: signer.address, nonce });
+    run.lastNonces.set(signer.address, nonce);
+    run.mined.push({ what, hash: receipt.hash });
     session.say(`  mined in block ${receipt.blockNumber}, ${receipt.gasUsed} gas: ${receipt.hash}`);
     return receipt;
   });
 }
 
 /**
- * Submits a call unless it reverts in simulation. Use it for each of several payouts, so that one that a token blocks
- * does not hold up the others.
+ * Submits a call, and returns a revert instead of throwing it, whether it happens in simulation or on chain. Use it for
+ * each of several payouts, so that one that a token or a recipient blocks does not hold up the others.
  *
- * @returns The reason for the revert, or undefined if the call was mined.
+ * @returns The receipt, or the reason for the revert.
  * @throws The errors of `submit` for any other failure, such as a lost connection.
  */
-export async function submitUnlessReverting(session: Session, what: string, call: Call): Promise<string | undefined> {
-  const { address } = await session.signer();
+export async function submitUnlessReverting(
+  session: Session,
+  what: string,
+  call: Call,
+): Promise<{ readonly receipt: TransactionReceipt } | { readonly revert: string }> {
   try {
-    await rehearse(session, address, call);
+    return { receipt: await submit(session, what, call) };
   } catch (error) {
-    if (!isRejectedCall(error instanceof TaskError ? error.cause : error)) throw error;
-    return (error as Error).message;
+    if (!isRevert(error instanceof TaskError ? error.cause : error)) throw error;
+    return { revert: (error as Error).message };
   }
-  await submit(session, what, call);
-  return undefined;
+}
+
+/** Returns true if the call itself failed. The sender's lack of funds does not count, because it stops every call. */
+function isRevert(error: unknown): boolean {
+  if (error instanceof UnconfirmedError) return error.outcome === "reverted";
+  return error !== undefined && /revert|out of gas|opcode/i.test(nodeErrorOf(error).message);
 }
 
 /** A call with its description. */
@@ -151,7 +163,7 @@ async function gasLimitOf(provider: Provider, from: string, balance: bigint, cal
     value > balance && data !== "0x" ? UNKNOWN_CALL_GAS : provider.estimateGas({ from, to: from });
   // A call that reverts has no estimate, and counts as a plain payment. Its simulation, which follows, explains the revert.
   const estimate = await provider.estimateGas({ from, to, data, value }).catch(assume);
-  const limit = withGasMargin(estimate);
+  const limit = withGasMargin(estimate, call.recipients);
   return limit > minGasLimit ? limit : minGasLimit;
 }
 
@@ -181,7 +193,7 @@ function rejected(what: string, nonce: number, error: TransactionRejected): Task
 }
 
 async function estimated(signer: TaskSigner, call: Call): Promise<bigint> {
-  const gas = withGasMargin(await signer.estimateGas(requestOf(call)));
+  const gas = withGasMargin(await signer.estimateGas(requestOf(call)), call.recipients);
   const min = call.minGasLimit ?? 0n;
   return gas > min ? gas : min;
 }

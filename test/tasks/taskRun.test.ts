@@ -1,10 +1,11 @@
+import { setCode } from "@nomicfoundation/hardhat-network-helpers";
 import { expect } from "chai";
-import { hexlify, randomBytes, type Provider, type Wallet } from "ethers";
+import { hexlify, keccak256, randomBytes, type Provider, type Wallet } from "ethers";
 import hre, { ethers } from "hardhat";
 import type { HardhatRuntimeEnvironment } from "hardhat/types";
 import { arrival } from "../../tasks/layer2/queue";
 import { openSession, withExplainedErrors, type Session } from "../../tasks/session";
-import { submit } from "../../tasks/transactions/submit";
+import { submit, submitUnlessReverting } from "../../tasks/transactions/submit";
 import { trackRun } from "../../tasks/taskRun";
 import {
   losing,
@@ -12,6 +13,7 @@ import {
   startUnreliableEndpoint,
   type UnreliableEndpoint,
 } from "../support/endpoints/unreliableEndpoint";
+import { GAS_BURNING_CODE } from "../support/frontRun";
 import { afresh, errorMessageOf, run, running } from "./support";
 
 const RAW = "eth_sendRawTransaction";
@@ -59,6 +61,22 @@ describe("a task with an unreliable RPC endpoint", () => {
     endpoint.inject("eth_getTransactionCount", async () => "0x0", Infinity);
     await runTask((session) => pay(session).then(() => pay(session)));
     expect(await paid()).to.equal(10n);
+  });
+
+  it("does not reuse the nonce of a reverted transaction that a lagging node has not seen", async () => {
+    const hostile = hexlify(randomBytes(20));
+    endpoint.inject("eth_getTransactionCount", async () => "0x0", Infinity);
+    endpoint.inject(RAW, async (pass, [raw]) => {
+      await setCode(hostile, GAS_BURNING_CODE);
+      // Hardhat mines a failing transaction and reports an error, where a live node returns the hash.
+      return pass().catch(() => keccak256(raw as string));
+    });
+    await runTask(async (session) => {
+      const result = await submitUnlessReverting(session, "Pay", { to: hostile, data: "0x", value: 5n });
+      expect(result).to.have.property("revert").that.contains("It paid only for gas");
+      await pay(session);
+    });
+    expect(await paid()).to.equal(5n);
   });
 
   it("names the payment, and does not advise a rerun, if the connection is lost after it", async () => {

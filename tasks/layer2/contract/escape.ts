@@ -86,7 +86,7 @@ withCommonParams(
       const entries = await refund(scene, waiting);
       if (failures.length > 0) {
         throw new TaskError(
-          ["These payments would revert, so their funds stay in the vault:", ...failures].join("\n  "),
+          ["These payments did not arrive, so their funds stay in the vault:", ...failures].join("\n  "),
         );
       }
       if (leaves.length + entries.length === 0) {

@@ -1,11 +1,12 @@
-import { ZeroAddress, getAddress, getBytes, hexlify, keccak256 } from "ethers";
+import { ZeroAddress, getAddress, getBytes, hexlify, keccak256, type TransactionReceipt } from "ethers";
 import type { RollupContracts } from "../../../deploy/deploymentFile/deployedContracts";
+import { ROLLUP_VAULT } from "../../../protocol/abi/rollupVault";
 import { decodeL1QueueEntry } from "../../../protocol/layer2/transactions/l1QueueEntries";
 import { decodeLeaf, type Leaf, type LeafOf } from "../../../protocol/layer2/ledger/leaves";
 import type { ProvenLeaf, Replica } from "../../../relayer/layer2/replica/replica";
 import { abiBatch, firstBatch } from "../../../relayer/layer2/contract/rollupCalls";
 import { earningsOf } from "../earnings";
-import { assetOf } from "../layer2";
+import { formatterOf } from "../../currency";
 import { TaskError } from "../../taskError";
 import type { Session } from "../../session";
 import { submit, submitUnlessReverting } from "../../transactions/submit";
@@ -14,6 +15,8 @@ import { submit, submitUnlessReverting } from "../../transactions/submit";
 interface Payment {
   readonly what: string;
   readonly data: string;
+  /** The number of accounts that the call pays, if there are several. */
+  readonly recipients?: number;
 }
 
 interface Scene {
@@ -24,7 +27,7 @@ interface Scene {
   readonly owner: string | undefined;
   /** If false, the payments are only printed. */
   readonly sends: boolean;
-  /** Collects the description and the revert reason of each payment that was skipped. */
+  /** Collects a sentence for each payment whose funds stayed in the vault, in whole or in part. */
   readonly failures: string[];
 }
 
@@ -64,21 +67,48 @@ export async function payLeaves(scene: Scene): Promise<readonly number[]> {
   for (let index = 1; index < replica.final.batch.state.nextLeaf; index++) {
     const payment = await paymentOf(scene, index);
     if (payment === undefined || (await vault.isClaimed(index))) continue;
-    const { what, data } = payment;
-    if (await pay(scene, { what: `Leaf ${index}: ${what}`, data })) paid.push(index);
+    const what = `Leaf ${index}: ${payment.what}`;
+    if (await pay(scene, { ...payment, what }, () => vault.isClaimed(index))) paid.push(index);
   }
   return paid;
 }
 
-/** Sends or prints a payment. Returns false if it was skipped because it would revert. */
-async function pay({ session, contracts, sends, failures }: Scene, { what, data }: Payment): Promise<boolean> {
+/**
+ * Sends or prints a payment. Returns false if it reverted.
+ *
+ * @param isPaid Reads whether the payment has been made. Anyone can make it first, and then a revert is no failure.
+ */
+async function pay(scene: Scene, { what, ...call }: Payment, isPaid: () => Promise<boolean>): Promise<boolean> {
+  const { session, contracts, sends, failures } = scene;
   if (!sends) {
     session.say(what);
     return true;
   }
-  const revert = await submitUnlessReverting(session, what, { to: await contracts.vault.getAddress(), data });
-  if (revert !== undefined) failures.push(`${what}: ${revert}`);
-  return revert === undefined;
+  const to = await contracts.vault.getAddress();
+  const result = await submitUnlessReverting(session, what, { ...call, to });
+  if ("revert" in result) {
+    if (!(await isPaid())) failures.push(`${what}: ${result.revert}`);
+    return false;
+  }
+  for (const reason of withheldIn(result.receipt, to, call.data)) failures.push(`${what}: ${reason}`);
+  return true;
+}
+
+/** Describes the funds that the vault kept although the call with this calldata succeeded. */
+function withheldIn({ logs }: TransactionReceipt, vault: string, data: string): readonly string[] {
+  const events = logs.filter(({ address }) => address === vault).map((log) => ROLLUP_VAULT.parseLog(log));
+  const owedTo = (account: string): string =>
+    `The transfer to ${account} failed. That account can collect it with payouts --withdraw.`;
+  const reasons: string[] = [];
+  for (const event of events) {
+    if (event?.name === "PayoutDeferred") reasons.push(owedTo(event.args.account));
+    if (event?.name === "ItemsOwed") reasons.push(owedTo(event.args.owner));
+  }
+  const claimsFees = ROLLUP_VAULT.parseTransaction({ data })?.name === "claimFees";
+  if (claimsFees && !events.some((event) => event?.name === "FeesClaimed")) {
+    reasons.push("Only the royalties were paid. The fees can be claimed once the revenue splitter allows the token.");
+  }
+  return reasons;
 }
 
 function read({ replica }: Scene, index: number): (ProvenLeaf & { readonly content: Leaf }) | undefined {
@@ -125,7 +155,8 @@ async function paymentOf(scene: Scene, index: number): Promise<Payment | undefin
       const game = named(scene, content.game, "Game");
       const players = [seats.map(proofOf), accounts.map(proofOf)];
       const data = abi.encodeFunctionData("escapeSession", [batch, leaf, proofOf(game), ...players] as never);
-      return { what: `pay the ${content.joined} players of a session according to the game's rules`, data };
+      const what = `pay the ${content.joined} players of a session according to the game's rules`;
+      return { what, data, recipients: content.joined };
     }
     case "Game":
     case "FeeExit":
@@ -133,9 +164,9 @@ async function paymentOf(scene: Scene, index: number): Promise<Payment | undefin
     case "MarketExit": {
       const { amount, earner } = earningsOf(content);
       if (amount === 0n || scene.owner !== undefined) return undefined;
-      const { show } = await assetOf(scene.session, contracts, content.asset);
+      const earned = await showAmount(scene, content.asset, amount);
       const data = abi.encodeFunctionData("claimFees", [batch, leaf] as never);
-      return { what: `pay out ${show(amount)} that ${earner} has earned`, data };
+      return { what: `pay out ${earned} that ${earner} has earned`, data };
     }
     case "Exit":
     case "ItemExit": {
@@ -153,11 +184,15 @@ const isOf = ({ owner }: Scene, address: Uint8Array): boolean =>
 
 type PayableLeaf = LeafOf<"Balance"> | LeafOf<"Item"> | LeafOf<"Allowance"> | LeafOf<"Exit"> | LeafOf<"ItemExit">;
 
-async function pays({ session, contracts }: Scene, held: PayableLeaf, to: Uint8Array): Promise<string> {
+async function pays(scene: Scene, held: PayableLeaf, to: Uint8Array): Promise<string> {
   const { amount } = held;
-  const what =
-    "asset" in held ? (await assetOf(session, contracts, held.asset)).show(amount) : `${amount} × item ${held.id}`;
+  const what = "asset" in held ? await showAmount(scene, held.asset, amount) : `${amount} × item ${held.id}`;
   return `pay ${what} to ${getAddress(hexlify(to))}`;
+}
+
+async function showAmount({ session, contracts }: Scene, asset: number, amount: bigint): Promise<string> {
+  const show = await formatterOf(session, await contracts.vault.tokenOf(asset));
+  return show(amount);
 }
 
 function proofOf({ index, leaf, siblings }: ProvenLeaf): object {
@@ -177,7 +212,7 @@ export async function refund(scene: Scene, waiting: ReadonlyMap<bigint, Uint8Arr
     if ((scene.owner !== undefined && scene.owner !== to) || (await vault.isRefunded(number))) continue;
     const what = `L1 queue entry ${number}: refund the deposit to ${to}`;
     const data = vault.interface.encodeFunctionData("refund", [number, bytes]);
-    if (await pay(scene, { what, data })) refunded.push(number);
+    if (await pay(scene, { what, data }, () => vault.isRefunded(number))) refunded.push(number);
   }
   return refunded;
 }

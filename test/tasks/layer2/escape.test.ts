@@ -1,10 +1,12 @@
 import { loadFixture, setBalance, setCode, time } from "@nomicfoundation/hardhat-network-helpers";
 import { expect } from "chai";
-import { getBytes, parseEther } from "ethers";
+import { ZeroAddress, getBytes, parseEther } from "ethers";
 import { ethers } from "hardhat";
+import { ROLLUP_VAULT } from "../../../protocol/abi/rollupVault";
 import { encodeTransaction } from "../../../protocol/layer2/transactions/transactions";
 import type { Escaped } from "../../../tasks/layer2/contract/escape";
 import { deployPureCode, idOf, params } from "../../support/contracts/assets";
+import { GAS_BURNING_CODE, frontRun } from "../../support/frontRun";
 import { resultOf } from "../../support/layer2/lies";
 import { bodyOf } from "../../support/layer2/rollup";
 import { parts } from "../../support/scenes/deployment";
@@ -20,6 +22,8 @@ const GAME = 1n;
 const COS_ASSET = 1;
 /** Bytecode that reverts on every call. */
 const REVERTING_CODE = "0x60006000fd";
+/** Bytecode that returns false from every call. */
+const RETURNING_FALSE_CODE = "0x60206000f3";
 const NOTHING = { leaves: [], entries: [] };
 
 /**
@@ -150,6 +154,44 @@ async function deadWithLaterFunds() {
   return die({ ...fixture, newcomer });
 }
 
+const SEATS = 8;
+
+/** Seven accounts have each put all of their 200 wei into a session with eight seats. */
+async function deadWithFullTable() {
+  const fixture = await postedLayer2();
+  const { rollup, vault, layer2 } = fixture;
+  const players = (await ethers.getSigners()).slice(-SEATS - 1, -1);
+  const price = await rollup.depositPrice();
+  for (const player of players) {
+    layer2.recordEntry(await (await vault.deposit(0, 200n, player, 0, { value: 200n + price })).wait());
+  }
+  layer2.recordEntry(await (await vault.listGame(GAME, 0, { value: price })).wait());
+  const balanceOf = (seat: number): number => 4 + 2 * seat;
+  const game = balanceOf(SEATS - 1) + 1;
+  const terms = { players: SEATS, moveSeconds: 7_200, lifeSeconds: 720_000, setup: new Uint8Array() };
+  await layer2.force(
+    players[0]!,
+    encodeTransaction({ kind: "SessionOpen", ...OPEN_TABLE, balance: balanceOf(0), game, stake: 200n, ...terms }),
+  );
+  await layer2.run([bodyOf(layer2, SEATS + 2)]);
+  // The last seat stays empty, because tic-tac-toe would reject a start with this many players.
+  for (let seat = 1; seat < SEATS - 1; seat++) {
+    const join = {
+      kind: "SessionJoin",
+      item: 0,
+      session: game + 1,
+      balance: balanceOf(seat),
+      validUntil: NEVER,
+    } as const;
+    await layer2.force(players[seat]!, forcedIn(layer2.ledger, join));
+    await layer2.run([bodyOf(layer2, 1)]);
+  }
+  return die({ ...fixture, seated: players.slice(0, -1).map(({ address }) => address) });
+}
+
+const selectorOf = (name: "escape" | "escapeSession" | "claimFees" | "refund"): string =>
+  ROLLUP_VAULT.getFunction(name).selector;
+
 describe("layer2:escape", () => {
   let endpoint: InProcessEndpoint;
   before(async () => {
@@ -224,6 +266,73 @@ describe("layer2:escape", () => {
     await setCode(revenue, code);
     expect(await escape(file, { all: true })).to.deep.equal({ leaves: [6], entries: [] });
     expect(await ethers.provider.getBalance(royaltyReceiver)).to.equal(100n);
+  });
+
+  it("pays later leaves and refunds if a payment reverts only when it is mined", async () => {
+    const { file, vault, newcomer } = await loadFixture(deadWithLaterFunds);
+    const block = async () => setCode(await vault.REVENUE(), REVERTING_CODE);
+    const escaping = frontRun(selectorOf("claimFees"), block, () => escape(file, { all: true }));
+    expect(await errorMessageOf(escaping)).to.match(/their funds stay in the vault:\n {2}Leaf 6: pay out/);
+    expect(await ethers.provider.getBalance(newcomer)).to.equal(370n);
+  });
+
+  for (const method of ["escape", "refund"] as const) {
+    it(`succeeds if somebody else sends the same ${method} call first`, async () => {
+      const { file, vault } = await loadFixture(dead);
+      const rival = (await ethers.getSigners())[0]!;
+      await frontRun(
+        selectorOf(method),
+        ({ to, data }) => rival.sendTransaction({ to, data }),
+        () => escape(file, { all: true }),
+      );
+      expect(await ethers.provider.getBalance(vault)).to.equal(0n);
+    });
+  }
+
+  it("pays a session's last player if the others start to burn gas after the estimate, and reports what they are owed", async () => {
+    const { file, vault, seated } = await loadFixture(deadWithFullTable);
+    const honest = seated.at(-1)!;
+    const hostile = seated.slice(0, -1);
+    const before = await ethers.provider.getBalance(honest);
+    const escaping = frontRun(
+      selectorOf("escapeSession"),
+      () => Promise.all(hostile.map((address) => setCode(address, GAS_BURNING_CODE))),
+      () => escape(file, { account: honest, from: "0" }),
+    );
+    const message = await errorMessageOf(escaping);
+    expect((await ethers.provider.getBalance(honest)) - before).to.equal(200n);
+    for (const address of hostile) {
+      expect(message).to.contain(`The transfer to ${address} failed`);
+      expect(await vault.owed(address, ZeroAddress)).to.equal(200n);
+    }
+  });
+
+  it("pays BNB and items if a token has no symbol and rejects transfers, and reports the amount that it owes", async () => {
+    const { file, vault, user, cos, assets, potion } = await loadFixture(deadWithAssets);
+    await setCode(await cos.getAddress(), REVERTING_CODE);
+    expect(await errorMessageOf(escape(file, { account: user }))).to.contain(
+      `Leaf 4: pay 500 units of ${await cos.getAddress()} to ${user}: The transfer to ${user} failed`,
+    );
+    expect(await vault.owed(user, cos)).to.equal(570n);
+    expect(await vault.heldOf(0)).to.equal(0n);
+    expect(await assets.balanceOf(user, potion)).to.equal(8n);
+  });
+
+  it("reports items that their owner has rejected", async () => {
+    const { file, vault, user, potion } = await loadFixture(deadWithAssets);
+    await setCode(user, REVERTING_CODE);
+    expect(await errorMessageOf(escape(file, { account: user }))).to.contain(
+      `item ${potion} to ${user}: The transfer to ${user} failed`,
+    );
+    expect(await vault.owedItems(user, potion)).to.equal(8n);
+  });
+
+  it("reports a market's fees that the revenue splitter does not accept", async () => {
+    const { file, deployment, vault, royaltyReceiver } = await loadFixture(deadWithMarket);
+    await setCode(await deployment.revenueSplitter!.getAddress(), RETURNING_FALSE_CODE);
+    expect(await errorMessageOf(escape(file, { all: true }))).to.contain("Only the royalties were paid");
+    expect(await ethers.provider.getBalance(royaltyReceiver)).to.equal(100n);
+    expect(await vault.isClaimed(6)).to.equal(false);
   });
 
   it("pays out tokens and items, and refunds deposits that the rollup never processed", async () => {
