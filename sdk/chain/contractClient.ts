@@ -8,6 +8,7 @@ import {
   type Signer,
   type TransactionReceipt,
 } from "ethers";
+import { MAX_TRANSACTION_GAS } from "../../protocol/chains";
 import type { AbiTypes, AnyAbi, Args, ContractAbi, FunctionName, Returned } from "../../protocol/contractAbi";
 import { withGasMargin } from "../../protocol/gasMargin";
 import { parseRevert } from "../../protocol/revertData";
@@ -65,7 +66,8 @@ export class ContractClient<Abi extends AbiTypes> {
   }
 
   /**
-   * Sends a transaction with a margin on its estimated gas, and waits until it is mined.
+   * Sends a transaction with a margin on its estimated gas, and waits until it is mined. The margin is smaller if the
+   * signer cannot afford all of it, so that it never makes a player miss a deadline.
    * @throws `CHAIN_REVERTED` with the contract's error if the transaction reverts, `CHAIN_UNFUNDED` if the signer
    * cannot pay for it, or `CHAIN_FAILED` for any other failure.
    */
@@ -78,7 +80,11 @@ export class ContractClient<Abi extends AbiTypes> {
     const data = this.abi.encodeFunctionData(method, args);
     try {
       const request = { to: this.address, data, value };
-      const gasLimit = withGasMargin(await signer.estimateGas(request), recipients);
+      const estimate = await signer.estimateGas(request);
+      const wanted = withGasMargin(estimate, recipients);
+      const affordable = await this.affordableGas(signer, value);
+      // If the balance does not even cover the estimate, a lower limit cannot help.
+      const gasLimit = affordable >= estimate && affordable < wanted ? affordable : wanted;
       const sent = await signer.sendTransaction({ ...request, gasLimit });
       const receipt = await sent.wait();
       if (receipt === null) throw new SdkError("CHAIN_FAILED", { context: { method } });
@@ -144,6 +150,14 @@ export class ContractClient<Abi extends AbiTypes> {
   /** Returns the timestamp of the latest block, in Unix seconds. Contracts use this as the current time. */
   async time(): Promise<bigint> {
     return BigInt((await this.block("latest")).timestamp);
+  }
+
+  /** Returns the highest gas limit that a signer can pay for in advance, in addition to `value` wei. */
+  private async affordableGas(signer: Signer, value: bigint): Promise<bigint> {
+    const balance = await this.provider.getBalance(await signer.getAddress());
+    const { maxFeePerGas, gasPrice } = await this.provider.getFeeData();
+    const price = maxFeePerGas ?? gasPrice ?? 0n;
+    return price === 0n ? MAX_TRANSACTION_GAS : (balance - value) / price;
   }
 
   private async block(tag: BlockTag): Promise<Block> {

@@ -239,7 +239,7 @@ export class RollupClient {
    *   proof of a `Game` or `Market` leaf.
    */
   claimFees(sender: Signer, exit: LeafEvidence): Promise<TransactionReceipt> {
-    return this.vault.write(sender, "claimFees", [exit.batch, proofOf(exit)]);
+    return this.vault.write(sender, "claimFees", [exit.batch, proofOf(exit)], { recipients: 1 });
   }
 
   /**

@@ -1,4 +1,4 @@
-import { BrowserProvider } from "ethers";
+import { BrowserProvider, VoidSigner, ZeroAddress, type Signer, type TransactionRequest } from "ethers";
 import { network } from "hardhat";
 
 /** Returns a provider of Hardhat's chain with ethers' own errors. */
@@ -6,4 +6,22 @@ export function browserProvider(): BrowserProvider {
   const provider = new BrowserProvider(network.provider, undefined, { cacheTimeout: -1 });
   provider.pollingInterval = 5;
   return provider;
+}
+
+/** The gas that the signer of {@link gasLimitOf} estimates for every transaction. */
+export const GAS_ESTIMATE = 50_000n;
+
+/** Returns the gas limit of the transaction that `send` tries to send. The transaction does not reach the chain. */
+export async function gasLimitOf(send: (signer: Signer) => Promise<unknown>): Promise<TransactionRequest["gasLimit"]> {
+  let gasLimit: TransactionRequest["gasLimit"];
+  const signer = new VoidSigner(ZeroAddress);
+  signer.estimateGas = async () => GAS_ESTIMATE;
+  signer.sendTransaction = async (transaction) => {
+    gasLimit = transaction.gasLimit;
+    throw new Error("The transaction was only recorded.");
+  };
+  await send(signer).catch((error: unknown) => {
+    if (gasLimit === undefined) throw error;
+  });
+  return gasLimit;
 }

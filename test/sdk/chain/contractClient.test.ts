@@ -1,10 +1,11 @@
 import { expect } from "chai";
-import type { Log, Provider, Signer } from "ethers";
+import { FeeData, WeiPerEther, type Log, type Provider, type Signer } from "ethers";
 import { ContractAbi, type Integer } from "../../../protocol/contractAbi";
 import { withGasMargin } from "../../../protocol/gasMargin";
 import { ContractClient } from "../../../sdk/chain/contractClient";
 import { pause } from "../../../sdk/chain/pause";
 import { SdkError } from "../../../sdk/errors";
+import { GAS_ESTIMATE, gasLimitOf } from "../chainSupport";
 
 const ADDRESS = "0x00000000000000000000000000000000000000C1";
 interface PayerAbi {
@@ -21,7 +22,7 @@ const ABI = new ContractAbi<PayerAbi>([
   "error NothingOwed(address account)",
 ]);
 const ACCOUNT = "0x000000000000000000000000000000000000000A";
-const ESTIMATE = 50_000n;
+const GAS_PRICE = 2n;
 
 /** Returns ethers' error for a revert. */
 function revert(data: string | null): Error {
@@ -31,6 +32,14 @@ function revert(data: string | null): Error {
 /** Returns a client with a stubbed provider. */
 function clientOf(provider: Partial<Record<keyof Provider, unknown>>): ContractClient<PayerAbi> {
   return new ContractClient(ADDRESS, ABI, provider as unknown as Provider);
+}
+
+/** Returns a client on whose chain every account has `balance` wei. */
+function clientWithBalance(balance: bigint): ContractClient<PayerAbi> {
+  return clientOf({
+    getBalance: async () => balance,
+    getFeeData: async () => new FeeData(GAS_PRICE),
+  });
 }
 
 async function failureOf(work: Promise<unknown>): Promise<unknown> {
@@ -85,17 +94,18 @@ describe("ContractClient", () => {
     const sent: unknown[] = [];
     const signer = (wait: () => Promise<unknown>): Signer =>
       ({
-        estimateGas: async () => ESTIMATE,
+        getAddress: async () => ACCOUNT,
+        estimateGas: async () => GAS_ESTIMATE,
         sendTransaction: async (transaction: unknown) => {
           sent.push(transaction);
           return { wait };
         },
       }) as unknown as Signer;
-    const client = clientOf({});
+    const client = clientWithBalance(WeiPerEther);
     const mined = signer(async () => receipt);
     expect(await client.write(mined, "pay", [5n], { value: 9n })).to.equal(receipt);
     const data = ABI.encodeFunctionData("pay", [5n]);
-    expect(sent).to.deep.equal([{ to: ADDRESS, data, value: 9n, gasLimit: withGasMargin(ESTIMATE) }]);
+    expect(sent).to.deep.equal([{ to: ADDRESS, data, value: 9n, gasLimit: withGasMargin(GAS_ESTIMATE) }]);
     expect(
       await failureOf(
         client.write(
@@ -109,13 +119,30 @@ describe("ContractClient", () => {
     expect(((await failureOf(client.write(lost, "pay", [5n]))) as unknown[])[2]).to.equal("NothingOwed");
   });
 
+  it("lowers the gas margin to what the sender's balance covers beside the value", async () => {
+    const value = 1_000n;
+    for (const affordable of [GAS_ESTIMATE, GAS_ESTIMATE + 7n]) {
+      const client = clientWithBalance(value + affordable * GAS_PRICE);
+      expect(await gasLimitOf((signer) => client.write(signer, "pay", [5n], { value }))).to.equal(affordable);
+    }
+  });
+
+  it("keeps the whole gas margin for a sender without a balance, whose gas a relayer may pay", async () => {
+    const gasLimit = await gasLimitOf((signer) => clientWithBalance(0n).write(signer, "pay", [5n]));
+    expect(gasLimit).to.equal(withGasMargin(GAS_ESTIMATE));
+  });
+
   it("throws CHAIN_UNFUNDED if the sender has insufficient funds", async () => {
     for (const words of ["insufficient funds for gas * price + value", "Sender doesn't have enough funds to send tx"]) {
       const underfunded = {
-        estimateGas: async () => ESTIMATE,
+        getAddress: async () => ACCOUNT,
+        estimateGas: async () => GAS_ESTIMATE,
         sendTransaction: () => Promise.reject(new Error(words)),
       } as unknown as Signer;
-      expect(await failureOf(clientOf({}).write(underfunded, "pay", [5n]))).to.deep.equal(["CHAIN_UNFUNDED", "pay"]);
+      expect(await failureOf(clientWithBalance(0n).write(underfunded, "pay", [5n]))).to.deep.equal([
+        "CHAIN_UNFUNDED",
+        "pay",
+      ]);
     }
   });
 
