@@ -3,6 +3,10 @@ import type { ContractTypes } from "../deploy/contracts";
 import { openToken, openCOS } from "./openDeployment";
 import { parseAmount } from "./parseValues";
 import type { Session } from "./session";
+import { TaskError } from "./taskError";
+
+/** The most decimals that ethers can parse and format. */
+const MAX_DECIMALS = 80n;
 
 /** Parses and formats a token's amounts, using its decimals and symbol. */
 export interface Unit {
@@ -36,8 +40,16 @@ export async function symbolOf(token: { symbol(): Promise<string> }): Promise<st
   return symbol.replace(/[^\p{L}\p{N}$+._-]/gu, "?").slice(0, 32);
 }
 
+/** @throws TaskError if the token reports more decimals than its amounts can be parsed or formatted with. */
 export async function unitOf(token: ContractTypes["QSC"]): Promise<Unit> {
-  return unit(await symbolOf(token), await token.decimals());
+  const symbol = await symbolOf(token);
+  const decimals = await token.decimals();
+  if (decimals > MAX_DECIMALS) {
+    throw new TaskError(
+      `The token ${symbol} reports ${decimals} decimals, but at most ${MAX_DECIMALS} are supported. Check its address.`,
+    );
+  }
+  return unit(symbol, decimals);
 }
 
 /** Resolves a currency from `BNB`, `COS`, the symbol of a bridgeable token (QSC), or a token address. */

@@ -15,6 +15,9 @@ interface PayoutsArgs extends HistoryArgs {
   readonly to?: string;
 }
 
+/** The most gas that a withdrawal may use unless `--token` names its token. A channel can pay out in any token. */
+const MAX_WITHDRAWAL_GAS = 2_000_000n;
+
 withCommonParams(task("payouts", "Lists everything that the contracts owe an account, and optionally withdraws it"))
   .addFlag("withdraw", "Withdraw everything that is owed. Without this flag, --from can be any address")
   .addFlag("all", "Search all logs since the deployment for items and uncommon tokens, instead of the last 30 days")
@@ -40,7 +43,8 @@ withCommonParams(task("payouts", "Lists everything that the contracts owe an acc
     });
     session.say(`${account} is owed${payouts.length === 0 ? " nothing" : ":"}`);
     for (const { amount, show, source } of payouts) session.say(`  ${show(amount)} from ${source}`);
-    if (args.withdraw === true) await withdrawAll(session, payouts, to);
+    const maxGasLimit = args.token === undefined ? MAX_WITHDRAWAL_GAS : undefined;
+    if (args.withdraw === true) await withdrawAll(session, payouts, to, maxGasLimit);
     else if (payouts.length > 0) session.say(`Add --withdraw to withdraw the total of ${formatTotal(payouts)}.`);
     return payouts;
   });
@@ -50,21 +54,27 @@ async function tokenAddress(session: Session, name: string): Promise<string> {
 }
 
 /**
- * Withdraws each payout separately, so that a paused or frozen token does not block the others. Throws at the end if
- * any payout could not be withdrawn.
+ * Withdraws each payout separately, so that a paused, frozen or hostile token does not block the others. Throws at the
+ * end if any payout could not be withdrawn.
  */
-async function withdrawAll(session: Session, payouts: readonly Payout[], to: string): Promise<void> {
+async function withdrawAll(
+  session: Session,
+  payouts: readonly Payout[],
+  to: string,
+  maxGasLimit: bigint | undefined,
+): Promise<void> {
   const failures: string[] = [];
   const paid: Payout[] = [];
   for (const payout of payouts) {
     const { amount, show, source, call } = payout;
     const what = `${show(amount)} from ${source}`;
-    const result = await submitUnlessReverting(session, `Pay ${what} to ${to}`, call);
+    const result = await submitUnlessReverting(session, `Pay ${what} to ${to}`, { ...call, maxGasLimit });
     if ("revert" in result) failures.push(`${what}: ${result.revert}`);
     else paid.push(payout);
   }
   if (paid.length > 0) session.say(`Paid a total of ${formatTotal(paid)} to ${to}.`);
-  if (failures.length > 0) {
-    throw new TaskError(`Some payouts could not be withdrawn and are still owed: ${failures.join("; ")}`);
-  }
+  if (failures.length === 0) return;
+  const advice =
+    maxGasLimit === undefined ? "" : `\nIf a token needs more than ${maxGasLimit} gas, name it with --token.`;
+  throw new TaskError(`Some payouts could not be withdrawn and are still owed: ${failures.join("; ")}${advice}`);
 }

@@ -9,7 +9,6 @@ import { counted } from "../../protocol/counted";
 import { withGasMargin } from "../../protocol/gasMargin";
 import { UnconfirmedError, type WaitOptions } from "../../sdk/chain/awaitReceipt";
 import { TaskError } from "../taskError";
-import type { TaskSigner } from "../signers/accounts";
 import { withExplainedErrors, type Session } from "../session";
 import { runOf } from "../taskRun";
 
@@ -22,6 +21,8 @@ export interface Call {
   readonly gasLimit?: bigint;
   /** A lower bound for the estimated gas limit, for calls that may need more gas by the time they are mined. */
   readonly minGasLimit?: bigint;
+  /** An upper bound for the gas of the simulation and of the transaction, for calls that run an untrusted contract. */
+  readonly maxGasLimit?: bigint | undefined;
   /** The number of accounts that the call pays in turn, each of which needs room in the estimated gas limit. */
   readonly recipients?: number;
 }
@@ -31,7 +32,7 @@ const LOCAL_WAIT: WaitOptions = { pollMs: LOCAL_POLL_MS, timeoutMs: 60_000 };
 const UNKNOWN_CALL_GAS = 1_000_000n;
 
 /** Extracts the transaction fields of a call, dropping any extra fields that an SDK client added. */
-const requestOf = ({ to, data, value, gasLimit }: Call): Call => ({
+const requestOf = ({ to, data, value, maxGasLimit, gasLimit = maxGasLimit }: Call): Call => ({
   to,
   data,
   ...(value !== undefined && { value }),
@@ -51,7 +52,7 @@ export async function submit(session: Session, what: string, call: Call): Promis
   await requireFunds(session, [call]);
   await rehearse(session, signer.address, call);
   return withExplainedErrors(session, async () => {
-    const { gasLimit = await estimated(signer, call) } = call;
+    const gasLimit = call.gasLimit ?? limitFor(call, await signer.estimateGas(requestOf(call)));
     const fees = await feesToOffer(session);
     const symbol = nativeSymbolOf(session.chainId);
     const cost = session.live ? `; its gas costs at most ${formatEther(gasLimit * priceOf(fees))} ${symbol}` : "";
@@ -157,13 +158,19 @@ export async function requireFunds(session: Session, calls: readonly Call[]): Pr
 
 /** Predicts the gas limit with which a call will be sent. A node demands the funds for all of it in advance. */
 async function gasLimitOf(provider: Provider, from: string, balance: bigint, call: Call): Promise<bigint> {
-  const { to, data, value = 0n, gasLimit, minGasLimit = 0n } = call;
+  const { data, value = 0n, gasLimit } = call;
   if (gasLimit !== undefined) return gasLimit;
   const assume = async (): Promise<bigint> =>
     value > balance && data !== "0x" ? UNKNOWN_CALL_GAS : provider.estimateGas({ from, to: from });
   // A call that reverts has no estimate, and counts as a plain payment. Its simulation, which follows, explains the revert.
-  const estimate = await provider.estimateGas({ from, to, data, value }).catch(assume);
-  const limit = withGasMargin(estimate, call.recipients);
+  const estimate = await provider.estimateGas({ from, ...requestOf(call) }).catch(assume);
+  return limitFor(call, estimate);
+}
+
+/** Adds the margin to a call's gas estimate, within the call's bounds. */
+function limitFor({ recipients, minGasLimit = 0n, maxGasLimit }: Call, estimate: bigint): bigint {
+  const limit = withGasMargin(estimate, recipients);
+  if (maxGasLimit !== undefined && limit > maxGasLimit) return maxGasLimit;
   return limit > minGasLimit ? limit : minGasLimit;
 }
 
@@ -190,12 +197,6 @@ function rejected(what: string, nonce: number, error: TransactionRejected): Task
   const advice =
     adviceByKind[error.kind] ?? `Repeating it did not help. Wait or use another RPC endpoint, and ${retry}`;
   return new TaskError(`The RPC endpoint rejected the transaction (${error.message}): ${what}. ${advice}`, error);
-}
-
-async function estimated(signer: TaskSigner, call: Call): Promise<bigint> {
-  const gas = withGasMargin(await signer.estimateGas(requestOf(call)), call.recipients);
-  const min = call.minGasLimit ?? 0n;
-  return gas > min ? gas : min;
 }
 
 /**

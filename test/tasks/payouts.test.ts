@@ -1,10 +1,15 @@
-import { loadFixture, time } from "@nomicfoundation/hardhat-network-helpers";
+import { loadFixture, setBalance, setCode, time } from "@nomicfoundation/hardhat-network-helpers";
 import { expect } from "chai";
 import { ethers } from "hardhat";
-import { MaxUint256, Wallet, ZeroAddress, formatEther, formatUnits } from "ethers";
+import { MaxUint256, Wallet, ZeroAddress, formatEther, formatUnits, parseEther } from "ethers";
 import type { Payout } from "../../tasks/payouts/findPayouts";
 import { parts } from "../support/scenes/deployment";
 import { errorMessageOf, recordingSay, run, running } from "./support";
+
+/** Bytecode of a token with an empty symbol and 96 decimals. */
+const TOO_MANY_DECIMALS_CODE = "0x606060005260806000f3";
+/** Bytecode that spends over five million gas on memory, and then returns true. */
+const EXPENSIVE_CODE = "0x621900005150600160005260206000f3";
 
 /** The first account is owed BNB by the engine and the market, and by the engine and the splitter a token that only logs name. */
 async function owing() {
@@ -65,5 +70,29 @@ describe("payouts task", () => {
     await errorMessageOf(amounts({ withdraw: true, to }));
     expect(await ethers.provider.getBalance(to)).to.equal(12n);
     expect(await amounts()).to.deep.equal([3n, 70n]);
+  });
+
+  it("shows a token's amounts in base units if it reports more decimals than can be formatted", async () => {
+    const { token, amounts } = await loadFixture(owing);
+    const address = await token.getAddress();
+    await setCode(address, TOO_MANY_DECIMALS_CODE);
+    const { lines } = await recordingSay(() => amounts({ quiet: false }));
+    expect(lines).to.include(`  3 units of ${address} from sessions`);
+  });
+
+  it("skips a token that needs too much gas, even with a low balance, unless --token names it", async () => {
+    const { token, amounts, to } = await loadFixture(owing);
+    const { deployer } = await parts();
+    const address = await token.getAddress();
+    await setCode(address, EXPENSIVE_CODE);
+    const { maxFeePerGas } = await ethers.provider.getFeeData();
+    await setBalance(await deployer.getAddress(), 1_000_000n * maxFeePerGas!);
+    expect(await errorMessageOf(amounts({ withdraw: true, to }))).to.contain("--token");
+    expect(await ethers.provider.getBalance(to)).to.equal(12n);
+    expect(await amounts()).to.deep.equal([3n, 70n]);
+
+    await setBalance(await deployer.getAddress(), parseEther("1"));
+    await amounts({ withdraw: true, to, token: address });
+    expect(await amounts()).to.deep.equal([]);
   });
 });
