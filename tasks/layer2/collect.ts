@@ -93,6 +93,7 @@ async function claim(session: Session, { contracts, sequencer }: Layer2, exit: n
   const { amount, earner } = earningsOf(leaf);
   const { show } = await assetOf(session, contracts, leaf.asset);
   const data = vault.interface.encodeFunctionData("claimFees", [evidence.batch, evidence] as never);
-  await submit(session, `Pay out ${show(amount)} that ${earner} has earned`, { to: await vault.getAddress(), data });
+  const call = { to: await vault.getAddress(), data, recipients: 1 };
+  await submit(session, `Pay out ${show(amount)} that ${earner} has earned`, call);
   return exit;
 }

@@ -90,7 +90,10 @@ withCommonParams(
         );
       }
       if (leaves.length + entries.length === 0) {
-        session.say(`Nothing is left to recover${owner ? ` for ${owner}` : ""}`);
+        session.say(
+          `Nothing is left to claim${owner ? ` for ${owner}` : ""}. If an earlier transfer failed, ` +
+            `payouts --from ${owner ?? "<account>"} shows what the vault still owes.`,
+        );
       }
       return { leaves, entries };
     });

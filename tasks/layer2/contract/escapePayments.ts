@@ -9,13 +9,13 @@ import { earningsOf } from "../earnings";
 import { formatterOf } from "../../currency";
 import { TaskError } from "../../taskError";
 import type { Session } from "../../session";
-import { submit, submitUnlessReverting } from "../../transactions/submit";
+import { submitUnlessReverting } from "../../transactions/submit";
 
 /** A vault call that pays out a state leaf or an L1 queue entry: its description and its calldata. */
 interface Payment {
   readonly what: string;
   readonly data: string;
-  /** The number of accounts that the call pays, if there are several. */
+  /** The number of accounts that the call pays, if more work follows a payment. */
   readonly recipients?: number;
 }
 
@@ -45,10 +45,10 @@ export async function end(session: Session, { rollup }: RollupContracts, replica
     const ignored = firstBatch({ number: 0n, timestamp: 0n });
     const batches = [abiBatch(last.batch), abiBatch(next?.batch ?? ignored)];
     const data = rollup.interface.encodeFunctionData("freeze", batches as never);
-    await submit(session, `Permanently freeze layer 2 at batch ${last.batch.number}, the last final batch`, {
-      to: await rollup.getAddress(),
-      data,
-    });
+    const what = `Permanently freeze layer 2 at batch ${last.batch.number}, the last final batch`;
+    const result = await submitUnlessReverting(session, what, { to: await rollup.getAddress(), data });
+    // Anyone can freeze the rollup first, and then a revert is no failure.
+    if ("revert" in result && !(await rollup.head()).frozen) throw new TaskError(result.revert);
   }
   const { number } = await rollup.head();
   if (number !== last.batch.number || (await rollup.batchHashOf(number)) !== last.hash) {
@@ -90,20 +90,24 @@ async function pay(scene: Scene, { what, ...call }: Payment, isPaid: () => Promi
     if (!(await isPaid())) failures.push(`${what}: ${result.revert}`);
     return false;
   }
-  for (const reason of withheldIn(result.receipt, to, call.data)) failures.push(`${what}: ${reason}`);
+  for (const reason of withheldIn(scene, result.receipt, to, call.data)) failures.push(`${what}: ${reason}`);
   return true;
 }
 
-/** Describes the funds that the vault kept although the call with this calldata succeeded. */
-function withheldIn({ logs }: TransactionReceipt, vault: string, data: string): readonly string[] {
+/**
+ * Describes the funds that the vault kept although the call with this calldata succeeded. If an owner is selected, the
+ * other players of a session do not count.
+ */
+function withheldIn({ owner }: Scene, { logs }: TransactionReceipt, vault: string, data: string): readonly string[] {
   const events = logs.filter(({ address }) => address === vault).map((log) => ROLLUP_VAULT.parseLog(log));
-  const owedTo = (account: string): string =>
-    `The transfer to ${account} failed. That account can collect it with payouts --withdraw.`;
-  const reasons: string[] = [];
+  const unpaid: string[] = [];
   for (const event of events) {
-    if (event?.name === "PayoutDeferred") reasons.push(owedTo(event.args.account));
-    if (event?.name === "ItemsOwed") reasons.push(owedTo(event.args.owner));
+    if (event?.name === "PayoutDeferred") unpaid.push(event.args.account);
+    if (event?.name === "ItemsOwed") unpaid.push(event.args.owner);
   }
+  const reasons = unpaid
+    .filter((account) => owner === undefined || account === owner)
+    .map((account) => `The transfer to ${account} failed. It can collect this with payouts --withdraw --to <address>.`);
   const claimsFees = ROLLUP_VAULT.parseTransaction({ data })?.name === "claimFees";
   if (claimsFees && !events.some((event) => event?.name === "FeesClaimed")) {
     reasons.push("Only the royalties were paid. The fees can be claimed once the revenue splitter allows the token.");
@@ -166,7 +170,7 @@ async function paymentOf(scene: Scene, index: number): Promise<Payment | undefin
       if (amount === 0n || scene.owner !== undefined) return undefined;
       const earned = await showAmount(scene, content.asset, amount);
       const data = abi.encodeFunctionData("claimFees", [batch, leaf] as never);
-      return { what: `pay out ${earned} that ${earner} has earned`, data };
+      return { what: `pay out ${earned} that ${earner} has earned`, data, recipients: 1 };
     }
     case "Exit":
     case "ItemExit": {

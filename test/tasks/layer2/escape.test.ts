@@ -2,6 +2,7 @@ import { loadFixture, setBalance, setCode, time } from "@nomicfoundation/hardhat
 import { expect } from "chai";
 import { ZeroAddress, getBytes, parseEther } from "ethers";
 import { ethers } from "hardhat";
+import { ROLLUP } from "../../../protocol/abi/rollup";
 import { ROLLUP_VAULT } from "../../../protocol/abi/rollupVault";
 import { encodeTransaction } from "../../../protocol/layer2/transactions/transactions";
 import type { Escaped } from "../../../tasks/layer2/contract/escape";
@@ -289,22 +290,44 @@ describe("layer2:escape", () => {
     });
   }
 
-  it("pays a session's last player if the others start to burn gas after the estimate, and reports what they are owed", async () => {
+  it("pays out if somebody else freezes the rollup first", async () => {
+    const { file, vault } = await loadFixture(dead);
+    const rival = (await ethers.getSigners())[0]!;
+    await frontRun(
+      ROLLUP.getFunction("freeze").selector,
+      ({ to, data }) => rival.sendTransaction({ to, data }),
+      () => escape(file, { all: true }),
+    );
+    expect(await ethers.provider.getBalance(vault)).to.equal(0n);
+  });
+
+  it("succeeds for a session's last player if the others start to burn gas after the estimate", async () => {
     const { file, vault, seated } = await loadFixture(deadWithFullTable);
     const honest = seated.at(-1)!;
     const hostile = seated.slice(0, -1);
     const before = await ethers.provider.getBalance(honest);
-    const escaping = frontRun(
+    await frontRun(
       selectorOf("escapeSession"),
       () => Promise.all(hostile.map((address) => setCode(address, GAS_BURNING_CODE))),
       () => escape(file, { account: honest, from: "0" }),
     );
-    const message = await errorMessageOf(escaping);
     expect((await ethers.provider.getBalance(honest)) - before).to.equal(200n);
-    for (const address of hostile) {
-      expect(message).to.contain(`The transfer to ${address} failed`);
-      expect(await vault.owed(address, ZeroAddress)).to.equal(200n);
-    }
+    for (const address of hostile) expect(await vault.owed(address, ZeroAddress)).to.equal(200n);
+  });
+
+  it("reports every player of a session whose transfer failed if --all is given", async () => {
+    const { file, seated } = await loadFixture(deadWithFullTable);
+    for (const address of seated) await setCode(address, REVERTING_CODE);
+    const message = await errorMessageOf(escape(file, { all: true, from: "0" }));
+    for (const address of seated) expect(message).to.contain(`The transfer to ${address} failed`);
+  });
+
+  it("points to the payouts task if a leaf was claimed earlier, because its transfer may have failed", async () => {
+    const { file, user } = await loadFixture(dead);
+    await setCode(user, REVERTING_CODE);
+    await errorMessageOf(escape(file, { account: user }));
+    const { lines } = await recordingSay(() => escape(file, { account: user, quiet: false }));
+    expect(lines.at(-1)).to.contain(`payouts --from ${user}`);
   });
 
   it("pays BNB and items if a token has no symbol and rejects transfers, and reports the amount that it owes", async () => {
