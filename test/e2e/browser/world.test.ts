@@ -14,6 +14,7 @@ import { stack } from "../../support/world/models";
 import { StaticFileServer } from "../../support/world/staticFileServer";
 import { audit, picture } from "./audit";
 import { SLOW, act, button, confirmPayment, link, pay, region, see, useWallet } from "./holder";
+import { watchLayout } from "./layoutShift";
 import { DEVICES, newPerson, startBrowser, type Person } from "./person";
 import { playground } from "./playground";
 import { bySeats, mark } from "./table";
@@ -99,8 +100,11 @@ describe("Web app: 3D world", () => {
   it("lets two visitors meet, see each other's wearables, chat and mute each other", async () => {
     for (const page of [ada, bob]) await page.goto("/world?at=0,1");
     await Promise.all([ada, bob].map(hearsOne));
+    const readShifts = await watchLayout(bob);
     await say(ada, "<b>Hello</b>");
     await see(bob.getByRole("list", { name: "Chat" }), "<b>Hello</b>");
+    const moved = (await readShifts()).flatMap((shift) => shift.moved);
+    expect(moved.join("; "), "what a chat line has moved").not.to.match(/world-(foot|log)/);
     await button(bob, "More").click();
     await button(bob, "Wear Top hat").waitFor();
     await picture(bob, "world-menu");

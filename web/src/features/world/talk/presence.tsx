@@ -84,8 +84,8 @@ export class Presence {
 
   readonly Log = () => (
     <>
-      <ControlsHint />
       <ChatLog chat={this} />
+      <ControlsHint />
     </>
   );
   readonly Input = () => <ChatForm chat={this} />;
