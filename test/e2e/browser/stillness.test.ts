@@ -2,7 +2,7 @@ import { expect } from "chai";
 import { Wallet } from "ethers";
 import type { Browser, Page } from "playwright-core";
 import { audit, picture } from "./audit";
-import { act, button, confirm, link, position, see, useWallet } from "./holder";
+import { act, button, confirm, link, position, region, see, useWallet } from "./holder";
 import { InstalledWallet } from "./installedWallet";
 import { expectStill, watchLayout } from "./layoutShift";
 import { newPerson, startBrowser, type Person } from "./person";
@@ -109,6 +109,17 @@ describe("Web app: nothing moves under the user's finger, and nothing disappears
     expect(toast.y + toast.height).to.be.at.most((await notice.boundingBox())!.y);
     await page.getByRole("contentinfo").getByRole("link", { name: "Settings" }).click();
     await page.waitForURL(/\/account$/);
+  });
+
+  it("keeps the wallet's buttons in place when its totals become longer than a line, and cuts off no amount", async () => {
+    await page.goto("/wallet");
+    const totals = region(page, "Total").getByText(/^\+ .*COS/);
+    await totals.waitFor();
+    const actions = page.locator(".main-actions");
+    const before = await actions.boundingBox();
+    await totals.evaluate((line) => line.append(" · 1,234.5678 GOLD".repeat(5)));
+    expect(await actions.boundingBox()).to.deep.equal(before);
+    await audit(page, "long-totals");
   });
 
   it("keeps a pressed button in place until it is released, even if the page's data changes", async () => {

@@ -71,7 +71,9 @@ function Wallet({ user }: AccountProps) {
       <section class="total" aria-label={t("Total")}>
         <small>{isWhole || !isShown ? t("Total balance") : t("Total balance (at least)")}</small>
         <strong translate={false}>{isShown ? total : <Skeleton />}</strong>
-        <span translate={false}>{isShown && others && `+ ${others}`}</span>
+        <span translate={false} tabIndex={isShown && others ? 0 : undefined}>
+          {isShown && others && `+ ${others}`}
+        </span>
       </section>
       <Actions user={user} />
       {isShown && (
