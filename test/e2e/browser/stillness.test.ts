@@ -5,7 +5,7 @@ import { audit, picture } from "./audit";
 import { act, button, confirm, link, position, region, see, useWallet } from "./holder";
 import { InstalledWallet } from "./installedWallet";
 import { expectStill, watchLayout } from "./layoutShift";
-import { newPerson, startBrowser, type Person } from "./person";
+import { DEVICES, newPerson, startBrowser, type Person } from "./person";
 import { playground } from "./playground";
 
 const HALT = { level: "halted", what: "Layer 2 is frozen", meaning: "Nothing moves." };
@@ -15,6 +15,14 @@ const TEXT_AT_TOAST = `new Promise((resolve) => {
   const check = () => document.querySelector(".toast") && resolve(document.body.innerText);
   new MutationObserver(check).observe(document.body, { subtree: true, childList: true });
 })`;
+
+/** A script that waits for the page to be painted, and resolves to the gap in pixels between the toast and the notice. */
+const GAP_BELOW_TOAST = `(async () => {
+  await new Promise((resolve) => requestAnimationFrame(() => requestAnimationFrame(resolve)));
+  const toast = document.querySelector(".toast").getBoundingClientRect();
+  const notice = document.querySelector(".halt").getBoundingClientRect();
+  return notice.top - toast.bottom;
+})()`;
 
 /**
  * A script that presses a position's button, reports a sign-out in another tab, and resolves to true if the button
@@ -47,6 +55,7 @@ describe("Web app: nothing moves under the user's finger, and nothing disappears
   afterEach(async () => {
     wallet.onPrompt = () => undefined;
     await page.unrouteAll({ behavior: "ignoreErrors" });
+    await page.setViewportSize(DEVICES.phone.viewport);
   });
   after(() => person.leave().finally(() => browser.close()));
 
@@ -91,24 +100,38 @@ describe("Web app: nothing moves under the user's finger, and nothing disappears
   });
 
   it("does not move the page when a notice arrives late, shows a toast above it, and lets the user scroll clear of it", async () => {
-    const requested = new Promise<() => Promise<void>>((resolve) => {
-      void page.route("**/api/operations", (route) => resolve(() => route.fulfill({ json: [HALT] })));
+    let respond: () => void = () => undefined;
+    const responded = new Promise<void>((resolve) => {
+      respond = resolve;
     });
+    await page.route("**/api/operations", (route) => responded.then(() => route.fulfill({ json: [HALT] })));
     await page.goto("/earn");
     await see(page, "Network totals");
     const readShifts = await watchLayout(page);
-    const respond = await requested;
-    await respond();
-    const notice = page.getByRole("complementary", { name: "Halted" });
-    await notice.waitFor();
+    respond();
+    await page.getByRole("complementary", { name: "Halted" }).waitFor();
     expectStill(await readShifts(), "after a late notice");
     await audit(page, "late-notice");
     await page.getByLabel("COS to stake").fill("100");
     await act(button(page, /^Stake 100 COS/));
-    const toast = (await page.locator(".toast").boundingBox())!;
-    expect(toast.y + toast.height).to.be.at.most((await notice.boundingBox())!.y);
+    expect(await page.evaluate<number>(GAP_BELOW_TOAST)).to.be.at.least(0);
     await page.getByRole("contentinfo").getByRole("link", { name: "Settings" }).click();
     await page.waitForURL(/\/account$/);
+  });
+
+  it("keeps a toast above a notice that grows after the toast has appeared", async () => {
+    await page.route("**/api/operations", (route) => route.fulfill({ json: [HALT] }));
+    await page.goto("/earn");
+    const notice = page.getByRole("complementary", { name: "Halted" });
+    const before = (await notice.boundingBox())!;
+    await page.getByLabel("COS to stake").fill("100");
+    await act(button(page, /^Stake 100 COS/));
+    await page.setViewportSize({ ...DEVICES.phone.viewport, width: 320 });
+    const gap = await page.evaluate<number>(GAP_BELOW_TOAST);
+    const after = (await notice.boundingBox())!;
+    await picture(page, "toast-above-notice");
+    expect(after.height, "the height of the wrapped notice").to.be.above(before.height);
+    expect(gap).to.be.at.least(0);
   });
 
   it("keeps the wallet's buttons in place when its totals become longer than a line, and cuts off no amount", async () => {

@@ -3,9 +3,18 @@ import { signal } from "@preact/signals";
 /** The outcome of the last action, and the path of the page on which to show it. */
 export const toast = signal<{ readonly text: string; readonly path: string } | undefined>(undefined);
 
-/** Places a new toast above the notices, so that it hides none of them. */
-function raise(element: HTMLElement | null): void {
-  if (element) element.style.marginBottom = `${document.querySelector(".notices")?.clientHeight}px`;
+/**
+ * Keeps a toast above the notices, which can appear, grow or disappear while it is shown.
+ * @returns A function that stops following the notices. Preact calls it when the toast is removed.
+ */
+function keepAboveNotices(element: HTMLElement | null): (() => void) | undefined {
+  const notices = document.querySelector(".notices");
+  if (element === null || notices === null) return undefined;
+  const observer = new ResizeObserver(() => {
+    element.style.marginBottom = `${notices.clientHeight}px`;
+  });
+  observer.observe(notices);
+  return () => observer.disconnect();
 }
 
 export function Toast({ path }: { readonly path: string }) {
@@ -13,7 +22,7 @@ export function Toast({ path }: { readonly path: string }) {
   return (
     <div aria-live="polite">
       {shown?.path === path && (
-        <p key={shown.text} ref={raise} class="toast">
+        <p key={shown.text} ref={keepAboveNotices} class="toast">
           {shown.text}
         </p>
       )}
