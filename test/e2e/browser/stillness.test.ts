@@ -134,6 +134,19 @@ describe("Web app: nothing moves under the user's finger, and nothing disappears
     expect(gap).to.be.at.least(0);
   });
 
+  it("keeps a toast above a notice on a phone with a home indicator", async () => {
+    const session = await person.context.newCDPSession(page);
+    await page.route("**/api/operations", (route) => route.fulfill({ json: [HALT] }));
+    await page.goto("/earn");
+    await page.getByLabel("COS to stake").fill("100");
+    await act(button(page, /^Stake 100 COS/));
+    await session.send("Emulation.setSafeAreaInsetsOverride", { insets: { bottom: 34 } });
+    const gap = await page.evaluate<number>(GAP_BELOW_TOAST);
+    await picture(page, "toast-above-home-indicator");
+    await session.send("Emulation.setSafeAreaInsetsOverride", { insets: {} });
+    expect(gap).to.be.at.least(0);
+  });
+
   it("keeps the wallet's buttons in place when its totals become longer than a line, and cuts off no amount", async () => {
     await page.goto("/wallet");
     const totals = region(page, "Total").getByText(/^\+ .*COS/);
