@@ -1,6 +1,7 @@
 import { expect } from "chai";
 import { Wallet } from "ethers";
 import type { Browser, Page } from "playwright-core";
+import { until } from "../../support/until";
 import { audit, picture } from "./audit";
 import { act, button, confirm, link, position, region, see, useWallet } from "./holder";
 import { InstalledWallet } from "./installedWallet";
@@ -132,6 +133,21 @@ describe("Web app: nothing moves under the user's finger, and nothing disappears
     await picture(page, "toast-above-notice");
     expect(after.height, "the height of the wrapped notice").to.be.above(before.height);
     expect(gap).to.be.at.least(0);
+  });
+
+  it("raises a toast when a notice appears, and lowers it again when the notice disappears", async () => {
+    await page.route("**/api/operations", (route) => route.fulfill({ json: [HALT] }));
+    await page.goto("/earn");
+    const notice = page.locator(".halt");
+    await notice.evaluate((element) => element.toggleAttribute("hidden", true));
+    await page.getByLabel("COS to stake").fill("100");
+    await act(button(page, /^Stake 100 COS/));
+    const toast = page.locator(".toast");
+    const before = (await toast.boundingBox())!;
+    await notice.evaluate((element) => element.toggleAttribute("hidden", false));
+    expect(await page.evaluate<number>(GAP_BELOW_TOAST)).to.be.at.least(0);
+    await notice.evaluate((element) => element.toggleAttribute("hidden", true));
+    await until("the toast is back in its place", async () => (await toast.boundingBox())?.y === before.y);
   });
 
   it("keeps a toast above a notice on a phone with a home indicator", async () => {
