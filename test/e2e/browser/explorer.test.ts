@@ -12,7 +12,7 @@ import { createLinkedToken } from "../../../devnet/tokens";
 import { bridgeToken } from "../../../devnet/traffic/traffic";
 import { GATEWAY } from "../../../protocol/abi/gateway";
 import { QSC } from "../../../protocol/abi/qsc";
-import type { IndexedChain, IndexedEvent, Page as Rows, Replay } from "../../../protocol/api/indexerApi";
+import type { IndexedChain, IndexedEvent, Page as Rows, Replay, WholeMessage } from "../../../protocol/api/indexerApi";
 import { interoperableAddress, messageIdSeq } from "../../../protocol/crosschain/message";
 import { keystoreAddress } from "../../../runtime/config/keystore";
 import { WEB_APP_DIRECTORY } from "../../../services/web/webConfig";
@@ -20,6 +20,7 @@ import { ROLE_DESCRIPTIONS } from "../../../web/src/features/explorer/roleDescri
 import { LONG_WAIT, until } from "../../support/until";
 import { SHIFT, expectAccessible, picture } from "./audit";
 import { button, pay, region, see, useWallet, whileWatching } from "./holder";
+import { TEXT_AFTER_PAYMENT, expectStill, watchLayout } from "./layoutShift";
 import { ANIMATED, newPerson, startBrowser, type Person } from "./person";
 import { playground } from "./playground";
 import { boardOf } from "./table";
@@ -31,6 +32,8 @@ const RECIPIENT = `0x${"e1".repeat(20)}`;
 const LARGEST_PAINT = `new Promise((resolve) =>
   new PerformanceObserver((list) => resolve(list.getEntries().at(-1).startTime)).observe({ type: "largest-contentful-paint", buffered: true }))`;
 const SLOW_NETWORK = { offline: false, latency: 150, downloadThroughput: 200_000, uploadThroughput: 90_000 };
+/** A lagging indexer catches up after the page has asked for its progress this many times. */
+const LAGGING_POLLS = 6;
 
 const mined = async <Receipt>(sent: Promise<{ wait(): Promise<Receipt> }>) => (await (await sent).wait())!;
 
@@ -111,6 +114,18 @@ describe("Web app: explorer", () => {
   async function help(remedy: string, label: string): Promise<void> {
     await button(page, remedy).click();
     await pay(button(page, label));
+  }
+
+  /** Makes the indexer repeat its current responses for its progress and for a message, until it catches up. */
+  async function delayIndexer(messageId: string): Promise<void> {
+    let polls = 0;
+    for (const path of ["/api/chains", `/api/messages/${messageId}`]) {
+      const json: unknown = await (await page.request.get(path)).json();
+      await page.route(`**${path}`, (route) => {
+        if (path === "/api/chains") polls++;
+        return polls > LAGGING_POLLS ? route.continue() : route.fulfill({ json });
+      });
+    }
   }
 
   before(async () => {
@@ -381,13 +396,14 @@ describe("Web app: explorer", () => {
     await page.getByText("The indexer is unavailable. Last updated").waitFor({ state: "hidden" });
   });
 
-  it("lets a user retry a failed cross-chain message", async () => {
+  it("lets a user retry a failed message on the remote chain, and shows the result before the progress sheet closes [WEBAPP-25]", async () => {
     const recipient = interoperableAddress(BigInt(remote.node.chainId), RECIPIENT);
     const { logs } = await mined(
       home.deployment.gateway.connect(home.account(ACCOUNTS.alice)).sendMessage(recipient, "0x", []),
     );
+    const id = logs.at(-1)!.topics[1]!;
     await useWallet(page);
-    await page.goto(`/explorer/messages/${logs.at(-1)?.topics[1]}`);
+    await page.goto(`/explorer/messages/${id}`);
     await status("failed");
     await see(page, "not a contract that accepts messages");
     // Code that returns the selector, as a recipient must.
@@ -395,9 +411,35 @@ describe("Web app: explorer", () => {
       RECIPIENT,
       `0x63${QSC.getFunction("receiveMessage").selector.slice(2)}60e01b5f5260205ff3`,
     ]);
-    await help("Retry message", "Retry");
+    await button(page, "Retry message").click();
+    await button(page, "Retry").waitFor();
+    await delayIndexer(id);
+    const [text] = await Promise.all([page.evaluate<string>(TEXT_AFTER_PAYMENT), pay(button(page, "Retry"))]);
+    expect(text).to.contain("Retried");
     await status("retried");
   });
+
+  for (const device of ["desktop", "phone"] as const) {
+    it(`keeps a message's page still on a ${device} when its acknowledgment arrives [WEBAPP-25]`, async () => {
+      const visitor = await newPerson(browser, site.webApp.url, device);
+      await visitor.page.goto(`/explorer/messages/${arrived}`);
+      await see(visitor.page, "the deliverer earned");
+      expect(await region(visitor.page, "Complete").count()).to.equal(0);
+      const message = (await (await page.request.get(`/api/messages/${arrived}`)).json()) as WholeMessage;
+      let json = { ...message, acknowledged: undefined } as WholeMessage;
+      await visitor.page.route(`**/api/messages/${arrived}`, (route) => route.fulfill({ json }));
+      await visitor.page.reload();
+      await see(visitor.page, "by 3 of 4");
+      await region(visitor.page, "Waiting for acknowledgment").scrollIntoViewIfNeeded();
+      const readShifts = await watchLayout(visitor.page);
+      json = message;
+      await see(visitor.page, "the deliverer earned");
+      expectStill(await readShifts(), "after the acknowledgment");
+      await see(region(visitor.page, "Complete"), "needs no further action");
+      await picture(visitor.page, `complete-${device}`);
+      await visitor.leave();
+    });
+  }
 
   it("explains that a message waits on a paused lane, and lets a user top up its fee, deliver it and reclaim the tokens", async () => {
     const { gateway } = remote.deployment;
@@ -411,10 +453,10 @@ describe("Web app: explorer", () => {
     const account = await useWallet(page);
     const alice = home.account(ACCOUNTS.alice);
     // A lying index names another gateway, and builds a delivery that pays another account.
-    const chains = (await (await page.request.get("/api/chains")).json()) as IndexedChain[];
-    await page.route("**/api/chains", (route) =>
-      route.fulfill({ json: chains.map((chain) => ({ ...chain, contracts: { Gateway: RECIPIENT } })) }),
-    );
+    await page.route("**/api/chains", async (route) => {
+      const chains = (await (await fetch(route.request().url())).json()) as IndexedChain[];
+      await route.fulfill({ json: chains.map((chain) => ({ ...chain, contracts: { Gateway: RECIPIENT } })) });
+    });
     await page.route("**/delivery?payout=*", (route) =>
       route.continue({
         url: route
@@ -454,6 +496,7 @@ describe("Web app: explorer", () => {
     }
     await help("Reclaim tokens", "Reclaim");
     await status("reclaimed");
+    await page.unrouteAll({ behavior: "ignoreErrors" });
     expect(await site.tokens.frost.home.balanceOf(alice)).to.equal(held);
     expect(await home.deployment.gateway.owed(account, ZeroAddress)).to.equal(parseEther("0.0001"));
   });

@@ -62,6 +62,13 @@ export function expectStill(shifts: readonly Shift[], when: string): void {
   expect(total, [`the cumulative layout shift ${when}`, ...lines, ""].join("\n")).to.be.below(MAX_SHIFT);
 }
 
+/** A script that resolves to the text of the page at the moment when a progress sheet closes. */
+export const TEXT_AFTER_PAYMENT = `new Promise((resolve) => {
+  const hasClosed = ({ target }) => target.matches(".progress-sheet:not([open])");
+  const check = (changes) => changes.some(hasClosed) && resolve(document.body.innerText);
+  new MutationObserver(check).observe(document.body, { subtree: true, attributeFilter: ["open"] });
+})`;
+
 /** A page has settled after this long without a layout shift, if no request is in flight. */
 const QUIET_MS = 1_000;
 

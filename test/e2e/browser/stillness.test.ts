@@ -1,3 +1,4 @@
+import { setTimeout as sleep } from "node:timers/promises";
 import { expect } from "chai";
 import { Wallet } from "ethers";
 import type { Browser, Page } from "playwright-core";
@@ -5,7 +6,7 @@ import { until } from "../../support/until";
 import { audit, picture } from "./audit";
 import { act, button, confirm, link, position, region, see, useWallet } from "./holder";
 import { InstalledWallet } from "./installedWallet";
-import { expectStill, watchLayout } from "./layoutShift";
+import { TEXT_AFTER_PAYMENT, expectStill, watchLayout } from "./layoutShift";
 import { DEVICES, newPerson, startBrowser, type Person } from "./person";
 import { playground } from "./playground";
 
@@ -84,6 +85,20 @@ describe("Web app: nothing moves under the user's finger, and nothing disappears
     expect(await page.locator("dialog[open]").count()).to.equal(0);
     await position(page, /Stake \d+: 100 COS/).waitFor();
     await picture(page, "toast");
+  });
+
+  it("covers the page after a failed payment until it shows its current data and the error", async () => {
+    await page.goto("/earn");
+    await page.getByLabel("COS to stake").fill("100");
+    const respond = delayPrompt();
+    await button(page, /^Stake 100 COS/).click();
+    await confirm(page);
+    await button(page.getByRole("dialog"), "Hide").waitFor();
+    await page.route("**/api/operations", (route) => sleep(500).then(() => route.fulfill({ json: [HALT] })));
+    const text = page.evaluate<string>(TEXT_AFTER_PAYMENT);
+    respond(Promise.reject({ code: 4001 }));
+    expect(await text).to.contain(HALT.what);
+    expect(await text).to.contain("You rejected the request in your wallet.");
   });
 
   it("shows a payment's error in a toast if the user has left its form", async () => {

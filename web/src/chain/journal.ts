@@ -197,7 +197,7 @@ export class Journal {
       isContract(chain, address),
     ]);
     if (receipt !== null) {
-      if (chain === site.home) site.unindexedBlock = Number(receipt.blockNumber);
+      site.unindexedBlocks.set(chain.chainId, Number(receipt.blockNumber));
       const logs = receipt.logs.map(({ address, topics, data }) => ({ address, topics, data }));
       return { state: hasSucceeded(receipt, address, entry) ? "done" : "failed", logs };
     }

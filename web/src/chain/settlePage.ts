@@ -6,6 +6,8 @@ import { untilIndexed } from "./untilIndexed";
 
 /** The longest time for which an unresponsive server can delay the outcome of an action. */
 const MAX_WAIT_MS = 10_000;
+/** The part of that time which the indexer may use. The rest is left for the page to load and paint. */
+const MAX_INDEXER_WAIT_MS = 8_000;
 /** Loaded code or data starts its next request in an effect, which runs only after it has been painted. */
 const QUIET_PAINTS = 3;
 
@@ -20,7 +22,7 @@ const isLoading = (): boolean =>
 export async function settlePage(): Promise<void> {
   const signal = AbortSignal.timeout(MAX_WAIT_MS);
   const site = currentSite.value;
-  if (site && (await untilIndexed(site, signal))) void readAgain();
+  if (site && (await untilIndexed(site, AbortSignal.timeout(MAX_INDEXER_WAIT_MS)))) void readAgain();
   let quietPaints = 0;
   while (quietPaints < QUIET_PAINTS && !signal.aborted) {
     await nextPaint();

@@ -42,8 +42,8 @@ export class Site {
    * started or has seen pending. They remain listed after they have arrived.
    */
   readonly awaited = new Set<string | number>();
-  /** The block of the user's latest transaction on the home chain, until the page has waited for the indexer to read it. */
-  unindexedBlock: number | undefined;
+  /** The block of the user's latest transaction, by chain ID, until the page has waited for the indexer to read it. */
+  readonly unindexedBlocks = new Map<number, number>();
   private readonly constants = new Map<string, unknown>();
   private readonly clients = new Map<unknown, unknown>();
 

@@ -41,10 +41,12 @@ export function useAction(): ActionState {
     const path = location.pathname;
     const latest = started;
     const text = await explain(error);
+    const refreshing = refreshPage();
+    if (progressSheet.close) await refreshing;
     problem.value = text;
     // The new data can remove the form together with its error, for example if someone else has bought the item.
     // The error then becomes a toast, unless the user has gone on to another action.
-    void refreshPage().then(() => isMounted.current || started > latest || showToast(text, path, window));
+    void refreshing.then(() => isMounted.current || started > latest || showToast(text, path, window));
   };
   const run = async (action: () => Promise<string | void>): Promise<void> => {
     if (isBusy.value) return;

@@ -10,6 +10,8 @@ interface Step {
   /** Timestamp of the block in which the step happened, in Unix seconds. */
   readonly time?: number | undefined;
   readonly text: ComponentChildren;
+  /** Reserves three lines on a phone, so that the page stays still when the step's text arrives. */
+  readonly isTall?: boolean;
 }
 
 /** Shows a sequence of steps, with the time that passed between them. */
@@ -17,13 +19,13 @@ export function Timeline({ steps }: { readonly steps: readonly Step[] }) {
   return (
     <Section title={t("Timeline")}>
       <ol class="timeline">
-        {steps.map(({ name, isDone, time, text }, at) => {
+        {steps.map(({ name, isDone, time, text, isTall }, at) => {
           const before = steps.slice(0, at).findLast((step) => step.time !== undefined)?.time;
           return (
             <li key={name} class={isDone ? "done" : ""}>
               <strong>{name}</strong>{" "}
               <span class="muted">{isDone ? time && before && `+${durationText(time - before)}` : t("pending")}</span>
-              <div class="muted">{text}</div>
+              <div class={isTall ? "muted tall" : "muted"}>{text}</div>
             </li>
           );
         })}

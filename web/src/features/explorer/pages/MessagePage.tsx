@@ -1,4 +1,5 @@
 import { useSignal } from "@preact/signals";
+import { useLayoutEffect, useRef } from "preact/hooks";
 import type { Diagnosis, WholeMessage } from "../../../../../protocol/api/indexerApi";
 import { Lazy } from "../../../ui/Lazy";
 import { MINUTE_MS, SOON_MS, useApi } from "../../../chain/queries";
@@ -59,7 +60,7 @@ interface MessageProps {
 
 export const MessagePage = ({ id }: WithId) => (
   <Read<WholeMessage> path={`/messages/${id}`} what={t("message")} everyMs={whileOpen}>
-    {(message) => (message.id === id ? <Message message={message} /> : <NotKnown what={t("message")} />)}
+    {(message) => (message.id === id ? <Message key={id} message={message} /> : <NotKnown what={t("message")} />)}
   </Read>
 );
 
@@ -95,7 +96,7 @@ function Message({ message }: Pick<MessageProps, "message">) {
       <div class="two">
         <Progress message={message} diagnosis={diagnosis} />
         <div>
-          {(leg !== undefined || status === "failed") && <Waiting message={message} diagnosis={diagnosis} />}
+          <Waiting message={message} diagnosis={diagnosis} />
           <Staleness of={query} />
           {status !== "seen" && (
             <Proof label={t("Verify")} worker={worker} subject={message} proven={t("Verified by your browser.")}>
@@ -170,6 +171,7 @@ function Progress({
         {
           name: result && status !== "executed" ? t("Delivered, but failed") : t("Delivered"),
           isDone: result !== undefined,
+          isTall: true,
           time: delivered?.time,
           text: delivered && (
             <>
@@ -182,6 +184,7 @@ function Progress({
         {
           name: t("Acknowledged"),
           isDone: acknowledged !== undefined,
+          isTall: true,
           time: acknowledged?.time,
           text: acknowledged && (
             <>
@@ -222,22 +225,39 @@ function remediesOf({ message, diagnosis }: MessageProps): Remedy[] {
   return (Object.keys(possible) as Remedy[]).filter((remedy) => possible[remedy]);
 }
 
+const isComplete = ({ acknowledged, status }: WholeMessage): boolean =>
+  acknowledged !== undefined && status !== "failed";
+
+function headingOf(message: WholeMessage): string {
+  if (isComplete(message)) return t("Complete");
+  if (message.status === "failed") return t("Why it failed");
+  return message.delivered ? t("Waiting for acknowledgment") : t("Why it is pending");
+}
+
+/**
+ * Explains why a message is pending or has failed, and offers remedies. Once it is shown, the card stays and its
+ * explanation never shrinks, so that the message's progress does not pull up the content below it.
+ */
 function Waiting({ message, diagnosis }: MessageProps) {
   const { nameOf } = useKnown();
+  const reasons = useRef<HTMLDivElement>(null);
+  useLayoutEffect(() => {
+    reasons.current?.style.setProperty("min-height", `${reasons.current.offsetHeight}px`);
+  });
   const chosen = useSignal<Remedy | undefined>(undefined);
-  const { waiting, isExpired, revert } = diagnosis ?? {};
+  const isDone = isComplete(message);
+  // The diagnosis of a complete message may still describe an earlier stage.
+  const { waiting, isExpired, revert } = isDone ? {} : (diagnosis ?? {});
   const remedies = remediesOf({ message, diagnosis });
   const remedy = remedies.find((each) => each === chosen.value);
   const hasFailed = message.status === "failed";
+  if (isDone && reasons.current === null) return null;
   return (
-    <div class="card waiting">
-      <Section
-        title={
-          hasFailed ? t("Why it failed") : message.delivered ? t("Waiting for acknowledgment") : t("Why it is pending")
-        }
-      >
-        <div class="reasons" aria-live="polite">
-          {diagnosis === undefined && <p class="muted">{t("Checking with the signers…")}</p>}
+    <div class={isDone ? "card" : "card waiting"}>
+      <Section title={headingOf(message)}>
+        <div ref={reasons} class="reasons" aria-live="polite">
+          {isDone && <p>{t("The message has been acknowledged, and needs no further action.")}</p>}
+          {!isDone && diagnosis === undefined && <p class="muted">{t("Checking with the signers…")}</p>}
           {waiting && (
             <p>
               {hasFailed && `${t("The acknowledgment has not been relayed yet.")} `}
