@@ -67,6 +67,8 @@ describe("Web app: nothing moves under the user's finger, and nothing disappears
     const responded = new Promise<void>((resolve) => {
       respond = resolve;
     });
+    // A rejection can come before the prompt that handles it.
+    responded.catch(() => undefined);
     wallet.onPrompt = () => responded;
     return respond;
   }
@@ -112,6 +114,23 @@ describe("Web app: nothing moves under the user's finger, and nothing disappears
     await link(page, "Back").click();
     await see(page, "Total balance");
     respond(Promise.reject({ code: 4001 }));
+    await see(page.locator(".toast"), "You rejected the request in your wallet.");
+  });
+
+  it("shows a payment's error in a toast if the user goes back while the page is loading its new data", async () => {
+    await page.goto("/wallet");
+    await link(page.locator(".main-actions"), "Send").click();
+    await page.getByLabel("Recipient").fill(Wallet.createRandom().address);
+    await page.getByLabel("Amount").fill("1");
+    const respond = delayPrompt();
+    await button(page, /^Send 1 /).click();
+    await confirm(page);
+    await button(page.getByRole("dialog"), "Hide").waitFor();
+    await page.route("**/api/operations", () => undefined);
+    const refetch = page.waitForRequest("**/api/operations");
+    respond(Promise.reject({ code: 4001 }));
+    await refetch;
+    await page.goBack();
     await see(page.locator(".toast"), "You rejected the request in your wallet.");
   });
 

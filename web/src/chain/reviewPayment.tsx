@@ -35,6 +35,7 @@ function showProgress(title: string): void {
     }
   };
   progressSheet.close = close;
+  progressSheet.closed = new Promise((resolve) => dialog.addEventListener("close", resolve));
   dialog.addEventListener("close", () => {
     if (progressSheet.close === close) progressSheet.close = undefined;
   });

@@ -14,8 +14,12 @@ export const running = signal(0);
 /** Number of actions that this tab has started. */
 let started = 0;
 
-/** While a progress sheet is open, `close` closes it once the page behind it has been painted. */
-export const progressSheet: { close?: (() => Promise<void>) | undefined } = {};
+export const progressSheet: {
+  /** Closes the sheet once the page behind it has been painted. It is set only while a progress sheet is open. */
+  close?: (() => Promise<void>) | undefined;
+  /** Resolves when the latest progress sheet has closed, also if the user has hidden it. */
+  closed?: Promise<unknown>;
+} = {};
 
 export interface ActionState {
   readonly isBusy: boolean;
@@ -38,11 +42,12 @@ export function useAction(): ActionState {
     [],
   );
   const fail = async (error: unknown): Promise<void> => {
-    const path = location.pathname;
-    const latest = started;
     const text = await explain(error);
     const refreshing = refreshPage();
-    if (progressSheet.close) await refreshing;
+    // The error waits for the new data only as long as a progress sheet covers the page.
+    await Promise.race([refreshing, progressSheet.closed]);
+    const path = location.pathname;
+    const latest = started;
     problem.value = text;
     // The new data can remove the form together with its error, for example if someone else has bought the item.
     // The error then becomes a toast, unless the user has gone on to another action.
