@@ -65,6 +65,8 @@ const PIECE_BYTES = 256 * 1024;
  * separately.
  */
 const PIECE_CHUNKS = 1_024;
+/** Maximum time for which received bytes wait for more before they are decompressed. */
+const PIECE_MS = 250;
 
 /**
  * Sends a GET request, or a POST request if `upload` is given. A string is sent as JSON. This is used instead of Node's `fetch`, which takes
@@ -149,24 +151,33 @@ function decompressed(body: Readable): Readable {
 }
 
 /**
- * Merges small chunks until `PIECE_BYTES` bytes or `PIECE_CHUNKS` chunks have accumulated, and flushes the remainder at
- * the end.
+ * Merges small chunks until `PIECE_BYTES` bytes or `PIECE_CHUNKS` chunks have accumulated, the first of them has waited
+ * for `PIECE_MS`, or the stream ends.
  */
 function inPieces(): Transform {
   const held: Buffer[] = [];
   let size = 0;
+  let timer: NodeJS.Timeout | undefined;
   const piece = (): Buffer => {
+    clearTimeout(timer);
     size = 0;
     return Buffer.concat(held.splice(0));
   };
-  return new Transform({
+  const release = (): void => {
+    // A piece that is pushed outside `transform` escapes backpressure, so it waits until the previous one was read.
+    if (stream.readableLength === 0) stream.push(piece());
+    else timer?.refresh();
+  };
+  const stream = new Transform({
     transform(chunk: Buffer, _encoding, done) {
+      if (held.length === 0) timer = setTimeout(release, PIECE_MS).unref();
       held.push(chunk);
       size += chunk.length;
       done(null, size < PIECE_BYTES && held.length < PIECE_CHUNKS ? undefined : piece());
     },
     flush: (done) => done(null, piece()),
   });
+  return stream.once("close", () => clearTimeout(timer));
 }
 
 /** Reads an HTTP body; throws ResponseTooLargeError and stops reading beyond `maxBytes`. */

@@ -64,7 +64,7 @@ describe("httpRequest", () => {
 
   it("streams a gzip response that arrives byte by byte and never ends, instead of buffering it", async () => {
     const text = randomBytes(2_000);
-    // The chunks are framed by hand, because the HTTP server of newer Node.js versions merges consecutive writes.
+    // The chunks are framed by hand, because Node's HTTP server merges consecutive writes.
     const { body } = await ask(({ socket }) => {
       socket.write("HTTP/1.1 200 OK\r\ncontent-encoding: gzip\r\ntransfer-encoding: chunked\r\n\r\n");
       for (const byte of gzipSync(text)) socket.write(`1\r\n${String.fromCharCode(byte)}\r\n`, "latin1");
