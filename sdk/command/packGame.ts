@@ -49,7 +49,7 @@ const skipNodeModules: Plugin = {
 };
 
 /** The fields of `game.json` that are not in the manifest, or that hold a path where the manifest has a file ID. */
-const sourceSchema = z.looseObject({
+export const sourceSchema = z.looseObject({
   /** Path of the compiled rules. */
   contract: z.string(),
   /** The share of each pot that goes to the game as revenue, in basis points. It cannot be changed after `publish`. */

@@ -5,7 +5,9 @@ import { builtProgram } from "../build/targets.cjs";
 import { capital, code, fenced, pageOf, type Pages } from "../docs/blocks";
 
 const sentence = (text = ""): string => (text === "" || /[.!?]$/.test(text) ? capital(text) : `${capital(text)}.`);
-const flagOf = (name: string): string => `--${name.replace(/[A-Z]/g, (letter) => `-${letter.toLowerCase()}`)}`;
+
+/** Returns the command-line flag of a task's parameter. */
+export const flagOf = (name: string): string => `--${name.replace(/[A-Z]/g, (letter) => `-${letter.toLowerCase()}`)}`;
 
 function parameterItem(usage: string, { description, defaultValue, isFlag }: ParamDefinition<unknown>): string {
   const shown = String(defaultValue ?? "");

@@ -1,9 +1,9 @@
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
-import * as z from "zod";
+import type * as z from "zod";
 import { documentSchema } from "../../relayer/config/configSchema";
 import { siteSchema } from "../../services/supervisor/siteConfig";
-import { keyTable, type JsonSchema } from "./jsonSchema";
+import { inputOf, keyTable } from "./jsonSchema";
 import { code, fenced, pageOf, type Pages } from "../docs/blocks";
 
 const SEQUENCER_NOTE =
@@ -24,7 +24,7 @@ function programPage(root: string, file: string, example: string, schema: z.ZodT
     ...fileBlocks(root, example),
     "## All keys",
     "A key that is marked as required must be present whenever its parent is.",
-    ...keyTable(z.toJSONSchema(schema, { io: "input", unrepresentable: "any" }) as JsonSchema),
+    ...keyTable(inputOf(schema)),
   ]);
 }
 

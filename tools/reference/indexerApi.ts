@@ -6,12 +6,20 @@ import { cell, code, headed, pageOf, table } from "../docs/blocks";
 type Content = Readonly<Record<string, { readonly schema?: JsonSchema }>>;
 
 /** The parts of an OpenAPI operation that the page shows. */
-interface Operation {
+export interface Operation {
   readonly summary: string;
   readonly parameters?: readonly { name: string; in: string; required?: boolean; schema: JsonSchema }[];
   readonly requestBody?: { readonly content: Content };
   readonly responses: { readonly 200: { readonly content: Content } };
 }
+
+interface OpenApi {
+  readonly info: { readonly description: string };
+  readonly paths: Readonly<Record<string, Readonly<Record<string, Operation>>>>;
+}
+
+/** Returns the OpenAPI document that the indexer serves. */
+export const indexerApi = (): OpenApi => openApiOf(ROUTES) as OpenApi;
 
 /** Lists the fields of a body. Deeper levels than the items of a list are left to the OpenAPI document. */
 function fieldTable(content: Content = {}): readonly string[] {
@@ -39,10 +47,7 @@ function operationSection(method: string, path: string, operation: Operation): r
 
 /** Generates the page of the indexer's HTTP API from its OpenAPI document. */
 export function indexerApiPage(): string {
-  const { info, paths } = openApiOf(ROUTES) as {
-    readonly info: { readonly description: string };
-    readonly paths: Readonly<Record<string, Readonly<Record<string, Operation>>>>;
-  };
+  const { info, paths } = indexerApi();
   return pageOf([
     "# Indexer API",
     `${info.description} Every site serves the complete OpenAPI document at \`/openapi.json\`.`,

@@ -1,3 +1,4 @@
+import * as z from "zod";
 import { cell, code, table } from "../docs/blocks";
 
 /** The parts of a JSON Schema that the reference shows. */
@@ -14,7 +15,12 @@ export interface JsonSchema {
   readonly oneOf?: readonly JsonSchema[];
 }
 
-const alternativesOf = (schema: JsonSchema): readonly JsonSchema[] =>
+/** Converts a zod schema to the JSON Schema of the input that it accepts. */
+export const inputOf = (schema: z.ZodType): JsonSchema =>
+  z.toJSONSchema(schema, { io: "input", unrepresentable: "any" }) as JsonSchema;
+
+/** Returns the forms that a value can take, which are several if the schema is a union. */
+export const alternativesOf = (schema: JsonSchema): readonly JsonSchema[] =>
   (schema.anyOf ?? schema.oneOf)?.flatMap(alternativesOf) ?? [schema];
 
 /** Describes a schema's type in a few words, such as "list of string". */

@@ -18,16 +18,55 @@ interface Alert {
   readonly annotations: { readonly summary: string; readonly runbook: string };
 }
 
-function metricList(registry: Registry): string {
-  return registry
-    .getMetricsAsArray()
-    .sort((a, b) => a.name.localeCompare(b.name, "en"))
-    .map((metric) => {
-      const { name, help, type, labelNames = [] } = metric as typeof metric & { readonly labelNames?: string[] };
-      const labels = labelNames.length === 0 ? "" : ` Labels: ${labelNames.map(code).join(", ")}.`;
-      return `- ${code(name)} (${type}): ${help}.${labels}`;
-    })
-    .join("\n");
+interface Metric {
+  readonly name: string;
+  readonly help: string;
+  readonly type: unknown;
+  readonly labelNames?: readonly string[];
+}
+
+interface MetricSection {
+  readonly title: string;
+  readonly note?: string;
+  readonly registry: Registry;
+}
+
+/** Returns the registries of all programs, each of which has a section on the page of metrics. */
+export const metricSections = (): readonly MetricSection[] => [
+  {
+    title: "Relayer and services",
+    note: "A site serves the metrics of all its services at one address, and adds a `service` label to each sample.",
+    registry: new Metrics().registry,
+  },
+  { title: "Push service", registry: new PushMetrics().registry },
+  { title: "Bots service", registry: new BotsMetrics().registry },
+  { title: "Referee", registry: new LiveMetrics().registry },
+  { title: "Site supervisor", registry: new SiteMetrics().registry },
+  {
+    title: "Reverse proxy",
+    note: "The reverse proxy serves this metric on its own port, together with those of HAProxy's built-in exporter.",
+    registry: new ProxyMetrics().registry,
+  },
+];
+
+/** Returns a registry's metrics in alphabetical order. */
+export const metricsOf = (registry: Registry): readonly Metric[] =>
+  registry.getMetricsAsArray().sort((a, b) => a.name.localeCompare(b.name, "en"));
+
+/** Reads the alerting rules that operators install. */
+export function readAlerts(root: string): readonly Alert[] {
+  const { groups } = parse(readFileSync(join(root, "ops/prometheus/alerts.yml"), "utf8")) as {
+    readonly groups: readonly { readonly rules: readonly Alert[] }[];
+  };
+  return groups.flatMap(({ rules }) => rules);
+}
+
+function metricSection({ title, note, registry }: MetricSection): readonly string[] {
+  const items = metricsOf(registry).map(({ name, help, type, labelNames = [] }) => {
+    const labels = labelNames.length === 0 ? "" : ` Labels: ${labelNames.map(code).join(", ")}.`;
+    return `- ${code(name)} (${String(type)}): ${help}.${labels}`;
+  });
+  return [`## ${title}`, ...(note === undefined ? [] : [note]), items.join("\n")];
 }
 
 const alertSection = ({ alert, expr, labels, annotations, ...rest }: Alert): readonly string[] => [
@@ -39,31 +78,15 @@ const alertSection = ({ alert, expr, labels, annotations, ...rest }: Alert): rea
 
 /** Generates the pages of the Prometheus metrics and alerting rules. */
 export function monitoringPages(root: string): Pages {
-  const { groups } = parse(readFileSync(join(root, "ops/prometheus/alerts.yml"), "utf8")) as {
-    readonly groups: readonly { readonly rules: readonly Alert[] }[];
-  };
   const metrics = pageOf([
     "# Metrics",
     "Relayers and sites serve these Prometheus metrics at `/metrics`, together with the standard metrics of Node.js.",
-    "## Relayer and services",
-    "A site serves the metrics of all its services at one address, and adds a `service` label to each sample.",
-    metricList(new Metrics().registry),
-    "## Push service",
-    metricList(new PushMetrics().registry),
-    "## Bots service",
-    metricList(new BotsMetrics().registry),
-    "## Referee",
-    metricList(new LiveMetrics().registry),
-    "## Site supervisor",
-    metricList(new SiteMetrics().registry),
-    "## Reverse proxy",
-    "The reverse proxy serves this metric on its own port, together with those of HAProxy's built-in exporter.",
-    metricList(new ProxyMetrics().registry),
+    ...metricSections().flatMap(metricSection),
   ]);
   const alerts = pageOf([
     "# Alerts",
     "These are the rules in [`ops/prometheus/alerts.yml`](../../../ops/prometheus/alerts.yml).",
-    ...groups.flatMap(({ rules }) => rules).flatMap(alertSection),
+    ...readAlerts(root).flatMap(alertSection),
   ]);
   return new Map([
     ["monitoring/metrics.md", metrics],
