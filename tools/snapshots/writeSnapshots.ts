@@ -56,12 +56,13 @@ const SUBJECTS: Readonly<Record<string, Snapshot>> = {
   gas: snapshotGas,
   capacity: snapshotCapacity,
   vectors: snapshotVectors,
+  names: snapshotNames,
 };
 /**
- * The snapshots that are updated by default. The test vectors guard against format changes, so they are written only
- * when requested by name.
+ * The snapshots that are updated by default. The test vectors guard against format changes, and the public names are
+ * recorded once for each release, so both are written only when requested by name.
  */
-const USUAL = Object.keys(SUBJECTS).filter((subject) => subject !== "vectors");
+const USUAL = Object.keys(SUBJECTS).filter((subject) => subject !== "vectors" && subject !== "names");
 
 /**
  * Returns a function that reads a contract's build info. It parses each file only once, because a single file holds
@@ -111,6 +112,14 @@ async function snapshotVectors(check: boolean): Promise<boolean> {
     );
   }
   return status === 0;
+}
+
+/** Records or checks the public names. Recording again repairs no failure, so each one ends the command. */
+async function snapshotNames(check: boolean): Promise<boolean> {
+  const args = ["--require", "hardhat/register", "tools/names/runNames.ts"];
+  const status = await runNode(check ? [...args, "--check"] : args);
+  if (status !== 0) process.exit(status);
+  return true;
 }
 
 /** Updates or checks the snapshot of contract sizes or storage layouts. Returns true if it was up to date. */
