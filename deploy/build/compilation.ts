@@ -1,6 +1,8 @@
 import { readFile } from "node:fs/promises";
 import { dirname, join, resolve } from "node:path";
-import type { InterfaceAbi } from "ethers";
+import { sha256, type InterfaceAbi } from "ethers";
+import { hexToBytes } from "../../protocol/hex";
+import { hasFingerprint, type CodeFingerprint } from "../../protocol/releases/codeFingerprint";
 import { CONTRACT_NAMES, compiledName, sourceOf, type ContractName, type QualifiedName } from "../contracts";
 import { DeploymentError } from "../deploymentError";
 
@@ -112,12 +114,15 @@ function placeOf(name: ContractName | QualifiedName): readonly [string, string] 
   return [name.slice(0, colon), name.slice(colon + 1)];
 }
 
+/** Returns the fingerprint of a compilation's runtime code. */
+export function fingerprintOf({ deployedBytecode, immutables }: Compilation): CodeFingerprint {
+  const offsets = immutables.map(({ start }) => start).sort((a, b) => a - b);
+  return { hash: sha256(hexToBytes(deployedBytecode)), immutables: offsets };
+}
+
 /** Returns true if the runtime bytecode `code` matches this compilation, ignoring the values of immutables. */
-export function isCodeOf(code: string, { deployedBytecode, immutables }: Compilation): boolean {
-  if (code.length !== deployedBytecode.length) return false;
-  const bare = Buffer.from(code.slice(2), "hex");
-  for (const { start, length } of immutables) bare.fill(0, start, start + length);
-  return `0x${bare.toString("hex")}` === deployedBytecode;
+export function isCodeOf(code: string, compilation: Compilation): boolean {
+  return code.length === compilation.deployedBytecode.length && hasFingerprint(code, fingerprintOf(compilation));
 }
 
 async function read<Content>(path: string): Promise<Content> {

@@ -3,6 +3,7 @@ import { readFile } from "node:fs/promises";
 import { posix } from "node:path";
 import { expect } from "chai";
 import { anchorOf } from "../../tools/docs/markdown";
+import { FROZEN_SOURCES } from "../released/frozenContracts";
 import { documents, projectFiles } from "./markdown";
 
 /** Returns a text's links to files, except in code. */
@@ -35,8 +36,9 @@ describe("Documentation links", () => {
 
   it("in comments, messages and configuration files point only to pages and anchors that exist", async () => {
     const broken: string[] = [];
-    const sources = (await projectFiles()).filter((path) =>
-      /\.(tsx?|sol|ya?ml|json|service|example|cfg)$|Dockerfile$/.test(path),
+    // A frozen contract's comments cannot follow a page that moves, so they cite the documentation of its release.
+    const sources = (await projectFiles()).filter(
+      (path) => /\.(tsx?|sol|ya?ml|json|service|example|cfg)$|Dockerfile$/.test(path) && !(path in FROZEN_SOURCES),
     );
     for (const source of sources.filter((path) => !/^(docs|test\/(docs|tools)|tools\/(docs|reference))\//.test(path))) {
       const text = await readFile(source, "utf8");

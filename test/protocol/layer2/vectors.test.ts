@@ -2,7 +2,6 @@ import { expect } from "chai";
 import { getBytes, hexlify } from "ethers";
 import { decodeL1QueueEntry, type L1QueueEntry } from "../../../protocol/layer2/transactions/l1QueueEntries";
 import { decodeLeaf, encodeLeaf } from "../../../protocol/layer2/ledger/leaves";
-import type { RulesResult } from "../../../protocol/layer2/transition/rulesCall";
 import { Ledger } from "../../../protocol/layer2/ledger/ledger";
 import { executeSegment } from "../../../protocol/layer2/batches/segment";
 import { FORBIDDEN } from "../../../protocol/layer2/work";
@@ -14,7 +13,11 @@ import {
 } from "../../../protocol/layer2/transactions/transactions";
 import { LedgerTree, rootOf } from "../../../protocol/layer2/ledger/tree";
 import { WireReader, type Fields, type Value, type Wire } from "../../../protocol/layer2/wireFormat";
+import { SdkError } from "../../../sdk/errors";
+import { EvmRules, createRulesEvm } from "../../../sdk/rules/evmRules";
+import { RulesBookExecutor, type RulesExecutor } from "../../../sdk/rules/rulesExecutor";
 import {
+  VECTOR_FOLDERS,
   entryVectors,
   leafVectors,
   segmentVectors,
@@ -35,11 +38,16 @@ function readable(value: unknown): unknown {
   return Object.fromEntries(parts.map(([name, part]) => [name, readable(part)]));
 }
 
-function resultOf(result: SegmentVector["answers"][number] | undefined): RulesResult {
-  if (result === undefined) throw new Error("more calls of rules than answers");
-  if (result === null) return undefined;
-  if (result.state !== undefined) return { state: getBytes(result.state) };
-  return { over: result.over === true, shareBps: (result.shareBps ?? []).map(BigInt) };
+/** Returns an executor that runs the vectors' rules in the off-chain EVM. No other address has code. */
+async function executorOf(rules: { readonly address: string; readonly code: string }): Promise<RulesExecutor> {
+  const evm = await createRulesEvm();
+  const code = getBytes(rules.code);
+  return new RulesBookExecutor({
+    async rulesAt(address, callGas) {
+      if (address !== rules.address) throw new SdkError("RULES_MISSING", { context: { address } });
+      return new EvmRules(evm, code, callGas);
+    },
+  });
 }
 
 function valueOf(wire: Wire, value: string | number): Value<Wire> {
@@ -48,8 +56,9 @@ function valueOf(wire: Wire, value: string | number): Value<Wire> {
 }
 
 /** Executes consecutive segments on a new ledger. Each vector says whether it starts from a forbidden state. */
-function expectSegments(segments: readonly SegmentVector[]): void {
+async function expectSegments(segments: readonly SegmentVector[], folder: string): Promise<void> {
   const ledger = new Ledger(crypto);
+  const executor = await executorOf(segmentVectors(folder).rules);
   for (const [number, vector] of segments.entries()) {
     const { before, context, body, witness, answers, results, after } = vector;
     const from = ledger.queue;
@@ -70,7 +79,13 @@ function expectSegments(segments: readonly SegmentVector[]): void {
       }),
     );
     let step = steps.next();
-    for (let call = 0; step.done !== true; call++) step = steps.next(resultOf(answers[call]));
+    const given: unknown[] = [];
+    while (step.done !== true) {
+      const answer = await executor.execute(step.value);
+      given.push(readable(answer ?? null));
+      step = steps.next(answer);
+    }
+    expect(given, `segment ${number}`).to.deep.equal(answers);
     const { leaves, siblings } = ledger.witness();
     expect(leaves.map(({ index }) => index)).to.deep.equal(witness.indices);
     expect(readable(siblings)).to.deep.equal(witness.siblings);
@@ -80,9 +95,10 @@ function expectSegments(segments: readonly SegmentVector[]): void {
   }
 }
 
-describe("L2 state transition: TypeScript implementation against the test vectors", () => {
+function itMatchesVectors(folder: string): void {
   it("decodes, encodes and computes the signing digest of each transaction", () => {
-    for (const { transaction, bytes, leafContext = {}, signerAccount, digest } of transactionVectors().transactions) {
+    for (const { transaction, bytes, leafContext = {}, signerAccount, digest } of transactionVectors(folder)
+      .transactions) {
       const read = readTransaction(new WireReader(getBytes(bytes)));
       expect(readable(read)).to.deep.equal(transaction);
       expect(hexlify(encodeTransaction(read!))).to.equal(bytes);
@@ -96,7 +112,7 @@ describe("L2 state transition: TypeScript implementation against the test vector
   });
 
   it("decodes, encodes and hashes each state leaf", () => {
-    for (const { leaf, bytes, hash } of leafVectors()) {
+    for (const { leaf, bytes, hash } of leafVectors(folder)) {
       const read = decodeLeaf(getBytes(bytes));
       expect(readable(read)).to.deep.equal(leaf);
       expect(hexlify(encodeLeaf(read!))).to.equal(bytes);
@@ -105,14 +121,14 @@ describe("L2 state transition: TypeScript implementation against the test vector
   });
 
   it("decodes and hashes each L1 queue entry", () => {
-    for (const { bytes, entry, entryHash } of entryVectors()) {
+    for (const { bytes, entry, entryHash } of entryVectors(folder)) {
       expect(readable(decodeL1QueueEntry(getBytes(bytes)))).to.deep.equal(entry);
       expect(hexlify(crypto.keccak256(getBytes(bytes)))).to.equal(entryHash);
     }
   });
 
   it("computes each Merkle tree's root and proofs", () => {
-    for (const { leaves, root, proofs } of treeVectors()) {
+    for (const { leaves, root, proofs } of treeVectors(folder)) {
       const tree = new LedgerTree(crypto.keccak256);
       for (const { index, hash } of leaves) tree.set(index, getBytes(hash));
       expect(hexlify(tree.root())).to.equal(root);
@@ -124,11 +140,19 @@ describe("L2 state transition: TypeScript implementation against the test vector
     }
   });
 
-  it("executes each segment and produces the expected state, results and witness", () => {
-    expectSegments(segmentVectors().segments);
+  it("executes each segment and produces the expected state, results and witness", async () => {
+    await expectSegments(segmentVectors(folder).segments, folder);
   });
 
-  it("computes the expected work counter (execution cost) for segments with gas limits or rejected transactions [WORK-1]", () => {
-    expectSegments(workVectors());
+  it("computes the expected work counter (execution cost) for segments with gas limits or rejected transactions [WORK-1]", async () => {
+    await expectSegments(workVectors(folder), folder);
   });
+}
+
+describe("L2 state transition: TypeScript implementation against the test vectors", () => {
+  itMatchesVectors(VECTOR_FOLDERS.current);
+});
+
+describe("L2 state transition: the frozen behavior of 3.0.0, on which deployed rollups depend", () => {
+  itMatchesVectors(VECTOR_FOLDERS.released);
 });

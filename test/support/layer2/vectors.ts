@@ -82,37 +82,40 @@ export interface SegmentVector {
   readonly after: StateVector & { readonly hash: string };
 }
 
-function read<Content>(name: string): Content {
-  return JSON.parse(readFileSync(resolve(__dirname, `../../vectors/ledger/${name}.json`), "utf8")) as Content;
+/** The folders of vectors, relative to `test`. No command rewrites the released ones. */
+export const VECTOR_FOLDERS = { current: "vectors/ledger", released: "released/3.0.0/ledger" } as const;
+
+function read<Content>(name: string, folder: string = VECTOR_FOLDERS.current): Content {
+  return JSON.parse(readFileSync(resolve(__dirname, "../..", folder, `${name}.json`), "utf8")) as Content;
 }
 
-export function transactionVectors() {
+export function transactionVectors(folder?: string) {
   return read<{
     readonly domain: { name: string; version: string; chainId: string; verifyingContract: string };
     readonly transactions: readonly TransactionVector[];
-  }>("transactions");
+  }>("transactions", folder);
 }
 
-export function leafVectors() {
-  return read<readonly LeafVector[]>("leaves");
+export function leafVectors(folder?: string) {
+  return read<readonly LeafVector[]>("leaves", folder);
 }
 
-export function treeVectors() {
-  return read<readonly TreeVector[]>("trees");
+export function treeVectors(folder?: string) {
+  return read<readonly TreeVector[]>("trees", folder);
 }
 
-export function entryVectors() {
-  return read<readonly EntryVector[]>("entries");
+export function entryVectors(folder?: string) {
+  return read<readonly EntryVector[]>("entries", folder);
 }
 
-export function segmentVectors() {
+export function segmentVectors(folder?: string) {
   return read<{
     readonly rules: { readonly address: string; readonly code: string };
     readonly segments: readonly SegmentVector[];
-  }>("segments");
+  }>("segments", folder);
 }
 
 /** Segments of one ledger that show the work counter, gas limits and the forbidden bit. The rules are those above. */
-export function workVectors() {
-  return read<readonly SegmentVector[]>("work");
+export function workVectors(folder?: string) {
+  return read<readonly SegmentVector[]>("work", folder);
 }
