@@ -8,6 +8,7 @@ import type { DeploymentFile, Origin, DeploymentStore } from "./deploymentFile/d
 import type { SendOptions } from "./transactions/sendAndConfirm";
 import { awaitPending, sendStep } from "./transactions/transactions";
 import { validateParameters } from "./validateParameters";
+import { describeMismatch, mismatchOf } from "../protocol/releases/codeMismatch";
 
 /** A progress event. If the observer throws, the run stops, and the next run resumes from that point. */
 export interface DeploymentEvent {
@@ -79,7 +80,7 @@ export class Run {
     return run;
   }
 
-  /** Throws if the deployment file is for another chain. Discards the file of a local chain that was reset. */
+  /** Throws if the deployment file is for another chain or release. Discards the file of a local chain that was reset. */
   private async checkDeploymentFile(empty: DeploymentFile): Promise<void> {
     const { deploymentFile } = this;
     if (deploymentFile.chainId !== empty.chainId) {
@@ -101,7 +102,11 @@ export class Run {
       );
     }
     for (const [name, { address }] of Object.entries(deploymentFile.contracts)) {
-      if ((await this.provider.getCode(address)) !== "0x") continue;
+      const code = await this.provider.getCode(address);
+      // Unknown code is left to `createContracts`, which compares each address with the one that this build would get.
+      const mismatch = mismatchOf({ name, address }, code);
+      if (mismatch?.release !== undefined) throw new DeploymentError(describeMismatch(mismatch, empty.network));
+      if (code !== "0x") continue;
       if (this.options.parameters.live) {
         throw new DeploymentError(
           `The deployment file lists ${name} at ${address}, but that address has no code. Check the RPC URL. ` +

@@ -133,6 +133,8 @@ for (const [name, { description, isBackground, isUrgent, start }] of Object.entr
     const stop = (): void => void process.kill(process.pid, "SIGINT");
     if (process.send !== undefined && !process.connected) stop();
     process.once("disconnect", stop).channel?.unref();
+    // A supervisor has made this check already.
+    if (process.send === undefined) await (await import("./supervisor/requireServable")).requireServable(site, signal);
     if (isBackground) lowerPriority();
     if (isUrgent) raisePriority();
     await useFastKeccak();

@@ -24,6 +24,7 @@ import type { BuildArgs, LogArgs } from "./taskParams";
 import { parseAccount, requireUrl } from "./parseValues";
 import type * as OpenTrial from "./openTrial";
 import { persistentProvider, runOf } from "./taskRun";
+import { UsedContracts, type InvolvingCall } from "./usedContracts";
 import { waitForOf, type WaitFor } from "./waitFor";
 
 /**
@@ -89,10 +90,15 @@ export interface Session {
    */
   said(): Promise<void>;
   /**
-   * Prints an action and, on a live network without `--yes`, prompts for confirmation. Throws if the user declines, or
-   * if a name that was resolved earlier now points to another address.
+   * Throws if a contract that the task has used, or that `call` involves, belongs to another release. Call it before a
+   * result leaves the task without `confirm`.
    */
-  confirm(what: string): Promise<void>;
+  requireServed(call?: InvolvingCall): Promise<void>;
+  /**
+   * Prints an action and, on a live network without `--yes`, prompts for confirmation. Throws if `requireServed` does, if
+   * the user declines, or if a name that was resolved earlier now points to another address.
+   */
+  confirm(what: string, call?: InvolvingCall): Promise<void>;
 }
 
 /** Loads the trial's code, which no other network needs. */
@@ -128,6 +134,9 @@ export async function openSession(hre: HardhatRuntimeEnvironment, args: BuildArg
     return chosen;
   };
   const provider = persistentProvider(hre);
+  const run = runOf(hre);
+  const used = new UsedContracts({ hre, chainId, provider, deploymentPath }, run.used);
+  run.explainFailure = () => used.explainFailure();
   let expected = args.nonce;
   return {
     hre,
@@ -165,7 +174,9 @@ export async function openSession(hre: HardhatRuntimeEnvironment, args: BuildArg
     say,
     waitFor,
     said: () => new Promise((done) => process.stdout.write("", () => done())),
-    async confirm(what) {
+    requireServed: (call) => used.requireServed(call),
+    async confirm(what, call) {
+      await used.requireServed(call);
       say(what);
       if (live && args.yes !== true) await askToSend(hre, chainId);
       await named.requireUnchanged();

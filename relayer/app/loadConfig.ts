@@ -79,8 +79,8 @@ export function resolveConfig(file: ConfigFile, directory: string, environment: 
 
 /** Builds a chain's configuration from its deployment file and the defaults for its chain ID. */
 export function chainFrom(given: ConfigDocument["chains"][number]): ChainConfig {
-  const { minGasPriceGwei, maxGasPriceGwei, maxBlobGasPriceGwei, finalWithinSeconds, contracts, rpcUrls, ...rest } =
-    given;
+  const { minGasPriceGwei, maxGasPriceGwei, maxBlobGasPriceGwei, finalWithinSeconds, rpcUrls, ...rest } = given;
+  const { contracts } = given;
   const endpoints = rpcUrls.map(endpointOf);
   return {
     ...rest,

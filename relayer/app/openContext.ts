@@ -20,17 +20,23 @@ import { txManagersOf } from "./txManagers";
 import { KeySigner, type KeyOptions } from "../../runtime/config/keystore";
 import { RemoteKey } from "../../runtime/signers/remoteKey";
 import { SignerMonitor } from "../../runtime/signers/signerMonitor";
+import { checkData } from "../../runtime/backup/checkData";
+import type { EndpointScreen } from "../../runtime/chain/endpoints/endpointPool";
+import { relayerData } from "./relayerData";
+import { screenFor, usedContracts } from "./usedContracts";
 
 /**
  * Opens the resources that all roles share. These are the keys, the database, and each chain's reader and transaction
- * manager.
+ * manager. It first checks all stores and contracts, so that it changes nothing if this release cannot serve them.
  * @param closables A list to which each opened resource is added, in the order in which they must be closed.
+ * @param moreContracts The names of the contracts that the process uses beyond those of its roles.
  */
 export async function openContext(
   config: RelayerConfig,
   log: Log,
   prompt: KeyOptions["prompt"],
   closables: Closable[],
+  moreContracts: readonly string[] = [],
 ): Promise<Context> {
   const metrics = new Metrics();
   const signerMonitor = new SignerMonitor({ log, metrics: metrics.remoteSigners, clock: systemClock });
@@ -43,6 +49,12 @@ export async function openContext(
     if (folder !== undefined) requireUsable("write", folder);
   }
   if (followed?.sequencer?.postgres !== undefined) requireMoved([join(followed.sequencer.directory, MANIFEST)]);
+  const screening = config.chains.map(async (chain) => {
+    const screen = await screenFor(chain, usedContracts(config, chain, moreContracts), log);
+    return [chain.chainId, screen] as const;
+  });
+  const screens = new Map(await Promise.all(screening));
+  await checkData(relayerData(config));
   const lock = lockStore(config.store);
   if (lock !== undefined) closables.unshift({ name: "store lock", close: async () => lock.release() });
   const store = await Store.open(config.store, (error) => log.warn({ error }, "store connection failed"));
@@ -50,7 +62,10 @@ export async function openContext(
   metrics.watchProcess();
   for (const [role, on] of Object.entries(config.roles)) metrics.role.set({ role }, on ? 1 : 0);
   const readers = new Map(
-    config.chains.map((chain) => [chain.chainId, readerOf(config, chain, { store, log, metrics })]),
+    config.chains.map((chain) => [
+      chain.chainId,
+      readerOf(config, chain, { store, log, metrics }, screens.get(chain.chainId)),
+    ]),
   );
   return {
     config,
@@ -64,7 +79,9 @@ export async function openContext(
     peers: new PeerList(config),
     readers,
     txManagers:
-      senderKey === undefined ? new Map() : txManagersOf(config, { wallet: senderKey, readers, store, log, metrics }),
+      senderKey === undefined
+        ? new Map()
+        : txManagersOf(config, { wallet: senderKey, readers, screens, store, log, metrics }),
   };
 }
 
@@ -114,6 +131,7 @@ function readerOf(
   config: RelayerConfig,
   chain: ChainConfig,
   { store, log, metrics }: Pick<Context, "store" | "log" | "metrics">,
+  screen: EndpointScreen | undefined,
 ): Reader {
   return new EndpointQuorum({
     chainId: chain.chainId,
@@ -132,5 +150,6 @@ function readerOf(
     logRange: chain.logRange,
     timeoutMs: chain.requestTimeoutMs,
     observe: endpointObserver(chain, { log, metrics }),
+    screen,
   });
 }

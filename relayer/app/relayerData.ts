@@ -1,3 +1,4 @@
+import { join } from "node:path";
 import type { BackupPlan } from "../../runtime/backup/createBackup";
 import {
   absentDatabase,
@@ -7,27 +8,51 @@ import {
   type DataItem,
   type LocalData,
 } from "../../runtime/backup/dataItems";
-import type { RelayerConfig, RollupConfig, SequencerConfig } from "../config/config";
+import { checkDatabase, withSchemas, type DatabaseContent } from "../../runtime/sql/checkDatabase";
+import { followsRollup, type RelayerConfig, type RollupConfig, type SequencerConfig } from "../config/config";
 import { snapshotFilesOf } from "../layer2/follower/snapshots/snapshotFiles";
+import { REPLICA_FILES } from "../layer2/replica/replicaDatabase";
+import { replicaContent } from "../layer2/replica/replicaSchema";
 import { sequencerData } from "../layer2/sequencer/storage/logBackup";
+import { logScope } from "../layer2/sequencer/storage/logPort";
+import { LOG_SCHEMA } from "../layer2/sequencer/storage/postgres/logSchema";
+import type { Schema } from "../store/schema";
+import { STORE_SCHEMA } from "../store/storeSchema";
 import { loadConfig, type ConfigEnvironment } from "./loadConfig";
 
-/** Lists everything that a relayer with this configuration stores. */
-export function relayerData({ store, rollup }: RelayerConfig): readonly DataItem[] {
+/**
+ * Lists everything that a relayer with this configuration stores.
+ * @param content Describes the store of a service that keeps its own tables in it.
+ */
+export function relayerData(
+  config: RelayerConfig,
+  content: DatabaseContent<Schema> = withSchemas(STORE_SCHEMA),
+): readonly DataItem[] {
+  const { store, rollup } = config;
+  if (rollup === undefined) return database(store, content);
+  const log = rollup.sequencer;
+  const hasLogInStore = "postgres" in store && store.postgres === log?.postgres;
+  const withLog: DatabaseContent<Schema> = { ...content, schemas: (kind) => [...content.schemas(kind), LOG_SCHEMA] };
   return [
     // The database is copied before the log, so that it holds no transaction for a batch that the log's copy lacks.
-    ...database(store),
-    ...(rollup?.sequencer === undefined ? [] : logData(rollup.sequencer, store)),
-    ...(rollup === undefined ? [] : [rebuildable(rollup.directory)]),
-    ...(rollup === undefined ? [] : newestSnapshot(rollup)),
+    ...database(store, hasLogInStore ? withLog : content),
+    ...(log === undefined ? [] : logData(log, logScope(rollup.chainId, rollup.address), hasLogInStore)),
+    followsRollup(config) ? replicaData(rollup) : rebuildable(rollup.directory),
+    ...newestSnapshot(rollup),
   ];
 }
 
 /** The sequencer's log. With PostgreSQL, the directory holds at most the files that were imported from it. */
-function logData({ directory, postgres }: SequencerConfig, store: RelayerConfig["store"]): readonly DataItem[] {
-  if (postgres === undefined) return sequencerData(directory);
-  const isInStore = "postgres" in store && store.postgres === postgres;
-  return [...(isInStore ? [] : database({ postgres })), rebuildable(directory)];
+function logData({ directory, postgres }: SequencerConfig, scope: string, isInStore: boolean): readonly DataItem[] {
+  if (postgres === undefined) return sequencerData(directory, scope);
+  return [...(isInStore ? [] : database({ postgres }, withSchemas(LOG_SCHEMA))), rebuildable(directory)];
+}
+
+/** The re-executed state of layer 2, which a backup leaves out. */
+function replicaData({ directory, chainId, address }: RollupConfig): DataItem {
+  const sqlite = join(directory, REPLICA_FILES.state);
+  const content = replicaContent(sqlite, { chainId, rollup: address });
+  return { ...rebuildable(directory), check: () => checkDatabase({ sqlite }, content) };
 }
 
 /**

@@ -1,5 +1,6 @@
 import { randomUUID } from "node:crypto";
 import type { ChainConfig, RelayerConfig } from "../config/config";
+import type { EndpointScreen } from "../../runtime/chain/endpoints/endpointPool";
 import type { Log } from "../../runtime/log/log";
 import type { Metrics } from "../../runtime/metrics/metrics";
 import type { ChainReader } from "../../runtime/ports";
@@ -16,6 +17,7 @@ import type { Store } from "../store/store";
 interface TxManagerDeps {
   readonly wallet: TransactionSigner;
   readonly readers: ReadonlyMap<bigint, ChainReader>;
+  readonly screens: ReadonlyMap<bigint, EndpointScreen | undefined>;
   readonly store: Store;
   readonly log: Log;
   readonly metrics: Metrics;
@@ -54,6 +56,7 @@ function senderOf(
       chainId: chain.chainId,
       endpoints: chain.endpoints,
       timeoutMs: chain.requestTimeoutMs,
+      screen: deps.screens.get(chain.chainId),
       signer: wallet,
       store: transactions,
       clock: systemClock,

@@ -21,6 +21,8 @@ export interface ChainConfig {
   readonly forks: readonly Fork[];
   /** True if the operator chose to trust an RPC quorum on a chain with validator votes. `votes` is then undefined. */
   readonly quorumFallback: boolean;
+  /** All contracts in the chain's deployment file, by name. */
+  readonly contracts: Readonly<Record<string, { readonly address: string }>>;
   readonly gateway: string;
   /** The address of the `AccessManager`. If undefined, this relayer does not watch for scheduled calls. */
   readonly accessManager?: string | undefined;

@@ -3,7 +3,7 @@ import { dirname } from "node:path";
 import { sql } from "kysely";
 import type { StoreLocation } from "../../runtime/sql/sqlEngine";
 import { requireUsable } from "../../runtime/files/unusableFile";
-import { schemaVersion } from "../../runtime/sql/migrate";
+import { servedVersion } from "../../runtime/sql/migrate";
 import { STORE_SCHEMA } from "./storeSchema";
 import { MIGRATIONS } from "./migrations";
 import type { StoreEngine } from "./schema";
@@ -32,7 +32,7 @@ export async function inspectStore(location: StoreLocation): Promise<string> {
         if (!(error instanceof RolledBack)) throw error;
       });
     }
-    const version = await schemaVersion(engine, STORE_SCHEMA);
+    const version = await servedVersion(engine, STORE_SCHEMA);
     return version === MIGRATIONS.length
       ? `version ${version}`
       : `version ${version}, will be migrated to version ${MIGRATIONS.length} when the relayer starts`;

@@ -1,5 +1,5 @@
 import { RelayerError } from "../../runtime/errors";
-import { schemaVersion, type StoreSchema } from "../../runtime/sql/migrate";
+import { servedVersion, type StoreSchema } from "../../runtime/sql/migrate";
 import { MIGRATIONS } from "./migrations";
 import type { StoreEngine } from "./schema";
 
@@ -7,11 +7,12 @@ export const STORE_SCHEMA: StoreSchema = {
   title: "The database",
   versionTable: "schema_version",
   migrations: MIGRATIONS,
+  oldestServed: 8,
 };
 
 /** Throws DATA_TOO_NEW if the database's schema is newer than this program's, or STORE_INCOMPATIBLE if it is older. */
 export async function requireVersion(engine: StoreEngine): Promise<void> {
-  const found = await schemaVersion(engine, STORE_SCHEMA);
+  const found = await servedVersion(engine, STORE_SCHEMA);
   if (found === MIGRATIONS.length) return;
   throw new RelayerError(
     "STORE_INCOMPATIBLE",

@@ -4,6 +4,7 @@ import { dirname, join } from "node:path";
 import LibsqlDatabase from "libsql";
 import { unlessMissing } from "../files/unlessMissing";
 import { unusableFile } from "../files/unusableFile";
+import { checkDatabase, type DatabaseContent } from "../sql/checkDatabase";
 import { parsePostgresUrl, type PostgresAddress } from "../sql/postgresUrl";
 import type { StoreLocation } from "../sql/sqlEngine";
 import { sqliteFiles } from "../sql/sqlite";
@@ -21,8 +22,13 @@ export interface FileCopy extends Omit<ArchivedFile, "name"> {
   readonly path: string;
 }
 
+export interface CheckedData {
+  /** Throws if the data belongs to another release or deployment, and changes nothing. See `checkData`. */
+  readonly check?: (() => Promise<unknown>) | undefined;
+}
+
 /** Data on this machine that a program uses. */
-export interface LocalData {
+export interface LocalData extends CheckedData {
   /** Absolute path of a file or folder. */
   readonly path: string;
   /** Copies the data while the program runs. It is undefined for data that the program can rebuild. */
@@ -30,7 +36,7 @@ export interface LocalData {
 }
 
 /** Data on another server, which has its own backup tools. */
-export interface RemoteData {
+export interface RemoteData extends CheckedData {
   readonly title: string;
   readonly backupCommand: string;
   readonly restoreCommand: string;
@@ -54,11 +60,12 @@ export const plainFiles = (path: string): LocalData => ({ path, copy: (others) =
 export const restoreMarker = (path: string): LocalData => ({ path, copy: () => [{ path, size: 0, bytes: [] }] });
 
 /** A SQLite file with its companion files, or a PostgreSQL database. */
-export function database(location: StoreLocation): readonly DataItem[] {
+export function database<Tables>(location: StoreLocation, content: DatabaseContent<Tables>): readonly DataItem[] {
+  const check = (): Promise<void> => checkDatabase(location, content);
   if ("sqlite" in location) {
     const [path, ...companions] = sqliteFiles(location.sqlite);
     const locks = [`${path}.lock`, `${path}.lock-journal`];
-    return [{ path, copy: () => copySqlite(path) }, ...[...companions, ...locks].map(rebuildable)];
+    return [{ path, copy: () => copySqlite(path), check }, ...[...companions, ...locks].map(rebuildable)];
   }
   const address = parsePostgresUrl(location.postgres);
   const target = `--dbname='${address.name}'`;
@@ -70,6 +77,7 @@ export function database(location: StoreLocation): readonly DataItem[] {
       backupCommand: `${tls}pg_dump --format=custom --file=${dump} ${target}`,
       restoreCommand: `${tls}pg_restore --single-transaction --no-owner ${target} ${dump}`,
       files: Object.values(address.files),
+      check,
     },
   ];
 }

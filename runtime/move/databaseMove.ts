@@ -4,7 +4,8 @@ import { sql, type Kysely } from "kysely";
 import LibsqlDatabase from "libsql";
 import { isBusy } from "../files/fileLock";
 import { unusableFile } from "../files/unusableFile";
-import { migrate, migrateSync, type StoreSchema } from "../sql/migrate";
+import { checkDatabase } from "../sql/checkDatabase";
+import { migrate, migrateSync, requireServedSync, type StoreSchema } from "../sql/migrate";
 import { openPostgres } from "../sql/postgres";
 import type { SqlEngine } from "../sql/sqlEngine";
 import { sqliteFiles } from "../sql/sqlite";
@@ -34,6 +35,10 @@ export function databaseMove(database: MovedDatabase): Move {
     lock() {
       const source = openAlone(database.path);
       return {
+        async check() {
+          for (const schema of database.schemas("sqlite")) requireServedSync(source, schema);
+          await checkDatabase({ postgres: database.postgres }, database);
+        },
         copy: () => copyDatabase(source, database),
         release() {
           if (source.inTransaction) source.exec("rollback");

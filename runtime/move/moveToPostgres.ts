@@ -1,5 +1,6 @@
 import { existsSync } from "node:fs";
 import { nodeFileSystem, replaceFile } from "../../sdk/store/fileSystem";
+import { checkData } from "../backup/checkData";
 import { RelayerError, describeError } from "../errors";
 import { movedMarker, whereMoved } from "../files/movedData";
 import { parsePostgresUrl } from "../sql/postgresUrl";
@@ -14,6 +15,8 @@ export interface Move {
 }
 
 export interface LockedData {
+  /** Throws if this release cannot serve the data or its new database, and changes neither. */
+  check(): Promise<unknown>;
   /**
    * Copies the data in one transaction, and compares the copy with the original. It accepts a database that already has
    * exactly this data, and never replaces any other.
@@ -42,7 +45,8 @@ export const copyDiffers = (path: string): RelayerError =>
  * Moves data from files to PostgreSQL. No file is marked as moved until all copies are verified, and none is deleted, so
  * the command can be interrupted and repeated at any point.
  * @param say Receives a line of progress for the operator.
- * @throws MOVE_FAILED if there is no database to move to, if the program is running, or if a copy fails.
+ * @throws MOVE_FAILED if there is no database to move to, if the program is running, or if a copy fails. Also
+ * throws the errors of `checkData`.
  */
 export async function moveToPostgres(
   moves: readonly Move[],
@@ -59,6 +63,7 @@ export async function moveToPostgres(
   const locked = new Map<Move, LockedData>();
   try {
     for (const move of pending) locked.set(move, move.lock());
+    await checkData([...locked.values()]);
     for (const [move, data] of locked) say(`${move.path}: copied and verified ${await copy(move, data)}.`);
     for (const { path, postgres } of pending) {
       const where = `to ${parsePostgresUrl(postgres).name} at ${new Date().toISOString()}\n`;

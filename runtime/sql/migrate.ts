@@ -31,6 +31,11 @@ export interface StoreSchema {
    * All migrations, in order. Only append to this list, because a database at version n has already applied the first n.
    */
   readonly migrations: readonly Migration[];
+  /**
+   * The version that 3.0.0 wrote, if the store holds a network's state. An older store belongs to contracts that cannot
+   * be served, and migrating it would only keep its own release from opening it.
+   */
+  readonly oldestServed?: number;
 }
 
 /** Key of the PostgreSQL advisory lock that is held during migrations. The value is arbitrary. */
@@ -52,7 +57,18 @@ function requireKnown({ title, migrations }: StoreSchema, applied: readonly Appl
   throw new RelayerError(
     "STORE_INCOMPATIBLE",
     `${title} has applied the migration "${applied[at]?.name}" where this program has "${migrations[at]?.name}". ` +
-      "A build from another branch wrote it. Run that build, or restore a backup.",
+      "A release before 3.0.0 or a build from another branch wrote it. Run that program, or restore a backup.",
+  );
+}
+
+/** Throws STORE_INCOMPATIBLE if a store at this version belongs to a network from before 3.0.0. */
+function requireServed({ title, oldestServed = 0 }: StoreSchema, version: number): void {
+  if (version === 0 || version >= oldestServed) return;
+  throw new RelayerError(
+    "STORE_INCOMPATIBLE",
+    `${title} was written by release 2.0.0 or earlier, whose network this release cannot serve. It was not changed. ` +
+      "Keep running that release on it, or give a new deployment an empty store (docs/concepts/releases.md).",
+    { context: { found: version, oldestServed } },
   );
 }
 
@@ -127,4 +143,21 @@ export async function schemaVersion<Tables>(engine: SqlEngine<Tables>, schema: S
   const applied = (await table.execute(db)).rows.length === 0 ? [] : await appliedIn(db, schema);
   requireKnown(schema, applied);
   return applied.length;
+}
+
+/**
+ * Like {@link schemaVersion}, but also throws STORE_INCOMPATIBLE for a store of a network that this release cannot serve.
+ */
+export async function servedVersion<Tables>(engine: SqlEngine<Tables>, schema: StoreSchema): Promise<number> {
+  const version = await schemaVersion(engine, schema);
+  requireServed(schema, version);
+  return version;
+}
+
+/** Throws the errors of {@link servedVersion}, for a synchronous SQLite connection. */
+export function requireServedSync(database: LibsqlDatabase.Database, schema: StoreSchema): void {
+  const tables = database.prepare("select 1 from sqlite_schema where name = ?").all([schema.versionTable]);
+  const applied = tables.length === 0 ? [] : (database.prepare(selectApplied(schema)).all() as Applied[]);
+  requireKnown(schema, applied);
+  requireServed(schema, applied.length);
 }

@@ -25,6 +25,7 @@ import { UNFUNDED } from "../chain/preparedCall";
 import { SdkError } from "../errors";
 import { ask, type Server } from "../site/server";
 import { CommandError } from "./commandError";
+import { requireServedContracts } from "./servedContracts";
 import { announceWait } from "../announceWait";
 
 const KEY_FILE = "studio.key";
@@ -235,6 +236,10 @@ export async function withStudio<Result>(
     const wallet = new LimitedWallet(key, provider, isLocal ? MaxUint256 : parseEther(spend), to, say);
     const assets = new ContractClient(contracts.GameAssets, GAME_ASSETS, provider);
     const registry = new ContractClient(await assets.read("REGISTRY", []), GAME_REGISTRY, provider);
+    if (!isReadOnly) {
+      const addresses = { ...contracts, GameRegistry: registry.address, Rollup: network.rollup };
+      await requireServedContracts(provider, addresses, home?.name ?? site);
+    }
     if (!isReadOnly && (await provider.getBalance(wallet.address)) === 0n) {
       if (!isLocal) {
         throw new CommandError(

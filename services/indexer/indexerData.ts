@@ -1,15 +1,29 @@
 import { join } from "node:path";
 import { REPLICA_FILES } from "../../relayer/layer2/replica/replicaDatabase";
+import { replicaSchema } from "../../relayer/layer2/replica/replicaSchema";
+import { STORE_SCHEMA } from "../../relayer/store/storeSchema";
 import { database, rebuildable, type DataItem } from "../../runtime/backup/dataItems";
+import { withSchemas } from "../../runtime/sql/checkDatabase";
+import { APPS } from "./apps/apps";
 import { QUEUE_FILE, type IndexerConfig } from "./indexerConfig";
+import { hasIdentity, identityOf } from "./indexerIdentity";
+import { indexerSchemas } from "./indexerSchema";
 
 /**
- * Lists the indexer's data for a backup. Its database holds signed marketplace orders, which are on no chain. Its replica
- * cannot start from a snapshot, so rebuilding it needs blobs and logs that nodes may have deleted.
+ * Lists the indexer's data. A backup needs its database, which holds signed marketplace orders that are on no chain. Its
+ * replica cannot start from a snapshot, so rebuilding it needs blobs and logs that nodes may have deleted.
  */
-export const indexerData = ({ directory, store }: IndexerConfig): readonly DataItem[] => [
-  // The replica is copied first, because the indexer discards a replica that is ahead of its database.
-  ...[REPLICA_FILES.state, QUEUE_FILE].flatMap((name) => database({ sqlite: join(directory, name) })),
-  ...database(store),
-  ...[REPLICA_FILES.lock, `${REPLICA_FILES.lock}-journal`].map((name) => rebuildable(join(directory, name))),
-];
+export function indexerData(config: IndexerConfig): readonly DataItem[] {
+  const { directory, store } = config;
+  const replica = join(directory, REPLICA_FILES.state);
+  return [
+    // The replica is copied first, because the indexer discards a replica that is ahead of its database.
+    ...database({ sqlite: replica }, withSchemas(replicaSchema(replica))),
+    ...database({ sqlite: join(directory, QUEUE_FILE) }, withSchemas(STORE_SCHEMA)),
+    ...database(store, {
+      schemas: (kind) => indexerSchemas(kind, APPS),
+      requireOwner: ({ db }) => hasIdentity(db, identityOf(config)),
+    }),
+    ...[REPLICA_FILES.lock, `${REPLICA_FILES.lock}-journal`].map((name) => rebuildable(join(directory, name))),
+  ];
+}

@@ -7,6 +7,7 @@ import { openEngine } from "../../runtime/sql/openEngine";
 import { sqliteFiles } from "../../runtime/sql/sqlite";
 import type { SqlEngine, StoreLocation } from "../../runtime/sql/sqlEngine";
 import type { Entities } from "./entities";
+import { hasIdentity } from "./indexerIdentity";
 import { indexerSchemas, type TableOwner } from "./indexerSchema";
 
 /** ID of the PostgreSQL advisory lock that serializes writers. The value is arbitrary. */
@@ -179,14 +180,7 @@ export class IndexerStore {
 
   /** Records which chains and contracts the database indexes, or throws if it already indexes others. */
   private async claim(identity: string): Promise<void> {
-    const [known] = await this.query<{ body: string }>("select body from indexer_identity");
-    if (known?.body === identity) return;
-    if (known !== undefined) {
-      const message =
-        "The indexer's database was created for other chains or other contracts. " +
-        "Configure an empty database, and the indexer will rebuild it from the chains.";
-      throw new RelayerError("STORE_INCOMPATIBLE", message);
-    }
+    if (await hasIdentity(this.db, identity)) return;
     await this.query("insert into indexer_identity values (?)", [identity]);
   }
 }

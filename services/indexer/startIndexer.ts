@@ -1,4 +1,3 @@
-import { id } from "ethers";
 import { listen } from "../../runtime/http/listen";
 import { untilAborted, type Closable, type Started, type Work } from "../../runtime/lifecycle";
 import type { Log } from "../../runtime/log/log";
@@ -16,6 +15,7 @@ import { CONTRACTS } from "./chains/contracts";
 import { followLayer2 } from "./layer2/followLayer2";
 import { HomeState } from "./chains/homeState";
 import type { IndexerConfig } from "./indexerConfig";
+import { identityOf } from "./indexerIdentity";
 import { IndexerStore } from "./indexerStore";
 
 const MAX_BACKOFF_POLLS = 10;
@@ -27,15 +27,10 @@ const POLLS_PER_STATE = 10;
  */
 export async function startIndexer(config: IndexerConfig, log: Log, clock: Clock = systemClock): Promise<Started> {
   const { pollMs } = config;
-  const identity = id(
-    JSON.stringify(
-      config.chains.map(({ chainId, contracts, external, lockboxes }) => [chainId, contracts, external, lockboxes]),
-    ),
-  );
   const chains = config.chains.map((chain) => new ChainSource(chain, { pollMs, clock }));
   const home = chains.find(({ config: { contracts } }) => contracts.ValidatorRegistry ?? contracts.Rollup);
   const onIdleError = (error: Error): void => log.warn({ error }, "store connection failed");
-  const store = await IndexerStore.open(config.store, identity, onIdleError, APPS);
+  const store = await IndexerStore.open(config.store, identityOf(config), onIdleError, APPS);
   const closables: Closable[] = [{ name: "store", close: () => store.close() }];
   const loop = (message: string, everyMs: number, step: (signal: AbortSignal) => Promise<boolean | void>): Work => {
     const retryOptions = {

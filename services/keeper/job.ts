@@ -5,6 +5,7 @@ import type { VisitorRpc } from "../../runtime/chain/endpoints/visitorRpc";
 import { RelayerError } from "../../runtime/errors";
 import type { Log } from "../../runtime/log/log";
 import type { Clock, GasMarket, TxManager } from "../../runtime/ports";
+import type { StoreSchema } from "../../runtime/sql/migrate";
 import type { Worker } from "./runRounds";
 
 /** What the keeper provides to all of its jobs. */
@@ -26,6 +27,8 @@ export interface KeeperDeps {
 export interface KeeperJob {
   /** The name of the contract in the deployment file. Without that contract, the job does not start. */
   readonly contract: string;
+  /** The tables that the job keeps in the keeper's database. */
+  readonly schema?: StoreSchema;
   /** Adds the job's routes to the keeper's server. `closing` aborts when the server closes. */
   readonly addRoutes?: (api: FastifyInstance, deps: KeeperDeps, address: string, closing: AbortSignal) => void;
   /** Prepares the work that the job does in each of its rounds. */

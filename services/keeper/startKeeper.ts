@@ -23,6 +23,8 @@ import type { KeeperConfig } from "./keeperConfig";
 import { pruneTransactions } from "./pruneTransactions";
 import { REVENUE_JOBS } from "./revenueJobs";
 import { runRounds, type Worker } from "./runRounds";
+import { checkableContracts } from "../../protocol/releases/codeMismatch";
+import { screenFor } from "../../relayer/app/usedContracts";
 
 /** Address of the site's web server. It is trusted as a proxy, so that it can forward its visitors' IP addresses. */
 const LOOPBACK = "127.0.0.1";
@@ -67,7 +69,7 @@ export async function startKeeper(config: KeeperConfig, log: Log): Promise<Start
 }
 
 /**
- * Loads the keeper's key, opens its database and sets up its RPC access.
+ * Loads the keeper's key, checks its contracts, opens its database and sets up its RPC access.
  * @param closables Receives the opened resources, in the order in which they must be closed.
  */
 export async function openKeeper(config: KeeperConfig, log: Log, clock: Clock, closables: Closable[]) {
@@ -76,6 +78,9 @@ export async function openKeeper(config: KeeperConfig, log: Log, clock: Clock, c
   const metrics = new SignerMetrics();
   const signerMonitor = new SignerMonitor({ log, metrics, clock });
   const signer = await signerMonitor.open("sender", config.sender, { prompt: undefined, warn });
+  const served = new Set([...REVENUE_JOBS, ...JOBS].map(({ contract }) => contract));
+  const used = checkableContracts(config).filter(({ name }) => served.has(name));
+  const screen = await screenFor(chain, used, log);
   const lock = lockStore({ sqlite });
   closables.unshift({ name: "store lock", close: async () => lock?.release() });
   const store = await Store.open({ sqlite });
@@ -84,6 +89,7 @@ export async function openKeeper(config: KeeperConfig, log: Log, clock: Clock, c
     chainId: chain.chainId,
     endpoints: chain.endpoints,
     timeoutMs: chain.requestTimeoutMs,
+    screen,
     pollMs: chain.pollMs,
     signer,
     store: store.transactions,

@@ -14,7 +14,6 @@ import { warnOfSlowRecovery } from "../../relayer/layer2/speed/slowRecoveryWarni
 import type { Context, Reader, Role } from "../../relayer/role/role";
 import { repeat } from "../../runtime/async/loop";
 import { VisitorRpc } from "../../runtime/chain/endpoints/visitorRpc";
-import { RelayerError } from "../../runtime/errors";
 import { serviceFetch } from "../../runtime/http/fetchFor";
 import { listen } from "../../runtime/http/listen";
 import type { Closable, Started } from "../../runtime/lifecycle";
@@ -39,16 +38,19 @@ import { sponsorRoutes } from "./sponsorRoutes";
 import { openTables } from "./sponsorTables";
 import { startPruning } from "../../relayer/app/pruning";
 import { snapshotFilesOf } from "../../relayer/layer2/follower/snapshots/snapshotFiles";
+import { requireSameRollup } from "./sponsorData";
 
 const MAX_BACKOFF_MS = 10_000;
 /** Interval at which the metrics for budgets and withdrawals are updated. */
 const COUNT_MS = 15_000;
+/** The contracts that the sponsor calls, in addition to those that it follows as a challenger. */
+const CONTRACTS = ["RollupVault", "GameQuests", "Names"];
 
 /** Starts the sponsor, and serves its routes together with `/health`, `/ready` and `/metrics`. */
 export async function startSponsor(config: SponsorConfig, log: Log): Promise<Started> {
   const closables: Closable[] = [];
   try {
-    const context = await openContext(config.relayer, log, undefined, closables);
+    const context = await openContext(config.relayer, log, undefined, closables, CONTRACTS);
     const role = await sponsorRole(config, context, closables);
     const monitor = startMonitor(context, [role]);
     const { api: settings } = config.relayer;
@@ -70,7 +72,7 @@ async function sponsorRole(config: SponsorConfig, context: Context, closables: C
   const { chainId, address: rollup, pollMs } = config.relayer.rollup as RollupConfig;
   const reader = context.readers.get(chainId) as Reader;
   const txManager = context.txManagers.get(chainId) as LeasedTxManager;
-  await requireSameRollup(context);
+  await requireSameRollup(store.engine, { chainId, rollup });
   const runner = await openFollower(context, reader, txManager, closables);
   const db = await openTables(store.engine);
   const visitors = VisitorRpc.of("sponsor", config.visitorRpc, clock);
@@ -126,21 +128,6 @@ async function sponsorRole(config: SponsorConfig, context: Context, closables: C
     routes: (api) => sponsorRoutes(api, { ...duties, leaf: (index, signal) => postedLeaf(deps, index, signal) }, clock),
     check: () => check(deps, runner, onboarding, ending),
   } satisfies Role;
-}
-
-/**
- * Throws STORE_INCOMPATIBLE if the database was used for another rollup. The sponsor's tables do not name their rollup,
- * so it would skip this one's withdrawals up to the position that it had reached in the other.
- */
-async function requireSameRollup({ config, store }: Context): Promise<void> {
-  const { chainId, address } = config.rollup as RollupConfig;
-  const other = await store.rollup.otherRollup({ chainId, rollup: address });
-  if (other === undefined) return;
-  throw new RelayerError(
-    "STORE_INCOMPATIBLE",
-    `The sponsor's database belongs to the rollup ${other.rollup} on chain ${other.chainId}. ` +
-      "Configure an empty database for this deployment.",
-  );
 }
 
 /**

@@ -5,6 +5,7 @@ import { HAS_BOND } from "../../relayer/app/doctor/layer2Findings";
 import { RelayerError } from "../../runtime/errors";
 import { launch, formatLaunch, planLaunch } from "./launch";
 import { launchFindings } from "./launchFindings";
+import { requireServable } from "./requireServable";
 import type { SiteConfig } from "./siteConfig";
 import { storedFacts, siteFacts } from "./siteFacts";
 import { chainFindings, machineFindings } from "./siteFindings";
@@ -16,10 +17,12 @@ import { announceWait } from "../../sdk/announceWait";
  * Later starts only print failed chain checks, because one slow RPC endpoint or a frozen rollup must not keep the web
  * app offline.
  * @param yes Skips the confirmation prompt of the first start.
- * @throws CONFIG_INVALID if the site cannot run, or if any check fails before funds would be spent.
+ * @throws CONFIG_INVALID if the site cannot run, or if any check fails before funds would be spent. Also throws the
+ * errors of `requireServable`.
  */
 export async function prepareSite(site: SiteConfig, yes: boolean, say: (line: string) => void): Promise<void> {
   const { signal } = new AbortController();
+  await announceWait("the checks of the contracts and stores", requireServable(site, signal));
   demand(await machineFindings(site));
   const warn = (message: string, { path }: Readonly<Record<string, unknown>>) => say(`! ${String(path)}: ${message}`);
   const checking = Promise.all([

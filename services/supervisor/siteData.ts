@@ -1,43 +1,72 @@
 import { mkdirSync } from "node:fs";
 import { dirname, join, resolve } from "node:path";
 import { relayerData } from "../../relayer/app/relayerData";
+import { STORE_SCHEMA } from "../../relayer/store/storeSchema";
 import type { BackupPlan } from "../../runtime/backup/createBackup";
-import {
-  absentDatabase,
-  database,
-  plainFiles,
-  rebuildable,
-  restoreMarker,
-  type DataItem,
-} from "../../runtime/backup/dataItems";
+import { absentDatabase, database, plainFiles, rebuildable, type DataItem } from "../../runtime/backup/dataItems";
 import { parseSettings, readSettings } from "../../runtime/config/settings";
 import { movedMarker } from "../../runtime/files/movedData";
+import { withSchemas } from "../../runtime/sql/checkDatabase";
+import { BOTS_SCHEMA } from "../bots/botTables";
 import { filesData } from "../files/filesData";
+import { IDENTITY_SCHEMA } from "../identity/records";
 import { indexerData } from "../indexer/indexerData";
+import { JOBS } from "../keeper/apps/jobs";
+import { NOSTR_SCHEMA } from "../nostr/storage/eventStore";
+import { PUSH_SCHEMA } from "../push/pushStore";
+import { sponsorData } from "../sponsor/sponsorData";
+import { RUNS_SCHEMA } from "../web/daily/runStore";
+import { INVITATIONS_SCHEMA } from "../web/invitations/invitationStore";
 import { SITE_FILES, siteSchema, type SiteConfig } from "./siteConfig";
 import { sharedStores, siteMoves } from "./siteMoves";
 
 /** Lists everything that a site stores. The paths come from the configuration that its services start with. */
 export function siteData(site: SiteConfig): readonly DataItem[] {
-  const { directory, sequencer, sponsor, keeper, nostr } = site;
+  const { directory, nostr } = site;
   return [
     ...[site.tokenSecretFile, nostr.keyFile, join(directory, SITE_FILES.facts)].map(plainFiles),
-    ...database({ sqlite: join(directory, SITE_FILES.launch) }),
-    ...(sequencer === undefined ? [] : relayerData(sequencer)),
-    ...relayerData(sponsor.relayer),
-    restoreMarker(sponsor.restoreMarker),
-    ...(keeper === undefined ? [] : database({ sqlite: keeper.sqlite })),
-    ...indexerData(site.indexer),
-    ...database(nostr.store),
-    ...database(site.identity.store),
-    ...database(site.push.store),
-    plainFiles(site.bots.keyFile),
-    ...database(site.bots.store),
-    ...(site.web.store === undefined ? [] : database(site.web.store)),
-    ...filesData(site.files),
+    ...sequencerRoleData(site),
+    ...webRoleData(site),
     ...siteMoves(site).map(({ path }) => plainFiles(movedMarker(path))),
     // The reverse proxy obtains new certificates.
     rebuildable(join(directory, SITE_FILES.proxy)),
+  ];
+}
+
+/** Lists the stores that this machine opens. Another machine's may already have a newer version. */
+export const machineData = (site: SiteConfig): readonly DataItem[] => [
+  ...sequencerRoleData(site),
+  ...(site.layout.roles.includes("web") ? webRoleData(site) : []),
+];
+
+const sequencerRoleData = ({ directory, sequencer }: SiteConfig): readonly DataItem[] => [
+  ...database({ sqlite: join(directory, SITE_FILES.launch) }, withSchemas(STORE_SCHEMA)),
+  ...(sequencer === undefined ? [] : relayerData(sequencer)),
+];
+
+function webRoleData({
+  sponsor,
+  keeper,
+  indexer,
+  nostr,
+  identity,
+  push,
+  bots,
+  web,
+  files,
+}: SiteConfig): readonly DataItem[] {
+  const ofJobs = JOBS.flatMap(({ schema }) => schema ?? []);
+  return [
+    ...sponsorData(sponsor),
+    ...(keeper === undefined ? [] : database({ sqlite: keeper.sqlite }, withSchemas(STORE_SCHEMA, ...ofJobs))),
+    ...indexerData(indexer),
+    ...database(nostr.store, withSchemas(NOSTR_SCHEMA)),
+    ...database(identity.store, withSchemas(IDENTITY_SCHEMA)),
+    ...database(push.store, withSchemas(PUSH_SCHEMA)),
+    plainFiles(bots.keyFile),
+    ...database(bots.store, withSchemas(BOTS_SCHEMA)),
+    ...(web.store === undefined ? [] : database(web.store, withSchemas(INVITATIONS_SCHEMA, RUNS_SCHEMA))),
+    ...filesData(files),
   ];
 }
 

@@ -4,7 +4,7 @@ import { createServer } from "node:net";
 import { join } from "node:path";
 import { PAGE_PATHS_FILE } from "../../protocol/api/siteNetwork";
 import { ChainAccess } from "../../relayer/app/chainAccess";
-import { codeFinding } from "../../relayer/app/doctor/contractFindings";
+import { codeFinding, releaseFinding } from "../../relayer/app/doctor/contractFindings";
 import { databaseFindings, databaseUrlsOf } from "../../relayer/app/doctor/databaseFindings";
 import { diagnose, reserveFinding } from "../../relayer/app/doctor/doctor";
 import { endpointFindings } from "../../relayer/app/doctor/endpointFindings";
@@ -29,6 +29,9 @@ import { urlOf, type SiteChain, type SiteConfig } from "./siteConfig";
 import { siteMoves } from "./siteMoves";
 import { ask, type SiteReport } from "./supervise";
 import { probeFinding, readTimeoutStatus, timeoutsFinding } from "./timeoutFindings";
+import { checkableContracts } from "../../protocol/releases/codeMismatch";
+import { checkData } from "../../runtime/backup/checkData";
+import { machineData } from "./siteData";
 
 /**
  * Checks the local requirements: free ports, a built web app, and complete wallet settings in the configuration file.
@@ -129,7 +132,8 @@ function otherDatabaseFindings({ indexer, sequencer, sponsor }: SiteConfig): Pro
 /** Checks a chain that only the indexer reads. */
 async function remoteChainFindings(chain: SiteChain, signal: AbortSignal): Promise<readonly Finding[]> {
   const { findings } = await endpointFindings(chain, "site", signal);
-  return [...findings, await codeFinding(chain, "gateway", signal)];
+  const contracts = checkableContracts(chain.deploymentFile);
+  return [...findings, await codeFinding(chain, "gateway", signal), await releaseFinding(chain, contracts, signal)];
 }
 
 /** Checks a chain's separate RPC endpoint for visitors, which no other endpoint stands in for. */
@@ -234,7 +238,16 @@ export async function doctorFindings(site: SiteConfig, keys: KeyOptions, signal:
     ...(await proxyFindings(site)),
     ...(site.sequencer ? [await probeFinding(site.origin, await readTimeoutStatus(site.sequencer.api))] : []),
     ...(await chainFindings(site, keys, signal)),
+    await storesFinding(site),
     ...(await launchFindings(site, signal)),
     await quorumFinding(site, signal),
   ];
+}
+
+function storesFinding(site: SiteConfig): Promise<Finding> {
+  const remedy = "Run the release that wrote the store, or check `directory` and the database settings.";
+  return find("site", "has stores that this release can serve", remedy, async () => {
+    await checkData(machineData(site));
+    return "none belongs to another release or deployment";
+  });
 }

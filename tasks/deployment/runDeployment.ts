@@ -22,6 +22,7 @@ import { TaskError } from "../taskError";
 import { feesToOffer } from "../transactions/submit";
 import { briefQuestion, describePlan, fullQuestion } from "./describePlan";
 import { DeploymentProgress } from "./deploymentProgress";
+import { requireReleasedBuild } from "../../deploy/build/releasedBuild";
 
 export interface DeploymentRequest {
   /** The deployer, which pays for every transaction and keeps no role. */
@@ -44,6 +45,7 @@ export function runDeployment(session: Session, request: DeploymentRequest): Pro
   return withExplainedErrors(session, async () => {
     const { account, parameters, isTrial = false } = request;
     const { artifacts, provider, say } = session;
+    if (session.live) await requireReleasedBuild(artifacts);
     const fees = () => feesToOffer(session);
     const checking = preflight({ deployer: account.address, provider, parameters, artifacts, fees });
     const plan = await session.waitFor("the preflight checks and the cost estimate", checking);

@@ -11,6 +11,7 @@ import type { CommonArgs } from "../taskParams";
 import type { Session } from "../session";
 import { publicUrlProblem } from "../../runtime/secretUrl";
 import { onLayer2 } from "./onLayer2";
+import { runOf } from "../taskRun";
 
 /** Parameters of every task that talks to a sequencer. */
 export interface SequencerArgs extends CommonArgs {
@@ -82,6 +83,8 @@ export async function openRollup(session: Session): Promise<RollupContracts> {
       `Cannot continue: layer 2 is on the home chain, not on ${session.network}. Set --network to the home chain.`,
     );
   }
+  // The rollup's rules decide what a layer 2 transaction means, even if the task never calls the contract.
+  runOf(session.hre).used.add((await rollup.rollup.getAddress()).toLowerCase());
   return rollup;
 }
 

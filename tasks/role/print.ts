@@ -36,6 +36,7 @@ export interface PrintedStep {
 export async function printStep(session: Session, { safe }: SafeArgs, step: PrintedStep): Promise<void> {
   const { what, who, account, when, call } = step;
   const { provider, chainId } = session;
+  await session.requireServed(call);
   session.say(`${what}\n  ${who} ${when}:\n    to ${call.to}\n    data ${call.data}`);
   if (safe === undefined) return;
   const { transactions } = await addToBatch(safe, { provider, chainId, safe: account }, what, call);

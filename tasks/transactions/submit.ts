@@ -56,7 +56,8 @@ export async function submit(session: Session, what: string, call: Call): Promis
     const fees = await feesToOffer(session);
     const symbol = nativeSymbolOf(session.chainId);
     const cost = session.live ? `; its gas costs at most ${formatEther(gasLimit * priceOf(fees))} ${symbol}` : "";
-    await session.confirm(`${what}\n  as ${signer.address} on ${session.network} (chain ${session.chainId})${cost}`);
+    const sender = `as ${signer.address} on ${session.network} (chain ${session.chainId})`;
+    await session.confirm(`${what}\n  ${sender}${cost}`, call);
     const nonce = await session.nonce(signer);
     const options = { ...(!session.live && LOCAL_WAIT), say: session.say, fees: async () => fees };
     const run = runOf(session.hre);

@@ -1,5 +1,8 @@
 import { getAddress } from "ethers";
+import { counted } from "../../../protocol/counted";
 import type { LaneEnds } from "../../../protocol/crosschain/hashChain";
+import type { NamedContract } from "../../../protocol/releases/codeMismatch";
+import { checkContracts } from "../../../runtime/chain/contractCheck";
 import { chainOf, type ChainConfig, type RelayerConfig } from "../../config/config";
 import type { StoreLocation } from "../../../runtime/sql/sqlEngine";
 import { isoTime } from "../../../runtime/isoTime";
@@ -33,6 +36,20 @@ export function codeFinding(
   return find(chain.name, `has a ${key}`, wrongDeploymentHint(chain), async () => {
     const code = (await new ChainAccess(chain).request("eth_getCode", [account, "latest"], signal)) as string;
     return code.length > 2 ? `${getAddress(account)}` : fail(`no contract is deployed at ${getAddress(account)}`);
+  });
+}
+
+/** Checks that the contracts which a program uses on a chain have the code that this release serves. */
+export function releaseFinding(
+  chain: ChainConfig,
+  contracts: readonly NamedContract[],
+  signal: AbortSignal,
+): Promise<Finding> {
+  const remedy = "Check the deployment file and the RPC endpoints, and run the release that the contracts belong to.";
+  return find(chain.name, "has contracts that this release can serve", remedy, async () => {
+    const check = await checkContracts(chain, contracts, signal);
+    if (!check.isConfirmed) throw check.error;
+    return counted(contracts.length, "contract");
   });
 }
 

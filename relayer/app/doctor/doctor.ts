@@ -1,7 +1,7 @@
 import type { ChainConfig, RelayerConfig } from "../../config/config";
 import { inspectStore } from "../../store/inspectStore";
 import { ChainAccess } from "../chainAccess";
-import { contractFindings, laneFinding } from "./contractFindings";
+import { contractFindings, laneFinding, releaseFinding } from "./contractFindings";
 import { databaseFindings, databaseUrlsOf } from "./databaseFindings";
 import { diskSpaceFindings } from "./diskSpaceFindings";
 import { clockFindings, endpointFindings, withChains, type ChainUser } from "./endpointFindings";
@@ -15,6 +15,10 @@ import { RESTORE_RESERVE, quorumReserve } from "../quorumReserve";
 import type { KeyOptions } from "../../../runtime/config/keystore";
 import { httpRequest } from "../../../runtime/http/httpRequest";
 import { requireOk, type PeerSettings } from "../../role/peerRequest";
+import { checkableContracts } from "../../../protocol/releases/codeMismatch";
+import { checkData } from "../../../runtime/backup/checkData";
+import { relayerData } from "../relayerData";
+import { usedContracts } from "../usedContracts";
 
 /**
  * Reports which RPC providers the relayer trusts for a chain's state. This finding is informational and never fails.
@@ -24,17 +28,17 @@ function trustFindings(chain: ChainConfig): readonly Finding[] {
   return detail === undefined ? [] : [{ subject: chain.name, check: "relies on", ok: true, detail }];
 }
 
-function storeFinding({ store }: RelayerConfig): Promise<Finding> {
+function storeFinding(config: RelayerConfig): Promise<Finding> {
+  const { store } = config;
   const where = "sqlite" in store ? store.sqlite : "PostgreSQL";
   const remedy =
     "Check the `store` setting. If a newer relayer version wrote the database, upgrade. If the database is " +
     "damaged, restore a backup.";
-  return find(
-    "store",
-    "can be written and has a compatible schema",
-    remedy,
-    async () => `${where}, ${await inspectStore(store)}`,
-  );
+  return find("store", "can be written and has a compatible schema", remedy, async () => {
+    const description = await inspectStore(store);
+    await checkData(relayerData(config));
+    return `${where}, ${description}`;
+  });
 }
 
 function publicUrlFinding(publicUrl: string, signal: AbortSignal): Promise<Finding> {
@@ -105,8 +109,12 @@ export async function diagnose(
   const config = withChains(configured, reachable);
   const clocks = config.chains.flatMap((chain) => clockFindings(chain, signal));
   const contracts = config.chains.flatMap((chain) => contractFindings(chain, config.store, signal));
+  const releases = config.chains.map((chain) => {
+    const used = user === "relayer" ? usedContracts(config, chain) : checkableContracts(chain);
+    return releaseFinding(chain, used, signal);
+  });
   const lanes = config.lanes.map((lane) => laneFinding(lane, config, signal));
-  const remote = await Promise.all([...clocks, ...contracts, ...lanes, ...layer2Findings(config, signal)]);
+  const remote = await Promise.all([...clocks, ...contracts, ...releases, ...lanes, ...layer2Findings(config, signal)]);
   const { publicUrl } = config.api;
   return [
     ...probed.flatMap(({ findings }) => findings),

@@ -7,32 +7,17 @@ import { RelayerError } from "../../../runtime/errors";
 import { FileLock } from "../../../runtime/files/fileLock";
 import { unusableFile } from "../../../runtime/files/unusableFile";
 import { toJson } from "../../../runtime/json";
-import { migrateSync, type StoreSchema } from "../../../runtime/sql/migrate";
+import { migrateSync } from "../../../runtime/sql/migrate";
 import { batchCodec } from "./batchJson";
 import type { Checkpoints } from "./checkpoints";
 import { damagedState } from "./damagedState";
 import type { PageRows } from "./pageOverflow";
 import type { KnownBatch } from "./knownBatch";
+import { foreignState, replicaSchema, requireRollup, type StateRow } from "./replicaSchema";
 
 /** The names of the files in a replica's directory. */
 export const REPLICA_FILES = { state: "state.sqlite", lock: "lock.sqlite" } as const;
 
-/** Files without this migration hold the state of an earlier rollup contract, which this program cannot follow. */
-const FIRST_MIGRATION = "3.0";
-/** A change to the tables, or to the encoding of pages or batches, needs a new migration. */
-const SCHEMA: Omit<StoreSchema, "title"> = {
-  versionTable: "replica_schema_version",
-  migrations: [
-    {
-      name: FIRST_MIGRATION,
-      statements: [
-        "create table state (chain text, rollup text, proves_final integer) strict",
-        "create table pages (id integer primary key, checksum integer, bytes blob) strict",
-        "create table batches (number integer primary key, hash text unique, batch text, changes blob) strict",
-      ],
-    },
-  ],
-};
 const BUSY_TIMEOUT_MS = 50;
 /** Memory of SQLite's own cache, in kibibytes. */
 const CACHE_KIB = 16_384;
@@ -64,12 +49,6 @@ interface PageRow {
 }
 
 type Statements = Readonly<Record<keyof typeof STATEMENTS, LibsqlDatabase.Statement>>;
-
-interface StateRow {
-  readonly chain: string;
-  readonly rollup: string;
-  readonly proves_final: number;
-}
 
 /**
  * The SQLite file that stores a replica's state pages and batches. All writes since the last commit form one
@@ -252,30 +231,19 @@ function close(database: LibsqlDatabase.Database): void {
 }
 
 /**
- * Creates or migrates the tables. Throws STORE_INCOMPATIBLE if the file belongs to a different rollup, version or
+ * Creates or migrates the tables. Throws STORE_INCOMPATIBLE if the file belongs to a different rollup, release or
  * program, and DATA_TOO_NEW if a newer version has migrated it.
  */
-function requireState(database: LibsqlDatabase.Database, path: string, { chainId, rollup }: RollupTarget): void {
-  const belongsTo = (owner: string): RelayerError =>
-    new RelayerError(
-      "STORE_INCOMPATIBLE",
-      `${path} belongs to ${owner}. Set rollup.directory to another folder, or delete this one if nothing uses it.`,
-      { context: { path } },
-    );
+function requireState(database: LibsqlDatabase.Database, path: string, rollup: RollupTarget): void {
+  const schema = replicaSchema(path);
   const tables = database.prepare("select name from sqlite_schema where type = 'table'").all() as { name: string }[];
-  const names = tables.map(({ name }) => name);
-  if (names.includes(SCHEMA.versionTable)) {
-    const first = database.prepare(`select name from ${SCHEMA.versionTable} where name = ?`).get([FIRST_MIGRATION]);
-    if (first === undefined) throw belongsTo("an earlier version of the rollup");
-  } else if (names.length > 0) {
-    throw belongsTo("another program");
+  if (tables.length > 0 && !tables.some(({ name }) => name === schema.versionTable)) {
+    throw foreignState(path, "another program");
   }
-  migrateSync(database, { ...SCHEMA, title: `The layer 2 state in ${path}` });
+  migrateSync(database, schema);
   const found = database.prepare("select * from state").get() as StateRow | undefined;
-  if (found === undefined) database.prepare("insert into state values (?, ?, 0)").run(chainId.toString(), rollup);
-  else if (found.chain !== chainId.toString() || found.rollup !== rollup) {
-    throw belongsTo(`the rollup ${found.rollup} on chain ${found.chain}`);
-  }
+  if (found !== undefined) requireRollup(path, found, rollup);
+  else database.prepare("insert into state values (?, ?, 0)").run(rollup.chainId.toString(), rollup.rollup);
 }
 
 const keyOf = (set: number, number: number): number => set * PAGES_IN_SET + number;

@@ -2,6 +2,9 @@ import { linkAbort } from "../../async/abort";
 import { RelayerError, type RelayerErrorCode, describeError } from "../../errors";
 import { NoResponseError, countOperators, type Endpoint, type EndpointPool, type Statement } from "./endpointPool";
 
+/** The errors of an endpoint that serves something other than what the configuration expects. */
+const MISMATCHES: readonly RelayerErrorCode[] = ["CHAIN_ID_MISMATCH", "CONTRACTS_INCOMPATIBLE"];
+
 /** Sends requests for which a quorum of RPC providers must return the same response. */
 export class Agreement {
   constructor(
@@ -64,7 +67,7 @@ export class Agreement {
     }
     const code = disagree()
       ? "ENDPOINT_DISAGREEMENT"
-      : (codeAmong(errors, ["TRUST_EXPIRED", "HEADER_HASH_MISMATCH", "CHAIN_ID_MISMATCH"]) ?? "ENDPOINT_UNAVAILABLE");
+      : (codeAmong(errors, ["TRUST_EXPIRED", "HEADER_HASH_MISMATCH", ...MISMATCHES]) ?? "ENDPOINT_UNAVAILABLE");
     const said = [...statements.values()];
     throw new RelayerError(
       code,
@@ -86,7 +89,7 @@ export function endpointsFailed(
   if (!(error instanceof NoResponseError)) return error;
   const causes = error.errors.map(({ cause }) => cause);
   const unavailable = causes.every((cause) => cause instanceof RelayerError && cause.code === "ENDPOINT_UNAVAILABLE");
-  const chosen = codeAmong(causes, [...worse, "CHAIN_ID_MISMATCH"]) ?? (unavailable ? "ENDPOINT_UNAVAILABLE" : code);
+  const chosen = codeAmong(causes, [...worse, ...MISMATCHES]) ?? (unavailable ? "ENDPOINT_UNAVAILABLE" : code);
   const said = error.errors.map(({ message }) => message);
   return new RelayerError(chosen, `${subject}: ${said.join("; ")}`, {
     retriable: true,

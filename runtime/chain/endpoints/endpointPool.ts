@@ -20,6 +20,15 @@ export type EndpointEvent =
   | { readonly kind: "endpoint_recovered"; readonly endpoint: string }
   | { readonly kind: "endpoint_disagreed"; readonly endpoint: string; readonly said: string; readonly agreed: string };
 
+/**
+ * Rejects unless an RPC endpoint may be used. It runs before the endpoint's first request and after each failure.
+ * @param endpoint The endpoint's URL.
+ */
+export type EndpointScreen = (
+  endpoint: string,
+  request: (method: string, params: readonly unknown[]) => Promise<unknown>,
+) => Promise<void>;
+
 export interface EndpointPoolOptions {
   readonly chainId: bigint;
   /** The RPC endpoints to use, each with its provider (`operator`). A plain URL counts as a separate provider. */
@@ -34,6 +43,7 @@ export interface EndpointPoolOptions {
    */
   readonly penaltyMs?: number;
   readonly observe?: (event: EndpointEvent) => void;
+  readonly screen?: EndpointScreen | undefined;
 }
 
 const FAILURES_BEFORE_PAUSE = 2;
@@ -56,6 +66,7 @@ export class Endpoint {
     private readonly chainId: bigint,
     private readonly penaltyMs: number,
     private readonly observe: (event: EndpointEvent) => void,
+    private readonly screen?: (signal: AbortSignal) => Promise<void> | undefined,
   ) {}
 
   get paused(): boolean {
@@ -66,7 +77,7 @@ export class Endpoint {
     return performance.now() < this.slowUntil;
   }
 
-  /** Sends a request. First checks the endpoint's chain id, once and after each failure. */
+  /** Sends a request. First checks the endpoint's chain id and screens it, once and after each failure. */
   async ask(method: string, params: readonly unknown[], signal: AbortSignal, maxBytes?: number): Promise<unknown> {
     try {
       if (!this.chainChecked) await this.checkChain(signal);
@@ -120,6 +131,7 @@ export class Endpoint {
         },
       );
     }
+    await this.screen?.(signal);
     this.chainChecked = true;
   }
 }
@@ -162,7 +174,9 @@ export class EndpointPool {
       const { url, operator } = typeof given === "string" ? { url: given, operator: given } : given;
       const client = new RpcClient(url, options.timeoutMs ?? 5_000);
       const name = `${client.name}#${index + 1}`;
-      return new Endpoint(name, operator, client, options.chainId, options.penaltyMs ?? 1_000, this.observe);
+      const screen = (signal: AbortSignal): Promise<void> | undefined =>
+        options.screen?.(url, (method, params) => client.request(method, params, signal));
+      return new Endpoint(name, operator, client, options.chainId, options.penaltyMs ?? 1_000, this.observe, screen);
     });
   }
 

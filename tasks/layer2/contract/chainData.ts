@@ -40,6 +40,8 @@ export async function withChainData<Result>(
   args: ChainDataArgs,
   use: (deps: Omit<RollupDeps, "emit" | "challenger"> & { readonly store: Store }) => Promise<Result>,
 ): Promise<Result> {
+  // Under the rules of another release, an honest batch would look invalid.
+  await session.requireServed();
   // Hardhat loads task modules at startup, so these dependencies are loaded only when they are needed.
   const { Store: Stores } = load("../../../relayer/store/store") as typeof storeModule;
   const { EndpointQuorum } = load("../../../runtime/chain/endpointQuorum") as typeof endpointQuorumModule;

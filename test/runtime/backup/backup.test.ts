@@ -17,6 +17,7 @@ import { BACKUP, backUp, filesIn, restoreElsewhere } from "../../support/backups
 import { codeOf, failure } from "../../support/expectError";
 import { privateFileMode } from "../../support/privateFileMode";
 import { temporaryFolder } from "../../support/temporaryFolder";
+import { withSchemas } from "../../../runtime/sql/checkDatabase";
 
 const HEADER_BYTES = 64;
 const SEALED_CHUNK_BYTES = 65_536 + 16;
@@ -99,7 +100,7 @@ describe("createBackup", () => {
   });
 
   it("captures only the committed state of a database that is being written to", async () => {
-    const { folder, plan } = installation((at) => database({ sqlite: join(at, "data/it's.sqlite") }));
+    const { folder, plan } = installation((at) => database({ sqlite: join(at, "data/it's.sqlite") }, withSchemas()));
     const running = new LibsqlDatabase(join(folder, "data/it's.sqlite"));
     running.exec("pragma journal_mode = wal; create table t (a text); insert into t values ('committed')");
     running.exec("begin immediate; insert into t values ('open')");
@@ -161,7 +162,9 @@ describe("createBackup", () => {
   });
 
   it("skips a PostgreSQL database only on request, and prints pg_dump and pg_restore commands without the password", async () => {
-    const { plan } = installation(() => database({ postgres: "postgres://ada:hunter2@db/games?password=hunter2" }));
+    const { plan } = installation(() =>
+      database({ postgres: "postgres://ada:hunter2@db/games?password=hunter2" }, withSchemas()),
+    );
     const { code, message } = await failure(backUp(plan));
     expect(code).to.equal("BACKUP_FAILED");
     expect(message).to.contain("pg_dump --format=custom --file=games.dump --dbname='postgres://ada@db/games'");

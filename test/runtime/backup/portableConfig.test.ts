@@ -11,6 +11,7 @@ import { parsePostgresUrl } from "../../../runtime/sql/postgresUrl";
 import { siteSchema } from "../../../services/supervisor/siteConfig";
 import { BACKUP, backUp, restoreElsewhere } from "../../support/backups";
 import { temporaryFolder } from "../../support/temporaryFolder";
+import { withSchemas } from "../../../runtime/sql/checkDatabase";
 
 /** The settings that accept the text of a path, but are not one. */
 const NOT_PATHS =
@@ -37,7 +38,7 @@ function fileWith(name: string, content: string): string {
 const planOf = (settings: string, url: string): BackupPlan => ({
   program: "relayer",
   config: fileWith("relayer.yaml", settings),
-  items: database({ postgres: url }),
+  items: database({ postgres: url }, withSchemas()),
   notes: [],
 });
 

@@ -11,7 +11,7 @@ describe("moveToPostgres", () => {
         const move: Move = {
           path: join(disk.root, "relayer.sqlite"),
           postgres: "postgres://127.0.0.1/relayer",
-          lock: () => ({ copy: async () => "0 rows", release: () => undefined }),
+          lock: () => ({ check: async () => undefined, copy: async () => "0 rows", release: () => undefined }),
         };
         await disk.writeFile(move.path, "");
         await disk.change(true, () => moveToPostgres([move], () => undefined, disk));

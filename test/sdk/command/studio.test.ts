@@ -13,6 +13,8 @@ import { temporaryFolder } from "../../support/temporaryFolder";
 const HONEST = toBeHex(1, 20);
 const THIEF = toBeHex(2, 20);
 const CONTRACTS = { GameAssets: HONEST, GameQuests: HONEST, RollupVault: HONEST };
+/** The contracts that get no permissions, and whose addresses are therefore not pinned. */
+const UNPINNED = { GameEngine: HONEST, Marketplace: HONEST, RevenueSplitter: HONEST };
 const BLOCK = {
   hash: id("block"),
   parentHash: id("parent"),
@@ -27,7 +29,7 @@ const BLOCK = {
 
 describe("withStudio: protecting the developer's key from a malicious site", () => {
   let server: Server, site: string, folder: string;
-  let told: { chainId: number; contracts: object; price: bigint; gasPrice: bigint; balance: bigint };
+  let told: { chainId: number; contracts: object; price: bigint; gasPrice: bigint; balance: bigint; code: string };
   /** Values of the transactions that the site has got signed. */
   let signed: bigint[];
 
@@ -41,6 +43,7 @@ describe("withStudio: protecting the developer's key from a malicious site", () 
       eth_gasPrice: toBeHex(told.gasPrice),
       eth_getBalance: toBeHex(told.balance),
       eth_getBlockByNumber: BLOCK,
+      eth_getCode: told.code,
     };
     return { id, result: results[method] ?? "0x1" };
   }
@@ -52,11 +55,11 @@ describe("withStudio: protecting the developer's key from a malicious site", () 
     new RollupClient({ rollup: THIEF, vault: THIEF }, provider).listGame(wallet, 1n, 0);
 
   beforeEach(async () => {
-    told = { chainId: 56, contracts: CONTRACTS, price: 1n, gasPrice: 1n, balance: 1n };
+    told = { chainId: 56, contracts: CONTRACTS, price: 1n, gasPrice: 1n, balance: 1n, code: "0x" };
     signed = [];
     folder = temporaryFolder("studio-");
     server = createServer(async (request, reply) => {
-      const onchain = { chains: [{ walletRpc: site }], contracts: told.contracts };
+      const onchain = { chains: [{ walletRpc: site }], contracts: { ...UNPINNED, ...told.contracts } };
       if (request.url === "/local/faucet") return reply.end(JSON.stringify({ job: 0 }));
       if (request.url === "/local/jobs/0") return reply.end(JSON.stringify({ isDone: true, failure: "nonce too low" }));
       if (request.method === "GET") {
@@ -68,6 +71,16 @@ describe("withStudio: protecting the developer's key from a malicious site", () 
     site = `http://127.0.0.1:${(server.address() as AddressInfo).port}`;
   });
   afterEach(() => server.close().closeAllConnections());
+
+  it("signs nothing for contracts of another release, but still reads them", async () => {
+    told.code = "0x00";
+    expect(await run(list))
+      .to.be.instanceOf(CommandError)
+      .with.property("message")
+      .that.contains("GameRegistry");
+    expect(signed).to.deep.equal([]);
+    expect(await run(async () => "read", { isReadOnly: true })).to.equal("read");
+  });
 
   it("signs no transaction that would push a run's total value and gas above the spending limit", async () => {
     told.price = parseEther("0.02");

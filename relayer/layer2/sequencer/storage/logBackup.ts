@@ -10,14 +10,14 @@ import {
 } from "../../../../runtime/backup/dataItems";
 import { RESTORE_MARKER } from "../../../../runtime/backup/restoreMarker";
 import { unlessMissing } from "../../../../runtime/files/unlessMissing";
-import { LOANS, MANIFEST, filesOf, readManifest } from "./logManifest";
+import { LOANS, MANIFEST, filesOf, readManifest, readOwnManifest } from "./logManifest";
 
 /** Number of attempts to open all files of a manifest before the running sequencer replaces one of them. */
 const ATTEMPTS = 10;
 
-/** Lists the data in a sequencer's directory for a backup. */
-export const sequencerData = (directory: string): readonly DataItem[] => [
-  { path: directory, copy: () => copyLog(directory) },
+/** Lists the data in the directory of a sequencer, whose log must have this `scope`. */
+export const sequencerData = (directory: string, scope: string): readonly DataItem[] => [
+  { path: directory, copy: () => copyLog(directory), check: () => readOwnManifest(directory, scope) },
   plainFiles(join(directory, LOANS)),
   restoreMarker(join(directory, RESTORE_MARKER)),
 ];

@@ -70,6 +70,18 @@ export async function readManifest(
   return { manifest, text };
 }
 
+/** Like {@link readManifest}, but also throws STORE_INCOMPATIBLE if the log is not that of the rollup with this `scope`. */
+export async function readOwnManifest(directory: string, scope: string): Promise<Manifest | undefined> {
+  const manifest = (await readManifest(directory))?.manifest;
+  if (manifest === undefined || manifest.scope === scope) return manifest;
+  throw new RelayerError(
+    "STORE_INCOMPATIBLE",
+    `The write-ahead log in ${directory} belongs to another rollup. Use an empty directory, or configure the rollup ` +
+      "that the log belongs to.",
+    { alert: true, context: { directory, found: manifest.scope, expected: scope } },
+  );
+}
+
 async function readHead(path: string): Promise<Buffer> {
   const handle = await open(path);
   try {

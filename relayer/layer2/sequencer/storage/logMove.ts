@@ -5,11 +5,13 @@ import { systemClock } from "../../../../runtime/systemClock";
 import type { RollupConfig } from "../../../config/config";
 import { lockDirectory } from "./directoryLock";
 import { loanFiles } from "./loanFiles";
-import { LOANS, MANIFEST } from "./logManifest";
+import { LOANS, MANIFEST, readOwnManifest } from "./logManifest";
 import { logScope, type LogSession } from "./logPort";
 import { givingUp, importFileLog, type LogImport } from "./postgres/importFileLog";
 import { PostgresLogStore } from "./postgres/postgresLogStore";
 import { WriteAheadLog } from "./writeAheadLog";
+import { checkDatabase, withSchemas } from "../../../../runtime/sql/checkDatabase";
+import { LOG_SCHEMA } from "./postgres/logSchema";
 
 const { signal } = new AbortController();
 
@@ -22,6 +24,10 @@ export function logMove({ chainId, address, sequencer }: RollupConfig): Move | u
   const lock: Move["lock"] = () => {
     let held = lockDirectory(directory);
     return {
+      async check() {
+        await readOwnManifest(directory, log.scope);
+        await checkDatabase({ postgres }, withSchemas(LOG_SCHEMA));
+      },
       async copy() {
         const original = await inFiles(log);
         const found = await inDatabase(log);

@@ -4,7 +4,7 @@ import { join } from "node:path";
 import { RelayerError } from "../../../../runtime/errors";
 import { nodeFileSystem, syncFolder, type FileSystem, type OpenFile } from "../../../../sdk/store/fileSystem";
 import { HEAD_BYTES, encodeFrame, fileHead, isRotten, readFileHead, readFrame } from "./logFrame";
-import { filesOf, readManifest, writeManifest, type Manifest } from "./logManifest";
+import { filesOf, readOwnManifest, writeManifest, type Manifest } from "./logManifest";
 import type { Checkpoint, LogSection, SequencerLog } from "./logPort";
 import { writeChunks } from "./stateFile";
 
@@ -39,22 +39,11 @@ export class WriteAheadLog implements SequencerLog {
   /**
    * Opens the log in a directory and truncates any partially written data at its end. Returns undefined if the
    * directory has no log yet.
-   * @throws DATA_TOO_NEW, before any change, if a newer program wrote the log.
+   * @throws The errors of `readOwnManifest`, before any change.
    */
   static async open(directory: string, scope: string, fs = nodeFileSystem): Promise<WriteAheadLog | undefined> {
-    const manifest = (await readManifest(directory))?.manifest;
+    const manifest = await readOwnManifest(directory, scope);
     if (manifest === undefined) return undefined;
-    if (manifest.scope !== scope) {
-      throw new RelayerError(
-        "LOG_CORRUPT",
-        "The write-ahead log belongs to another rollup. Use an empty directory, or configure the rollup that the " +
-          "log belongs to.",
-        {
-          alert: true,
-          context: { directory, found: manifest.scope, expected: scope },
-        },
-      );
-    }
     // A process that was killed may have left its last manifest and its last frame in the page cache only.
     await syncFolder(fs, directory);
     const tail = await reopen(fs, directory, manifest.files.at(-1) as string);

@@ -6,7 +6,7 @@ import type { TransactionOutcome } from "../../../../runtime/ports";
 import { gasLimitFor } from "../../../../runtime/txManager/fees/gasLimit";
 import { ownersOf, type SafeReader } from "../../../../sdk/chain/safeOwners";
 import { requireGasBalance, type KeeperDeps, type KeeperJob } from "../../job";
-import { openBarredSafes, type BarredSafes } from "./barredSafes";
+import { BARRED_SAFES_SCHEMA, openBarredSafes, type BarredSafes } from "./barredSafes";
 
 /**
  * Maximum gas estimate for executing a scheduled transaction. Even with the gas limit's margin, this is less than an
@@ -163,5 +163,6 @@ export async function savingsDeps(deps: KeeperDeps, module: string): Promise<Sav
 
 export const SAVINGS_JOB: KeeperJob = {
   contract: "SavingsModule",
+  schema: BARRED_SAFES_SCHEMA,
   open: async (deps, module) => new Keeper(await savingsDeps(deps, module)),
 };

@@ -316,14 +316,14 @@ describe("ReplicaFile: the follower's L2 state on disk", () => {
       expect(readFileSync(path()).equals(before)).to.equal(true);
     });
 
-    it("throws if the database belongs to an earlier version of the rollup, and leaves it unchanged", async () => {
+    it("throws STORE_INCOMPATIBLE for the state of an earlier release, and leaves it unchanged", async () => {
       await savedAndClosed();
       const database = new LibsqlDatabase(path());
       database.exec("update replica_schema_version set name = '1.0'");
       database.exec("pragma wal_checkpoint(truncate)");
       database.close();
       const before = readFileSync(path());
-      expect(() => fileOf()).to.throw("belongs to an earlier version of the rollup");
+      expect(codeOf(() => fileOf())).to.equal("STORE_INCOMPATIBLE");
       expect(readFileSync(path()).equals(before)).to.equal(true);
     });
 

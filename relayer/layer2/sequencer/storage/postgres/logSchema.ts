@@ -9,6 +9,7 @@ import type { StoreSchema } from "../../../../../runtime/sql/migrate";
 export const LOG_SCHEMA: StoreSchema = {
   title: "The sequencer's log in PostgreSQL",
   versionTable: "sequencer_log_version",
+  oldestServed: 3,
   migrations: [
     {
       name: "leases, frames, checkpoints and loans",

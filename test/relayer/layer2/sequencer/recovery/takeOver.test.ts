@@ -216,7 +216,7 @@ describe("Sequencer: starting from a copied data directory", () => {
     "restored from a backup": async (original) => {
       const config = join(original, "relayer.yaml");
       writeFileSync(config, "{}");
-      const backup = await backUp({ program: "relayer", config, items: sequencerData(original), notes: [] });
+      const backup = await backUp({ program: "relayer", config, items: sequencerData(original, ""), notes: [] });
       return dirname(await restoreElsewhere(backup));
     },
     "copied file by file": async (original) => {

@@ -18,7 +18,7 @@ const newLog = async (directory: string) => (await WriteAheadLog.create(director
 function backUpLog(directory: string): Promise<string> {
   const config = join(directory, "relayer.yaml");
   writeFileSync(config, "{}");
-  return backUp({ program: "relayer", config, items: sequencerData(directory), notes: [] });
+  return backUp({ program: "relayer", config, items: sequencerData(directory, SCOPE), notes: [] });
 }
 
 describe("Sequencer log files: backups and format versions", () => {

@@ -54,11 +54,11 @@ const tailOf = (directory: string): string =>
   join(directory, readdirSync(directory).find((name) => name.endsWith(".wal")) as string);
 
 describe("Sequencer WriteAheadLog", () => {
-  it("returns undefined for an empty directory, and throws LOG_CORRUPT for another rollup's log", async () => {
+  it("returns undefined for an empty directory, and throws STORE_INCOMPATIBLE for another rollup's log", async () => {
     const directory = newDirectory();
     expect(await WriteAheadLog.open(directory, SCOPE)).to.equal(undefined);
     await (await logWith(directory)).close();
-    expect(await codeOf(WriteAheadLog.open(directory, "2:0x"))).to.equal("LOG_CORRUPT");
+    expect(await codeOf(WriteAheadLog.open(directory, "2:0x"))).to.equal("STORE_INCOMPATIBLE");
   });
 
   it("returns all records in order after it is reopened, across several files", async () => {

@@ -1,0 +1,51 @@
+import { checkableContracts, type NamedContract } from "../../protocol/releases/codeMismatch";
+import { checkContracts } from "../../runtime/chain/contractCheck";
+import type { EndpointScreen } from "../../runtime/chain/endpoints/endpointPool";
+import type { Log } from "../../runtime/log/log";
+import type { ChainConfig, RelayerConfig } from "../config/config";
+
+/** The contracts that every role reads, if only to report their state. */
+const WATCHED = ["Gateway", "ValidatorRegistry", "AccessManager"];
+/** The rollup, and the contracts whose rules a follower applies to its batches. */
+const FOLLOWED = ["Rollup", "RollupVerifier", "SessionExecutor", "CalldataSegments", "BlobSegments"];
+const SLASHING = ["Slashing", "CertificateSlashing"];
+
+const OF_ROLE: Readonly<Record<keyof RelayerConfig["roles"], readonly string[]>> = {
+  attestor: ["Liveness"],
+  deliverer: ["Liveness"],
+  watchtower: ["StateChannels"],
+  certifier: FOLLOWED,
+  challenger: FOLLOWED,
+  sequencer: [...FOLLOWED, "COSStaking"],
+};
+
+/**
+ * Returns the contracts on a chain that a process uses in its roles.
+ * @param more The names of further contracts, for a service that is built on a relayer.
+ */
+export function usedContracts(
+  { roles, submitEvidence }: RelayerConfig,
+  chain: ChainConfig,
+  more: readonly string[] = [],
+): readonly NamedContract[] {
+  const active = (Object.keys(OF_ROLE) as (keyof typeof OF_ROLE)[]).filter((role) => roles[role]);
+  const ofRoles = active.flatMap((role) => [...WATCHED, ...OF_ROLE[role]]);
+  const used = new Set([...ofRoles, ...(submitEvidence ? SLASHING : []), ...more]);
+  return checkableContracts(chain).filter(({ name }) => used.has(name));
+}
+
+/**
+ * Checks the code of a chain's contracts at the start of a process.
+ * @returns The screen for the chain's RPC endpoints, or undefined if they need none.
+ * @throws The errors of `checkContracts`.
+ */
+export async function screenFor(
+  chain: ChainConfig,
+  contracts: readonly NamedContract[],
+  log: Log,
+): Promise<EndpointScreen | undefined> {
+  const check = await checkContracts(chain, contracts, new AbortController().signal);
+  if (check.isConfirmed) return undefined;
+  log.warn({ chain: chain.name, error: check.error }, "contract code not confirmed, checking each endpoint before use");
+  return check.screen;
+}

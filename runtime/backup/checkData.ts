@@ -1,0 +1,20 @@
+import { RelayerError, type RelayerErrorCode } from "../errors";
+import type { CheckedData } from "./dataItems";
+
+/** The errors of data that belongs to another release or deployment. */
+const MISMATCHES: readonly RelayerErrorCode[] = ["DATA_TOO_NEW", "STORE_INCOMPATIBLE"];
+
+/**
+ * Checks that this release can serve everything that a program stores, without changing any of it. Call it before the
+ * first store is migrated, so that the previous release still starts if this one refuses to.
+ *
+ * Data that cannot be read is no mismatch. Its owner reports it, repairs it or waits for it when it opens the data.
+ * @throws DATA_TOO_NEW or STORE_INCOMPATIBLE, for the first item of the list that has a mismatch.
+ */
+export async function checkData(items: readonly CheckedData[]): Promise<void> {
+  const outcomes = await Promise.allSettled(items.map(async ({ check }) => check?.()));
+  for (const outcome of outcomes) {
+    if (outcome.status === "fulfilled" || !(outcome.reason instanceof RelayerError)) continue;
+    if (MISMATCHES.includes(outcome.reason.code)) throw outcome.reason;
+  }
+}

@@ -1,0 +1,39 @@
+import { COS_STAKING } from "../../protocol/abi/cosStaking";
+import { COUNCIL_ACCESS_MANAGER } from "../../protocol/abi/councilAccessManager";
+import { DELEGATION } from "../../protocol/abi/delegation";
+import { GAME_REGISTRY } from "../../protocol/abi/gameRegistry";
+import { GATEWAY } from "../../protocol/abi/gateway";
+import { NODE_STAKING } from "../../protocol/abi/nodeStaking";
+import { QSC } from "../../protocol/abi/qsc";
+import { ROLLUP_VAULT } from "../../protocol/abi/rollupVault";
+import { VALIDATOR_REGISTRY } from "../../protocol/abi/validatorRegistry";
+import type { AbiTypes, ContractAbi, FunctionName } from "../../protocol/contractAbi";
+
+function calls<Abi extends AbiTypes>(data: string, contract: ContractAbi<Abi>, ...names: FunctionName<Abi>[]): boolean {
+  return names.some((name) => data.startsWith(contract.getFunction(name).selector));
+}
+
+/** True if calldata pauses, freezes or cancels something, either directly or through the AccessManager's delay. */
+export function isEmergencyCall(data: string): boolean {
+  if (calls(data, COUNCIL_ACCESS_MANAGER, "schedule", "execute")) {
+    return isEmergencyCall(COUNCIL_ACCESS_MANAGER.dynamic.parseTransaction({ data })?.args[1] as string);
+  }
+  return (
+    calls(data, GATEWAY, "pauseLane", "pauseAll") ||
+    calls(data, VALIDATOR_REGISTRY, "pauseLanes") ||
+    calls(data, QSC, "pause", "frozen") ||
+    calls(data, ROLLUP_VAULT, "stopDeposits") ||
+    calls(data, GAME_REGISTRY, "retireUnsafe") ||
+    calls(data, COUNCIL_ACCESS_MANAGER, "cancel", "cancelAll", "suspend", "revokeGuardian")
+  );
+}
+
+/** True if calldata is a step in the withdrawal of a stake or its rewards. These functions are the same in 2.0.0. */
+export function isStakeWithdrawal(data: string): boolean {
+  return (
+    calls(data, NODE_STAKING, "withdraw", "claim", "poke") ||
+    calls(data, COS_STAKING, "leave", "withdraw", "claim", "poke") ||
+    calls(data, DELEGATION, "undelegate", "withdraw", "claim") ||
+    calls(data, VALIDATOR_REGISTRY, "revoke", "close")
+  );
+}
