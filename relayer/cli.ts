@@ -64,8 +64,8 @@ async function doctor(config: RelayerConfig, skipsSpeedCheck: boolean): Promise<
 
 async function status(config: RelayerConfig): Promise<number> {
   const { NOTHING_NEEDED, describeStatus } = await import("./app/status/relayerStatus");
-  const { Store } = await import("./store/store");
-  const store = await Store.openReadOnly(config.store);
+  const { openForDiagnosis } = await import("./app/status/diagnosisStore");
+  const { store, problems } = await openForDiagnosis(config.store);
   try {
     const { attestor, certifier } = config.roles;
     const signing = attestor || certifier ? config.signer : undefined;
@@ -76,8 +76,9 @@ async function status(config: RelayerConfig): Promise<number> {
     };
     const reading = describeStatus(config, store, accounts, new AbortController().signal);
     const lines = await announceWait("the RPC endpoints and peers", reading);
-    lines.forEach(out);
-    return lines.at(-1) === NOTHING_NEEDED ? 0 : 1;
+    const shown = problems.length === 0 ? lines : [...lines.filter((line) => line !== NOTHING_NEEDED), ...problems];
+    shown.forEach(out);
+    return shown.at(-1) === NOTHING_NEEDED ? 0 : 1;
   } finally {
     await store.close();
   }
@@ -85,7 +86,7 @@ async function status(config: RelayerConfig): Promise<number> {
 
 async function inspect(config: RelayerConfig, words: readonly string[]): Promise<number> {
   const { describeMessage, findMessage } = await import("./app/status/messageStatus");
-  const { Store } = await import("./store/store");
+  const { openForDiagnosis } = await import("./app/status/diagnosisStore");
   const found = findMessage(config, words);
   if (found === undefined) {
     out(
@@ -94,14 +95,14 @@ async function inspect(config: RelayerConfig, words: readonly string[]): Promise
     );
     return 1;
   }
-  const store = await Store.openReadOnly(config.store);
+  const { store, problems } = await openForDiagnosis(config.store);
   try {
     const lines = await announceWait("the message's status", describeMessage(config, store, found.lane, found.seq));
-    lines.forEach(out);
+    [...lines, ...problems].forEach(out);
   } finally {
     await store.close();
   }
-  return 0;
+  return problems.length === 0 ? 0 : 1;
 }
 
 async function evidence(config: RelayerConfig, own: boolean): Promise<void> {

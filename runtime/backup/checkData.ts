@@ -1,8 +1,11 @@
 import { RelayerError, type RelayerErrorCode } from "../errors";
 import type { CheckedData } from "./dataItems";
 
-/** The errors of data that belongs to another release or deployment. */
 const MISMATCHES: readonly RelayerErrorCode[] = ["DATA_TOO_NEW", "STORE_INCOMPATIBLE"];
+
+/** True for the error of data that belongs to another release or deployment. */
+export const isMismatch = (error: unknown): error is RelayerError =>
+  error instanceof RelayerError && MISMATCHES.includes(error.code);
 
 /**
  * Checks that this release can serve everything that a program stores, without changing any of it. Call it before the
@@ -14,7 +17,6 @@ const MISMATCHES: readonly RelayerErrorCode[] = ["DATA_TOO_NEW", "STORE_INCOMPAT
 export async function checkData(items: readonly CheckedData[]): Promise<void> {
   const outcomes = await Promise.allSettled(items.map(async ({ check }) => check?.()));
   for (const outcome of outcomes) {
-    if (outcome.status === "fulfilled" || !(outcome.reason instanceof RelayerError)) continue;
-    if (MISMATCHES.includes(outcome.reason.code)) throw outcome.reason;
+    if (outcome.status === "rejected" && isMismatch(outcome.reason)) throw outcome.reason;
   }
 }

@@ -32,7 +32,7 @@ function storeFinding(config: RelayerConfig): Promise<Finding> {
   const { store } = config;
   const where = "sqlite" in store ? store.sqlite : "PostgreSQL";
   const remedy =
-    "Check the `store` setting. If a newer relayer version wrote the database, upgrade. If the database is " +
+    "Check the `store` setting. If another release wrote the database, run that release. If the database is " +
     "damaged, restore a backup.";
   return find("store", "can be written and has a compatible schema", remedy, async () => {
     const description = await inspectStore(store);

@@ -7,6 +7,8 @@ import { diagnose } from "../../../relayer/app/doctor/doctor";
 import { parseConfig } from "../../../relayer/app/loadConfig";
 import { openContext } from "../../../relayer/app/openContext";
 import { startRelayer } from "../../../relayer/app/startRelayer";
+import { openForDiagnosis } from "../../../relayer/app/status/diagnosisStore";
+import { describeStatus } from "../../../relayer/app/status/relayerStatus";
 import type { RelayerConfig, RollupConfig } from "../../../relayer/config/config";
 import { replicaSchema } from "../../../relayer/layer2/replica/replicaSchema";
 import type { Context } from "../../../relayer/role/role";
@@ -90,6 +92,21 @@ describe("A relayer that meets the contracts or stores of another release", () =
     const error = await refusal(config);
     expect(error.code).to.equal("STORE_INCOMPATIBLE");
     expect(error.message).to.contain("2.0.0");
+  });
+
+  it("still reports the chain's status if its database belongs to another release", async () => {
+    for (const version of [VERSION_OF_2, STORE_SCHEMA.migrations.length + 1]) {
+      const location = { sqlite: join(folder, `${version}.sqlite`) };
+      await storeAtVersion(location, STORE_SCHEMA, version);
+      const before = filesIn(folder);
+      const { store, problems } = await openForDiagnosis(location);
+      const accounts = { signer: undefined, sender: undefined };
+      const lines = await describeStatus(configOf({ challenger: true }), store, accounts, signal);
+      await store.close();
+      expect(lines.filter((line) => line.startsWith("layer 2"))).not.to.have.length(0);
+      expect(problems).to.have.length(1);
+      expect(filesIn(folder)).to.deep.equal(before);
+    }
   });
 
   it("starts while the chain is unreachable, but neither reads nor sends if it then has the contracts of 2.0.0", async () => {
