@@ -12,7 +12,7 @@ import {
   type NamedContract,
 } from "../protocol/releases/codeMismatch";
 import { TaskError } from "./taskError";
-import { isEmergencyCall, isStakeWithdrawal } from "./transactions/safetyCalls";
+import { isEmergencyCall, isStakeWithdrawal } from "./safetyCalls";
 
 /** The connection through which a task uses a deployment. */
 interface Connection {

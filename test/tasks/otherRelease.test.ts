@@ -9,7 +9,7 @@ import { fileDeploymentStore } from "../../deploy/deploymentFile/deploymentFile"
 import { COUNCIL_ACCESS_MANAGER } from "../../protocol/abi/councilAccessManager";
 import { GATEWAY } from "../../protocol/abi/gateway";
 import type { NodeResult } from "../../tasks/node/pledge";
-import { isEmergencyCall } from "../../tasks/transactions/safetyCalls";
+import { isEmergencyCall } from "../../tasks/safetyCalls";
 import { rejection } from "../support/expectError";
 import { useCodeOf2, useUnknownCode } from "../support/otherReleases";
 import { optionsFor, testArtifacts } from "../support/scenes/deployment";

@@ -103,7 +103,7 @@ describe("A relayer that meets the contracts or stores of another release", () =
       const accounts = { signer: undefined, sender: undefined };
       const lines = await describeStatus(configOf({ challenger: true }), store, accounts, signal);
       await store.close();
-      expect(lines.filter((line) => line.startsWith("layer 2"))).not.to.have.length(0);
+      expect(lines.filter((line) => line.startsWith("home rollup"))).not.to.have.length(0);
       expect(problems).to.have.length(1);
       expect(filesIn(folder)).to.deep.equal(before);
     }

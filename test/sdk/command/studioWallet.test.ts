@@ -24,8 +24,11 @@ describe("withStudio: paying through an unreliable RPC endpoint", () => {
 
   before(async () => {
     endpoint = await startUnreliableEndpoint();
-    const onchain = { chains: [{ walletRpc: endpoint.url }], contracts: { GameAssets: CONTRACT } };
-    site = await listen((_, reply) => reply.end(JSON.stringify({ state: "ready", chainId: 31_337, onchain })));
+    const names = ["GameAssets", "GameQuests", "GameEngine", "Marketplace", "RevenueSplitter", "RollupVault"];
+    const contracts = Object.fromEntries(names.map((name) => [name, CONTRACT]));
+    const onchain = { chains: [{ walletRpc: endpoint.url }], contracts };
+    const network = { state: "ready", chainId: 31_337, rollup: CONTRACT, onchain };
+    site = await listen((_, reply) => reply.end(JSON.stringify(network)));
   });
   beforeEach(async () => {
     endpoint.reset();

@@ -108,6 +108,8 @@ export async function startSite(closables: Closable[], { hasVisitorUrl = true, w
   await listen(relay, site.nostr, "nostr.port");
   const network = () => ({ state: "starting", name: "", stake: "1", steps: [] }) as const;
   keep(await startWeb({ ...site.web, network }, log));
+  // The keeper checks its contracts when it starts, which no visitor has caused.
+  calls.own = 0;
   const origin = `http://127.0.0.1:${site.web.port}`;
   const tokens = new Tokens(loadTokenSecret(site.tokenSecretFile));
   /** Returns the headers of a client at an address. Without `client`, it has no token. */

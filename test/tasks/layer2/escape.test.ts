@@ -1,7 +1,8 @@
 import { loadFixture, setBalance, setCode, time } from "@nomicfoundation/hardhat-network-helpers";
 import { expect } from "chai";
-import { ZeroAddress, getBytes, parseEther } from "ethers";
+import { Wallet, ZeroAddress, getBytes, parseEther } from "ethers";
 import { ethers } from "hardhat";
+import { fileDeploymentStore } from "../../../deploy/deploymentFile/deploymentFile";
 import { ROLLUP } from "../../../protocol/abi/rollup";
 import { ROLLUP_VAULT } from "../../../protocol/abi/rollupVault";
 import { encodeTransaction } from "../../../protocol/layer2/transactions/transactions";
@@ -13,7 +14,7 @@ import { bodyOf } from "../../support/layer2/rollup";
 import { parts } from "../../support/scenes/deployment";
 import { startInProcessEndpoint, type InProcessEndpoint } from "../../support/endpoints/inProcessEndpoint";
 import { postedLayer2, type PostedLayer2 } from "./postedLayer2";
-import { recordingSay, errorMessageOf, run } from "../support";
+import { recordingSay, errorMessageOf, run, writeDeploymentFile } from "../support";
 import { NEVER, OPEN_TABLE, forcedIn } from "../../support/layer2/ledger";
 
 const STRANGER = "15";
@@ -331,7 +332,13 @@ describe("layer2:escape", () => {
   });
 
   it("pays BNB and items if a token has no symbol and rejects transfers, and reports the amount that it owes", async () => {
-    const { file, vault, user, cos, assets, potion } = await loadFixture(deadWithAssets);
+    const { deployment, vault, user, cos, assets, potion } = await loadFixture(deadWithAssets);
+    // Tasks refuse a COS contract with other code, so the file lists a copy, and the asset becomes a foreign token.
+    const copy = { ...deployment.deploymentFile.contracts.COSToken!, address: Wallet.createRandom().address };
+    await setCode(copy.address, await ethers.provider.getCode(cos));
+    const file = await writeDeploymentFile();
+    const contracts = { ...deployment.deploymentFile.contracts, COSToken: copy };
+    await fileDeploymentStore(file).save({ ...deployment.deploymentFile, contracts });
     await setCode(await cos.getAddress(), REVERTING_CODE);
     expect(await errorMessageOf(escape(file, { account: user }))).to.contain(
       `Leaf 4: pay 500 units of ${await cos.getAddress()} to ${user}: The transfer to ${user} failed`,

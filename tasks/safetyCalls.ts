@@ -1,13 +1,13 @@
-import { COS_STAKING } from "../../protocol/abi/cosStaking";
-import { COUNCIL_ACCESS_MANAGER } from "../../protocol/abi/councilAccessManager";
-import { DELEGATION } from "../../protocol/abi/delegation";
-import { GAME_REGISTRY } from "../../protocol/abi/gameRegistry";
-import { GATEWAY } from "../../protocol/abi/gateway";
-import { NODE_STAKING } from "../../protocol/abi/nodeStaking";
-import { QSC } from "../../protocol/abi/qsc";
-import { ROLLUP_VAULT } from "../../protocol/abi/rollupVault";
-import { VALIDATOR_REGISTRY } from "../../protocol/abi/validatorRegistry";
-import type { AbiTypes, ContractAbi, FunctionName } from "../../protocol/contractAbi";
+import { COS_STAKING } from "../protocol/abi/cosStaking";
+import { COUNCIL_ACCESS_MANAGER } from "../protocol/abi/councilAccessManager";
+import { DELEGATION } from "../protocol/abi/delegation";
+import { GAME_REGISTRY } from "../protocol/abi/gameRegistry";
+import { GATEWAY } from "../protocol/abi/gateway";
+import { NODE_STAKING } from "../protocol/abi/nodeStaking";
+import { QSC } from "../protocol/abi/qsc";
+import { ROLLUP_VAULT } from "../protocol/abi/rollupVault";
+import { VALIDATOR_REGISTRY } from "../protocol/abi/validatorRegistry";
+import type { AbiTypes, ContractAbi, FunctionName } from "../protocol/contractAbi";
 
 function calls<Abi extends AbiTypes>(data: string, contract: ContractAbi<Abi>, ...names: FunctionName<Abi>[]): boolean {
   return names.some((name) => data.startsWith(contract.getFunction(name).selector));
