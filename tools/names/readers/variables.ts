@@ -10,6 +10,8 @@ import { mentions } from "../userDocuments";
 const VARIABLE = /^([A-Z][A-Z\d_]+|[a-z]+_proxy)$/;
 /** Matches the names and types under which the code holds an environment, or an `EnvironmentReader` for one. */
 const ENVIRONMENT = /(\b(env|environment|read|ProcessEnv|Environment)|^new EnvironmentReader\(.*\))$/;
+/** Matches a comment, and a line that only passes a variable on to a program, which must then read it itself. */
+const NO_USE = /^ *(#|(\w+): \$\{\2\b).*$/gm;
 
 const isEnvironment = (node: ts.Node | undefined): boolean => node !== undefined && ENVIRONMENT.test(node.getText());
 
@@ -36,7 +38,7 @@ function keysReadBy(sources: Sources, node: ts.Node): readonly string[] {
 function containerVariables(): readonly string[] {
   const files = readdirSync(ROOT).filter((name) => /^(compose\b.*\.yaml|Dockerfile)$/.test(name));
   const text = files.map(readText).join("\n");
-  const uses = text.replace(/^\s*#.*$/gm, "").matchAll(/\$\{(?:process\.env\.)?(\w+)/g);
+  const uses = text.replace(NO_USE, "").matchAll(/\$\{(?:process\.env\.)?(\w+)/g);
   return Array.from(uses, ([, name = ""]) => name);
 }
 
