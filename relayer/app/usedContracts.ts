@@ -31,7 +31,7 @@ export function usedContracts(
   const active = (Object.keys(OF_ROLE) as (keyof typeof OF_ROLE)[]).filter((role) => roles[role]);
   const ofRoles = active.flatMap((role) => [...WATCHED, ...OF_ROLE[role]]);
   const used = new Set([...ofRoles, ...(submitEvidence ? SLASHING : []), ...more]);
-  return checkableContracts(chain).filter(({ name }) => used.has(name));
+  return checkableContracts({ contracts: chain.contracts }).filter(({ name }) => used.has(name));
 }
 
 /**

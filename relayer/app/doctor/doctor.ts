@@ -110,7 +110,7 @@ export async function diagnose(
   const clocks = config.chains.flatMap((chain) => clockFindings(chain, signal));
   const contracts = config.chains.flatMap((chain) => contractFindings(chain, config.store, signal));
   const releases = config.chains.map((chain) => {
-    const used = user === "relayer" ? usedContracts(config, chain) : checkableContracts(chain);
+    const used = user === "relayer" ? usedContracts(config, chain) : checkableContracts({ contracts: chain.contracts });
     return releaseFinding(chain, used, signal);
   });
   const lanes = config.lanes.map((lane) => laneFinding(lane, config, signal));
