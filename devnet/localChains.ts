@@ -49,18 +49,22 @@ const SPARE_ACCOUNT = 9;
 
 /** Starts the home chain behind an endpoint that behaves like BSC's. */
 export async function startHome(options: ChainOptions): Promise<ChainNode> {
-  const { blockTime, retainedStates, fork, useAnvil = false } = options;
+  const { blockTime, retainedStates = HOME_RULES.retainedStates, fork, useAnvil = false } = options;
   const common = { chainId: HOME_CHAIN_ID, blockTime };
-  const rules = { ...HOME_RULES, fork, ...(retainedStates !== undefined && { retainedStates }) };
   const node = await (useAnvil
-    ? startAnvil({ ...common, retainedStates: rules.retainedStates, args: ["--accounts", "20", "--base-fee", "0"] })
+    ? startAnvil({ ...common, retainedStates, args: ["--accounts", "20", "--base-fee", "0"] })
     : startHardhatNode({ ...common, baseFee: 0 }));
-  const endpoint = await createProxy(node)
-    .then(() => BscEndpoint.before(node.url, rules))
+  return createProxy(node)
+    .then(() => connectHome(useAnvil ? "anvil" : "hardhat node", node, { ...HOME_RULES, fork, retainedStates }))
     .catch(async (error: unknown) => {
       await node.stop();
       throw error;
     });
+}
+
+/** Makes a running node the home chain, by putting the endpoint in front of it. Stopping the result stops both. */
+export async function connectHome(program: string, node: LocalNode, rules = HOME_RULES): Promise<ChainNode> {
+  const endpoint = await BscEndpoint.before(node.url, rules);
   const shown: LocalNode = {
     ...node,
     url: endpoint.url,
@@ -73,7 +77,7 @@ export async function startHome(options: ChainOptions): Promise<ChainNode> {
   };
   const { hash } = await shown.rpc<{ readonly hash: string }>("eth_getBlockByNumber", ["0x0", false]);
   const votes = { trustedBlock: hash, epochLength: rules.epochLength };
-  return connectNode("home", useAnvil ? "anvil" : "hardhat node", shown, votes);
+  return connectNode("home", program, shown, votes);
 }
 
 /**
@@ -89,7 +93,7 @@ export async function startRemote({ blockTime }: ChainOptions, chainId = REMOTE_
   return connectNode("remote", "hardhat node", await startHardhatNode({ chainId, blockTime }));
 }
 
-function connectNode(name: string, program: string, node: LocalNode, votes?: VotesReference): ChainNode {
+export function connectNode(name: string, program: string, node: LocalNode, votes?: VotesReference): ChainNode {
   const provider = new LocalProvider(node);
   const root = HDNodeWallet.fromMnemonic(Mnemonic.fromPhrase(DEV_MNEMONIC), "m/44'/60'/0'/0");
   const accounts = new Map<number, NonceManager>();
