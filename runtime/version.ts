@@ -1,6 +1,7 @@
 import { readFileSync } from "node:fs";
 import { resolve } from "node:path";
 import { version } from "../package.json";
+import { FIRST_VERSION, versionOfJson } from "../protocol/storedVersion";
 import { RelayerError } from "./errors";
 
 /** Reads the commit that a release archive records in its `package.json`, under the name that npm uses. */
@@ -50,13 +51,10 @@ export function requireKnownFormat(subject: string, found: number, supported: nu
   if (found > supported) throw dataTooNew(subject, found, supported);
 }
 
-/** Like {@link requireKnownFormat} for a JSON document with a top-level `version`. Ignores text that is not JSON. */
-export function requireKnownJson(subject: string, text: string, supported: number): void {
-  let found: unknown;
-  try {
-    found = (JSON.parse(text) as { readonly version?: unknown }).version;
-  } catch {
-    return;
-  }
-  if (typeof found === "number") requireKnownFormat(subject, found, supported);
+/**
+ * Like {@link requireKnownFormat} for a JSON document with a top-level `version`. Ignores text that is not JSON.
+ * @param supported Omit it for a format that does not state a version.
+ */
+export function requireKnownJson(subject: string, text: string, supported = FIRST_VERSION): void {
+  requireKnownFormat(subject, versionOfJson(text), supported);
 }

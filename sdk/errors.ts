@@ -87,6 +87,7 @@ export const SDK_ERRORS = /* @__PURE__ */ errorTable({
     "the stored channel state is corrupt",
     "restore it from a backup, and the peers will send any newer state",
   ],
+  DATA_TOO_NEW: ["a newer version wrote the stored data", "update the SDK"],
   BAD_WORDS: ["the recovery phrase is invalid", "check all 12 words and their order"],
   NOT_A_PARTICIPANT: [
     "the key does not belong to a participant of the channel",

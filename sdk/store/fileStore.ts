@@ -1,11 +1,12 @@
 import { writeSync } from "node:fs";
 import { readFile } from "node:fs/promises";
 import { join } from "node:path";
-import { crc32 } from "node:zlib";
 import { SdkError } from "../errors";
 import { createFolder, nodeFileSystem, replaceFile, syncFolder, type FileSystem, type OpenFile } from "./fileSystem";
 import { FolderLock } from "./folderLock";
+import { decodeJournal, encodeLine, isEncodable } from "./journalFormat";
 import type { StateStore } from "./stateStore";
+import { cutTornWrite } from "./tornWrite";
 
 const JOURNAL = "channels.journal";
 const LOCK = "lock";
@@ -50,12 +51,12 @@ export class FileStore implements StateStore {
 
   /**
    * Opens or creates a store in a folder, and locks it against use by other processes. An incomplete last write from a
-   * crash is discarded.
+   * crash is moved to a `torn-*` file in the folder. Converted line ends and a byte order mark are accepted.
    *
    * @param options `durability` defaults to `power`. `compactAboveBytes` is the journal size above which it may be
    *   compacted, and defaults to 8 MiB.
-   * @throws `STORE_LOCKED` if a running process has the store open, or `STORE_CORRUPT` if the journal is damaged before
-   *   its last write.
+   * @throws `STORE_LOCKED` if a running process has the store open, `DATA_TOO_NEW` if a newer SDK wrote the journal, or
+   *   `STORE_CORRUPT` if the journal is otherwise unreadable. The journal is unchanged in all of these cases.
    */
   static async open(
     folder: string,
@@ -71,17 +72,19 @@ export class FileStore implements StateStore {
     const lock = await FolderLock.take(join(folder, LOCK));
     if (lock === undefined) throw new SdkError("STORE_LOCKED", { context: { folder } });
     try {
-      const { records, bytes, batches } = await readJournal(join(folder, JOURNAL));
-      const journal = await fs.open(join(folder, JOURNAL), "a");
-      // Remove any partial write left by a crash, because lines appended after it would be unreadable. This uses the
-      // path, because Windows cannot truncate a file through a handle that was opened for appending.
-      await fs.truncate(join(folder, JOURNAL), bytes);
+      const path = join(folder, JOURNAL);
+      const data = await readFile(path).catch(emptyIfMissing);
+      const { records, end, batches, isConverted } = decodeJournal(path, data);
+      // Lines that are appended after a torn write would be unreadable.
+      await cutTornWrite(fs, path, data, end);
+      const journal = await fs.open(path, "a");
       await journal.datasync();
       await syncFolder(fs, folder);
       const store = new FileStore(fs, folder, durability, lock, journal, compactAboveBytes);
-      store.bytes = bytes;
+      store.bytes = end;
       store.batches = batches;
       for (const [channelId, record] of records) store.remember(channelId, record);
+      if (isConverted) await store.compact();
       return store;
     } catch (error) {
       await lock.release();
@@ -102,8 +105,13 @@ export class FileStore implements StateStore {
   /**
    * Replaces a channel's record, and resolves once it is written with the configured durability. After one write fails,
    * all later writes fail too, because the contents of the file are unknown.
+   *
+   * @throws `RangeError` if the ID contains a space, or either argument contains a line break.
    */
   save(channelId: string, record: string): Promise<void> {
+    if (!isEncodable(channelId, record)) {
+      return Promise.reject(new RangeError("a channel ID cannot contain spaces, and a record must be a single line"));
+    }
     this.remember(channelId, record);
     return new Promise((resolve, reject) => {
       this.waiting.push({ channelId, record, resolve, reject });
@@ -132,7 +140,7 @@ export class FileStore implements StateStore {
         // After a failed write, the contents of the file are unknown, so all later writes fail too.
         if (this.failure !== undefined) throw this.failure;
         const number = ++this.batches;
-        await this.append(batch.map(({ channelId, record }) => lineOf(number, channelId, record)).join(""));
+        await this.append(batch.map(({ channelId, record }) => encodeLine(number, channelId, record)).join(""));
         for (const { resolve } of batch) resolve();
       } catch (error) {
         this.failure = error;
@@ -155,7 +163,7 @@ export class FileStore implements StateStore {
   private async compact(): Promise<void> {
     const path = join(this.folder, JOURNAL);
     // Give each line its own batch number, so that corruption here is not mistaken for a partly written last batch.
-    const lines = [...this.records].map(([channelId, record]) => lineOf(++this.batches, channelId, record));
+    const lines = [...this.records].map(([channelId, record]) => encodeLine(++this.batches, channelId, record));
     const data = Buffer.from(lines.join(""));
     // Windows does not replace a file that is open.
     await this.journal.close();
@@ -165,63 +173,7 @@ export class FileStore implements StateStore {
   }
 }
 
-/**
- * Encodes a journal line in the format `checksum batch channelId record`. The record must be JSON without line breaks.
- */
-function lineOf(batch: number, channelId: string, record: string): string {
-  const content = `${batch} ${channelId} ${record}`;
-  return `${checksum(content)} ${content}\n`;
-}
-
-function checksum(content: string): string {
-  return crc32(content).toString(16).padStart(8, "0");
-}
-
-interface Line {
-  readonly batch: number;
-  readonly channelId: string;
-  readonly record: string;
-}
-
-/** Decodes a journal line. Returns `undefined` if its checksum is wrong. */
-function parseLine(line: string): Line | undefined {
-  const content = line.slice(9);
-  if (line.slice(0, 8) !== checksum(content)) return undefined;
-  const [batch, channelId] = content.split(" ", 2) as [string, string];
-  return { batch: Number(batch), channelId, record: content.slice(batch.length + channelId.length + 2) };
-}
-
-interface Journal {
-  readonly records: ReadonlyMap<string, string>;
-  /** The length of the journal up to the end of its last valid line, in bytes. */
-  readonly bytes: number;
-  /** The sequence number of the last valid write batch. */
-  readonly batches: number;
-}
-
-async function readJournal(path: string): Promise<Journal> {
-  const data = await readFile(path).catch((error: NodeJS.ErrnoException) => {
-    if (error.code === "ENOENT") return Buffer.alloc(0);
-    throw error;
-  });
-  const records = new Map<string, string>();
-  let bytes = 0;
-  let batches = 0;
-  let isTorn = false;
-  let start = 0;
-  for (let end = data.indexOf(10); end !== -1; end = data.indexOf(10, start)) {
-    const line = parseLine(data.subarray(start, end).toString());
-    start = end + 1;
-    // A crash can only damage the last batch, which was never acknowledged. A later batch after a bad line therefore
-    // means corruption, which may have destroyed signatures that were already sent.
-    if (line !== undefined && isTorn && line.batch > batches + 1) {
-      throw new SdkError("STORE_CORRUPT", { context: { path, offset: bytes } });
-    }
-    isTorn ||= line === undefined;
-    if (line === undefined || isTorn) continue;
-    records.set(line.channelId, line.record);
-    batches = line.batch;
-    bytes = start;
-  }
-  return { records, bytes, batches };
+function emptyIfMissing(error: NodeJS.ErrnoException): Buffer {
+  if (error.code === "ENOENT") return Buffer.alloc(0);
+  throw error;
 }

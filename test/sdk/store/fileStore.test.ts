@@ -1,4 +1,4 @@
-import { readFile, stat, truncate, writeFile } from "node:fs/promises";
+import { readFile, readdir, stat, truncate, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { expect } from "chai";
 import { FileStore } from "../../../sdk/store/fileStore";
@@ -25,6 +25,11 @@ describe("FileStore", () => {
     await store.close();
   }
 
+  async function tornWrites(): Promise<readonly string[]> {
+    const names = (await readdir(folder)).filter((name) => name.startsWith("torn-"));
+    return Promise.all(names.map((name) => readFile(join(folder, name), "utf8")));
+  }
+
   for (const durability of ["process", "power"] as const) {
     it(`returns each channel's last saved state after reopening (durability: ${durability})`, async () => {
       const store = await FileStore.open(folder, { durability });
@@ -46,31 +51,35 @@ describe("FileStore", () => {
     await store.close();
   });
 
-  it("loses only the last write if the journal is truncated at any byte of that write", async () => {
+  it("loses only the last write if the journal is truncated at any byte of its line, and keeps a copy of it", async () => {
     await stored(async (store) => {
       await store.save("0xa", "one");
       await store.save("0xa", "two");
     });
     const { size } = await stat(journal);
     const first = (await readFile(journal, "utf8")).indexOf("\n") + 1;
-    for (let bytes = first; bytes < size; bytes++) {
+    for (let bytes = first; bytes < size - 1; bytes++) {
       await truncate(journal, bytes);
+      const torn = (await readFile(journal, "utf8")).slice(first);
       await stored(async (store) => expect(await store.load("0xa")).to.equal("one"));
       expect((await stat(journal)).size).to.equal(first);
+      if (torn !== "") expect(await tornWrites()).to.include(torn);
       await stored((store) => store.save("0xa", "two"));
     }
   });
 
-  it("discards the rest of the last write batch, even intact lines, after a corrupt line in it", async () => {
+  it("discards the rest of the last write batch, even intact lines, after a part of it that never reached the disk", async () => {
     // The first record is written alone; the others wait and are written together.
     await stored((store) =>
       Promise.all([store.save("0xa", "one"), store.save("0xa", "two"), store.save("0xb", "three")]),
     );
-    await writeFile(journal, (await readFile(journal, "utf8")).replace("0xa two", "0xa tvo"));
+    const torn = (await readFile(journal, "utf8")).replace("0xa two", "\0".repeat(7));
+    await writeFile(journal, torn);
     await stored(async (store) => {
       expect(await store.load("0xa")).to.equal("one");
       expect(await store.load("0xb")).to.equal(undefined);
     });
+    expect(await tornWrites()).to.deep.equal([torn.slice(torn.indexOf("\n") + 1)]);
   });
 
   it("throws STORE_CORRUPT if the journal is damaged before its last write batch", async () => {
@@ -103,6 +112,17 @@ describe("FileStore", () => {
     await writeFile(journal, (await readFile(journal, "utf8")).replace("0xb one", "0xb 0ne"));
 
     expect(await codeOf(FileStore.open(folder))).to.equal("STORE_CORRUPT");
+  });
+
+  it("rejects an ID or a record that it could not read back, and still saves others", async () => {
+    await stored(async (store) => {
+      await expect(store.save("0xa", "{\n}")).to.be.rejectedWith(RangeError);
+      await expect(store.save("0xa", "{\r}")).to.be.rejectedWith(RangeError);
+      await expect(store.save("0xa 0xb", "one")).to.be.rejectedWith(RangeError);
+      await store.save("0xb", "two");
+      expect(await store.channels()).to.deep.equal(["0xb"]);
+    });
+    await stored(async (store) => expect(await store.channels()).to.deep.equal(["0xb"]));
   });
 
   it("throws STORE_LOCKED if the folder is already open in another store", async () => {
