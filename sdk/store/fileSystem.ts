@@ -8,7 +8,6 @@ export type FileContent = string | Uint8Array | Iterable<Uint8Array> | AsyncIter
 export interface OpenFile {
   readonly fd: number;
   write(bytes: Uint8Array, offset: number, length: number, position: number): Promise<{ bytesWritten: number }>;
-  truncate(length: number): Promise<void>;
   sync(): Promise<void>;
   datasync(): Promise<void>;
   close(): Promise<void>;

@@ -174,7 +174,6 @@ export class SimulatedDisk<State> implements FileSystem {
     const file: OpenFile = {
       fd: handle.fd,
       write: (...values) => this.perform(`write ${path}`, () => handle.write(...values)),
-      truncate: (length) => this.perform(`truncate ${path}`, () => handle.truncate(length)),
       sync: flush,
       datasync: flush,
       close: () => {

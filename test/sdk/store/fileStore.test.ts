@@ -9,6 +9,7 @@ import {
   type PowerLossScenario,
 } from "../../support/powerLoss";
 import { temporaryFolder } from "../../support/temporaryFolder";
+import { errorOf } from "../../support/expectError";
 
 describe("FileStore", () => {
   let folder: string;
@@ -116,9 +117,9 @@ describe("FileStore", () => {
 
   it("rejects an ID or a record that it could not read back, and still saves others", async () => {
     await stored(async (store) => {
-      await expect(store.save("0xa", "{\n}")).to.be.rejectedWith(RangeError);
-      await expect(store.save("0xa", "{\r}")).to.be.rejectedWith(RangeError);
-      await expect(store.save("0xa 0xb", "one")).to.be.rejectedWith(RangeError);
+      await errorOf(store.save("0xa", "{\n}"), RangeError);
+      await errorOf(store.save("0xa", "{\r}"), RangeError);
+      await errorOf(store.save("0xa 0xb", "one"), RangeError);
       await store.save("0xb", "two");
       expect(await store.channels()).to.deep.equal(["0xb"]);
     });

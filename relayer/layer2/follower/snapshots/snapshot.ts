@@ -250,10 +250,10 @@ async function readAll(
 /** Returns the format version in the first bytes of a snapshot, or 0 if they are not those of a snapshot. */
 const versionIn = (head: Buffer): number => Number(/^COSL2\/(\d+)\n/.exec(head.toString("latin1"))?.[1] ?? 0);
 
-/** Returns true if a newer program wrote a snapshot file. This program must then leave the file alone. */
-export async function isNewerSnapshot(path: string): Promise<boolean> {
-  const head = await buffer(createReadStream(path, { end: MAGIC.length + 3 })).catch(() => Buffer.alloc(0));
-  return versionIn(head) > VERSION;
+/** Returns true if a file can be read and starts like a snapshot in this program's format. Only then may it be deleted. */
+export async function isOwnSnapshot(path: string): Promise<boolean> {
+  const head = await buffer(createReadStream(path, { end: MAGIC.length - 1 })).catch(() => undefined);
+  return head?.equals(MAGIC) === true;
 }
 
 async function readHeader(input: Pieces): Promise<SnapshotHeader> {

@@ -8,7 +8,7 @@ import type { RollupConfig } from "../../../config/config";
 import type { EmitRollup } from "../followerEvents";
 import type { Follower } from "../follower";
 import type { QueueReader } from "../queueReader";
-import { MAX_ENTRIES, isNewerSnapshot, writeSnapshot } from "./snapshot";
+import { MAX_ENTRIES, isOwnSnapshot, writeSnapshot } from "./snapshot";
 
 /**
  * The number of snapshots retained on disk. The previous one is retained because a peer may still be downloading it.
@@ -68,7 +68,7 @@ export class SnapshotFiles {
       await writeSnapshot(path, { ...rollup, ...final, queueBlock: at.block.number }, settled, entries, this.fs);
       emit({ kind: "snapshot_written", number: final.batch.number, leaves: settled.nextLeaf });
       for (const old of known.slice(RETAINED_SNAPSHOTS - 1)) {
-        if (!(await isNewerSnapshot(old))) await this.fs.rm(old, { force: true });
+        if (await isOwnSnapshot(old)) await this.fs.rm(old, { force: true });
       }
     }
     this.written = final.batch;

@@ -27,7 +27,7 @@ export const LOANS = "loans";
 const VERSION = 1;
 
 const manifestCodec = z.strictObject({
-  version: z.literal(VERSION).optional(),
+  version: z.literal(VERSION),
   scope: z.string(),
   files: z.array(z.string()).min(1),
   checkpoints: z

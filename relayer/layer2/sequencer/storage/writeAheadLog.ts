@@ -1,18 +1,28 @@
 import { randomInt } from "node:crypto";
-import { readFile, readdir } from "node:fs/promises";
+import { readFile } from "node:fs/promises";
 import { join } from "node:path";
 import { RelayerError } from "../../../../runtime/errors";
 import { nodeFileSystem, syncFolder, type FileSystem, type OpenFile } from "../../../../sdk/store/fileSystem";
+import { cutTornWrite } from "../../../../sdk/store/tornWrite";
 import { HEAD_BYTES, encodeFrame, fileHead, isRotten, readFileHead, readFrame } from "./logFrame";
-import { filesOf, readOwnManifest, writeManifest, type Manifest } from "./logManifest";
+import { readOwnManifest, writeManifest, type Manifest } from "./logManifest";
 import type { Checkpoint, LogSection, SequencerLog } from "./logPort";
 import { writeChunks } from "./stateFile";
+import { removeUnnamed, requireNoRecords } from "./unnamedFiles";
 
 interface Tail {
   readonly name: string;
   readonly handle: OpenFile;
   readonly salt: number;
   size: number;
+}
+
+interface LogFile {
+  readonly bytes: Uint8Array;
+  readonly records: readonly Uint8Array[];
+  readonly salt: number;
+  /** Offset after the last intact frame. */
+  readonly end: number;
 }
 
 /**
@@ -37,13 +47,16 @@ export class WriteAheadLog implements SequencerLog {
   ) {}
 
   /**
-   * Opens the log in a directory and truncates any partially written data at its end. Returns undefined if the
-   * directory has no log yet.
-   * @throws The errors of `readOwnManifest`, before any change.
+   * Opens the log in a directory and moves any partially written data at its end to a `torn-*` file. Returns undefined
+   * if the directory has no log yet.
+   * @throws The errors of `readOwnManifest`, or LOG_CORRUPT if the log is damaged, before any change.
    */
   static async open(directory: string, scope: string, fs = nodeFileSystem): Promise<WriteAheadLog | undefined> {
     const manifest = await readOwnManifest(directory, scope);
-    if (manifest === undefined) return undefined;
+    if (manifest === undefined) {
+      await requireNoRecords(directory);
+      return undefined;
+    }
     // A process that was killed may have left its last manifest and its last frame in the page cache only.
     await syncFolder(fs, directory);
     const tail = await reopen(fs, directory, manifest.files.at(-1) as string);
@@ -235,19 +248,15 @@ async function create(
 }
 
 async function reopen(fs: FileSystem, directory: string, name: string): Promise<Tail> {
-  const { salt, end } = await readLogFile(directory, name, true);
+  const { bytes, salt, end } = await readLogFile(directory, name, true);
+  await cutTornWrite(fs, join(directory, name), bytes, end);
   const handle = await fs.open(join(directory, name), "r+");
-  await handle.truncate(end);
   await handle.sync();
   return { name, handle, salt, size: end };
 }
 
 /** @param last Whether this is the last log file, whose end may be partially written after a crash. */
-async function readLogFile(
-  directory: string,
-  name: string,
-  last: boolean,
-): Promise<{ readonly records: readonly Uint8Array[]; readonly salt: number; readonly end: number }> {
+async function readLogFile(directory: string, name: string, last: boolean): Promise<LogFile> {
   const bytes = await readFile(join(directory, name));
   const salt = readFileHead(bytes);
   const corrupt = (offset: number): RelayerError =>
@@ -272,13 +281,5 @@ async function readLogFile(
     for (const record of frame.records) records.push(record);
     end = frame.end;
   }
-  return { records, salt, end };
-}
-
-/** Removes log and state files that are not listed in the manifest. */
-async function removeUnnamed(fs: FileSystem, directory: string, manifest: Manifest): Promise<void> {
-  const named = new Set(filesOf(manifest));
-  for (const name of await readdir(directory)) {
-    if (/^(log|state)-/.test(name) && !named.has(name)) await fs.rm(join(directory, name)).catch(() => undefined);
-  }
+  return { bytes, records, salt, end };
 }

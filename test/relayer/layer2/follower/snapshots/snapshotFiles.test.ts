@@ -1,4 +1,6 @@
-import { hexlify } from "ethers";
+import { expect } from "chai";
+import { ZeroHash, hexlify } from "ethers";
+import { mkdirSync, readdirSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { batchHash } from "../../../../../protocol/layer2/batch";
 import { Ledger } from "../../../../../protocol/layer2/ledger/ledger";
@@ -9,6 +11,7 @@ import { readSnapshot } from "../../../../../relayer/layer2/follower/snapshots/s
 import { SnapshotFiles } from "../../../../../relayer/layer2/follower/snapshots/snapshotFiles";
 import { crypto } from "../../../../support/layer2/ledger";
 import { expectToSurvivePowerLoss } from "../../../../support/powerLoss";
+import { temporaryFolder } from "../../../../support/temporaryFolder";
 
 const ROLLUP = { chainId: 31_337n, rollup: `0x${"ab".repeat(20)}` };
 const DIRECTORY = "data/snapshots";
@@ -42,4 +45,15 @@ describe("SnapshotFiles", () => {
         return snapshot.batch.number;
       },
     }));
+
+  it("deletes its own old snapshots, but none that is newer, of an unknown format or unreadable", async () => {
+    const directory = temporaryFolder("snapshots-");
+    const pathOf = (number: number): string => join(directory, `${number}-${ZeroHash}.snapshot`);
+    writeFileSync(pathOf(1), "COSL2/2\n");
+    writeFileSync(pathOf(2), "COSL2/1\r\n");
+    mkdirSync(pathOf(3));
+    const files = new SnapshotFiles(directory, 0n);
+    for (const number of [4n, 5n, 6n]) await keep(files, number);
+    expect(readdirSync(directory).map((name) => Number.parseInt(name))).to.have.members([1, 2, 3, 5, 6]);
+  });
 });

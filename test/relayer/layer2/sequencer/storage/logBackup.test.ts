@@ -94,13 +94,11 @@ describe("Sequencer log files: backups and format versions", () => {
     });
   }
 
-  it("opens a log whose manifest has no version field", async () => {
+  it("throws LOG_CORRUPT if the manifest has no version field", async () => {
     const directory = newDirectory();
     await (await newLog(directory)).close();
     const path = join(directory, "manifest.json");
     writeFileSync(path, JSON.stringify({ ...JSON.parse(readFileSync(path, "utf8")), version: undefined }));
-    const log = await WriteAheadLog.open(directory, SCOPE);
-    expect(log?.checkpoints).to.have.lengthOf(1);
-    await log?.close();
+    expect(await codeOf(WriteAheadLog.open(directory, SCOPE))).to.equal("LOG_CORRUPT");
   });
 });

@@ -52,7 +52,8 @@ describe("Sequencer data directory: power loss", () => {
     run: (disk) =>
       inSession(disk.root, disk, async (session) => {
         const finish = await session.create(0n, bytesOf("zero"));
-        const log = await disk.change({ zero: ["a"] }, () => finish(bytesOf("a")));
+        const log = await disk.change({ zero: [] }, () => finish([]));
+        await disk.change({ zero: ["a"] }, () => write(log, "a"));
         await disk.change({ zero: ["a", "b", "c"] }, () => write(log, "b", "c"));
         await disk.change({ zero: ["a", "b", "c"], one: [] }, () => log.checkpoint(1n, 0n, bytesOf("one")));
         await disk.change({ zero: ["a", "b", "c", "d"], one: ["d"] }, () => write(log, "d"));
@@ -61,6 +62,9 @@ describe("Sequencer data directory: power loss", () => {
         const reopened = await openLog(session);
         await disk.change({ one: ["e"] }, () => reopened.rewrite(reopened.checkpoints[0]!.next, bytesOf("e")));
         await reopened.close();
+        const replace = await session.create(3n, bytesOf("three"));
+        const replacement = await disk.change({ three: ["f"] }, () => replace(bytesOf("f")));
+        await replacement.close();
       }),
     async recover(root) {
       const log = await WriteAheadLog.open(join(root, DIRECTORY), SCOPE);

@@ -1,5 +1,5 @@
 import { expect } from "chai";
-import { cpSync, readFileSync, readdirSync, truncateSync, writeFileSync } from "node:fs";
+import { cpSync, readFileSync, readdirSync, rmSync, truncateSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { mock } from "node:test";
 import { RelayerError } from "../../../../../runtime/errors";
@@ -183,6 +183,42 @@ describe("Sequencer WriteAheadLog", () => {
     for (const name of ["state-9-1.bin", "log-1-2.wal", "notes.txt"]) writeFileSync(join(directory, name), "left");
     await (await reopened(directory)).close();
     expect(readdirSync(directory)).to.have.members([...named, "notes.txt"]);
+  });
+
+  it("keeps a copy of a last frame that it cannot read, also after later starts", async () => {
+    const directory = newDirectory();
+    const log = await logWith(directory, ["first"]);
+    const intact = log.tailBytes;
+    log.append(bytes("second"));
+    await log.durable();
+    const crashed = newDirectory();
+    cpSync(directory, crashed, { recursive: true });
+    await log.close();
+    const damaged = readFileSync(tailOf(crashed));
+    damaged[damaged.indexOf("second")]! ^= 1;
+    writeFileSync(tailOf(crashed), damaged);
+    expect([await kept(crashed), await kept(crashed)]).to.deep.equal([["first"], ["first"]]);
+    const copies = readdirSync(crashed).filter((name) => name.startsWith("torn-"));
+    expect(copies.map((name) => readFileSync(join(crashed, name)))).to.deep.equal([damaged.subarray(intact)]);
+  });
+
+  it("throws LOG_CORRUPT, instead of reporting an empty directory, if only the manifest is missing", async () => {
+    const directory = newDirectory();
+    await (await logWith(directory, ["a"])).close();
+    rmSync(join(directory, "manifest.json"));
+    expect(await codeOf(WriteAheadLog.open(directory, SCOPE))).to.equal("LOG_CORRUPT");
+  });
+
+  it("deletes no file if damage has changed a name in the manifest", async () => {
+    const directory = newDirectory();
+    const log = await logWith(directory, ["a"]);
+    await log.checkpoint(5n, 0n, STATE);
+    await log.close();
+    const files = readdirSync(directory);
+    const manifest = join(directory, "manifest.json");
+    writeFileSync(manifest, readFileSync(manifest, "utf8").replace("-0.wal", "-8.wal"));
+    await (await reopened(directory)).close();
+    expect(readdirSync(directory)).to.have.members(files);
   });
 
   it("throws LOG_LOCKED while another process holds the directory's lock [SEQ-3]", () => {
