@@ -1,4 +1,4 @@
-import { ZeroAddress } from "ethers";
+import { ZeroAddress, sha256 } from "ethers";
 import type { GridParcel } from "../../../protocol/api/grid";
 import type { FileId } from "../../../protocol/files/cid";
 import type { Clock } from "../../../runtime/ports";
@@ -19,7 +19,7 @@ const LAG_MS = 60_000;
 const STAKE_REFRESH_MS = 3_600_000;
 
 interface State extends Lists {
-  readonly version?: number;
+  readonly version: number;
   readonly blocked: readonly string[];
   /** COS stake of each account, in wei as a decimal string. */
   readonly pledges: readonly (readonly [string, string])[];
@@ -55,19 +55,22 @@ export class Catalog {
   ) {}
 
   /**
-   * Loads the saved catalog from the bucket. A corrupt catalog is treated as missing.
+   * Loads the saved catalog from the bucket. A corrupt catalog is treated as missing, and is copied to another
+   * name, because the next save replaces it.
    * @throws DATA_TOO_NEW if a newer program saved it.
    */
   async open(): Promise<void> {
-    const text = await this.stored();
+    const bytes = await this.stored();
+    if (bytes === undefined) return;
     try {
-      const state = JSON.parse(text) as State;
+      const state = JSON.parse(bytes.toString()) as State;
       for (const [account, wei] of state.pledges) this.stakes.set(account, { wei: BigInt(wei), at: -Infinity });
       this.blocked = state.blocked;
       this.bans.block(state.blocked);
       this.take(state);
     } catch {
       this.isKnown = false;
+      await this.ports.bucket.put(`${STATE}-unreadable-${sha256(bytes).slice(2, 18)}`, bytes);
     }
   }
 
@@ -142,11 +145,11 @@ export class Catalog {
     return file;
   }
 
-  /** Returns the saved catalog's text, which is empty if there is none. Throws DATA_TOO_NEW if its format is newer. */
-  async stored(): Promise<string> {
-    const text = (await this.ports.bucket.get(STATE))?.toString() ?? "";
-    requireKnownJson("The file server's catalog", text, VERSION);
-    return text;
+  /** Returns the saved catalog's bytes, if there are any. Throws DATA_TOO_NEW if its format is newer. */
+  async stored(): Promise<Buffer | undefined> {
+    const bytes = await this.ports.bucket.get(STATE);
+    if (bytes !== undefined) requireKnownJson("The file server's catalog", bytes.toString(), VERSION);
+    return bytes;
   }
 
   private async confirmStake(account: string): Promise<bigint> {

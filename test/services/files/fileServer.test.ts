@@ -167,6 +167,18 @@ describe("File server: storing the files of a virtual world's land parcels, crea
     expect(await bucket.get("state/catalog")).to.deep.equal(newer);
   });
 
+  it("keeps one copy of a catalog that it cannot read, and then rebuilds the catalog from the indexer", async () => {
+    const bucket = diskBucket(temporaryFolder("host-"));
+    const unreadable = Buffer.from('\uFEFF{"version":1}', "utf16le");
+    for (let start = 0; start < 2; start++) {
+      await bucket.put("state/catalog", unreadable);
+      await (await town.start({}, { bucket })).refresh();
+    }
+    const copies = (await bucket.list("state")).filter(({ name }) => name.startsWith("catalog-"));
+    expect(await Promise.all(copies.map(({ name }) => bucket.get(`state/${name}`)))).to.deep.equal([unreadable]);
+    expect(JSON.parse(`${await bucket.get("state/catalog")}`)).to.include({ version: 1 });
+  });
+
   it("keeps the server owner's files regardless of what the indexer reports, until they are on its own denylist [FILES-7]", async () => {
     const bucket = diskBucket(temporaryFolder("host-"));
     const first = await town.start({ owner: ALICE }, { bucket });
