@@ -127,14 +127,14 @@ export async function register(studio: Registrar, folder: string, game: Release,
   if (!rules) {
     throw new CommandError("The transaction that deploys the rules created no contract. Run the command again.");
   }
-  saveVersions(studio, folder, [...versions, id]);
+  await saveVersions(studio, folder, [...versions, id]);
   await registry
     .write(wallet, "registerGame", [rules, game.rakeBps, game.callGas, gameUri(game.cid, firstId), id])
-    .catch((error: SdkError) => {
+    .catch(async (error: SdkError) => {
       // Forget the ID unless the transaction may still succeed, because another game will take it.
       const { cause } = error;
       const isFinal = cause instanceof CommandError && (cause.cause as UnconfirmedError)?.outcome !== "unknown";
-      if (error.code !== "CHAIN_FAILED" || isFinal) saveVersions(studio, folder, versions);
+      if (error.code !== "CHAIN_FAILED" || isFinal) await saveVersions(studio, folder, versions);
       throw error;
     });
   say(`Registered version ${versions.length + 1} of the game with ID ${id}.`);

@@ -1,28 +1,49 @@
-import { existsSync, readFileSync, writeFileSync } from "node:fs";
+import { existsSync, readFileSync } from "node:fs";
 import { join } from "node:path";
+import * as z from "zod";
 import type { Versions } from "../../protocol/api/indexerApi";
 import { firstIdIn } from "../../protocol/game/versions";
+import { versionOfJson } from "../../protocol/storedVersion";
 import { ask, type Server } from "../site/server";
+import { nodeFileSystem, replaceFile } from "../store/fileSystem";
+import { requireKnownVersion } from "../store/knownVersion";
 import { CommandError } from "./commandError";
 import type { Studio } from "./studio";
 
-/** Maps each network's ID to the IDs of the game's versions there, oldest first. Older files have a single ID. */
+/** Maps each network's ID to the IDs of the game's versions there, oldest first. */
 const PUBLISHED_FILE = "published.json";
 
 type Registry = Pick<Studio, "registry"> & { readonly wallet: Pick<Studio["wallet"], "address"> };
 type Place = Registry & Pick<Studio, "server"> & { readonly network: Pick<Studio["network"], "id"> };
 
-function readFile(folder: string): Record<string, number | number[]> {
+const fileSchema = z.record(z.string(), z.unknown());
+const idsSchema = z.array(z.int()).default([]);
+
+/**
+ * Reads the file, and the IDs in one network. The entries of other networks are not examined.
+ * @throws `CommandError` if the file is malformed, or `DATA_TOO_NEW` if a newer SDK wrote it.
+ */
+function readPublished(folder: string, networkId: string): { readonly all: object; readonly ids: readonly number[] } {
   const file = join(folder, PUBLISHED_FILE);
-  return existsSync(file) ? JSON.parse(readFileSync(file, "utf8")) : {};
+  const text = existsSync(file) ? readFileSync(file, "utf8") : "{}";
+  requireKnownVersion(file, versionOfJson(text));
+  try {
+    const all = fileSchema.parse(JSON.parse(text));
+    return { all, ids: idsSchema.parse(all[networkId]) };
+  } catch (cause) {
+    throw new CommandError(
+      `${file} must be JSON that lists the game's IDs by network, as in { "${networkId}": [7] }. It was not changed. ` +
+        "Correct it, or restore it from version control.",
+      { cause },
+    );
+  }
 }
 
 /** Saves the IDs of a game's versions. Call it before a registration, whose response could be lost. */
-export function saveVersions({ network }: Place, folder: string, versions: readonly number[]): void {
-  writeFileSync(
-    join(folder, PUBLISHED_FILE),
-    `${JSON.stringify({ ...readFile(folder), [network.id]: versions }, null, 2)}\n`,
-  );
+export async function saveVersions({ network }: Place, folder: string, versions: readonly number[]): Promise<void> {
+  const { all } = readPublished(folder, network.id);
+  const text = `${JSON.stringify({ ...all, [network.id]: versions }, null, 2)}\n`;
+  await replaceFile(nodeFileSystem, join(folder, PUBLISHED_FILE), text);
 }
 
 /**
@@ -31,7 +52,7 @@ export function saveVersions({ network }: Place, folder: string, versions: reado
  */
 export async function publishedVersions({ registry, network, server }: Place, folder: string): Promise<number[]> {
   const count = Number(await registry.read("gameCount", []));
-  const [first = Infinity, ...saved] = [readFile(folder)[network.id] ?? []].flat();
+  const [first = Infinity, ...saved] = readPublished(folder, network.id).ids;
   if (first > count) return [];
   const developerOf = async (id: number): Promise<string> => (await registry.read("gameOf", [id])).developer;
   const versions = [first];

@@ -1,5 +1,6 @@
-import { existsSync, mkdirSync, readFileSync, renameSync, writeFileSync } from "node:fs";
+import { existsSync, readFileSync } from "node:fs";
 import { join } from "node:path";
+import * as z from "zod";
 import { GAME_REGISTRY } from "../../protocol/abi/gameRegistry";
 import { ROLLUP } from "../../protocol/abi/rollup";
 import { GAMES, type GameName, type ReadyNetwork } from "../../protocol/api/siteNetwork";
@@ -11,6 +12,8 @@ import { fields, toQuantity } from "../../runtime/chain/endpoints/quantity";
 import { addressOf, type KeySource } from "../../runtime/config/keystore";
 import { configError } from "../../runtime/config/settings";
 import { RelayerError } from "../../runtime/errors";
+import { requireKnownJson } from "../../runtime/version";
+import { createFolder, nodeFileSystem, replaceFile } from "../../sdk/store/fileSystem";
 import { SITE_FILES, type SiteConfig, type SiteGames } from "./siteConfig";
 
 /** Number of games that are read concurrently. */
@@ -26,13 +29,21 @@ export interface SiteFacts extends Pick<ReadyNetwork, "rollup" | "id" | "challen
   readonly games: SiteGames;
 }
 
-/** The contents of the file. Files from earlier versions have no `chainId` or `startBlock`. */
-interface StoredFacts extends Omit<SiteFacts, "games"> {
-  readonly chainId?: string;
-  readonly startBlock?: string;
+/** The contents of the file. */
+const factsSchema = z.object({
+  rollup: z.string(),
+  id: z.string(),
+  challengeSeconds: z.number(),
+  chainId: z.string(),
+  startBlock: z.string(),
   /** The games that were found on chain. IDs from the configuration are not saved, so that they can be removed. */
-  readonly games?: SiteGames | undefined;
-}
+  games: z
+    .record(z.string(), z.number())
+    .transform((games) => games as SiteGames)
+    .optional(),
+});
+
+type StoredFacts = z.output<typeof factsSchema>;
 
 const fileOf = ({ directory }: SiteConfig): string => join(directory, SITE_FILES.facts);
 
@@ -41,15 +52,30 @@ function placeOf({ chains: [home], rollup }: SiteConfig): { readonly chainId: st
   return { chainId: `${home.chainId}`, startBlock: `${rollup.startBlock}` };
 }
 
+function readFacts(path: string): StoredFacts {
+  const text = readFileSync(path, "utf8");
+  requireKnownJson(path, text);
+  try {
+    return factsSchema.parse(JSON.parse(text));
+  } catch (cause) {
+    throw configError(
+      [
+        `directory: ${path} is damaged, or a release before 3.0.0 wrote it. Restore it from a backup, or use a new ` +
+          "directory for a new deployment.",
+      ],
+      cause,
+    );
+  }
+}
+
 /**
- * Returns the constants that an earlier start saved, if any. Throws CONFIG_INVALID if they belong to a different
- * deployment.
+ * Returns the constants that an earlier start saved, if any. Throws CONFIG_INVALID if they are damaged or belong to a
+ * different deployment, and DATA_TOO_NEW if a newer program saved them.
  */
 export function storedFacts(site: SiteConfig): SiteFacts | undefined {
   if (!existsSync(fileOf(site))) return undefined;
   const place = placeOf(site);
-  const stored = JSON.parse(readFileSync(fileOf(site), "utf8")) as StoredFacts;
-  const { chainId = place.chainId, startBlock = place.startBlock, ...facts } = stored;
+  const { chainId, startBlock, ...facts } = readFacts(fileOf(site));
   if (facts.rollup !== site.rollup.address || chainId !== place.chainId || startBlock !== place.startBlock) {
     throw configError([
       `directory: ${site.directory} belongs to the rollup ${facts.rollup} from block ${startBlock} of chain ` +
@@ -79,11 +105,10 @@ export async function siteFacts(site: SiteConfig, signal: AbortSignal): Promise<
     const challengeSeconds = Number(await access.view(ROLLUP, rollup, "CHALLENGE_SECONDS", [], limited));
     return { rollup, id: `${fields(first, "block").hash}`, challengeSeconds, games: games as SiteGames };
   });
-  const partial = `${fileOf(site)}.${process.pid}`;
-  mkdirSync(site.directory, { recursive: true });
   const saved: StoredFacts = { ...facts, ...placeOf(site), games: site.games === undefined ? facts.games : undefined };
-  writeFileSync(partial, JSON.stringify(saved));
-  renameSync(partial, fileOf(site));
+  const path = fileOf(site);
+  await createFolder(nodeFileSystem, site.directory);
+  await replaceFile(nodeFileSystem, path, JSON.stringify(saved), { temporary: `${path}.${process.pid}` });
   return facts;
 }
 

@@ -1,4 +1,4 @@
-import { writeFileSync } from "node:fs";
+import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { loadFixture, setBalance } from "@nomicfoundation/hardhat-network-helpers";
 import { expect } from "chai";
@@ -14,8 +14,10 @@ import { ContractClient } from "../../../sdk/chain/contractClient";
 import { CommandError } from "../../../sdk/command/commandError";
 import { register } from "../../../sdk/command/publish";
 import { publishedVersions, saveVersions } from "../../../sdk/command/published";
+import { SdkError } from "../../../sdk/errors";
 import { temporaryFolder } from "../../support/temporaryFolder";
 import { deployed } from "../../tasks/support";
+import { errorOf } from "../../support/expectError";
 
 const GAME = {
   code: SAMPLE_RULES.Heist,
@@ -79,7 +81,7 @@ describe("cos-gamenet publish", () => {
 
   it("registers a new version again after a failed attempt, even if another developer's game has taken the ID that it expected", async () => {
     const { studio, thief, folder, registry, firstId } = await published();
-    saveVersions(studio, folder, [firstId, firstId + 1]);
+    await saveVersions(studio, folder, [firstId, firstId + 1]);
     expect(await publishedVersions(studio, folder)).to.deep.equal([firstId]);
     const { rules } = await registry.read("gameOf", [firstId]);
     await registry.write(thief.wallet, "registerGame", [rules, 0, CHANGED.callGas, gameUri("one", firstId), 0]);
@@ -91,7 +93,7 @@ describe("cos-gamenet publish", () => {
     const { studio, folder, firstId, indexed } = await published();
     const second = await register(studio, folder, CHANGED, yes);
     indexed.push(second.id);
-    saveVersions(studio, folder, [firstId]);
+    await saveVersions(studio, folder, [firstId]);
     expect(await register(studio, folder, CHANGED, yes)).to.deep.equal(second);
     indexed.length = 0;
     await expectRejection(register(studio, folder, { ...GAME, rakeBps: 1 }, yes));
@@ -105,10 +107,28 @@ describe("cos-gamenet publish", () => {
     expect(await publishedVersions(studio, folder)).to.deep.equal([]);
   });
 
-  it("reads a published.json that holds a single game ID instead of a list of versions", async () => {
+  it("registers nothing if published.json is malformed or states a newer version, and leaves it unchanged", async () => {
     const { studio, folder, firstId } = await published();
-    writeFileSync(join(folder, "published.json"), JSON.stringify({ test: firstId }));
-    expect(await register(studio, folder, GAME, no)).to.deep.equal({ id: firstId, firstId });
+    const path = join(folder, "published.json");
+    for (const [text, error] of [
+      ["", CommandError],
+      ["[]", CommandError],
+      [JSON.stringify({ test: firstId }), CommandError],
+      [JSON.stringify({ version: 2, networks: { test: [firstId] } }), SdkError],
+    ] as const) {
+      writeFileSync(path, text);
+      await errorOf<Error>(register(studio, folder, GAME, no), error);
+      expect(readFileSync(path, "utf8")).to.equal(text);
+    }
+    expect(await studio.registry.read("gameCount", [])).to.equal(BigInt(firstId));
+  });
+
+  it("keeps the entries of other networks in published.json, whatever their form", async () => {
+    const { studio, folder, firstId } = await published();
+    const path = join(folder, "published.json");
+    writeFileSync(path, JSON.stringify({ other: 7 }));
+    await saveVersions(studio, folder, [firstId]);
+    expect(JSON.parse(readFileSync(path, "utf8"))).to.deep.equal({ other: 7, test: [firstId] });
   });
 
   it("rejects a manifest that omits an equipment item already defined on chain, but allows omitting other kinds of items", async () => {

@@ -190,6 +190,23 @@ describe("prepareSite (site startup)", () => {
     for (const other of [onMainnet, redeployed]) expect(() => storedFacts(other)).to.throw("Use a new directory");
   });
 
+  it("refuses a facts.json that is damaged, names no chain or states a newer version, and leaves it unchanged", async () => {
+    const config = await started();
+    const path = join(config.directory, "facts.json");
+    const saved: object = JSON.parse(readFileSync(path, "utf8"));
+    for (const [text, code] of [
+      ["", "CONFIG_INVALID"],
+      [JSON.stringify({ ...saved, chainId: undefined }), "CONFIG_INVALID"],
+      [JSON.stringify({ ...saved, startBlock: undefined }), "CONFIG_INVALID"],
+      [JSON.stringify({ ...saved, version: 2 }), "DATA_TOO_NEW"],
+    ] as const) {
+      writeFileSync(path, text);
+      const error: unknown = await siteFacts({ ...config, games: undefined }, signal).catch((cause: unknown) => cause);
+      expect(error).to.have.property("code", code);
+      expect(readFileSync(path, "utf8")).to.equal(text);
+    }
+  });
+
   it("warns at a later start that a changed shopkeeper or sponsor is not applied to the sample games", async () => {
     const config = await started();
     const samples = [{ contract: "Heist", manifest: { items: [{}] } }];
@@ -202,7 +219,8 @@ describe("prepareSite (site startup)", () => {
     expect(lines.join()).to.contain(`setOperator(1, ${shopkeeper}, true)`);
 
     // This is the file of a site whose previous sponsor registered the games.
-    writeFileSync(join(config.directory, "facts.json"), JSON.stringify(storedFacts(config)));
+    const path = join(config.directory, "facts.json");
+    writeFileSync(path, JSON.stringify({ ...JSON.parse(readFileSync(path, "utf8")), games: config.games }));
     const [finding] = await launchFindings({ ...config, games: undefined }, signal);
     expect(finding?.detail).to.contain(accountOf(0).address);
   });
