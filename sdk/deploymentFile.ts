@@ -1,5 +1,7 @@
 import * as z from "zod";
+import { versionOf } from "../protocol/storedVersion";
 import { SdkError } from "./errors";
+import { requireKnownVersion } from "./store/knownVersion";
 
 const CONTRACT = z.object({ address: z.string().regex(/^0x[0-9a-fA-F]{40}$/), block: z.number().int().nonnegative() });
 const DEPLOYMENT_FILE = z.object({ chainId: z.number().int().positive(), contracts: z.record(z.string(), CONTRACT) });
@@ -32,9 +34,11 @@ export class DeploymentFile {
    * Validates a deployment file, which `npx hardhat deploy` writes to `deploy/deployments/<network>.json`.
    *
    * @param deploymentFile The file's contents, parsed as JSON.
-   * @throws `DEPLOYMENT_MALFORMED` if the value does not have the format of a deployment file.
+   * @throws `DEPLOYMENT_MALFORMED` if the value does not have the format of a deployment file, or `DATA_TOO_NEW` if a
+   *   newer release wrote it.
    */
   static read(deploymentFile: unknown): DeploymentFile {
+    requireKnownVersion("the deployment file", versionOf(deploymentFile));
     const parsed = DEPLOYMENT_FILE.safeParse(deploymentFile);
     if (!parsed.success) throw new SdkError("DEPLOYMENT_MALFORMED", { cause: parsed.error });
     return new DeploymentFile(BigInt(parsed.data.chainId), parsed.data.contracts);

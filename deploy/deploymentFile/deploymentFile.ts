@@ -1,5 +1,6 @@
 import { readFile } from "node:fs/promises";
 import { dirname, resolve } from "node:path";
+import { FIRST_VERSION, versionOfJson } from "../../protocol/storedVersion";
 import { createFolder, nodeFileSystem, replaceFile } from "../../sdk/store/fileSystem";
 import type { ContractName } from "../contracts";
 import { DeploymentError } from "../deploymentError";
@@ -114,6 +115,28 @@ export function memoryDeploymentStore(): DeploymentStore {
   };
 }
 
+/** Thrown for a deployment file that is intact, but that only a newer release can read. */
+export class NewerDeploymentError extends DeploymentError {}
+
+function parseDeploymentFile(path: string, text: string): DeploymentFile {
+  const version = versionOfJson(text);
+  if (version > FIRST_VERSION) {
+    throw new NewerDeploymentError(
+      `The deployment file ${path} has version ${version}, so a newer release wrote it. It was not changed. Use that release.`,
+    );
+  }
+  let parsed: DeploymentFile | null;
+  try {
+    parsed = JSON.parse(text) as DeploymentFile | null;
+  } catch (cause) {
+    throw new DeploymentError(`The deployment file ${path} is not valid JSON. Restore it from version control.`, {
+      cause,
+    });
+  }
+  if (parsed?.contracts instanceof Object) return parsed;
+  throw new DeploymentError(`${path} is not a deployment file. Check the path, or restore it from version control.`);
+}
+
 /** Returns a store that replaces the file atomically, so that a crash leaves either the old or the new version. */
 export function fileDeploymentStore(path: string, fs = nodeFileSystem): DeploymentStore {
   return {
@@ -125,13 +148,7 @@ export function fileDeploymentStore(path: string, fs = nodeFileSystem): Deployme
         if ((error as NodeJS.ErrnoException).code === "ENOENT") return undefined;
         throw error;
       }
-      try {
-        return JSON.parse(text) as DeploymentFile;
-      } catch (cause) {
-        throw new DeploymentError(`The deployment file ${path} is not valid JSON. Restore it from version control.`, {
-          cause,
-        });
-      }
+      return parseDeploymentFile(path, text);
     },
     async save(deploymentFile) {
       const text = `${JSON.stringify(deploymentFile, undefined, 2)}\n`;

@@ -1,17 +1,17 @@
 import { DeploymentError } from "../deploymentError";
-import { fileDeploymentStore, type DeploymentFile } from "../deploymentFile/deploymentFile";
+import { NewerDeploymentError, fileDeploymentStore, type DeploymentFile } from "../deploymentFile/deploymentFile";
 import type { TrialAccounts } from "./trialAccounts";
 import { DEPLOY_TRIAL, type TrialPaths } from "./trialNetwork";
 
 /**
  * Returns the trial's deployment file, or undefined if no deployment has begun.
- * @throws `DeploymentError` if the file is damaged.
+ * @throws `DeploymentError` if the file is damaged, or a newer release wrote it.
  */
 export async function loadTrialDeployment({ deployment }: TrialPaths): Promise<DeploymentFile | undefined> {
   try {
     return await fileDeploymentStore(deployment).load();
   } catch (error) {
-    if (!(error instanceof DeploymentError)) throw error;
+    if (!(error instanceof DeploymentError) || error instanceof NewerDeploymentError) throw error;
     throw new DeploymentError(
       `${deployment} is damaged. Run \`npm run trial -- end --to <your address>\`, and deploy a new trial.`,
       { cause: error },

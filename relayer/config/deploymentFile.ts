@@ -1,7 +1,9 @@
 import { readFileSync } from "node:fs";
 import * as z from "zod";
 import { configError } from "../../runtime/config/settings";
+import { RelayerError } from "../../runtime/errors";
 import { address } from "../../runtime/json";
+import { requireKnownJson } from "../../runtime/version";
 
 const deployed = z.object({ address: address.transform((value) => value.toLowerCase()), block: z.int().nonnegative() });
 
@@ -26,13 +28,17 @@ export type Deployed = z.output<typeof deploymentFileSchema>;
  * Reads the deployment file of a finished deployment.
  * @param key The name of the setting that specifies the file, for use in error messages.
  * @throws CONFIG_INVALID, with a remedy, if the file is unreadable or invalid, or if the deployment is unfinished.
+ * @throws DATA_TOO_NEW if a newer release wrote it.
  */
 export function readDeploymentFile(path: string, key: string): Deployed {
   const rejected = (problem: string, cause?: unknown) => configError([`${key}: ${path} ${problem}`], cause);
   let deploymentFile: Deployed;
   try {
-    deploymentFile = deploymentFileSchema.parse(JSON.parse(readFileSync(path, "utf8")));
+    const text = readFileSync(path, "utf8");
+    requireKnownJson(`The deployment file ${path}`, text);
+    deploymentFile = deploymentFileSchema.parse(JSON.parse(text));
   } catch (error) {
+    if (error instanceof RelayerError) throw error;
     const problem =
       error instanceof z.ZodError || error instanceof SyntaxError ? "is not a valid deployment file" : "cannot be read";
     throw rejected(`${problem}. Use the file that the deploy task wrote: deploy/deployments/<network>.json`, error);

@@ -1,6 +1,8 @@
 import * as z from "zod";
 import { initialState, type Channel, type ChannelVenue, type SignedState } from "../../protocol/game/channel";
+import { versionOfJson } from "../../protocol/storedVersion";
 import { SdkError } from "../errors";
+import { requireKnownVersion } from "../store/knownVersion";
 import { toText } from "../transport/messageText";
 import type { Proposal, RoundTerms, Step } from "./step";
 import {
@@ -70,9 +72,10 @@ export function encodeRecord(record: ChannelRecord): string {
 
 /**
  * Parses a stored channel state.
- * @throws `STORE_CORRUPT` if the text is not a valid stored channel state.
+ * @throws `STORE_CORRUPT` if the text is not a valid stored channel state, or `DATA_TOO_NEW` if a newer SDK wrote it.
  */
 export function decodeRecord(text: string): ChannelRecord {
+  requireKnownVersion("the channel's record", versionOfJson(text));
   try {
     return recordSchema.parse(JSON.parse(text));
   } catch (cause) {

@@ -66,6 +66,7 @@ export class IndexedDbStore implements StateStore {
    *
    * @param name The name of the database and of its Web Lock.
    * @throws `STORE_LOCKED` if the store is already open, because two tabs with one key could sign conflicting states.
+   *   Throws `DATA_TOO_NEW` if a newer SDK has upgraded the database.
    * @example
    * ```ts
    * const store = await IndexedDbStore.open(indexedDB, navigator.locks, "cos-channels");
@@ -79,6 +80,7 @@ export class IndexedDbStore implements StateStore {
       return new IndexedDbStore(await resultOf(opening), release);
     } catch (error) {
       await release();
+      if ((error as Error | null)?.name === "VersionError") throw new SdkError("DATA_TOO_NEW", { cause: error });
       throw error;
     }
   }

@@ -8,6 +8,7 @@ import { readResponseText, httpRequest } from "../../runtime/http/httpRequest";
 import { address } from "../../runtime/json";
 import type { Started } from "../../runtime/lifecycle";
 import type { Log } from "../../runtime/log/log";
+import { requireKnownJson } from "../../runtime/version";
 import { filesSettings, serverOrigin } from "../files/filesConfig";
 import { startFiles } from "../files/startFiles";
 import { nostrSettings } from "../nostr/nostrConfig";
@@ -66,7 +67,11 @@ export async function startMirror(options: object, log: Log): Promise<Started> {
  */
 async function networkOf(site: string, directory: string): Promise<z.output<typeof networkSchema>> {
   const file = join(directory, `network-${encodeURIComponent(new URL(site).host)}.json`);
-  if (existsSync(file)) return networkSchema.parse(JSON.parse(readFileSync(file, "utf8")));
+  if (existsSync(file)) {
+    const text = readFileSync(file, "utf8");
+    requireKnownJson(file, text);
+    return networkSchema.parse(JSON.parse(text));
+  }
   const network = await httpRequest(new URL("/network", site), AbortSignal.timeout(READ_MS))
     .then(async (response) => networkSchema.parse(JSON.parse(await readResponseText(response, 1_000_000))))
     .catch((cause: unknown): never => {

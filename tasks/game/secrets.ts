@@ -1,9 +1,15 @@
 import { readFile } from "node:fs/promises";
 import { dirname } from "node:path";
+import * as z from "zod";
+import { FIRST_VERSION, versionOfJson } from "../../protocol/storedVersion";
+import { unlessMissing } from "../../runtime/files/unlessMissing";
 import type { Secrets } from "../../sdk/games/gameBoard";
 import { createFolder, nodeFileSystem, replaceFile, type FileSystem } from "../../sdk/store/fileSystem";
+import { TaskError } from "../taskError";
 
 type SavedSecrets = Readonly<Record<string, string>>;
+
+const secretsSchema = z.record(z.string(), z.string());
 
 /**
  * Returns a store that saves commitment secrets in a file. Each secret is flushed to disk before its commitment is
@@ -27,11 +33,19 @@ async function write(fs: FileSystem, file: string, saved: SavedSecrets): Promise
   await replaceFile(fs, file, text, { temporary: `${file}.${process.pid}.tmp`, mode: 0o600 });
 }
 
+/** @throws `TaskError` unless the file is missing or has secrets in this format, because a save would replace it. */
 async function readAll(file: string): Promise<SavedSecrets> {
+  const text = await unlessMissing(readFile(file, "utf8"));
+  if (text === undefined) return {};
+  if (versionOfJson(text) > FIRST_VERSION) {
+    throw new TaskError(`A newer release wrote the game secrets in ${file}. They were not changed. Use that release.`);
+  }
   try {
-    return JSON.parse(await readFile(file, "utf8")) as SavedSecrets;
+    return secretsSchema.parse(JSON.parse(text));
   } catch (error) {
-    if ((error as NodeJS.ErrnoException).code === "ENOENT") return {};
-    throw error;
+    throw new TaskError(
+      `${file} is not a file of game secrets, and was not changed. Repair it, or move it away.`,
+      error,
+    );
   }
 }

@@ -1,7 +1,10 @@
-import { readFile, rename, writeFile } from "node:fs/promises";
+import { readFile } from "node:fs/promises";
 import { isAddress, isHexString } from "ethers";
 import type { DeploymentFile } from "../../deploy/deploymentFile/deploymentFile";
 import { describeError } from "../../runtime/errors";
+import { unlessMissing } from "../../runtime/files/unlessMissing";
+import { requireKnownJson } from "../../runtime/version";
+import { nodeFileSystem, replaceFile } from "../../sdk/store/fileSystem";
 import type { Session } from "../session";
 
 export interface ScheduledCall {
@@ -17,6 +20,10 @@ export interface Schedule {
   readonly calls: readonly ScheduledCall[];
 }
 
+interface StoredSchedule extends Schedule {
+  readonly manager: string;
+}
+
 const pathOf = ({ deploymentPath }: Session): string => `${deploymentPath}.scheduled`;
 
 /** Identifies an access manager, so that a file from an earlier deployment is not used. */
@@ -26,17 +33,26 @@ const managerOf = ({ chainId, contracts: { AccessManager } }: DeploymentFile): s
 const isCall = ({ caller, target, data }: ScheduledCall): boolean =>
   isAddress(caller) && isAddress(target) && isHexString(data, true);
 
+/** Returns undefined if there is no file. Throws if there is one that cannot be read. */
+async function readSchedule(path: string): Promise<StoredSchedule | undefined> {
+  const text = await unlessMissing(readFile(path, "utf8"));
+  if (text === undefined) return undefined;
+  requireKnownJson("The file", text);
+  const { manager, from, to, calls } = JSON.parse(text) as StoredSchedule;
+  if (!calls.every(isCall)) throw new Error("it contains an invalid call");
+  return { manager, from: BigInt(from), to: BigInt(to), calls };
+}
+
 /** Loads the schedule that is stored next to the deployment file. Returns undefined if there is no usable one. */
 export async function loadSchedule(session: Session, deploymentFile: DeploymentFile): Promise<Schedule | undefined> {
   try {
-    const stored = JSON.parse(await readFile(pathOf(session), "utf8")) as Schedule & { readonly manager: string };
-    if (!stored.calls.every(isCall)) throw new Error("it contains an invalid call");
-    const schedule = { from: BigInt(stored.from), to: BigInt(stored.to), calls: stored.calls };
-    return stored.manager === managerOf(deploymentFile) ? schedule : undefined;
+    const stored = await readSchedule(pathOf(session));
+    return stored?.manager === managerOf(deploymentFile) ? stored : undefined;
   } catch (error) {
-    if ((error as NodeJS.ErrnoException).code !== "ENOENT") {
-      session.say(`The results of earlier runs in ${pathOf(session)} are ignored: ${describeError(error)}`);
-    }
+    session.say(
+      `The results of earlier runs in ${pathOf(session)} are ignored: ${describeError(error)}\n` +
+        "No results are saved until you repair or delete that file.",
+    );
     return undefined;
   }
 }
@@ -44,13 +60,11 @@ export async function loadSchedule(session: Session, deploymentFile: DeploymentF
 /** Saves the schedule. A failure is only reported, because the list of calls is valid without the file. */
 export async function saveSchedule(session: Session, deploymentFile: DeploymentFile, { from, to, calls }: Schedule) {
   const path = pathOf(session);
-  const partial = `${session.deploymentPath}.${process.pid}.scheduled`;
+  const text = JSON.stringify({ manager: managerOf(deploymentFile), from: `${from}`, to: `${to}`, calls });
   try {
-    await writeFile(
-      partial,
-      JSON.stringify({ manager: managerOf(deploymentFile), from: `${from}`, to: `${to}`, calls }),
-    );
-    await rename(partial, path);
+    // An unreadable file is not replaced, because it may list calls whose logs the RPC provider has pruned.
+    await readSchedule(path);
+    await replaceFile(nodeFileSystem, path, text, { temporary: `${session.deploymentPath}.${process.pid}.scheduled` });
   } catch (error) {
     session.say(`The next run cannot build on this one, because ${path} was not written: ${describeError(error)}`);
   }

@@ -42,6 +42,10 @@ describe("encodeRecord and decodeRecord: stored channel state", () => {
     }
   });
 
+  it("throws DATA_TOO_NEW if the record states a newer version", () => {
+    expect(codeOf(JSON.stringify({ ...JSON.parse(encodeRecord(FULL)), version: 2 }))).to.equal("DATA_TOO_NEW");
+  });
+
   it("throws STORE_CORRUPT if a field is missing, extra or of the wrong type, or the text is truncated", () => {
     const text = encodeRecord(FULL);
     const value = JSON.parse(text) as Record<string, unknown>;

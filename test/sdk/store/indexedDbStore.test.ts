@@ -123,6 +123,12 @@ describe("IndexedDbStore", () => {
     await (await open()).close();
   });
 
+  it("throws DATA_TOO_NEW if a newer version has upgraded the database", async () => {
+    const upgraded = await open({ open: (name) => factory.open(name, 2) });
+    await upgraded.close();
+    expect(await failureOf(open())).to.equal("DATA_TOO_NEW");
+  });
+
   it("releases its lock if the database fails to open", async () => {
     const broken: IndexedDb = {
       open() {

@@ -1,6 +1,11 @@
+import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
+import { expect } from "chai";
 import { secretsIn } from "../../../tasks/game/secrets";
+import { TaskError } from "../../../tasks/taskError";
 import { expectToSurvivePowerLoss } from "../../support/powerLoss";
+import { temporaryFolder } from "../../support/temporaryFolder";
+import { errorOf } from "../../support/expectError";
 
 const FILE = "games/secrets.json";
 
@@ -18,4 +23,14 @@ describe("secretsIn (file of commit-reveal game secrets)", () => {
         return [await secrets.find("0x01"), await secrets.find("0x02")];
       },
     }));
+
+  it("neither reads nor replaces a file that is damaged, has another shape, or states a newer version", async () => {
+    const file = join(temporaryFolder("secrets-"), "secrets.json");
+    for (const text of ["", '{"0x01":"one"', "null", "7", '[["0x01","one"]]', '{"version":2,"0x01":"one"}']) {
+      writeFileSync(file, text);
+      await errorOf(secretsIn(file).find("0x01"), TaskError);
+      await errorOf(secretsIn(file).keep("0x02", "two"), TaskError);
+      expect(readFileSync(file, "utf8")).to.equal(text);
+    }
+  });
 });

@@ -1,4 +1,4 @@
-import { rm, writeFile } from "node:fs/promises";
+import { readFile, rm, writeFile } from "node:fs/promises";
 import { mine, time } from "@nomicfoundation/hardhat-network-helpers";
 import { expect } from "chai";
 import hre, { ethers } from "hardhat";
@@ -105,9 +105,15 @@ describe("role:pending (lists scheduled admin calls)", () => {
     expect(await fees()).to.deep.equal([200, 100]);
   });
 
-  it("still lists scheduled calls if its cache file is corrupted", async () => {
+  it("still lists scheduled calls if its cache file is corrupted or newer, and leaves that file unchanged", async () => {
     await schedule(100);
-    await writeFile(`${fixture.file}.scheduled`, "{");
-    expect(await fees()).to.deep.equal([100]);
+    await fees();
+    const path = `${fixture.file}.scheduled`;
+    const newer = JSON.stringify({ ...JSON.parse(await readFile(path, "utf8")), version: 2 });
+    for (const text of ["{", newer]) {
+      await writeFile(path, text);
+      expect(await fees()).to.deep.equal([100]);
+      expect(await readFile(path, "utf8")).to.equal(text);
+    }
   });
 });
