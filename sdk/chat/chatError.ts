@@ -5,6 +5,7 @@ const MESSAGES = {
   NO_CHAT: "this account has not enabled chat: ask its owner to enable it",
   OWN_ACCOUNT: "this is your own account: choose another",
   LIST_FULL: "the list is full (100 entries): remove one first",
+  LIST_UNREADABLE: "another program saved the list in an unknown format: change it with that program",
   BAD_TEXT: "the message must have 1 to 1,000 characters",
   BAD_TEAM: "a team needs a name of up to 40 characters and 1 to 9 other members",
   TOO_MANY_TEAMS: "you have reached the limit of 10 teams: delete one first",

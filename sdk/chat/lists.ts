@@ -28,6 +28,8 @@ export class Lists {
   /** The chat keys on each list. The block list also contains the IDs of the teams that the user has left. */
   readonly entries: Record<ListName, readonly string[]> = { friends: [], blocked: [] };
   private readonly key: string;
+  /** Whether the latest event of each list has content that cannot be read. A new event would erase that content. */
+  private readonly isUnreadable: Record<ListName, boolean> = { friends: false, blocked: false };
   /**
    * The timestamp of the latest event for each list and team. This map and `teamsBySlot` are keyed by the event's
    * author and slot (the list's name or the team's `d` tag).
@@ -62,7 +64,9 @@ export class Lists {
     if (event.created_at < (this.times.get(place) ?? 0) || !verifyEvent(event)) return;
     this.times.set(place, event.created_at);
     if (isOwn) {
-      const tags = parseJson(entriesSchema, this.open(this.key, event.content)) ?? [];
+      const parsed = parseJson(entriesSchema, this.open(this.key, event.content));
+      this.isUnreadable[slot as ListName] = parsed === undefined && event.content !== "";
+      const tags = parsed ?? [];
       const entries = [...keysIn(tags), ...(slot === FRIENDS ? [] : valuesOf(tags, "team"))];
       this.entries[slot as ListName] = entries.slice(0, CHAT_LIMITS.entries);
       return;
@@ -91,9 +95,10 @@ export class Lists {
 
   /**
    * Creates the signed event that sets a list to these entries.
-   * @throws `LIST_FULL` if there are too many entries.
+   * @throws `LIST_FULL` if there are too many entries, or `LIST_UNREADABLE` if the current list has an unknown format.
    */
   listEvent(name: ListName, entries: readonly string[]): NostrEvent {
+    if (this.isUnreadable[name]) throw new ChatError("LIST_UNREADABLE");
     if (entries.length > CHAT_LIMITS.entries) throw new ChatError("LIST_FULL");
     const text = JSON.stringify(entries.map((entry) => [entry.includes("-") ? "team" : "p", entry]));
     const content = this.seal(this.key, text);

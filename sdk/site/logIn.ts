@@ -1,6 +1,8 @@
 import { computeAddress, decodeBase64, encodeBase64, hexlify, sha256, toUtf8Bytes, toUtf8String } from "ethers";
 import { ACR, IDENTITY_PATH, PORTAL_PATH } from "../../protocol/api/identity";
 import type { ReadyNetwork } from "../../protocol/api/siteNetwork";
+import { versionOf } from "../../protocol/storedVersion";
+import { requireKnownVersion } from "../store/knownVersion";
 import { request } from "../transport/fetch";
 import { keyName, returning, type PlayerAccount, type KeyStore } from "./playerAccount";
 import { ServerError, ask, type Server } from "./server";
@@ -83,6 +85,7 @@ export async function logIn(server: Server, options: LoginOptions): Promise<Logi
   const { origin, pathname, searchParams: response } = new URL(window.location.href);
   const client = { client_id: `${gameId}`, redirect_uri: origin + pathname };
   const pending = JSON.parse((await store.get("pending")) ?? "null") as Pending | null;
+  requireKnownVersion("the pending login", versionOf(pending));
 
   if (pending !== null && response.get("state") === pending.state) {
     window.history.replaceState(null, "", client.redirect_uri);

@@ -1,4 +1,6 @@
+import { versionOf } from "../../protocol/storedVersion";
 import type { Move } from "../board/host";
+import { requireKnownVersion } from "../store/knownVersion";
 
 /** The number of nonces before the last settled nonce for which saved moves are retained. */
 const RETAINED_NONCES = 64;
@@ -17,8 +19,15 @@ export interface SavedMove extends Move {
   readonly resigns?: true | undefined;
 }
 
-/** Parses a seat's stored moves. */
-export const parseSavedMoves = (stored: string | undefined): readonly SavedMove[] => JSON.parse(stored ?? "[]");
+/**
+ * Parses a seat's stored moves.
+ * @throws `DATA_TOO_NEW` if a newer SDK stored them.
+ */
+export function parseSavedMoves(stored: string | undefined): readonly SavedMove[] {
+  const moves = JSON.parse(stored ?? "[]") as readonly SavedMove[];
+  requireKnownVersion("the list of saved moves", versionOf(moves));
+  return moves;
+}
 
 /**
  * Returns the saved moves with a new move added, and prunes old ones.

@@ -1,6 +1,5 @@
 import { writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { expect } from "chai";
 import { DeploymentError } from "../../../deploy/deploymentError";
 import {
   NewerDeploymentError,

@@ -1,5 +1,5 @@
 import { expect } from "chai";
-import { noteAfter, withMove, type SavedMove } from "../../../sdk/site/savedMoves";
+import { noteAfter, parseSavedMoves, withMove, type SavedMove } from "../../../sdk/site/savedMoves";
 
 const commit = (nonce: number, digit: string): SavedMove => ({
   nonce,
@@ -20,5 +20,13 @@ describe("withMove and noteAfter: storing a player's moves with private notes, s
     for (let nonce = 1; nonce < 200; nonce++) saved = withMove(saved, { nonce, move: "0x01" }, nonce);
     expect([noteAfter(saved, 0, "0x"), noteAfter(saved, 200, "0x")]).to.deep.equal([null, "0xa0"]);
     expect(withMove(withMove(saved, commit(200, "b"), 200), commit(201, "c"), 201)).to.have.lengthOf(65);
+  });
+});
+
+describe("parseSavedMoves", () => {
+  it("throws DATA_TOO_NEW for moves that state a newer version", () => {
+    expect(() => parseSavedMoves('{"version":2,"moves":[]}'))
+      .to.throw()
+      .with.property("code", "DATA_TOO_NEW");
   });
 });

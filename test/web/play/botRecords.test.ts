@@ -41,7 +41,7 @@ describe("Web app: records against bots", () => {
     expect(readRecord(storage, { id: 8, path: "8" })).to.equal(undefined);
   });
 
-  it("treats a corrupt record as none, and replaces it after the next game", () => {
+  it("treats a corrupt record as none, and replaces it after the next game, keeping a copy", () => {
     const valid = { games: 1, wins: 1, streak: 1, bestStreak: 1, beaten: [] };
     const faults = [{ wins: "1" }, { games: -1 }, { streak: 0.5 }, { beaten: null }];
     for (const text of ["", "{", "null", "7", "[]", ...faults.map((fault) => JSON.stringify({ ...valid, ...fault }))]) {
@@ -49,7 +49,16 @@ describe("Web app: records against bots", () => {
       expect(readRecord(storage, HEIST), text).to.equal(undefined);
       recordBotGame(storage, HEIST, { hasWon: true });
       expect(readRecord(storage, HEIST), text).to.deep.equal(valid);
+      expect(items.get(`unreadable ${recordKey(HEIST)}`)).to.equal(text);
     }
+  });
+
+  it("leaves a record that states a newer version unchanged", () => {
+    const newer = JSON.stringify({ version: 2, games: 1, wins: 1, streak: 1, bestStreak: 1, beaten: [] });
+    items.set(recordKey(HEIST), newer);
+    recordBotGame(storage, HEIST, { hasWon: true });
+    expect(readRecord(storage, HEIST)).to.equal(undefined);
+    expect(items.get(recordKey(HEIST))).to.equal(newer);
   });
 
   it("keeps the old record if the storage is full", () => {

@@ -1,8 +1,12 @@
-import { createStore, del, get, set, update, type UseStore } from "idb-keyval";
+import { createStore, delMany, get, set, update, type UseStore } from "idb-keyval";
 import type { KeyStore } from "../../../sdk/site/playerAccount";
 import { noStorage } from "./requireStorage";
+import { requireKnown } from "../ui/storedJson";
 
 const WRAPPING_KEY = "wrapping-key";
+
+/** Returns the name of the list of undecryptable values that were replaced under a name. */
+const copiesOf = (name: string): string => `unreadable:${name}`;
 
 interface Sealed {
   readonly iv: Uint8Array<ArrayBuffer>;
@@ -11,8 +15,9 @@ interface Sealed {
 
 /**
  * Stores secrets in IndexedDB, encrypted with a key that scripts can use but not export. This does not protect against
- * someone who copies the browser profile, because the profile contains the key. Values that can no longer be decrypted
- * are treated as missing. If the browser denies access to IndexedDB, reading and writing throw `NO_STORAGE`.
+ * someone who copies the browser profile, because the profile contains the key. A value that cannot be decrypted is
+ * treated as missing, and is copied aside before it is replaced. Reading throws `DATA_TOO_NEW` for a value in a newer
+ * format. If the browser denies access to IndexedDB, reading and writing throw `NO_STORAGE`.
  */
 export class ProtectedStore implements KeyStore {
   /**
@@ -20,6 +25,7 @@ export class ProtectedStore implements KeyStore {
    * become unreadable when the page is closed.
    */
   private unsavedKey: CryptoKey | undefined;
+  private readonly undecryptable = new Map<string, Sealed>();
   private readonly database = createStore("cos-gamenet", "secrets");
   private readonly store: UseStore = async (mode, use) => {
     try {
@@ -30,12 +36,14 @@ export class ProtectedStore implements KeyStore {
   };
 
   async get(name: string): Promise<string | undefined> {
-    const sealed = await get<Sealed>(name, this.store);
+    const sealed = requireKnown(await get<Sealed>(name, this.store));
     if (sealed === undefined) return undefined;
+    const key = await this.key();
     try {
-      const opened = await crypto.subtle.decrypt({ name: "AES-GCM", iv: sealed.iv }, await this.key(), sealed.data);
+      const opened = await crypto.subtle.decrypt({ name: "AES-GCM", iv: sealed.iv }, key, sealed.data);
       return new TextDecoder().decode(opened);
     } catch {
+      this.undecryptable.set(name, sealed);
       return undefined;
     }
   }
@@ -44,11 +52,15 @@ export class ProtectedStore implements KeyStore {
     const iv = crypto.getRandomValues(new Uint8Array(12));
     const text = new TextEncoder().encode(value);
     const data = await crypto.subtle.encrypt({ name: "AES-GCM", iv }, await this.key(), text);
+    const replaced = this.undecryptable.get(name);
+    if (replaced !== undefined) await update<Sealed[]>(copiesOf(name), (all = []) => [...all, replaced], this.store);
+    this.undecryptable.delete(name);
     await set(name, { iv, data } satisfies Sealed, this.store);
   }
 
   async remove(name: string): Promise<void> {
-    await del(name, this.store);
+    this.undecryptable.delete(name);
+    await delMany([name, copiesOf(name)], this.store);
   }
 
   private async key(): Promise<CryptoKey> {

@@ -1,4 +1,5 @@
 import { signal } from "@preact/signals";
+import { parseStored } from "../ui/storedJson";
 
 const KEY = "player";
 const GUEST_KEY = "guest";
@@ -20,7 +21,8 @@ export interface Remembered {
   readonly wallet?: string;
 }
 
-const read = (): Remembered | undefined => (JSON.parse(localStorage.getItem(KEY) ?? "null") as Remembered) ?? undefined;
+const read = (): Remembered | undefined =>
+  parseStored<Remembered | null>(localStorage.getItem(KEY) ?? "null") ?? undefined;
 
 /**
  * The signed-in account, synchronized across tabs. It is kept separate from the key handling code, which the initial

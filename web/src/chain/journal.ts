@@ -15,6 +15,7 @@ import {
 import type { Site } from "./site";
 import type { Wallet } from "./wallet";
 import { t } from "../ui/language";
+import { parseStored } from "../ui/storedJson";
 
 /** Number of most recent entries that the journal keeps. Older entries are kept only while they are pending. */
 const RETAINED_ENTRIES = 50;
@@ -105,7 +106,7 @@ export class Journal {
   }
 
   entries(): readonly Entry[] {
-    return JSON.parse(this.store.getItem(this.key) ?? "[]") as readonly Entry[];
+    return parseStored(this.store.getItem(this.key) ?? "[]");
   }
 
   /**

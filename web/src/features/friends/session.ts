@@ -6,6 +6,7 @@ import { ProtectedStore } from "../../account/protectedStore";
 import { remembered } from "../../account/remembered";
 import { readyNetwork, requireNetwork, server } from "../../chain/networkState";
 import { chatName, chatNote, keepChatNote } from "../../account/chatAccount";
+import { parseStored } from "../../ui/storedJson";
 
 /**
  * Tracks which chat messages this browser has displayed. Every message numbered up to `seen` is read. `upTo` holds a
@@ -32,7 +33,7 @@ const isWanted = { asVisible: signal(!document.hidden), asFirst: signal(false) }
 export const currentChat = (): Chat | undefined => current.value.chat;
 
 function readSoFar(): Read {
-  const read = JSON.parse(chatNote() ?? "{}") as Read;
+  const read = parseStored<Read>(chatNote() ?? "{}");
   return read.network === readyNetwork()?.id ? read : {};
 }
 

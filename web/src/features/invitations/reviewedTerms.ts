@@ -1,5 +1,6 @@
 import { MAX_INVITATIONS } from "../../../../protocol/api/invitations";
 import { settingsOf, type TableSettings } from "../../../../protocol/api/lobby";
+import { parseStored } from "../../ui/storedJson";
 
 /** The terms on which a player has sent or accepted an invitation. A game's fee cannot change, so it is not among them. */
 export interface ReviewedTerms {
@@ -11,7 +12,7 @@ export interface ReviewedTerms {
 }
 
 const keyOf = (account: string): string => `reviewed invitations ${account.toLowerCase()}`;
-const allOf = (account: string): readonly ReviewedTerms[] => JSON.parse(localStorage.getItem(keyOf(account)) ?? "[]");
+const allOf = (account: string): readonly ReviewedTerms[] => parseStored(localStorage.getItem(keyOf(account)) ?? "[]");
 
 /** Stores the terms that an account has reviewed in this browser. */
 export function keepReviewedTerms(account: string, terms: ReviewedTerms): void {

@@ -1,4 +1,5 @@
 import type { TableSettings } from "../../../../protocol/api/lobby";
+import { parseStored } from "../../ui/storedJson";
 
 const KEY = "signed-seats";
 const DOUBTS_KEY = "doubted-sessions";
@@ -22,7 +23,7 @@ export interface SignedSeat extends Pick<TableSettings, "stake" | "moveSeconds">
   readonly matchToken?: string;
 }
 
-const all = (): readonly SignedSeat[] => JSON.parse(localStorage.getItem(KEY) ?? "[]") as SignedSeat[];
+const all = (): readonly SignedSeat[] => parseStored(localStorage.getItem(KEY) ?? "[]");
 
 export const signedSeat = (table: string): SignedSeat | undefined => all().find((each) => each.table === table);
 
@@ -43,7 +44,7 @@ interface Doubt {
 
 /** Returns the wagers whose games may be running although the sequencer has not confirmed it, newest first. */
 export const doubts = (): readonly Doubt[] =>
-  (JSON.parse(localStorage.getItem(DOUBTS_KEY) ?? "[]") as Doubt[]).filter(({ until }) => Date.now() < until);
+  parseStored<Doubt[]>(localStorage.getItem(DOUBTS_KEY) ?? "[]").filter(({ until }) => Date.now() < until);
 
 /** Starts or ends the search for a session in the posted batches. */
 export function setDoubted(session: bigint, isDoubted: boolean): void {

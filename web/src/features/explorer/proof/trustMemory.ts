@@ -1,6 +1,7 @@
 import { isLocalChain } from "../../../../../protocol/chains";
 import { readyNetwork } from "../../../chain/networkState";
 import type { Trust } from "./proof";
+import { parseStored } from "../../../ui/storedJson";
 
 export const NO_TRUST: Trust = { validators: {}, signers: {} };
 
@@ -13,10 +14,12 @@ function key(): string {
   return network && isLocalChain(BigInt(network.chainId)) ? `trust ${network.id}` : "trust";
 }
 
+const read = (): Partial<Trust> => parseStored(localStorage.getItem(key()) ?? "{}");
+
 /** Returns the validator sets and gateway signer sets that this browser trusted in earlier verifications. */
 export function loadTrust(): Trust {
   try {
-    return { ...NO_TRUST, ...(JSON.parse(localStorage.getItem(key()) ?? "{}") as Partial<Trust>) };
+    return { ...NO_TRUST, ...read() };
   } catch {
     return NO_TRUST;
   }
@@ -24,6 +27,8 @@ export function loadTrust(): Trust {
 
 export function saveTrust(trust: Trust): void {
   try {
+    // This throws if the stored sets are unreadable, so that those of the server do not replace them.
+    read();
     localStorage.setItem(key(), JSON.stringify(trust));
   } catch {
     // Without storage, each verification starts from the validator set that the server reports, and discloses that.

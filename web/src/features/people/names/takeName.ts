@@ -16,6 +16,7 @@ import { requireFunds, transact, type ConnectedAccount } from "../../../chain/tr
 import { signTyped } from "../../../chain/wallet";
 import { t } from "../../../ui/language";
 import { exactText } from "../../../ui/text";
+import { parseStored } from "../../../ui/storedJson";
 
 const POLL_MS = 1_000;
 const MAX_POLLS = 120;
@@ -44,7 +45,7 @@ const keyOf = ({ site, address }: ConnectedAccount): string => `name-purchase:${
 
 /** Returns the name purchase that this browser has started for an account but not completed, if any. */
 export const begunPurchase = (user: ConnectedAccount): Purchase | undefined =>
-  (JSON.parse(user.store.getItem(keyOf(user)) ?? "null") as Purchase | null) ?? undefined;
+  parseStored<Purchase | null>(user.store.getItem(keyOf(user)) ?? "null") ?? undefined;
 
 /**
  * Returns a label's price in wei of COS. It queries a dummy label of the same length, so that the RPC provider does not

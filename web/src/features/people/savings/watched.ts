@@ -1,6 +1,7 @@
 import type { Saver } from "../../../../../protocol/apps/people/savingsApi";
 import { ask } from "../../../../../sdk/site/server";
 import { readyNetwork, server } from "../../../chain/networkState";
+import { parseStored } from "../../../ui/storedJson";
 
 /**
  * Maximum number of Safes that an account can get alerts for. Each uses one subscription topic on the page's WebSocket.
@@ -18,7 +19,7 @@ const keyOf = (account: string): string => `savings ${readyNetwork()?.id} ${acco
  * `IGNORED`, or the IDs of the scheduled transactions that the user has marked as recognized.
  */
 export const notesOf = (account: string): Readonly<Record<string, Note>> =>
-  JSON.parse(localStorage.getItem(keyOf(account)) ?? "{}") as Record<string, Note>;
+  parseStored(localStorage.getItem(keyOf(account)) ?? "{}");
 
 export const note = (account: string, safe: string, known: Note): void =>
   localStorage.setItem(keyOf(account), JSON.stringify({ ...notesOf(account), [safe.toLowerCase()]: known }));

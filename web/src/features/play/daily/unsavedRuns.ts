@@ -1,5 +1,6 @@
 import type { PublishedRun } from "../../../../../protocol/api/daily";
 import type { TextStore } from "../../../chain/journal";
+import { parseStored } from "../../../ui/storedJson";
 
 const KEY = "unsavedRuns";
 const FINAL_CODES = ["WRONG_DAY", "ILLEGAL_MOVE", "RUN_TOO_LONG", "RUN_UNFINISHED", "RULES_FAILED"];
@@ -65,7 +66,7 @@ export class UnsavedRuns {
   }
 
   private read(): readonly StoredRun[] {
-    return JSON.parse(this.storage.getItem(KEY) ?? "[]") as StoredRun[];
+    return parseStored(this.storage.getItem(KEY) ?? "[]");
   }
 
   private write(runs: readonly StoredRun[]): void {

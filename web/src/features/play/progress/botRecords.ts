@@ -1,6 +1,7 @@
 import { BOT_LEVELS, type BotLevel } from "../../../../../protocol/api/bots";
 import type { HostedGame } from "../../../../../protocol/api/hostedGames";
 import type { TextStore } from "../../../chain/journal";
+import { parseStored } from "../../../ui/storedJson";
 
 /** This browser's results against the bots of one game. They unlock nothing, so there is no reason to forge them. */
 export interface BotRecord {
@@ -26,10 +27,10 @@ export const hasLevels = (game: HostedGame): boolean => isSample(game) && !game.
 export const recordKey = (game: RecordedGame): string =>
   `bots ${isSample(game) ? game.path : (game.versions?.[0] ?? game.id)}`;
 
-/** Returns the stored record of a game, or undefined if there is none or it is corrupt. */
+/** Returns the stored record of a game, or undefined if there is none or it is unreadable. */
 export function readRecord(storage: TextStore, game: RecordedGame): BotRecord | undefined {
   try {
-    const record = JSON.parse(storage.getItem(recordKey(game)) ?? "") as BotRecord;
+    const record = parseStored<BotRecord>(storage.getItem(recordKey(game)) ?? "");
     const counts = [record.games, record.wins, record.streak, record.bestStreak];
     const beaten = BOT_LEVELS.filter((level) => record.beaten.includes(level));
     return counts.every((count) => Number.isInteger(count) && count >= 0) ? { ...record, beaten } : undefined;

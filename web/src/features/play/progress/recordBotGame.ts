@@ -1,4 +1,5 @@
 import type { BotLevel } from "../../../../../protocol/api/bots";
+import { FIRST_VERSION, versionOfJson } from "../../../../../protocol/storedVersion";
 import type { TextStore } from "../../../chain/journal";
 import { readRecord, recordKey, type BotRecord, type RecordedGame } from "./botRecords";
 
@@ -11,9 +12,12 @@ export interface BotGame {
   readonly table?: string;
 }
 
-/** Adds a finished game against bots to this browser's record. */
+/** Adds a finished game against bots to this browser's record. A corrupt record is copied aside and starts again. */
 export function recordBotGame(storage: TextStore, game: RecordedGame, { hasWon, level, table }: BotGame): void {
-  const old = readRecord(storage, game) ?? NO_GAMES;
+  const text = storage.getItem(recordKey(game));
+  if (versionOfJson(text ?? "") > FIRST_VERSION) return;
+  const stored = readRecord(storage, game);
+  const old = stored ?? NO_GAMES;
   if (table !== undefined && table === old.table) return;
   const streak = hasWon ? old.streak + 1 : 0;
   const record: BotRecord = {
@@ -25,6 +29,7 @@ export function recordBotGame(storage: TextStore, game: RecordedGame, { hasWon, 
     table: table ?? old.table,
   };
   try {
+    if (stored === undefined && text !== null) storage.setItem(`unreadable ${recordKey(game)}`, text);
     storage.setItem(recordKey(game), JSON.stringify(record));
   } catch {
     // If the storage is full, the player can still play, but the record stays as it was.

@@ -1,5 +1,4 @@
 import { signal } from "@preact/signals";
-import { del, get, set } from "idb-keyval";
 import { Vector3 } from "three";
 import { fileIdOf } from "../../../../../protocol/files/blocks";
 import { digestOf } from "../../../../../protocol/files/cid";
@@ -22,6 +21,7 @@ import { PARCEL, UNPLACED, boundsOf, readModels } from "../models/readModels";
 import type { World } from "../world";
 import { parcelOn, worldOf } from "../contracts";
 import { upload } from "../upload";
+import { openDraftEntry, type DraftEntry } from "./savedDraft";
 
 export type Placement = Scene["models"][number];
 
@@ -82,7 +82,7 @@ export class Draft {
   private constructor(
     private readonly world: World,
     readonly cell: Cell,
-    private readonly name: string,
+    private readonly entry: DraftEntry<SavedDraft>,
     { scene, files }: SavedDraft,
   ) {
     this.scene = signal(scene);
@@ -96,14 +96,14 @@ export class Draft {
    */
   static async open(world: World, network: string, isEmpty = false): Promise<Draft> {
     const cell = world.land.here.value;
-    const name = `draft ${network} ${keyOf(cell)}`;
     const file = isEmpty ? undefined : world.land.grid.value?.get(keyOf(cell))?.scene;
-    const saved = await get<SavedDraft>(name).catch(() => undefined);
+    const entry = await openDraftEntry<SavedDraft>(`draft ${network} ${keyOf(cell)}`);
+    const { saved } = entry;
     const published = saved ? undefined : file && parseFile(sceneSchema, await world.land.download(file));
     const draft = new Draft(
       world,
       cell,
-      name,
+      entry,
       saved ?? { scene: published ?? { name: "", models: [], tables: [] }, files: new Map() },
     );
     const scene = draft.scene.value;
@@ -167,11 +167,7 @@ export class Draft {
     this.scene.value = scene;
     this.world.draft.value = { cell: this.cell, ...built };
     const used = new Set(scene.models.map(fileKey));
-    // If storage is unavailable, as in some private windows, the draft lasts only until the page is closed.
-    await set(this.name, {
-      scene,
-      files: new Map([...this.files].filter(([key]) => used.has(key))),
-    } satisfies SavedDraft).catch(() => undefined);
+    await this.entry.save({ scene, files: new Map([...this.files].filter(([key]) => used.has(key))) });
   }
 
   /**
@@ -197,7 +193,7 @@ export class Draft {
   }
 
   discard(): Promise<void> {
-    return del(this.name).catch(() => undefined);
+    return this.entry.discard();
   }
 
   close(): void {

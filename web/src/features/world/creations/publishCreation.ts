@@ -15,6 +15,7 @@ import { assetsOf, worldOf } from "../contracts";
 import { lockWith } from "./tokenGate";
 import { upload } from "../upload";
 import { UNPLACED, WEARABLE, type Limits } from "../models/readModels";
+import { requireKnown } from "../../../ui/storedJson";
 
 export interface NewCreation extends Pick<UserCreation, "kind" | "name" | "description"> {
   readonly model: Uint8Array | undefined;
@@ -45,7 +46,7 @@ export const limitsOf = (kind: UserCreation["kind"]): Limits =>
 
 const keyOf = ({ site, address }: ConnectedAccount): string => `work ${site.network.id} ${address}`;
 export const unsentOf = async (user: ConnectedAccount): Promise<readonly Unsent[]> =>
-  (await get<readonly Unsent[]>(keyOf(user)).catch(() => undefined)) ?? [];
+  requireKnown(await get<readonly Unsent[]>(keyOf(user)).catch(() => undefined)) ?? [];
 
 /** Stores a creation's files in this browser if `isSaved` is true, and removes them otherwise. */
 export const keepFiles = (user: ConnectedAccount, creation: Unsent, isSaved: boolean): Promise<void> =>
