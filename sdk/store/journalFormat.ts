@@ -6,6 +6,7 @@ import { requireKnownVersion } from "./knownVersion";
 /*
  * A journal is UTF-8 text with a line for each saved record, in the format `checksum batch channelId record`. Lines that
  * were written together have the same batch number. A later format must start with a line such as `{"version":2}`.
+ * This module needs Node.
  */
 
 const BYTE_ORDER_MARK = Buffer.from("\uFEFF");

@@ -5,6 +5,7 @@ import { replaceFile, type FileSystem } from "./fileSystem";
 /**
  * Cuts a torn write off the end of an append-only file. It first saves the bytes in a `torn-*` file in the same folder,
  * because some damage to acknowledged data looks exactly like a torn write. The caller must flush the shortened file.
+ * Needs Node.
  *
  * @param content The file's current content.
  * @param end The length of its intact part.

@@ -11,6 +11,8 @@ const NODE_ONLY: ReadonlySet<string> = new Set([
   "store/fileStore.ts",
   "store/fileSystem.ts",
   "store/folderLock.ts",
+  "store/journalFormat.ts",
+  "store/tornWrite.ts",
   "transport/webSocketServer.ts",
 ]);
 /** Import path of those modules in the package. */
