@@ -2,8 +2,7 @@ import { hash } from "node:crypto";
 import { readFileSync } from "node:fs";
 import { createRequire } from "node:module";
 import { join } from "node:path";
-import { compileFunction } from "node:vm";
-import { transformSync } from "esbuild";
+import { replicaSchema } from "../../../relayer/layer2/replica/replicaSchema";
 import type { StoreSchema } from "../../../runtime/sql/migrate";
 import type { SqlEngine } from "../../../runtime/sql/sqlEngine";
 import { APPS } from "../../../services/indexer/apps/apps";
@@ -16,27 +15,27 @@ type Kind = SqlEngine["kind"];
 export type MigrationHashes = Readonly<Record<string, readonly Readonly<Record<"name" | Kind, string>>[]>>;
 
 const PROGRAMS = ["sdk", "runtime", "relayer", "services", "deploy", "tasks"];
-/** The files that name a version table without declaring a schema as a constant. */
-const NOT_CONSTANTS = ["runtime/sql/migrate.ts", "services/indexer/indexerSchema.ts"].map((path) => join(ROOT, path));
-const VERSION_TABLE = /\bversionTable:/g;
-const SCHEMA_CONSTANT = /^(?:export )?const (\w+)(?=: .*\bStoreSchema\b.* = \{$)/gm;
+/** The files that name a version table without exporting a schema as a constant. */
+const NOT_CONSTANTS = [
+  "relayer/layer2/replica/replicaSchema.ts",
+  "runtime/sql/migrate.ts",
+  "services/indexer/indexerSchema.ts",
+].map((path) => join(ROOT, path));
 
-/** Evaluates the schemas that a file declares, whether or not it exports them. */
+const isSchema = (value: unknown): value is StoreSchema => value instanceof Object && "versionTable" in value;
+
 function schemasIn(path: string): readonly StoreSchema[] {
-  const text = readFileSync(path, "utf8");
-  const names = [...text.matchAll(SCHEMA_CONSTANT)].map(([, name]) => name);
-  if (names.length !== text.match(VERSION_TABLE)?.length) {
-    throw new Error(`${path} must declare each schema as \`const NAME: StoreSchema = {\`, so that it can be pinned.`);
-  }
-  const { code } = transformSync(text, { loader: "ts", format: "cjs" });
-  return compileFunction(`${code}\nreturn [${names.join()}];`, ["module", "require"])({}, createRequire(path));
+  const schemas = Object.values<unknown>(createRequire(__filename)(path)).filter(isSchema);
+  if (schemas.length === readFileSync(path, "utf8").match(/\bversionTable:/g)?.length) return schemas;
+  throw new Error(`${path} must export each of its schemas as a constant, so that their migrations can be pinned.`);
 }
 
 /** Finds all SQL schemas in the sources, and hashes their migrations. */
 export function currentMigrations(): MigrationHashes {
-  const declared = sourcesMatching(PROGRAMS, /\bversionTable:/)
+  const constants = sourcesMatching(PROGRAMS, /\bversionTable:/)
     .filter((path) => !NOT_CONSTANTS.includes(path))
     .flatMap(schemasIn);
+  const declared = [...constants, replicaSchema("state.sqlite")];
   const onSqlite = [...declared, ...indexerSchemas("sqlite", APPS)];
   const onPostgres = [...declared, ...indexerSchemas("postgres", APPS)];
   const tables = onSqlite.map(({ versionTable, migrations }, at) => {
