@@ -17,21 +17,22 @@ export const withSchemas = (...schemas: readonly StoreSchema[]): Pick<DatabaseCo
 });
 
 /**
- * Checks that this release can serve a database, without creating or changing it.
- * @throws The errors of `servedVersion` and `requireOwner`, or those of a database that cannot be read.
+ * Checks that this release can serve an open database, without changing it.
+ * @throws The errors of `servedVersion` and `requireOwner`.
  */
-export async function checkDatabase<Tables>(
-  location: StoreLocation,
+export async function checkContent<Tables>(
+  engine: SqlEngine<Tables>,
   { schemas, requireOwner }: DatabaseContent<Tables>,
 ): Promise<void> {
+  const versions: number[] = [];
+  for (const schema of schemas(engine.kind)) versions.push(await servedVersion(engine, schema));
+  if (versions[0] !== 0) await requireOwner?.(engine);
+}
+
+/** Like {@link checkContent}, for a database that may not exist. It opens a SQLite file read-only. */
+export async function checkDatabase<Tables>(location: StoreLocation, content: DatabaseContent<Tables>): Promise<void> {
   if ("sqlite" in location && !existsSync(location.sqlite)) return;
   const engine: SqlEngine<Tables> =
     "sqlite" in location ? readSqlite(location.sqlite) : openPostgres(location.postgres, () => undefined);
-  try {
-    const versions: number[] = [];
-    for (const schema of schemas(engine.kind)) versions.push(await servedVersion(engine, schema));
-    if (versions[0] !== 0) await requireOwner?.(engine);
-  } finally {
-    await engine.close();
-  }
+  await checkContent(engine, content).finally(() => engine.close());
 }

@@ -6,24 +6,20 @@ import { database, rebuildable, type DataItem } from "../../runtime/backup/dataI
 import { withSchemas } from "../../runtime/sql/checkDatabase";
 import { APPS } from "./apps/apps";
 import { QUEUE_FILE, type IndexerConfig } from "./indexerConfig";
-import { hasIdentity, identityOf } from "./indexerIdentity";
 import { indexerSchemas } from "./indexerSchema";
 
 /**
  * Lists the indexer's data. A backup needs its database, which holds signed marketplace orders that are on no chain. Its
  * replica cannot start from a snapshot, so rebuilding it needs blobs and logs that nodes may have deleted.
  */
-export function indexerData(config: IndexerConfig): readonly DataItem[] {
-  const { directory, store } = config;
+export function indexerData({ directory, store }: IndexerConfig): readonly DataItem[] {
   const replica = join(directory, REPLICA_FILES.state);
   return [
     // The replica is copied first, because the indexer discards a replica that is ahead of its database.
     ...database({ sqlite: replica }, withSchemas(replicaSchema(replica))),
     ...database({ sqlite: join(directory, QUEUE_FILE) }, withSchemas(STORE_SCHEMA)),
-    ...database(store, {
-      schemas: (kind) => indexerSchemas(kind, APPS),
-      requireOwner: ({ db }) => hasIdentity(db, identityOf(config)),
-    }),
+    // The indexer checks its own identity, because a new token or chain must not keep the other services from starting.
+    ...database(store, { schemas: (kind) => indexerSchemas(kind, APPS) }),
     ...[REPLICA_FILES.lock, `${REPLICA_FILES.lock}-journal`].map((name) => rebuildable(join(directory, name))),
   ];
 }

@@ -2,6 +2,7 @@ import { CompiledQuery, type Kysely } from "kysely";
 import { Notifier } from "../../runtime/async/notifier";
 import { RelayerError } from "../../runtime/errors";
 import { unusableFile } from "../../runtime/files/unusableFile";
+import { checkContent } from "../../runtime/sql/checkDatabase";
 import { migrate } from "../../runtime/sql/migrate";
 import { openEngine } from "../../runtime/sql/openEngine";
 import { sqliteFiles } from "../../runtime/sql/sqlite";
@@ -66,7 +67,9 @@ export class IndexerStore {
     let store: IndexerStore | undefined;
     try {
       store = new IndexerStore(openEngine(location, onIdleError));
-      for (const schema of indexerSchemas(store.engine.kind, apps)) await migrate(store.engine, schema);
+      const schemas = indexerSchemas(store.engine.kind, apps);
+      await checkContent(store.engine, { schemas: () => schemas, requireOwner: ({ db }) => hasIdentity(db, identity) });
+      for (const schema of schemas) await migrate(store.engine, schema);
       await store.write((inner) => inner.claim(identity));
       return store;
     } catch (error) {

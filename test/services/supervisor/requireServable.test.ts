@@ -5,12 +5,14 @@ import { id } from "ethers";
 import { freePort } from "../../../devnet/nodes/nodes";
 import { replicaSchema } from "../../../relayer/layer2/replica/replicaSchema";
 import { STORE_SCHEMA } from "../../../relayer/store/storeSchema";
-import type { StoreSchema } from "../../../runtime/sql/migrate";
+import { schemaVersion, type StoreSchema } from "../../../runtime/sql/migrate";
+import { openEngine } from "../../../runtime/sql/openEngine";
 import type { StoreLocation } from "../../../runtime/sql/sqlEngine";
 import { BOTS_SCHEMA } from "../../../services/bots/botTables";
 import { IDENTITY_SCHEMA } from "../../../services/identity/records";
 import { APPS } from "../../../services/indexer/apps/apps";
 import { indexerSchemas } from "../../../services/indexer/indexerSchema";
+import { IndexerStore } from "../../../services/indexer/indexerStore";
 import { BARRED_SAFES_SCHEMA } from "../../../services/keeper/apps/people/barredSafes";
 import { NOSTR_SCHEMA } from "../../../services/nostr/storage/eventStore";
 import { PUSH_SCHEMA } from "../../../services/push/pushStore";
@@ -101,11 +103,16 @@ describe("requireServable: a site that meets the contracts or stores of another 
     expect(await codeOf(requireServable(site, signal))).to.equal("DATA_TOO_NEW");
   });
 
-  it("throws STORE_INCOMPATIBLE for an indexer's database of other contracts", async () => {
+  it("leaves a database of other contracts to the indexer, which refuses it before any migration", async () => {
     const site = newSite();
     const [core] = indexerSchemas("sqlite", []) as [StoreSchema];
     await storeAtVersion(site.indexer.store, core, 1, ["insert into indexer_identity values ('other')"]);
-    expect(await codeOf(requireServable(site, signal))).to.equal("STORE_INCOMPATIBLE");
+    await requireServable(site, signal);
+    expect(await codeOf(IndexerStore.open(site.indexer.store, "own", () => undefined, APPS))).to.equal(
+      "STORE_INCOMPATIBLE",
+    );
+    const engine = openEngine(site.indexer.store, () => undefined);
+    expect(await schemaVersion(engine, core).finally(() => engine.close())).to.equal(1);
   });
 
   it("leaves a damaged store and an unreachable database server to the service that uses them", async () => {
