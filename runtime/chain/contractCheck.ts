@@ -44,8 +44,9 @@ export async function checkContracts(
     try {
       await requireServed(chain, contracts, (params) => endpoint.ask("eth_getCode", params, abort));
     } catch (error) {
-      if (error instanceof RelayerError && error.code === "CONTRACTS_INCOMPATIBLE")
+      if (error instanceof RelayerError && error.code === "CONTRACTS_INCOMPATIBLE") {
         objections.push({ endpoint, error });
+      }
       throw error;
     }
     confirming.push(endpoint);

@@ -12,7 +12,7 @@ import { Allowance } from "./allowance";
 import type { FilesConfig } from "./filesConfig";
 import { GameFiles } from "./gameFiles";
 import { Bans, blocked, placeOf } from "./pinning/bans";
-import { Catalog } from "./pinning/catalog";
+import { Catalog, storedCatalog } from "./pinning/catalog";
 import { Peers } from "./pinning/peers";
 import { PAGE_ROWS, type ChainPort, type IndexerPort, type Square } from "./pinning/sources";
 import { Space } from "./pinning/space";
@@ -235,7 +235,7 @@ export class FileServer {
     this.sweptAt = this.ports.clock.monotonic();
     try {
       // Sites can share a bucket. If an upgraded one has saved a newer catalog, this throws before anything is deleted.
-      await this.catalog.stored();
+      await storedCatalog(this.ports.bucket);
       await this.space.sweep(this.catalog.isKnown);
       await this.catalog.save();
       this.notifiers.stored.notify();

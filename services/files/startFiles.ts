@@ -1,21 +1,18 @@
 import { AsyncLocalStorage } from "node:async_hooks";
 import { once } from "node:events";
-import { readFile } from "node:fs/promises";
 import type { FastifyInstance } from "fastify";
 import { VisitorRpc, type VisitorRpcConfig } from "../../runtime/chain/endpoints/visitorRpc";
-import { configError } from "../../runtime/config/settings";
 import { clientOf, type Client } from "../../runtime/http/client";
 import { listen } from "../../runtime/http/listen";
 import type { Closable, Started } from "../../runtime/lifecycle";
+import { configError } from "../../runtime/config/settings";
 import type { Log } from "../../runtime/log/log";
 import { systemClock as clock } from "../../runtime/systemClock";
 import type { FilesConfig } from "./filesConfig";
 import { buildFiles } from "./filesApi";
 import { FileServer } from "./fileServer";
 import { WITHOUT_WORLD, chainAt, indexerAt, type Endpoint } from "./pinning/sources";
-import type { Bucket } from "./store/bucket";
-import { diskBucket } from "./store/diskBucket";
-import { s3Bucket } from "./store/s3Bucket";
+import { openBucket } from "./openBucket";
 import { createSeeder } from "./torrent/seeder";
 
 export interface FilesSources {
@@ -35,7 +32,13 @@ export async function startFiles(config: FilesConfig, sources: FilesSources, log
   const clients = new AsyncLocalStorage<Client>();
   const request: Endpoint["request"] = (...call) => rpc.request(clients.getStore(), ...call);
   const chain = chainAt({ request, addressOf: sources.addressOf }, log);
-  const fileServer = await FileServer.open(config, { bucket: await bucketOf(config, log), indexer, chain, clock, log });
+  const fileServer = await FileServer.open(config, {
+    bucket: await openBucket(config, log),
+    indexer,
+    chain,
+    clock,
+    log,
+  });
   const app = buildFiles(fileServer);
   app.addHook("preHandler", (asked, _reply, done) => clients.run(clientOf(asked), done));
   // On Node.js 20, a storage that is in use slows down every promise of the process.
@@ -57,13 +60,4 @@ async function startSeeder(fileServer: FileServer): Promise<readonly Closable[]>
     throw configError([`files.seeding: ${seeding.host}:${seeding.port} cannot be opened. Choose another port.`], cause);
   });
   return [{ name: "seeder", close }];
-}
-
-async function bucketOf({ directory, s3 }: FilesConfig, log: Log): Promise<Bucket> {
-  if (s3 === undefined) return diskBucket(directory);
-  const { secretFile, ...settings } = s3;
-  const secret = await readFile(secretFile, "utf8").catch((): never => {
-    throw configError([`files.s3.secretFile: ${secretFile} cannot be read. It must contain the S3 secret access key.`]);
-  });
-  return s3Bucket({ ...settings, secretAccessKey: secret.trim() }, log);
 }

@@ -25,6 +25,13 @@ interface State extends Lists {
   readonly pledges: readonly (readonly [string, string])[];
 }
 
+/** Returns the bytes of a bucket's catalog, if it has one. Throws DATA_TOO_NEW if its format is newer. */
+export async function storedCatalog(bucket: Pick<Bucket, "get">): Promise<Buffer | undefined> {
+  const bytes = await bucket.get(STATE);
+  if (bytes !== undefined) requireKnownJson("The file server's catalog", bytes.toString(), VERSION);
+  return bytes;
+}
+
 /**
  * A local copy of the parcels, creations and file listings that exist on chain, as last reported by the indexer.
  *
@@ -60,7 +67,7 @@ export class Catalog {
    * @throws DATA_TOO_NEW if a newer program saved it.
    */
   async open(): Promise<void> {
-    const bytes = await this.stored();
+    const bytes = await storedCatalog(this.ports.bucket);
     if (bytes === undefined) return;
     try {
       const state = JSON.parse(bytes.toString()) as State;
@@ -143,13 +150,6 @@ export class Catalog {
     await this.confirmStake(account);
     if (this.listings.get(account)?.get(cid) !== file.size) this.patch(account + cid, () => this.list(account, file));
     return file;
-  }
-
-  /** Returns the saved catalog's bytes, if there are any. Throws DATA_TOO_NEW if its format is newer. */
-  async stored(): Promise<Buffer | undefined> {
-    const bytes = await this.ports.bucket.get(STATE);
-    if (bytes !== undefined) requireKnownJson("The file server's catalog", bytes.toString(), VERSION);
-    return bytes;
   }
 
   private async confirmStake(account: string): Promise<bigint> {
