@@ -1,6 +1,7 @@
 import type { BotLevel } from "../../../../../protocol/api/bots";
-import { FIRST_VERSION, versionOfJson } from "../../../../../protocol/storedVersion";
 import type { TextStore } from "../../../chain/journal";
+import { parseStored } from "../../../ui/storedJson";
+import { UserFacingError } from "../../../ui/userFacingError";
 import { readRecord, recordKey, type BotRecord, type RecordedGame } from "./botRecords";
 
 const NO_GAMES: BotRecord = { games: 0, wins: 0, streak: 0, bestStreak: 0, beaten: [] };
@@ -12,10 +13,19 @@ export interface BotGame {
   readonly table?: string;
 }
 
+function isNewer(text: string): boolean {
+  try {
+    parseStored(text);
+    return false;
+  } catch (error) {
+    return error instanceof UserFacingError;
+  }
+}
+
 /** Adds a finished game against bots to this browser's record. A corrupt record is copied aside and starts again. */
 export function recordBotGame(storage: TextStore, game: RecordedGame, { hasWon, level, table }: BotGame): void {
   const text = storage.getItem(recordKey(game));
-  if (versionOfJson(text ?? "") > FIRST_VERSION) return;
+  if (text !== null && isNewer(text)) return;
   const stored = readRecord(storage, game);
   const old = stored ?? NO_GAMES;
   if (table !== undefined && table === old.table) return;
