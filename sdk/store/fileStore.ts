@@ -9,6 +9,8 @@ import type { StateStore } from "./stateStore";
 import { cutTornWrite } from "./tornWrite";
 
 const JOURNAL = "channels.journal";
+/** Only the owner may read the journal, because a record can hold a session key. */
+const JOURNAL_MODE = 0o600;
 const LOCK = "lock";
 const COMPACT_ABOVE_BYTES = 8 * 1024 * 1024;
 
@@ -77,7 +79,7 @@ export class FileStore implements StateStore {
       const { records, end, batches, isConverted } = decodeJournal(path, data);
       // Lines that are appended after a torn write would be unreadable.
       await cutTornWrite(fs, path, data, end);
-      const journal = await fs.open(path, "a");
+      const journal = await fs.open(path, "a", JOURNAL_MODE);
       await journal.datasync();
       await syncFolder(fs, folder);
       const store = new FileStore(fs, folder, durability, lock, journal, compactAboveBytes);
@@ -167,7 +169,7 @@ export class FileStore implements StateStore {
     const data = Buffer.from(lines.join(""));
     // Windows does not replace a file that is open.
     await this.journal.close();
-    await replaceFile(this.fs, path, data);
+    await replaceFile(this.fs, path, data, { mode: JOURNAL_MODE });
     this.journal = await this.fs.open(path, "a");
     this.bytes = data.length;
   }

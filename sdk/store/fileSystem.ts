@@ -20,7 +20,7 @@ export interface OpenFile {
 export interface FileSystem {
   /** False on Windows, where Node cannot flush a folder. A rename is still atomic, but a power loss may undo it. */
   readonly canSyncFolders: boolean;
-  open(path: string, flags: string): Promise<OpenFile>;
+  open(path: string, flags: string, mode?: number): Promise<OpenFile>;
   writeFile(
     path: string,
     content: FileContent,
