@@ -23,6 +23,9 @@ export interface HostedGame {
   readonly versions?: readonly number[] | undefined;
 }
 
+/** Returns true for a sample game, whose files are part of the web app's build. */
+export const isSample = ({ path, id }: Pick<HostedGame, "path" | "id">): boolean => path !== `${id}`;
+
 /** Returns the ID of a game's first version, which is part of the IDs of its items. */
 export const firstIdOf = ({ id, versions }: Pick<HostedGame, "id" | "versions">): number => versions?.[0] ?? id;
 

@@ -1,5 +1,5 @@
 import { BOT_LEVELS, type BotLevel } from "../../../../../protocol/api/bots";
-import type { HostedGame } from "../../../../../protocol/api/hostedGames";
+import { isSample, type HostedGame } from "../../../../../protocol/api/hostedGames";
 import type { TextStore } from "../../../chain/journal";
 import { parseStored } from "../../../ui/storedJson";
 
@@ -17,8 +17,6 @@ export interface BotRecord {
 }
 
 export type RecordedGame = Pick<HostedGame, "path" | "id" | "versions">;
-
-const isSample = ({ path, id }: RecordedGame): boolean => path !== `${id}`;
 
 /** Returns true if a game can be practiced against bots of three levels, which holds for the turn-based samples. */
 export const hasLevels = (game: HostedGame): boolean => isSample(game) && !game.manifest.live;

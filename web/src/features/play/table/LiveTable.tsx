@@ -1,5 +1,5 @@
 import { useEffect, useMemo, useRef } from "preact/hooks";
-import type { GameWithRules } from "../../../../../protocol/api/hostedGames";
+import { isSample, type GameWithRules } from "../../../../../protocol/api/hostedGames";
 import { wordToHex } from "../../../../../protocol/hex";
 import { tableName } from "../../../../../protocol/layer2/tableName";
 import { paidOf } from "../../../../../protocol/layer2/transition/turns";
@@ -160,7 +160,10 @@ export function LiveTable({ game, session: first, playerAccount }: LiveTableProp
  * Returns the CID of the board to use for a table, and stores it so that it stays the same for the whole game. A table
  * with a wager uses the board that the site's operator has listed, if there is one.
  */
-export function boardOf(session: L2Session, { manifest, listedBoard }: GameWithRules): string {
+export function boardOf(session: L2Session, game: GameWithRules): string {
+  const { manifest, listedBoard } = game;
+  // A site serves only the sample boards of its current release, so a stored one would be missing after an upgrade.
+  if (isSample(game)) return manifest.board.cid;
   const table = tableName(session);
   const { moveSeconds } = session;
   const seat = signedSeat(table) ?? { table, stake: `${session.stake}`, moveSeconds };
