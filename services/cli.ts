@@ -1,4 +1,4 @@
-import { Command } from "commander";
+import { Command, Option } from "commander";
 import { withInitOptions } from "../relayer/app/init/initOptions";
 import { addBackupCommands } from "../runtime/backup/backupCommands";
 import { runCommand, serve } from "../runtime/command";
@@ -23,15 +23,26 @@ const out = (line: string): void => void process.stdout.write(`${line}\n`);
 const withConfig = (name: string): Command =>
   program.command(name).option("-c, --config <path>", "configuration file", "site.yaml");
 
+interface SiteOptions {
+  readonly config: string;
+  readonly yes?: true;
+  /** Set by the supervisor, which has already checked the contracts and stores. */
+  readonly supervised?: true;
+}
+
 /**
  * Adds a CLI command that loads the site's configuration file and passes it to `act`. The result of `act` becomes the
  * exit code.
  */
-function add(name: string, description: string, act: (site: SiteConfig, yes: boolean) => Promise<number>): Command {
+function add(
+  name: string,
+  description: string,
+  act: (site: SiteConfig, options: SiteOptions) => Promise<number>,
+): Command {
   return withConfig(name)
     .description(description)
-    .action(async ({ config, yes }: { readonly config: string; readonly yes?: true }) => {
-      process.exitCode = await act(loadSiteConfig(config, process.env), yes === true);
+    .action(async (options: SiteOptions) => {
+      process.exitCode = await act(loadSiteConfig(options.config, process.env), options);
     });
 }
 
@@ -63,7 +74,7 @@ withConfig("proxy")
     });
   });
 
-add("run", "run the preflight checks, then start and supervise all services", async (site, yes) => {
+add("run", "run the preflight checks, then start and supervise all services", async (site, { yes = false }) => {
   const { machineReport, withMachineReport } = await import("./supervisor/machineReport");
   const report = site.layout.machine && (await machineReport(site));
   await (await import("./supervisor/prepareSite")).prepareSite(site, yes, out);
@@ -127,14 +138,13 @@ program
   });
 
 for (const [name, { description, isBackground, isUrgent, start }] of Object.entries(SERVICES)) {
-  add(name, `run only this service: ${description}`, async (site) => {
+  add(name, `run only this service: ${description}`, async (site, { supervised }) => {
     process.title = `cos-gamenet-${name}`;
     // Stop when the supervisor disconnects, so that killing it leaves no orphaned processes.
     const stop = (): void => void process.kill(process.pid, "SIGINT");
     if (process.send !== undefined && !process.connected) stop();
     process.once("disconnect", stop).channel?.unref();
-    // A supervisor has made this check already.
-    if (process.send === undefined) await (await import("./supervisor/requireServable")).requireServable(site, signal);
+    if (supervised !== true) await (await import("./supervisor/requireServable")).requireServable(site, signal);
     if (isBackground) lowerPriority();
     if (isUrgent) raisePriority();
     await useFastKeccak();
@@ -143,7 +153,7 @@ for (const [name, { description, isBackground, isUrgent, start }] of Object.entr
       log.info({ address: started.address }, `${name} started`);
       return started;
     });
-  });
+  }).addOption(new Option("--supervised").hideHelp());
 }
 
 runCommand(program);

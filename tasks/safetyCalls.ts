@@ -1,13 +1,18 @@
+import { FunctionFragment } from "ethers";
 import { COS_STAKING } from "../protocol/abi/cosStaking";
 import { COUNCIL_ACCESS_MANAGER } from "../protocol/abi/councilAccessManager";
 import { DELEGATION } from "../protocol/abi/delegation";
 import { GAME_REGISTRY } from "../protocol/abi/gameRegistry";
 import { GATEWAY } from "../protocol/abi/gateway";
+import { MARKETPLACE } from "../protocol/abi/marketplace";
 import { NODE_STAKING } from "../protocol/abi/nodeStaking";
 import { QSC } from "../protocol/abi/qsc";
 import { ROLLUP_VAULT } from "../protocol/abi/rollupVault";
 import { VALIDATOR_REGISTRY } from "../protocol/abi/validatorRegistry";
 import type { AbiTypes, ContractAbi, FunctionName } from "../protocol/contractAbi";
+
+/** The selector with which any OpenZeppelin governor cancels a proposal. */
+const CANCEL_PROPOSAL = FunctionFragment.from("cancel(address[],uint256[],bytes[],bytes32)").selector;
 
 function calls<Abi extends AbiTypes>(data: string, contract: ContractAbi<Abi>, ...names: FunctionName<Abi>[]): boolean {
   return names.some((name) => data.startsWith(contract.getFunction(name).selector));
@@ -24,6 +29,8 @@ export function isEmergencyCall(data: string): boolean {
     calls(data, QSC, "pause", "frozen") ||
     calls(data, ROLLUP_VAULT, "stopDeposits") ||
     calls(data, GAME_REGISTRY, "retireUnsafe") ||
+    calls(data, MARKETPLACE, "cancel") ||
+    data.startsWith(CANCEL_PROPOSAL) ||
     calls(data, COUNCIL_ACCESS_MANAGER, "cancel", "cancelAll", "suspend", "revokeGuardian")
   );
 }

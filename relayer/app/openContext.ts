@@ -23,7 +23,8 @@ import { SignerMonitor } from "../../runtime/signers/signerMonitor";
 import { checkData } from "../../runtime/backup/checkData";
 import type { EndpointScreen } from "../../runtime/chain/endpoints/endpointPool";
 import { relayerData } from "./relayerData";
-import { screenFor, usedContracts } from "./usedContracts";
+import { screenFor } from "../../runtime/chain/contractCheck";
+import { usedContracts } from "./usedContracts";
 
 /**
  * Opens the resources that all roles share. These are the keys, the database, and each chain's reader and transaction

@@ -1,7 +1,4 @@
 import { checkableContracts, type NamedContract } from "../../protocol/releases/codeMismatch";
-import { checkContracts } from "../../runtime/chain/contractCheck";
-import type { EndpointScreen } from "../../runtime/chain/endpoints/endpointPool";
-import type { Log } from "../../runtime/log/log";
 import type { ChainConfig, RelayerConfig } from "../config/config";
 
 /** The contracts that every role reads, if only to report their state. */
@@ -32,20 +29,4 @@ export function usedContracts(
   const ofRoles = active.flatMap((role) => [...WATCHED, ...OF_ROLE[role]]);
   const used = new Set([...ofRoles, ...(submitEvidence ? SLASHING : []), ...more]);
   return checkableContracts({ contracts: chain.contracts }).filter(({ name }) => used.has(name));
-}
-
-/**
- * Checks the code of a chain's contracts at the start of a process.
- * @returns The screen for the chain's RPC endpoints, or undefined if they need none.
- * @throws The errors of `checkContracts`.
- */
-export async function screenFor(
-  chain: ChainConfig,
-  contracts: readonly NamedContract[],
-  log: Log,
-): Promise<EndpointScreen | undefined> {
-  const check = await checkContracts(chain, contracts, new AbortController().signal);
-  if (check.isConfirmed) return undefined;
-  log.warn({ chain: chain.name, error: check.error }, "contract code not confirmed, checking each endpoint before use");
-  return check.screen;
 }

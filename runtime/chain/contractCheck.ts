@@ -1,8 +1,13 @@
-import { describeMismatch, mismatchOf, type NamedContract } from "../../protocol/releases/codeMismatch";
-import { RelayerError } from "../errors";
+import type { NamedContract } from "../../protocol/releases/codeMismatch";
+import { within } from "../async/abort";
+import type { RelayerError } from "../errors";
+import type { Log } from "../log/log";
 import { Agreement } from "./endpoints/agreement";
+import { CodeReading, isOtherCode } from "./endpoints/codeReading";
 import { EndpointPool, type Endpoint, type EndpointPoolOptions, type EndpointScreen } from "./endpoints/endpointPool";
-import { bytes } from "./endpoints/quantity";
+
+/** Maximum time for which slow endpoints can delay a start. */
+const CHECK_MS = 20_000;
 
 /** A chain and its RPC endpoints. */
 export interface CheckedChain extends Pick<EndpointPoolOptions, "chainId" | "endpoints"> {
@@ -19,11 +24,9 @@ export type ContractCheck =
       readonly isConfirmed: false;
       /** Why no quorum has confirmed the code. */
       readonly error: unknown;
-      /** Every pool that reads or sends on this chain needs it, so that nothing acts on unconfirmed contracts. */
+      /** Every pool of these endpoints that reads or sends needs it, so that nothing acts on unconfirmed contracts. */
       readonly screen: EndpointScreen;
     };
-
-type CodeReader = (params: readonly unknown[]) => Promise<unknown>;
 
 /**
  * Checks that a chain's contracts have the runtime code that this release serves. If too few RPC providers respond or
@@ -37,61 +40,48 @@ export async function checkContracts(
 ): Promise<ContractCheck> {
   if (contracts.length === 0) return { isConfirmed: true };
   const { chainId, endpoints, requestTimeoutMs: timeoutMs } = chain;
-  const agreement = new Agreement(chainId, new EndpointPool({ chainId, endpoints, timeoutMs }), chain.quorum);
+  const pool = new EndpointPool({ chainId, endpoints, timeoutMs });
+  const agreement = new Agreement(chainId, pool, chain.quorum);
+  const ended = new AbortController();
+  const readings = pool.endpoints.map((endpoint) => new CodeReading(endpoint, chain.name, contracts, ended.signal));
   const confirming: Endpoint[] = [];
-  const objections: { readonly endpoint: Endpoint; readonly error: RelayerError }[] = [];
+  const objections = new Map<Endpoint, RelayerError>();
   const ask = async (endpoint: Endpoint, abort: AbortSignal): Promise<string> => {
-    try {
-      await requireServed(chain, contracts, (params) => endpoint.ask("eth_getCode", params, abort));
-    } catch (error) {
-      if (error instanceof RelayerError && error.code === "CONTRACTS_INCOMPATIBLE") {
-        objections.push({ endpoint, error });
-      }
+    const reading = readings[pool.endpoints.indexOf(endpoint)] as CodeReading;
+    await reading.confirm(abort).catch((error: unknown) => {
+      if (isOtherCode(error)) objections.set(endpoint, error);
       throw error;
-    }
+    });
     confirming.push(endpoint);
     return "that it is this release's";
   };
+  const isConfirmed = (): true | undefined => agreement.reached(confirming) || undefined;
   try {
-    await agreement.collect("the code of the contracts", ask, () => agreement.reached(confirming) || undefined, signal);
+    await within(CHECK_MS, signal, (until) => agreement.collect("the contracts' code", ask, isConfirmed, until));
+    ended.abort();
     return { isConfirmed: true };
-  } catch (cause) {
-    signal.throwIfAborted();
-    for (const { error } of objections) {
-      const alike = objections.filter((other) => other.error.message === error.message);
-      if (agreement.reached(alike.map(({ endpoint }) => endpoint))) throw error;
+  } catch (error) {
+    if (signal.aborted || agreement.reached(objections.keys())) {
+      ended.abort();
+      throw signal.aborted ? signal.reason : [...objections.values()][0];
     }
-    return { isConfirmed: false, error: cause, screen: screenOf(chain, contracts) };
+    const screen: EndpointScreen = (index, until) => (readings[index] as CodeReading).confirm(until);
+    return { isConfirmed: false, error, screen };
   }
 }
 
-/** Returns a screen that an endpoint passes for good once it has shown the right code. */
-function screenOf(chain: CheckedChain, contracts: readonly NamedContract[]): EndpointScreen {
-  const passed = new Set<string>();
-  return async (endpoint, request) => {
-    if (passed.has(endpoint)) return;
-    await requireServed(chain, contracts, (params) => request("eth_getCode", params));
-    passed.add(endpoint);
-  };
-}
-
-/** Reads the contracts one by one, because a provider's rate limit may reject a burst of requests. */
-async function requireServed(
-  { name, chainId }: CheckedChain,
+/**
+ * Checks the code of a chain's contracts at the start of a process, and logs if the check is left open.
+ * @returns The screen for the chain's RPC endpoints, or undefined if they need none.
+ * @throws The errors of {@link checkContracts}.
+ */
+export async function screenFor(
+  chain: CheckedChain,
   contracts: readonly NamedContract[],
-  read: CodeReader,
-): Promise<void> {
-  for (const contract of contracts) {
-    const code = bytes(await read([contract.address, "latest"]), "eth_getCode");
-    if (code === "0x") {
-      const message =
-        `The RPC endpoint has no ${contract.name} contract at ${contract.address} on ${name}. Check the deployment ` +
-        "file, and that the node has synced.";
-      throw new RelayerError("ENDPOINT_UNAVAILABLE", message, { retriable: true, context: { chainId, ...contract } });
-    }
-    const mismatch = mismatchOf(contract, code);
-    if (mismatch === undefined) continue;
-    const context = { chainId, ...mismatch };
-    throw new RelayerError("CONTRACTS_INCOMPATIBLE", describeMismatch(mismatch, name), { alert: true, context });
-  }
+  log: Log,
+): Promise<EndpointScreen | undefined> {
+  const check = await checkContracts(chain, contracts, new AbortController().signal);
+  if (check.isConfirmed) return undefined;
+  log.warn({ chain: chain.name, error: check.error }, "contract code not confirmed, checking each endpoint before use");
+  return check.screen;
 }

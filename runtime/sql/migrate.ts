@@ -79,6 +79,7 @@ function pendingStatements(
   kind: SqlEngine["kind"],
 ): readonly string[] {
   requireKnown(schema, applied);
+  requireServed(schema, applied.length);
   return schema.migrations.flatMap(({ name, statements, only = kind }, index) => {
     if (index < applied.length) return [];
     const record = `insert into ${schema.versionTable} values (${index + 1}, '${name.replaceAll("'", "''")}')`;
@@ -100,8 +101,8 @@ async function requireServer<Tables>({ db, kind }: SqlEngine<Tables>): Promise<v
  * Migrates a store to its latest version. All migrations run in one transaction under a lock and without a timeout, so
  * any number of processes may start at once, and a failure changes nothing.
  * @returns The versions before and after.
- * @throws DATA_TOO_NEW if a newer program has migrated the store, or STORE_INCOMPATIBLE if it has other migrations.
- * Throws PROGRAM_UNSUPPORTED if the PostgreSQL server is too old.
+ * @throws DATA_TOO_NEW if a newer program has migrated the store, or STORE_INCOMPATIBLE if it has other migrations or is
+ * too old to be served. Throws PROGRAM_UNSUPPORTED if the PostgreSQL server is too old.
  */
 export async function migrate<Tables>(
   engine: SqlEngine<Tables>,
@@ -131,7 +132,7 @@ export function migrateSync(database: LibsqlDatabase.Database, schema: StoreSche
 
 /**
  * Returns the version of a store without changing it, or 0 if it was never migrated.
- * @throws The same errors as {@link migrate}.
+ * @throws The errors of {@link migrate}, except for a store that is too old.
  */
 export async function schemaVersion<Tables>(engine: SqlEngine<Tables>, schema: StoreSchema): Promise<number> {
   await requireServer(engine);

@@ -53,7 +53,8 @@ export class FileStore implements StateStore {
 
   /**
    * Opens or creates a store in a folder, and locks it against use by other processes. An incomplete last write from a
-   * crash is moved to a `torn-*` file in the folder. Converted line ends and a byte order mark are accepted.
+   * crash is moved to a `torn-*` file in the folder. If the disk is too full for that, the store opens, but every `save`
+   * fails. Converted line ends and a byte order mark are accepted.
    *
    * @param options `durability` defaults to `power`. `compactAboveBytes` is the journal size above which it may be
    *   compacted, and defaults to 8 MiB.
@@ -78,7 +79,7 @@ export class FileStore implements StateStore {
       const data = await readFile(path).catch(emptyIfMissing);
       const { records, end, batches, isConverted } = decodeJournal(path, data);
       // Lines that are appended after a torn write would be unreadable.
-      await cutTornWrite(fs, path, data, end);
+      const failure = await cutTornWrite(fs, path, data, end).catch(ifDiskFull);
       const journal = await fs.open(path, "a", JOURNAL_MODE);
       await journal.datasync();
       await syncFolder(fs, folder);
@@ -86,7 +87,8 @@ export class FileStore implements StateStore {
       store.bytes = end;
       store.batches = batches;
       for (const [channelId, record] of records) store.remember(channelId, record);
-      if (isConverted) await store.compact();
+      store.failure = failure;
+      if (isConverted && failure === undefined) await store.compact();
       return store;
     } catch (error) {
       await lock.release();
@@ -178,4 +180,10 @@ export class FileStore implements StateStore {
 function emptyIfMissing(error: NodeJS.ErrnoException): Buffer {
   if (error.code === "ENOENT") return Buffer.alloc(0);
   throw error;
+}
+
+/** Returns the error of a full disk, which must not keep a dispute from loading its signed states. Throws any other. */
+function ifDiskFull(error: NodeJS.ErrnoException): Error {
+  if (error.code !== "ENOSPC" && error.code !== "EDQUOT") throw error;
+  return error;
 }

@@ -69,7 +69,9 @@ export function decodeJournal(path: string, data: Buffer): Journal {
   for (const [index, line] of lines.entries()) {
     const entry = decodeLine(line.bytes);
     if (entry === undefined) {
-      if (!isTorn(data, line) || hasLaterBatch(lines.slice(index), batches)) throw unreadable(path, line, index);
+      if (!isTorn(data, line) || hasLaterBatch(lines.slice(index), batches)) {
+        throw unreadable(path, line, index, index === lines.length - 1);
+      }
       end = line.start;
       break;
     }
@@ -128,9 +130,10 @@ function hasLaterBatch(lines: readonly Line[], lastIntact: number): boolean {
   return lines.some(({ bytes }) => (decodeLine(bytes)?.batch ?? 0) > lastIntact + 1);
 }
 
-function unreadable(path: string, { start, bytes }: Line, index: number): SdkError {
+function unreadable(path: string, { start, bytes }: Line, index: number, isLast: boolean): SdkError {
   const isOtherFormat = index === 0 && !LINE.test(bytes.toString());
   const problem = isOtherFormat ? "does not start like a channel journal in UTF-8" : `is damaged in line ${index + 1}`;
-  const message = `${path} ${problem}, and was not changed`;
+  const advice = isLast && !isOtherFormat ? ". If a crash has left that last line, delete it" : "";
+  const message = `${path} ${problem}, and was not changed${advice}`;
   return new SdkError("STORE_CORRUPT", { context: { message, path, offset: start } });
 }

@@ -3,7 +3,7 @@ import { linkAbort } from "../../runtime/async/abort";
 import { RelayerError } from "../../runtime/errors";
 import type { ChainLog, LogFilter, LogPage, VerifiedBlock } from "../../runtime/ports";
 import { decodeCallResult } from "../../runtime/chain/callResult";
-import { EndpointPool } from "../../runtime/chain/endpoints/endpointPool";
+import { EndpointPool, type EndpointScreen } from "../../runtime/chain/endpoints/endpointPool";
 import { EndpointQuorum } from "../../runtime/chain/endpointQuorum";
 import type { PollingOptions } from "../../runtime/chain/finality/headReader";
 import { LogReader } from "../../runtime/chain/logs/logReader";
@@ -29,8 +29,9 @@ export class ChainSource {
   constructor(
     readonly config: IndexerChainConfig,
     polling: Pick<PollingOptions, "pollMs" | "clock">,
+    screen?: EndpointScreen,
   ) {
-    const options = { ...config, chainId: BigInt(config.chainId), timeoutMs: config.requestTimeoutMs };
+    const options = { ...config, chainId: BigInt(config.chainId), timeoutMs: config.requestTimeoutMs, screen };
     this.watched = Object.values(config.contracts).map(({ address }) => address);
     this.reader = new EndpointQuorum({ ...options, polling: { ...polling, contracts: () => this.watched } });
     this.pool = new EndpointPool(options);

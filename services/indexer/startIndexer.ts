@@ -1,3 +1,5 @@
+import { checkableContracts } from "../../protocol/releases/codeMismatch";
+import { screenFor } from "../../runtime/chain/contractCheck";
 import { listen } from "../../runtime/http/listen";
 import { untilAborted, type Closable, type Started, type Work } from "../../runtime/lifecycle";
 import type { Log } from "../../runtime/log/log";
@@ -18,6 +20,8 @@ import type { IndexerConfig } from "./indexerConfig";
 import { identityOf } from "./indexerIdentity";
 import { IndexerStore } from "./indexerStore";
 
+/** The contracts whose rules the indexer applies. It only decodes the logs of the others, which the site checks. */
+const CHECKED = ["Gateway", "Rollup"];
 const MAX_BACKOFF_POLLS = 10;
 /** The home chain's computed state (see `HomeState`) is read once per this many polling intervals. */
 const POLLS_PER_STATE = 10;
@@ -27,7 +31,14 @@ const POLLS_PER_STATE = 10;
  */
 export async function startIndexer(config: IndexerConfig, log: Log, clock: Clock = systemClock): Promise<Started> {
   const { pollMs } = config;
-  const chains = config.chains.map((chain) => new ChainSource(chain, { pollMs, clock }));
+  const opening = config.chains.map(async (chain) => {
+    const checked = config.follow
+      ? checkableContracts({ contracts: chain.contracts }).filter(({ name }) => CHECKED.includes(name))
+      : [];
+    const screen = await screenFor({ ...chain, chainId: BigInt(chain.chainId) }, checked, log);
+    return new ChainSource(chain, { pollMs, clock }, screen);
+  });
+  const chains = await Promise.all(opening);
   const home = chains.find(({ config: { contracts } }) => contracts.ValidatorRegistry ?? contracts.Rollup);
   const onIdleError = (error: Error): void => log.warn({ error }, "store connection failed");
   const store = await IndexerStore.open(config.store, identityOf(config), onIdleError, APPS);

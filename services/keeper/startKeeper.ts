@@ -24,7 +24,7 @@ import { pruneTransactions } from "./pruneTransactions";
 import { REVENUE_JOBS } from "./revenueJobs";
 import { runRounds, type Worker } from "./runRounds";
 import { checkableContracts } from "../../protocol/releases/codeMismatch";
-import { screenFor } from "../../relayer/app/usedContracts";
+import { screenFor } from "../../runtime/chain/contractCheck";
 
 /** Address of the site's web server. It is trusted as a proxy, so that it can forward its visitors' IP addresses. */
 const LOOPBACK = "127.0.0.1";

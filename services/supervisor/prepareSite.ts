@@ -1,7 +1,9 @@
 import { createInterface } from "node:readline/promises";
+import { releaseFinding } from "../../relayer/app/doctor/contractFindings";
 import { renderFindings } from "../../relayer/app/doctor/doctor";
 import type { Finding } from "../../relayer/app/doctor/finding";
 import { HAS_BOND } from "../../relayer/app/doctor/layer2Findings";
+import type { ContractCheck } from "../../runtime/chain/contractCheck";
 import { RelayerError } from "../../runtime/errors";
 import { launch, formatLaunch, planLaunch } from "./launch";
 import { launchFindings } from "./launchFindings";
@@ -22,14 +24,16 @@ import { announceWait } from "../../sdk/announceWait";
  */
 export async function prepareSite(site: SiteConfig, yes: boolean, say: (line: string) => void): Promise<void> {
   const { signal } = new AbortController();
-  await announceWait("the checks of the contracts and stores", requireServable(site, signal));
+  const checks = await announceWait("the checks of the contracts and stores", requireServable(site, signal));
   demand(await machineFindings(site));
   const warn = (message: string, { path }: Readonly<Record<string, unknown>>) => say(`! ${String(path)}: ${message}`);
   const checking = Promise.all([
     chainFindings(site, { prompt: undefined, warn }, signal),
     launchFindings(site, signal),
   ]);
-  const [findings, unapplied] = await announceWait("the checks of the RPC endpoints and keys", checking);
+  const [ofChains, unapplied] = await announceWait("the checks of the RPC endpoints and keys", checking);
+  const ofCode = site.chains.map((chain, at) => releaseFinding(chain, checks[at] as ContractCheck));
+  const findings = [...ofChains, ...(await Promise.all(ofCode))];
   if (unapplied.length > 0) say(renderFindings(unapplied));
   const forLaunch = findings.filter(({ check }) => check !== HAS_BOND);
   const planning = storedFacts(site) === undefined ? planLaunch(site, signal) : undefined;

@@ -1,17 +1,18 @@
 import { checkableContracts } from "../../protocol/releases/codeMismatch";
 import { checkData } from "../../runtime/backup/checkData";
-import { checkContracts } from "../../runtime/chain/contractCheck";
+import { checkContracts, type ContractCheck } from "../../runtime/chain/contractCheck";
 import type { SiteConfig } from "./siteConfig";
 import { machineData } from "./siteData";
 
 /**
  * Checks that this release can serve a site's contracts and the stores of this machine, before any service changes one.
- * The indexer reads every contract. If a chain is unreachable, the services that send check it when it is back.
+ * If a chain is unreachable, the services that follow it or send to it check it when it is back.
+ * @returns The outcome for each of the site's chains.
  * @throws The errors of `checkContracts` and `checkData`.
  */
-export async function requireServable(site: SiteConfig, signal: AbortSignal): Promise<void> {
-  await Promise.all(
-    site.chains.map((chain) => checkContracts(chain, checkableContracts(chain.deploymentFile), signal)),
-  );
+export async function requireServable(site: SiteConfig, signal: AbortSignal): Promise<readonly ContractCheck[]> {
+  const checks = site.chains.map((chain) => checkContracts(chain, checkableContracts(chain.deploymentFile), signal));
+  const outcomes = await Promise.all(checks);
   await checkData(machineData(site));
+  return outcomes;
 }

@@ -32,6 +32,7 @@ import { probeFinding, readTimeoutStatus, timeoutsFinding } from "./timeoutFindi
 import { checkableContracts } from "../../protocol/releases/codeMismatch";
 import { checkData } from "../../runtime/backup/checkData";
 import { machineData } from "./siteData";
+import { checkContracts } from "../../runtime/chain/contractCheck";
 
 /**
  * Checks the local requirements: free ports, a built web app, and complete wallet settings in the configuration file.
@@ -132,8 +133,7 @@ function otherDatabaseFindings({ indexer, sequencer, sponsor }: SiteConfig): Pro
 /** Checks a chain that only the indexer reads. */
 async function remoteChainFindings(chain: SiteChain, signal: AbortSignal): Promise<readonly Finding[]> {
   const { findings } = await endpointFindings(chain, "site", signal);
-  const contracts = checkableContracts(chain.deploymentFile);
-  return [...findings, await codeFinding(chain, "gateway", signal), await releaseFinding(chain, contracts, signal)];
+  return [...findings, await codeFinding(chain, "gateway", signal)];
 }
 
 /** Checks a chain's separate RPC endpoint for visitors, which no other endpoint stands in for. */
@@ -238,11 +238,15 @@ export async function doctorFindings(site: SiteConfig, keys: KeyOptions, signal:
     ...(await proxyFindings(site)),
     ...(site.sequencer ? [await probeFinding(site.origin, await readTimeoutStatus(site.sequencer.api))] : []),
     ...(await chainFindings(site, keys, signal)),
+    ...(await Promise.all(site.chains.map((chain) => codeReleaseFinding(chain, signal)))),
     await storesFinding(site),
     ...(await launchFindings(site, signal)),
     await quorumFinding(site, signal),
   ];
 }
+
+const codeReleaseFinding = (chain: SiteChain, signal: AbortSignal): Promise<Finding> =>
+  releaseFinding(chain, checkContracts(chain, checkableContracts(chain.deploymentFile), signal));
 
 function storesFinding(site: SiteConfig): Promise<Finding> {
   const remedy = "Run the release that wrote the store, or check `directory` and the database settings.";

@@ -45,7 +45,7 @@ export async function supervise(site: SiteConfig, deps: ProcessDeps): Promise<St
   const children = servicesOf(site).map((service) => ({
     ...service,
     url: urlOf(service),
-    process: new ServiceProcess(service.name, [...program, service.name, "--config", site.path], deps),
+    process: new ServiceProcess(service.name, [...program, service.name, "--config", site.path, "--supervised"], deps),
   }));
   const report = async (): Promise<SiteReport> => {
     const reports = children.map(async ({ name, url, ready, process }) => {

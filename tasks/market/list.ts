@@ -64,7 +64,7 @@ withCommonParams(task("market:list", "Signs a marketplace order to sell an asset
     const order = await withExplainedErrors(session, () =>
       here.market.createOrder(terms, now).catch((error: unknown) => rethrowForParameter(args, error)),
     );
-    await session.requireServed();
+    await session.requireServed({ to: here.market.venue.market, data: "0x" });
     session.say(formatOrder(order, order.amount, currency));
     await fund(session, here, order, currency);
 

@@ -45,6 +45,7 @@ export async function permitPayment(
   withPermit: (permit: Permit) => string,
 ): Promise<Call> {
   if (!(await lacksAllowance(session, payment, call))) return call;
+  await session.requireServed(call);
   const permit = await signPermit(session, payment.token, payment.payee, payment.amount);
   if (permit !== undefined) return { ...call, data: withPermit(permit) };
   await approve(session, payment);

@@ -1,6 +1,6 @@
 import { setCode, time } from "@nomicfoundation/hardhat-network-helpers";
 import { expect } from "chai";
-import { Wallet, parseEther } from "ethers";
+import { Wallet, ZeroHash, parseEther } from "ethers";
 import { ethers } from "hardhat";
 import { requireReleasedBuild } from "../../deploy/build/releasedBuild";
 import type { ArtifactSource } from "../../deploy/contracts";
@@ -8,6 +8,8 @@ import { deployChain } from "../../deploy/deployment";
 import { fileDeploymentStore } from "../../deploy/deploymentFile/deploymentFile";
 import { COUNCIL_ACCESS_MANAGER } from "../../protocol/abi/councilAccessManager";
 import { GATEWAY } from "../../protocol/abi/gateway";
+import { MARKETPLACE } from "../../protocol/abi/marketplace";
+import { STAKE_GOVERNOR } from "../../protocol/abi/stakeGovernor";
 import type { NodeResult } from "../../tasks/node/pledge";
 import { isEmergencyCall } from "../../tasks/safetyCalls";
 import { rejection } from "../support/expectError";
@@ -69,6 +71,11 @@ describe("Tasks on contracts of another release", () => {
       COUNCIL_ACCESS_MANAGER.encodeFunctionData("schedule", [target, data, 0]);
     expect(isEmergencyCall(scheduled(GATEWAY.encodeFunctionData("pauseAll")))).to.equal(true);
     expect(isEmergencyCall(scheduled(GATEWAY.encodeFunctionData("unpauseLane", [56])))).to.equal(false);
+  });
+
+  it("treat the cancellation of a proposal or an order as an emergency call", () => {
+    expect(isEmergencyCall(STAKE_GOVERNOR.encodeFunctionData("cancel", [[], [], [], ZeroHash]))).to.equal(true);
+    expect(isEmergencyCall(MARKETPLACE.encodeFunctionData("cancel", [[]]))).to.equal(true);
   });
 
   it("name the contract if a task that only reads cannot decode its response", async () => {

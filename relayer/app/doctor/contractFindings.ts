@@ -1,8 +1,6 @@
 import { getAddress } from "ethers";
-import { counted } from "../../../protocol/counted";
 import type { LaneEnds } from "../../../protocol/crosschain/hashChain";
-import type { NamedContract } from "../../../protocol/releases/codeMismatch";
-import { checkContracts } from "../../../runtime/chain/contractCheck";
+import type { ContractCheck } from "../../../runtime/chain/contractCheck";
 import { chainOf, type ChainConfig, type RelayerConfig } from "../../config/config";
 import type { StoreLocation } from "../../../runtime/sql/sqlEngine";
 import { isoTime } from "../../../runtime/isoTime";
@@ -39,17 +37,16 @@ export function codeFinding(
   });
 }
 
-/** Checks that the contracts which a program uses on a chain have the code that this release serves. */
+/** Reports whether the contracts that a program uses on a chain have the code that this release serves. */
 export function releaseFinding(
-  chain: ChainConfig,
-  contracts: readonly NamedContract[],
-  signal: AbortSignal,
+  { name }: ChainConfig,
+  checking: ContractCheck | Promise<ContractCheck>,
 ): Promise<Finding> {
   const remedy = "Check the deployment file and the RPC endpoints, and run the release that the contracts belong to.";
-  return find(chain.name, "has contracts that this release can serve", remedy, async () => {
-    const check = await checkContracts(chain, contracts, signal);
+  return find(name, "has contracts that this release can serve", remedy, async () => {
+    const check = await checking;
     if (!check.isConfirmed) throw check.error;
-    return counted(contracts.length, "contract");
+    return "their code matches";
   });
 }
 

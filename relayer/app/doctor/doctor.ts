@@ -15,7 +15,7 @@ import { RESTORE_RESERVE, quorumReserve } from "../quorumReserve";
 import type { KeyOptions } from "../../../runtime/config/keystore";
 import { httpRequest } from "../../../runtime/http/httpRequest";
 import { requireOk, type PeerSettings } from "../../role/peerRequest";
-import { checkableContracts } from "../../../protocol/releases/codeMismatch";
+import { checkContracts } from "../../../runtime/chain/contractCheck";
 import { checkData } from "../../../runtime/backup/checkData";
 import { relayerData } from "../relayerData";
 import { usedContracts } from "../usedContracts";
@@ -109,10 +109,11 @@ export async function diagnose(
   const config = withChains(configured, reachable);
   const clocks = config.chains.flatMap((chain) => clockFindings(chain, signal));
   const contracts = config.chains.flatMap((chain) => contractFindings(chain, config.store, signal));
-  const releases = config.chains.map((chain) => {
-    const used = user === "relayer" ? usedContracts(config, chain) : checkableContracts({ contracts: chain.contracts });
-    return releaseFinding(chain, used, signal);
-  });
+  // A site checks all its contracts at once.
+  const checked = user === "relayer" ? config.chains : [];
+  const releases = checked.map((chain) =>
+    releaseFinding(chain, checkContracts(chain, usedContracts(config, chain), signal)),
+  );
   const lanes = config.lanes.map((lane) => laneFinding(lane, config, signal));
   const remote = await Promise.all([...clocks, ...contracts, ...releases, ...lanes, ...layer2Findings(config, signal)]);
   const { publicUrl } = config.api;

@@ -22,12 +22,9 @@ export type EndpointEvent =
 
 /**
  * Rejects unless an RPC endpoint may be used. It runs before the endpoint's first request and after each failure.
- * @param endpoint The endpoint's URL.
+ * @param index The endpoint's position in the pool's list.
  */
-export type EndpointScreen = (
-  endpoint: string,
-  request: (method: string, params: readonly unknown[]) => Promise<unknown>,
-) => Promise<void>;
+export type EndpointScreen = (index: number, signal: AbortSignal) => Promise<void>;
 
 export interface EndpointPoolOptions {
   readonly chainId: bigint;
@@ -174,8 +171,7 @@ export class EndpointPool {
       const { url, operator } = typeof given === "string" ? { url: given, operator: given } : given;
       const client = new RpcClient(url, options.timeoutMs ?? 5_000);
       const name = `${client.name}#${index + 1}`;
-      const screen = (signal: AbortSignal): Promise<void> | undefined =>
-        options.screen?.(url, (method, params) => client.request(method, params, signal));
+      const screen = (signal: AbortSignal): Promise<void> | undefined => options.screen?.(index, signal);
       return new Endpoint(name, operator, client, options.chainId, options.penaltyMs ?? 1_000, this.observe, screen);
     });
   }

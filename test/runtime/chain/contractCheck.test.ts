@@ -71,10 +71,24 @@ describe("checkContracts", () => {
     const outcome = await check(urls, 1);
     expect(outcome.isConfirmed).to.equal(false);
     isDown = false;
-    for (const reader of [readerOf(urls, outcome), readerOf(urls, outcome)]) {
-      expect((await reader.finalized(signal)).number).to.be.greaterThan(0n);
-    }
+    const read = async (): Promise<bigint> => (await readerOf(urls, outcome).finalized(signal)).number;
+    const numbers = [...(await Promise.all([read(), read(), read()])), await read()];
+    for (const number of numbers) expect(number).to.be.greaterThan(0n);
     expect(codeRequests).to.equal(2);
+  });
+
+  it("continues after a rate limit, and reads no matching contract twice", async () => {
+    const contracts = checkableContracts(deploymentFile);
+    const limited = await startInProcessEndpoint((method, result) => {
+      if (method !== "eth_getCode") return result;
+      codeRequests += 1;
+      if (codeRequests === 10) throw new Error("rate limit exceeded");
+      return result;
+    });
+    endpoints.push(limited);
+    const chain = { name: "home", chainId: CHAIN_ID, endpoints: [limited.url], quorum: 1, requestTimeoutMs: 30_000 };
+    expect(await checkContracts(chain, contracts, signal)).to.deep.equal({ isConfirmed: true });
+    expect(codeRequests).to.equal(contracts.length + 1);
   });
 
   it("lets no reader use an endpoint that was unreachable and then shows the code of 2.0.0", async () => {

@@ -2,6 +2,7 @@ import { readFile, readdir, stat, truncate, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { expect } from "chai";
 import { FileStore } from "../../../sdk/store/fileStore";
+import { nodeFileSystem } from "../../../sdk/store/fileSystem";
 import { codeOf } from "../../support/failures";
 import {
   expectToSurvivePowerLoss,
@@ -30,6 +31,18 @@ describe("FileStore", () => {
     const names = (await readdir(folder)).filter((name) => name.startsWith("torn-"));
     return Promise.all(names.map((name) => readFile(join(folder, name), "utf8")));
   }
+
+  it("loads its records but saves nothing if the disk is too full to keep a torn write", async () => {
+    await stored((store) => store.save("0xa", "one"));
+    await writeFile(journal, "0123", { flag: "a" });
+    const before = await readFile(journal);
+    const full = Object.assign(new Error("no space left on device"), { code: "ENOSPC" });
+    const store = await FileStore.open(folder, { fs: { ...nodeFileSystem, writeFile: () => Promise.reject(full) } });
+    expect(await store.load("0xa")).to.equal("one");
+    expect(await errorOf(store.save("0xa", "two"), Error)).to.equal(full);
+    await store.close();
+    expect(await readFile(journal)).to.deep.equal(before);
+  });
 
   for (const durability of ["process", "power"] as const) {
     it(`returns each channel's last saved state after reopening (durability: ${durability})`, async () => {

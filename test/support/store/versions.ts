@@ -19,7 +19,7 @@ export async function storeAtVersion(
   );
   const engine = openEngine(location, () => undefined);
   try {
-    await migrate(engine, { ...schema, migrations });
+    await migrate(engine, { ...schema, migrations, oldestServed: 0 });
     for (const statement of statements) await sql.raw(statement).execute(engine.db);
     // Otherwise the files would change whenever the connection is garbage collected.
     if (engine.kind === "sqlite") await sql`pragma journal_mode = delete`.execute(engine.db);

@@ -25,7 +25,7 @@ describe("Web app: ProtectedStore", () => {
     const otherKey = await crypto.subtle.generateKey({ name: "AES-GCM", length: 256 }, false, ["encrypt", "decrypt"]);
     await profile.write(...PLACE, { "wrapping-key": otherKey });
     const store = openStore();
-    expect(await store.get("moves")).to.equal(undefined);
+    expect(await openStore().get("moves")).to.equal(undefined);
     await store.put("moves", "first");
     await store.put("moves", "second");
     expect(await store.get("moves")).to.equal("second");

@@ -71,9 +71,9 @@ describe("Web app: unreadable data in browser storage", () => {
     });
   }
 
-  it("saves trusted validator sets only over ones that it can read", () => {
+  it("copies damaged trusted validator sets aside when it replaces them, and never replaces newer ones", () => {
     for (const [before, after] of [
-      ["{", "{"],
+      ["{", '{"signers":{}}'],
       [NEWER, NEWER],
       ["{}", '{"signers":{}}'],
     ] as const) {
@@ -81,6 +81,7 @@ describe("Web app: unreadable data in browser storage", () => {
       app.saveTrust({ signers: {} });
       expect(profile.items.get("trust")).to.equal(after);
     }
+    expect(profile.items.get("unreadable trust")).to.equal("{");
   });
 
   it("neither replaces nor deletes a parcel's draft that it failed to read", async () => {

@@ -16,8 +16,8 @@ interface Sealed {
 /**
  * Stores secrets in IndexedDB, encrypted with a key that scripts can use but not export. This does not protect against
  * someone who copies the browser profile, because the profile contains the key. A value that cannot be decrypted is
- * treated as missing, and is copied aside before it is replaced. Reading throws `DATA_TOO_NEW` for a value in a newer
- * format. If the browser denies access to IndexedDB, reading and writing throw `NO_STORAGE`.
+ * treated as missing, and is copied aside before it is replaced. Reading and writing throw `DATA_TOO_NEW` for a value
+ * in a newer format, and `NO_STORAGE` if the browser denies access to IndexedDB.
  */
 export class ProtectedStore implements KeyStore {
   /**
@@ -25,7 +25,6 @@ export class ProtectedStore implements KeyStore {
    * become unreadable when the page is closed.
    */
   private unsavedKey: CryptoKey | undefined;
-  private readonly undecryptable = new Map<string, Sealed>();
   private readonly database = createStore("cos-gamenet", "secrets");
   private readonly store: UseStore = async (mode, use) => {
     try {
@@ -36,31 +35,37 @@ export class ProtectedStore implements KeyStore {
   };
 
   async get(name: string): Promise<string | undefined> {
-    const sealed = requireKnown(await get<Sealed>(name, this.store));
-    if (sealed === undefined) return undefined;
-    const key = await this.key();
-    try {
-      const opened = await crypto.subtle.decrypt({ name: "AES-GCM", iv: sealed.iv }, key, sealed.data);
-      return new TextDecoder().decode(opened);
-    } catch {
-      this.undecryptable.set(name, sealed);
-      return undefined;
-    }
+    const sealed = await this.sealed(name);
+    return sealed && this.decrypt(sealed);
   }
 
   async put(name: string, value: string): Promise<void> {
     const iv = crypto.getRandomValues(new Uint8Array(12));
     const text = new TextEncoder().encode(value);
     const data = await crypto.subtle.encrypt({ name: "AES-GCM", iv }, await this.key(), text);
-    const replaced = this.undecryptable.get(name);
-    if (replaced !== undefined) await update<Sealed[]>(copiesOf(name), (all = []) => [...all, replaced], this.store);
-    this.undecryptable.delete(name);
+    const old = await this.sealed(name);
+    // Without a stored key, every visit leaves values that nothing can ever decrypt.
+    if (old !== undefined && this.unsavedKey === undefined && (await this.decrypt(old)) === undefined) {
+      await update<Sealed[]>(copiesOf(name), (all = []) => [...all, old], this.store);
+    }
     await set(name, { iv, data } satisfies Sealed, this.store);
   }
 
   async remove(name: string): Promise<void> {
-    this.undecryptable.delete(name);
     await delMany([name, copiesOf(name)], this.store);
+  }
+
+  private async sealed(name: string): Promise<Sealed | undefined> {
+    return requireKnown(await get<Sealed>(name, this.store));
+  }
+
+  private async decrypt({ iv, data }: Sealed): Promise<string | undefined> {
+    const key = await this.key();
+    try {
+      return new TextDecoder().decode(await crypto.subtle.decrypt({ name: "AES-GCM", iv }, key, data));
+    } catch {
+      return undefined;
+    }
   }
 
   private async key(): Promise<CryptoKey> {

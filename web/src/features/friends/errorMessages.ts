@@ -9,7 +9,7 @@ const SENTENCES: Readonly<Record<ChatError["code"], string>> = {
   NO_CHAT: t("This player has not enabled chat. Ask them to open the Friends page."),
   OWN_ACCOUNT: t("That is your own account."),
   LIST_FULL: t("This list is limited to 100 entries. Remove one first."),
-  LIST_UNREADABLE: t("A newer version of this site saved your data. Reload the page."),
+  LIST_UNREADABLE: t("Another app saved this list in a format that this site cannot read. Change it in that app."),
   BAD_TEXT: t("Your message is empty or too long."),
   BAD_TEAM: t("Enter a name of up to 40 characters and choose 1 to 9 friends."),
   TOO_MANY_TEAMS: t("You have created the maximum of 10 teams. Delete one first."),

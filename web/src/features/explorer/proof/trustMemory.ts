@@ -25,10 +25,19 @@ export function loadTrust(): Trust {
   }
 }
 
+/** Copies damaged sets aside. Throws if a newer version has stored them, so that they are not replaced. */
+function keepUnreadable(): void {
+  try {
+    read();
+  } catch (error) {
+    if (!(error instanceof SyntaxError)) throw error;
+    localStorage.setItem(`unreadable ${key()}`, localStorage.getItem(key()) ?? "");
+  }
+}
+
 export function saveTrust(trust: Trust): void {
   try {
-    // This throws if the stored sets are unreadable, so that those of the server do not replace them.
-    read();
+    keepUnreadable();
     localStorage.setItem(key(), JSON.stringify(trust));
   } catch {
     // Without storage, each verification starts from the validator set that the server reports, and discloses that.
