@@ -893,9 +893,9 @@ describe("Relayer Store", () => {
       const location = await freshLocation();
       const engine = openPostgres<Schema>(location.postgres, () => undefined);
       try {
-        const [first] = MIGRATIONS as readonly [Migration];
+        const [first, ...later] = MIGRATIONS as readonly [Migration];
         const statements = [...first.statements, `select pg_sleep(${(2 * SHORT_MS) / 1_000})`];
-        const slow = migrate(engine, [{ ...first, statements }]);
+        const slow = migrate(engine, [{ ...first, statements }, ...later]);
         await until(
           "a migration holds the advisory lock",
           async () =>

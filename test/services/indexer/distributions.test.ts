@@ -5,6 +5,7 @@ import { declaredHoldings } from "../../../protocol/apps/distribution/declaredHo
 import { deployDistributions } from "../../support/contracts/distributions";
 import { LOCAL, paramsOf } from "../../support/contracts/qsc";
 import { startInProcessEndpoint, type InProcessEndpoint } from "../../support/endpoints/inProcessEndpoint";
+import { idleGateway } from "../../support/scenes/idleGateway";
 import { runIndexer, type RunningIndexer } from "../../support/scenes/runningIndexer";
 
 describe("Indexer: token distributions (allocations that an issuer declares before creating a token)", () => {
@@ -26,7 +27,7 @@ describe("Indexer: token distributions (allocations that an issuer declares befo
     scene = await deployDistributions();
     const block = await ethers.provider.getBlockNumber();
     const contracts = {
-      Gateway: { address: await scene.factory.GATEWAY(), block },
+      Gateway: { address: await idleGateway(), block },
       QSCFactory: { address: scene.factory.target, block },
       Distributions: { address: scene.distributions.target, block },
     };

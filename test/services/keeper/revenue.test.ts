@@ -16,6 +16,7 @@ import { BNB, deployMarket, fill, orderOf, sign } from "../../support/contracts/
 import { deployWorld } from "../../support/contracts/world";
 import { writeDeploymentFile } from "../../support/deploymentFile";
 import { startInProcessEndpoint } from "../../support/endpoints/inProcessEndpoint";
+import { idleGateway } from "../../support/scenes/idleGateway";
 import { runIndexer, type RunningIndexer } from "../../support/scenes/runningIndexer";
 import { hardhatChain, siteOf } from "../../support/scenes/siteFile";
 import { temporaryFolder } from "../../support/temporaryFolder";
@@ -59,7 +60,7 @@ describe("Keeper: revenue forwarding", () => {
     await setBalance(KEY.address, parseEther("1"));
     const block = await ethers.provider.getBlockNumber();
     const entries = Object.entries(deployed).map(([name, { target }]) => [name, `${target}`] as const);
-    const all = [["Gateway", UNUSED], ["ValidatorRegistry", UNUSED], ...entries];
+    const all = [["Gateway", await idleGateway()], ["ValidatorRegistry", UNUSED], ...entries];
     const contracts = Object.fromEntries(all.map(([name, address]) => [name, { address, block }]));
     const endpoint = await startInProcessEndpoint();
     const deploymentFile = { chainId: 31_337, contracts, handedOver: true };

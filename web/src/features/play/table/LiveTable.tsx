@@ -158,7 +158,7 @@ export function LiveTable({ game, session: first, playerAccount }: LiveTableProp
 
 /**
  * Returns the CID of the board to use for a table, and stores it so that it stays the same for the whole game. A table
- * with a wager uses the board that the site's operator has listed, if there is one.
+ * with a wager uses the board that the site's operator has listed, if there is one. A sample game uses its current board.
  */
 export function boardOf(session: L2Session, game: GameWithRules): string {
   const { manifest, listedBoard } = game;
