@@ -57,7 +57,7 @@ async function withRelease({ explainFailure }: TaskRun, error: unknown): Promise
   const mismatch = await explainFailure?.();
   const { message } = nodeErrorOf(error);
   if (mismatch === undefined || message.includes(mismatch)) return error;
-  return new TaskError(`${message}\n${mismatch}`, error);
+  return new TaskError(`${mismatch}\nThis may have caused the following error.\n${message}`, error);
 }
 
 const READS: ReadonlySet<string | symbol> = new Set<keyof Provider>([

@@ -15,7 +15,12 @@ const CHECK = "follow the configuration";
  * cannot apply such a change, because it sends no transactions.
  */
 export async function launchFindings(site: SiteConfig, signal: AbortSignal): Promise<readonly Finding[]> {
-  const games = storedFacts(site)?.games;
+  let games: SiteGames | undefined;
+  try {
+    games = storedFacts(site)?.games;
+  } catch (error) {
+    return [failedFinding("site", "has the directory of this deployment", "check `directory`", error)];
+  }
   if (games === undefined) return [];
   try {
     const found = await Promise.all([changedSponsor(site, games, signal), changedShopkeeper(site, games, signal)]);

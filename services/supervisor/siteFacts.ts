@@ -60,8 +60,8 @@ function readFacts(path: string): StoredFacts {
   } catch (cause) {
     throw configError(
       [
-        `directory: ${path} is damaged, or a release before 3.0.0 wrote it. Restore it from a backup, or use a new ` +
-          "directory for a new deployment.",
+        `directory: ${path} cannot be read. If release 2.0.0 or earlier wrote it, run that release. Otherwise, ` +
+          "restore it from a backup.",
       ],
       cause,
     );

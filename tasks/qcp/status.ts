@@ -8,6 +8,7 @@ import { openSession, type Session } from "../session";
 import { withCommonParams, type CommonArgs } from "../taskParams";
 import type { DeployedContracts } from "../../deploy/deploymentFile/deployedContracts";
 import { openGateway, sourceGatewayOf } from "../openGateway";
+import { isRejectedCall } from "../../deploy/rpcErrors";
 
 interface StatusArgs extends CommonArgs {
   readonly id?: string;
@@ -85,7 +86,8 @@ async function lanes(
   } else {
     session.say(`epoch ${epoch}, valid until ${formatTime(validUntil)} (${validUntil}), ${signers.length} signers`);
     // A new gateway trusts its first signer set, so that set must come from the registry and contain no slashed key.
-    if ((await validatorRegistry?.isAccountable(epoch)) !== true) session.say(`  ${signers.join(",")}`);
+    const isAccountable = await validatorRegistry?.isAccountable(epoch).catch(falseIfRejected);
+    if (isAccountable !== true) session.say(`  ${signers.join(",")}`);
     else {
       session.say("to deploy a remote chain with this signer set, add these lines to its deploy/networks/custom.yaml:");
       session.say(
@@ -113,4 +115,10 @@ async function lanes(
   }
   if (all.length === 0) session.say("no lane is open: qcp:add-lane opens one");
   return all;
+}
+
+/** A registry that cannot vouch for a signer set must not hide the lanes, which show whether a pause has worked. */
+function falseIfRejected(error: unknown): false {
+  if (!isRejectedCall(error)) throw error;
+  return false;
 }

@@ -1,7 +1,8 @@
 import { randomBytes } from "node:crypto";
 import { copyFileSync, mkdirSync } from "node:fs";
 import { basename, join } from "node:path";
-import { TypedDataEncoder, getBytes, type JsonRpcProvider } from "ethers";
+import { AbiCoder, hexlify, keccak256, toBeHex, TypedDataEncoder, getBytes, type JsonRpcProvider } from "ethers";
+import { buildArtifacts } from "../../../deploy/contracts";
 import { startAnvil, type LocalNode } from "../../../devnet/nodes/nodes";
 import { DATA_MODE } from "../../../protocol/layer2/batch";
 import { Ledger } from "../../../protocol/layer2/ledger/ledger";
@@ -25,8 +26,8 @@ const TERMS = {
   challengeSeconds: 20n,
   rates: { ...PARAMS.rates, batchMicros: 1_000n, segmentMicros: 10n, gasPerMicro: 10_000n, leafMillis: 1n },
 };
-/** A contract that returns 1 to every call. In place of the staking contract, it gives every address a stake. */
-const STAKING = { address: `0x${"57".repeat(20)}`, code: "0x600160005260206000f3" };
+/** The address of a staking contract whose storage is written directly, and the slots of its totals and its holdings. */
+const STAKING = { address: `0x${"57".repeat(20)}`, totalSlot: 14, holdingsSlot: 15 };
 
 /** A chain process with a rollup that has any number of funded accounts. */
 export interface SeededRollup {
@@ -37,6 +38,8 @@ export interface SeededRollup {
   readonly deployment: string;
   /** Puts the snapshot from which a node must start into that node's folder for snapshots. */
   installSnapshot(folder: string): void;
+  /** Makes the staking contract report the whole stake for an address. Every player has it already. */
+  giveStake(owner: string): Promise<void>;
   /** Signs a transfer from one player to the next. */
   transfer(from: number, nonce: number, amount?: bigint): Buffer;
   stop(): Promise<void>;
@@ -76,7 +79,12 @@ export async function startSeededRollup(accounts: number): Promise<SeededRollup>
     ledger,
     [],
   );
-  await node.rpc("anvil_setCode", [STAKING.address, STAKING.code]);
+  const setToOne = (slot: string) => node.rpc<void>("anvil_setStorageAt", [STAKING.address, slot, toBeHex(1, 32)]);
+  const giveStake = (owner: string): Promise<void> =>
+    setToOne(keccak256(AbiCoder.defaultAbiCoder().encode(["address", "uint256"], [owner, STAKING.holdingsSlot])));
+  await node.rpc("anvil_setCode", [STAKING.address, (await buildArtifacts()("COSStaking")).deployedBytecode]);
+  await setToOne(toBeHex(STAKING.totalSlot, 32));
+  for (const { address } of players) await giveStake(hexlify(address));
   await node.rpc("evm_setNextBlockTimestamp", [now()]);
   await node.rpc("evm_mine");
   await node.rpc("evm_setIntervalMining", [1]);
@@ -89,6 +97,7 @@ export async function startSeededRollup(accounts: number): Promise<SeededRollup>
     provider,
     fixture,
     deployment: writeDeploymentFile(CHAIN_ID, { Gateway: gateway, Rollup, COSStaking: STAKING.address }),
+    giveStake,
     installSnapshot(folder) {
       mkdirSync(folder, { recursive: true });
       copyFileSync(snapshot, join(folder, basename(snapshot)));

@@ -48,6 +48,7 @@ describe("Sequencer failover", () => {
   async function lendAll(lender: (typeof lenders)["onFiles"], { url }: SequencerNode): Promise<string> {
     const until = BigInt(Math.floor(Date.now() / 1_000) + 86_400);
     const loan = { borrower: Wallet.createRandom().address, gameId: 0n, shareBps: 10_000, until };
+    await rollup.giveStake(lender.address);
     const signature = await lender.signTypedData(rollup.fixture.domain, LOAN_TYPES, loan);
     const headers = { "content-type": "application/json" };
     const body = JSON.stringify(toJson({ ...loan, signature }));

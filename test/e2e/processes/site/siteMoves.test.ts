@@ -5,6 +5,7 @@ import { sql } from "kysely";
 import { failoverChecks } from "../../../../relayer/app/checks/failoverCheck";
 import { lockDirectory } from "../../../../relayer/layer2/sequencer/storage/directoryLock";
 import { logScope } from "../../../../relayer/layer2/sequencer/storage/logPort";
+import type { Lent } from "../../../../relayer/layer2/sequencer/storage/loanStore";
 import { LOANS, readManifest } from "../../../../relayer/layer2/sequencer/storage/logManifest";
 import { WriteAheadLog } from "../../../../relayer/layer2/sequencer/storage/writeAheadLog";
 import { Store } from "../../../../relayer/store/store";
@@ -123,8 +124,9 @@ describe("moveToPostgres: moving a site's data from files to PostgreSQL", () => 
     await using(push.invitations, (engine) => migrate(engine, INVITATIONS_SCHEMA));
     for (const [of, statements] of DATA) for (const statement of statements) await query(of(template).store, statement);
     const directory = logOf(template);
+    const loan: Lent = { name: "loan.json", lender: "0xa", to: "game-1", shareBps: 1, until: 1, size: 1 };
     mkdirSync(join(directory, LOANS), { recursive: true });
-    writeFileSync(join(directory, LOANS, "loan.json"), JSON.stringify({ name: "loan.json" }));
+    writeFileSync(join(directory, LOANS, "loan.json"), JSON.stringify(loan));
     const state = (byte: number) => [Buffer.alloc(100, byte)];
     const finish = await WriteAheadLog.create(directory, logScope(chains[0].chainId, rollup.address), 1n, state(1));
     const log = await finish([Uint8Array.of(1)]);
