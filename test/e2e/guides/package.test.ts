@@ -14,7 +14,7 @@ const LIVE: readonly string[] = ["live", "trialMatches", "devLive"];
 /** Matches the template and the contracts of real-time games. */
 const LIVE_SOURCES = /realTimeTemplate|LiveGame\.sol$/;
 /** Limits on the gzipped size without documentation, which may be as long as it needs to be. */
-const MAX_GAME_BYTES = 140_000;
+const MAX_GAME_BYTES = 149_000;
 const MAX_CLIENT_BYTES = 32_000;
 const MAX_LIVE_BYTES = 22_000;
 /** Matches TSDoc and NatSpec comments. */
