@@ -10,11 +10,12 @@ import { COUNCIL_ACCESS_MANAGER } from "../../protocol/abi/councilAccessManager"
 import { GATEWAY } from "../../protocol/abi/gateway";
 import { MARKETPLACE } from "../../protocol/abi/marketplace";
 import { STAKE_GOVERNOR } from "../../protocol/abi/stakeGovernor";
+import { VALIDATOR_REGISTRY } from "../../protocol/abi/validatorRegistry";
 import type { NodeResult } from "../../tasks/node/pledge";
 import { isEmergencyCall } from "../../tasks/safetyCalls";
 import { rejection } from "../support/expectError";
 import { useCodeOf2, useUnknownCode } from "../support/otherReleases";
-import { optionsFor, testArtifacts } from "../support/scenes/deployment";
+import { optionsFor, startValidators, testArtifacts } from "../support/scenes/deployment";
 import { errorMessageOf, deployed, run } from "./support";
 
 const STAKER = { from: "9" };
@@ -76,6 +77,18 @@ describe("Tasks on contracts of another release", () => {
   it("treat the cancellation of a proposal or an order as an emergency call", () => {
     expect(isEmergencyCall(STAKE_GOVERNOR.encodeFunctionData("cancel", [[], [], [], ZeroHash]))).to.equal(true);
     expect(isEmergencyCall(MARKETPLACE.encodeFunctionData("cancel", [[]]))).to.equal(true);
+  });
+
+  it("show the lanes if the registry lacks a function that is newer than 2.0.0", async () => {
+    const { deployment, file } = await deployed();
+    await startValidators(deployment);
+    const expected = await run<readonly unknown[]>(file, "qcp:status");
+    expect(expected).not.to.have.length(0);
+    const address = `${deployment.deploymentFile.contracts.ValidatorRegistry?.address}`;
+    const selector = VALIDATOR_REGISTRY.getFunction("isAccountable").selector.slice(2);
+    await setCode(address, (await ethers.provider.getCode(address)).replace(`63${selector}14`, "630000000014"));
+    await expect(deployment.validatorRegistry?.isAccountable(1)).to.be.reverted;
+    expect(await run(file, "qcp:status")).to.deep.equal(expected);
   });
 
   it("name the contract if a task that only reads cannot decode its response", async () => {

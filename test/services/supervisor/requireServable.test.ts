@@ -17,6 +17,7 @@ import { BARRED_SAFES_SCHEMA } from "../../../services/keeper/apps/people/barred
 import { NOSTR_SCHEMA } from "../../../services/nostr/storage/eventStore";
 import { PUSH_SCHEMA } from "../../../services/push/pushStore";
 import { SPONSOR_SCHEMA } from "../../../services/sponsor/sponsorTables";
+import { launchFindings } from "../../../services/supervisor/launchFindings";
 import { prepareSite } from "../../../services/supervisor/prepareSite";
 import { requireServable } from "../../../services/supervisor/requireServable";
 import type { SiteConfig } from "../../../services/supervisor/siteConfig";
@@ -122,6 +123,15 @@ describe("requireServable: a site that meets the contracts or stores of another 
     writeFileSync(replica, "damaged");
     await requireServable(site, signal);
     expect(readFileSync(replica, "utf8")).to.equal("damaged");
+  });
+
+  it("lets doctor go on to its other checks if facts.json has the form of 2.0.0", async () => {
+    const site = newSite();
+    mkdirSync(site.directory, { recursive: true });
+    writeFileSync(join(site.directory, "facts.json"), JSON.stringify({ rollup: site.rollup.address }));
+    const findings = await launchFindings(site, signal);
+    expect(findings.map(({ ok }) => ok)).to.deep.equal([false]);
+    expect(findings[0]?.detail).to.contain("2.0.0");
   });
 
   it("ends a start on the contracts of 2.0.0 before it creates a file", async () => {
