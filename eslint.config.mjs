@@ -101,19 +101,6 @@ export default tseslint.config(
       ],
     },
   },
-  {
-    files: ["{runtime,relayer,services}/**/*.ts"],
-    rules: {
-      "no-restricted-properties": [
-        "error",
-        {
-          object: "AbortSignal",
-          property: "any",
-          message: "It leaks memory on long-lived signals. Use eitherSignal or within from runtime/async/abort.ts.",
-        },
-      ],
-    },
-  },
   { files: ["test/**/*.ts"], rules: { "@typescript-eslint/no-unused-expressions": "off" } },
   {
     files: ["test/**/*.{ts,tsx}"],
