@@ -1,4 +1,4 @@
-import type { MessagePort } from "node:worker_threads";
+import type { Worker } from "node:worker_threads";
 import { orAborted } from "../async/abort";
 import { describeError } from "../errors";
 import { packError, unpackError, type PackedError } from "./packedError";
@@ -51,7 +51,7 @@ export class ThreadLink<Other extends Offered> {
   private isScheduled = false;
 
   constructor(
-    private readonly port: Pick<MessagePort, "postMessage"> & {
+    private readonly port: Pick<Worker, "postMessage"> & {
       on(event: "message", on: (got: readonly Message[]) => void): void;
     },
     private readonly own: Offered,

@@ -1,4 +1,4 @@
-import { generateKeyPair, randomBytes, type JsonWebKey } from "node:crypto";
+import { generateKeyPair, randomBytes, type webcrypto } from "node:crypto";
 import { promisify } from "node:util";
 import type { Kysely } from "kysely";
 import type { Clock } from "../../runtime/ports";
@@ -43,7 +43,7 @@ export interface Secrets {
   /** Key of all HMACs, in hex. */
   readonly mac: string;
   /** RSA key that signs ID tokens. */
-  readonly signing: JsonWebKey;
+  readonly signing: webcrypto.JsonWebKey;
 }
 
 /**

@@ -44,7 +44,10 @@ const FREE_LOCKS: WebLocks = { request: (_name, _options, held) => held({}) };
 async function restored({ localStorage, wrappingKey, secrets }: ReleasedStorage["profile"]): Promise<BrowserProfile> {
   const profile = new BrowserProfile();
   for (const [name, value] of Object.entries(localStorage)) profile.items.set(name, value);
-  const key = await crypto.subtle.importKey("raw", getBytes(wrappingKey), "AES-GCM", false, ["encrypt", "decrypt"]);
+  const key = await crypto.subtle.importKey("raw", Uint8Array.from(getBytes(wrappingKey)), "AES-GCM", false, [
+    "encrypt",
+    "decrypt",
+  ]);
   const sealed = Object.entries(secrets).map(([name, { iv, data }]) => [
     name,
     { iv: getBytes(iv), data: getBytes(data).buffer },

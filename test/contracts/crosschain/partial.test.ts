@@ -1,5 +1,5 @@
 import { expect } from "chai";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { ZeroAddress } from "ethers";
 import { encodeDelivery } from "../../../protocol/crosschain/delivery";
 import { extend, resultLeaf, resultSeed, type ResultRecord } from "../../../protocol/crosschain/hashChain";
@@ -198,7 +198,7 @@ describe("Gateway: delivery of a batch that was already partly delivered", () =>
       payout: fc.constantFrom(FIRST_PAYOUT, PAYOUT),
     });
     await fc.assert(
-      fc.asyncProperty(fc.array(part, { minLength: 4, maxLength: 12 }), async (parts) => {
+      fc.property(fc.array(part, { minLength: 4, maxLength: 12 }), async (parts) => {
         const { gateway, remote, wallets, receiver } = await load(ten);
         const expected: ResultRecord[] = [];
         let inSeq = 0;

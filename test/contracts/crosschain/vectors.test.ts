@@ -1,7 +1,7 @@
 import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect } from "chai";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { N, concat, dataLength, dataSlice, getAddress, hexlify, id, keccak256, toBeHex } from "ethers";
 import { decodeDelivery, encodeDelivery, type Delivery } from "../../../protocol/crosschain/delivery";
 import { encodeResult, extendAll, messageSeed, resultLeaf, resultSeed } from "../../../protocol/crosschain/hashChain";
@@ -88,7 +88,7 @@ const header = fc.record({
 const rotation = fc.record({ epoch: u64, validUntil: u64, signers: fc.array(account, { maxLength: 21 }) });
 const target = fc.record({ chainId: u64, gateway: account });
 
-const sample = <Value>(arbitrary: fc.Arbitrary<Value>, count = 12): Value[] =>
+const sample = <Value>(arbitrary: fc.Arbitrary<Value>, count = 12): Promise<Value[]> =>
   fc.sample(arbitrary, { numRuns: count, seed: SEED });
 const strings = <Value extends object>(value: Value): Record<keyof Value, string> =>
   Object.fromEntries(Object.entries(value).map(([key, part]) => [key, String(part)])) as Record<keyof Value, string>;
@@ -97,9 +97,9 @@ const strings = <Value extends object>(value: Value): Record<keyof Value, string
  * The vectors that `protocol/` computes. They are stored in a file, so that a change of a format becomes visible in the
  * diff.
  */
-function generate(): Vectors {
+async function generate(): Promise<Vectors> {
   return {
-    messages: sample(message).map((value) => ({
+    messages: (await sample(message)).map((value) => ({
       ...strings(value),
       packed: encodeMessage(value),
       leaf: messageLeaf(value),
@@ -111,33 +111,35 @@ function generate(): Vectors {
       `0x${"00".repeat(57)}ff1234`,
       `0x${"ff".repeat(58)}`,
     ],
-    ids: sample(fc.record({ sourceChainId: u64, targetChainId: u64, sourceGateway: account, seq: u64 })).map(
+    ids: (await sample(fc.record({ sourceChainId: u64, targetChainId: u64, sourceGateway: account, seq: u64 }))).map(
       (parts) => ({
         ...strings(parts),
         id: messageId(parts),
       }),
     ),
-    lanes: sample(lane).map((ends) => ({
+    lanes: (await sample(lane)).map((ends) => ({
       ...strings(ends),
       messageSeed: messageSeed(ends),
       resultSeed: resultSeed(ends),
     })),
-    chains: sample(fc.record({ acc: word, leaves: fc.array(word, { maxLength: 5 }) })).map(({ acc, leaves }) => ({
-      acc,
-      leaves,
-      extended: extendAll(acc, leaves),
-    })),
-    results: sample(result).map((record) => ({ ...strings(record), leaf: resultLeaf(record) })),
-    addresses: sample(fc.record({ chainId: u64, account })).map((parts) => ({
+    chains: (await sample(fc.record({ acc: word, leaves: fc.array(word, { maxLength: 5 }) }))).map(
+      ({ acc, leaves }) => ({
+        acc,
+        leaves,
+        extended: extendAll(acc, leaves),
+      }),
+    ),
+    results: (await sample(result)).map((record) => ({ ...strings(record), leaf: resultLeaf(record) })),
+    addresses: (await sample(fc.record({ chainId: u64, account }))).map((parts) => ({
       ...strings(parts),
       encoded: interoperableAddress(parts.chainId, parts.account),
     })),
-    headers: sample(fc.tuple(header, target)).map(([value, to]) => ({
+    headers: (await sample(fc.tuple(header, target))).map(([value, to]) => ({
       ...strings(value),
       ...strings(to),
       digest: headerDigest(value, to),
     })),
-    rotations: sample(fc.tuple(rotation, target)).map(([value, to]) => ({
+    rotations: (await sample(fc.tuple(rotation, target))).map(([value, to]) => ({
       epoch: String(value.epoch),
       validUntil: String(value.validUntil),
       signers: value.signers,
@@ -168,13 +170,13 @@ describe("Cross-chain messaging (QCP) test vectors", () => {
   let solidity: CrosschainVectorsMock;
 
   before(async () => {
-    if (process.env.UPDATE_VECTORS === "1") writeFileSync(FILE, `${JSON.stringify(generate(), null, 2)}\n`);
+    if (process.env.UPDATE_VECTORS === "1") writeFileSync(FILE, `${JSON.stringify(await generate(), null, 2)}\n`);
     vectors = JSON.parse(readFileSync(FILE, "utf8")) as Vectors;
     solidity = await deploy<CrosschainVectorsMock>("CrosschainVectorsMock");
   });
 
-  it("match the vectors that the TypeScript implementation generates", () => {
-    expect(generate()).to.deep.equal(vectors);
+  it("match the vectors that the TypeScript implementation generates", async () => {
+    expect(await generate()).to.deep.equal(vectors);
   });
 
   it("give the same message encoding and decoding in Solidity and TypeScript", async () => {
@@ -302,7 +304,7 @@ describe("Cross-chain libraries: inline assembly", () => {
 
   it("decodes messages the same way as the plain Solidity reference", async () => {
     await fc.assert(
-      fc.asyncProperty(fc.uint8Array({ minLength: MESSAGE_OVERHEAD_BYTES, maxLength: 200 }), async (bytes) => {
+      fc.property(fc.uint8Array({ minLength: MESSAGE_OVERHEAD_BYTES, maxLength: 200 }), async (bytes) => {
         expect(await mock.decodeMessage(bytes)).to.deep.equal(await mock.decodeMessagePlain(bytes));
       }),
       options,
@@ -324,7 +326,7 @@ describe("Cross-chain libraries: inline assembly", () => {
       signature: fc.constantFrom(N / 2n, N / 2n + 1n).map((s) => concat([toBeHex(1n, 32), toBeHex(s, 32)])),
     });
     await fc.assert(
-      fc.asyncProperty(fc.oneof(good, broken, random, length, atBound), async ({ digest, signature }) => {
+      fc.property(fc.oneof(good, broken, random, length, atBound), async ({ digest, signature }) => {
         expect(await mock.recover(digest, signature)).to.equal(await mock.recoverPlain(digest, signature));
       }),
       { ...options, numRuns: scaled(60, 150) },
@@ -347,7 +349,7 @@ describe("Cross-chain libraries: inline assembly", () => {
       surplus: fc.constantFrom(0, 0, 0, 1),
     });
     await fc.assert(
-      fc.asyncProperty(one, async ({ bits, fault, missing, surplus }) => {
+      fc.property(one, async ({ bits, fault, missing, surplus }) => {
         const signatures = good.filter((_, index) => (bits >> index) & 1);
         if (fault !== null && fault.at < signatures.length) signatures[fault.at] = faults[fault.which]!;
         if (missing === 1) signatures.pop();
@@ -372,7 +374,7 @@ describe("Cross-chain libraries: inline assembly", () => {
 
   it("hashes acknowledgments the same way as the plain Solidity reference", async () => {
     await fc.assert(
-      fc.asyncProperty(result, async ({ first, last, failures, payout }) => {
+      fc.property(result, async ({ first, last, failures, payout }) => {
         const leaf = await mock.resultLeaf(first, last, failures, payout);
         expect(leaf).to.equal(await mock.resultLeafPlain(first, last, failures, payout));
       }),
@@ -382,7 +384,7 @@ describe("Cross-chain libraries: inline assembly", () => {
 
   it("computes the same header digest from a packed delivery as from the header struct", async () => {
     await fc.assert(
-      fc.asyncProperty(header, target, word, async (value, to, junk) => {
+      fc.property(header, target, word, async (value, to, junk) => {
         const packed = encodeDelivery({
           header: value,
           payout: to.gateway,
@@ -401,7 +403,7 @@ describe("Cross-chain libraries: inline assembly", () => {
     );
   });
 
-  it("round-trips a delivery through the TypeScript encoder and decoder, which throws if a byte is missing or added", () => {
+  it("round-trips a delivery through the TypeScript encoder and decoder, which throws if a byte is missing or added", async () => {
     const parts = fc.record({
       header,
       payout: account,
@@ -412,7 +414,7 @@ describe("Cross-chain libraries: inline assembly", () => {
       results: fc.array(result, { maxLength: 3 }),
       resultsAfter: fc.array(word, { maxLength: 3 }),
     });
-    fc.assert(
+    await fc.assert(
       fc.property(parts, ({ bodies, header: head, ...rest }) => {
         const bits = [...rest.signers.toString(2)].filter((bit) => bit === "1").length;
         const messagesAfter = bodies.length === 0 ? [] : rest.messagesAfter;
@@ -475,7 +477,7 @@ describe("Cross-chain libraries: inline assembly", () => {
   it("builds the same calldata for a recipient as abi.encodeCall", async () => {
     const sources = [0n, 1n, 255n, 256n, (1n << 32n) - 1n, (1n << 48n) - 1n, 1n << 48n, U64];
     await fc.assert(
-      fc.asyncProperty(
+      fc.property(
         fc.oneof(u64, fc.constantFrom(...sources)),
         fc.array(fc.tuple(word, message), { minLength: 1, maxLength: 6 }),
         async (source, calls) => {

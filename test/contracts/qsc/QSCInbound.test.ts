@@ -1,6 +1,6 @@
 import { loadFixture, time } from "@nomicfoundation/hardhat-network-helpers";
 import { expect } from "chai";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { concat, id, toBeHex } from "ethers";
 import {
   ADMIN_DELAY,
@@ -356,7 +356,8 @@ describe("QSC (bridgeable token): inbound rate limit against a reference model",
     let released = 0n;
     const note = (outcome: string): void => void seen.set(outcome, (seen.get(outcome) ?? 0) + 1);
 
-    for (const [index, op] of fc.sample(operation, { numRuns: OPERATIONS, seed: SEED }).entries()) {
+    const operations = await fc.sample(operation, { numRuns: OPERATIONS, seed: SEED });
+    for (const [index, op] of operations.entries()) {
       const where = `operation ${index}, ${op.kind}`;
       if (op.kind === "wait") {
         clock += BigInt(op.seconds);

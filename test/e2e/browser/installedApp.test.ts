@@ -53,7 +53,7 @@ async function startListeningService({ site }: Playground, device: PushDevice) {
   const running = runUntilStopped(parts, closables, { log, drainMs: 5_000, signals: vendor });
   return {
     address,
-    next: async (): Promise<string> => (await messages.next()).value[0],
+    next: async (): Promise<string> => (await messages.next()).value?.[0],
     stop: () => {
       vendor.emit("SIGTERM");
       return running;

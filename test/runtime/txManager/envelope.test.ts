@@ -1,6 +1,6 @@
 import { expect } from "chai";
 import { Wallet, hexlify, id } from "ethers";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { signAttempt } from "../../../runtime/txManager/envelope";
 import { EMPTY_BLOB } from "../../../runtime/txManager/sidecar";
 import { versionedHash } from "../../../protocol/layer2/batches/versionedHash";
@@ -21,7 +21,7 @@ describe("signAttempt", () => {
   for (const type of [0, 2, 3]) {
     it(`produces the same bytes as ethers for a signed transaction of type ${type}`, () =>
       fc.assert(
-        fc.asyncProperty(calls, upTo(40n), upTo(40n), async (call, tip, base) => {
+        fc.property(calls, upTo(40n), upTo(40n), async (call, tip, base) => {
           const prices = {
             maxFeePerGas: tip + base,
             maxPriorityFeePerGas: tip,

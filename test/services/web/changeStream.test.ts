@@ -35,7 +35,7 @@ describe("Web server: change notifications over WebSocket", () => {
     const messages = on(socket, "message");
     await once(socket, "open");
     socket.send(JSON.stringify(topics));
-    return { socket, next: async () => JSON.parse(String((await messages.next()).value[0])) as string[] };
+    return { socket, next: async () => JSON.parse(String((await messages.next()).value?.[0])) as string[] };
   }
 
   it("notifies a client when an address that it subscribed to appears in the indexer's stream, even split across two chunks", async () => {

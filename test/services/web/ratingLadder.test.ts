@@ -1,5 +1,5 @@
 import { expect } from "chai";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { RatingLadder } from "../../../services/web/lobby/ratingLadder";
 import { expectDeepEqual } from "../../support/expectDeepEqual";
 
@@ -33,13 +33,13 @@ function matchByModel(players: readonly Player[], opponents: number, range: numb
 }
 
 describe("RatingLadder", () => {
-  it("produces the same matches as a brute-force comparison of all players", () => {
+  it("produces the same matches as a brute-force comparison of all players", async () => {
     const pools = fc.array(fc.nat(30), { maxLength: 60, size: "max" });
     const property = fc.property(pools, fc.integer({ min: 1, max: 7 }), fc.nat(35), (ratings, opponents, range) => {
       const players = ratings.map((rating, id) => ({ id, rating }));
       expectDeepEqual(matchAll(players, opponents, range), matchByModel(players, opponents, range));
     });
-    fc.assert(property, { numRuns: 500 });
+    await fc.assert(property, { numRuns: 500 });
   });
 
   for (const [kind, ratingOf] of Object.entries({

@@ -1,7 +1,7 @@
 import { existsSync, readFileSync, readdirSync } from "node:fs";
 import { join, resolve } from "node:path";
 import { brotliDecompressSync } from "node:zlib";
-import { extract } from "tar";
+import { extractSync } from "tar";
 import { FIXTURE_FILES, type FixtureManifest } from "../../../tools/fixture/fixtureFormat";
 import { temporaryFolder } from "../temporaryFolder";
 
@@ -20,6 +20,6 @@ export function releasedFixtures(): readonly FixtureManifest[] {
 export function unpack({ version }: FixtureManifest): string {
   const directory = temporaryFolder("released-");
   const archive = brotliDecompressSync(readFileSync(join(RELEASED, version, FIXTURE_FILES.archive)));
-  extract({ cwd: directory, sync: true, strict: true }).end(archive);
+  extractSync({ input: archive, cwd: directory, strict: true });
   return directory;
 }

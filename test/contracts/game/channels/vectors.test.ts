@@ -1,7 +1,7 @@
 import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect } from "chai";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { TypedDataEncoder, concat, getAddress, hexlify, keccak256 } from "ethers";
 import {
   CHANNEL_CLOSE_TYPES,
@@ -76,7 +76,8 @@ function plain(value: unknown): Json {
   return String(value);
 }
 
-const sample = <Value>(arbitrary: fc.Arbitrary<Value>): Value[] => fc.sample(arbitrary, { numRuns: 12, seed: SEED });
+const sample = <Value>(arbitrary: fc.Arbitrary<Value>): Promise<Value[]> =>
+  fc.sample(arbitrary, { numRuns: 12, seed: SEED });
 
 interface Case {
   readonly input: unknown;
@@ -84,20 +85,23 @@ interface Case {
 }
 
 const CASES = {
-  channels: (): Case[] =>
-    sample(fc.record({ channel, venue })).map((input) => ({ input, output: channelId(input.channel, input.venue) })),
-  states: (): Case[] =>
-    sample(fc.record({ state, venue })).map((input) => ({
+  channels: async (): Promise<Case[]> =>
+    (await sample(fc.record({ channel, venue }))).map((input) => ({
+      input,
+      output: channelId(input.channel, input.venue),
+    })),
+  states: async (): Promise<Case[]> =>
+    (await sample(fc.record({ state, venue }))).map((input) => ({
       input,
       output: { hash: stateHash(input.state), digest: stateDigest(input.state, channelDomain(input.venue)) },
     })),
-  closes: (): Case[] =>
-    sample(fc.record({ channelId: bytesOf(32), version: uint(64), balances, venue })).map((input) => ({
+  closes: async (): Promise<Case[]> =>
+    (await sample(fc.record({ channelId: bytesOf(32), version: uint(64), balances, venue }))).map((input) => ({
       input,
       output: closeDigest(input.channelId, input.version, input.balances, channelDomain(input.venue)),
     })),
-  rounds: (): Case[] =>
-    sample(round).map((input) => ({
+  rounds: async (): Promise<Case[]> =>
+    (await sample(round)).map((input) => ({
       input,
       output: plain(roundResult(input.balances, input.stake, input.shareBps)),
     })),
@@ -106,24 +110,24 @@ const CASES = {
 const DOMAIN = { name: "StateChannels", version: "1" };
 
 describe("State channel test vectors", () => {
+  let made: Record<string, Json>;
   let stored: unknown;
   let solidity: ChannelLibrariesMock;
 
   before(async () => {
-    const made = plain(Object.fromEntries(Object.entries(CASES).map(([name, cases]) => [name, cases()])));
+    made = {};
+    for (const [name, cases] of Object.entries(CASES)) made[name] = plain(await cases());
     if (process.env.UPDATE_VECTORS === "1") writeFileSync(FILE, `${JSON.stringify(made, null, 2)}\n`);
     stored = JSON.parse(readFileSync(FILE, "utf8"));
     solidity = await deployContract<ChannelLibrariesMock>("ChannelLibrariesMock");
   });
 
   it("match the vectors that the TypeScript implementation generates", () => {
-    for (const [name, cases] of Object.entries(CASES)) {
-      expect((stored as Record<string, unknown>)[name], name).to.deep.equal(plain(cases()));
-    }
+    expect(stored).to.deep.equal(made);
   });
 
   it("give the same channel IDs in Solidity and TypeScript", async () => {
-    for (const input of sample(fc.record({ channel, venue }))) {
+    for (const input of await sample(fc.record({ channel, venue }))) {
       const { chainId, channels } = input.venue;
       const expected = channelId(input.channel, input.venue);
       expect(await solidity.idOf(given(input.channel), chainId, channels)).to.equal(expected);
@@ -131,7 +135,7 @@ describe("State channel test vectors", () => {
   });
 
   it("give the same channel state hashes in Solidity, TypeScript and ethers' EIP-712 encoder", async () => {
-    for (const input of sample(fc.record({ state, venue }))) {
+    for (const input of await sample(fc.record({ state, venue }))) {
       const hash = stateHash(input.state);
       expect(await solidity.ofState(input.state.channelId, struct(input.state))).to.equal(hash);
       const domain = { ...DOMAIN, chainId: input.venue.chainId, verifyingContract: input.venue.channels };
@@ -142,7 +146,7 @@ describe("State channel test vectors", () => {
   });
 
   it("give the same cooperative close digests in Solidity, TypeScript and ethers' EIP-712 encoder", async () => {
-    for (const input of sample(fc.record({ channelId: bytesOf(32), version: uint(64), balances, venue }))) {
+    for (const input of await sample(fc.record({ channelId: bytesOf(32), version: uint(64), balances, venue }))) {
       const separator = channelDomain(input.venue);
       const hash = await solidity.ofClose(input.channelId, input.version, input.balances);
       const digest = closeDigest(input.channelId, input.version, input.balances, separator);
@@ -153,7 +157,7 @@ describe("State channel test vectors", () => {
   });
 
   it("give the same game settlements in Solidity and TypeScript, and preserve the total balance", async () => {
-    for (const input of sample(round)) {
+    for (const input of await sample(round)) {
       const expected = roundResult(input.balances, input.stake, input.shareBps);
       expect(await solidity.settle(input.balances, input.stake, input.shareBps)).to.deep.equal(expected);
       const sum = (values: readonly bigint[]): bigint => values.reduce((total, value) => total + value, 0n);

@@ -1,6 +1,6 @@
 import { setBalance } from "@nomicfoundation/hardhat-network-helpers";
 import { expect } from "chai";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { ethers } from "hardhat";
 import { ZeroAddress, hexlify, type HDNodeWallet } from "ethers";
 import { encodeDelivery } from "../../../../protocol/crosschain/delivery";
@@ -175,7 +175,7 @@ describe("Gateway: message fees against a reference model", () => {
     };
 
     const sum = (amounts: readonly bigint[]): bigint => amounts.reduce((total, amount) => total + amount, 0n);
-    const operations = fc.sample(operation, { numRuns: OPERATIONS, seed: SEED });
+    const operations = await fc.sample(operation, { numRuns: OPERATIONS, seed: SEED });
     for (const [index, op] of operations.entries()) {
       await run(op);
       const where = `operation ${index}, ${op.kind}`;

@@ -1,5 +1,5 @@
 import { expect } from "chai";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { ZeroHash, type Wallet } from "ethers";
 import { time } from "@nomicfoundation/hardhat-network-helpers";
 import { encodeDelivery } from "../../../../protocol/crosschain/delivery";
@@ -350,7 +350,7 @@ describe("Gateway: random operations against a reference model", () => {
       }
     };
 
-    const operations = fc.sample(operation, { numRuns: OPERATIONS, seed: SEED });
+    const operations = await fc.sample(operation, { numRuns: OPERATIONS, seed: SEED });
     for (const [index, op] of operations.entries()) {
       await run(op);
       const last = (length: number): bigint[] =>

@@ -1,5 +1,5 @@
 import { expect } from "chai";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { ZeroHash, dataLength, id } from "ethers";
 import { MAX_BATCH, encodeMessage } from "../../../../protocol/crosschain/message";
 import { quorumOf } from "../../../../protocol/crosschain/quorum";
@@ -160,7 +160,7 @@ describe("batchesOf: planning message deliveries", () => {
   const maxGas = (payloadBytes: number): bigint =>
     ((16_777_216n - 2_500_000n - 64n * BigInt(payloadBytes)) * 63n) / 64n;
 
-  it("always returns a non-empty delivery within the gas and size limits, for any backlog that the gateway allows [MSG-13, CASSINI-8]", () => {
+  it("always returns a non-empty delivery within the gas and size limits, for any backlog that the gateway allows [MSG-13, CASSINI-8]", async () => {
     const count = fc.oneof(fc.constantFrom(0, 1, 64, 65, 256, 257, 2_047, 2_048), fc.integer({ min: 0, max: 2_048 }));
     const waiting = fc.record({
       messages: count,
@@ -172,7 +172,7 @@ describe("batchesOf: planning message deliveries", () => {
       resultsOlder: fc.boolean(),
       perRecord: fc.constantFrom(1n, 8n),
     });
-    fc.assert(
+    await fc.assert(
       fc.property(waiting, ({ maxGas: expensive, allMaxGas, ...rest }) => {
         fc.pre(rest.messages + rest.results > 0 && BigInt(rest.results) * rest.perRecord <= 2_048n);
         const gasLimit = expensive ? maxGas(rest.payloadBytes) : 0n;
