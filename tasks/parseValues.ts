@@ -1,5 +1,6 @@
 import { readFile } from "node:fs/promises";
 import { isAddress, getAddress, parseUnits, formatUnits, isHexString, dataSlice } from "ethers";
+import * as z from "zod";
 import { httpUrlProblem } from "../runtime/secretUrl";
 import { TaskError } from "./taskError";
 
@@ -35,7 +36,9 @@ export function parseWhole(key: string, value: string): bigint {
 /** Parses a time given as Unix seconds or in ISO 8601 format with a time zone, and returns Unix seconds. */
 export function parseTime(key: string, value: string): bigint {
   if (/^\d{1,11}$/.test(value)) return BigInt(value);
-  const milliseconds = /^\d{4}-\d{2}-\d{2}T.*(Z|[+-]\d{2}:\d{2})$/.test(value) ? Date.parse(value) : Number.NaN;
+  const [, day] = /^(\d{4}-\d{2}-\d{2})T.*(Z|[+-]\d{2}:\d{2})$/.exec(value) ?? [];
+  // `Date.parse` alone would turn February 30 into a day in March.
+  const milliseconds = z.iso.date().safeParse(day).success ? Date.parse(value) : Number.NaN;
   if (Number.isNaN(milliseconds)) {
     throw new TaskError(
       `--${key} ${value}: not a valid time. Use Unix seconds or a time with a zone, such as 2027-01-31T12:00:00Z.`,
