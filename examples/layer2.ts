@@ -1,4 +1,4 @@
-import { mkdtempSync, rmSync } from "node:fs";
+import { mkdtempDisposableSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { setTimeout as delay } from "node:timers/promises";
@@ -46,9 +46,9 @@ interface Player {
 }
 
 async function main(): Promise<boolean> {
-  const directory = mkdtempSync(join(tmpdir(), "example-layer2-"));
+  using directory = mkdtempDisposableSync(join(tmpdir(), "example-layer2-"));
   const network = await startLocalNetwork({
-    directory,
+    directory: directory.path,
     operators: OPERATORS,
     blockTime: 0.45,
     layer2: true,
@@ -59,7 +59,6 @@ async function main(): Promise<boolean> {
     return await play(network);
   } finally {
     await network.stop();
-    rmSync(directory, { recursive: true, force: true });
   }
 }
 

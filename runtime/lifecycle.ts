@@ -1,6 +1,6 @@
 import { once } from "node:events";
 import { setTimeout as delay } from "node:timers/promises";
-import { eitherSignal, orAborted, within } from "./async/abort";
+import { orAborted, within } from "./async/abort";
 import type { Log } from "./log/log";
 
 /** A part of the process that is closed on shutdown. */
@@ -73,7 +73,7 @@ export async function runUntilStopped(
     isStopping = true;
     log.info("stopping");
     if (finish !== undefined && !interrupted.signal.aborted) {
-      await attempt(finish, FINISH_MS, eitherSignal(controller.signal, interrupted.signal));
+      await attempt(finish, FINISH_MS, AbortSignal.any([controller.signal, interrupted.signal]));
     }
     if (beforeStop !== undefined) await attempt(beforeStop, BEFORE_STOP_MS, controller.signal);
     controller.abort();

@@ -19,8 +19,7 @@ const caches = new WeakMap<BuildEnvironment["artifacts"], Map<ContractName, Cont
 /** Returns the source of the artifacts that Hardhat has compiled. Each one is read once, until the cache is cleared. */
 export function hardhatArtifacts(artifacts: BuildEnvironment["artifacts"]): ArtifactSource {
   return async (name) => {
-    const cache = caches.get(artifacts) ?? new Map<ContractName, ContractArtifact>();
-    caches.set(artifacts, cache);
+    const cache = caches.getOrInsert(artifacts, new Map());
     const artifact = cache.get(name) ?? (await artifacts.readArtifact(compiledName(name)));
     cache.set(name, artifact);
     return artifact;

@@ -67,7 +67,7 @@ export async function readRoleTable(options: RoleTableOptions): Promise<RoleTabl
   const abilities = await foundAbilities(contracts, ids, artifacts);
   const candidates = new Map<bigint, Set<string>>();
   const suspect = (role: bigint, account: string): void => {
-    candidates.set(role, (candidates.get(role) ?? new Set()).add(account));
+    candidates.getOrInsert(role, new Set()).add(account);
   };
   for (const [role, account] of grants) suspect(role, account);
   for (const [role, members] of expected.members) for (const account of members.keys()) suspect(role, account);
@@ -224,7 +224,7 @@ function accountNames(parameters: DeploymentParameters, deploymentFile: Deployme
 }
 
 function add(abilities: Map<bigint, Set<string>>, role: bigint, ability: string): void {
-  abilities.set(role, (abilities.get(role) ?? new Set()).add(ability));
+  abilities.getOrInsert(role, new Set()).add(ability);
 }
 
 function cancelling(role: bigint): string {

@@ -1,5 +1,5 @@
 import { once } from "node:events";
-import { copyFileSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
+import { copyFileSync, mkdtempDisposableSync, writeFileSync } from "node:fs";
 import { createServer } from "node:http";
 import type { AddressInfo } from "node:net";
 import { tmpdir } from "node:os";
@@ -50,7 +50,7 @@ export async function serveExample(site: string) {
 
 /** Does what `cos-gamenet publish` does in a studio's folder. `redirects` is all that a login needs of it. */
 async function publishAt(site: string, page: string): Promise<number> {
-  const folder = mkdtempSync(join(tmpdir(), "noughts-"));
+  using folder = mkdtempDisposableSync(join(tmpdir(), "noughts-"));
   const game = {
     name: "Noughts",
     translations: {},
@@ -59,13 +59,11 @@ async function publishAt(site: string, page: string): Promise<number> {
     redirects: [page],
   };
   const rules = { deployedBytecode: SAMPLE_RULES.TicTacToe, callGas: SAMPLE_CALL_GAS.TicTacToe };
-  writeFileSync(join(folder, "game.json"), JSON.stringify({ ...readGameFile(SAMPLE), ...game }));
-  writeFileSync(join(folder, "rules.json"), JSON.stringify(rules));
-  copyFileSync(join(SAMPLE, "picture.png"), join(folder, "picture.png"));
+  writeFileSync(join(folder.path, "game.json"), JSON.stringify({ ...readGameFile(SAMPLE), ...game }));
+  writeFileSync(join(folder.path, "rules.json"), JSON.stringify(rules));
+  copyFileSync(join(SAMPLE, "picture.png"), join(folder.path, "picture.png"));
   const key = Wallet.createRandom().privateKey;
-  return withStudio({ site, key, say: () => undefined }, (studio) => publish(studio, folder)).finally(() =>
-    rmSync(folder, { recursive: true }),
-  );
+  return await withStudio({ site, key, say: () => undefined }, (studio) => publish(studio, folder.path));
 }
 
 if (require.main === module) {

@@ -1,5 +1,4 @@
 import type { LaneEnds } from "../../protocol/crosschain/hashChain";
-import { eitherSignal } from "../../runtime/async/abort";
 import { Notifier } from "../../runtime/async/notifier";
 import { untilNextPoll } from "../../runtime/async/polls";
 import type { AttestationPeer, AttestationSigner, TxManager } from "../../runtime/ports";
@@ -98,7 +97,7 @@ export class LaneLoops {
       for (const [publicUrl, peer] of announced) {
         if (running.has(publicUrl)) continue;
         const stop = new AbortController();
-        running.set(publicUrl, { stop, done: this.collectFrom(peer, eitherSignal(signal, stop.signal)) });
+        running.set(publicUrl, { stop, done: this.collectFrom(peer, AbortSignal.any([signal, stop.signal])) });
       }
       await deps.clock.sleep(options.rotationMs, signal).catch(() => undefined);
     }

@@ -4,10 +4,7 @@ import { peerRequest, type PeerRequest, type PeerSettings } from "./peerRequest"
 /** The public URLs of other operators, taken from the configuration and the validator registry. */
 export class PeerList {
   private registered: readonly string[] | undefined;
-  private onAnnounced = (): void => undefined;
-  private readonly announced = new Promise<void>((resolve) => {
-    this.onAnnounced = resolve;
-  });
+  private readonly announced = Promise.withResolvers<void>();
   private listener: ((peerUrls: readonly string[]) => void) | undefined;
 
   constructor(private readonly config: Required<PeerSettings>) {}
@@ -15,13 +12,13 @@ export class PeerList {
   /** Replaces the list of URLs obtained from the registry. */
   announce(peerUrls: readonly string[]): void {
     this.registered = peerUrls;
-    this.onAnnounced();
+    this.announced.resolve();
     this.listener?.(peerUrls);
   }
 
   /** Resolves once the registry has been read for the first time, or immediately if peers do not come from it. */
   async listed(signal: AbortSignal): Promise<void> {
-    if (this.config.peers.fromRegistry) await orAborted(this.announced, signal);
+    if (this.config.peers.fromRegistry) await orAborted(this.announced.promise, signal);
   }
 
   /** Calls `listener` with the registered URLs once they are known, and after every change. Replaces any other. */

@@ -313,7 +313,7 @@ export class EndpointQuorum implements ChainReader, EpochReader, StateReader, Bo
       `${subject} at block ${block.number}`,
       async (endpoint, abort) => {
         const response = await at(endpoint, abort);
-        byResponse.set(response, [...(byResponse.get(response) ?? []), endpoint]);
+        byResponse.getOrInsert(response, []).push(endpoint);
         return response.length > 80 ? `${response.slice(0, 80)}…` : response;
       },
       () => [...byResponse].find(([, endpoints]) => this.agreement.reached(endpoints))?.[0],

@@ -1,4 +1,3 @@
-import { eitherSignal, linkAbort } from "../async/abort";
 import { RelayerError, describeError } from "../errors";
 import type { Clock, GasMarket, GasPrices, StepReport, TransactionCall, TransactionOutcome, TxManager } from "../ports";
 import { SenderDuties, type DutyStatus, type Obstacle, type SenderDuty } from "./senderDuties";
@@ -72,7 +71,6 @@ export class LeasedTxManager implements TxManager, GasMarket {
   /** The roles add their probes here before `run`. */
   readonly duties: SenderDuties;
   private term: Term | undefined;
-  private until: AbortSignal | undefined;
   private said = "";
   private terms = 0;
   private handOvers = 0;
@@ -114,8 +112,7 @@ export class LeasedTxManager implements TxManager, GasMarket {
     signal.throwIfAborted();
     const { term } = this;
     if (term?.isReady !== true) return undefined;
-    // The term's signal already aborts with the signal that was passed to `run`.
-    return signal === this.until ? term.signal : eitherSignal(signal, term.signal);
+    return AbortSignal.any([signal, term.signal]);
   }
 
   async submit(call: TransactionCall, signal: AbortSignal): Promise<TransactionOutcome> {
@@ -128,20 +125,18 @@ export class LeasedTxManager implements TxManager, GasMarket {
         context: { ...this.options.account },
       });
     }
-    // The caller's signal may be that of one request, so the term must not retain it afterwards.
-    const { controller, unlink } = linkAbort(term.signal);
+    // Aborting this releases the combined signal, which the term would otherwise retain.
+    const done = new AbortController();
+    const until = AbortSignal.any([signal, term.signal, done.signal]);
     try {
-      const until = eitherSignal(signal, controller.signal);
       return await this.duties.sending(`transaction ${call.key}`, () => term.txManager.submit(call, until), until);
     } finally {
-      unlink();
-      controller.abort();
+      done.abort();
     }
   }
 
   /** Acquires the lease whenever it is free and renews it; releases it when `signal` aborts. */
   async run(signal: AbortSignal): Promise<void> {
-    this.until = signal;
     await Promise.all([this.compete(signal), this.watchDuties(signal), this.duties.run(signal)]);
   }
 
@@ -218,7 +213,7 @@ export class LeasedTxManager implements TxManager, GasMarket {
   private async hold(lease: SenderLease, signal: AbortSignal): Promise<void> {
     const { leases, clock, makeTxManager, observe } = this.options;
     const lost = new AbortController();
-    const end = eitherSignal(signal, lost.signal);
+    const end = AbortSignal.any([signal, lost.signal]);
     const txManager = makeTxManager(leases.transactions(lease));
     const term: Term = {
       number: ++this.terms,

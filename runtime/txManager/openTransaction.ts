@@ -48,8 +48,7 @@ export class OpenTransaction {
    * seen and at which to check next which transaction used the nonce.
    */
   missing: { readonly since: number; askAt: number } | undefined;
-  private resolve: (outcome: TransactionOutcome) => void = () => undefined;
-  private reject: (error: unknown) => void = () => undefined;
+  private readonly result = Promise.withResolvers<TransactionOutcome>();
   private working: Promise<void> = Promise.resolve();
   /**
    * `isTaken` is true if a transaction pool has the latest attempt. `wasTaken` is true if a pool may ever have had any
@@ -87,13 +86,10 @@ export class OpenTransaction {
     private readonly deps: SendingDeps,
     private readonly onClosed: (transaction: OpenTransaction) => void,
   ) {
-    this.outcome = new Promise<TransactionOutcome>((resolve, reject) => {
-      this.resolve = resolve;
-      this.reject = reject;
-    });
+    this.outcome = this.result.promise;
     // It may fail before a caller awaits it.
     this.outcome.catch(() => undefined);
-    if (current.outcome !== undefined) this.resolve(current.outcome);
+    if (current.outcome !== undefined) this.result.resolve(current.outcome);
     this.wasTaken = this.latest !== undefined;
   }
 
@@ -171,7 +167,7 @@ export class OpenTransaction {
   async settleMined(mined: TransactionOutcome): Promise<void> {
     await this.deps.store.settleMined(this.current, mined);
     this.close();
-    this.resolve(mined);
+    this.result.resolve(mined);
   }
 
   /** Abandons the transaction. The caller gets a retriable error and may submit it again. */
@@ -179,7 +175,7 @@ export class OpenTransaction {
     const { key, nonce } = this.current;
     await this.deps.store.settleAbandoned(this.current);
     this.close();
-    this.reject(
+    this.result.reject(
       new RelayerError("TRANSACTION_ABANDONED", `${key} ${why}`, { retriable: true, context: { key, nonce } }),
     );
   }
@@ -293,7 +289,7 @@ export class OpenTransaction {
       if (!(error instanceof RelayerError && error.code === "INSUFFICIENT_BALANCE")) return;
       // The stored transaction keeps its nonce, and the next submit with the same key resumes it.
       this.close();
-      this.reject(error);
+      this.result.reject(error);
     });
     await this.working;
   }

@@ -12,7 +12,6 @@ import {
   type TransactionRequest,
   type TransactionResponse,
 } from "ethers";
-import { WebSocket } from "ws";
 import { GAME_ASSETS, type GameAssetsAbi } from "../../protocol/abi/gameAssets";
 import { GAME_REGISTRY, type GameRegistryAbi } from "../../protocol/abi/gameRegistry";
 import type { OnchainConfig } from "../../protocol/api/onchainConfig";

@@ -1,4 +1,3 @@
-import { eitherSignal } from "../../runtime/async/abort";
 import { Notifier } from "../../runtime/async/notifier";
 import type { Clock } from "../../runtime/ports";
 import { SdkError } from "../../sdk/errors";
@@ -82,7 +81,7 @@ export class BotGame {
       const player = { account: new L2Account(api, index, keySigner(bot.key, venue)), key: owner };
       const table = new Table({ ...game, api, player, session: this.session, store, onView: () => changes.notify() });
       table.isTold = true;
-      const until = eitherSignal(signal, eitherSignal(failed.signal, ended.signal));
+      const until = AbortSignal.any([signal, failed.signal, ended.signal]);
       const following = table.follow(until).finally(() => ended.abort());
       return [{ table, work: [following, this.move(table, { ...game, level: bot.level }, changes, until)] }];
     });

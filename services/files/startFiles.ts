@@ -41,8 +41,6 @@ export async function startFiles(config: FilesConfig, sources: FilesSources, log
   });
   const app = buildFiles(fileServer);
   app.addHook("preHandler", (asked, _reply, done) => clients.run(clientOf(asked), done));
-  // On Node.js 20, a storage that is in use slows down every promise of the process.
-  app.addHook("onClose", async () => clients.disable());
   await sources.extend?.(app);
   const address = await listen(app, config, "files.port");
   const seeder = await startSeeder(fileServer).catch(async (error: unknown): Promise<never> => {

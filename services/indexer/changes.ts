@@ -44,9 +44,7 @@ export class Changes {
    * function may itself queue more rows and updates.
    */
   update<Kind extends keyof Entities>(kind: Kind, id: string | number, update: Update<Entities[Kind]>): void {
-    const known = this.updates.get(kind) ?? [];
-    known.push([`${id}`, update as Update<unknown>]);
-    this.updates.set(kind, known);
+    this.updates.getOrInsert(kind, []).push([`${id}`, update as Update<unknown>]);
   }
 
   set<Kind extends keyof Entities>(kind: Kind, id: string | number, value: Entities[Kind] | undefined): void {

@@ -50,8 +50,7 @@ export class TableWatcher {
   watch(table: SessionId, onSession: Watch["onSession"]): () => void {
     const topic = topicOf(table);
     const watch: Watch = { table, onSession, isRunning: false, isReading: false, dueAt: 0 };
-    const watches = this.topics.get(topic) ?? new Set();
-    this.topics.set(topic, watches.add(watch));
+    const watches = this.topics.getOrInsert(topic, new Set()).add(watch);
     this.feed.subscribe();
     this.readDue();
     return () => {

@@ -20,7 +20,7 @@ export function areSmall(filters: readonly Filter[]): boolean {
  */
 export function matcherOf(event: NostrEvent): (filter: Filter) => boolean {
   const tags = new Map<string, Set<string | undefined>>();
-  for (const [name, value] of event.tags) tags.set(`#${name}`, (tags.get(`#${name}`) ?? new Set<string>()).add(value));
+  for (const [name, value] of event.tags) tags.getOrInsert(`#${name}`, new Set()).add(value);
   return (filter) => {
     const others: Record<string, unknown> = {};
     for (const [field, wanted] of Object.entries<unknown>(filter)) {

@@ -219,7 +219,7 @@ export class NostrRelay {
     }
     if (!verifyEvent(event)) return "invalid: the signature is wrong";
     client.avatar = new Avatar(client.number, event.pubkey, client.send);
-    this.clientsOf.set(event.pubkey, (this.clientsOf.get(event.pubkey) ?? new Set<Client>()).add(client));
+    this.clientsOf.getOrInsert(event.pubkey, new Set()).add(client);
     client.reader = {
       key: event.pubkey,
       source: client.source,

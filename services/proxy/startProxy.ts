@@ -55,10 +55,7 @@ class ReverseProxy {
   private readonly sources: readonly CertificateSource[];
   /** The certificate of each domain that has one. */
   private served = new Map<string, Certificate>();
-  private fail: (error: unknown) => void = () => undefined;
-  private readonly failure = new Promise<unknown>((resolve) => {
-    this.fail = resolve;
-  });
+  private readonly failure = Promise.withResolvers<unknown>();
 
   constructor(
     private readonly config: ProxyConfig,
@@ -85,7 +82,9 @@ class ReverseProxy {
     );
     this.haproxy = haproxy;
     this.served = found;
-    void haproxy.exited.then((output) => this.haproxy === haproxy && this.fail(new Error(`HAProxy exited. ${output}`)));
+    void haproxy.exited.then((output) => {
+      if (this.haproxy === haproxy) this.failure.resolve(new Error(`HAProxy exited. ${output}`));
+    });
   }
 
   async stop(): Promise<void> {
@@ -98,7 +97,7 @@ class ReverseProxy {
   watch(signal: AbortSignal): Promise<void> {
     return new Promise((resolve, reject) => {
       signal.addEventListener("abort", () => resolve());
-      void this.failure.then(reject);
+      void this.failure.promise.then(reject);
     });
   }
 
@@ -154,7 +153,7 @@ class ReverseProxy {
     if (this.served.size === 0) {
       // The HTTPS port was closed until now, so a restart disconnects nobody.
       await this.stop();
-      await this.start().catch(this.fail);
+      await this.start().catch(this.failure.resolve);
     } else {
       await this.haproxy?.replaceCertificate(domain, found.pem);
       this.served.set(domain, found);

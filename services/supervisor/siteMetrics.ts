@@ -15,10 +15,7 @@ export function mergeMetrics(texts: Iterable<readonly [service: string, text: st
     let lines = new Set<string>();
     for (const line of text.split("\n").filter((each) => each !== "")) {
       const [, family] = /^# HELP (\S+)/.exec(line) ?? [];
-      if (family !== undefined) {
-        lines = families.get(family) ?? new Set();
-        families.set(family, lines);
-      }
+      if (family !== undefined) lines = families.getOrInsert(family, new Set());
       const labelled = (_: string, name: string, brace?: string): string =>
         `${name}{service="${service}"${brace === undefined ? "}" : ","}`;
       lines.add(line.replace(/^([\w:]+)(\{)?/, labelled));

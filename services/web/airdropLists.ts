@@ -25,7 +25,7 @@ export function addAirdropRoute(app: FastifyInstance, folder: string | undefined
     }
     for (const entry of file.entries) {
       const account = entry.account.toLowerCase();
-      listed.set(account, [...(listed.get(account) ?? []), { ...entry, root: file.root }]);
+      listed.getOrInsert(account, []).push({ ...entry, root: file.root });
     }
   }
   app.get(

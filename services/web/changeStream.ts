@@ -126,7 +126,7 @@ export class ChangeStream {
       if (pagesOf.get(topic)?.size === 0) pagesOf.delete(topic);
     }
     page.topics = topics;
-    for (const topic of topics) pagesOf.set(topic, (pagesOf.get(topic) ?? new Set<Page>()).add(page));
+    for (const topic of topics) pagesOf.getOrInsert(topic, new Set()).add(page);
     if (missed.length > 0) page.send(JSON.stringify(missed));
   }
 
@@ -146,7 +146,7 @@ export class ChangeStream {
   private flush(): void {
     const lists = new Map<Page, Change[]>();
     for (const [topic, change] of this.changed) {
-      for (const page of this.pagesOf.get(topic) ?? []) lists.set(page, [...(lists.get(page) ?? []), change]);
+      for (const page of this.pagesOf.get(topic) ?? []) lists.getOrInsert(page, []).push(change);
     }
     this.changed.clear();
     for (const [page, list] of lists) {

@@ -1,5 +1,4 @@
 import type { Context, RootHookObject } from "mocha";
-import type { AsyncLocalStorage } from "node:async_hooks";
 import { existsSync, statfsSync } from "node:fs";
 import { join, sep } from "node:path";
 import { inspect } from "node:util";
@@ -38,14 +37,4 @@ function restrictAnvil(this: Context): void {
   process.env.FORBID_ANVIL = runsIn(this, "e2e") ? "" : "1";
 }
 
-/**
- * Turns off the asynchronous context that an earlier file's identity service has left on. On Node.js 20, it would slow
- * down every promise for the rest of the process. The library turns it on again with its next request.
- */
-async function endIdentityContext(): Promise<void> {
-  const specifier: string = "oidc-provider/lib/helpers/als.js";
-  const { default: context } = (await import(specifier)) as { readonly default: AsyncLocalStorage<unknown> };
-  context.disable();
-}
-
-export const mochaHooks: RootHookObject = { beforeAll: [useFastKeccak, restrictAnvil, endIdentityContext] };
+export const mochaHooks: RootHookObject = { beforeAll: [useFastKeccak, restrictAnvil] };

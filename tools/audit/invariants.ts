@@ -21,7 +21,7 @@ function filesBelow(root: string, folder: string, suffix: string): readonly stri
 /** Returns the test files that cite each invariant, by its ID. */
 function citations(root: string): ReadonlyMap<string, ReadonlySet<string>> {
   const files = new Map<string, Set<string>>();
-  const cite = (id: string, file: string) => files.set(id, (files.get(id) ?? new Set<string>()).add(file));
+  const cite = (id: string, file: string) => files.getOrInsert(id, new Set()).add(file);
   for (const file of filesBelow(root, "test", ".ts")) {
     for (const [, ids = ""] of readFileSync(join(root, file), "utf8").matchAll(CITATION)) {
       for (const id of ids.split(", ")) cite(id, file);

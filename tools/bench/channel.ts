@@ -1,6 +1,6 @@
 import { fork, type ChildProcess } from "node:child_process";
 import { once } from "node:events";
-import { mkdtempSync, rmSync } from "node:fs";
+import { mkdtempDisposableSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { ZeroAddress, getBytes, id, toBeHex } from "ethers";
@@ -118,21 +118,20 @@ async function run(me: number, link: PeerLink, folder: string, load: Load): Prom
 }
 
 async function measure(load: Load): Promise<number> {
-  const folder = mkdtempSync(join(tmpdir(), "bench-channel-"));
+  using folder = mkdtempDisposableSync(join(tmpdir(), "bench-channel-"));
   const transport = new WebSocketTransport();
   const server = await servePeers(new Map([["/peer", transport]]));
   const env = {
     ...process.env,
-    BENCH_PEER: JSON.stringify({ ...load, port: server.port, folder: join(folder, "two") }),
+    BENCH_PEER: JSON.stringify({ ...load, port: server.port, folder: join(folder.path, "two") }),
   };
   const child: ChildProcess = fork(__filename, { env, execArgv: ["--require", "tsx/cjs"] });
   const exited = once(child, "exit");
   // Waits for the other process, so that its start is not measured.
   await new Promise<void>((resolve) => transport.onOpen(resolve));
-  const rate = await run(0, new PeerLink(transport), join(folder, "one"), load);
+  const rate = await run(0, new PeerLink(transport), join(folder.path, "one"), load);
   const [code] = (await exited) as [number | null];
   await server.close();
-  rmSync(folder, { recursive: true });
   if (code !== 0) throw new Error(`the other player's process failed with exit code ${code}`);
   return rate;
 }

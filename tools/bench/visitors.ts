@@ -1,6 +1,6 @@
 import { fork, type ChildProcess } from "node:child_process";
 import { once } from "node:events";
-import { mkdtempSync, rmSync } from "node:fs";
+import { mkdtempDisposableSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { setTimeout as delay } from "node:timers/promises";
@@ -32,9 +32,9 @@ async function serve(folder: string, relay: string | undefined): Promise<void> {
 const responseOf = async <Value>(child: ChildProcess) => ((await once(child, "message")) as [Value])[0];
 
 async function main(): Promise<void> {
-  const folder = mkdtempSync(join(tmpdir(), "visitors-"));
-  const relay = fork(__filename, ["serve", folder]);
-  const web = fork(__filename, ["serve", folder, await responseOf<string>(relay)]);
+  using folder = mkdtempDisposableSync(join(tmpdir(), "visitors-"));
+  const relay = fork(__filename, ["serve", folder.path]);
+  const web = fork(__filename, ["serve", folder.path, await responseOf<string>(relay)]);
   const origin = await responseOf<string>(web);
   const got = { frames: 0, bytes: 0 };
   const connect = (url: string) =>
@@ -82,7 +82,6 @@ async function main(): Promise<void> {
   const results = { visitors: VISITORS, walking, standing: await measure(STAND_MS) };
   for (const link of links) link.close();
   for (const child of [relay, web]) child.disconnect();
-  rmSync(folder, { recursive: true });
   record("visitors", results);
   console.log(results);
   if (walking.relayCores > MAX_CORES) console.warn(`missed the aim of at most ${MAX_CORES} of a core`);

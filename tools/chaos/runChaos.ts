@@ -1,4 +1,3 @@
-import { setMaxListeners } from "node:events";
 import { join, relative, resolve } from "node:path";
 import { setTimeout as delay } from "node:timers/promises";
 import { Wallet } from "ethers";
@@ -140,8 +139,6 @@ async function run(options: ChaosOptions, signal: AbortSignal): Promise<boolean>
     const admitting = forger.admit(disturbing);
     const quiet = new AbortController();
     const busy = AbortSignal.any([traffic, quiet.signal]);
-    // Every simulated player listens to one of these signals, so remove the listener limit.
-    setMaxListeners(0, busy, disturbing);
     const talking = Promise.all([
       messenger.run(busy),
       gamers.run(busy),

@@ -69,11 +69,7 @@ subtask(TASK_COMPILE_SOLIDITY_COMPILE_SOLC, async (args: object, _hre, runSuper)
 subtask(
   TASK_COMPILE_SOLIDITY_MERGE_COMPILATION_JOBS,
   async ({ compilationJobs }: { compilationJobs: readonly CompilationJob[] }): Promise<CompilationJob[]> => {
-    const bySettings = new Map<string, CompilationJob[]>();
-    for (const job of compilationJobs) {
-      const key = JSON.stringify(job.getSolcConfig());
-      bySettings.set(key, [...(bySettings.get(key) ?? []), job]);
-    }
+    const bySettings = Map.groupBy(compilationJobs, (job) => JSON.stringify(job.getSolcConfig()));
     return [...bySettings.values()]
       .flatMap((jobs) => (jobs.length < WORTH_SPLITTING ? [jobs] : split(jobs, availableParallelism())))
       .map(merge);

@@ -47,7 +47,7 @@ function linksTo(pages: Pages): string {
   for (const [path, text] of pages) {
     const [, group, nested] = path.split("/");
     const label = nested === undefined ? path : `**${group}**`;
-    items.set(label, [...(items.get(label) ?? []), `[${titleOf(text)}](${path})`]);
+    items.getOrInsert(label, []).push(`[${titleOf(text)}](${path})`);
   }
   const lines = Array.from(items, ([label, links]) => `- ${pages.has(label) ? "" : `${label}: `}${links.join(", ")}`);
   return `${lines.sort().join("\n")}\n`;

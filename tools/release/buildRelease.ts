@@ -1,5 +1,5 @@
 import { execFileSync } from "node:child_process";
-import { existsSync, mkdirSync, mkdtempSync, readdirSync, rmSync, writeFileSync } from "node:fs";
+import { existsSync, mkdirSync, mkdtempDisposableSync, readdirSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join, resolve } from "node:path";
 import { Argument, Command } from "commander";
@@ -14,14 +14,10 @@ const DEFAULT_OUTPUT = join(ROOT, "dist/release");
 
 /** Lets `stage` fill a temporary folder, and packs that folder as `<output>/<archiveName>.tar.gz`. */
 async function pack(output: string, archiveName: string, stage: (folder: string) => Promise<void>): Promise<void> {
-  const temporary = mkdtempSync(join(tmpdir(), "release-"));
-  try {
-    const folder = join(temporary, archiveName);
-    await stage(folder);
-    await writeArchive(folder, join(output, `${archiveName}.tar.gz`));
-  } finally {
-    rmSync(temporary, { recursive: true, force: true });
-  }
+  using temporary = mkdtempDisposableSync(join(tmpdir(), "release-"));
+  const folder = join(temporary.path, archiveName);
+  await stage(folder);
+  await writeArchive(folder, join(output, `${archiveName}.tar.gz`));
 }
 
 /** Each part writes one file into the output folder. */

@@ -1,5 +1,5 @@
 import { execFileSync } from "node:child_process";
-import { existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { existsSync, mkdtempDisposableSync, readFileSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join, resolve } from "node:path";
 
@@ -57,19 +57,15 @@ function snapshotTarget(target: Target, check: boolean): boolean {
  * @throws If the binary lacks the instruction that it needs to be fast.
  */
 function compile({ source, options, needs }: Target): Buffer {
-  const folder = mkdtempSync(join(tmpdir(), "rules-evm-"));
-  const binary = join(folder, "module.wasm");
-  const text = join(folder, "module.wat");
-  try {
-    const compiler = require.resolve("assemblyscript/bin/asc.js");
-    execFileSync(process.execPath, [compiler, source, ...OPTIONS, ...options, "-o", binary, "-t", text], { cwd: ROOT });
-    if (!readFileSync(text, "utf8").includes(needs)) {
-      throw new Error(`${source}: the compiled WebAssembly has no ${needs} instruction, which it needs to be fast`);
-    }
-    return readFileSync(binary);
-  } finally {
-    rmSync(folder, { recursive: true });
+  using folder = mkdtempDisposableSync(join(tmpdir(), "rules-evm-"));
+  const binary = join(folder.path, "module.wasm");
+  const text = join(folder.path, "module.wat");
+  const compiler = require.resolve("assemblyscript/bin/asc.js");
+  execFileSync(process.execPath, [compiler, source, ...OPTIONS, ...options, "-o", binary, "-t", text], { cwd: ROOT });
+  if (!readFileSync(text, "utf8").includes(needs)) {
+    throw new Error(`${source}: the compiled WebAssembly has no ${needs} instruction, which it needs to be fast`);
   }
+  return readFileSync(binary);
 }
 
 /**

@@ -1,4 +1,3 @@
-import { setMaxListeners } from "node:events";
 import type { Log } from "../../../runtime/log/log";
 import type { CheckMetrics } from "../../../runtime/metrics/checkMetrics";
 import type { Clock } from "../../../runtime/ports";
@@ -20,7 +19,6 @@ interface WatchDeps {
  * Each check has its own loop, so a slow chain or peer does not delay the others.
  */
 export async function watchChecks(checks: readonly StateCheck[], deps: WatchDeps, signal: AbortSignal): Promise<void> {
-  setMaxListeners(0, signal);
   await Promise.all(checks.map((check) => watch(check, deps, signal)));
 }
 

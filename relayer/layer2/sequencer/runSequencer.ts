@@ -1,5 +1,4 @@
 import { BLOB_BYTES } from "../../../protocol/layer2/batches/blobs";
-import { eitherSignal } from "../../../runtime/async/abort";
 import { insist, repeat } from "../../../runtime/async/loop";
 import { VisitorRpc } from "../../../runtime/chain/endpoints/visitorRpc";
 import type { BodyReader, ChainReader, Clock, GasMarket, StateReader, TxManager } from "../../../runtime/ports";
@@ -114,7 +113,7 @@ export async function assembleSequencer(deps: SequencerRunDeps, signal: AbortSig
     sockets: (send) => new Layer2Socket({ sequencer, rate, send }),
     work: async (until) => {
       const end = new AbortController();
-      const both = eitherSignal(until, end.signal);
+      const both = AbortSignal.any([until, end.signal]);
       const reporting = reportProgress(deps, sequencer, archive, both);
       try {
         await sequencer.run(both);

@@ -2,7 +2,7 @@ import { setImmediate } from "node:timers/promises";
 import { workOfTransaction } from "../../../protocol/layer2/work";
 import type { Leaf } from "../../../protocol/layer2/ledger/leaves";
 import { RESULT } from "../../../protocol/layer2/transition/result";
-import { eitherSignal, orAborted } from "../../../runtime/async/abort";
+import { orAborted } from "../../../runtime/async/abort";
 import { Notifier } from "../../../runtime/async/notifier";
 import { isRetriable } from "../../../runtime/errors";
 import { repeat } from "../../../runtime/async/loop";
@@ -280,7 +280,7 @@ export class Sequencer {
   /** Runs the sequencer until `signal` aborts or `drain` ends. Rejects on an error that requires operator action. */
   run(signal: AbortSignal): Promise<void> {
     const isFatal = (error: unknown): boolean => !(error instanceof RebaseNeeded) && !isRetriable(error);
-    const until = eitherSignal(signal, this.drained.signal);
+    const until = AbortSignal.any([signal, this.drained.signal]);
     const running = this.repeat("sequencer", () => this.leadership.runSession(until), isFatal, until).finally(() =>
       this.deps.logs.close(),
     );
@@ -354,7 +354,7 @@ export class Sequencer {
   private async runRecovered(recovered: RecoveredState, signal: AbortSignal): Promise<void> {
     this.deps.emit({ kind: "progressed", sealed: this.progress.sealed, posted: recovered.batcher.posted });
     const end = new AbortController();
-    const until = eitherSignal(signal, end.signal);
+    const until = AbortSignal.any([signal, end.signal]);
     const posting = this.deps.send ? [this.post(recovered, until)] : [];
     const parts = [
       this.execute(recovered, until),

@@ -1,4 +1,3 @@
-import { eitherSignal } from "../../../runtime/async/abort";
 import { tokensFrom } from "../../../runtime/http/tokens";
 import { systemClock as clock } from "../../../runtime/systemClock";
 import type { PeerList } from "../../role/peerList";
@@ -88,7 +87,7 @@ export async function openRoles(
     runner,
     sequencer,
     run: async (stop) => {
-      const until = eitherSignal(stop, closing.signal);
+      const until = AbortSignal.any([stop, closing.signal]);
       parts = [runner.run(until), ...(sequencer ? [sequencer.work(until)] : [])];
       await Promise.all(parts);
     },

@@ -28,10 +28,8 @@ export class PublicQueue {
   /** Calls `send` when it is the source's turn, and returns its result. The caller limits how many calls wait. */
   pass<Value>({ id, address }: Source, bytes: number, send: () => Promise<Value>): Promise<Value> {
     return new Promise((resolve) => {
-      const clients = this.addresses.get(address) ?? new Map<string, Job[]>();
-      const jobs = clients.get(id) ?? [];
-      jobs.push({ bytes, start: () => resolve(send()) });
-      this.addresses.set(address, clients.set(id, jobs));
+      const clients = this.addresses.getOrInsert(address, new Map());
+      clients.getOrInsert(id, []).push({ bytes, start: () => resolve(send()) });
       if (this.left > 0) this.fillRound();
     });
   }

@@ -1,5 +1,4 @@
 import { once } from "node:events";
-import { eitherSignal } from "../../../runtime/async/abort";
 import { RelayerError } from "../../../runtime/errors";
 import type {
   GasMarket,
@@ -92,7 +91,7 @@ export class RemoteTxManager implements TxManager, GasMarket {
     const number = this.term?.number ?? (await this.link.ask("term"));
     if (number === undefined) return undefined;
     this.term ??= this.watch(number);
-    return eitherSignal(signal, this.term.signal);
+    return AbortSignal.any([signal, this.term.signal]);
   }
 
   private watch(number: number): Term {

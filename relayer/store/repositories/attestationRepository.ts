@@ -265,10 +265,7 @@ export class AttestationRepository {
       )
       .execute();
     const signatures = new Map<string, Map<string, string>>();
-    for (const row of rows) {
-      const known = signatures.get(row.digest) ?? new Map<string, string>();
-      signatures.set(row.digest, known.set(getAddress(row.signer), row.signature));
-    }
+    for (const row of rows) signatures.getOrInsert(row.digest, new Map()).set(getAddress(row.signer), row.signature);
     return headers.map((row) => ({
       ...readHeader(lane, row),
       signatures: signatures.get(row.digest) ?? new Map<string, string>(),

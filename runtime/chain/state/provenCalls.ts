@@ -94,9 +94,7 @@ class ProvenState extends SimpleStateManager {
    * @returns The account's slots that have been read so far.
    */
   private slotsOf(name: string): Set<string> {
-    const slots = this.read.get(name) ?? new Set();
-    this.read.set(name, slots);
-    return slots;
+    return this.read.getOrInsert(name, new Set());
   }
 
   private value(name: string, slot: string): Promise<bigint> {

@@ -167,7 +167,7 @@ export class Catalog {
   }
 
   private list(account: string, { cid, size }: FileId): void {
-    this.listings.set(account, (this.listings.get(account) ?? new Map<string, number>()).set(cid, size));
+    this.listings.getOrInsert(account, new Map()).set(cid, size);
   }
 
   private take({ parcels, creations, listings }: Lists): void {

@@ -89,7 +89,7 @@ export class EventStorage {
   }
 
   join(reader: Reader): void {
-    this.readersOf.set(reader.key, (this.readersOf.get(reader.key) ?? new Set<Reader>()).add(reader));
+    this.readersOf.getOrInsert(reader.key, new Set()).add(reader);
     this.announce(reader.key);
   }
 

@@ -167,7 +167,7 @@ export class Lobby {
     const matched = new Set(pending.flatMap(({ entries }) => entries.map(({ owner }) => owner)));
     const pools = new Map<string, Set<Entry>>();
     for (const entry of this.entries.values()) {
-      if (!matched.has(entry.owner)) pools.set(entry.pool, (pools.get(entry.pool) ?? new Set<Entry>()).add(entry));
+      if (!matched.has(entry.owner)) pools.getOrInsert(entry.pool, new Set()).add(entry);
     }
     const starting = [...pools.values()].flatMap((pool) => this.pair(pool, now)).map((match) => this.start(match));
     const ending = [...this.matches].filter(({ until }) => until <= now).map((match) => this.conclude(match, true));

@@ -57,7 +57,7 @@ export class ReadyChecks {
   add(member: Member): void {
     if (!this.markChanged(member.ticket)) return;
     const pool = poolOf(member.ticket);
-    this.members.set(pool, (this.members.get(pool) ?? new Set<Member>()).add(member));
+    this.members.getOrInsert(pool, new Set()).add(member);
   }
 
   remove(member: Member): void {

@@ -1,7 +1,7 @@
 import { expect } from "chai";
 import { getEventListeners } from "node:events";
 import { setTimeout as delay } from "node:timers/promises";
-import { eitherSignal, linkAbort, orAborted, within } from "../../../runtime/async/abort";
+import { linkAbort, orAborted, within } from "../../../runtime/async/abort";
 
 const forever = (signal: AbortSignal): Promise<never> =>
   new Promise((_, reject) => signal.addEventListener("abort", () => reject(new Error("cut off")), { once: true }));
@@ -14,28 +14,6 @@ describe("linkAbort", () => {
     caller.abort("over");
     expect(controller.signal.reason).to.equal("over");
     expect(linkAbort(caller.signal).controller.signal.reason).to.equal("over");
-  });
-});
-
-describe("eitherSignal", () => {
-  for (const index of [0, 1]) {
-    it(`aborts with the reason of signal ${index + 1}, and leaves no listener on the other`, () => {
-      const sources = [new AbortController(), new AbortController()] as const;
-      const [first, second] = sources;
-      const either = eitherSignal(first.signal, second.signal);
-      expect(either.aborted).to.equal(false);
-      sources[index]?.abort("over");
-      expect(either.reason).to.equal("over");
-      expect(eitherSignal(first.signal, second.signal).reason).to.equal("over");
-      expect(sources.flatMap(({ signal }) => getEventListeners(signal, "abort"))).to.deep.equal([]);
-    });
-  }
-
-  it("returns one signal and adds one listener, however often it is called for the same pair", () => {
-    const first = new AbortController().signal;
-    const second = new AbortController().signal;
-    expect(new Set(Array.from({ length: 100 }, () => eitherSignal(first, second))).size).to.equal(1);
-    expect(getEventListeners(first, "abort")).to.have.length(1);
   });
 });
 

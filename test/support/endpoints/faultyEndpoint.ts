@@ -1,4 +1,4 @@
-import { once, setMaxListeners } from "node:events";
+import { once } from "node:events";
 import { createServer, type IncomingMessage, type Server, type ServerResponse } from "node:http";
 import type { AddressInfo } from "node:net";
 import { text } from "node:stream/consumers";
@@ -114,10 +114,7 @@ export class FaultyEndpoint {
     private readonly node: NodeClient,
     private readonly server: Server,
     readonly url: string,
-  ) {
-    // Each slow answer waits on it.
-    setMaxListeners(0, this.stopped.signal);
-  }
+  ) {}
 
   /** @param target The URL of a node, or a client of one. */
   static async before(target: string | NodeClient): Promise<FaultyEndpoint> {

@@ -1,4 +1,3 @@
-import { setMaxListeners } from "node:events";
 import { Signature } from "ethers";
 import { generateSecretKey } from "nostr-tools/pure";
 import type { GameWithRules } from "../../../protocol/api/hostedGames";
@@ -52,7 +51,6 @@ type Pupil = Awaited<ReturnType<typeof signUp>>;
  * lobby. They then play their free games at the same time. Rejects with the first error that any of them gets.
  */
 export async function holdLesson(route: Route, size: number, signal: AbortSignal): Promise<Lesson> {
-  setMaxListeners(0, signal);
   const pupils = await inGroups(
     Array.from({ length: size }, () => siteClient(route)),
     signUp,

@@ -1,6 +1,6 @@
 import { fail } from "node:assert";
 import { execFileSync } from "node:child_process";
-import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { mkdtempDisposableSync, readFileSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { deserialize, serialize } from "node:v8";
@@ -106,15 +106,11 @@ async function follow(directory: string): Promise<Record<string, unknown>> {
 
 /** Measures a follower's memory use and its throughput with ordinary transfers. */
 export async function followers(): Promise<Record<string, unknown>> {
-  const folder = mkdtempSync(join(tmpdir(), "follower-"));
-  try {
-    await post(folder);
-    const args = ["--expose-gc", "--require", require.resolve("tsx/cjs"), __filename, folder];
-    const output = execFileSync(process.execPath, args, { encoding: "utf8", stdio: ["ignore", "pipe", "inherit"] });
-    return JSON.parse(output) as Record<string, unknown>;
-  } finally {
-    rmSync(folder, { recursive: true, force: true });
-  }
+  using folder = mkdtempDisposableSync(join(tmpdir(), "follower-"));
+  await post(folder.path);
+  const args = ["--expose-gc", "--require", require.resolve("tsx/cjs"), __filename, folder.path];
+  const output = execFileSync(process.execPath, args, { encoding: "utf8", stdio: ["ignore", "pipe", "inherit"] });
+  return JSON.parse(output) as Record<string, unknown>;
 }
 
 if (require.main === module) void follow(process.argv[2] as string).then((found) => console.log(JSON.stringify(found)));

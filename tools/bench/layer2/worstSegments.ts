@@ -1,5 +1,5 @@
 import { execFileSync } from "node:child_process";
-import { mkdtempSync, rmSync, statSync, writeFileSync } from "node:fs";
+import { mkdtempDisposableSync, statSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join, resolve } from "node:path";
 import { serialize } from "node:v8";
@@ -78,17 +78,13 @@ function timesIn(directory: string): readonly number[] {
  * default. Its cache holds a tenth of the state. The times include the largest share that it spends on saving the state.
  */
 export async function worstSegments(): Promise<Record<string, unknown>> {
-  const directory = mkdtempSync(join(tmpdir(), "worst-segments-"));
-  try {
-    const [, ...batches] = await prepare(directory);
-    const [, ...times] = timesIn(directory);
-    const segments = LOADS.map((load, i) => {
-      const micros = (1_000 * (times[i] as number) * (1 + 1 / SHARE_OF_SAVING)) / SEGMENTS_IN_BATCH;
-      const work = (batches[i] as HostileBatch).work / SEGMENTS_IN_BATCH;
-      return [nameOf(load), { micros: Math.round(micros), work: Math.round(work) }] as const;
-    });
-    return { worstSegments: Object.fromEntries(segments) };
-  } finally {
-    rmSync(directory, { recursive: true, force: true });
-  }
+  using directory = mkdtempDisposableSync(join(tmpdir(), "worst-segments-"));
+  const [, ...batches] = await prepare(directory.path);
+  const [, ...times] = timesIn(directory.path);
+  const segments = LOADS.map((load, i) => {
+    const micros = (1_000 * (times[i] as number) * (1 + 1 / SHARE_OF_SAVING)) / SEGMENTS_IN_BATCH;
+    const work = (batches[i] as HostileBatch).work / SEGMENTS_IN_BATCH;
+    return [nameOf(load), { micros: Math.round(micros), work: Math.round(work) }] as const;
+  });
+  return { worstSegments: Object.fromEntries(segments) };
 }

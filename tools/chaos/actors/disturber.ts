@@ -135,7 +135,7 @@ export class Disturber {
   private record(disturbance: Disturbance, victims: readonly string[]): void {
     this.done.set(disturbance.kind, (this.done.get(disturbance.kind) ?? 0) + 1);
     this.latest.push(nameOf(disturbance));
-    for (const name of victims) this.suffered.set(name, (this.suffered.get(name) ?? new Set()).add(disturbance.kind));
+    for (const name of victims) this.suffered.getOrInsert(name, new Set()).add(disturbance.kind);
   }
 
   private async perform(planned: Disturbance, signal: AbortSignal): Promise<void> {

@@ -68,9 +68,6 @@ const BY_INVALID_BATCH = [
   new RegExp(`^sequencer(-[12])?: ${MESSAGES.failed} POSTING_REJECTED$`),
 ];
 
-/** A warning that oidc-provider prints at every start on Node 20. */
-const OLD_RUNTIME = "identity: oidc-provider WARNING: Unsupported runtime.";
-
 /** Checks that a run with a standby has tested a failover. `takeovers` is undefined in a run without one. */
 export function auditTakeovers(takeovers: Takeovers | undefined): readonly string[] {
   return takeovers?.kill === 0 ? ["the standby never took over from a killed leader"] : [];
@@ -79,7 +76,6 @@ export function auditTakeovers(takeovers: Takeovers | undefined): readonly strin
 export function auditProcesses({ deaths, errors, open, suffered, invalidBatches }: ProcessFacts): readonly string[] {
   const problems = deaths.map((name) => `${name} ended by itself`);
   const isExplained = (what: string): boolean => {
-    if (what.startsWith(OLD_RUNTIME)) return true;
     if (invalidBatches > 0 && BY_INVALID_BATCH.some((error) => error.test(what))) return true;
     const [name = "", said = ""] = what.split(/: (.*)/s);
     return EXPLAINED.some(

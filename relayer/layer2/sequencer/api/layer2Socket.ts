@@ -46,7 +46,7 @@ class Subscribers {
   }
 
   add(topic: string, client: Client): void {
-    this.clients.set(topic, (this.clients.get(topic) ?? new Set<Client>()).add(client));
+    this.clients.getOrInsert(topic, new Set()).add(client);
     client.topics.add(topic);
   }
 
@@ -132,11 +132,8 @@ export class Layer2Socket implements SocketHandler {
 
   /** @param areLogged True if the changes are known to be in the log. */
   private tellChanges(state: PendingState, changes: readonly Change[], areLogged: boolean): void {
-    const sessions = new Map<number, Change[]>();
-    for (const change of changes) {
-      if (change.before?.kind !== "Session" && change.after?.kind !== "Session") continue;
-      sessions.set(change.index, [...(sessions.get(change.index) ?? []), change]);
-    }
+    const ofSessions = changes.filter(({ before, after }) => before?.kind === "Session" || after?.kind === "Session");
+    const sessions = Map.groupBy(ofSessions, ({ index }) => index);
     for (const [index, own] of sessions) this.tellSession(state, index, areLogged ? own : []);
     for (const { owner, leaves } of ownersOf(state, changes)) {
       const event = (): Message => ({

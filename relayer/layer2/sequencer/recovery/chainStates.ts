@@ -1,4 +1,4 @@
-import { mkdtemp, rm } from "node:fs/promises";
+import { mkdtempDisposable } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { hexlify } from "ethers";
@@ -41,23 +41,19 @@ export class ChainStates implements StateSource {
     }
     if (!node.isCurrent) throw behind();
     const { batch } = node.replica.at;
-    const directory = await mkdtemp(join(tmpdir(), "layer2-"));
-    try {
-      const path = join(directory, "state.bin");
-      const { ledger, batches } = node.replica;
-      const passed = new Set<string>();
-      const posters = new Set([hexlify(batch.poster)]);
-      for (const known of batches) {
-        passed.add(hexlify(claimedState(this.crypto, known.batch)));
-        posters.add(hexlify(known.batch.poster));
-      }
-      await writeState(path, { ledger, number: batch.number, time: batch.time });
-      const stored = await readState(path, this.crypto);
-      if (Buffer.compare(stored.ledger.state().root, batch.state.root) !== 0) throw behind();
-      return { ...stored, poster: batch.poster, posters, passed };
-    } finally {
-      await rm(directory, { recursive: true, force: true });
+    await using directory = await mkdtempDisposable(join(tmpdir(), "layer2-"));
+    const path = join(directory.path, "state.bin");
+    const { ledger, batches } = node.replica;
+    const passed = new Set<string>();
+    const posters = new Set([hexlify(batch.poster)]);
+    for (const known of batches) {
+      passed.add(hexlify(claimedState(this.crypto, known.batch)));
+      posters.add(hexlify(known.batch.poster));
     }
+    await writeState(path, { ledger, number: batch.number, time: batch.time });
+    const stored = await readState(path, this.crypto);
+    if (Buffer.compare(stored.ledger.state().root, batch.state.root) !== 0) throw behind();
+    return { ...stored, poster: batch.poster, posters, passed };
   }
 }
 

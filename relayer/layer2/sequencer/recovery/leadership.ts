@@ -1,4 +1,4 @@
-import { eitherSignal, orAborted } from "../../../../runtime/async/abort";
+import { orAborted } from "../../../../runtime/async/abort";
 import type { RoleReport } from "../sequencerEvents";
 import { SessionEnded, type LogListener, type LogSession, type LogStore } from "../storage/logPort";
 import { Failover, type FailoverDeps, type Health } from "./failover";
@@ -93,7 +93,7 @@ export class Leadership {
     const failover = new Failover(session, deps, this.pollMs, leader);
     this.current = { session, failover };
     const watched = new AbortController();
-    const until = eitherSignal(signal, eitherSignal(session.ended, watched.signal));
+    const until = AbortSignal.any([signal, session.ended, watched.signal]);
     const onTick = () => this.report();
     const watching = deps.logs.isShared ? failover.watch(onTick, until) : undefined;
     watching?.catch((error: unknown) => watched.abort(error));

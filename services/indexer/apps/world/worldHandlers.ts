@@ -28,9 +28,7 @@ const definitions = new WeakMap<Changes, Map<string, Definition>>();
 
 /** Returns the items that were defined in the range of blocks that `changes` belongs to, by item ID. */
 function definitionsIn(changes: Changes): Map<string, Definition> {
-  const defined = definitions.get(changes) ?? new Map<string, Definition>();
-  definitions.set(changes, defined);
-  return defined;
+  return definitions.getOrInsert(changes, new Map());
 }
 
 /** Handlers of `GameAssets`. */
