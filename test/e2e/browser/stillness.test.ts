@@ -135,10 +135,7 @@ describe("Web app: nothing moves under the user's finger, and nothing disappears
   });
 
   it("does not move the page when a notice arrives late, shows a toast above it, and lets the user scroll clear of it", async () => {
-    let respond: () => void = () => undefined;
-    const responded = new Promise<void>((resolve) => {
-      respond = resolve;
-    });
+    const { promise: responded, resolve: respond } = Promise.withResolvers<void>();
     await page.route("**/api/operations", (route) => responded.then(() => route.fulfill({ json: [HALT] })));
     await page.goto("/earn");
     await see(page, "Network totals");

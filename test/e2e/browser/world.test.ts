@@ -49,10 +49,7 @@ describe("Web app: 3D world", () => {
   after(() => Promise.all(people.map((each) => each.leave())).finally(() => browser.close()));
 
   it("opens without an account, and loads at most 200 kB of code before the first parcel", async () => {
-    let release = (): void => undefined;
-    const held = new Promise<void>((resolve) => {
-      release = resolve;
-    });
+    const { promise: held, resolve: release } = Promise.withResolvers<void>();
     await bob.route("**/ipfs/**", (route) => held.then(() => route.continue()));
     await Promise.all([bob.waitForRequest("**/ipfs/**"), bob.goto("/world")]);
     await see(bob, "The plaza");

@@ -21,10 +21,7 @@ async function runVictim(directory: string, milliseconds: number): Promise<Victi
   const victim = spawn(process.execPath, program, { stdio: ["ignore", "pipe", "inherit"] });
   const taken = new Map<number, bigint>();
   let found: Found | undefined;
-  let begun: () => void = () => undefined;
-  const beginning = new Promise<void>((resolve) => {
-    begun = resolve;
-  });
+  const { promise: beginning, resolve: begun } = Promise.withResolvers<void>();
   const lines = createInterface({ input: victim.stdout });
   lines.on("line", (line) => {
     const [word, ...rest] = line.split(" ");

@@ -12,6 +12,7 @@ import type { TransactionCall } from "../../../runtime/ports";
 import { ThreadLink } from "../../../runtime/threads/threadLink";
 import { RemoteTxManager, txManagerCalls, type TxManagerCalls } from "../../../relayer/layer2/thread/remoteTxManager";
 import { Store } from "../../../relayer/store/store";
+import { collectGarbage } from "../../support/collectGarbage";
 import { realClock } from "../../support/scenes/operators";
 import { testSigner } from "../../support/store/storeSamples";
 import { temporaryFolder } from "../../support/temporaryFolder";
@@ -58,6 +59,8 @@ class Process {
   /** Keys that it finished when it began to send, and those it sent later. */
   readonly finished: string[] = [];
   readonly sent: string[] = [];
+  /** The signal of each transaction. Its listener is never removed. */
+  readonly signals: WeakRef<AbortSignal>[] = [];
   readonly txManager: LeasedTxManager;
   readonly leases: PausedLeases;
   private readonly stopping = new AbortController();
@@ -108,6 +111,8 @@ class Process {
       },
       submit: async (call, signal) => {
         signal.throwIfAborted();
+        signal.addEventListener("abort", () => undefined);
+        this.signals.push(new WeakRef(signal));
         const { nonce } = await transactions.reserve({ ...ACCOUNT, ...call, createdAt: 1 }, 0n);
         this.sent.push(call.key);
         return { hash: id(call.key), succeeded: true, blockNumber: nonce, gasUsed: 1n };
@@ -149,12 +154,16 @@ describe("LeasedTxManager: processes that share an account, of which only the le
     const first = start("first");
     await first.sends();
     const { signal } = new AbortController();
-    const term = await first.txManager.recover(signal);
-    for (const key of ["a", "b", "c"]) {
-      expect(await first.txManager.recover(signal)).to.equal(term);
+    const polled: WeakRef<AbortSignal>[] = [];
+    const pollAndSend = async (key: string): Promise<void> => {
+      polled.push(new WeakRef((await first.txManager.recover(signal)) as AbortSignal));
       await first.txManager.submit({ ...CALL, key }, signal);
-    }
-    expect(getEventListeners(signal, "abort")).to.have.length(1);
+    };
+    for (const key of ["a", "b", "c"]) await pollAndSend(key);
+    await collectGarbage();
+    const made = [...polled, ...first.signals];
+    expect(made.map((each) => each.deref())).to.deep.equal(Array(6).fill(undefined));
+    expect(getEventListeners(signal, "abort")).to.deep.equal([]);
   });
 
   it("holds the lease only while the callback passed to holdOnlyWhile returns true", async () => {
@@ -238,10 +247,7 @@ describe("LeasedTxManager: processes that share an account, of which only the le
     const { port1, port2 } = new MessageChannel();
     const calls = txManagerCalls(first.txManager);
     // The other thread is busy: it learns of the term's end only when it is told.
-    let tell = (): void => undefined;
-    const told = new Promise<void>((resolve) => {
-      tell = resolve;
-    });
+    const { promise: told, resolve: tell } = Promise.withResolvers<void>();
     const termEnded: TxManagerCalls["termEnded"] = (term, signal) => calls.termEnded(term, signal).then(() => told);
     const main = new ThreadLink(port1, { ...calls, termEnded });
     const remote = new RemoteTxManager(ACCOUNT.sender, new ThreadLink<TxManagerCalls>(port2, {}));

@@ -701,10 +701,7 @@ function crashAt(
   step: number,
 ): { readonly crashing: TransactionStore; readonly crashed: Promise<void> } {
   let steps = 0;
-  let crash: () => void = () => undefined;
-  const crashed = new Promise<void>((resolve) => {
-    crash = resolve;
-  });
+  const { promise: crashed, resolve: crash } = Promise.withResolvers<void>();
   const never = new Promise<never>(() => undefined);
   const pass = async (): Promise<void> => {
     if (steps++ < step) return;

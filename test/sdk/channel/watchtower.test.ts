@@ -157,10 +157,7 @@ describe("Watchtower client: against the relayer's API", () => {
     });
 
     it("uploads only the newest of the states that were signed during an earlier upload", async () => {
-      let response = (): void => undefined;
-      const waiting = new Promise<void>((resolve) => {
-        response = resolve;
-      });
+      const { promise: waiting, resolve: response } = Promise.withResolvers<void>();
       const [one, two] = parties as [Party, Party];
       const feed = feedOf(one, async (url, init) => {
         await waiting;

@@ -4,10 +4,7 @@ import { impatient } from "../../../sdk/site/impatient";
 describe("impatient: a wrapper that stops a slow server read from holding up a running game", () => {
   function scene({ isHurried = true, hasNews = false }) {
     const responses: ((value: string) => void)[] = [];
-    let onLate = (): void => undefined;
-    const late = new Promise<void>((resolve) => {
-      onLate = resolve;
-    });
+    const { promise: late, resolve: onLate } = Promise.withResolvers<void>();
     const source = () => new Promise<string>((resolve) => responses.push(resolve));
     const { read, interrupt, finish } = impatient(source, {
       isHurried: () => isHurried,

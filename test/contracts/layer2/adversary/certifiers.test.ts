@@ -125,10 +125,7 @@ describe("Certifier (validators' approval of rollup batches)", () => {
     const keys = fixture.wallets.map(({ privateKey }) => new KeySigner(privateKey));
     const certificate = { batchHash: layer2.latest.hash, number: 2n, epoch: 1n };
     for (const key of keys) await store.rollup.sign(target, certificate, key);
-    let onSubmit = (): void => undefined;
-    const submitted = new Promise<void>((resolve) => {
-      onSubmit = resolve;
-    });
+    const { promise: submitted, resolve: onSubmit } = Promise.withResolvers<void>();
     const signed: bigint[] = [];
     const certifier = new Certifier(target, {
       node,

@@ -83,10 +83,7 @@ describe("forwardRequests: passing HTTP requests to the L2 worker thread", () =>
 
   it("responds with 429 once an IP address has 1,024 pending requests, including those of a disconnected client", async () => {
     await start([LOOPBACK]);
-    let release = (): void => undefined;
-    const busy = new Promise<void>((resolve) => {
-      release = resolve;
-    });
+    const { promise: busy, resolve: release } = Promise.withResolvers<void>();
     thread = () => busy;
     const socket = connect(port, LOOPBACK).resume();
     socket.write(`GET /rollup HTTP/1.1\r\nHost: a\r\nX-Forwarded-For: ${CLIENT}\r\n\r\n`.repeat(1_100));

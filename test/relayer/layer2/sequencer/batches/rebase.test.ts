@@ -201,10 +201,7 @@ describeOnBothLogs("Sequencer: recovery from restarts, rejected batches and L1 r
     it("rejects a transfer to that index with FORGED if its signature was still being verified during the rebuild", async () => {
       const chain = funded();
       let isVerifying = false;
-      let callRules = (): void => undefined;
-      const checking = new Promise<void>((resolve) => {
-        callRules = resolve;
-      });
+      const { promise: checking, resolve: callRules } = Promise.withResolvers<void>();
       const running = await begin(newDirectory(), chain, { verifying: () => (isVerifying ? checking : undefined) });
       const { sequencer, events } = running;
       await until(

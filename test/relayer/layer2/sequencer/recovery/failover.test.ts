@@ -454,10 +454,7 @@ describe("Sequencer: leader failover with a shared log", () => {
     });
 
     it("hands over if verifying signatures hangs, and responds with 503 to the waiting request", async () => {
-      let resume = (): void => undefined;
-      const hung = new Promise<void>((resolve) => {
-        resume = resolve;
-      });
+      const { promise: hung, resolve: resume } = Promise.withResolvers<void>();
       const leader = await nodeAs("leader", { stallMs: STALL_MS, verifying: () => hung });
       const standby = await nodeAs("standby");
       const status = statusOf(leader.sequencer.intake.submit(SOURCE, [payment(0n)]));
@@ -605,10 +602,7 @@ describe("Sequencer: leader failover with a shared log", () => {
     const store = await Store.open({ postgres: database.url });
     const post = chain.post.bind(chain);
     started.push({ stop: () => store.close() });
-    let resume = (): void => undefined;
-    const stopped = new Promise<void>((resolve) => {
-      resume = resolve;
-    });
+    const { promise: stopped, resolve: resume } = Promise.withResolvers<void>();
     chain.post = async (sealed, parent) => {
       await stopped;
       await lastAttempt(store, { chainId: 1n, sender: hexlify(chain.poster), key: "batch" });
