@@ -69,21 +69,23 @@ const RARELY_OPENED = /\b(Account|Components|Grant|Player)Page\.tsx$/;
  */
 function selectivePreloading() {
   const preloaded = new Set<string>();
+  /** The shell and its imports, which have loaded before any other chunk is requested. */
+  let loaded: readonly string[] = [];
   const plugin: Plugin = {
     name: "selective-preloading",
     generateBundle(_options, files) {
       for (const file of Object.values(files)) {
-        if (
-          file.type === "chunk" &&
-          !RARELY_OPENED.test(file.facadeModuleId ?? "") &&
-          file.moduleIds.some((id) => PRELOADED.test(id))
-        ) {
-          preloaded.add(file.fileName);
-        }
+        if (file.type !== "chunk" || RARELY_OPENED.test(file.facadeModuleId ?? "")) continue;
+        if (file.name === "shell") loaded = [file.fileName, ...file.imports];
+        if (file.moduleIds.some((id) => PRELOADED.test(id))) preloaded.add(file.fileName);
       }
     },
   };
-  return { plugin, resolveDependencies: (file: string, imports: string[]) => (preloaded.has(file) ? imports : []) };
+  const resolveDependencies = (file: string, imports: string[]): string[] => {
+    if (loaded.includes(file)) return imports;
+    return preloaded.has(file) ? imports.filter((each) => !loaded.includes(each)) : [];
+  };
+  return { plugin, resolveDependencies };
 }
 
 async function buildWebApp(): Promise<void> {
