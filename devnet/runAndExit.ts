@@ -1,4 +1,5 @@
 import { ensureExit } from "../runtime/ensureExit";
+import { limitConnectionReuse } from "../sdk/transport/connectionReuse";
 
 /** Conventional exit code of a program that Ctrl-C ended before it had finished. */
 export const INTERRUPTED = 130;
@@ -16,6 +17,7 @@ const STOP_TIMEOUT_MS = 90_000;
  * @param stopTimeoutMs Time that `main` has to return after a signal. After that, the process exits with code 1.
  */
 export function runAndExit(main: (signal: AbortSignal) => Promise<void>, stopTimeoutMs = STOP_TIMEOUT_MS): void {
+  limitConnectionReuse();
   const stopping = new AbortController();
   // Repeated signals are ignored, because npm forwards the Ctrl-C that this process has already received.
   for (const name of ["SIGINT", "SIGTERM"] as const) process.on(name, () => stopping.abort());

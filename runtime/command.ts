@@ -1,7 +1,7 @@
 import type { Command } from "commander";
+import { limitConnectionReuse } from "../sdk/transport/connectionReuse";
 import { ensureExit } from "./ensureExit";
 import { RelayerError } from "./errors";
-import { limitConnectionReuse } from "./http/connectionReuse";
 import { runUntilStopped, type Started } from "./lifecycle";
 import type { Log } from "./log/log";
 import { standardOutput, type LogOutput } from "./log/logOutput";

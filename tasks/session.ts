@@ -19,7 +19,7 @@ import { NamedAccounts } from "./namedAccounts";
 import { TaskError } from "./taskError";
 import { explain } from "./explain";
 import { lostEndpoint } from "../deploy/rpcErrors";
-import { limitConnectionReuse } from "../runtime/http/connectionReuse";
+import { limitConnectionReuse } from "../sdk/transport/connectionReuse";
 import type { BuildArgs, LogArgs } from "./taskParams";
 import { parseAccount, requireUrl } from "./parseValues";
 import type * as OpenTrial from "./openTrial";

@@ -1,8 +1,8 @@
 import * as http from "node:http";
 import * as https from "node:https";
+import { limitConnectionReuse } from "../../sdk/transport/connectionReuse";
 import type { Fetch } from "../../sdk/transport/fetch";
 import { headersFor, type Client } from "./client";
-import { limitConnectionReuse } from "./connectionReuse";
 
 /** Closes idle connections before the server does. Many servers close them after five seconds. */
 const CONNECTIONS = { keepAlive: true, timeout: 4_000 };

@@ -3,7 +3,7 @@ import * as https from "node:https";
 import { isIP } from "node:net";
 import { Transform, pipeline, type Readable } from "node:stream";
 import { createGunzip } from "node:zlib";
-import { discardConnection, limitConnectionReuse } from "./connectionReuse";
+import { discardConnection, limitConnectionReuse } from "../../sdk/transport/connectionReuse";
 import { proxyFor, tunnelling, type Tunnelled } from "./outboundProxy";
 import { PrivateIpError, isPublicIp, publicLookup } from "./publicIp";
 

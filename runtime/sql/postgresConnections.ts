@@ -1,7 +1,7 @@
 import { readFileSync } from "node:fs";
 import type { ConnectionOptions } from "node:tls";
 import { Pool, type Client, type ClientConfig, type PoolClient, type PoolConfig } from "pg";
-import { CONNECTION_LIFETIME_MS } from "../connectionLifetime";
+import { CONNECTION_LIFETIME_MS } from "../../sdk/transport/connectionLifetime";
 import { RelayerError, describeError } from "../errors";
 import { parsePostgresUrl, type PostgresAddress } from "./postgresUrl";
 

@@ -1,7 +1,7 @@
 import { randomUUID } from "node:crypto";
 import { setTimeout as delay } from "node:timers/promises";
 import { Client } from "pg";
-import { CONNECTION_LIFETIME_MS } from "../connectionLifetime";
+import { CONNECTION_LIFETIME_MS } from "../../sdk/transport/connectionLifetime";
 import { clientConfigOf, closeNow } from "./postgresConnections";
 import type { SqlNotifier } from "./sqlEngine";
 

@@ -7,6 +7,7 @@ import { ZeroAddress, getAddress, isAddress } from "ethers";
 import { SdkError } from "../errors";
 import { printable } from "../printable";
 import { ServerError } from "../site/server";
+import { limitConnectionReuse } from "../transport/connectionReuse";
 import { bridge } from "./bridge";
 import { checkRules } from "./checkRules";
 import { CommandError } from "./commandError";
@@ -144,6 +145,7 @@ atSite(
     say(`Connect your engine to ${await bridge({ ...options, game, say, signal: new AbortController().signal })}`),
   );
 
+limitConnectionReuse();
 program.parseAsync().catch((error: unknown) => {
   if (error instanceof ServerError) {
     console.error(`The request to the site failed with ${printable(error.code)}. Try again.`);

@@ -1,9 +1,9 @@
 import { EventEmitter } from "node:events";
 import { WebSocket } from "ws";
 import { anonymousClient } from "../../runtime/http/client";
+import { closeWhenMoved } from "../../runtime/http/closeWhenMoved";
 import { MAX_RELAY_FRAME_BYTES } from "../../sdk/nostr/relayLink";
 import type { SocketLike } from "../../sdk/transport/webSocketTransport";
-import { closeWhenMoved } from "../../runtime/http/connectionReuse";
 import { hostNameOf, type NostrRelay } from "./relay";
 
 const PING_MS = 30_000;

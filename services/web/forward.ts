@@ -5,11 +5,11 @@ import httpProxy, { type FastifyHttpProxyOptions } from "@fastify/http-proxy";
 import type { FastifyInstance, FastifyReply, FastifyRequest } from "fastify";
 import { TOKEN_PARAMETER } from "../../protocol/api/tokens";
 import { anonymousClient, clientOf, headersFor } from "../../runtime/http/client";
-import { limitConnectionReuse } from "../../runtime/http/connectionReuse";
 import { HttpError, sendHttpError } from "../../runtime/http/httpError";
 import { RateLimit } from "../../runtime/http/rateLimit";
 import type { Log } from "../../runtime/log/log";
 import type { Clock } from "../../runtime/ports";
+import { limitConnectionReuse } from "../../sdk/transport/connectionReuse";
 
 /** Maximum number of connections to an upstream server. Each of the indexer's event streams holds one open. */
 const CONNECTIONS = 1_024;
@@ -108,7 +108,7 @@ export async function forward(
     prefix,
     rewritePrefix: prefix,
     httpMethods: ["GET", "HEAD", "POST", "OPTIONS"],
-    undici: { connections: CONNECTIONS },
+    undici: { connections: CONNECTIONS, allowH2: false },
     // The library's rewriting throws an uncaught error if a response has two `Location` headers.
     internalRewriteLocationHeader: false,
     preHandler(request, _reply, done) {

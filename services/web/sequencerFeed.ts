@@ -1,7 +1,7 @@
 import { WebSocket } from "ws";
 import * as z from "zod";
 import { SOCKET } from "../../relayer/layer2/sequencer/api/requestMessages";
-import { closeWhenMoved } from "../../runtime/http/connectionReuse";
+import { closeWhenMoved } from "../../runtime/http/closeWhenMoved";
 
 /** The sequencer's limits on the number of topics per connection (`subscribed`) and per message (`atOnce`). */
 const TOPIC_LIMITS = { subscribed: 4_000, atOnce: 1_000 } as const;

@@ -2,6 +2,7 @@ import { setImmediate } from "node:timers/promises";
 import { parentPort, workerData, type MessagePort } from "node:worker_threads";
 import { useFastKeccak } from "../../../runtime/fastKeccak";
 import { ThreadLink } from "../../../runtime/threads/threadLink";
+import { limitConnectionReuse } from "../../../sdk/transport/connectionReuse";
 import { PeerList } from "../../role/peerList";
 import { openRoles, type OpenRoles } from "./openRoles";
 import type { ServedSequencer } from "./serveSequencer";
@@ -10,6 +11,7 @@ import { threadPorts } from "./threadPorts";
 
 // Entry point of the L2 worker thread, which `Layer2Thread` starts.
 
+limitConnectionReuse();
 const settings = workerData as Layer2Settings;
 const peers = new PeerList({ ...settings, chains: [settings.chain] });
 let roles: OpenRoles | undefined;

@@ -1,7 +1,7 @@
 import { createHash } from "node:crypto";
 import { AwsClient } from "aws4fetch";
 import { HttpError, type ErrorLog } from "../../../runtime/http/httpError";
-import { limitConnectionReuse } from "../../../runtime/http/connectionReuse";
+import { limitConnectionReuse } from "../../../sdk/transport/connectionReuse";
 import type { Bucket, StoredObject } from "./bucket";
 
 const REQUEST_MS = 20_000;

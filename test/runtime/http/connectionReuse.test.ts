@@ -1,16 +1,17 @@
 import { once } from "node:events";
-import type { RequestListener } from "node:http";
+import type { RequestListener, ServerResponse } from "node:http";
 import { Socket, connect } from "node:net";
 import { text } from "node:stream/consumers";
 import { expect } from "chai";
 import { pino } from "pino";
 import { EndpointPool } from "../../../runtime/chain/endpoints/endpointPool";
 import { RpcClient } from "../../../runtime/chain/endpoints/rpc";
-import { CONNECTION_LIFETIME_MS } from "../../../runtime/connectionLifetime";
-import { closeWhenMoved, isReusable, limitConnectionReuse } from "../../../runtime/http/connectionReuse";
+import { closeWhenMoved } from "../../../runtime/http/closeWhenMoved";
 import { serviceFetch } from "../../../runtime/http/fetchFor";
 import { createHttpApi } from "../../../runtime/http/httpApi";
 import { httpRequest } from "../../../runtime/http/httpRequest";
+import { CONNECTION_LIFETIME_MS } from "../../../sdk/transport/connectionLifetime";
+import { isReusable, limitConnectionReuse } from "../../../sdk/transport/connectionReuse";
 import { s3Bucket } from "../../../services/files/store/s3Bucket";
 import { forward } from "../../../services/web/forward";
 import { listen, type Listening } from "../../support/endpoints/loopback";
@@ -102,6 +103,25 @@ describe("HTTP connections", () => {
     const pool = new EndpointPool({ chainId: 56n, endpoints: [await serveRpc({ result: "0x1" })], timeoutMs: 60_000 });
     const ask = () => pool.first((endpoint) => endpoint.ask("eth_blockNumber", [], signal), signal);
     expect(await connectionsUsedBy(ask)).to.equal(6);
+  });
+
+  it("that are discarded while another response is being read are closed after that response", async () => {
+    const responses: ServerResponse[] = [];
+    const url = new URL(
+      await serve((_, response) => {
+        responses.push(response);
+        if (responses.length === 2) response.write("{");
+        else response.end("{}");
+      }),
+    );
+    const first = await httpRequest(url, signal);
+    await text(first.body);
+    const second = await httpRequest(url, signal);
+    first.discardConnection?.();
+    responses[1]?.end("}");
+    expect(await text(second.body)).to.equal("{}");
+    await text((await httpRequest(url, signal)).body);
+    expect(connections.map((connection) => connection === connections[0])).to.deep.equal([true, true, false]);
   });
 
   it("are closed after the first response beyond their lifetime", () => {

@@ -1,35 +1,39 @@
 import { subscribe } from "node:diagnostics_channel";
-import { lookup } from "node:dns/promises";
 import type { Agent, ClientRequest, IncomingMessage } from "node:http";
 import type { Socket } from "node:net";
-import { CONNECTION_LIFETIME_MS } from "../connectionLifetime";
-import type { Clock } from "../ports";
-import { systemClock } from "../systemClock";
+import type { TLSSocket } from "node:tls";
+import { CONNECTION_LIFETIME_MS } from "./connectionLifetime";
 
 /** The statuses other than server errors that blame the connection: Request Timeout and Misdirected Request. */
 const CONNECTION_STATUSES = [408, 421];
+/** The global property in which undici 8 keeps the dispatcher of `fetch` and `WebSocket`. */
+const DISPATCHER = Symbol.for("undici.globalDispatcher.2");
+
+type Dispatcher = NonNullable<RequestInit["dispatcher"]>;
 
 /** For each connection, the monotonic time after which it gets no further request. */
 const expiries = new WeakMap<Socket, number>();
 let isLimiting = false;
 
 /** Returns true if a connection may get another request after a response with this status. */
-export function isReusable(socket: Socket, status: number, now = systemClock.monotonic()): boolean {
+export function isReusable(socket: Socket, status: number, now = performance.now()): boolean {
   if (status >= 500 || CONNECTION_STATUSES.includes(status)) expiries.set(socket, -Infinity);
   else if (!expiries.has(socket)) expiries.set(socket, now + CONNECTION_LIFETIME_MS);
   return now < (expiries.get(socket) as number);
 }
 
 /**
- * Makes every HTTP client of this thread close a connection after a response that shows an outage, and after the first
- * response beyond the connection's lifetime. The clients themselves already close one after a timeout or a network error.
+ * Makes every HTTP client of this Node.js thread close a connection after a response that shows an outage, and after the
+ * first response beyond the connection's lifetime. The clients themselves already close one after a timeout or a network
+ * error. No other request fails, because a connection carries only one at a time.
  *
- * It uses the diagnostics channels of `node:http` and undici, because `fetch` and the libraries' own clients have no
- * option for this. Further calls have no effect.
+ * Call it when a program or a thread that makes requests starts. Further calls have no effect. It uses the diagnostics
+ * channels of `node:http` and undici, because `fetch` and the libraries' own clients have no option for this.
  */
 export function limitConnectionReuse(): void {
   if (isLimiting) return;
   isLimiting = true;
+  disableHttp2();
   // Despite its name, this channel reports the arrival of a response's headers.
   subscribe("http.client.response.finish", (message) => {
     const { request, response } = message as { request: ClientRequest; response: IncomingMessage };
@@ -38,7 +42,8 @@ export function limitConnectionReuse(): void {
   const sockets = new WeakMap<object, Socket>();
   subscribe("undici:client:sendHeaders", (message) => {
     const { request, socket } = message as { request: object; socket: Socket };
-    sockets.set(request, socket);
+    // A library with its own dispatcher may still use HTTP/2, and then other requests share the connection.
+    if ((socket as TLSSocket).alpnProtocol !== "h2") sockets.set(request, socket);
   });
   const closing = new WeakSet<object>();
   subscribe("undici:request:headers", (message) => {
@@ -53,36 +58,28 @@ export function limitConnectionReuse(): void {
   });
 }
 
-/** Ends the reuse of one of an agent's connections. A request that is using it can still finish. */
-export function discardConnection(agent: Agent, socket: Socket): void {
-  expiries.set(socket, -Infinity);
-  if (!Object.values(agent.freeSockets).some((idle) => idle?.includes(socket))) return;
-  socket.destroy();
-  // The agent would otherwise hand the socket out until its `close` event.
-  socket.emit("agentRemove");
+/**
+ * Makes `fetch` and `WebSocket` use HTTP/1.1. With HTTP/2, requests share a connection, and a timeout does not close it.
+ * The existing dispatcher is wrapped instead of replaced, because it has the proxy of `NODE_USE_ENV_PROXY`.
+ */
+function disableHttp2(): void {
+  // Node loads its undici, which creates the dispatcher, when one of its classes is first read.
+  Reflect.get(globalThis, "Response");
+  const dispatcher = Reflect.get(globalThis, DISPATCHER) as Dispatcher;
+  const http1 = { allowH2: false };
+  const wrapped = dispatcher.compose((dispatch) => (options, handler) => dispatch({ ...options, ...http1 }, handler));
+  Reflect.set(globalThis, DISPATCHER, wrapped);
 }
 
-const addressesOf = async (hostname: string): Promise<readonly string[]> =>
-  (await lookup(hostname.replace(/^\[|\]$/g, ""), { all: true })).map(({ address }) => address);
-
-/**
- * Closes a subscription's connection once its host name no longer resolves to its address. A fixed lifetime would make
- * all subscribers fetch their data again for no reason. The name is checked once per lifetime, and a failed lookup
- * changes nothing.
- * @returns A promise that resolves when the connection has closed, and never rejects.
- */
-export async function closeWhenMoved(
-  socket: Socket,
-  hostname: string,
-  clock: Pick<Clock, "sleep"> = systemClock,
-  resolve = addressesOf,
-): Promise<void> {
-  const closed = new AbortController();
-  socket.once("close", () => closed.abort());
-  while (!socket.destroyed) {
-    await clock.sleep(CONNECTION_LIFETIME_MS, closed.signal).catch(() => undefined);
-    if (socket.destroyed) return;
-    const addresses = await resolve(hostname).catch(() => undefined);
-    if (addresses?.includes(socket.remoteAddress ?? "") === false) socket.destroy();
-  }
+/** Ends the reuse of one of an agent's connections. A request that is using it can still finish. */
+export function discardConnection(agent: Agent, socket: Socket): void {
+  if (expiries.get(socket) === -Infinity) return;
+  expiries.set(socket, -Infinity);
+  const close = (): void => {
+    socket.destroy();
+    // The agent would otherwise hand the socket out until its `close` event.
+    socket.emit("agentRemove");
+  };
+  if (Object.values(agent.freeSockets).some((idle) => idle?.includes(socket))) close();
+  else socket.once("free", close);
 }
