@@ -1,3 +1,4 @@
+import { once } from "node:events";
 import * as http from "node:http";
 import * as https from "node:https";
 import { isIP } from "node:net";
@@ -51,14 +52,30 @@ export function tunnelling(agent: http.Agent): http.Agent {
     if (options.tunnel === undefined) return direct(options, callback);
     const done = callback as (error: Error | null, socket?: Duplex) => void;
     const host = options.host?.includes(":") ? `[${options.host}]` : options.host;
+    const { signal } = options.tunnel;
     openTunnel(options.tunnel, `${host}:${options.port}`)
       .then((socket) =>
-        agent instanceof https.Agent ? connect({ ...(options as ConnectionOptions), socket }) : socket,
+        agent instanceof https.Agent ? secured({ ...(options as ConnectionOptions), socket }, signal) : socket,
       )
       .then((socket) => done(null, socket), done);
     return undefined;
   };
   return agent;
+}
+
+/**
+ * Starts TLS in a tunnel, and waits for the handshake. Node fails a request that is given a socket with unread bytes,
+ * even if they belong to the handshake.
+ */
+async function secured(options: ConnectionOptions, signal: AbortSignal): Promise<Duplex> {
+  const socket = connect(options);
+  try {
+    await once(socket, "secureConnect", { signal });
+    return socket;
+  } catch (error) {
+    socket.destroy();
+    throw error;
+  }
 }
 
 function openTunnel({ proxy, signal }: NonNullable<Tunnelled["tunnel"]>, target: string): Promise<Duplex> {

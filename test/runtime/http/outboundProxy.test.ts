@@ -1,10 +1,13 @@
 import { once } from "node:events";
 import { createServer, type IncomingMessage, type Server } from "node:http";
+import { Agent, get } from "node:https";
 import type { AddressInfo } from "node:net";
 import type { Duplex } from "node:stream";
+import type { TLSSocket } from "node:tls";
 import { expect } from "chai";
 import { readResponseText, httpRequest } from "../../../runtime/http/httpRequest";
-import { proxyFor } from "../../../runtime/http/outboundProxy";
+import { proxyFor, tunnelling, type Tunnelled } from "../../../runtime/http/outboundProxy";
+import { startHttp2Server } from "../../support/http/http2Server";
 
 describe("Outbound HTTP proxy", () => {
   it("picks HTTPS_PROXY or HTTP_PROXY by the URL's scheme, unless NO_PROXY lists the host", () => {
@@ -23,6 +26,20 @@ describe("Outbound HTTP proxy", () => {
       expect(proxyFor(new URL(url), environment)?.host, `${url} ${JSON.stringify(environment)}`).to.equal(host);
     }
     expect(() => proxyFor(new URL("http://rpc.example"), { http_proxy: "socks5://proxy" })).to.throw(Error);
+  });
+
+  it("gives a request its tunnel only after the TLS handshake, whose bytes Node would take for a stray response", async () => {
+    const { target, stop } = await startHttp2Server();
+    try {
+      const route: Tunnelled = { tunnel: { proxy: new URL(target.proxy), signal: new AbortController().signal } };
+      const request = get(target.url, { agent: tunnelling(new Agent()), ca: target.cert, ...route });
+      const [socket] = (await once(request, "socket")) as [TLSSocket];
+      const isSecure = socket.authorized;
+      await once(request, "response");
+      expect(isSecure).to.equal(true);
+    } finally {
+      stop();
+    }
   });
 
   describe("httpRequest with http_proxy set", () => {
@@ -68,6 +85,17 @@ describe("Outbound HTTP proxy", () => {
       const [hello] = (await once(socket, "data")) as [Buffer];
       socket.destroy();
       expect([hello[0], hello.includes("rpc.example"), hello.includes("/key")]).to.deep.equal([0x16, true, false]);
+      expect(await response).to.be.instanceOf(Error);
+    });
+
+    it("closes the tunnel if the signal aborts during the TLS handshake", async () => {
+      const response = ask("https://rpc.example");
+      const [, socket] = await tunnel();
+      socket.write("HTTP/1.1 200 OK\r\n\r\n");
+      await once(socket, "data");
+      end.abort();
+      await once(socket, "end");
+      socket.destroy();
       expect(await response).to.be.instanceOf(Error);
     });
 
