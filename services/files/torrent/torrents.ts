@@ -82,7 +82,9 @@ export class Torrents {
       for (let at = 0; at < leaf.length; at += PIECE_BYTES) pieces.push(sha1(leaf.subarray(at, at + PIECE_BYTES)));
     }
     const size = leaves.reduce((sum, leaf) => sum + leaf.size, 0);
-    const info = { length: size, name: cid, "piece length": PIECE_BYTES, pieces: Buffer.concat(pieces) };
+    // A small Buffer is a slice of a shared pool, all of which the cache would keep in memory.
+    const hashes = new Uint8Array(Buffer.concat(pieces));
+    const info = { length: size, name: cid, "piece length": PIECE_BYTES, pieces: hashes };
     return { cid, size, leaves, info, hash: sha1(bencode(info)).toString("hex") };
   }
 }

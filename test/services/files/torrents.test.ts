@@ -33,6 +33,11 @@ describe("File server: torrents", () => {
     );
   });
 
+  it("keeps only a torrent's own bytes in memory, and not Node's pool of small buffers", async () => {
+    const { pieces } = (await started.host.torrents.of(cid))?.info as { readonly pieces: Uint8Array };
+    expect(pieces.buffer.byteLength).to.equal(pieces.length);
+  });
+
   it("offers the torrent file but no magnet link if it does not seed", async () => {
     const { url, put } = await town.start();
     await put([FILE], { account: BOB });
