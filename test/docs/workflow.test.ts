@@ -53,14 +53,17 @@ async function workflows() {
 }
 
 describe("Dependabot", () => {
-  it("ignores every package that CONTRIBUTING.md lists as deliberately not upgraded", async () => {
-    const [, list = ""] = /back on purpose:\n\n(.*?)\n\n/s.exec(await readFile("CONTRIBUTING.md", "utf8")) ?? [];
-    const held = Array.from(list.matchAll(/\*\*`([^`]+)`\*\*/g), ([, name]) => name);
+  it("ignores exactly the packages that CONTRIBUTING.md holds back", async () => {
+    const [, table = ""] = /stay behind:\n\n(.*?)\n\n/s.exec(await readFile("CONTRIBUTING.md", "utf8")) ?? [];
+    const packages = Array.from(table.matchAll(/^\| ([^|]+)/gm), ([, cell]) => cell).join();
+    const held = Array.from(packages.matchAll(/`([^`]+)`/g), ([, name]) => name);
     const { updates } = parse(await readFile(".github/dependabot.yml", "utf8")) as {
       readonly updates: readonly { readonly ignore?: readonly { readonly "dependency-name": string }[] }[];
     };
-    expect(held).not.to.be.empty;
-    expect(updates[0]?.ignore?.map((each) => each["dependency-name"])).to.include.members(["hardhat", ...held]);
+    const ignored = updates.flatMap(({ ignore = [] }) => ignore.map((each) => each["dependency-name"]));
+    expect(held).to.include("hardhat");
+    // These follow `engines`, or are built here.
+    expect([...new Set(ignored)]).to.have.members([...held, "node", "@types/node", "cos-gamenet*"]);
   });
 });
 
