@@ -65,7 +65,9 @@ export function limitConnectionReuse(): void {
 function disableHttp2(): void {
   // Node loads its undici, which creates the dispatcher, when one of its classes is first read.
   Reflect.get(globalThis, "Response");
-  const dispatcher = Reflect.get(globalThis, DISPATCHER) as Dispatcher;
+  const dispatcher = Reflect.get(globalThis, DISPATCHER) as Dispatcher | undefined;
+  // Another major version of undici uses another property, which must not stop the program.
+  if (dispatcher === undefined) return;
   const http1 = { allowH2: false };
   const wrapped = dispatcher.compose((dispatch) => (options, handler) => dispatch({ ...options, ...http1 }, handler));
   Reflect.set(globalThis, DISPATCHER, wrapped);
