@@ -3,6 +3,7 @@ import { existsSync, mkdirSync, writeFileSync } from "node:fs";
 import { delimiter, join, resolve } from "node:path";
 import { SOLC_VERSION } from "../compiler/settings";
 import { isInstalled } from "../installedTools";
+import { PYTHON_VERSION, hasPython } from "../python";
 
 export const ROOT = resolve(__dirname, "../..");
 /** Holds Halmos and the builds. Deleting it only costs time. */
@@ -10,7 +11,7 @@ export const DATA = join(ROOT, ".data/prove");
 export const SOLC = join(DATA, "solc");
 
 const HALMOS_VERSION = "0.3.3";
-const VIRTUAL_ENVIRONMENT = join(DATA, `halmos-${HALMOS_VERSION}`);
+const VIRTUAL_ENVIRONMENT = join(DATA, `halmos-${HALMOS_VERSION}-python${PYTHON_VERSION}`);
 const PLATFORM = `${process.platform}-${process.arch === "x64" ? "amd64" : process.arch}`;
 const FORGE_FOLDER = join(__dirname, `node_modules/@foundry-rs/forge-${PLATFORM}/bin`);
 const PATH = [FORGE_FOLDER, join(VIRTUAL_ENVIRONMENT, "bin"), process.env.PATH].join(delimiter);
@@ -68,9 +69,9 @@ export function installHalmos(): void {
   if (existsSync(join(VIRTUAL_ENVIRONMENT, "bin/halmos"))) return;
   console.log("Installing Halmos...");
   const failure =
-    "The symbolic proofs need Python 3.11 or later as `python3`, with its venv module (python3-venv on Debian). " +
+    `The symbolic proofs need Python ${PYTHON_VERSION} or later as \`python3\`, with its venv module. ` +
     "Install it, or run only the fuzzing with `npm run prove -- --quick`.";
-  mustRun(failure, "python3", ["-c", "import sys; sys.exit(sys.version_info < (3, 11))"]);
+  if (!hasPython()) throw new Error(failure);
   mustRun(failure, "python3", ["-m", "venv", VIRTUAL_ENVIRONMENT]);
   const pip = join(VIRTUAL_ENVIRONMENT, "bin/pip");
   mustRun("pip could not install Halmos.", pip, ["install", `halmos==${HALMOS_VERSION}`]);

@@ -2,6 +2,7 @@ import { spawnSync } from "node:child_process";
 import { mkdtempSync, readFileSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join, resolve } from "node:path";
+import { PYTHON_VERSION, hasPython } from "../python";
 import { writeBuildInfo } from "./buildInfo";
 import { SLITHER_RECORD, slitherRunOf } from "./record";
 import { compare, isOurs, notAnalysed, slitherOutputSchema, subjectOf, readTriage } from "./triage";
@@ -18,14 +19,18 @@ const NOT_RUN = 3;
  */
 const VERSION = "0.11.6";
 
+/** The arguments with which `python3` runs Slither. A `slither` on the PATH could belong to another version of Python. */
+const SLITHER = ["-m", "slither"];
 const INSTALL = `python3 -m pip install slither-analyzer==${VERSION}`;
 
 function main(): number {
-  const version = spawnSync("slither", ["--version"], { encoding: "utf8" });
-  if (version.error !== undefined || version.status !== 0) {
-    console.error(
-      "Slither was not run: there is no slither on the PATH. It is a program in Python, not a package of npm:",
-    );
+  if (!hasPython()) {
+    console.error(`Slither was not run, because it needs Python ${PYTHON_VERSION} or later as \`python3\`.`);
+    return NOT_RUN;
+  }
+  const version = spawnSync("python3", [...SLITHER, "--version"], { encoding: "utf8" });
+  if (version.status !== 0) {
+    console.error("Slither was not run, because it is not installed. Install it with this command:");
     console.error(`  ${INSTALL}`);
     console.error("docs/security/testing.md#static-analysis explains the known findings.");
     return NOT_RUN;
@@ -44,7 +49,7 @@ function main(): number {
     writeBuildInfo(REPOSITORY, folder);
     // We use our own triage file, because Slither's triage identifies findings by line number.
     const args = [".", "--hardhat-artifacts-directory", folder, "--no-fail-pedantic", "--json", file];
-    const slither = spawnSync("slither", args, {
+    const slither = spawnSync("python3", [...SLITHER, ...args], {
       cwd: REPOSITORY,
       encoding: "utf8",
       maxBuffer: 256 * 1024 * 1024,
