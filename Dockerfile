@@ -47,6 +47,14 @@ ENV HEALTH_PORT=7400
 COPY --from=build /app .
 # A follower is too slow without the native secp256k1, whose install script succeeds even if the compiler fails.
 RUN node -e 'require("secp256k1/bindings.js")'
+# Node.js finds a compile cache only for the user and the V8 options that filled it. Root owns the finished cache, so
+# that a running program cannot change the code of a later one.
+ENV NODE_COMPILE_CACHE=/app/compile-cache
+RUN install -d -o node "$NODE_COMPILE_CACHE" \
+  && as_node="setpriv --reuid=node --regid=node --clear-groups node" \
+  && $as_node dist/bin/relayer.js --version && $as_node dist/bin/site.js --version \
+  && $as_node --input-type=module -e 'for (const file of fs.globSync("dist/bin/*-*.js")) await import(`./${file}`)' \
+  && chown -R root:root "$NODE_COMPILE_CACHE" && chmod -R a+rX,go-w "$NODE_COMPILE_CACHE"
 # Relative paths in the configuration are resolved against its directory, so the keys and data are mounted in /config.
 RUN mkdir -p /config/keys /config/data && chown -R node:node /config
 USER node

@@ -71,6 +71,11 @@ describe("Dockerfile", () => {
     expect(finalStage).to.contain('ENTRYPOINT ["node", "dist/bin/relayer.js"]');
   });
 
+  it("fills the compile cache as the user that runs the programs, and then gives it to root", async () => {
+    const finalStage = (await dockerfile()).split(/^FROM /m).at(-1);
+    expect(finalStage).to.match(/^ENV NODE_COMPILE_CACHE=.*--reuid=node .*chown -R root:root .*^USER node$/ms);
+  });
+
   it("runs as the unprivileged node user, on a pinned Node.js image whose major version CI tests", async () => {
     const text = await dockerfile();
     expect(text).to.match(/^USER node$/m);
