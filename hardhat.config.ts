@@ -1,3 +1,4 @@
+import "./tools/build/requireNode.cjs";
 // Loads @nomicfoundation/hardhat-toolbox, or the parts of it that this command needs.
 import { loadsEverything, requestedTask } from "./tools/hardhat/plugins";
 import { subtask, type HardhatUserConfig } from "hardhat/config";

@@ -1,5 +1,4 @@
 import { Command, InvalidArgumentError } from "commander";
-import { requireVersion } from "../runtime/programs";
 import { INTERRUPTED, runAndExit } from "./runAndExit";
 import { say } from "./say";
 import { startFront } from "./site/front";
@@ -22,7 +21,6 @@ function folderName(name: string): string {
 }
 
 runAndExit(async (signal) => {
-  requireVersion("node", process.versions.node);
   const { once, name } = new Command("npm start --")
     .option("--once", "run one round of traffic, check its results, and exit", false)
     .option("--name <name>", "folder in .data for the network's keys, databases and logs", folderName, "local")

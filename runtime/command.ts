@@ -5,7 +5,6 @@ import { RelayerError } from "./errors";
 import { runUntilStopped, type Started } from "./lifecycle";
 import type { Log } from "./log/log";
 import { standardOutput, type LogOutput } from "./log/logOutput";
-import { requireVersion } from "./programs";
 import { BUILD, VERSION_TEXT } from "./version";
 
 /** Longest time for a shutdown. */
@@ -38,7 +37,6 @@ export function runCommand(program: Command): void {
   limitConnectionReuse();
   program
     .version(VERSION_TEXT)
-    .hook("preAction", () => void requireVersion("node", process.versions.node))
     .parseAsync(process.argv)
     .catch(async (error: unknown) => {
       const { withoutCredentials } = await import("./log/log");

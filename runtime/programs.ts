@@ -1,6 +1,5 @@
 import { spawnSync } from "node:child_process";
 import { delimiter } from "node:path";
-import { engines } from "../package.json";
 import { RelayerError } from "./errors";
 
 /** Longest time for a program to print its version. */
@@ -18,11 +17,6 @@ interface Requirement {
 
 /** The supported versions of every external program that the relayer, a site and the local network depend on. */
 const REQUIREMENTS = {
-  node: {
-    title: "Node.js",
-    from: engines.node.replace(">=", ""),
-    remedy: "Install a current release from https://nodejs.org.",
-  },
   postgres: { title: "PostgreSQL", from: "14", remedy: "Upgrade the database server." },
   haproxy: { title: "HAProxy", from: "2.6", remedy: "See docs/guides/operate/reverse-proxy.md#prerequisites." },
   // lego 5 has other options and another layout of its files.

@@ -21,8 +21,8 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        # The oldest that package.json allows, the container's, and the latest long-term release.
-        node: ["20.19.0", "24", "26"]
+        # The oldest version that package.json allows, and the latest release of that line.
+        node: ["26.10.0", "26"]
     steps:
       - uses: actions/checkout@de0fac2e4500dabe0009e67214ff5f5447ce83dd # v6.0.2
         with:
@@ -52,7 +52,7 @@ jobs:
           persist-credentials: false
       - uses: actions/setup-node@6044e13b5dc448c55e2357c09f80417699197238 # v6.2.0
         with:
-          node-version: 20.19.0
+          node-version-file: .node-version
           cache: npm
       - run: npm ci
       - run: rm -rf node_modules/@foundry-rs node_modules/.bin/anvil*

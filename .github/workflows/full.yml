@@ -35,21 +35,18 @@ jobs:
       fail-fast: false
       matrix:
         step: ${{ fromJSON(needs.list.outputs.steps) }}
-        node: ["20.19.0", "24", "26"]
-        # These steps examine the contracts, so one version of Node.js is enough.
-        exclude:
-          - { step: prove, node: "24" }
-          - { step: prove, node: "26" }
-          - { step: coverage, node: "24" }
-          - { step: coverage, node: "26" }
     steps:
       - uses: actions/checkout@de0fac2e4500dabe0009e67214ff5f5447ce83dd # v6.0.2
         with:
           persist-credentials: false
       - uses: actions/setup-node@6044e13b5dc448c55e2357c09f80417699197238 # v6.2.0
         with:
-          node-version: ${{ matrix.node }}
+          node-version-file: .node-version
           cache: npm
+      - if: matrix.step == 'prove'
+        uses: actions/setup-python@a309ff8b426b58ec0e2a45f0f869d46889d02405 # v6.2.0
+        with:
+          python-version-file: .python-version
       - run: sudo apt-get update && sudo apt-get install -y haproxy lego pebble
       - run: .ci/full install compile "$STEP"
         env:

@@ -24,7 +24,7 @@ jobs:
           persist-credentials: false
       - uses: actions/setup-node@6044e13b5dc448c55e2357c09f80417699197238 # v6.2.0
         with:
-          node-version: 26
+          node-version-file: .node-version
           cache: npm
       - run: npm ci
       - run: docker build --tag cos-gamenet --build-arg SOURCE_COMMIT="$GITHUB_SHA" .
@@ -90,5 +90,5 @@ jobs:
           persist-credentials: false
       - uses: actions/setup-node@6044e13b5dc448c55e2357c09f80417699197238 # v6.2.0
         with:
-          node-version: 26
+          node-version-file: .node-version
       - run: npm audit --omit=dev --audit-level=high

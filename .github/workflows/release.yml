@@ -38,7 +38,7 @@ jobs:
           persist-credentials: false
       - uses: actions/setup-node@6044e13b5dc448c55e2357c09f80417699197238 # v6.2.0
         with:
-          node-version: 20.19.0
+          node-version-file: .node-version
           # A release must not be built from a cache that another workflow can write to.
           package-manager-cache: false
       - name: Check that the tag matches the version in package.json

@@ -43,8 +43,8 @@ export function createGame(installed: string, folder: string, { singlePlayer, re
 function copyTemplate(template: string, folder: string, rename: (text: string) => string): void {
   for (const file of readdirSync(template, { recursive: true, encoding: "utf8" })) {
     if (statSync(join(template, file)).isDirectory()) continue;
-    // The template's `.gitignore` is shipped as `gitignore`, because npm omits `.gitignore` files from packages.
-    const target = join(folder, rename(file).replace(/^gitignore$/, ".gitignore"));
+    // These two files are shipped without their dot, because npm omits `.gitignore` and `.npmrc` from packages.
+    const target = join(folder, rename(file).replace(/^(gitignore|npmrc)$/, ".$1"));
     mkdirSync(dirname(target), { recursive: true });
     const content = readFileSync(join(template, file));
     writeFileSync(target, file.endsWith(".png") ? content : rename(content.toString()));

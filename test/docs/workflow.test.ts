@@ -17,7 +17,6 @@ const workflowSchema = z.object({
       strategy: z
         .object({
           matrix: z.object({
-            node: z.array(z.string()).optional(),
             os: z.array(z.string()).optional(),
           }),
         })
@@ -35,7 +34,6 @@ const workflowSchema = z.object({
 
 const packageSchema = z.object({
   scripts: z.record(z.string(), z.string()),
-  engines: z.object({ node: z.string() }),
 });
 
 async function workflows() {
@@ -120,12 +118,5 @@ describe("GitHub Actions workflows", () => {
         expect(actions.filter((action) => !/@[0-9a-f]{40}$/.test(action))).to.deep.equal([]);
       }
     }
-  });
-
-  it("run the checks on the oldest Node.js version that package.json allows, and on Node.js 24 and 26", async () => {
-    const { engines } = packageSchema.parse(JSON.parse(await readFile("package.json", "utf8")));
-    const [check] = (await workflows()).flatMap(({ jobs }) => jobs.check ?? []);
-    expect(check?.strategy?.matrix.node).to.deep.equal([`${engines.node.replace(">=", "")}.0`, "24", "26"]);
-    expect(check?.steps.map((step) => step.with?.["node-version"])).to.include("${{ matrix.node }}");
   });
 });

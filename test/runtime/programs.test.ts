@@ -5,7 +5,6 @@ describe("requireVersion", () => {
   const cases = [
     { name: "lego", supported: ["4", "4.9.1", "4.35.2"], others: ["3.9.0", "5.0.0", "40.1"], needed: "lego 4 is" },
     { name: "haproxy", supported: ["2.6.12", "2.10", "3.0.11"], others: ["2.4.24", "1.8"], needed: "2.6 or later" },
-    { name: "node", supported: ["20.19.0", "26.1.0"], others: ["20.9.0", "18.20.4"], needed: "20.19 or later" },
     {
       name: "postgres",
       supported: ["14.0", "17.11 (Debian 17.11-1.pgdg12+1)", "19beta1"],

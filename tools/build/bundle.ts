@@ -1,26 +1,33 @@
 import { readFile, writeFile } from "node:fs/promises";
 import { dirname, join, relative, resolve, sep } from "node:path";
 import { build, type Plugin } from "esbuild";
+import { engines } from "../../package.json";
 import { licencesOf } from "./licences";
 import { NATIVE_PACKAGES } from "./nativePackages";
+import { startScript } from "./startScript";
 
 // Builder of the targets `programs` and `devnet` (see `targets.cjs`).
 
 const ROOT = resolve(__dirname, "../..");
 
-/** The source file of each script, by target. A worker thread's script must have the name of its source file. */
+/**
+ * The source file of each script, by target. A worker thread's script must have the name of its source file. A program's
+ * script ends in {@link MAIN}, and is started by a script without that suffix, which first checks the version of Node.js.
+ */
 const ENTRY_POINTS: Readonly<Record<string, Readonly<Record<string, string>>>> = {
   programs: {
-    relayer: "relayer/cli.ts",
-    site: "services/cli.ts",
+    relayerMain: "relayer/cli.ts",
+    siteMain: "services/cli.ts",
     threadProgram: "relayer/layer2/thread/threadProgram.ts",
     checkpointThread: "relayer/layer2/replica/checkpointThread.ts",
     replayThread: "services/web/daily/replayThread.ts",
     kzgThread: "relayer/layer2/kzg/kzgThread.ts",
     signatureThread: "relayer/layer2/signatures/signatureThread.ts",
   },
-  devnet: { start: "devnet/start.ts", trial: "devnet/trial/trial.ts" },
+  devnet: { startMain: "devnet/start.ts", trialMain: "devnet/trial/trial.ts" },
 };
+
+const MAIN = "Main";
 
 /** Packages that the local network loads from `node_modules`, because they find their own files by path. */
 const DEVELOPMENT_TOOLS = ["esbuild", "hardhat"];
@@ -83,7 +90,7 @@ async function bundle(entryPoints: Readonly<Record<string, string>>, outdir: str
     splitting: true,
     format: "esm",
     platform: "node",
-    target: "node20.19",
+    target: engines.node.replace(">=", "node"),
     mainFields: ["module", "main"],
     external: [...NATIVE_PACKAGES, ...DEVELOPMENT_TOOLS, ...UNUSED_OPTIONAL_PACKAGES],
     banner: {
@@ -104,6 +111,9 @@ async function bundle(entryPoints: Readonly<Record<string, string>>, outdir: str
     logOverride: { "import-is-undefined": "error" },
     plugins: [threadScripts(entryPoints), sourceDirectories(outdir), sharedBuildState(outdir)],
   });
+  for (const name of Object.keys(entryPoints).filter((each) => each.endsWith(MAIN))) {
+    await writeFile(join(outdir, `${name.slice(0, -MAIN.length)}.js`), startScript(`./${name}.js`));
+  }
   const bundledFiles = Object.keys(metafile.inputs).map((file) => join(ROOT, file));
   await writeFile(join(outdir, "sources.json"), JSON.stringify(Object.keys(metafile.inputs).sort()));
   await writeFile(join(outdir, "licences.txt"), licencesOf(bundledFiles));

@@ -1,5 +1,6 @@
 // Entry point of `npm start` and of the scripts `trial`, `relayer`, `site` and `build`. It rebuilds whatever is stale,
 // and then runs the program in this same process, so that the program receives signals and owns the exit code.
+require("./requireNode.cjs");
 const { join } = require("node:path");
 const { pathToFileURL } = require("node:url");
 const { sourceCommit } = require("./sourceCommit.cjs");

@@ -4,6 +4,7 @@ import { tmpdir } from "node:os";
 import { join, parse, posix, resolve } from "node:path";
 import { build, transformSync } from "esbuild";
 import ts from "typescript";
+import { startScript } from "../build/startScript";
 import { copyShipped } from "../release/shippedFiles";
 import { mergeImports } from "./mergeImports";
 import { publicDeclarations } from "./publicDeclarations";
@@ -20,6 +21,8 @@ const DESTINATION = resolve(process.argv[2] ?? join(ROOT, ".data/sdk"));
 /** Each run assembles the package in its own folder, so that concurrent runs do not delete each other's files. */
 const OUT = mkdtempSync(join(tmpdir(), "sdk-"));
 const COMMAND = join(ROOT, "sdk/command/cosGamenet.ts");
+/** The script that npm installs as the command. */
+const BIN = "dist/bin.js";
 const DEV_PAGE = join(ROOT, "sdk/command/devPage.ts");
 /** The parts of the command that only real-time games need. They are separate modules, so that their size is known. */
 const LIVE_TOOLS = ["sdk/live/trialMatches.ts", "sdk/command/devLive.ts"].map((path) => join(ROOT, path));
@@ -88,6 +91,7 @@ interface Manifest {
 async function main(): Promise<void> {
   const entries = readdirSync(ENTRIES).map((file) => join(ENTRIES, file));
   const imported = await compile([...entries, COMMAND, DEV_PAGE, ...LIVE_TOOLS]);
+  writeFileSync(join(OUT, BIN), `#!/usr/bin/env node\n${startScript(`./${parse(COMMAND).name}.js`)}`);
   declare(entries);
   for (const [from, to] of INCLUDED) {
     copyShipped(ROOT, from, join(OUT, to));
@@ -167,7 +171,7 @@ function withShortLocals(code: string): string {
   const body = statements.filter((each) => !ts.isImportDeclaration(each) && !ts.isExportDeclaration(each));
   const textOf = (part: readonly ts.Node[]): string => part.map((each) => `${each.getText()}\n`).join("");
   const shortened = transformSync(textOf(body), { minifyIdentifiers: true, minifySyntax: true, charset: "utf8" }).code;
-  return (/^#!.*\n/.exec(code)?.[0] ?? "") + textOf(imports) + shortened + textOf(exports);
+  return textOf(imports) + shortened + textOf(exports);
 }
 
 /**
@@ -261,7 +265,7 @@ function manifest(names: readonly string[], imported: ReadonlySet<string>): obje
     keywords: ["games", "bsc", "layer2", "rollup", "state-channels", "solidity"],
     type: "module",
     engines,
-    bin: { "cos-gamenet": `./dist/${parse(COMMAND).name}.js` },
+    bin: { "cos-gamenet": `./${BIN}` },
     exports: {
       ...Object.fromEntries(
         names.map((name) => [`./${name}`, { types: `./types/sdk/exports/${name}.d.ts`, default: `./dist/${name}.js` }]),

@@ -43,6 +43,7 @@ export const SHIPPED_FILES: Readonly<Record<string, readonly string[]>> = {
     "contracts/MyGame.sol",
     "game.json",
     "gitignore",
+    "npmrc",
     "package.json",
     "picture.png",
     "scripts/compile.ts",

@@ -1,3 +1,6 @@
+// Importing a style sheet adds it to the board.
+declare module "*.css";
+
 // Importing a file of one of these types embeds it in the board, and gives you its `data:` URL.
 declare module "*.png" {
   const url: string;

@@ -4,6 +4,7 @@ import { basename, join, resolve } from "node:path";
 import { gzipSync } from "node:zlib";
 import { expect } from "chai";
 import { lastPacked } from "../../../deploy/build/packedArtifacts";
+import { expectRefusal, runAsVersion } from "../../support/processes/oldNode";
 import { createGame, openStudio, run, type Studio } from "../../support/processes/studio";
 
 const ROOT = resolve(__dirname, "../../..");
@@ -119,6 +120,12 @@ describe("SDK npm package", () => {
     });
   });
 
+  it("refuses to run its command on an old version of Node.js, but does not end a program that imports it", () => {
+    expectRefusal([join(folder, "node_modules/.bin/cos-gamenet"), "--help"]);
+    const entry = join(folder, "node_modules/cos-gamenet/dist/node.js");
+    expect(runAsVersion("24.16.0", [entry])).to.include({ status: 0, stderr: "" });
+  });
+
   it("type-checks and bundles in a project with the settings of Vite's TypeScript template", async () => {
     copyFileSync(join(__dirname, "package/page.ts"), join(folder, "page.ts"));
     writeFileSync(join(folder, "tsconfig.json"), JSON.stringify(TEMPLATE));
@@ -150,6 +157,7 @@ describe("SDK npm package", () => {
 
   it("creates a game from the template that passes its tests, type check and rules check without edits", async () => {
     const game = await createGame(studio, "connect-four");
+    expect(readFileSync(join(game, ".npmrc"), "utf8")).to.contain("engine-strict=true");
     expect(await run(game, "npm", "test"))
       .to.contain("fail 0")
       .and.contain("ConnectFour");
