@@ -278,7 +278,7 @@ export class ChannelClient implements DisputedClient {
       if (this.participant.isWaiting) this.sync();
     }, repeatMs);
     // In Node.js, waiting for an unresponsive peer must not keep the process alive. Browser timers are numbers.
-    if (typeof timer === "object") timer.unref();
+    if (typeof timer === "object") (timer as { unref(): void }).unref();
     signal.addEventListener("abort", () => clearInterval(timer));
   }
 

@@ -50,7 +50,9 @@ self.addEventListener("fetch", (event) => {
 self.addEventListener("push", (event) => event.waitUntil(show(event.data?.json())));
 
 self.addEventListener("notificationclick", (event) => {
+  /* eslint-disable project/browser-apis -- A browser that sends this event also has these properties. */
   event.notification.close();
   // A notification's tag is the path of its page.
   event.waitUntil(open(event.notification.tag));
+  /* eslint-enable project/browser-apis */
 });

@@ -20,9 +20,12 @@ const REFRESH_MS = 61_000;
  */
 function originsIn(text: string): readonly string[] {
   const given = text.split(/[\s,]+/).filter(Boolean);
-  return given.every((each) => /^https?:\/\//.test(each) && URL.canParse(each))
-    ? given.map((each) => new URL(each).origin)
-    : [];
+  if (!given.every((each) => /^https?:\/\//.test(each))) return [];
+  try {
+    return given.map((each) => new URL(each).origin);
+  } catch {
+    return [];
+  }
 }
 
 function FileServerForm() {
