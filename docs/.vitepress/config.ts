@@ -41,7 +41,7 @@ export default defineConfig({
     config: (markdown) => void markdown.use(resolveLinks).use(renderDiagrams).use(escapeBraces),
   },
   // Mermaid and the search index are large, but they are loaded only when needed.
-  vite: { build: { chunkSizeWarningLimit: 4_000 }, optimizeDeps: { include: ["mermaid"] } },
+  vite: { build: { chunkSizeWarningLimit: 6_000 }, optimizeDeps: { include: ["mermaid"] } },
   themeConfig: {
     nav: NAVIGATION,
     sidebar: SIDEBAR,
