@@ -51,7 +51,7 @@ jobs:
           tar -xz --strip-components=1 < "$OLDPWD"/dist/release/*-programs-*.tar.gz
           node dist/bin/relayer.js --help
           node dist/bin/site.js --help
-          node -e 'for (const name of ["libsql", "secp256k1/bindings.js", "@chainsafe/blst", "@crate-crypto/node-eth-kzg"]) require(name)'
+          node -e 'for (const name of ["secp256k1/bindings.js", "@chainsafe/blst", "@crate-crypto/node-eth-kzg"]) require(name)'
       - uses: actions/upload-artifact@b7c566a772e6b6bfb58ed0dc250532a479d7789f # v6.0.0
         with:
           name: ${{ matrix.os }}

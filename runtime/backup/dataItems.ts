@@ -1,13 +1,13 @@
 import { existsSync, readdirSync, statSync } from "node:fs";
-import { mkdtemp, open, readdir, rm, stat, type FileHandle } from "node:fs/promises";
+import { mkdtempDisposable, open, readdir, stat, type FileHandle } from "node:fs/promises";
 import { dirname, join } from "node:path";
-import LibsqlDatabase from "libsql";
 import { unlessMissing } from "../files/unlessMissing";
 import { unusableFile } from "../files/unusableFile";
 import { checkDatabase, type DatabaseContent } from "../sql/checkDatabase";
 import { parsePostgresUrl, type PostgresAddress } from "../sql/postgresUrl";
 import type { StoreLocation } from "../sql/sqlEngine";
 import { sqliteFiles } from "../sql/sqlite";
+import { connectSqlite } from "../sql/sqliteConnection";
 import { backupFailed, requireRoom, type ArchivedFile } from "./archive";
 
 /** Time for which a copy waits if SQLite is recovering the database or its last user is closing it. */
@@ -123,12 +123,8 @@ async function* copyTree(path: string, others: ReadonlySet<string>): AsyncGenera
     return;
   }
   if (!found.isFile()) throw backupFailed(`Cannot back up ${path} because it is not a regular file. Move it away.`);
-  const handle = await unlessMissing(open(path));
-  try {
-    if (handle !== undefined) yield await copyOpenFile(path, handle);
-  } finally {
-    await handle?.close();
-  }
+  await using handle = await unlessMissing(open(path));
+  if (handle !== undefined) yield await copyOpenFile(path, handle);
 }
 
 /** Copies one committed state of a database, without blocking its writers. */
@@ -136,25 +132,18 @@ async function* copySqlite(path: string): AsyncGenerator<FileCopy> {
   if (!existsSync(path)) return;
   requireRoom(dirname(path), statSync(path).size);
   // The unencrypted copy stays next to the original, because the backup's destination may be less trusted.
-  const folder = await mkdtemp(join(dirname(path), ".backup-"));
-  try {
-    const copy = join(folder, "copy.sqlite");
-    vacuumInto(path, copy);
-    for await (const file of copyTree(copy, new Set())) yield { ...file, path };
-  } finally {
-    await rm(folder, { recursive: true, force: true });
-  }
+  await using folder = await mkdtempDisposable(join(dirname(path), ".backup-"));
+  const copy = join(folder.path, "copy.sqlite");
+  vacuumInto(path, copy);
+  for await (const file of copyTree(copy, new Set())) yield { ...file, path };
 }
 
 function vacuumInto(path: string, copy: string): void {
-  let source: LibsqlDatabase.Database | undefined;
   try {
-    source = new LibsqlDatabase(path, { timeout: BUSY_TIMEOUT_MS });
-    source.exec(`vacuum into '${copy.replaceAll("'", "''")}'`);
+    using source = connectSqlite(path, { timeout: BUSY_TIMEOUT_MS });
+    source.prepare("vacuum into ?").run(copy);
   } catch (error) {
     throw unusableFile(sqliteFiles(path), error);
-  } finally {
-    source?.close();
   }
 }
 

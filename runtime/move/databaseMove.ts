@@ -1,20 +1,19 @@
 import { createHash } from "node:crypto";
+import type { DatabaseSync } from "node:sqlite";
 import { isDeepStrictEqual } from "node:util";
 import { sql, type Kysely } from "kysely";
-import LibsqlDatabase from "libsql";
-import { isBusy } from "../files/fileLock";
 import { unusableFile } from "../files/unusableFile";
 import { checkDatabase } from "../sql/checkDatabase";
 import { migrate, migrateSync, requireServedSync, type StoreSchema } from "../sql/migrate";
 import { openPostgres } from "../sql/postgres";
 import type { SqlEngine } from "../sql/sqlEngine";
 import { sqliteFiles } from "../sql/sqlite";
+import { closeSqlite, connectSqlite, isBusy } from "../sql/sqliteConnection";
 import { copyDiffers, moveFailed, notEmpty, stillRunning, type Move } from "./moveToPostgres";
 
 /** Rows per statement. A row can hold a blob of 256 kB in hex, and a statement has at most 65,535 parameters. */
 const PAGE_ROWS = 200;
 
-type Sqlite = LibsqlDatabase.Database;
 type Row = readonly unknown[];
 type Pages = Iterable<readonly Row[]> | AsyncIterable<readonly Row[]>;
 
@@ -40,34 +39,26 @@ export function databaseMove(database: MovedDatabase): Move {
           await checkDatabase({ postgres: database.postgres }, database);
         },
         copy: () => copyDatabase(source, database),
-        release() {
-          if (source.inTransaction) source.exec("rollback");
-          // The file stays open until its statements are garbage collected. The next read releases the lock before that.
-          source.exec("pragma locking_mode = normal; select count(*) from sqlite_schema");
-          source.close();
-        },
+        release: () => closeSqlite(source),
       };
     },
   };
 }
 
 /** Opens a SQLite file and locks it. SQLite leaves WAL mode only if no other connection is open, even an idle one. */
-function openAlone(path: string): Sqlite {
-  let source: Sqlite | undefined;
+function openAlone(path: string): DatabaseSync {
+  const setUp = "pragma journal_mode = delete; pragma locking_mode = exclusive; begin exclusive";
   try {
-    source = new LibsqlDatabase(path, { timeout: 0 });
-    source.exec("pragma journal_mode = delete; pragma locking_mode = exclusive; begin exclusive");
-    return source;
+    return connectSqlite(path, { timeout: 0 }, setUp);
   } catch (error) {
-    source?.close();
     throw isBusy(error) ? stillRunning(path, error) : unusableFile(sqliteFiles(path), error);
   }
 }
 
-async function copyDatabase(source: Sqlite, database: MovedDatabase): Promise<string> {
+async function copyDatabase(source: DatabaseSync, database: MovedDatabase): Promise<string> {
   const schemas = database.schemas("sqlite");
   // Migrations may insert rows, so an unused database is recognized by comparing it with this one.
-  const unused = new LibsqlDatabase(":memory:");
+  using unused = connectSqlite(":memory:");
   for (const each of [source, unused]) for (const schema of schemas) migrateSync(each, schema);
   source.exec("commit");
   const tables = tablesOf(unused, schemas);
@@ -100,22 +91,34 @@ async function copyDatabase(source: Sqlite, database: MovedDatabase): Promise<st
 }
 
 /** Lists the tables with data in the order of their creation, in which each comes after those that it refers to. */
-function tablesOf(database: Sqlite, schemas: readonly StoreSchema[]): readonly Table[] {
-  const column = (query: string): string[] => database.prepare(query).raw().all().flat().map(String);
-  return column("select name from sqlite_schema where type = 'table' and name not like 'sqlite%' order by rowid")
+function tablesOf(database: DatabaseSync, schemas: readonly StoreSchema[]): readonly Table[] {
+  const names = (query: string): string[] =>
+    database
+      .prepare(query)
+      .all()
+      .map(({ name }) => String(name));
+  return names("select name from sqlite_schema where type = 'table' and name not like 'sqlite%' order by rowid")
     .filter((name) => !schemas.some(({ versionTable }) => versionTable === name))
-    .map((name) => ({ name, columns: column(`select name from pragma_table_info('${name}')`) }));
+    .map((name) => ({ name, columns: names(`select name from pragma_table_info('${name}')`) }));
 }
 
 const selectAll = ({ name, columns }: Table): string => `select "${columns.join('", "')}" from "${name}"`;
 
-function* sqlitePages(database: Sqlite, table: Table): Generator<readonly Row[]> {
+function* sqlitePages(database: DatabaseSync, table: Table): Generator<readonly Row[]> {
   const page: Row[] = [];
-  for (const row of database.prepare(selectAll(table)).safeIntegers(true).raw().iterate()) {
-    if (page.push(row as Row) === PAGE_ROWS) yield page.splice(0);
+  const statement = database.prepare(selectAll(table), { readBigInts: true });
+  for (const row of statement.iterate()) {
+    page.push(table.columns.map((column) => storable(row[column])));
+    if (page.length === PAGE_ROWS) yield page.splice(0);
   }
   if (page.length > 0) yield page;
 }
+
+/**
+ * Cuts text off at its first NUL character, which PostgreSQL cannot store. Any client can put one into its own data,
+ * such as a push endpoint, and must not be able to prevent a move.
+ */
+const storable = (value: unknown): unknown => (typeof value === "string" ? value.split("\0", 1)[0] : value);
 
 async function* postgresPages(tx: Kysely<unknown>, table: Table): AsyncGenerator<readonly Row[]> {
   await sql.raw(`declare moved no scroll cursor for ${selectAll(table)}`).execute(tx);

@@ -29,10 +29,7 @@ export async function checkContent<Tables>(
   if (versions[0] !== 0) await requireOwner?.(engine);
 }
 
-/**
- * Like {@link checkContent}, for a database that may not exist. It opens a SQLite file read-only, and the file stays open
- * until its statements are garbage collected.
- */
+/** Like {@link checkContent}, for a database that may not exist. It opens a SQLite file read-only. */
 export async function checkDatabase<Tables>(location: StoreLocation, content: DatabaseContent<Tables>): Promise<void> {
   if ("sqlite" in location && !existsSync(location.sqlite)) return;
   const engine: SqlEngine<Tables> =

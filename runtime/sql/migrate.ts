@@ -1,5 +1,5 @@
+import type { DatabaseSync } from "node:sqlite";
 import { sql, type Kysely } from "kysely";
-import type LibsqlDatabase from "libsql";
 import { RelayerError } from "../errors";
 import { requireVersion } from "../programs";
 import { requireKnownFormat } from "../version";
@@ -90,6 +90,11 @@ function pendingStatements(
 const appliedIn = async <Tables>(db: Kysely<Tables>, schema: StoreSchema): Promise<readonly Applied[]> =>
   (await sql.raw<Applied>(selectApplied(schema)).execute(db)).rows;
 
+function appliedInSync(database: DatabaseSync, schema: StoreSchema): readonly Applied[] {
+  const rows = database.prepare(selectApplied(schema)).all();
+  return rows.map(({ name }) => ({ name: String(name) }));
+}
+
 /** Throws PROGRAM_UNSUPPORTED if the PostgreSQL server is too old. */
 async function requireServer<Tables>({ db, kind }: SqlEngine<Tables>): Promise<void> {
   if (kind !== "postgres") return;
@@ -124,9 +129,9 @@ export async function migrate<Tables>(
 }
 
 /** Like {@link migrate}, for a synchronous SQLite connection on which the caller has begun a write transaction. */
-export function migrateSync(database: LibsqlDatabase.Database, schema: StoreSchema): void {
+export function migrateSync(database: DatabaseSync, schema: StoreSchema): void {
   database.exec(createVersionTable(schema));
-  const applied = database.prepare(selectApplied(schema)).all() as Applied[];
+  const applied = appliedInSync(database, schema);
   for (const statement of pendingStatements(schema, applied, "sqlite")) database.exec(statement);
 }
 
@@ -156,9 +161,9 @@ export async function servedVersion<Tables>(engine: SqlEngine<Tables>, schema: S
 }
 
 /** Throws the errors of {@link servedVersion}, for a synchronous SQLite connection. */
-export function requireServedSync(database: LibsqlDatabase.Database, schema: StoreSchema): void {
-  const tables = database.prepare("select 1 from sqlite_schema where name = ?").all([schema.versionTable]);
-  const applied = tables.length === 0 ? [] : (database.prepare(selectApplied(schema)).all() as Applied[]);
+export function requireServedSync(database: DatabaseSync, schema: StoreSchema): void {
+  const tables = database.prepare("select 1 from sqlite_schema where name = ?").all(schema.versionTable);
+  const applied = tables.length === 0 ? [] : appliedInSync(database, schema);
   requireKnown(schema, applied);
   requireServed(schema, applied.length);
 }

@@ -1,4 +1,4 @@
-import LibsqlDatabase from "libsql";
+import { connectSqlite } from "../../../runtime/sql/sqliteConnection";
 import { serveJobs } from "../../../runtime/threads/jobProgram";
 
 /** Jobs of the thread that moves committed writes from a database's write-ahead log to its file. */
@@ -6,12 +6,8 @@ export type CheckpointJobs = { readonly checkpoint: (path: string) => void };
 
 const jobs: CheckpointJobs = {
   checkpoint: (path) => {
-    const database = new LibsqlDatabase(path);
-    try {
-      database.pragma("wal_checkpoint(passive)");
-    } finally {
-      database.close();
-    }
+    using database = connectSqlite(path);
+    database.exec("pragma wal_checkpoint(passive)");
   },
 };
 

@@ -1,6 +1,6 @@
 import { join } from "node:path";
+import type { DatabaseSync, StatementSync } from "node:sqlite";
 import { crc32 } from "node:zlib";
-import LibsqlDatabase from "libsql";
 import * as z from "zod";
 import type { RollupTarget } from "../../../protocol/layer2/batches/certificate";
 import { RelayerError } from "../../../runtime/errors";
@@ -8,6 +8,7 @@ import { FileLock } from "../../../runtime/files/fileLock";
 import { unusableFile } from "../../../runtime/files/unusableFile";
 import { toJson } from "../../../runtime/json";
 import { migrateSync } from "../../../runtime/sql/migrate";
+import { closeSqlite, connectSqlite, isCorrupt } from "../../../runtime/sql/sqliteConnection";
 import { batchCodec } from "./batchJson";
 import type { Checkpoints } from "./checkpoints";
 import { damagedState } from "./damagedState";
@@ -25,6 +26,16 @@ const CACHE_KIB = 16_384;
 const LOG_BYTES = 64 * 1024 * 1024;
 /** The range of row keys reserved for each page set. A page's key is its set times this value, plus its number. */
 const PAGES_IN_SET = 2 ** 32;
+
+const SET_UP = [
+  "pragma journal_mode = WAL",
+  // Losing the last commit in a power failure is acceptable, because the state can be rebuilt from the chain.
+  "pragma synchronous = NORMAL",
+  `pragma cache_size = -${CACHE_KIB}`,
+  `pragma journal_size_limit = ${LOG_BYTES}`,
+  // Disable automatic checkpoints, which would block the process during a commit.
+  "pragma wal_autocheckpoint = 0",
+].join("; ");
 
 const STATEMENTS = {
   state: "select * from state",
@@ -45,10 +56,10 @@ export type OwnCheckpoints = Pick<Checkpoints, "checkpoint" | "close">;
 
 interface PageRow {
   readonly checksum: number;
-  readonly bytes: Buffer;
+  readonly bytes: Uint8Array;
 }
 
-type Statements = Readonly<Record<keyof typeof STATEMENTS, LibsqlDatabase.Statement>>;
+type Statements = Readonly<Record<keyof typeof STATEMENTS, StatementSync>>;
 
 /**
  * The SQLite file that stores a replica's state pages and batches. All writes since the last commit form one
@@ -62,7 +73,7 @@ export class ReplicaDatabase implements PageRows {
   private constructor(
     private readonly path: string,
     private readonly lock: FileLock,
-    private readonly database: LibsqlDatabase.Database,
+    private readonly database: DatabaseSync,
     private readonly checkpoints: OwnCheckpoints,
   ) {
     const prepared = Object.entries(STATEMENTS).map(([name, sql]) => [name, database.prepare(sql)]);
@@ -79,22 +90,15 @@ export class ReplicaDatabase implements PageRows {
       return new RelayerError("STORE_LOCKED", message, { context: { directory }, cause });
     });
     const path = join(directory, REPLICA_FILES.state);
-    let database: LibsqlDatabase.Database | undefined;
+    let database: DatabaseSync | undefined;
     try {
-      database = new LibsqlDatabase(path, { timeout: BUSY_TIMEOUT_MS });
-      // Losing the last commit in a power failure is acceptable, because the state can be rebuilt from the chain.
-      for (const pragma of ["journal_mode = WAL", "synchronous = NORMAL", `cache_size = -${CACHE_KIB}`]) {
-        database.pragma(pragma);
-      }
-      database.pragma(`journal_size_limit = ${LOG_BYTES}`);
-      // Disable automatic checkpoints, which would block the process during a commit.
-      database.pragma("wal_autocheckpoint = 0");
+      database = connectSqlite(path, { timeout: BUSY_TIMEOUT_MS }, SET_UP);
       database.exec("begin immediate");
       requireState(database, path, rollup);
       database.exec("commit; begin immediate");
       return new ReplicaDatabase(path, lock, database, checkpoints);
     } catch (error) {
-      if (database !== undefined) close(database);
+      database?.close();
       lock.release();
       throw explained(path, error);
     }
@@ -104,10 +108,8 @@ export class ReplicaDatabase implements PageRows {
     return this.run(() => {
       const row = this.statements.page.get(keyOf(set, number)) as PageRow | undefined;
       if (row === undefined) return undefined;
-      // Return a plain Uint8Array, because `Buffer.slice` does not copy.
-      const bytes = new Uint8Array(row.bytes.buffer, row.bytes.byteOffset, row.bytes.length);
-      if (crc32(bytes, number) !== row.checksum) throw damagedState(`page ${number} of set ${set} has changed`);
-      return bytes;
+      if (crc32(row.bytes, number) !== row.checksum) throw damagedState(`page ${number} of set ${set} has changed`);
+      return row.bytes;
     });
   }
 
@@ -143,7 +145,7 @@ export class ReplicaDatabase implements PageRows {
 
   changes(number: bigint): Uint8Array {
     return this.run(() => {
-      const row = this.statements.changes.get(number) as { readonly changes: Buffer } | undefined;
+      const row = this.statements.changes.get(number) as { readonly changes: Uint8Array } | undefined;
       if (row === undefined) throw damagedState(`batch ${number} is missing`);
       return row.changes;
     });
@@ -159,7 +161,7 @@ export class ReplicaDatabase implements PageRows {
 
   /** True if the file also contains the pages of the last final batch's state. */
   get provesFinal(): boolean {
-    return this.run(() => (this.statements.state.get() as StateRow).proves_final === 1);
+    return this.run(() => this.statements.state.get()?.proves_final === 1);
   }
 
   set provesFinal(value: boolean) {
@@ -190,17 +192,16 @@ export class ReplicaDatabase implements PageRows {
   restart(): void {
     this.failure = undefined;
     this.run(() => {
-      if (this.database.inTransaction) this.database.exec("rollback");
+      if (this.database.isTransaction) this.database.exec("rollback");
       this.database.exec("begin immediate");
     });
   }
 
   /** Closes the file and discards uncommitted writes. */
   async close(): Promise<void> {
-    // Block further use, because prepared statements would keep writing in autocommit mode.
     this.isClosed = true;
     await this.checkpoints.close();
-    close(this.database);
+    closeSqlite(this.database);
     this.lock.release();
   }
 
@@ -222,21 +223,12 @@ export const closedDatabase = (): Error =>
   new Error("cannot use the layer 2 state database, because it has already been closed");
 
 /**
- * Rolls back and closes a database. Without the rollback, its transaction would stay open until all of its prepared
- * statements were garbage-collected.
- */
-function close(database: LibsqlDatabase.Database): void {
-  if (database.inTransaction) database.exec("rollback");
-  database.close();
-}
-
-/**
  * Creates or migrates the tables. Throws STORE_INCOMPATIBLE if the file belongs to a different rollup, release or
  * program, and DATA_TOO_NEW if a newer version has migrated it.
  */
-function requireState(database: LibsqlDatabase.Database, path: string, rollup: RollupTarget): void {
+function requireState(database: DatabaseSync, path: string, rollup: RollupTarget): void {
   const schema = replicaSchema(path);
-  const tables = database.prepare("select name from sqlite_schema where type = 'table'").all() as { name: string }[];
+  const tables = database.prepare("select name from sqlite_schema where type = 'table'").all();
   if (tables.length > 0 && !tables.some(({ name }) => name === schema.versionTable)) {
     throw foreignState(path, "another program");
   }
@@ -256,7 +248,6 @@ function batchIn(row: unknown): KnownBatch | undefined {
 
 function explained(path: string, error: unknown): Error {
   if (error instanceof RelayerError) return error;
-  const code = error instanceof Error && "code" in error ? String(error.code) : "";
-  const isDamaged = error instanceof SyntaxError || error instanceof z.ZodError || /CORRUPT|NOTADB/.test(code);
+  const isDamaged = error instanceof SyntaxError || error instanceof z.ZodError || isCorrupt(error);
   return isDamaged ? damagedState(String(error), error) : unusableFile([path, `${path}-wal`, `${path}-shm`], error);
 }

@@ -2,11 +2,11 @@ import { createHash, randomBytes } from "node:crypto";
 import { existsSync, mkdirSync, readFileSync, readdirSync, rmSync, statSync, writeFileSync } from "node:fs";
 import { writeFile } from "node:fs/promises";
 import { dirname, join } from "node:path";
+import { DatabaseSync } from "node:sqlite";
 import { Readable } from "node:stream";
 import { buffer } from "node:stream/consumers";
 import { gzipSync } from "node:zlib";
 import { expect } from "chai";
-import LibsqlDatabase from "libsql";
 import { parse } from "yaml";
 import { createBackup, type BackupPlan } from "../../../runtime/backup/createBackup";
 import { database, plainFiles, rebuildable, type DataItem } from "../../../runtime/backup/dataItems";
@@ -101,13 +101,13 @@ describe("createBackup", () => {
 
   it("captures only the committed state of a database that is being written to", async () => {
     const { folder, plan } = installation((at) => database({ sqlite: join(at, "data/it's.sqlite") }, withSchemas()));
-    const running = new LibsqlDatabase(join(folder, "data/it's.sqlite"));
+    const running = new DatabaseSync(join(folder, "data/it's.sqlite"));
     running.exec("pragma journal_mode = wal; create table t (a text); insert into t values ('committed')");
     running.exec("begin immediate; insert into t values ('open')");
     const restored = dirname(await restoreElsewhere(await backUp(plan)));
     running.exec("commit");
     running.close();
-    const copy = new LibsqlDatabase(join(restored, "data/it's.sqlite"));
+    const copy = new DatabaseSync(join(restored, "data/it's.sqlite"));
     expect(copy.prepare("select a from t").all()).to.deep.equal([{ a: "committed" }]);
     copy.close();
     expect(readdirSync(join(folder, "data")).filter((name) => name.startsWith("."))).to.deep.equal([]);

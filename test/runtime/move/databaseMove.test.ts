@@ -1,5 +1,6 @@
 import { join } from "node:path";
 import { expect } from "chai";
+import { sql } from "kysely";
 import { databaseMove } from "../../../runtime/move/databaseMove";
 import { moveToPostgres } from "../../../runtime/move/moveToPostgres";
 import { schemaVersion, type StoreSchema } from "../../../runtime/sql/migrate";
@@ -27,7 +28,7 @@ function versionOf(location: StoreLocation, schema: StoreSchema): Promise<number
   return schemaVersion(engine, schema).finally(() => engine.close());
 }
 
-describe("databaseMove: moving databases of which one belongs to another release", () => {
+describe("databaseMove", () => {
   let server: LocalPostgres;
 
   before(async () => {
@@ -35,12 +36,25 @@ describe("databaseMove: moving databases of which one belongs to another release
   });
   after(() => server?.stop());
 
+  it("copies large integers, bytes and null exactly, and text up to its first NUL character", async () => {
+    const path = join(temporaryFolder("move-"), "values.sqlite");
+    const postgres = await server.createDatabase("all_types");
+    const statements = ["create table items (amount bigint, bytes bytea, label text, nothing_else text)"];
+    const schema = { title: "Items", versionTable: "items_version", migrations: [{ name: "1", statements }] };
+    const insert = "insert into items values (9223372036854775807, x'00ff', 'a' || char(0) || 'b', null)";
+    await storeAtVersion({ sqlite: path }, schema, 1, [insert]);
+    await moveToPostgres([databaseMove({ path, postgres, schemas: () => [schema] })], () => undefined);
+    const { db, close } = openEngine({ postgres }, () => undefined);
+    const { rows } = await sql`select * from items`.execute(db).finally(close);
+    expect(rows).to.deep.equal([{ amount: 2n ** 63n - 1n, bytes: Buffer.of(0, 255), label: "a", nothing_else: null }]);
+  });
+
   for (const [name, inFile, inServer, code] of [
     ["newer_file", 4, 0, "DATA_TOO_NEW"],
     ["older_file", 1, 0, "STORE_INCOMPATIBLE"],
     ["newer_server", 3, 4, "DATA_TOO_NEW"],
   ] as const) {
-    it(`throws ${code} before it migrates the first database (${name.replace("_", " ")})`, async () => {
+    it(`throws ${code} before it migrates the first database if one belongs to another release (${name.replace("_", " ")})`, async () => {
       const folder = temporaryFolder("move-");
       const first = join(folder, "first.sqlite");
       const second = join(folder, "second.sqlite");

@@ -21,8 +21,6 @@ export async function storeAtVersion(
   try {
     await migrate(engine, { ...schema, migrations, oldestServed: 0 });
     for (const statement of statements) await sql.raw(statement).execute(engine.db);
-    // Otherwise the files would change whenever the connection is garbage collected.
-    if (engine.kind === "sqlite") await sql`pragma journal_mode = delete`.execute(engine.db);
   } finally {
     await engine.close();
   }

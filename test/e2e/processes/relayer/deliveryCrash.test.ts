@@ -36,7 +36,7 @@ describe("Relayer process: killed at successive points of a delivery", function 
     folder = mkdtempSync(join(tmpdir(), "crash-"));
     // One bundled file starts several times faster than its modules, and it starts some hundred times.
     bundle = join(folder, "child.cjs");
-    buildSync({ entryPoints: [CHILD], outfile: bundle, bundle: true, platform: "node", external: ["libsql", "pg"] });
+    buildSync({ entryPoints: [CHILD], outfile: bundle, bundle: true, platform: "node", external: ["pg"] });
     const genesis = epochOf(1n, ["alice", "bob"], BigInt(Math.floor(Date.now() / 1000)) + 86_400n);
     const [first, second] = await Promise.all([startAnvil({ chainId: 31337 }), startAnvil({ chainId: 31338 })]);
     [home, remote] = await Promise.all([

@@ -1,11 +1,11 @@
 import { expect } from "chai";
 import { spawn } from "node:child_process";
 import { once } from "node:events";
-import { readFileSync, statSync, writeFileSync } from "node:fs";
+import { readFileSync, readdirSync, statSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
+import { DatabaseSync } from "node:sqlite";
 import { setTimeout as delay } from "node:timers/promises";
 import { hexlify } from "ethers";
-import LibsqlDatabase from "libsql";
 import { FREE_SEAT, type Leaf } from "../../../../protocol/layer2/ledger/leaves";
 import { Ledger } from "../../../../protocol/layer2/ledger/ledger";
 import { RelayerError } from "../../../../runtime/errors";
@@ -272,6 +272,16 @@ describe("ReplicaFile: the follower's L2 state on disk", () => {
     await expectSame(reopened(fileOf()), 3n, 0n);
   });
 
+  it("can be closed twice, and leaves no write-ahead log behind", async () => {
+    const file = fileOf();
+    const replica = begin(file);
+    await batches.follow(replica, 3n);
+    await replica.save(true);
+    await file.close();
+    await file.close();
+    expect(readdirSync(directory)).to.have.members(["lock.sqlite", "state.sqlite"]);
+  });
+
   describe("opening an unusable database", () => {
     const path = (): string => join(directory, "state.sqlite");
 
@@ -299,7 +309,7 @@ describe("ReplicaFile: the follower's L2 state on disk", () => {
       }
       expect(readFileSync(path()).equals(before)).to.equal(true);
       directory = temporaryFolder("replica-foreign-");
-      const database = new LibsqlDatabase(path());
+      const database = new DatabaseSync(path());
       database.exec("create table lanes (id integer)");
       database.close();
       expect(codeOf(() => fileOf())).to.equal("STORE_INCOMPATIBLE");
@@ -307,9 +317,8 @@ describe("ReplicaFile: the follower's L2 state on disk", () => {
 
     it("throws DATA_TOO_NEW if a newer version has migrated the database, and leaves it unchanged", async () => {
       await savedAndClosed();
-      const database = new LibsqlDatabase(path());
+      const database = new DatabaseSync(path());
       database.exec("insert into replica_schema_version values (1000, 'later'); drop table state");
-      database.exec("pragma wal_checkpoint(truncate)");
       database.close();
       const before = readFileSync(path());
       expect(codeOf(() => fileOf())).to.equal("DATA_TOO_NEW");
@@ -318,9 +327,8 @@ describe("ReplicaFile: the follower's L2 state on disk", () => {
 
     it("throws STORE_INCOMPATIBLE for the state of an earlier release, and leaves it unchanged", async () => {
       await savedAndClosed();
-      const database = new LibsqlDatabase(path());
+      const database = new DatabaseSync(path());
       database.exec("update replica_schema_version set name = '1.0'");
-      database.exec("pragma wal_checkpoint(truncate)");
       database.close();
       const before = readFileSync(path());
       expect(codeOf(() => fileOf())).to.equal("STORE_INCOMPATIBLE");
@@ -332,9 +340,16 @@ describe("ReplicaFile: the follower's L2 state on disk", () => {
       expect(codeOf(() => fileOf())).to.equal("STATE_DAMAGED");
     });
 
+    it("throws STATE_DAMAGED if SQLite's own pages are corrupt", async () => {
+      await savedAndClosed();
+      const firstPageBytes = 4_096;
+      writeFileSync(path(), readFileSync(path()).fill(0xff, firstPageBytes));
+      expect(codeOf(() => reopened(fileOf()))).to.equal("STATE_DAMAGED");
+    });
+
     it("throws STATE_DAMAGED if the stored state pages are corrupt", async () => {
       await savedAndClosed();
-      const database = new LibsqlDatabase(path());
+      const database = new DatabaseSync(path());
       database.exec("update pages set bytes = zeroblob(length(bytes))");
       database.close();
       expect(codeOf(() => reopened(fileOf()))).to.equal("STATE_DAMAGED");
@@ -342,7 +357,7 @@ describe("ReplicaFile: the follower's L2 state on disk", () => {
 
     it("throws STATE_DAMAGED if the stored state does not match the latest stored batch", async () => {
       await savedAndClosed();
-      const database = new LibsqlDatabase(path());
+      const database = new DatabaseSync(path());
       database.exec("delete from batches where number = 4");
       database.close();
       expect(codeOf(() => reopened(fileOf()))).to.equal("STATE_DAMAGED");
