@@ -96,16 +96,17 @@ export async function contradictions(db: Kysely<Schema>, lane: LaneEnds, signer:
   const ofSeq = headers.where("to_seq", "=", header.toSeq);
   const ofAck = headers.where("ack_seq", "=", header.ackSeq);
   // Each part of the union is an index range scan. With `or` and `!=`, every check would scan all of the lane's
-  // headers.
+  // headers. So would `union`, for which SQLite prefers the index that returns each part in sorted order.
   const others = headers
     .where("source_block", "=", header.sourceBlock)
-    .union([ofSeq.where("acc", "<", header.acc), ofSeq.where("acc", ">", header.acc)])
-    .union([ofAck.where("res_acc", "<", header.resAcc), ofAck.where("res_acc", ">", header.resAcc)]);
+    .unionAll([ofSeq.where("acc", "<", header.acc), ofSeq.where("acc", ">", header.acc)])
+    .unionAll([ofAck.where("res_acc", "<", header.resAcc), ofAck.where("res_acc", ">", header.resAcc)]);
   return db
     .selectFrom(others.as("headers"))
     .innerJoin("lanes", "lanes.id", "headers.lane")
     .selectAll("headers")
     .select("lanes.source_gateway")
+    .distinct()
     .where("headers.digest", "!=", headerDigest(header, laneTarget(lane)))
     .where(isSignedBy(signer))
     .limit(2)

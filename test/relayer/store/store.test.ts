@@ -349,6 +349,14 @@ function shouldBehaveLikeAStore(
       expect(await (await open()).attestations.sign(LANE, header, unable)).to.deep.equal(first);
     });
 
+    it("returns a contradicting lane header once, even if it conflicts at every position", async () => {
+      const signed = headerAt(10n, 3n, id("acc 3"));
+      await store.attestations.sign(LANE, signed, signer);
+      const other = headerAt(10n, 3n, id("another acc 3"), 0n, id("another res"));
+      const found = await store.attestations.contradicting(LANE, signer.address, other);
+      expect(found.map(({ header }) => header)).to.deep.equal([signed]);
+    });
+
     const conflicts = {
       block: headerAt(10n, 4n, id("acc 4")),
       to_seq: headerAt(20n, 3n, id("another acc 3")),
