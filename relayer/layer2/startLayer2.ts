@@ -6,7 +6,6 @@ import { tokensFrom } from "../../runtime/http/tokens";
 import type { LeasedTxManager } from "../../runtime/txManager/leasedTxManager";
 import type { SenderDuties } from "../../runtime/txManager/senderDuties";
 import type { Context, Role } from "../role/role";
-import { Checkpoints } from "./replica/checkpoints";
 import type { RollupProgress } from "./follower/nodeMessages";
 import { nodeRoutes } from "./peers/nodeRoutes";
 import { OutageMonitor, TIMEOUT_STATUS_PATH } from "./probe/outageMonitor";
@@ -44,9 +43,6 @@ export async function startLayer2(context: Context, rollup: RollupConfig): Promi
   const signers = context.signers.map((key) => key.address);
   const accounts = { signers, sender: context.txManagers.get(chainId)?.address };
   const settings = { roles, api, peers, rollup, chain: chainOf(config, chainId), ...accounts, probeKey: newProbeKey() };
-  // Start this from the main thread. As a child of the L2 thread, it could be killed inside SQLite, aborting the
-  // process.
-  const checkpoints = new Checkpoints();
   let sockets: SocketServer | undefined;
   const isSequencer = rollup.sequencer !== undefined && accounts.sender !== undefined;
   const role = isSequencer ? new RoleMonitor(context, () => sockets?.disconnect()) : undefined;
@@ -60,7 +56,6 @@ export async function startLayer2(context: Context, rollup: RollupConfig): Promi
       observed.sequencerEvent(event, error);
       role?.observe(event);
     },
-    checkpoint: (path) => checkpoints.checkpoint(path),
     sendToSockets: (clients, text) => sockets?.send(clients, text),
   };
   const senderDuties = context.txManagers.get(chainId)?.duties;
@@ -99,7 +94,7 @@ export async function startLayer2(context: Context, rollup: RollupConfig): Promi
     run: async (signal) =>
       void (await Promise.all([thread.run(signal), outages?.run(signal), sharedRole?.run(signal)])),
     ...(isSequencer && { beforeStop: (signal) => thread.ask("drain", signal) }),
-    close: () => thread.close().finally(() => checkpoints.close()),
+    close: () => thread.close(),
   };
 }
 

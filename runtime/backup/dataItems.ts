@@ -7,7 +7,7 @@ import { checkDatabase, type DatabaseContent } from "../sql/checkDatabase";
 import { parsePostgresUrl, type PostgresAddress } from "../sql/postgresUrl";
 import type { StoreLocation } from "../sql/sqlEngine";
 import { sqliteFiles } from "../sql/sqlite";
-import { connectSqlite } from "../sql/sqliteConnection";
+import { connectSqlite } from "../files/sqliteConnection";
 import { backupFailed, requireRoom, type ArchivedFile } from "./archive";
 
 /** Time for which a copy waits if SQLite is recovering the database or its last user is closing it. */

@@ -1,7 +1,7 @@
 import { mkdirSync } from "node:fs";
 import { dirname } from "node:path";
 import type { DatabaseSync } from "node:sqlite";
-import { closeSqlite, connectSqlite, isBusy } from "../sql/sqliteConnection";
+import { closeSqlite, connectSqlite, isBusy } from "./sqliteConnection";
 import { unusableFile } from "./unusableFile";
 
 /**

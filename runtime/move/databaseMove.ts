@@ -8,7 +8,7 @@ import { migrate, migrateSync, requireServedSync, type StoreSchema } from "../sq
 import { openPostgres } from "../sql/postgres";
 import type { SqlEngine } from "../sql/sqlEngine";
 import { sqliteFiles } from "../sql/sqlite";
-import { closeSqlite, connectSqlite, isBusy } from "../sql/sqliteConnection";
+import { closeSqlite, connectSqlite, isBusy } from "../files/sqliteConnection";
 import { copyDiffers, moveFailed, notEmpty, stillRunning, type Move } from "./moveToPostgres";
 
 /** Rows per statement. A row can hold a blob of 256 kB in hex, and a statement has at most 65,535 parameters. */

@@ -6,7 +6,7 @@ import { Kysely } from "kysely";
 import { requireNotMoved } from "../files/movedData";
 import { requireUsable } from "../files/unusableFile";
 import type { SqlEngine } from "./sqlEngine";
-import { closeSqlite, connectSqlite } from "./sqliteConnection";
+import { closeSqlite, connectSqlite } from "../files/sqliteConnection";
 import { sqliteDialect } from "./sqliteDialect";
 
 /** Time that a statement may block this thread for another process's lock; longer waits are asynchronous. */

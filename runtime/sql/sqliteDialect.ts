@@ -1,7 +1,7 @@
 import type { DatabaseSync, SQLInputValue } from "node:sqlite";
 import { setTimeout as delay } from "node:timers/promises";
 import { SqliteDialect, SqliteDriver, type Dialect, type SqliteDatabase, type SqliteStatement } from "kysely";
-import { closeSqlite, isBusy } from "./sqliteConnection";
+import { closeSqlite, isBusy } from "../files/sqliteConnection";
 
 declare module "node:sqlite" {
   // Node.js has this method, but `@types/node` does not declare it.

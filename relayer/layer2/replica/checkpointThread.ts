@@ -1,4 +1,4 @@
-import { connectSqlite } from "../../../runtime/sql/sqliteConnection";
+import { connectSqlite } from "../../../runtime/files/sqliteConnection";
 import { serveJobs } from "../../../runtime/threads/jobProgram";
 
 /** Jobs of the thread that moves committed writes from a database's write-ahead log to its file. */

@@ -8,9 +8,10 @@ import { FileLock } from "../../../runtime/files/fileLock";
 import { unusableFile } from "../../../runtime/files/unusableFile";
 import { toJson } from "../../../runtime/json";
 import { migrateSync } from "../../../runtime/sql/migrate";
-import { closeSqlite, connectSqlite, isCorrupt } from "../../../runtime/sql/sqliteConnection";
+import { closeSqlite, connectSqlite, isCorrupt } from "../../../runtime/files/sqliteConnection";
+import { JobThread } from "../../../runtime/threads/jobThread";
 import { batchCodec } from "./batchJson";
-import type { Checkpoints } from "./checkpoints";
+import type { CheckpointJobs } from "./checkpointThread";
 import { damagedState } from "./damagedState";
 import type { PageRows } from "./pageOverflow";
 import type { KnownBatch } from "./knownBatch";
@@ -51,9 +52,6 @@ const STATEMENTS = {
   deleteBatch: "delete from batches where number = ?",
 } as const;
 
-/** The checkpoint runner of one database. The database owns it and closes it. */
-export type OwnCheckpoints = Pick<Checkpoints, "checkpoint" | "close">;
-
 interface PageRow {
   readonly checksum: number;
   readonly bytes: Uint8Array;
@@ -67,6 +65,7 @@ type Statements = Readonly<Record<keyof typeof STATEMENTS, StatementSync>>;
  */
 export class ReplicaDatabase implements PageRows {
   private readonly statements: Statements;
+  private readonly checkpoints = new JobThread<CheckpointJobs>(require.resolve("./checkpointThread"));
   private failure: Error | undefined;
   private isClosed = false;
 
@@ -74,7 +73,6 @@ export class ReplicaDatabase implements PageRows {
     private readonly path: string,
     private readonly lock: FileLock,
     private readonly database: DatabaseSync,
-    private readonly checkpoints: OwnCheckpoints,
   ) {
     const prepared = Object.entries(STATEMENTS).map(([name, sql]) => [name, database.prepare(sql)]);
     this.statements = Object.fromEntries(prepared) as Statements;
@@ -84,7 +82,7 @@ export class ReplicaDatabase implements PageRows {
    * Opens or creates the state file for a rollup. Throws if another process is using the file, if it is damaged, or if
    * it belongs to a different rollup.
    */
-  static open(directory: string, rollup: RollupTarget, checkpoints: OwnCheckpoints): ReplicaDatabase {
+  static open(directory: string, rollup: RollupTarget): ReplicaDatabase {
     const lock = FileLock.take(join(directory, REPLICA_FILES.lock), (cause) => {
       const message = "Another process is using rollup.directory. Stop it, or give each process its own directory.";
       return new RelayerError("STORE_LOCKED", message, { context: { directory }, cause });
@@ -96,7 +94,7 @@ export class ReplicaDatabase implements PageRows {
       database.exec("begin immediate");
       requireState(database, path, rollup);
       database.exec("commit; begin immediate");
-      return new ReplicaDatabase(path, lock, database, checkpoints);
+      return new ReplicaDatabase(path, lock, database);
     } catch (error) {
       database?.close();
       lock.release();
@@ -182,7 +180,7 @@ export class ReplicaDatabase implements PageRows {
   async commit(): Promise<void> {
     this.run(() => this.database.exec("commit"));
     try {
-      await this.checkpoints.checkpoint(this.path);
+      await this.checkpoints.ask("checkpoint", this.path);
     } finally {
       this.run(() => this.database.exec("begin immediate"));
     }

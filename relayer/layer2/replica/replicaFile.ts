@@ -3,13 +3,12 @@ import type { RollupTarget } from "../../../protocol/layer2/batches/certificate"
 import type { LedgerCrypto } from "../../../protocol/layer2/crypto";
 import { Ledger, PAGE_SETS } from "../../../protocol/layer2/ledger/ledger";
 import type { Clock } from "../../../runtime/ports";
-import { Checkpoints } from "./checkpoints";
 import { damagedState } from "./damagedState";
 import { undoBatch, type Journal } from "./journal";
 import { PageCache } from "./pageCache";
 import { PageOverflow } from "./pageOverflow";
 import type { KnownBatch } from "./knownBatch";
-import { ReplicaDatabase, closedDatabase, type OwnCheckpoints } from "./replicaDatabase";
+import { ReplicaDatabase, closedDatabase } from "./replicaDatabase";
 import type { Ledgers, ReplicaStorage } from "./replicaStorage";
 
 /** The minimum time between two saves. After a crash, the batches since the last save are executed again. */
@@ -32,8 +31,6 @@ export interface ReplicaFileOptions {
   readonly cacheBytes: number;
   readonly crypto: LedgerCrypto;
   readonly clock: Pick<Clock, "monotonic">;
-  /** Runs SQLite checkpoints. By default, a new worker thread is started for them. */
-  readonly checkpoints?: OwnCheckpoints;
 }
 
 /**
@@ -49,7 +46,7 @@ export class ReplicaFile implements ReplicaStorage {
    * a different rollup.
    */
   constructor(private readonly options: ReplicaFileOptions) {
-    this.database = ReplicaDatabase.open(options.directory, options.rollup, options.checkpoints ?? new Checkpoints());
+    this.database = ReplicaDatabase.open(options.directory, options.rollup);
     this.cache = this.emptyCache();
   }
 

@@ -11,8 +11,6 @@ import { BATCHED, type Layer2Settings, type MainCalls, type ThreadCalls } from "
 const PAUSE_MS = 500;
 /** Maximum time for the roles to stop and save their state. */
 const CLOSE_MS = 14_000;
-/** Time after which a thread that has not exited on request is terminated. */
-const EXIT_MS = 3_000;
 /** Size of V8's young generation heap. Execution allocates many objects that live for only one segment. */
 const YOUNG_GENERATION_MB = 96;
 /**
@@ -125,9 +123,7 @@ export class Layer2Thread {
     if (started === undefined) return;
     this.started = undefined;
     this.onEnded();
-    // Ask the thread to exit between two steps. Terminating it inside a SQLite call would abort the process.
-    started.link.tell("exit");
-    const late = setTimeout(() => void started.worker.terminate(), EXIT_MS);
-    await started.ended.finally(() => clearTimeout(late));
+    await started.worker.terminate();
+    await started.ended;
   }
 }

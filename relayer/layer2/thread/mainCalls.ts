@@ -10,10 +10,7 @@ import { txManagerCalls } from "./remoteTxManager";
 import { READS, type MainCalls } from "./threadCalls";
 
 /** Exposes the main thread's store, chain reader, keys, log and metrics to the L2 thread. */
-export function mainCalls(
-  context: Context,
-  { chainId, address }: RollupConfig,
-): Omit<MainCalls, "checkpoint" | "sendToSockets"> {
+export function mainCalls(context: Context, { chainId, address }: RollupConfig): Omit<MainCalls, "sendToSockets"> {
   const { config, log, metrics, clock, store, signers, readers, txManagers } = context;
   const observeSequencer = sequencerObserver({ log, metrics, clock });
   return {

@@ -42,7 +42,6 @@ export async function openRoles(
     rollup,
     clock,
     crypto,
-    checkpoints: ports.checkpoints,
     cacheBytes: config.cacheMegabytes * 1_000_000,
     // The final state is needed for a sequencer's withdrawal proofs and for snapshots.
     provesFinal: roles.sequencer || snapshots !== undefined,

@@ -3,7 +3,6 @@ import type { ChainConfig, RelayerConfig, RollupConfig } from "../../config/conf
 import type { PackedError } from "../../../runtime/threads/packedError";
 import type { ChainReader, StateReader } from "../../../runtime/ports";
 import type { EndpointEvent } from "../../../runtime/chain/endpoints/endpointPool";
-import type { Checkpoints } from "../replica/checkpoints";
 import type { RollupProgress } from "../follower/nodeMessages";
 import type { FollowerEvent } from "../follower/followerEvents";
 import type { Layer2Store } from "../layer2Store";
@@ -56,7 +55,6 @@ export type MainCalls = Pick<ChainReader & StateReader, (typeof READS)[number]> 
     /** Like `sequencerEvent`, for the one event that follows every flush of the log. */
     readonly acceptedEvent: (event: SequencerEvent) => void;
     readonly endpointEvent: (event: EndpointEvent) => void;
-    readonly checkpoint: Checkpoints["checkpoint"];
     readonly sendToSockets: SendText;
     readonly logError: (error: PackedError, message: string) => void;
   };
@@ -71,8 +69,6 @@ export type ThreadCalls = {
   readonly drain: (signal: AbortSignal) => Promise<void>;
   /** Ends the roles, and saves and closes their state. */
   readonly close: (signal: AbortSignal) => Promise<void>;
-  /** Ends the thread. */
-  readonly exit: () => void;
   /** Rejects with the reason if the sequencer neither accepts transactions nor is a ready standby. */
   readonly check: (signal: AbortSignal) => Promise<void>;
   /** Passes on the result of a probe and the state of the posting account. It needs a sequencer. */

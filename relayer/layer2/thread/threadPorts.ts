@@ -5,7 +5,6 @@ import type { ThreadLink } from "../../../runtime/threads/threadLink";
 import { BlockData } from "../../../runtime/chain/blocks/blockData";
 import { EndpointPool } from "../../../runtime/chain/endpoints/endpointPool";
 import type { CertifierKey } from "../certifier/certifier";
-import type { OwnCheckpoints } from "../replica/replicaDatabase";
 import type { EmitRollup } from "../follower/followerEvents";
 import { ROLLUP_PRUNING, ROLLUP_RECORDS, type Layer2Store } from "../layer2Store";
 import type { RollupDeps } from "../runFollower";
@@ -25,7 +24,6 @@ export interface ThreadPorts {
   readonly emitRollup: EmitRollup;
   readonly emitSequencer: EmitSequencer;
   readonly log: ErrorLog;
-  readonly checkpoints: OwnCheckpoints;
   readonly sendToSockets: SendText;
 }
 
@@ -57,7 +55,6 @@ export function threadPorts(link: Link, { chain, signers, sender }: Layer2Settin
     emitRollup: (event) => link.tell("rollupEvent", ...apart(event)),
     emitSequencer: (event) =>
       event.kind === "accepted" ? link.tell("acceptedEvent", event) : link.tell("sequencerEvent", ...apart(event)),
-    checkpoints: { ...remote(link, ["checkpoint"]), close: async () => {} },
     sendToSockets: (clients, text) => link.tell("sendToSockets", clients, text),
     log: { error: ({ error }, message) => link.tell("logError", packError(error), message) },
   };

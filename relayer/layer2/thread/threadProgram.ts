@@ -25,7 +25,6 @@ const calls: ThreadCalls = {
   run: async (signal) => roles?.run(signal),
   drain: (signal) => sequencer().sequencer.drain(signal),
   close: async () => roles?.close(),
-  exit: () => process.exit(0),
   check: async () => roles?.sequencer?.sequencer.requireReady(),
   probed: (hasSucceeded, sender) => {
     const running = sequencer().sequencer;
