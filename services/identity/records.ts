@@ -1,6 +1,6 @@
 import { generateKeyPair, randomBytes, type webcrypto } from "node:crypto";
 import { promisify } from "node:util";
-import type { Kysely } from "kysely";
+import { sql, type Kysely } from "kysely";
 import type { Clock } from "../../runtime/ports";
 import { migrate, type StoreSchema } from "../../runtime/sql/migrate";
 import type { SqlEngine } from "../../runtime/sql/sqlEngine";
@@ -117,8 +117,10 @@ export class Records {
   }
 
   async remove(kind: string, by: "id" | "login", value: string): Promise<void> {
-    const all = this.db.deleteFrom("identity_records");
-    await all.where((where) => where.and({ origin: this.origin, kind, [by]: value })).execute();
+    const isOfKind = sql<boolean>`origin = ${this.origin} and kind = ${kind}`;
+    // `is true` hides the condition from SQLite, which would prefer the primary key and read all records of this kind.
+    const scope = by === "login" ? sql<boolean>`(${isOfKind}) is true` : isOfKind;
+    await this.db.deleteFrom("identity_records").where(by, "=", value).where(scope).execute();
   }
 }
 
