@@ -198,6 +198,6 @@ export async function encodeReplay(data: unknown): Promise<Buffer> {
 export async function findReplay(store: IndexerStore, id: string): Promise<ReplayData | undefined> {
   const [row] = await store.query<Pick<PageRow, "body">>("select body from indexer_replays where id = ?", [id]);
   if (row === undefined) return undefined;
-  const json = await promisify(inflateRaw)(Buffer.from(row.body).subarray(COMPRESSED.length));
+  const json = await promisify(inflateRaw)(row.body.subarray(COMPRESSED.length));
   return JSON.parse(json.toString()) as ReplayData;
 }

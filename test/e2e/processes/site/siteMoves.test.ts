@@ -80,9 +80,9 @@ async function using<Result>(store: StoreLocation, use: (engine: SqlEngine) => P
 }
 const query = (store: StoreLocation, text: string) =>
   using(store, async ({ db }) => (await sql.raw(text).execute(db)).rows);
-/** Writes the values that JSON lacks as text. SQLite returns bytes as an `ArrayBuffer`, and PostgreSQL as a `Buffer`. */
+/** Writes the values that JSON lacks as text. SQLite returns bytes as a `Uint8Array`, and PostgreSQL as a `Buffer`. */
 const comparable = (_: string, value: unknown): unknown =>
-  typeof value === "bigint" ? `${value}n` : value instanceof ArrayBuffer ? Buffer.from(value).toJSON() : value;
+  typeof value === "bigint" ? `${value}n` : value instanceof Uint8Array ? Buffer.from(value).toJSON() : value;
 const contentOf = (site: SiteConfig) =>
   Promise.all(DATA.map(async ([of, , select]) => JSON.stringify(await query(of(site).store, select), comparable)));
 const move = async (site: SiteConfig) => moveToPostgres(planSiteMove(site), () => undefined);
