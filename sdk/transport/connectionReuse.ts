@@ -9,7 +9,12 @@ const CONNECTION_STATUSES = [408, 421];
 /** The global property in which undici 8 keeps the dispatcher of `fetch` and `WebSocket`. */
 const DISPATCHER = Symbol.for("undici.globalDispatcher.2");
 
-type Dispatcher = NonNullable<RequestInit["dispatcher"]>;
+type Dispatch = (options: object, handler: unknown) => boolean;
+
+/** The part of undici's dispatcher that is used here. */
+interface Dispatcher {
+  compose(interceptor: (dispatch: Dispatch) => Dispatch): Dispatcher;
+}
 
 /** For each connection, the monotonic time after which it gets no further request. */
 const expiries = new WeakMap<Socket, number>();

@@ -13,6 +13,7 @@ const NODE_ONLY: ReadonlySet<string> = new Set([
   "store/folderLock.ts",
   "store/journalFormat.ts",
   "store/tornWrite.ts",
+  "transport/connectionReuse.ts",
   "transport/webSocketServer.ts",
 ]);
 /** Import path of those modules in the package. */
