@@ -227,7 +227,8 @@ export interface TxManager {
   /**
    * Completes the transactions that were left open by a crash. Call this before any work that leads to a `submit`.
    * @returns A signal that stays active while this process may send, or undefined if another process is sending. It
-   * aborts when `signal` aborts or when another process of this operator takes over.
+   * aborts when `signal` aborts or when another process of this operator takes over. Until then, the same `signal` gives
+   * the same result, so a new result tells the caller that another process may have worked in between.
    */
   recover(signal: AbortSignal): Promise<AbortSignal | undefined>;
   /** Called by `whileSending`. Only a transaction manager that holds a lease needs it. */

@@ -51,6 +51,8 @@ interface Term {
   readonly lease: SenderLease;
   readonly txManager: TermTxManager;
   readonly signal: AbortSignal;
+  /** The result of `recover` for each caller's signal. */
+  readonly joined: WeakMap<AbortSignal, AbortSignal>;
   readonly end: (reason: Error) => void;
   /** True once the transactions that the previous holder left open are finished. */
   isReady: boolean;
@@ -112,7 +114,7 @@ export class LeasedTxManager implements TxManager, GasMarket {
     signal.throwIfAborted();
     const { term } = this;
     if (term?.isReady !== true) return undefined;
-    return AbortSignal.any([signal, term.signal]);
+    return term.joined.getOrInsertComputed(signal, () => AbortSignal.any([signal, term.signal]));
   }
 
   async submit(call: TransactionCall, signal: AbortSignal): Promise<TransactionOutcome> {
@@ -220,6 +222,7 @@ export class LeasedTxManager implements TxManager, GasMarket {
       lease,
       txManager,
       signal: end,
+      joined: new WeakMap(),
       end: (reason) => lost.abort(reason),
       isReady: false,
     };

@@ -60,6 +60,8 @@ export function txManagerCalls(txManager: LeasedTxManager): TxManagerCalls {
 interface Term {
   readonly number: number;
   readonly signal: AbortSignal;
+  /** The result of `recover` for each caller's signal. */
+  readonly joined: WeakMap<AbortSignal, AbortSignal>;
 }
 
 /**
@@ -91,7 +93,8 @@ export class RemoteTxManager implements TxManager, GasMarket {
     const number = this.term?.number ?? (await this.link.ask("term"));
     if (number === undefined) return undefined;
     this.term ??= this.watch(number);
-    return AbortSignal.any([signal, this.term.signal]);
+    const { term } = this;
+    return term.joined.getOrInsertComputed(signal, () => AbortSignal.any([signal, term.signal]));
   }
 
   private watch(number: number): Term {
@@ -105,6 +108,6 @@ export class RemoteTxManager implements TxManager, GasMarket {
       );
     };
     this.link.ask("termEnded", number, held.signal).then(lost, lost);
-    return { number, signal: held.signal };
+    return { number, signal: held.signal, joined: new WeakMap() };
   }
 }

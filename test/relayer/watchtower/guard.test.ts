@@ -5,8 +5,12 @@ import { Store } from "../../../relayer/store/store";
 import type { WatchtowerEvent } from "../../../relayer/watchtower/watchtowerEvents";
 import { ChannelGuard } from "../../../relayer/watchtower/guard";
 import { encodeResponse } from "../../../relayer/watchtower/submissions";
+import { systemClock } from "../../../runtime/systemClock";
+import { LeasedTxManager } from "../../../runtime/txManager/leasedTxManager";
+import { whileSending } from "../../../runtime/txManager/whileSending";
 import { FakeChannels, VENUE, kinds, sampleChannel, sampleState, signaturesOf } from "./support";
 import { temporaryFolder } from "../../support/temporaryFolder";
+import { until } from "../../support/until";
 
 const { signal } = new AbortController();
 const HOUR_MS = 3_600_000;
@@ -63,6 +67,46 @@ describe("Watchtower: responding to state channel challenges", () => {
     await step();
     expect(chain.calls).to.equal(calls + 1);
     expect(kinds(events)).to.deep.equal([]);
+  });
+
+  it("responds to a challenge of the last of 200 channels if it runs under a lease, and polls none while idle", async () => {
+    const channels = Array.from({ length: 200 }, (_, index) => sampleChannel(BigInt(index + 1)));
+    for (const each of channels) {
+      chain.set(each, { phase: "open" });
+      await keep(each, 7n);
+    }
+    const last = channels.reduce((one, other) => (channelId(one, VENUE) > channelId(other, VENUE) ? one : other));
+    const sender = chain.txManager();
+    const txManager = new LeasedTxManager({
+      account: { chainId: VENUE.chainId, sender: sender.address },
+      claimant: { holder: "only", roles: "watchtower" },
+      leases: store.leases,
+      isAlone: true,
+      clock: systemClock,
+      makeTxManager: () => ({ ...sender, obstacle: async () => undefined }),
+      market: { prices: () => Promise.reject(new Error("nobody asks")) },
+      observe: () => undefined,
+      observeDuties: () => undefined,
+    });
+    const stopping = new AbortController();
+    const running = txManager.run(stopping.signal);
+    const callsOfStep = async (): Promise<number> => {
+      const { calls } = chain;
+      chain.number += 1n;
+      await whileSending(txManager, "watchtower", (term) => guard.step(term), signal);
+      await guard.settled();
+      return chain.calls - calls;
+    };
+    try {
+      await until("the process holds the lease", async () => (await txManager.recover(signal)) !== undefined);
+      expect([await callsOfStep(), await callsOfStep(), await callsOfStep()]).to.deep.equal([128, 72, 0]);
+      chain.challenge(last, 3n);
+      await callsOfStep();
+      expect(chain.get(last)?.version).to.equal(7n);
+    } finally {
+      stopping.abort();
+      await running;
+    }
   });
 
   it("responds to a challenge even if no RPC endpoint serves logs, and reports the log failure once", async () => {

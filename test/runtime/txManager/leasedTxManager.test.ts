@@ -150,19 +150,17 @@ describe("LeasedTxManager: processes that share an account, of which only the le
       (error: unknown) => (error instanceof RelayerError ? error.code : error),
     );
 
-  it("retains nothing for each poll or transaction of a caller that has its own signal", async () => {
+  it("gives a caller one signal for the whole term, and retains nothing for each of its polls or transactions", async () => {
     const first = start("first");
     await first.sends();
     const { signal } = new AbortController();
-    const polled: WeakRef<AbortSignal>[] = [];
-    const pollAndSend = async (key: string): Promise<void> => {
-      polled.push(new WeakRef((await first.txManager.recover(signal)) as AbortSignal));
+    const term = await first.txManager.recover(signal);
+    for (const key of ["a", "b", "c"]) {
+      expect(await first.txManager.recover(signal)).to.equal(term);
       await first.txManager.submit({ ...CALL, key }, signal);
-    };
-    for (const key of ["a", "b", "c"]) await pollAndSend(key);
+    }
     await collectGarbage();
-    const made = [...polled, ...first.signals];
-    expect(made.map((each) => each.deref())).to.deep.equal(Array(6).fill(undefined));
+    expect(first.signals.map((each) => each.deref())).to.deep.equal([undefined, undefined, undefined]);
     expect(getEventListeners(signal, "abort")).to.deep.equal([]);
   });
 
@@ -253,6 +251,7 @@ describe("LeasedTxManager: processes that share an account, of which only the le
     const remote = new RemoteTxManager(ACCOUNT.sender, new ThreadLink<TxManagerCalls>(port2, {}));
     try {
       const term = (await remote.recover(first.signal)) as AbortSignal;
+      expect(await remote.recover(first.signal)).to.equal(term);
       const overruling = start("second", "deliverer", true);
       await overruling.sends();
       await until("the first process reports that it was replaced", () => first.kinds().includes("replaced"));
