@@ -2,13 +2,13 @@ import { createHash } from "node:crypto";
 import type { DatabaseSync } from "node:sqlite";
 import { isDeepStrictEqual } from "node:util";
 import { sql, type Kysely } from "kysely";
+import { closeSqlite, connectSqlite, isBusy } from "../files/sqliteConnection";
 import { unusableFile } from "../files/unusableFile";
 import { checkDatabase } from "../sql/checkDatabase";
 import { migrate, migrateSync, requireServedSync, type StoreSchema } from "../sql/migrate";
 import { openPostgres } from "../sql/postgres";
 import type { SqlEngine } from "../sql/sqlEngine";
 import { sqliteFiles } from "../sql/sqlite";
-import { closeSqlite, connectSqlite, isBusy } from "../files/sqliteConnection";
 import { copyDiffers, moveFailed, notEmpty, stillRunning, type Move } from "./moveToPostgres";
 
 /** Rows per statement. A row can hold a blob of 256 kB in hex, and a statement has at most 65,535 parameters. */
@@ -114,11 +114,8 @@ function* sqlitePages(database: DatabaseSync, table: Table): Generator<readonly 
   if (page.length > 0) yield page;
 }
 
-/**
- * Cuts text off at its first NUL character, which PostgreSQL cannot store. Any client can put one into its own data,
- * such as a push endpoint, and must not be able to prevent a move.
- */
-const storable = (value: unknown): unknown => (typeof value === "string" ? value.split("\0", 1)[0] : value);
+/** Replaces each NUL character, which PostgreSQL cannot store, with the replacement character. */
+const storable = (value: unknown): unknown => (typeof value === "string" ? value.replaceAll("\0", "\uFFFD") : value);
 
 async function* postgresPages(tx: Kysely<unknown>, table: Table): AsyncGenerator<readonly Row[]> {
   await sql.raw(`declare moved no scroll cursor for ${selectAll(table)}`).execute(tx);

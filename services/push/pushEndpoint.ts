@@ -15,6 +15,8 @@ const HOST_NAME = new RegExp(`^${DOMAIN}$`);
 const ENTRY = new RegExp(`^(\\*\\.)?${DOMAIN}((/[\\w-]+)+/)?$`);
 /** Dots that survive URL parsing, and with which a path could leave its prefix on a server that decodes it again. */
 const TRAVERSAL = /\.\.|%2e|%25/i;
+/** URL parsing accepts these, but the text is stored as it is, and PostgreSQL rejects a NUL character. */
+const CONTROL_CHARACTER = /\p{Cc}/u;
 
 /** Schema of the `push.hosts` setting. */
 export const pushHosts = z
@@ -27,7 +29,7 @@ export const pushHosts = z
 
 /** Parses a subscription's endpoint. Returns undefined unless it is an HTTPS URL of a domain, without a port or a user. */
 export function parseEndpoint(text: string): URL | undefined {
-  const url = text.length > MAX_LENGTH ? null : URL.parse(text);
+  const url = text.length > MAX_LENGTH || CONTROL_CHARACTER.test(text) ? null : URL.parse(text);
   const isPlain = url?.protocol === "https:" && url.port + url.username + url.password === "";
   return isPlain && HOST_NAME.test(url.hostname) ? url : undefined;
 }

@@ -36,7 +36,7 @@ describe("databaseMove", () => {
   });
   after(() => server?.stop());
 
-  it("copies large integers, bytes and null exactly, and text up to its first NUL character", async () => {
+  it("copies large integers, bytes and null exactly, and replaces a NUL character in text", async () => {
     const path = join(temporaryFolder("move-"), "values.sqlite");
     const postgres = await server.createDatabase("all_types");
     const statements = ["create table items (amount bigint, bytes bytea, label text, nothing_else text)"];
@@ -46,7 +46,9 @@ describe("databaseMove", () => {
     await moveToPostgres([databaseMove({ path, postgres, schemas: () => [schema] })], () => undefined);
     const { db, close } = openEngine({ postgres }, () => undefined);
     const { rows } = await sql`select * from items`.execute(db).finally(close);
-    expect(rows).to.deep.equal([{ amount: 2n ** 63n - 1n, bytes: Buffer.of(0, 255), label: "a", nothing_else: null }]);
+    expect(rows).to.deep.equal([
+      { amount: 2n ** 63n - 1n, bytes: Buffer.of(0, 255), label: "a\uFFFDb", nothing_else: null },
+    ]);
   });
 
   for (const [name, inFile, inServer, code] of [

@@ -63,6 +63,7 @@ describe("findPushHost", () => {
 
       "https://evil.example\\@fcm.googleapis.com/",
       "https://fcm.googleapis.com.evil.example/",
+      "https://fcm.googleapis.com/x\0a",
       "file:///etc/passwd",
       "https://evil.example/#.push.apple.com",
       "https://evilpush.apple.com/",
