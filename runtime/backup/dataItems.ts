@@ -1,13 +1,13 @@
 import { existsSync, readdirSync, statSync } from "node:fs";
 import { mkdtempDisposable, open, readdir, stat, type FileHandle } from "node:fs/promises";
 import { dirname, join } from "node:path";
+import { connectSqlite } from "../files/sqliteConnection";
 import { unlessMissing } from "../files/unlessMissing";
 import { unusableFile } from "../files/unusableFile";
 import { checkDatabase, type DatabaseContent } from "../sql/checkDatabase";
 import { parsePostgresUrl, type PostgresAddress } from "../sql/postgresUrl";
 import type { StoreLocation } from "../sql/sqlEngine";
 import { sqliteFiles } from "../sql/sqlite";
-import { connectSqlite } from "../files/sqliteConnection";
 import { backupFailed, requireRoom, type ArchivedFile } from "./archive";
 
 /** Time for which a copy waits if SQLite is recovering the database or its last user is closing it. */

@@ -4,9 +4,9 @@ import type { DatabaseSync } from "node:sqlite";
 import { pathToFileURL } from "node:url";
 import { Kysely } from "kysely";
 import { requireNotMoved } from "../files/movedData";
+import { closeSqlite, connectSqlite } from "../files/sqliteConnection";
 import { requireUsable } from "../files/unusableFile";
 import type { SqlEngine } from "./sqlEngine";
-import { closeSqlite, connectSqlite } from "../files/sqliteConnection";
 import { sqliteDialect } from "./sqliteDialect";
 
 /** Time that a statement may block this thread for another process's lock; longer waits are asynchronous. */

@@ -47,11 +47,7 @@ export interface Studio {
   say(line: string): void;
 }
 
-export const serverAt = (site: string): Server => ({
-  origin: new URL(site).origin,
-  fetcher: fetch,
-  connect: (url) => new WebSocket(url),
-});
+export const serverAt = (site: string): Server => ({ origin: new URL(site).origin, fetcher: fetch });
 
 /**
  * Fetches a site's network configuration.

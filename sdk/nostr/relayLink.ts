@@ -35,7 +35,7 @@ export type Near = z.output<typeof nearSchema>;
 export type Delivery = "taken" | "limited" | "lost";
 
 export interface LinkHandlers {
-  /** Opens a WebSocket. Defaults to the global `WebSocket` class, which Node.js has from version 22. */
+  /** Opens a WebSocket. Defaults to the global `WebSocket` class. */
   readonly connect?: ((url: string) => SocketLike) | undefined;
   /** The connection to the site whose client token to use. By default, a token is obtained with the global `fetch`. */
   readonly server?: Server | undefined;

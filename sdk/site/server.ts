@@ -25,7 +25,7 @@ export function nativeSymbolOf(network: Pick<ReadyNetwork, "chainId" | "onchain"
  * Objects with the same `origin` and `fetcher` share one token, and therefore one client's rate limits.
  */
 export interface Server extends SiteClient {
-  /** Opens a WebSocket. Defaults to the global `WebSocket` class, which Node.js has from version 22. */
+  /** Opens a WebSocket. Defaults to the global `WebSocket` class. */
   readonly connect?: (url: string) => SocketLike;
 }
 

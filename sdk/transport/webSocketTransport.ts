@@ -1,10 +1,7 @@
 import { PONG, OPEN, QUESTION, later, watchSocket } from "./liveness";
 import type { Transport } from "./transport";
 
-/**
- * The subset of the WebSocket API that is used here. Browsers, Node.js (from version 22) and the `ws` package all
- * implement it.
- */
+/** The subset of the WebSocket API that is used here. Browsers, Node.js and the `ws` package all implement it. */
 export interface SocketLike {
   readonly readyState: number;
   send(text: string): void;

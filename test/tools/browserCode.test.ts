@@ -50,6 +50,7 @@ describe("browser-apis lint rule", () => {
       "const { canParse } = URL;",
       '<div popover="auto" />;',
       "<search />;",
+      "for await (const chunk of new Response().body!) chunk;",
     ];
     const accepted = [
       "AbortSignal.timeout(1);",
@@ -61,6 +62,7 @@ describe("browser-apis lint rule", () => {
       "let highlight: Highlight;",
       "(values: AuthenticationExtensionsPRFValues) => values.first;",
       "<dialog open />;",
+      "for await (const each of [Promise.resolve()]) each;",
     ];
     expect(rejected("web/src/features/world/FolderPage.tsx", [...missing, ...accepted])).to.deep.equal(missing);
   });

@@ -80,7 +80,7 @@ function isOptional(node: ts.Identifier): boolean {
   return isAccess && parent.expression === use && parent.questionDotToken !== undefined;
 }
 
-function findMissingApis(ios: IosSupport, program: ts.Program, source: ts.SourceFile): readonly ts.Identifier[] {
+function findMissingApis(ios: IosSupport, program: ts.Program, source: ts.SourceFile): readonly ts.Node[] {
   const checker = program.getTypeChecker();
   const isMissingApi = (node: ts.Identifier): boolean => {
     if (!ios.suspects.has(node.text) || isOptional(node)) return false;
@@ -88,10 +88,13 @@ function findMissingApis(ios: IosSupport, program: ts.Program, source: ts.Source
     const builtIn = declarations.filter((each) => /\/lib\.(dom|webworker)\.d\.ts$/.test(each.getSourceFile().fileName));
     return builtIn.some((each) => isMissing(ios, each, node.text));
   };
-  const found: ts.Identifier[] = [];
+  const iteratesStream = ({ expression }: ts.ForOfStatement): boolean =>
+    checker.getTypeAtLocation(expression).getNonNullableType().getSymbol()?.name === "ReadableStream";
+  const found: ts.Node[] = [];
   const visit = (node: ts.Node): void => {
     if (ts.isPartOfTypeNode(node)) return;
     if (ts.isIdentifier(node) && (isMissingHtml(ios, node) || isMissingApi(node))) found.push(node);
+    if (ts.isForOfStatement(node) && iteratesStream(node)) found.push(node);
     node.forEachChild(visit);
   };
   visit(source);
@@ -115,7 +118,8 @@ export function browserApisRule(): Rule.RuleModule {
         if (file === undefined) return;
         ios ??= readIosSupport();
         for (const node of findMissingApis(ios, file.program, file.source)) {
-          const message = `iOS ${OLDEST_IOS} lacks ${node.text}, and browsers load this file.`;
+          const name = ts.isIdentifier(node) ? node.text : "iteration over a stream";
+          const message = `iOS ${OLDEST_IOS} lacks ${name}, and browsers load this file.`;
           context.report({ loc: sourceCode.getLocFromIndex(node.getStart()), message });
         }
       },
