@@ -21,6 +21,7 @@ import {
 } from "./tools/compiler/settings";
 import "./tools/compiler/threads";
 import "./tools/coverage/coverageTask";
+import "./tools/hardhat/blockingOutput";
 import "./tools/hardhat/fixedChainId";
 import { resolveByCode } from "./tools/hardhat/gasReport";
 import { loadTasks } from "./tools/hardhat/loadTasks";

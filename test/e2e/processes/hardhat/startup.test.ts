@@ -40,6 +40,20 @@ describe("Hardhat CLI: lazy task loading", () => {
     expect(listed).to.have.members(defined.map(({ name, description = "" }) => `${name} ${description}`));
   });
 
+  it("prints all of a task's output, even if that is more than a pipe holds", async () => {
+    const folder = temporaryFolder("output-");
+    const config = join(folder, "hardhat.config.js");
+    const lines = [
+      `require("tsx/cjs");`,
+      `require(${JSON.stringify(join(REPOSITORY, "hardhat.config.ts"))});`,
+      `task("print", async () => [console.log, console.error].forEach((print) => print("#".repeat(2e6))));`,
+    ];
+    symlinkSync(join(REPOSITORY, "node_modules"), join(folder, "node_modules"), "junction");
+    writeFileSync(config, lines.join("\n"));
+    const { code, output } = await hardhat(["--config", config, "print"], {});
+    expect([code, output.match(/#/g)?.length]).to.deep.equal([0, 4e6]);
+  });
+
   it("loads only the requested task's module, and refreshes its cached task list if a source changes or the cache is corrupt", async () => {
     const folder = createProject();
     const run = async (...args: string[]): Promise<string> => (await hardhat(args, {}, undefined, folder)).output;
