@@ -23,7 +23,6 @@ export interface SharedLog {
  */
 export async function startSharedLog(leaderPort: number): Promise<SharedLog> {
   const at = (port: number): string => `127.0.0.1:${port}`;
-  // Do not use `startPostgres` here. Its library installs an exit hook that replaces a failed run's exit code with 0.
   const database = await ReplicatedPostgres.start(1);
   await database.createDatabase(DATABASE);
   const ports = [await freePort(), await freePort()] as const;
