@@ -2,7 +2,7 @@ import { mkdirSync } from "node:fs";
 import { dirname } from "node:path";
 import type { DatabaseSync } from "node:sqlite";
 import { closeSqlite, connectSqlite, isBusy } from "./sqliteConnection";
-import { unusableFile } from "./unusableFile";
+import { requireUsable, unusableFile } from "./unusableFile";
 
 /**
  * An exclusive lock on a file, implemented with SQLite's file locking. The operating system releases the lock when the
@@ -16,6 +16,8 @@ export class FileLock {
    * locked.
    */
   static take(path: string, locked: (cause: unknown) => Error): FileLock {
+    // SQLite would open a file that it cannot write read-only, and then take no exclusive lock.
+    requireUsable("write", path);
     try {
       mkdirSync(dirname(path), { recursive: true });
       return new FileLock(connectSqlite(path, { timeout: 0 }, "begin exclusive"));

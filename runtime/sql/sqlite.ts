@@ -4,8 +4,8 @@ import type { DatabaseSync } from "node:sqlite";
 import { pathToFileURL } from "node:url";
 import { Kysely } from "kysely";
 import { requireNotMoved } from "../files/movedData";
-import { closeSqlite, connectSqlite } from "../files/sqliteConnection";
-import { requireUsable } from "../files/unusableFile";
+import { closeSqlite, connectSqlite, isCorrupt } from "../files/sqliteConnection";
+import { requireUsable, unusableFile } from "../files/unusableFile";
 import type { SqlEngine } from "./sqlEngine";
 import { sqliteDialect } from "./sqliteDialect";
 
@@ -29,7 +29,13 @@ export function readSqlite<Tables>(path: string): SqlEngine<Tables> {
   for (const file of sqliteFiles(path).filter(existsSync)) requireUsable("read", file);
   // If there is no WAL file, no process has the database open, and a normal read would create one owned by this user.
   const mode = existsSync(`${path}-wal`) ? "mode=ro" : "immutable=1";
-  return engineOf(connectSqlite(`${pathToFileURL(path).href}?${mode}`, { timeout: BUSY_TIMEOUT_MS }));
+  const location = `${pathToFileURL(path).href}?${mode}`;
+  try {
+    // SQLite notices that a file is damaged only when it reads it.
+    return engineOf(connectSqlite(location, { timeout: BUSY_TIMEOUT_MS }, "select count(*) from sqlite_schema"));
+  } catch (error) {
+    throw isCorrupt(error) ? unusableFile([path], error) : error;
+  }
 }
 
 function engineOf<Tables>(database: DatabaseSync): SqlEngine<Tables> {

@@ -244,6 +244,14 @@ describe("openSqlite", () => {
 });
 
 describe("readSqlite", () => {
+  it("throws FILE_UNUSABLE with the path if the file is not a database", () => {
+    const path = join(temporaryFolder("damaged-"), "store.sqlite");
+    writeFileSync(path, Buffer.alloc(8_192, 7));
+    expect(() => readSqlite(path))
+      .to.throw(path)
+      .with.property("code", "FILE_UNUSABLE");
+  });
+
   afterEach(closeAll);
 
   // Windows allows no question mark in a file name.

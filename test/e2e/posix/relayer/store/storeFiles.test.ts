@@ -1,6 +1,6 @@
 import { expect } from "chai";
 import { execFile } from "node:child_process";
-import { chmodSync, readdirSync, statSync } from "node:fs";
+import { chmodSync, readdirSync, statSync, writeFileSync } from "node:fs";
 import { join, resolve } from "node:path";
 import { promisify } from "node:util";
 import { Store } from "../../../../../relayer/store/store";
@@ -48,5 +48,15 @@ describe("Relayer store: SQLite file errors", () => {
     expect(message)
       .to.include(folder)
       .and.include(`user ${statSync(sqlite).uid},`);
+  });
+
+  it("fails to start with FILE_UNUSABLE if it may not write the lock file, which it could then not lock", async () => {
+    const folder = temporaryFolder("store-lock-");
+    const sqlite = join(folder, "relayer.sqlite");
+    writeFileSync(`${sqlite}.lock`, "", { mode: 0o444 });
+    chmodSync(folder, 0o777);
+    const { code, message } = await start(sqlite);
+    expect(code).to.equal("FILE_UNUSABLE");
+    expect(message).to.include(`${sqlite}.lock`);
   });
 });
