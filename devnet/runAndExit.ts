@@ -33,6 +33,16 @@ export function runAndExit(main: (signal: AbortSignal) => Promise<void>, stopTim
   });
 }
 
+/**
+ * Ends this process at once if `signal` aborts, until the returned function is called. Use it while a program starts and
+ * has nothing to finish, because it could otherwise wait for a child that the same Ctrl-C has ended.
+ */
+export function exitOnAbort(signal: AbortSignal): () => void {
+  const quit = (): never => process.exit(INTERRUPTED);
+  signal.addEventListener("abort", quit);
+  return () => signal.removeEventListener("abort", quit);
+}
+
 function fail(message: string): void {
   process.exitCode = 1;
   process.stderr.write(`${message}\n`);

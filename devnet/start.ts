@@ -1,5 +1,5 @@
 import { Command, InvalidArgumentError } from "commander";
-import { INTERRUPTED, runAndExit } from "./runAndExit";
+import { INTERRUPTED, exitOnAbort, runAndExit } from "./runAndExit";
 import { say } from "./say";
 import { startFront } from "./site/front";
 
@@ -26,15 +26,13 @@ runAndExit(async (signal) => {
     .option("--name <name>", "folder in .data for the network's keys, databases and logs", folderName, "local")
     .parse()
     .opts<Options>();
-  // There is nothing to shut down gracefully during startup, and exiting kills all child processes.
-  const quit = (): never => process.exit(INTERRUPTED);
-  signal.addEventListener("abort", quit);
+  const onReady = exitOnAbort(signal);
   const front = await startFront();
   say(`Open ${front.url} to play. Use a private window to join as a second player.`);
   // Loading the remaining modules takes a moment, so the URL is printed first.
   const { runNetwork } = await import("./runNetwork");
   try {
-    await runNetwork({ once, name, front, onReady: () => signal.removeEventListener("abort", quit) }, signal);
+    await runNetwork({ once, name, front, onReady }, signal);
   } finally {
     if (signal.aborted) say("stopped");
     if (signal.aborted && once) process.exitCode = INTERRUPTED;

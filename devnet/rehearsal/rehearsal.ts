@@ -6,7 +6,7 @@ import { networkSettings } from "../../deploy/networkFile";
 import { untilAborted } from "../../runtime/lifecycle";
 import { startBscNode } from "../bsc/bscNode";
 import { writeEnvironment } from "../environmentFile";
-import { runAndExit } from "../runAndExit";
+import { exitOnAbort, runAndExit } from "../runAndExit";
 import { placeSafeContracts } from "../safeContracts";
 import { ReceiptProvider } from "../../sdk/chain/receiptProvider";
 import { parseRehearsalChainId } from "./rehearsalChainId";
@@ -35,6 +35,7 @@ async function runChain(signal: AbortSignal): Promise<void> {
   if (wrong !== undefined) throw new Error(`${wrong} is not an address; ${USAGE}`);
   if (!Number.isInteger(port)) throw new Error(USAGE);
 
+  const onReady = exitOnAbort(signal);
   const started = startBscNode({ blockTime: BLOCK_SECONDS, port, chainId });
   const { endpoint, node, stop } = await started.catch((error: NodeJS.ErrnoException) => {
     throw error.code === "EADDRINUSE" ? new Error(`port ${port} is in use. Set another with --port.`) : error;
@@ -74,6 +75,7 @@ async function runChain(signal: AbortSignal): Promise<void> {
   console.log(`created a Safe for the security council: ${council}`);
   console.log(`funded ${accounts.length + 2} accounts with 1000 native tokens each`);
   console.log(`load the environment in another terminal: . ${environment}`);
+  onReady();
   console.log("Ctrl-C ends it");
   await untilAborted(signal);
   // Other programs may use these ports once the chain has ended.

@@ -6,7 +6,7 @@ import { withTrialLock } from "../../deploy/trial/runningTrial";
 import { testnetRpcUrls, trialPaths } from "../../deploy/trial/trialNetwork";
 import { TRIAL_MAX_GAS_PRICE } from "../../deploy/trial/trialParameters";
 import { printable } from "../../sdk/printable";
-import { INTERRUPTED, runAndExit } from "../runAndExit";
+import { exitOnAbort, runAndExit } from "../runAndExit";
 import { endTrial } from "./endTrial";
 import { runTrial } from "./runTrial";
 
@@ -37,9 +37,7 @@ function report(error: unknown): void {
 runAndExit(async (signal) => {
   const paths = trialPaths(process.env);
   // Every step can be resumed, so there is nothing to finish until the validators run.
-  const quit = (): never => process.exit(INTERRUPTED);
-  signal.addEventListener("abort", quit);
-  const onReady = (): void => signal.removeEventListener("abort", quit);
+  const onReady = exitOnAbort(signal);
 
   const program = new Command("npm run trial --")
     .description("Run a trial's four validators and its second chain, until Ctrl-C")

@@ -46,6 +46,11 @@ describe("Process exit: a program that leaves a timer running", () => {
     expect(code).to.equal(1);
   });
 
+  it("exits at once with code 130 if SIGINT arrives while it starts, and stops in order once it is ready", async () => {
+    expect(await run("isStarting")).to.deep.equal({ code: 130, output: "running\n" });
+    expect(await run("hasStarted")).to.deep.equal({ code: 0, output: "running\n" });
+  });
+
   it("exits after a fatal error of a server, so that the service manager restarts it", async () => {
     const { code, output } = await run("serverFails");
     expect(output).to.include("the disk is full");

@@ -1,6 +1,6 @@
 import { once } from "node:events";
 import { Command } from "commander";
-import { runAndExit } from "../../../../devnet/runAndExit";
+import { exitOnAbort, runAndExit } from "../../../../devnet/runAndExit";
 import { runCommand, serve } from "../../../../runtime/command";
 
 // A program for `exit.test.ts`. Its argument selects how it ends. It always leaves a timer running.
@@ -32,6 +32,17 @@ const SCENARIOS: Record<string, () => void> = {
       console.log("cleaned up");
     }),
   hangs: () => runAndExit((signal) => untilStopped(signal).then(() => new Promise(() => undefined)), STOP_TIMEOUT_MS),
+  isStarting: () =>
+    runAndExit((signal) => {
+      exitOnAbort(signal);
+      return untilStopped(new AbortController().signal);
+    }),
+  hasStarted: () =>
+    runAndExit((signal) => {
+      const onReady = exitOnAbort(signal);
+      onReady();
+      return untilStopped(signal);
+    }),
   serverFails: () =>
     runCommand(
       new Command().argument("<scenario>").action(async () => {
