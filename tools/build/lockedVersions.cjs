@@ -5,6 +5,7 @@ const readJson = (path) => JSON.parse(readFileSync(path, "utf8"));
 
 /** See `lockedVersions.d.cts`. */
 function requireLockedVersions(root) {
+  if (!existsSync(join(root, "node_modules"))) throw new Error('The dependencies are not installed. Run "npm ci".');
   for (const [folder, { version }] of Object.entries(readJson(join(root, "package-lock.json")).packages)) {
     const manifest = join(root, folder, "package.json");
     // Packages for other platforms are not installed, and the bundler reports any missing package that it needs.

@@ -20,6 +20,10 @@ describe("requireLockedVersions", () => {
     expect(() => requireLockedVersions(projectWith("8.0.1"))).to.not.throw();
   });
 
+  it("throws if nothing is installed", () => {
+    expect(() => requireLockedVersions(temporaryFolder("locked-"))).to.throw('Run "npm ci"');
+  });
+
   it("throws if an installed package's version differs from the lockfile", () => {
     expect(() => requireLockedVersions(projectWith("8.0.0"))).to.throw("node_modules/ws");
   });
