@@ -1,5 +1,5 @@
 import { setTimeout as delay } from "node:timers/promises";
-import { Wallet, type JsonRpcProvider, type TransactionReceipt } from "ethers";
+import { Wallet, isError, type JsonRpcProvider, type TransactionReceipt } from "ethers";
 import type { Fetch } from "../../../sdk/transport/fetch";
 
 /** A call that an actor sends to a chain. */
@@ -40,6 +40,11 @@ class NotDone extends Error {
 /** Sends an account's calls one at a time, and copes with reorgs that undo earlier ones. */
 export class Actor {
   readonly address: string;
+  /**
+   * The fees of the next transactions in percent. They rise while an earlier transaction holds the nonce, because anvil
+   * can leave one in its queue forever if it arrives while its predecessor is mined.
+   */
+  private feePercent = 100n;
   private last: Promise<unknown> = Promise.resolve();
 
   constructor(
@@ -67,16 +72,22 @@ export class Actor {
 
   private async sendNow(calls: readonly Call[], signal: AbortSignal): Promise<readonly TransactionReceipt[]> {
     const first = await this.provider.getTransactionCount(this.address, "latest");
+    const maxFeePerGas = (FEE * this.feePercent) / 100n;
+    const maxPriorityFeePerGas = (TIP * this.feePercent) / 100n;
+    const fees = { type: 2, chainId: this.chainId, maxFeePerGas, maxPriorityFeePerGas };
     const raws: string[] = [];
     for (const [index, { to, data, value = 0n, gasLimit = GAS_LIMIT }] of calls.entries()) {
-      const fees = { type: 2, chainId: this.chainId, maxFeePerGas: FEE, maxPriorityFeePerGas: TIP };
       raws.push(await this.wallet.signTransaction({ ...fees, nonce: first + index, to, data, value, gasLimit }));
     }
     const sent = raws.map((raw) => this.provider.send("eth_sendRawTransaction", [raw]) as Promise<string>);
-    const hashes = await Promise.all(sent);
+    const hashes = await Promise.all(sent).catch((error: unknown) => {
+      if (isError(error, "REPLACEMENT_UNDERPRICED")) this.feePercent += 25n;
+      throw error;
+    });
     const deadline = performance.now() + TIMEOUT_MS;
     const receipts: TransactionReceipt[] = [];
     for (const hash of hashes) receipts.push(await this.mined(hash, deadline, signal));
+    this.feePercent = 100n;
     return receipts;
   }
 
