@@ -145,7 +145,7 @@ export async function readAtMost(
       bytes.set(value, length);
       length += value.length;
       clearTimeout(timer);
-      timer = setTimeout(end, due + length / BYTES_PER_MS - performance.now());
+      timer = setTimeout(end, Math.max(0, due + length / BYTES_PER_MS - performance.now()));
     }
   } finally {
     clearTimeout(timer);

@@ -1,7 +1,7 @@
 import { expect } from "chai";
 import { existsSync, readFileSync } from "node:fs";
 import { posix } from "node:path";
-import { preProcessFile } from "typescript";
+import { preProcessFile, readConfigFile } from "typescript";
 import { LAYERS, layerViolation } from "../../tools/lint/layers";
 import { projectFiles } from "./markdown";
 import { APPLICATION_LISTS, applicationOf, isApplicationList } from "../../tools/lint/applications";
@@ -65,7 +65,8 @@ describe("Import layers in docs/guides/contribute/code-tour.md", () => {
   });
 
   it("include every source folder in tsconfig.json", () => {
-    const { include } = JSON.parse(readFileSync("tsconfig.json", "utf8")) as { readonly include: readonly string[] };
+    const { config } = readConfigFile("tsconfig.json", (path) => readFileSync(path, "utf8"));
+    const { include } = config as { readonly include: readonly string[] };
     expect([...LAYERS.keys()]).to.include.members(include.filter((path) => !path.endsWith(".ts")));
   });
 

@@ -133,7 +133,7 @@ export class Players {
   async measure() {
     const { sdkGames } = this;
     const gamesBefore = this.games;
-    await delay(this.measureAt + GAME_MS - performance.now());
+    await delay(Math.max(0, this.measureAt + GAME_MS - performance.now()));
     const perGame = (name: keyof Traffic): number => {
       const total = sdkGames.reduce((sum, game) => sum + game[name], 0);
       return Number((total / sdkGames.length).toFixed(1));
@@ -193,7 +193,7 @@ export class Players {
         this.games += 1;
       }
       if (dueAt >= this.measureAt + GAME_MS) return;
-      await delay(dueAt - performance.now());
+      await delay(Math.max(0, dueAt - performance.now()));
       const scheduledAt = dueAt;
       const latency = pair.move().then((hasArrived) => (hasArrived ? performance.now() - scheduledAt : Infinity));
       if (dueAt >= this.measureAt) this.latencies.push(latency);
