@@ -48,8 +48,11 @@ async function listenerOf(
   isSecret: (given: string) => boolean,
 ): Promise<RequestListener> {
   const { Provider } = await import("oidc-provider");
+  const { createMemoryAdapter } = await import("oidc-provider/lib/adapters/memory_adapter.js");
   const client = { client_id: CLIENT, client_secret: "unused", redirect_uris: [site + RETURN_PATH] };
   const provider = new Provider(issuer, {
+    // This is the default, but the library warns about it unless it is chosen.
+    adapter: createMemoryAdapter(),
     clients: [{ ...client, token_endpoint_auth_method: "client_secret_post" }],
     jwks: {
       keys: [generateKeyPairSync("rsa", { modulusLength: 2_048 }).privateKey.export({ format: "jwk" }) as never],

@@ -1,7 +1,7 @@
 import { spawn } from "node:child_process";
 import { writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { connect, type Browser } from "puppeteer-core";
+import type { Browser } from "puppeteer-core";
 import { endWithParent } from "../../../devnet/endWithParent";
 import { temporaryFolder } from "../../support/temporaryFolder";
 import { findProgram } from "./chromium";
@@ -40,5 +40,7 @@ export async function startFirefox({ FIREFOX, PATH }: NodeJS.ProcessEnv = proces
       if (url !== undefined) resolve(url);
     });
   });
+  // Puppeteer sends its own functions to the browser as text, so `tsx` must not convert it to CommonJS.
+  const { connect } = await import("puppeteer-core");
   return connect({ browserWSEndpoint: `${endpoint}/session`, protocol: "webDriverBiDi" });
 }

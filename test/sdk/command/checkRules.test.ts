@@ -111,6 +111,8 @@ describe("Game project template", () => {
       ...root.dependencies,
       ...root.devDependencies,
       "@foundry-rs/anvil": anvil,
+      // A game needs no compiler API, so it uses the native compiler.
+      typescript: root.devDependencies?.["typescript-native"]?.replace("npm:typescript@", ""),
     };
     const used = { ...game.dependencies, ...game.devDependencies };
     expect(used).to.deep.equal({

@@ -36,7 +36,7 @@ describe("readGameFile", () => {
 
 describe("packGame: bundling a game's UI", () => {
   it("embeds every asset type that the project template declares as a data URL", async () => {
-    const declared = readFileSync(join(TEMPLATE, "board/assets.d.ts"), "utf8").match(/(?<="\*\.)\w+/g);
+    const declared = readFileSync(join(TEMPLATE, "board/assets.d.ts"), "utf8").match(/(?<="\*\.)\w+(?=" \{)/g);
     expect(declared).to.deep.equal(ASSET_TYPES).and.include.members(["wasm", "wav", "ttf"]);
     const bytes = Buffer.from(Array.from({ length: 256 }, (_, at) => at));
     for (const type of ASSET_TYPES) {

@@ -5,7 +5,7 @@ import { createServer, type IncomingMessage, type ServerResponse } from "node:ht
 import type { AddressInfo } from "node:net";
 import { join } from "node:path";
 import { expect } from "chai";
-import { launch, type Browser, type Page } from "puppeteer-core";
+import type { Browser, Page } from "puppeteer-core";
 import { blocksOf } from "../../../../protocol/files/blocks";
 import { ensureBuilt } from "../../../../tools/build/targets.cjs";
 import { startOriginsScene, type OriginsScene } from "../../../support/scenes/originsScene";
@@ -19,12 +19,14 @@ import { SLOW } from "../../browser/holder";
 
 const BOARD = readFileSync(join(__dirname, "../../browser/hostileBoard.html"));
 
-function startChromium(): Promise<Browser> {
+async function startChromium(): Promise<Browser> {
   const executablePath = findChromium();
   if (executablePath === undefined) {
     throw new Error("no browser: install Chromium, or name it in the variable CHROMIUM");
   }
   const args = ["--site-per-process", ...(process.getuid?.() === 0 ? ["--no-sandbox"] : [])];
+  // Puppeteer sends its own functions to the browser as text, so `tsx` must not convert it to CommonJS.
+  const { launch } = await import("puppeteer-core");
   return launch({ executablePath, headless: "shell", args, timeout: SLOW.timeout });
 }
 
