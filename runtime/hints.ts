@@ -1,0 +1,32 @@
+import { join, relative } from "node:path";
+import { IS_PACKAGE, PRODUCT_FOLDER, hostProject } from "./installation";
+
+// Every message that names a command or a document gets it from here, so that it fits the user's installation.
+
+const PACKAGE_COMMAND = "npx cos-gamenet";
+
+/** The programs, each of which is an npm script of a checkout and a subcommand of the package. */
+export type ProgramName = "start" | "trial" | "rehearsal" | "relayer" | "site";
+
+/** Returns the command line that runs a task, such as `npx hardhat qcp:status`. */
+export function taskCommand(task: string): string {
+  if (!IS_PACKAGE) return `npx hardhat ${task}`;
+  const host = hostProject();
+  return host === undefined ? `${PACKAGE_COMMAND} ${task}` : `npx hardhat ${host.taskName(task)}`;
+}
+
+/** Returns the command line that runs a program, such as `npm run relayer -- doctor`. */
+export function programCommand(program: ProgramName, args?: string): string {
+  const script = program === "start" ? "npm start" : `npm run ${program}`;
+  const command = IS_PACKAGE ? `${PACKAGE_COMMAND} ${program}` : script;
+  if (args === undefined) return command;
+  return IS_PACKAGE ? `${command} ${args}` : `${command} -- ${args}`;
+}
+
+/**
+ * Returns the path at which the user can open one of the product's documents.
+ * @param path The path in the repository, which may end with an anchor.
+ */
+export function documentLink(path: string): string {
+  return IS_PACKAGE ? relative(process.cwd(), join(PRODUCT_FOLDER, path)) : path;
+}

@@ -1,0 +1,42 @@
+import { join, resolve } from "node:path";
+
+// The product runs from a checkout, a release archive or an installed npm package. This file says where its own files
+// and the user's are. Hardhat's configuration loads it for every command, so it imports nothing from the project.
+
+/** The bundler defines this constant in the npm package, and nowhere else. */
+declare const PACKAGED: true | undefined;
+
+/** True in the npm package, which is read-only and has neither a compiler nor TypeScript sources. */
+export const IS_PACKAGE = typeof PACKAGED !== "undefined";
+
+/** The folder of the product's own `package.json`. The files below it have the same paths in every installation. */
+export const PRODUCT_FOLDER = resolve(__dirname, "..");
+
+/** The folder that contains the bundled programs in `bin`, and the web app in `web`. */
+export const BUILD_FOLDER = join(PRODUCT_FOLDER, IS_PACKAGE ? "dist/package" : "dist");
+
+/** A user's Hardhat project that has loaded the package as a plugin. */
+export interface HostProject {
+  readonly root: string;
+  /** The name that each of our tasks has there. */
+  readonly taskName: (name: string) => string;
+}
+
+let host: HostProject | undefined;
+
+/** Records that the tasks run in a user's Hardhat project. */
+export function setHostProject(project: HostProject): void {
+  host = project;
+}
+
+/** Returns the user's Hardhat project, or undefined unless the tasks run as its plugin. */
+export const hostProject = (): HostProject | undefined => host;
+
+/**
+ * Returns the absolute path of one of the user's files, such as a key or a deployment file. They belong to the checkout,
+ * to the Hardhat project that loaded the plugin, or else to the working directory.
+ */
+export function projectPath(...segments: readonly string[]): string {
+  const folder = IS_PACKAGE ? (host?.root ?? process.cwd()) : PRODUCT_FOLDER;
+  return resolve(folder, ...segments);
+}
