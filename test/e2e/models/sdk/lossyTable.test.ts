@@ -14,10 +14,13 @@ const ROUNDS = 1_000;
 /** One message of so many is lost, and one call of so many is given up at once. */
 const LOST_OF = 12;
 const GIVEN_UP_OF = 10;
+/** One round of so many is preceded by an invitation that is withdrawn after its state was proposed. */
+const WITHDRAWN_OF = 50;
 /** Setups by order of moves. A second byte lets anyone move. */
 const SETUPS = ["0x02", "0x0201"] as const;
 
 type Client = Party["client"];
+type Loss = (text: string, sender: number) => boolean;
 
 /** Deterministic pseudo-random numbers from 0 to `below - 1`. */
 function numbers(seed: number): (below: number) => number {
@@ -41,7 +44,7 @@ function losing(transport: Transport, isLost: (text: string) => boolean): Transp
 }
 
 /** Seats three at a table whose messages may get lost; `isLost` also gets the sender. */
-async function lossyTable(isLost: (text: string, sender: number) => boolean): Promise<readonly Party[]> {
+async function lossyTable(isLost: Loss): Promise<readonly Party[]> {
   const channel = channelOf(PLAYERS);
   const links = Array.from({ length: PLAYERS }, () => new Map<number, PeerLink>());
   for (const [one, other] of [
@@ -73,6 +76,18 @@ async function codeOf(work: Promise<unknown>): Promise<string> {
   return "done";
 }
 
+/**
+ * Loses only the next proposal's first copy, which goes to the second participant, and aborts a call at that moment. A
+ * timer cannot do this reliably, because it races with the timer that repeats the lost message.
+ */
+function abortingAtProposal(call: AbortController): Loss {
+  return (text) => {
+    const isLost = !call.signal.aborted && text.includes('"type":"propose"');
+    if (isLost) call.abort();
+    return isLost;
+  };
+}
+
 describe("ChannelClient: three players on a lossy network", () => {
   it("resolves play() only once all players have signed the move, even if a lost signature has to be recovered from a peer", async () => {
     let lost = 0;
@@ -99,7 +114,9 @@ describe("ChannelClient: three players on a lossy network", () => {
 
   it(`finishes ${ROUNDS} rounds and closes the channel without a deadlock, even if some calls are aborted [CLIENT-10]`, async () => {
     const random = numbers(7);
-    const parties = await lossyTable(() => random(LOST_OF) === 0);
+    const randomLoss: Loss = () => random(LOST_OF) === 0;
+    let loss = randomLoss;
+    const parties = await lossyTable((text, sender) => loss(text, sender));
     const clients = parties.map(({ client }) => client);
     const anyone = (): Client => clients[random(PLAYERS)] as Client;
     /** Calls until it is done; sometimes the caller gives up, and reads the state again. */
@@ -112,8 +129,18 @@ describe("ChannelClient: three players on a lossy network", () => {
         await agreed(clients, () => true);
       }
     };
+    const withdrawInvitation = async (setup: string): Promise<void> => {
+      const inviter = clients[1] as Client;
+      const { version } = inviter.state;
+      const call = new AbortController();
+      loss = abortingAtProposal(call);
+      expect(await codeOf(inviter.begin({ stake: 1n, setup }, call.signal))).to.equal("PEER_TIMEOUT");
+      await agreed(clients, ({ state }) => state.version === version + 2n && state.gameState === "0x");
+      loss = randomLoss;
+    };
     for (let round = 0; round < ROUNDS; round++) {
       const setup = SETUPS[round % 2] as string;
+      if (round % WITHDRAWN_OF === 0) await withdrawInvitation(setup);
       const isIdle = (): boolean => clients[0]?.state.gameState === "0x";
       await insist(isIdle, (signal) => anyone().begin({ stake: 1n, setup }, signal));
       const isRunning = (): boolean => heapOf((clients[0] as Client).state.gameState) > 0;
@@ -128,6 +155,6 @@ describe("ChannelClient: three players on a lossy network", () => {
     await Promise.all(clients.map((client) => client.close()));
     expect(clients.map(({ signedClose }) => signedClose?.balances)).to.deep.equal(clients.map(() => balances));
     const voided = parties[0]?.events.filter((event) => event.kind === "agreed" && event.step?.kind === "void");
-    expect(voided?.length, "states that somebody no longer wanted").to.be.greaterThan(0);
+    expect(voided?.length, "states that somebody no longer wanted").to.be.at.least(ROUNDS / WITHDRAWN_OF);
   });
 });
