@@ -1,3 +1,4 @@
+import { taskCommand } from "../runtime/hints";
 import { missingWires, missingGrants, rollupSetup, type Setup } from "./setupCalls";
 import { DeploymentError } from "./deploymentError";
 import { connectContracts, type DeployedContracts } from "./deploymentFile/deployedContracts";
@@ -153,7 +154,7 @@ async function requireAdmin(run: Run, step: string): Promise<void> {
   if (isAdmin && delay === 0n) return;
   throw new DeploymentError(
     `${step}: The deployer ${run.deployer} has handed over its roles and can no longer do this. Use the multisig ` +
-      `${run.options.parameters.multisig} instead. To add a lane, run \`npx hardhat qcp:add-lane\`.`,
+      `${run.options.parameters.multisig} instead. To add a lane, run \`${taskCommand("qcp:add-lane")}\`.`,
   );
 }
 

@@ -15,12 +15,22 @@ export function taskCommand(task: string): string {
   return host === undefined ? `${PACKAGE_COMMAND} ${task}` : `npx hardhat ${host.taskName(task)}`;
 }
 
+/** Returns the command line of one of Hardhat's own tasks, or undefined if the user has no Hardhat project. */
+export function hardhatCommand(task: string): string | undefined {
+  return IS_PACKAGE && hostProject() === undefined ? undefined : `npx hardhat ${task}`;
+}
+
 /** Returns the command line that runs a program, such as `npm run relayer -- doctor`. */
 export function programCommand(program: ProgramName, args?: string): string {
-  const script = program === "start" ? "npm start" : `npm run ${program}`;
-  const command = IS_PACKAGE ? `${PACKAGE_COMMAND} ${program}` : script;
-  if (args === undefined) return command;
-  return IS_PACKAGE ? `${command} ${args}` : `${command} -- ${args}`;
+  if (args !== undefined) return `${programUsage(program)} ${args}`;
+  if (IS_PACKAGE) return `${PACKAGE_COMMAND} ${program}`;
+  return program === "start" ? "npm start" : `npm run ${program}`;
+}
+
+/** Returns what the user types before a program's arguments, such as `npm run relayer --`. */
+export function programUsage(program: ProgramName): string {
+  const command = programCommand(program);
+  return IS_PACKAGE ? command : `${command} --`;
 }
 
 /**

@@ -5,6 +5,7 @@ import {
 } from "../deploy/deploymentFile/deployedContracts";
 import { connect, type ContractTypes } from "../deploy/contracts";
 import { fileDeploymentStore, type DeploymentFile } from "../deploy/deploymentFile/deploymentFile";
+import { taskCommand } from "../runtime/hints";
 import { DeploymentFile as Addresses } from "../sdk/deploymentFile";
 import { COSStakingClient } from "../sdk/staking/cosStakingClient";
 import { NodeStakingClient } from "../sdk/staking/nodeStakingClient";
@@ -16,7 +17,7 @@ export async function loadDeploymentFile(session: Session): Promise<DeploymentFi
   const deploymentFile = await fileDeploymentStore(session.deploymentPath).load();
   if (deploymentFile === undefined) {
     throw new TaskError(
-      `No deployment file was found at ${session.deploymentPath}. Run \`npx hardhat deploy --network ` +
+      `No deployment file was found at ${session.deploymentPath}. Run \`${taskCommand("deploy")} --network ` +
         `${session.network}\` first.`,
     );
   }

@@ -25,7 +25,7 @@ export function networkOf({ hre, live }: Session, chainId: bigint): string | und
   return found?.[0];
 }
 
-/** Loads another chain's deployment file. Returns undefined if this checkout does not have it. */
+/** Loads another chain's deployment file. Returns undefined if the user's project does not have it. */
 export async function loadOtherDeployment(session: Session, chainId: bigint): Promise<DeploymentFile | undefined> {
   const network = networkOf(session, chainId);
   const deploymentFile =
@@ -46,7 +46,7 @@ export async function onOtherChain<Result>(
   const configured = hre.config.networks[named];
   const url = configured !== undefined && "url" in configured ? configured.url : named;
   if (/^[\w-]*$/.test(url)) {
-    throw new TaskError(`--${key} ${named}: expected a network name from hardhat.config.ts or an HTTP URL.`);
+    throw new TaskError(`--${key} ${named}: expected a configured network's name or an HTTP URL.`);
   }
   requireUrl(`--${key}`, url);
   const given = `--${key} ${withoutCredentials(named)}`;

@@ -12,6 +12,7 @@ import { deploymentFilePath } from "../deploy/deploymentFile/deploymentFile";
 import { RPC_SETTING, TRIAL_NETWORK, trialPaths } from "../deploy/trial/trialNetwork";
 import type { LogSearch } from "../runtime/chain/logs/logHistory";
 import { counted } from "../protocol/counted";
+import { documentLink, hardhatCommand, programCommand } from "../runtime/hints";
 import { printable } from "../sdk/printable";
 import { accountsOf, namesAccount, type TaskSigner } from "./signers/accounts";
 import { compile, taskArtifacts } from "./artifacts";
@@ -46,7 +47,7 @@ export function acceptWithoutLogs({ network, say }: Session, { withoutLogs }: Lo
 export function missingLogs({ network }: Session, { from, failure }: LogSearch): string {
   return (
     `the RPC endpoint of ${network} does not serve logs before block ${from} (${failure}). Configure an RPC URL ` +
-    "that keeps older logs, such as an archive node's (see .env.example)"
+    `that keeps older logs, such as an archive node's (see ${documentLink(".env.example")})`
   );
 }
 
@@ -128,7 +129,8 @@ export async function openSession(hre: HardhatRuntimeEnvironment, args: BuildArg
     if (live && isDevAccount(chosen.address)) {
       throw new TaskError(
         `${chosen.address} is a development account whose private key is public, so anyone could take its funds and ` +
-          `roles on ${hre.network.name}. Use a key of your own, as described in docs/guides/deploy/signing.md.`,
+          `roles on ${hre.network.name}. Use a key of your own, as described in ` +
+          `${documentLink("docs/guides/deploy/signing.md")}.`,
       );
     }
     return chosen;
@@ -251,7 +253,8 @@ function chooseSigner(
   const first = signers[0];
   if (first === undefined) {
     throw new TaskError(
-      `The network ${hre.network.name} has no account to send from. Configure one as described in .env.example.`,
+      `The network ${hre.network.name} has no account to send from. Configure one as described in ` +
+        `${documentLink(".env.example")}.`,
     );
   }
   if (from === undefined) return first;
@@ -284,14 +287,13 @@ const RPC_SETTINGS: Readonly<Record<string, string>> = {
 /** Returns what to do if a network's RPC endpoint is unreachable. */
 function remedyFor(network: string): string {
   if (network === "localhost") {
-    return (
-      "Start a node with `npx hardhat node`. Alternatively, run `npm start`, and then " +
-      "`. .data/local/environment.sh` in this terminal."
-    );
+    const steps = `\`${programCommand("start")}\`, and then \`. .data/local/environment.sh\` in this terminal.`;
+    const node = hardhatCommand("node");
+    return node === undefined ? `Run ${steps}` : `Start a node with \`${node}\`. Alternatively, run ${steps}`;
   }
   return (
     `Check your connection, or set ${RPC_SETTINGS[network] ?? "the network's url"} to another RPC URL. ` +
-    "docs/guides/deploy/rpc-providers.md lists providers."
+    `${documentLink("docs/guides/deploy/rpc-providers.md")} lists providers.`
   );
 }
 

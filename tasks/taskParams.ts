@@ -50,7 +50,7 @@ export function withSessionParams(definition: ConfigurableTaskDefinition): Confi
   return definition
     .addOptionalParam(
       "deployment",
-      "Path of the deployment file (default: the path set in the environment, see .env.example, or " +
+      "Path of the deployment file (default: the path set in the environment, or " +
         "deploy/deployments/<network>.json)",
     )
     .addOptionalParam(

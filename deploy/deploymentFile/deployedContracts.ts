@@ -1,4 +1,5 @@
 import type { Provider, Signer } from "ethers";
+import { taskCommand } from "../../runtime/hints";
 import { APPLICATIONS } from "../applications";
 import {
   buildArtifacts,
@@ -109,7 +110,7 @@ export async function connectContracts(
   const all = async <Names extends Group>(names: Names): Promise<Connected<Names>> => {
     const missing = Object.values(names).find((name) => contracts[name] === undefined);
     if (missing !== undefined) {
-      throw new DeploymentError(`${missing} is not deployed on ${network}. Run \`npx hardhat deploy\` first.`);
+      throw new DeploymentError(`${missing} is not deployed on ${network}. Run \`${taskCommand("deploy")}\` first.`);
     }
     return (await ifDeployed(names)) as Connected<Names>;
   };

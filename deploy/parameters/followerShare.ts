@@ -96,7 +96,7 @@ export function requireFollowable(
 ): void {
   const shares = followerShares(rates, results);
   if (shares === undefined) {
-    report("rates", "cannot be checked without follower benchmarks. Run npm run bench -- layer2 first.");
+    report("rates", "cannot be checked, because the saved results of the layer2 benchmark are incomplete.");
     return;
   }
   for (const [part, share] of Object.entries(shares)) {

@@ -1,5 +1,6 @@
 import { mkdir, readFile, rm } from "node:fs/promises";
 import { dirname } from "node:path";
+import { programCommand } from "../../runtime/hints";
 import { FolderLock } from "../../sdk/store/folderLock";
 import { DeploymentError } from "../deploymentError";
 import type { TrialPaths } from "./trialNetwork";
@@ -36,7 +37,8 @@ export async function withTrialLock<Result>(paths: TrialPaths, action: () => Pro
   const lock = await FolderLock.take(paths.lock);
   if (lock === undefined) {
     const running = await readRunning(paths);
-    const holder = running === undefined ? "another command" : `\`npm run trial\` (process ${running.pid})`;
+    const holder =
+      running === undefined ? "another command" : `\`${programCommand("trial")}\` (process ${running.pid})`;
     throw new DeploymentError(`This trial is in use by ${holder}. Stop it with Ctrl-C, or wait for it to finish.`);
   }
   try {

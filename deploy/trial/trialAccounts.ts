@@ -3,7 +3,7 @@ import { Wallet, computeHmac, toUtf8Bytes, type Provider } from "ethers";
 import { loadPrivateKey, terminalPrompt } from "../../runtime/config/keystore";
 import { RelayerError } from "../../runtime/errors";
 import { DeploymentError } from "../deploymentError";
-import { DEPLOY_TRIAL, TRIAL_CHAIN_ID, type TrialPaths } from "./trialNetwork";
+import { deployTrialCommand, TRIAL_CHAIN_ID, type TrialPaths } from "./trialNetwork";
 
 /** The smallest signer set that a gateway accepts on a public chain. */
 const VALIDATORS = 4;
@@ -80,7 +80,7 @@ export async function loadTrialAccounts(paths: TrialPaths, provider: Provider): 
     const remedy = existsSync(paths.deployment)
       ? `Restore it from a backup, or delete ${paths.deployment} and create a new trial`
       : "Create a trial";
-    throw new DeploymentError(`There is no trial key at ${keystore}. ${remedy} with: ${DEPLOY_TRIAL}`);
+    throw new DeploymentError(`There is no trial key at ${keystore}. ${remedy} with: ${deployTrialCommand()}`);
   }
   const passwordFile = existsSync(paths.passwordFile) ? paths.passwordFile : undefined;
   const warn = (message: string, { path }: Readonly<Record<string, unknown>>): void => {

@@ -1,7 +1,8 @@
+import { programCommand } from "../../runtime/hints";
 import { DeploymentError } from "../deploymentError";
 import { NewerDeploymentError, fileDeploymentStore, type DeploymentFile } from "../deploymentFile/deploymentFile";
 import type { TrialAccounts } from "./trialAccounts";
-import { DEPLOY_TRIAL, type TrialPaths } from "./trialNetwork";
+import { deployTrialCommand, type TrialPaths } from "./trialNetwork";
 
 /**
  * Returns the trial's deployment file, or undefined if no deployment has begun.
@@ -13,7 +14,8 @@ export async function loadTrialDeployment({ deployment }: TrialPaths): Promise<D
   } catch (error) {
     if (!(error instanceof DeploymentError) || error instanceof NewerDeploymentError) throw error;
     throw new DeploymentError(
-      `${deployment} is damaged. Run \`npm run trial -- end --to <your address>\`, and deploy a new trial.`,
+      `${deployment} is damaged. Run \`${programCommand("trial", "end")} --to <your address>\`, and deploy a new ` +
+        "trial.",
       { cause: error },
     );
   }
@@ -24,6 +26,6 @@ export function requireOwnDeployment(paths: TrialPaths, { deployer }: Deployment
   if (deployer === accounts.deployer.address) return;
   throw new DeploymentError(
     `${paths.deployment} was deployed by ${deployer}, which is not the trial key. Restore that key, or delete the ` +
-      `file and run: ${DEPLOY_TRIAL}`,
+      `file and run: ${deployTrialCommand()}`,
   );
 }

@@ -1,5 +1,6 @@
 import { probeEndpoints, requireEndpoints, serving } from "../../runtime/chain/endpointProbe";
 import { RelayerError } from "../../runtime/errors";
+import { documentLink } from "../../runtime/hints";
 import { DeploymentError } from "../deploymentError";
 import type { Environment } from "../parameters/environment";
 import { httpUrlProblem } from "../../runtime/secretUrl";
@@ -29,7 +30,7 @@ export async function requireTrialEndpoints(
     const problems = error.context.problems as readonly string[];
     throw new DeploymentError(
       `${problems.join("\n  ")}\nNothing was sent. Set ${RPC_SETTING} to one or more RPC URLs of BSC's testnet, ` +
-        "separated by commas. docs/guides/deploy/rpc-providers.md lists providers.",
+        `separated by commas. ${documentLink("docs/guides/deploy/rpc-providers.md")} lists providers.`,
       { cause: error },
     );
   }

@@ -1,4 +1,5 @@
 import { join, resolve } from "node:path";
+import { taskCommand } from "../../runtime/hints";
 import type { Environment } from "../parameters/environment";
 
 // Hardhat's configuration loads this file for every command, so it imports nothing else from the project.
@@ -9,7 +10,9 @@ export const TRIAL_NETWORK = "trial";
 export const TRIAL_CHAIN_ID = 97n;
 /** The environment variable that holds the RPC URLs. */
 export const RPC_SETTING = "BSC_TESTNET_RPC";
-export const DEPLOY_TRIAL = "npx hardhat deploy --network trial";
+
+/** Returns the command line that deploys a trial. */
+export const deployTrialCommand = (): string => `${taskCommand("deploy")} --network ${TRIAL_NETWORK}`;
 
 /** Endpoints that need no account. Nobody has confirmed that they serve everything, so each run probes them. */
 const PUBLIC_RPC_URLS = ["https://data-seed-prebsc-1-s1.bnbchain.org:8545", "https://bsc-testnet-rpc.publicnode.com"];

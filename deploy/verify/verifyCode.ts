@@ -73,7 +73,7 @@ async function compareCode(
   const elsewhere =
     contract.commit === undefined || contract.commit === commit
       ? ""
-      : ` (built from another commit: ${contract.commit}; this is ${commit ?? "no checkout"})`;
+      : ` (built from another commit: ${contract.commit}; this is ${commit ?? "a build without a recorded commit"})`;
   if (!isCodeOf(code, await compilations(name))) return finding(subject, SAME_CODE, `other code${elsewhere}`);
   return { subject, expected: SAME_CODE, found: `${SAME_CODE}${elsewhere}`, verdict: "same" };
 }

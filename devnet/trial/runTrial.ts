@@ -10,9 +10,10 @@ import type { RunningTrial } from "../../deploy/trial/runningTrial";
 import { loadTrialAccounts } from "../../deploy/trial/trialAccounts";
 import { loadTrialDeployment, requireOwnDeployment } from "../../deploy/trial/trialDeployment";
 import { REQUEST_TIMEOUT_MS, requireTrialEndpoints } from "../../deploy/trial/trialEndpoints";
-import { DEPLOY_TRIAL, TRIAL_CHAIN_ID, type TrialPaths } from "../../deploy/trial/trialNetwork";
+import { deployTrialCommand, TRIAL_CHAIN_ID, type TrialPaths } from "../../deploy/trial/trialNetwork";
 import { recentEpochBlock } from "../../runtime/chain/finality/recentEpochBlock";
 import { useFastKeccak } from "../../runtime/fastKeccak";
+import { programCommand, taskCommand } from "../../runtime/hints";
 import { announceWait } from "../../sdk/announceWait";
 import { currentArtifacts } from "../compileContracts";
 import { LOCAL } from "../differences";
@@ -51,7 +52,7 @@ export async function runTrial(options: TrialOptions, signal: AbortSignal): Prom
   await useFastKeccak();
   const deploymentFile = await loadTrialDeployment(paths);
   if (deploymentFile?.handedOver !== true) {
-    throw new DeploymentError(`The trial is not deployed yet, or not completely. Run: ${DEPLOY_TRIAL}`);
+    throw new DeploymentError(`The trial is not deployed yet, or not completely. Run: ${deployTrialCommand()}`);
   }
   const urls = await announceWait("the RPC endpoints", requireTrialEndpoints(process.env, say, signal), say);
   const provider = await connectTestnet(urls, signal);
@@ -90,7 +91,7 @@ export async function runTrial(options: TrialOptions, signal: AbortSignal): Prom
   await writeFile(paths.running, JSON.stringify(running));
   options.onReady();
   say(`The configuration files and logs are in ${relative(".", paths.data)}. Ctrl-C stops the trial.`);
-  say("Ready. Next, in another terminal: npx hardhat qcp:echo --network trial --text hello");
+  say(`Ready. Next, in another terminal: ${taskCommand("qcp:echo")} --network trial --text hello`);
 
   const programs = site === undefined ? validators : [...validators, site.supervisor];
   const watch = new TrialWatch({ programs, maxGasPrice, say, readGasPrice: () => gasPriceOf(provider) }, Date.now());
@@ -110,7 +111,7 @@ async function checkDeployment({ contracts, deployment }: Home, provider: Provid
   if ((await provider.getCode(gateway)) === "0x") {
     throw new DeploymentError(
       `The contracts in ${deployment} do not exist on this chain. Check the RPC URL, or delete the file and run: ` +
-        DEPLOY_TRIAL,
+        deployTrialCommand(),
     );
   }
   const range = { from: firstBlockOf(deploymentFile, "AccessManager"), to: firstBlockOf(deploymentFile, "Gateway") };
@@ -121,7 +122,8 @@ async function checkDeployment({ contracts, deployment }: Home, provider: Provid
   if (logs.length > 0) return;
   say(
     "The RPC endpoint no longer has the logs of this trial's deployment, which a site and verify:state need. If the " +
-      "trial does not become ready, run `npm run trial -- end --to <your address>`, and deploy a new one.",
+      `trial does not become ready, run \`${programCommand("trial", "end")} --to <your address>\`, and deploy a ` +
+      "new one.",
   );
 }
 

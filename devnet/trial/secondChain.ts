@@ -14,6 +14,7 @@ import { providerOf } from "../../deploy/transactions/sendAndConfirm";
 import { walletsOf, type TrialAccounts } from "../../deploy/trial/trialAccounts";
 import { TRIAL_CHAIN_ID } from "../../deploy/trial/trialNetwork";
 import type { Rotation } from "../../protocol/crosschain/header";
+import { programCommand } from "../../runtime/hints";
 import { startRemote } from "../localChains";
 import { ACCOUNTS } from "../network";
 import { sendTrialStep } from "./testnet";
@@ -53,8 +54,8 @@ export function unusedChainId(lanes: readonly bigint[]): bigint {
     if (!lanes.includes(chainId)) return chainId;
   }
   throw new DeploymentError(
-    "This trial has used all of its 60 chain IDs, one for each start. Run `npm run trial -- end --to <your address>`, " +
-      "and deploy a new trial.",
+    `This trial has used all of its 60 chain IDs, one for each start. Run \`${programCommand("trial", "end")} --to ` +
+      "<your address>`, and deploy a new trial.",
   );
 }
 

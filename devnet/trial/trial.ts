@@ -5,6 +5,7 @@ import { lostEndpoint, nodeErrorOf } from "../../deploy/rpcErrors";
 import { withTrialLock } from "../../deploy/trial/runningTrial";
 import { testnetRpcUrls, trialPaths } from "../../deploy/trial/trialNetwork";
 import { TRIAL_MAX_GAS_PRICE } from "../../deploy/trial/trialParameters";
+import { programUsage } from "../../runtime/hints";
 import { printable } from "../../sdk/printable";
 import { exitOnAbort, runAndExit } from "../runAndExit";
 import { endTrial } from "./endTrial";
@@ -39,7 +40,7 @@ runAndExit(async (signal) => {
   // Every step can be resumed, so there is nothing to finish until the validators run.
   const onReady = exitOnAbort(signal);
 
-  const program = new Command("npm run trial --")
+  const program = new Command(programUsage("trial"))
     .description("Run a trial's four validators and its second chain, until Ctrl-C")
     .option("--site", "also serve the web app", false)
     .option("--max-gas-price <gwei>", "highest gas price to pay (default: 0.2)", parseGasPrice)

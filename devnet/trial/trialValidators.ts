@@ -11,6 +11,7 @@ import type { TrialValidator } from "../../deploy/trial/trialAccounts";
 import type { Rotation } from "../../protocol/crosschain/header";
 import { OPERATOR_STATUS } from "../../relayer/cassini/operatorStatus";
 import { writeKeystore } from "../../runtime/config/keystore";
+import { taskCommand } from "../../runtime/hints";
 import { freePort } from "../nodes/nodes";
 import { startRelayerProcess, type RelayerProcess } from "../relayerProcess";
 import { sendTrialStep, stepOptions } from "./testnet";
@@ -48,8 +49,8 @@ export async function registerValidator(
   if ((await registry.operatorOf(owner)).status !== OPERATOR_STATUS.active) {
     throw new DeploymentError(
       `${name} (${owner.address}) is not an active validator, and a trial needs all four. If it is jailed, run ` +
-        `\`npx hardhat validator:unjail --network trial --from ${owner.address}\`. Otherwise, end the trial and ` +
-        "deploy a new one.",
+        `\`${taskCommand("validator:unjail")} --network trial --from ${owner.address}\`. Otherwise, end the trial ` +
+        "and deploy a new one.",
     );
   }
   return publicUrl;

@@ -1,6 +1,7 @@
 import { formatEther } from "ethers";
 import { task } from "hardhat/config";
 import type { TokenContracts } from "../../deploy/deploymentFile/deployedContracts";
+import { taskCommand } from "../../runtime/hints";
 import { formatTime } from "../explain";
 import { TaskError } from "../taskError";
 import {
@@ -96,7 +97,7 @@ async function requireFunds({ session, args }: RoleContext, token: TokenContract
   if (args.safe !== undefined || (await session.signerAtHand()) === undefined) {
     throw new TaskError(
       "The round needs vested COS that is not in the airdrop vault yet. Release it from any account, and then run " +
-        `this command again: npx hardhat vesting:release --network ${session.network} --group airdrop`,
+        `this command again: ${taskCommand("vesting:release")} --network ${session.network} --group airdrop`,
     );
   }
   const data = wallet.interface.encodeFunctionData("release(address)", [cos]);

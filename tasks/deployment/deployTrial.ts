@@ -12,6 +12,7 @@ import { requireTrialEndpoints } from "../../deploy/trial/trialEndpoints";
 import { TRIAL_CHAIN_ID, TRIAL_NETWORK, trialPaths, type TrialPaths } from "../../deploy/trial/trialNetwork";
 import { TRIAL_BUDGET, trialParameters } from "../../deploy/trial/trialParameters";
 import { initKey } from "../../relayer/app/init/initKey";
+import { programCommand } from "../../runtime/hints";
 import { runDeployment } from "./runDeployment";
 import { openSession, withExplainedErrors, type Session } from "../session";
 import { namesAccount } from "../signers/accounts";
@@ -40,7 +41,7 @@ export async function deployTrial(hre: HardhatRuntimeEnvironment, args: BuildArg
     const probing = requireTrialEndpoints(process.env, session.say, new AbortController().signal);
     await session.waitFor("the RPC endpoints", probing);
     const deploymentFile = await withTrialLock(paths, () => deployLocked(session, paths));
-    session.say("Next: npm run trial");
+    session.say(`Next: ${programCommand("trial")}`);
     await session.said();
     return deploymentFile;
   });

@@ -1,4 +1,5 @@
 import { probeEndpoints, type ProbeCheck } from "../../runtime/chain/endpointProbe";
+import { documentLink } from "../../runtime/hints";
 import type { Session } from "../session";
 
 /**
@@ -20,7 +21,7 @@ export async function endpointCaution(url: string, chainId: bigint, signal: Abor
   const users = failed.some(({ service }) => service === "logs") ? "Relayers, `roles` and `verify:state`" : "Relayers";
   return (
     `This RPC endpoint does not serve ${failed.map(describeLack).join(" or ")}. ${users} will need another one. ` +
-    "See docs/guides/deploy/rpc-providers.md."
+    `See ${documentLink("docs/guides/deploy/rpc-providers.md")}.`
   );
 }
 

@@ -4,6 +4,7 @@ import { task } from "hardhat/config";
 import { GAME_ENGINE } from "../../protocol/abi/gameEngine";
 import type { GameContracts } from "../../deploy/deploymentFile/deployedContracts";
 import { MAX_MOVE_BYTES, isEncodableMove } from "../../protocol/game/gameCall";
+import { taskCommand } from "../../runtime/hints";
 import { openCurrency, type Currency } from "../currency";
 import { parseNumber } from "../parseValues";
 import { allowPayment, type Payment } from "../transactions/allowance";
@@ -135,7 +136,7 @@ async function open(session: Session, games: GameContracts, gameId: bigint, args
   const sessionId = eventIn(receipt, engine, GAME_ENGINE, "SessionCreated").sessionId;
   runOf(session.hre).resume = `The session is open, so continue with --session ${sessionId} instead of --game.`;
   session.say(
-    `  Opened session ${sessionId}. Other players join from their own accounts with: npx hardhat game:play ` +
+    `  Opened session ${sessionId}. Other players join from their own accounts with: ${taskCommand("game:play")} ` +
       `--network ${session.network} --session ${sessionId} --from 1`,
   );
   return sessionId;

@@ -1,4 +1,5 @@
 import { task } from "hardhat/config";
+import { taskCommand } from "../../runtime/hints";
 import { openSession, type Session } from "../session";
 import { TaskError } from "../taskError";
 import { withCommonParams } from "../taskParams";
@@ -75,7 +76,7 @@ async function collect(session: Session, layer2: Layer2, args: CollectArgs): Pro
     throw new TaskError(`${result?.message ?? "The sequencer did not return a withdrawal"} (${result?.error})`);
   }
   session.say(`  Started withdrawal ${exit}. When its batch is final, pay it out with:`);
-  session.say(`  npx hardhat layer2:collect --network ${session.network} --claim ${exit}`);
+  session.say(`  ${taskCommand("layer2:collect")} --network ${session.network} --claim ${exit}`);
   return exit;
 }
 

@@ -1,5 +1,6 @@
 import { AbiCoder, ZeroAddress, concat, getAddress, keccak256 } from "ethers";
 import { task } from "hardhat/config";
+import { taskCommand } from "../../runtime/hints";
 import { openSession } from "../session";
 import { TaskError } from "../taskError";
 import { withCommonParams } from "../taskParams";
@@ -46,7 +47,7 @@ withSequencer(
       "or safe from a freeze, and a certificate guarantees neither";
     await submit(session, what, call);
     session.say("  When the batch is final, claim your payment with:");
-    session.say(`  npx hardhat layer2:withdraw --network ${session.network} --claim ${index}`);
+    session.say(`  ${taskCommand("layer2:withdraw")} --network ${session.network} --claim ${index}`);
   });
 
 /**

@@ -7,6 +7,7 @@ import {
   MIN_MOVE_SECONDS,
 } from "../../protocol/layer2/transition/seats";
 import { PROTECTED_MOVE_SECONDS } from "../../protocol/layer2/transition/turns";
+import { taskCommand } from "../../runtime/hints";
 import type { L2Account } from "../../sdk/layer2/l2Account";
 import { NO_ITEM, type GameTerms, type ItemId } from "../../sdk/layer2/terms";
 import { formatTime } from "../explain";
@@ -81,7 +82,7 @@ export async function openTable(
   const fast = moveSeconds < PROTECTED_MOVE_SECONDS ? " --fast" : "";
   const setup = args.setup === "0x" ? "" : ` --setup ${args.setup}`;
   const options = `--stake ${args.stake}${setup}${fast}`;
-  session.say(`  npx hardhat layer2:play --network ${session.network} --session ${index} ${options}`);
+  session.say(`  ${taskCommand("layer2:play")} --network ${session.network} --session ${index} ${options}`);
   return index;
 }
 

@@ -2,6 +2,7 @@ import { resolve } from "node:path";
 import { getBytes, hexlify } from "ethers";
 import { task } from "hardhat/config";
 import { PROTECTED_MOVE_SECONDS } from "../../protocol/layer2/transition/turns";
+import { taskCommand } from "../../runtime/hints";
 import type { L2Account } from "../../sdk/layer2/l2Account";
 import type { L2Session } from "../../sdk/layer2/sequencerApi";
 import type { Board, Position } from "../game/board";
@@ -256,7 +257,7 @@ class L2Player implements Seat<L2Table> {
       "  The move was signed but not sent. Anyone can force its inclusion before " +
         `${formatTime(this.last.deadline)} with:`,
     );
-    this.session.say(`  npx hardhat layer2:force --network ${this.session.network} --signed ${signed}`);
+    this.session.say(`  ${taskCommand("layer2:force")} --network ${this.session.network} --signed ${signed}`);
     return { ...(await this.table()), signed };
   }
 

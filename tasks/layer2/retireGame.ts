@@ -1,4 +1,5 @@
 import { task } from "hardhat/config";
+import { taskCommand } from "../../runtime/hints";
 import { parseNumber } from "../parseValues";
 import { openSession } from "../session";
 import { TaskError } from "../taskError";
@@ -18,7 +19,7 @@ withSequencer(withCommonParams(task("game:retire", "Permanently retires a game, 
     const data = registry.interface.encodeFunctionData("retire", [gameId]);
     const what = `Permanently retire game ${gameId}. No new sessions or channels can start, and its quests end. Its items can still be minted and sold`;
     await submit(session, what, { to: await registry.getAddress(), data });
-    const close = `npx hardhat layer2:close-game --network ${session.network} --game ${gameId} --sequencer <url>`;
+    const close = `${taskCommand("layer2:close-game")} --network ${session.network} --game ${gameId} --sequencer <url>`;
     const remedy = `If the game is listed on layer 2, it accepts wagers there until someone runs:\n  ${close}`;
     if (layer2 === undefined) {
       session.say(`  ${remedy}`);

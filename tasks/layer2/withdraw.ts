@@ -1,5 +1,6 @@
 import { ZeroAddress, getAddress, keccak256 } from "ethers";
 import { task } from "hardhat/config";
+import { taskCommand } from "../../runtime/hints";
 import { exitBytes, fillOffer } from "../../sdk/layer2/exit";
 import { TaskError } from "../taskError";
 import { openSession, type Session } from "../session";
@@ -69,11 +70,11 @@ async function leave(session: Session, layer2: Layer2, args: WithdrawArgs): Prom
     `  Started withdrawal ${exit} in batch ${receipt.batch}. It becomes final ${window} seconds after the ` +
       "batch is posted. Then claim it with:",
   );
-  session.say(`  npx hardhat layer2:withdraw --network ${session.network} --claim ${exit}`);
+  session.say(`  ${taskCommand("layer2:withdraw")} --network ${session.network} --claim ${exit}`);
   if (fee > 0n) {
     session.say(
       `  For six hours, anyone can fill it with: ` +
-        `npx hardhat layer2:fill-exit --network ${session.network} --exit ${exit}`,
+        `${taskCommand("layer2:fill-exit")} --network ${session.network} --exit ${exit}`,
     );
   }
   return { exits: [exit] };

@@ -26,7 +26,7 @@ interface RetryArgs extends CommonArgs {
 
 withCommonParams(task("qcp:retry", "Retries a cross-chain message that failed on this chain"))
   .addOptionalParam("id", "Message ID. Requires --source. Alternatively, pass --message and --chain")
-  .addOptionalParam("source", "Source chain: a network name from hardhat.config.ts, or an RPC URL")
+  .addOptionalParam("source", "Source chain: a configured network's name, or an RPC URL")
   .addOptionalParam("transaction", "Hash of the transaction that sent the message, which avoids a log search")
   .addOptionalParam("message", "The encoded message, in hex. Requires --chain")
   .addOptionalParam("chain", "Chain ID of the source chain, for use with --message")

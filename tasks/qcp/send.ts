@@ -8,6 +8,7 @@ import {
   messageIdSeq,
   parseInteroperableAddress,
 } from "../../protocol/crosschain/message";
+import { taskCommand } from "../../runtime/hints";
 import { TaskError } from "../taskError";
 import { withExplainedErrors, openSession, type Session } from "../session";
 import { openDeployment } from "../openDeployment";
@@ -72,7 +73,7 @@ withCommonParams(task("qcp:send", "Sends a message to a contract on another chai
     const receipt = await submit(session, what, { to: await gateway.getAddress(), data, value });
     const id = eventIn(receipt, gateway, GATEWAY, "MessageSent").sendId;
     session.say(`  message ${id}, sequence ${messageIdSeq(id)}`);
-    session.say(`  follow it: npx hardhat qcp:status --network ${session.network} --id ${id}`);
+    session.say(`  follow it: ${taskCommand("qcp:status")} --network ${session.network} --id ${id}`);
     return { id, seq: messageIdSeq(id), fee: value, transaction: receipt.hash, block: receipt.blockNumber };
   });
 

@@ -16,7 +16,7 @@ export interface Arrival {
   readonly gasLimit: bigint;
   readonly unit: Unit;
   /**
-   * The target chain, as a network name from hardhat.config.ts or an RPC URL. Defaults to the network configured for
+   * The target chain, as a configured network's name or an RPC URL. Defaults to the network configured for
    * `chainId`.
    */
   readonly target: string | undefined;

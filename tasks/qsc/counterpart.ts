@@ -1,6 +1,7 @@
 import type { Provider } from "ethers";
 import { buildCompilations, isCodeOf } from "../../deploy/build/compilation";
 import { connect } from "../../deploy/contracts";
+import { taskCommand } from "../../runtime/hints";
 import { networkOf, onOtherChain, loadOtherDeployment } from "../otherChain";
 import { parseAccount } from "../parseValues";
 import { TaskError } from "../taskError";
@@ -44,14 +45,14 @@ export async function findCounterpart(session: Session, query: CounterpartQuery)
     if (BigInt(found) === 0n && isHome) {
       throw new TaskError(
         `Chain ${chainId}, the origin chain of ${symbol}, has no lockbox for this token. Create it there first: ` +
-          `npx hardhat qsc:lockbox --network ${network} --token ${symbol === "COS" ? symbol : "0x…"} --chain ` +
+          `${taskCommand("qsc:lockbox")} --network ${network} --token ${symbol === "COS" ? symbol : "0x…"} --chain ` +
           `${session.chainId} --counterpart ${token}`,
       );
     }
     if (BigInt(found) === 0n) {
       throw new TaskError(
-        `There is no token ${symbol} on chain ${chainId}. Create it there first: npx hardhat qsc:create --network ` +
-          `${network} --home ${session.chainId} --symbol ${symbol} --name …`,
+        `There is no token ${symbol} on chain ${chainId}. Create it there first: ${taskCommand("qsc:create")} ` +
+          `--network ${network} --home ${session.chainId} --symbol ${symbol} --name …`,
       );
     }
     // Any issuer can take an unused symbol, and a malicious counterpart could drain this side of the bridge.
@@ -71,7 +72,7 @@ export interface CounterpartTerms {
   readonly decimals: bigint;
   /** Address of the gateway on the other chain. */
   readonly gateway: string;
-  /** The other chain, as a network name from hardhat.config.ts or an RPC URL. */
+  /** The other chain, as a configured network's name or an RPC URL. */
   readonly target: string | undefined;
 }
 

@@ -1,6 +1,7 @@
 import { task } from "hardhat/config";
 import { ZeroAddress } from "ethers";
 import type { Holding } from "../../protocol/token/allocation";
+import { taskCommand } from "../../runtime/hints";
 import { formatTime } from "../explain";
 import { TaskError } from "../taskError";
 import { openDeployment } from "../openDeployment";
@@ -81,7 +82,7 @@ withCommonParams(
       throw new TaskError(
         `${sender} has no certificate to issue ` +
           `tokens${validUntil === 0n ? "" : ` (expired ${formatTime(validUntil)})`}. The multisig can certify it: ` +
-          `npx hardhat qsc:certify --network ${session.network} --issuer ${sender}`,
+          `${taskCommand("qsc:certify")} --network ${session.network} --issuer ${sender}`,
       );
     }
 

@@ -2,6 +2,7 @@ import { formatEther } from "ethers";
 import { task } from "hardhat/config";
 import { EXCHANGE_GAS } from "../../protocol/crosschain/bridgeTransfer";
 import { messageIdSeq } from "../../protocol/crosschain/message";
+import { taskCommand } from "../../runtime/hints";
 import { unitOf } from "../currency";
 import { permitPayment } from "../transactions/allowance";
 import { TaskError } from "../taskError";
@@ -51,7 +52,7 @@ withCommonParams(
   )
   .addOptionalParam(
     "target",
-    "Target chain on which to simulate the transfer first: a network name from hardhat.config.ts, or an RPC URL",
+    "Target chain on which to simulate the transfer first: a configured network's name, or an RPC URL",
   )
   .addFlag("unchecked", "Send without simulating the transfer on the target chain")
   .addOptionalParam("wait", "Seconds to wait for the transfer to be acknowledged on this chain", "0")
@@ -88,8 +89,8 @@ withCommonParams(
     const receipt = await submit(session, what, call);
     const id = bridge.transferId(receipt);
     session.say(`  message ${id}, sequence ${messageIdSeq(id)}`);
-    session.say(`  follow it: npx hardhat qcp:status --network ${session.network} --id ${id}`);
-    const reclaim = `npx hardhat qcp:reclaim --network ${session.network} --token ${args.token} --id ${id}`;
+    session.say(`  follow it: ${taskCommand("qcp:status")} --network ${session.network} --id ${id}`);
+    const reclaim = `${taskCommand("qcp:reclaim")} --network ${session.network} --token ${args.token} --id ${id}`;
     if (wait > 0n) await requireArrived(session, reclaim, id, Number(wait));
     return { id, seq: messageIdSeq(id), fee: price.fee, transaction: receipt.hash };
   });

@@ -12,6 +12,7 @@ import {
   type LockboxDeployment,
 } from "../../deploy/deploymentFile/deploymentFile";
 import { withDeploymentLock } from "../../deploy/deploymentFile/deploymentLock";
+import { taskCommand } from "../../runtime/hints";
 import { symbolOf, unitOf } from "../currency";
 import { loadDeploymentFile, openDeployment, openToken } from "../openDeployment";
 import { networkOf } from "../otherChain";
@@ -58,7 +59,7 @@ withInboundParams(
   .addOptionalParam("linker", "Account that can change the inbound limit (default: the admin)")
   .addOptionalParam(
     "target",
-    "The other chain, on which the counterpart is checked: a network name from hardhat.config.ts, or an RPC URL",
+    "The other chain, on which the counterpart is checked: a configured network's name, or an RPC URL",
   )
   .addFlag("unchecked", "Skip the counterpart check. A wrong counterpart can drain the lockbox")
   .addOptionalParam(
@@ -105,7 +106,7 @@ withInboundParams(
     session.say(`  the lockbox of ${symbol} is ${plan.address}`);
     const there = networkOf(session, chainId) ?? "…";
     session.say(
-      `  now link the counterpart to it: npx hardhat qsc:link --network ${there} --token ${counterpart} ` +
+      `  now link the counterpart to it: ${taskCommand("qsc:link")} --network ${there} --token ${counterpart} ` +
         `--chain ${session.chainId} --counterpart ${plan.address}`,
     );
     return lockbox;

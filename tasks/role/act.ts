@@ -5,6 +5,7 @@ import { importedExecution } from "../../deploy/roles/adminTxs";
 import type { DeploymentFile } from "../../deploy/deploymentFile/deploymentFile";
 import { ADMIN_ROLE, roleName } from "../../deploy/roles/roles";
 import { scheduleOf } from "../../runtime/chain/scheduleOf";
+import { taskCommand } from "../../runtime/hints";
 import { APP_TASKS } from "../applications";
 import { formatTime } from "../explain";
 import { requireFuture } from "../transactions/future";
@@ -100,7 +101,7 @@ async function rejectForGovernor(
   );
   const calls = known === undefined ? "…" : `${known.contract}.${known.fragment.name}(${argsOf(known, call)})`;
   throw new TaskError(
-    `${what}: the governor holds ${roleName(role)}, so this needs a vote: npx hardhat ${governor.proposeTask} ` +
+    `${what}: the governor holds ${roleName(role)}, so this needs a vote: ${taskCommand(governor.proposeTask)} ` +
       `--network ${session.network} --calls '${calls}' --description '…'`,
   );
 }

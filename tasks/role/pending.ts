@@ -3,6 +3,7 @@ import type { DeployedContracts } from "../../deploy/deploymentFile/deployedCont
 import { firstBlockOf, logHistoryOf } from "../../deploy/logHistory";
 import { COUNCIL_ACCESS_MANAGER } from "../../protocol/abi/councilAccessManager";
 import { scheduleOf } from "../../runtime/chain/scheduleOf";
+import { taskCommand } from "../../runtime/hints";
 import type { ChainLog } from "../../runtime/ports";
 import { TaskError } from "../taskError";
 import { missingLogs, withExplainedErrors, openSession, type Session } from "../session";
@@ -126,7 +127,7 @@ async function print(
   const named =
     known === undefined
       ? `call ${await manager.getAddress()} with ${manager.interface.encodeFunctionData("cancel", [caller, target, data])}`
-      : `npx hardhat role:call --network ${session.network} --contract ${known.contract} --function ` +
+      : `${taskCommand("role:call")} --network ${session.network} --contract ${known.contract} --function ` +
         `${known.fragment.name} --args '${argsOf(known, call)}' --by ${caller} --cancel`;
   session.say(`  to cancel it: ${named}`);
   return { what, by: caller, readyAt, expiresAt };

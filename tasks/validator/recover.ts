@@ -1,4 +1,5 @@
 import { task } from "hardhat/config";
+import { taskCommand } from "../../runtime/hints";
 import { formatTime } from "../explain";
 import { loadDeployed } from "../openDeployment";
 import {
@@ -146,7 +147,7 @@ async function nextStep(session: Session, validators: Validators, admission: Adm
   if (readyAt === 0n) return { name: "schedule", text: "ADMIN schedules the admission with this task." };
   if (status === STATUS.none) return registrationStep(validators, candidate);
 
-  const vote = `npx hardhat validator:vote --network ${session.network} --candidate ${candidate}`;
+  const vote = `${taskCommand("validator:vote")} --network ${session.network} --candidate ${candidate}`;
   if (proposalEndsAt <= readyAt || proposalEndsAt <= now) {
     // A proposal that opens half a voting period before the delay ends leaves time both to vote and to execute.
     const midway = readyAt - (await validators.registry.VOTING_SECONDS()) / 2n;
@@ -157,7 +158,7 @@ async function nextStep(session: Session, validators: Validators, admission: Adm
   }
   const deadline = `before ${formatTime(proposalEndsAt < expiresAt ? proposalEndsAt : expiresAt)}`;
   if (votes < needed && closable.length > 0) {
-    const close = `npx hardhat validator:close --network ${session.network} --validator ${closable[0]}`;
+    const close = `${taskCommand("validator:close")} --network ${session.network} --validator ${closable[0]}`;
     return { name: "close", text: `Anyone closes the jailed operators ${deadline}, starting with: ${close}` };
   }
   if (votes < needed) {

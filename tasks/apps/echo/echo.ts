@@ -8,6 +8,7 @@ import { ECHO } from "../../../protocol/abi/echo";
 import { GATEWAY } from "../../../protocol/abi/gateway";
 import { explorerUrlOf, isLocalChain } from "../../../protocol/chains";
 import { DEFAULT_GAS_LIMIT, interoperableAddress } from "../../../protocol/crosschain/message";
+import { documentLink, programCommand, taskCommand } from "../../../runtime/hints";
 import { GatewayClient } from "../../../sdk/bridge/gatewayClient";
 import { openDeployment } from "../../openDeployment";
 import { openGateway } from "../../openGateway";
@@ -70,8 +71,8 @@ async function trialTarget(chainId: bigint | undefined): Promise<Target> {
   const deploymentFile = running && (await fileDeploymentStore(running.deployment).load());
   if (running === undefined || deploymentFile === undefined) {
     throw new TaskError(
-      "The trial is not relaying messages, so nothing was sent. Run `npm run trial` in another terminal, and wait " +
-        "until it is ready.",
+      `The trial is not relaying messages, so nothing was sent. Run \`${programCommand("trial")}\` in another ` +
+        "terminal, and wait until it is ready.",
     );
   }
   if (chainId !== undefined && chainId !== BigInt(deploymentFile.chainId)) {
@@ -95,7 +96,7 @@ async function laneTarget(session: Session, source: GatewayClient, wanted: bigin
   if (endpoint === undefined || deploymentFile === undefined) {
     throw new TaskError(
       `The RPC URL or the deployment file of chain ${chainId} is missing. Set CUSTOM_RPC, CUSTOM_CHAIN_ID and ` +
-        "CUSTOM_DEPLOYMENT, as .env.example describes.",
+        `CUSTOM_DEPLOYMENT, as ${documentLink(".env.example")} describes.`,
     );
   }
   return { endpoint, deploymentFile };
@@ -135,7 +136,7 @@ async function echo(
     const log = search?.logs[0];
     return log !== undefined && { text: toUtf8String(ECHO.decodeEventLog("Echoed", log).payload) };
   };
-  const check = `Check it with: npx hardhat qcp:status --network ${session.network} --id ${id}`;
+  const check = `Check it with: ${taskCommand("qcp:status")} --network ${session.network} --id ${id}`;
   const late = new TaskError(`The message is still on its way. Check that the relayers are running. ${check}`);
   const readDelivery = async () => {
     const status = await readStatus();

@@ -1,5 +1,6 @@
 import { task } from "hardhat/config";
 import type { ProposalCall } from "../../../protocol/apps/governance/proposal";
+import { taskCommand } from "../../../runtime/hints";
 import { formatTime } from "../../explain";
 import { parseWhole, parseAmount } from "../../parseValues";
 import { callOf } from "../../role/functions";
@@ -90,7 +91,8 @@ async function requireRoles({ accessManager, governor }: Governed, calls: readon
   const rights = await Promise.all(calls.map(({ to, data }) => accessManager.canCall(governor, to, data.slice(0, 10))));
   if (rights.every(({ immediate, delay }) => immediate || delay > 0n)) return;
   throw new TaskError(
-    "--calls: the governor does not have the role for each of these calls. Run `npx hardhat roles` to see who does.",
+    `--calls: the governor does not have the role for each of these calls. Run \`${taskCommand("roles")}\` to see ` +
+      "who does.",
   );
 }
 

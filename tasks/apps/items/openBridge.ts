@@ -11,7 +11,7 @@ import { missingApplication } from "../../missingApplication";
 import { TaskError } from "../../taskError";
 
 export const TARGET_HELP =
-  "The other chain, which is checked before sending: a network name from hardhat.config.ts or an RPC URL";
+  "The other chain, which is checked before sending: a configured network's name or an RPC URL";
 
 /**
  * Connects to this chain's item bridge contract: `ItemLockbox` on the home chain, or `BridgedItems` on a remote chain.

@@ -2,6 +2,7 @@ import { ZeroAddress, formatEther, type Provider } from "ethers";
 import { task } from "hardhat/config";
 import { connect } from "../../../deploy/contracts";
 import { ITEM_GAS, itemDelivery } from "../../../protocol/apps/items/itemTransfer";
+import { taskCommand } from "../../../runtime/hints";
 import { parseChainId, parseWhole } from "../../parseValues";
 import { withExplainedErrors, openSession } from "../../session";
 import { TaskError } from "../../taskError";
@@ -96,8 +97,8 @@ withCommonParams(task("asset:bridge", "Bridges items from the home chain to a re
     if (sent === undefined) {
       throw new TaskError(`Transaction ${receipt.hash} did not emit an ItemSent event, so no items were bridged.`);
     }
-    session.say(`  track the transfer: npx hardhat qcp:status --network ${session.network} --id ${sent.sendId}`);
-    const reclaim = `npx hardhat asset:reclaim --network ${session.network} --sent ${receipt.hash}`;
+    session.say(`  track the transfer: ${taskCommand("qcp:status")} --network ${session.network} --id ${sent.sendId}`);
+    const reclaim = `${taskCommand("asset:reclaim")} --network ${session.network} --sent ${receipt.hash}`;
     if (wait > 0n) await requireArrived(session, reclaim, sent.sendId, Number(wait));
     else session.say(`  if the delivery fails, reclaim the items: ${reclaim}`);
     return { id: sent.sendId, transaction: receipt.hash };
