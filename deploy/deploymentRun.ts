@@ -1,4 +1,5 @@
 import type { Provider, Signer, TransactionReceipt } from "ethers";
+import { documentLink } from "../runtime/hints";
 import { BalancedSigner } from "./transactions/balancedEndpoint";
 import { buildArtifacts, connect, type ArtifactSource, type ContractName, type ContractTypes } from "./contracts";
 import { DeploymentError } from "./deploymentError";
@@ -105,7 +106,9 @@ export class Run {
       const code = await this.provider.getCode(address);
       // Unknown code is left to `createContracts`, which compares each address with the one that this build would get.
       const mismatch = mismatchOf({ name, address }, code);
-      if (mismatch?.release !== undefined) throw new DeploymentError(describeMismatch(mismatch, empty.network));
+      if (mismatch?.release !== undefined) {
+        throw new DeploymentError(describeMismatch(mismatch, empty.network, documentLink("docs/concepts/releases.md")));
+      }
       if (code !== "0x") continue;
       if (this.options.parameters.live) {
         throw new DeploymentError(

@@ -1,6 +1,7 @@
 import { Command, InvalidArgumentError, Option } from "commander";
 import { hexlify, isAddress, isHexString, randomBytes } from "ethers";
 import { readFileSync } from "node:fs";
+import { programUsage } from "../runtime/hints";
 import { RELAYER_ROLES, withInitOptions, type RelayerInitOptions } from "./app/init/initOptions";
 import { loadConfig } from "./app/loadConfig";
 import type { RelayerConfig } from "./config/config";
@@ -229,7 +230,7 @@ const exit = (code: number): void => {
   process.exitCode = code;
 };
 
-const program = new Command("relayer").description(
+const program = new Command(programUsage("relayer")).description(
   "Signs and delivers cross-chain messages, and runs the layer 2 and watchtower roles.",
 );
 program.addCommand(initCommand());

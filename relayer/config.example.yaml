@@ -1,11 +1,14 @@
 # Example relayer configuration that documents every setting of a validator. To generate a short file with only the
-# necessary settings, run `npm run relayer -- init`. Add `--role deliverer` for a relayer that only delivers messages.
+# necessary settings, use the `relayer init` command. Add `--role deliverer` for a relayer that only delivers messages.
 #
 # A sequencer normally runs as part of a site, so its settings are in services/config.example.yaml. To run one in a
 # relayer instead, see docs/specification/relayer.md#sequencer-settings.
 #
 # Commented-out keys show their default values, or an example if the comment describes the default. Relative paths are
 # resolved against this file's directory. The relayer does not start if a key is unknown or a value is invalid.
+#
+# Paths that start with docs/ or services/ are in the folder of COS GameNet, which is node_modules/cos-gamenet if you
+# use its npm package.
 
 # Name of this operator in logs and metrics.
 operator: example-operator
@@ -99,7 +102,7 @@ chains:
     # Maximum gas price in gwei. Transactions wait while the price is higher. Defaults to 5.
     maxGasPriceGwei: 3
     # Address on this chain that earns the fees for delivering this chain's messages to other chains. Defaults to the
-    # sender account. Withdraw the fees from that account with `npx hardhat payouts --withdraw`.
+    # sender account. Withdraw the fees from that account with the task `payouts --withdraw`.
     # payout: "0x…"
   - name: games
     deployment: deploy/deployments/custom.json

@@ -1,3 +1,4 @@
+import { existsSync } from "node:fs";
 import { join, relative } from "node:path";
 import { IS_PACKAGE, PRODUCT_FOLDER, hostProject } from "./installation";
 
@@ -31,6 +32,20 @@ export function programCommand(program: ProgramName, args?: string): string {
 export function programUsage(program: ProgramName): string {
   const command = programCommand(program);
   return IS_PACKAGE ? command : `${command} --`;
+}
+
+/** Returns the command line that installs the npm packages again. */
+export const installCommand = (): string => (IS_PACKAGE ? "npm install" : "npm ci");
+
+/** Returns what to do if the folder that `web.appDirectory` names has no web app. Only a checkout can build one. */
+export function webAppRemedy(): string {
+  const canBuild = !IS_PACKAGE && existsSync(join(PRODUCT_FOLDER, "web"));
+  return canBuild ? "run npm run build, or correct web.appDirectory" : "correct or remove web.appDirectory";
+}
+
+/** Returns the path at which the user can open a program's example configuration, which documents every setting. */
+export function exampleConfigLink(program: "relayer" | "site"): string {
+  return documentLink(`${program === "site" ? "services" : "relayer"}/config.example.yaml`);
 }
 
 /**

@@ -1,6 +1,7 @@
 import { spawnSync } from "node:child_process";
 import { delimiter } from "node:path";
 import { RelayerError } from "./errors";
+import { documentLink, installCommand } from "./hints";
 
 /** Longest time for a program to print its version. */
 const VERSION_MS = 30_000;
@@ -12,27 +13,29 @@ interface Requirement {
   readonly from: string;
   /** Set if later major versions are known not to work. */
   readonly isOnlyMajor?: true;
-  readonly remedy: string;
+  readonly remedy: () => string;
 }
+
+const seeProxyGuide = (): string => `See ${documentLink("docs/guides/operate/reverse-proxy.md#prerequisites")}.`;
 
 /** The supported versions of every external program that the relayer, a site and the local network depend on. */
 const REQUIREMENTS = {
-  postgres: { title: "PostgreSQL", from: "14", remedy: "Upgrade the database server." },
-  haproxy: { title: "HAProxy", from: "2.6", remedy: "See docs/guides/operate/reverse-proxy.md#prerequisites." },
+  postgres: { title: "PostgreSQL", from: "14", remedy: () => "Upgrade the database server." },
+  haproxy: { title: "HAProxy", from: "2.6", remedy: seeProxyGuide },
   // lego 5 has other options and another layout of its files.
   lego: {
     title: "lego",
     from: "4",
     isOnlyMajor: true,
-    remedy: "See docs/guides/operate/reverse-proxy.md#prerequisites.",
+    remedy: seeProxyGuide,
   },
   anvil: {
     title: "anvil",
     from: "1.7",
-    remedy: 'Run "npm ci --include=optional", or install Foundry from https://getfoundry.sh.',
+    remedy: () => `Run "${installCommand()} --include=optional", or install Foundry from https://getfoundry.sh.`,
   },
   // This is the first version with `req -addext`.
-  openssl: { title: "OpenSSL", from: "1.1.1", remedy: "Install it with your system's package manager." },
+  openssl: { title: "OpenSSL", from: "1.1.1", remedy: () => "Install it with your system's package manager." },
 } as const satisfies Record<string, Requirement>;
 
 /** Runs a program with one argument, and returns its output. */
@@ -55,7 +58,7 @@ export type Program = keyof typeof VERSION_READERS;
 export const programPath = (env: NodeJS.ProcessEnv = process.env): string => `${env.PATH}${delimiter}/usr/sbin`;
 
 function needed({ title, from, isOnlyMajor, remedy }: Requirement): string {
-  return `${title} ${from}${isOnlyMajor ? "" : " or later"} is required. ${remedy}`;
+  return `${title} ${from}${isOnlyMajor ? "" : " or later"} is required. ${remedy()}`;
 }
 
 function isSupported({ from, isOnlyMajor }: Requirement, version: string): boolean {

@@ -3,6 +3,7 @@ import { resolve } from "node:path";
 import { version } from "../package.json";
 import { FIRST_VERSION, versionOfJson } from "../protocol/storedVersion";
 import { RelayerError } from "./errors";
+import { documentLink } from "./hints";
 
 /** Reads the commit that a release archive records in its `package.json`, under the name that npm uses. */
 function releasedCommit(): string | undefined {
@@ -35,7 +36,7 @@ export function dataTooNew(subject: string, found: number | string, supported: n
     "DATA_TOO_NEW",
     `${subject} was written by a newer version of this program. It has version ${found}, and this program supports ` +
       `up to ${supported}. The data is not damaged and was not changed. Run the newer version, or roll back by ` +
-      "restoring a backup from before the upgrade (docs/guides/operate/upgrade.md).",
+      `restoring a backup from before the upgrade (${documentLink("docs/guides/operate/upgrade.md")}).`,
     { alert: true, context: { found, supported } },
   );
 }

@@ -3,6 +3,7 @@ import { withInitOptions } from "../relayer/app/init/initOptions";
 import { addBackupCommands } from "../runtime/backup/backupCommands";
 import { runCommand, serve } from "../runtime/command";
 import { useFastKeccak } from "../runtime/fastKeccak";
+import { programUsage } from "../runtime/hints";
 import { lowerPriority, raisePriority } from "../runtime/priority";
 import { addMoveCommand } from "../runtime/move/moveCommand";
 import { systemClock } from "../runtime/systemClock";
@@ -14,7 +15,7 @@ import { announceWait } from "../sdk/announceWait";
 
 // Entry point of `npm run site`.
 
-const program = new Command("site").description(
+const program = new Command(programUsage("site")).description(
   "Runs the public services of a site: the web app and its backend. They need no validator key.",
 );
 const { signal } = new AbortController();

@@ -1,11 +1,14 @@
 # Example site configuration that documents every setting. To generate a short file with only the necessary settings,
-# run `npm run site -- init`.
+# use the `site init` command.
 #
 # The file has three parts: common settings, optional features and tuning. A section that has both common and tuning
 # keys lists its common keys first. Only `chains`, `sequencer` and `sponsor` are required.
 #
 # Commented-out keys show their default values, or an example if they start with "e.g.". Amounts are in BNB, not wei.
 # Relative paths are resolved against this file's directory.
+#
+# Paths that start with docs/ are in the folder of COS GameNet, which is node_modules/cos-gamenet if you use its npm
+# package.
 
 # ======================================================================================================================
 # Common settings
@@ -221,7 +224,7 @@ files:
   # Port to listen on.
   # e.g. port: 7485
 
-# The reverse proxy, which `npm run site -- proxy` runs. It serves both origins on the port of `origin`. See
+# The reverse proxy, which the `site proxy` command runs. It serves both origins on the port of `origin`. See
 # docs/guides/operate/reverse-proxy.md.
 proxy:
   # How lego obtains certificates. `email` is the contact for the certificate authority, and defaults to hostmaster
@@ -277,7 +280,7 @@ web:
   # Maximum number of WebSockets for live updates, and again for the lobby, on each machine. The default is 2000. If you
   # raise it, raise `proxy.connections` in proportion.
   # e.g. sockets: 4000
-  # Directory of the built web app. The default is dist/web, which `npm run site` builds and a release archive contains.
+  # Directory of the built web app. The default is the web app that comes with this release.
   # e.g. appDirectory: dist/web
 
 # ======================================================================================================================

@@ -11,6 +11,7 @@ import {
   type CodeMismatch,
   type NamedContract,
 } from "../protocol/releases/codeMismatch";
+import { documentLink } from "../runtime/hints";
 import { TaskError } from "./taskError";
 import { isEmergencyCall, isStakeWithdrawal } from "./safetyCalls";
 
@@ -57,7 +58,7 @@ export class UsedContracts {
   }
 
   private describe(mismatch: CodeMismatch): string {
-    return describeMismatch(mismatch, this.connection.hre.network.name);
+    return describeMismatch(mismatch, this.connection.hre.network.name, documentLink("docs/concepts/releases.md"));
   }
 
   private async mismatches(call: InvolvingCall | undefined): Promise<readonly CodeMismatch[]> {

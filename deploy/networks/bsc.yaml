@@ -3,6 +3,8 @@
 # Environment variables override these values, and the deploy task reports each override. Never put private keys, RPC
 # URLs or passwords here.
 # An empty value counts as unset. If a required value is unset, the task stops before it sends any transaction.
+# Paths that start with docs/ are in the folder of COS GameNet, which is node_modules/cos-gamenet if you use its npm
+# package.
 
 # --- Roles after the deployment ---
 # Multisig that receives the administrative roles after the deployment, such as ADMIN and TREASURER. Most roles act
@@ -24,10 +26,10 @@ HOME_CHAIN: true
 # Minimum size of a signer set that the gateway accepts. Must be at least 4, which tolerates one faulty signer.
 MIN_SIGNERS: 4
 # Lanes (message paths to other chains) to open during the deployment, each as chainId:gateway. If the other chain is
-# not deployed yet, add the lane later with `npx hardhat qcp:add-lane`.
+# not deployed yet, add the lane later with the `qcp:add-lane` task.
 LANES: []
 # Message fee on these lanes, as base:perGas:perByte in mwei (10^6 wei). The default covers a delivery at 0.1 gwei.
-# Change it later with `npx hardhat qcp:fees`.
+# Change it later with the `qcp:fees` task.
 LANE_FEES: 10000000:100:6400
 
 # --- Validators ---
@@ -149,7 +151,7 @@ CHALLENGE_DAYS: 7
 # This price applies while the L1 queue is short.
 L1_QUEUE_GAS_PRICE: 100000000
 # Total amount of BNB that can be on layer 2, in whole BNB. The vault rejects deposits above it, and never limits
-# withdrawals. Start low, and raise it later with `npx hardhat layer2:deposit-cap`.
+# withdrawals. Start low, and raise it later with the `layer2:deposit-cap` task.
 BNB_DEPOSIT_CAP: 100
 # The same limit for COS, in whole COS.
 COS_DEPOSIT_CAP: 1000000

@@ -1,5 +1,5 @@
 # An example configuration for Alertmanager. Copy it to alertmanager.yml beside the Compose files, and replace the three
-# URLs. Your copy contains secrets, so Git ignores it. See docs/guides/operate/monitoring.md#send-notifications.
+# URLs. Your copy contains secrets, so never commit it. See docs/guides/operate/monitoring.md#send-notifications.
 route:
   receiver: working-hours
   # One notification covers all services of a site, and all chains, that have the same alert.

@@ -43,13 +43,16 @@ export function mismatchOf({ name, address }: NamedContract, code: string): Code
   return { name, address, release: earlier?.[0] };
 }
 
-/** Explains a mismatch on the chain that users know as `chain`, and names the release that can serve the contract. */
-export function describeMismatch({ name, address, release }: CodeMismatch, chain: string): string {
+/**
+ * Explains a mismatch on the chain that users know as `chain`, and names the release that can serve the contract.
+ * @param guide The path at which the user can open the page about releases.
+ */
+export function describeMismatch({ name, address, release }: CodeMismatch, chain: string, guide?: string): string {
   const subject = `The ${name} contract at ${getAddress(address)} on ${chain}`;
   const problem =
     release === undefined
       ? "has code that this release does not know. Check the deployment file and the RPC URL. If both are right, use " +
         "the release that deployed the contract, whose commit is in the deployment file"
       : `belongs to release ${release}, whose contracts this release cannot serve. Use release ${release} for this network`;
-  return `${subject} ${problem} (docs/concepts/releases.md).`;
+  return `${subject} ${problem}${guide === undefined ? "" : ` (${guide})`}.`;
 }

@@ -4,6 +4,7 @@ import { GATEWAY, type GatewayAbi } from "../../protocol/abi/gateway";
 import { VALIDATOR_REGISTRY } from "../../protocol/abi/validatorRegistry";
 import { isLocalChain } from "../../protocol/chains";
 import { posterCodeProblem } from "../../protocol/layer2/posterCode";
+import { taskCommand } from "../../runtime/hints";
 import { OPERATOR_STATUS, operatorView } from "../cassini/operatorStatus";
 import { fields, quantity } from "../../runtime/chain/endpoints/quantity";
 import { RpcClient } from "../../runtime/chain/endpoints/rpc";
@@ -38,8 +39,8 @@ export const renewedBeforeSeconds = (chainId: bigint): bigint => (isLocalChain(c
 /**
  * The problem description and remedy for a gateway that is still at epoch 0, which means that it has no signer set yet.
  */
-export const FIRST_EPOCH =
-  "no epoch yet. Once the genesis operators have registered, anyone can run npx hardhat qcp:rotate";
+export const noEpochYet = (): string =>
+  `no epoch yet. Once the genesis operators have registered, anyone can run ${taskCommand("qcp:rotate")}`;
 
 /**
  * Reads a chain through the first RPC endpoint that responds. The results are not verified, so use them only to inform

@@ -1,13 +1,14 @@
 import * as z from "zod";
 import { isLocalChain } from "../../protocol/chains";
 import { RpcClient } from "../../runtime/chain/endpoints/rpc";
+import { documentLink } from "../../runtime/hints";
 import { isoTime } from "../../runtime/isoTime";
 import type { ChainConfig } from "../config/config";
 import type { Context } from "../role/role";
 
 /** The interval at which RPC endpoints are asked for upcoming forks, and at which the warnings are logged again. */
 const WATCH_MS = 600_000;
-const GUIDE = "docs/guides/operate/hard-forks.md";
+const guide = (): string => documentLink("docs/guides/operate/hard-forks.md");
 
 /** The last second that `isoTime` can format, which is the end of the year 9999. */
 const MAX_TIME = 253_402_300_799;
@@ -46,13 +47,15 @@ export async function forkWarnings(chains: readonly ChainConfig[], signal: Abort
     chains.map(async (chain) => {
       const { responses, unknownAt } = await upcomingForks(chain, signal);
       if (responses === 0 && !isLocalChain(chain.chainId)) {
-        return [`${chain.name}: no RPC endpoint answered eth_config, so nothing warns you of hard forks. See ${GUIDE}`];
+        return [
+          `${chain.name}: no RPC endpoint answered eth_config, so nothing warns you of hard forks. See ${guide()}`,
+        ];
       }
       if (unknownAt === undefined) return [];
       return [
         `${chain.name}: a hard fork that this version does not know activates at ${isoTime(BigInt(unknownAt))}. ` +
           `Update the program before then, or add the fork to chains[${chain.name}].forks with time: ${unknownAt}. ` +
-          `See ${GUIDE}`,
+          `See ${guide()}`,
       ];
     }),
   );
@@ -91,7 +94,7 @@ export async function watchForks(
     // Keep the last value during an outage, so that the alert does not resolve.
     if (responses > 0) metrics.unknownFork.set(labels, unknownAt ?? 0);
     if (unknownAt === undefined) return;
-    log.warn({ chain: chain.name, activatesAt: isoTime(BigInt(unknownAt)), guide: GUIDE }, "unknown hard fork ahead");
+    log.warn({ chain: chain.name, activatesAt: isoTime(BigInt(unknownAt)), guide: guide() }, "unknown hard fork ahead");
   };
   while (!signal.aborted) {
     await Promise.all(chains.map(watch));

@@ -37,7 +37,7 @@ const RULES: readonly ConfigRule[] = [
 
 /** Reads and parses a configuration file. */
 export function loadConfig(path: string, environment: ConfigEnvironment): RelayerConfig {
-  const text = readSettings(path, "relayer/config.example.yaml or run `relayer init`");
+  const text = readSettings(path, "relayer");
   return parseConfig(text, dirname(resolve(path)), environment);
 }
 

@@ -1,5 +1,6 @@
 import { ZeroAddress } from "ethers";
 import { VALIDATOR_REGISTRY } from "../../protocol/abi/validatorRegistry";
+import { taskCommand } from "../../runtime/hints";
 import { isoTime } from "../../runtime/isoTime";
 import { OPERATOR_STATUS } from "../cassini/operatorStatus";
 import type { ChainAccess } from "./chainAccess";
@@ -61,7 +62,7 @@ export function describeValidator(
       return (
         `${account} ${ABSENCES[Number(absence)] ?? ABSENCES[0]}, and can never return after ` +
         `${isoTime(returnDeadline)}. Before then, set KEYSTORE to the owner's keystore and run: ` +
-        `npx hardhat validator:unjail --network ${NETWORKS.get(chainId) ?? "custom"}`
+        `${taskCommand("validator:unjail")} --network ${NETWORKS.get(chainId) ?? "custom"}`
       );
     case OPERATOR_STATUS.closed:
       return `${account} is closed, so its signatures no longer count`;

@@ -34,7 +34,7 @@ export function relayerMoves(
  */
 export function planRelayerMove(path: string, environment: ConfigEnvironment, sqlite?: string): readonly Move[] {
   const config = loadConfig(path, environment);
-  const { store } = parseSettings(documentSchema, readSettings(path, "relayer/config.example.yaml"));
+  const { store } = parseSettings(documentSchema, readSettings(path, "relayer"));
   const configured = resolve(dirname(path), "sqlite" in store ? store.sqlite : DEFAULT_SQLITE);
   return relayerMoves(config, sqlite === undefined ? configured : resolve(sqlite));
 }

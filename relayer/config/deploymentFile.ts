@@ -2,6 +2,7 @@ import { readFileSync } from "node:fs";
 import * as z from "zod";
 import { configError } from "../../runtime/config/settings";
 import { RelayerError } from "../../runtime/errors";
+import { taskCommand } from "../../runtime/hints";
 import { address } from "../../runtime/json";
 import { requireKnownJson } from "../../runtime/version";
 
@@ -46,7 +47,7 @@ export function readDeploymentFile(path: string, key: string): Deployed {
   // An unfinished deployment may lack contracts, which would silently disable roles that are on by default.
   if (!deploymentFile.handedOver) {
     throw rejected(
-      "describes an unfinished deployment. The deployer must run `npx hardhat deploy` again to finish it.",
+      `describes an unfinished deployment. The deployer must run \`${taskCommand("deploy")}\` again to finish it.`,
     );
   }
   return deploymentFile;

@@ -4,6 +4,7 @@ import { dirname, join, resolve } from "node:path";
 import { createFolder, nodeFileSystem, syncFolder, type FileSystem } from "../../sdk/store/fileSystem";
 import { RelayerError } from "../errors";
 import { requireUsable } from "../files/unusableFile";
+import { programCommand } from "../hints";
 import { readArchive, type ArchivedFile, type Manifest } from "./archive";
 import { damagedBackup } from "./byteReader";
 
@@ -85,7 +86,7 @@ export async function restoreBackup(path: string, options: RestoreOptions): Prom
       `Restored ${describe(manifest)} into ${dirname(config)}.`,
       ...manifest.notes.map((note) => `! ${note}`),
       `Make sure that the old ${options.program} can never start again. Then run:`,
-      `npm run ${options.program} -- run --config ${options.config}`,
+      programCommand(options.program, `run --config ${options.config}`),
     ];
   } finally {
     for (const target of drafted) await fs.rm(draftOf(target), { force: true });

@@ -2,6 +2,7 @@ import { readFileSync } from "node:fs";
 import { parseDocument } from "yaml";
 import type { z } from "zod";
 import { RelayerError } from "../errors";
+import { exampleConfigLink, programCommand } from "../hints";
 
 /** CONFIG_INVALID error that lists every problem. */
 export function configError(problems: readonly string[], cause?: unknown): RelayerError {
@@ -12,15 +13,13 @@ export function configError(problems: readonly string[], cause?: unknown): Relay
   });
 }
 
-/** Reads a settings file. Throws CONFIG_INVALID and points to `example` if there is none. */
-export function readSettings(path: string, example: string): string {
+/** Reads a settings file. Throws CONFIG_INVALID and points to the program's example if there is none. */
+export function readSettings(path: string, program: "relayer" | "site"): string {
   try {
     return readFileSync(path, "utf8");
   } catch (error) {
-    throw configError(
-      [`(file): ${path} cannot be read. Copy ${example}, or select another file with --config.`],
-      error,
-    );
+    const create = `Copy ${exampleConfigLink(program)} or run \`${programCommand(program, "init")}\``;
+    throw configError([`(file): ${path} cannot be read. ${create}, or select another file with --config.`], error);
   }
 }
 

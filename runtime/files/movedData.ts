@@ -1,8 +1,9 @@
 import { existsSync, readFileSync } from "node:fs";
 import { RelayerError } from "../errors";
+import { documentLink } from "../hints";
 
-/** The guide that explains the move from files to PostgreSQL. */
-export const MOVE_GUIDE = "docs/guides/operate/failover.md#move-to-postgresql";
+/** Returns the guide that explains the move from files to PostgreSQL. */
+const moveGuide = (): string => documentLink("docs/guides/operate/failover.md#move-to-postgresql");
 
 /**
  * Returns the path of the marker that `move-to-postgres` leaves next to a file whose data it has moved. The marker's
@@ -23,7 +24,7 @@ export function requireNotMoved(path: string): void {
   if (where === undefined) return;
   throw new RelayerError(
     "DATA_MOVED",
-    `${path} was moved ${where}, so it is out of date. Configure that database instead. See ${MOVE_GUIDE}`,
+    `${path} was moved ${where}, so it is out of date. Configure that database instead. See ${moveGuide()}`,
     { context: { path } },
   );
 }
@@ -38,7 +39,7 @@ export function requireMoved(paths: readonly string[]): void {
   throw new RelayerError(
     "DATA_NOT_MOVED",
     `The configuration uses PostgreSQL, but there is still data in ${left.join(", ")}. Run the move-to-postgres ` +
-      `command first, or put these files elsewhere if you no longer need their data. See ${MOVE_GUIDE}`,
+      `command first, or put these files elsewhere if you no longer need their data. See ${moveGuide()}`,
     { context: { paths: left } },
   );
 }

@@ -2,6 +2,7 @@ import { X509Certificate, createPrivateKey } from "node:crypto";
 import { readFileSync } from "node:fs";
 import type { SignerTlsFiles } from "../config/keystore";
 import { RelayerError } from "../errors";
+import { documentLink } from "../hints";
 import type { TlsCredentials } from "../http/httpRequest";
 
 /** What the user calls each file, for error messages. */
@@ -12,7 +13,7 @@ const SETTINGS: SignerTlsNames = {
   certificateFile: "tls.certificateFile",
   keyFile: "tls.keyFile",
 };
-const GUIDE = "See docs/guides/operate/remote-signers.md#use-a-client-certificate.";
+const seeGuide = (): string => `See ${documentLink("docs/guides/operate/remote-signers.md#use-a-client-certificate")}.`;
 
 /** Returns the reason why the files cannot be used with a signer's URLs, or undefined if they can. It reads no file. */
 export function signerTlsProblem(urls: readonly string[], files: SignerTlsFiles, names = SETTINGS): string | undefined {
@@ -80,13 +81,13 @@ export class SignerTls {
     if (/self.signed certificate|unable to (verify|get).* certificate|certificate signature failure/.test(reason)) {
       return (
         `The signer's certificate is not trusted. Set ${caFile} to that certificate, or to the certificate of the ` +
-        `authority that issued it. ${GUIDE}`
+        `authority that issued it. ${seeGuide()}`
       );
     }
     if (/does not match certificate/.test(reason)) {
       return (
         "The signer's certificate is for another host. Use that host in the URL, or issue a certificate whose " +
-        `subjectAltName lists the URL's host. ${GUIDE}`
+        `subjectAltName lists the URL's host. ${seeGuide()}`
       );
     }
     if (/certificate (has expired|is not yet valid)/.test(reason)) {
@@ -100,13 +101,15 @@ export class SignerTls {
 
   private clientAdvice(): string {
     const { certificateFile, keyFile } = this.names;
-    if (this.expiresAtMs === undefined) return `Set ${certificateFile} and ${keyFile}. ${GUIDE}`;
-    if (this.expiresAtMs < Date.now()) return `The certificate in ${certificateFile} has expired. Renew it. ${GUIDE}`;
-    return `Add this certificate to its known clients: ${this.identity}. ${GUIDE}`;
+    if (this.expiresAtMs === undefined) return `Set ${certificateFile} and ${keyFile}. ${seeGuide()}`;
+    if (this.expiresAtMs < Date.now()) {
+      return `The certificate in ${certificateFile} has expired. Renew it. ${seeGuide()}`;
+    }
+    return `Add this certificate to its known clients: ${this.identity}. ${seeGuide()}`;
   }
 }
 
-const invalid = (message: string): RelayerError => new RelayerError("CONFIG_INVALID", `${message} ${GUIDE}`);
+const invalid = (message: string): RelayerError => new RelayerError("CONFIG_INVALID", `${message} ${seeGuide()}`);
 
 /** Reads and parses the file of an optional setting. `wanted` says in an error what it should contain. */
 function readPem<Parsed>(name: string, path: string | undefined, wanted: string, parse: (pem: string) => Parsed) {

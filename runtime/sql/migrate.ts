@@ -1,6 +1,7 @@
 import type { DatabaseSync } from "node:sqlite";
 import { sql, type Kysely } from "kysely";
 import { RelayerError } from "../errors";
+import { documentLink } from "../hints";
 import { requireVersion } from "../programs";
 import { requireKnownFormat } from "../version";
 import type { SqlEngine } from "./sqlEngine";
@@ -67,7 +68,8 @@ function requireServed({ title, oldestServed = 0 }: StoreSchema, version: number
   throw new RelayerError(
     "STORE_INCOMPATIBLE",
     `${title} was written by release 2.0.0 or earlier, whose network this release cannot serve. It was not changed. ` +
-      "Keep running that release on it, or give a new deployment an empty store (docs/concepts/releases.md).",
+      "Keep running that release on it, or give a new deployment an empty store " +
+      `(${documentLink("docs/concepts/releases.md")}).`,
     { context: { found: version, oldestServed } },
   );
 }

@@ -14,6 +14,7 @@ import { warnOfSlowRecovery } from "../../relayer/layer2/speed/slowRecoveryWarni
 import type { Context, Reader, Role } from "../../relayer/role/role";
 import { repeat } from "../../runtime/async/loop";
 import { VisitorRpc } from "../../runtime/chain/endpoints/visitorRpc";
+import { documentLink } from "../../runtime/hints";
 import { serviceFetch } from "../../runtime/http/fetchFor";
 import { listen } from "../../runtime/http/listen";
 import type { Closable, Started } from "../../runtime/lifecycle";
@@ -176,13 +177,13 @@ async function check({ account }: SponsorDeps, { node }: RollupRunner, onboardin
   if (node.at.head.frozen) {
     throw new Error(
       "the sponsor cannot serve requests, because the rollup is frozen " +
-        "(see RollupFrozen in docs/guides/operate/runbook.md)",
+        `(see RollupFrozen in ${documentLink("docs/guides/operate/runbook.md")})`,
     );
   }
   if (node.fraud !== undefined) {
     throw new Error(
       "the sponsor cannot serve requests, because a posted batch is invalid " +
-        "(see InvalidBatch in docs/guides/operate/runbook.md)",
+        `(see InvalidBatch in ${documentLink("docs/guides/operate/runbook.md")})`,
     );
   }
   const spare = await account.spare(signal);

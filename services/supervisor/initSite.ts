@@ -6,6 +6,7 @@ import { isTestChain } from "../../protocol/chains";
 import type { InitOptions } from "../../relayer/app/init/initOptions";
 import { gasMoney, initialize, type Initializer } from "../../relayer/app/init/initialize";
 import { configError } from "../../runtime/config/settings";
+import { documentLink, programCommand } from "../../runtime/hints";
 import { loadTokenSecret } from "../../runtime/http/tokens";
 import { proxySettings } from "../proxy/proxyConfig";
 import { sponsorSettings } from "../sponsor/sponsorConfig";
@@ -62,14 +63,13 @@ export function initSite(options: SiteInitOptions, signal: AbortSignal): Promise
             ]),
         `${options.domain === undefined ? "Set origin in the configuration file. Then start" : "Start"} the reverse ` +
           "proxy, which accepts the terms of Let's Encrypt on your behalf to obtain a certificate:\n" +
-          `npm run site -- proxy --config ${options.config}`,
-        "Start the site within four days (docs/guides/operate/host-site.md):\n" +
-          `npm run site -- run --config ${options.config}`,
+          `${programCommand("site", "proxy")} --config ${options.config}`,
+        `Start the site within four days (${documentLink("docs/guides/operate/host-site.md")}):\n` +
+          `${programCommand("site", "run")} --config ${options.config}`,
       ],
     };
   };
-  const example = "services/config.example.yaml";
-  return initialize({ name: "site", example, enrols: { key: "sequencer", as: "SEQUENCER" }, prepare }, options, signal);
+  return initialize({ name: "site", enrols: { key: "sequencer", as: "SEQUENCER" }, prepare }, options, signal);
 }
 
 /**

@@ -3,6 +3,7 @@ import { GAMES } from "../../protocol/api/siteNetwork";
 import { ChainAccess } from "../../relayer/app/chainAccess";
 import { failedFinding, type Finding } from "../../relayer/app/doctor/finding";
 import { addressOf, type KeySource } from "../../runtime/config/keystore";
+import { documentLink } from "../../runtime/hints";
 import { samplesIn } from "../web/gameRoutes";
 import type { SiteConfig, SiteGames } from "./siteConfig";
 import { registryOf, storedFacts } from "./siteFacts";
@@ -43,7 +44,7 @@ async function changedSponsor(site: SiteConfig, games: SiteGames, signal: AbortS
     warning(
       `the site keeps the sample games of ${developer}, which is not sponsor.sender, because players have tables there`,
       `to confirm that, set games: ${JSON.stringify(games).replace(/[:,]/g, "$& ")}. To register new ones, see ` +
-        "docs/guides/operate/maintenance.md#sponsor-key-and-database",
+        documentLink("docs/guides/operate/maintenance.md#sponsor-key-and-database"),
     ),
   ];
 }

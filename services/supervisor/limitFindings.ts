@@ -1,11 +1,12 @@
 import type { Finding } from "../../relayer/app/doctor/finding";
+import { documentLink } from "../../runtime/hints";
 import { loadProxyConfig } from "./loadProxyConfig";
 import { urlOf, type SiteConfig } from "./siteConfig";
 import { ask } from "./supervise";
 
 /** The part of a limit from which it counts as nearly reached. */
 export const NEARLY_REACHED = 0.8;
-const GUIDE = "docs/guides/operate/capacity.md#serve-a-full-rollup";
+const guide = (): string => documentLink("docs/guides/operate/capacity.md#serve-a-full-rollup");
 /** The sections of HAProxy's configuration whose limits grow with `proxy.connections`. */
 const PROXY_SECTIONS = /proxy="(public|web|web_sockets|first_web_sockets|seat_sockets|referees)"/;
 
@@ -55,7 +56,10 @@ export function findingsOfLimits(metrics: string): readonly Finding[] {
       check: "has room for more connections",
       ok: true,
       detail: `up to ${peak} of the ${limit} that ${setting} allows were open at once`,
-      ...(peak >= NEARLY_REACHED * limit && { isWarning: true, remedy: `raise ${setting} and restart. See ${GUIDE}` }),
+      ...(peak >= NEARLY_REACHED * limit && {
+        isWarning: true,
+        remedy: `raise ${setting} and restart. See ${guide()}`,
+      }),
     }));
 }
 

@@ -24,7 +24,7 @@ const domainOf = (origin: string): string => new URL(origin).hostname.replace(/^
  * @throws CONFIG_INVALID if the file is invalid, or has no HTTPS `origin`.
  */
 export function loadProxyConfig(path: string, env: NodeJS.ProcessEnv = {}): ProxyConfig & { readonly layout: Layout } {
-  const file = parseSettings(siteSchema, readSettings(path, "services/config.example.yaml or run `site init`"));
+  const file = parseSettings(siteSchema, readSettings(path, "site"));
   const { origin, filesOrigin, proxy, web } = file;
   if (origin?.startsWith("https:") !== true) {
     throw configError(["origin: set this to the site's public HTTPS origin, such as https://play.example."]);

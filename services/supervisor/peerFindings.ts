@@ -1,16 +1,17 @@
 import { fail, find, type Finding } from "../../relayer/app/doctor/finding";
+import { documentLink, programCommand } from "../../runtime/hints";
 import { MACHINE_REPORT_PATH, machineReport, type MachineReport } from "./machineReport";
 import { urlOf, type SiteConfig } from "./siteConfig";
 import { ask } from "./supervise";
 
-const GUIDE = "docs/guides/operate/several-machines.md";
+const guide = (): string => documentLink("docs/guides/operate/several-machines.md");
 
 /** Checks that this machine and the site's other machines work together. Returns nothing for a site on one machine. */
 export async function peerFindings(site: SiteConfig): Promise<readonly Finding[]> {
   const { machines, webServers, sequencers, roles } = site.layout;
   if (machines.length === 0) return [];
   const own = machineReport(site);
-  const ofSecrets = find("machines", "this one has the shared secrets", `see ${GUIDE}`, () => own.then(() => "yes"));
+  const ofSecrets = find("machines", "this one has the shared secrets", `see ${guide()}`, () => own.then(() => "yes"));
   if (!(await ofSecrets).ok) return [await ofSecrets];
   const report = await own;
   return Promise.all([
@@ -26,7 +27,7 @@ export async function peerFindings(site: SiteConfig): Promise<readonly Finding[]
 function agreementFinding({ layout }: SiteConfig, address: string, own: MachineReport): Promise<Finding> {
   const remedy =
     `give all machines the same site.yaml and token secret, and start or restart ${address}; ` +
-    `see ${GUIDE} for what else each role needs`;
+    `see ${guide()} for what else each role needs`;
   return find(address, "runs with this machine's settings", remedy, async () => {
     const url = urlOf({ host: address, port: layout.reportPort });
     const response = await ask(url + MACHINE_REPORT_PATH);
@@ -63,7 +64,7 @@ function routeFinding({ web, layout }: SiteConfig): Promise<Finding> {
   const remedy =
     layout.leader === undefined
       ? "check that the sequencer runs, and that this URL leads to it"
-      : "start this machine's proxy, which finds the leader: npm run site -- proxy";
+      : `start this machine's proxy, which finds the leader: ${programCommand("site", "proxy")}`;
   return find("web", "reaches the sequencer", remedy, async () =>
     (await ask(`${web.sequencer}/rollup`))?.ok === true ? web.sequencer : fail(`no leader at ${web.sequencer}`),
   );

@@ -1,5 +1,6 @@
 import { failedFinding, type Finding } from "../../relayer/app/doctor/finding";
 import { RelayerError } from "../../runtime/errors";
+import { documentLink } from "../../runtime/hints";
 import { requireProgram, type Program } from "../../runtime/programs";
 import type { ProxyConfig } from "../proxy/proxyConfig";
 import { loadProxyConfig } from "./loadProxyConfig";
@@ -54,6 +55,11 @@ export function certificateFindings(
     }
     const detail = expiry === 0 ? "it has none" : `valid until ${new Date(expiry).toISOString()}`;
     if (expiry - now >= MIN_LIFETIME_MS) return { ...about, ok: true, detail };
-    return { ...about, ok: false, detail, remedy: "see docs/guides/operate/runbook.md#certificateexpiring" };
+    return {
+      ...about,
+      ok: false,
+      detail,
+      remedy: `see ${documentLink("docs/guides/operate/runbook.md#certificateexpiring")}`,
+    };
   });
 }

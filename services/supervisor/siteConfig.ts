@@ -341,7 +341,7 @@ export function loadSiteConfig(path: string, env: NodeJS.ProcessEnv = {}): SiteC
 
 /** Reads a site's configuration file, and completes it with the environment variables and this machine's entry. */
 function readSiteFile(path: string, env: NodeJS.ProcessEnv): { readonly file: SiteFile; readonly layout: Layout } {
-  const given = parseSettings(siteSchema, readSettings(path, "services/config.example.yaml or run `site init`"));
+  const given = parseSettings(siteSchema, readSettings(path, "site"));
   requireSeparateOrigins(given);
   const layout = layoutOf(given, env);
   const { web, sequencer, sponsor, indexer } = given;

@@ -70,7 +70,7 @@ function webRoleData({
   ];
 }
 
-const settingsOf = (path: string) => parseSettings(siteSchema, readSettings(path, "services/config.example.yaml"));
+const settingsOf = (path: string) => parseSettings(siteSchema, readSettings(path, "site"));
 
 /** Plans the backup of a site. */
 export function siteBackupPlan(site: SiteConfig): BackupPlan {

@@ -17,6 +17,7 @@ import { fallbackWarnings } from "../../relayer/app/hardForks";
 import { endpointOf } from "../../runtime/config/endpointRules";
 import type { KeyOptions } from "../../runtime/config/keystore";
 import { requireMoved } from "../../runtime/files/movedData";
+import { documentLink, programCommand, webAppRemedy } from "../../runtime/hints";
 import type { Listening } from "../../runtime/http/listen";
 import { listedChains } from "./describeNetwork";
 import { launchFindings } from "./launchFindings";
@@ -46,7 +47,7 @@ export function machineFindings(site: SiteConfig): Promise<readonly Finding[]> {
         isOwn(server) ? tryPort(server) : fail(`another service has port ${server.port}`),
       ),
     ),
-    find("web", "has a built web app", "run npm run build, or correct web.appDirectory", async () =>
+    find("web", "has a built web app", webAppRemedy(), async () =>
       existsSync(join(site.web.appDirectory, PAGE_PATHS_FILE))
         ? site.web.appDirectory
         : fail(`${site.web.appDirectory} does not contain a built web app`),
@@ -67,7 +68,9 @@ function movedFindings(site: SiteConfig): readonly Promise<Finding>[] {
     requireMoved(paths);
     return "no data is left in files";
   };
-  return paths.length === 0 ? [] : [find("site", "has moved to PostgreSQL", "npm run site -- move-to-postgres", check)];
+  return paths.length === 0
+    ? []
+    : [find("site", "has moved to PostgreSQL", programCommand("site", "move-to-postgres"), check)];
 }
 
 /** Returns warnings about the sequencer's database, including whether the public services can write to it. */
@@ -89,7 +92,7 @@ export function sharedEndpointWarnings({ chains }: SiteConfig): readonly string[
     .map(
       ({ name }) =>
         `! ${name}: visitors can use up the RPC plan that the site depends on. Set visitorRpcUrl to a separate ` +
-        "endpoint. See docs/guides/operate/host-site.md#visitors-use-up-the-rpc-plan",
+        `endpoint. See ${documentLink("docs/guides/operate/host-site.md#visitors-use-up-the-rpc-plan")}`,
     );
 }
 
@@ -198,7 +201,7 @@ async function siteReport({ monitor }: SiteConfig): Promise<SiteReport | undefin
 async function serviceFindings(site: SiteConfig, report: SiteReport | undefined): Promise<readonly Finding[]> {
   if (report === undefined) {
     const unavailable = () => fail(`no response from ${urlOf(site.monitor)}`);
-    return [await find("site", "runs", "start it: npm run site -- run", unavailable)];
+    return [await find("site", "runs", `start it: ${programCommand("site", "run")}`, unavailable)];
   }
   const findings = Object.entries(report.services).map(([name, { ready, reasons, pid, restarts }]) =>
     find(name, "works", "fix the reported cause, and see the site's log for details", async () =>

@@ -1,5 +1,6 @@
 import { getDomain } from "tldts";
 import { configError } from "../../runtime/config/settings";
+import { documentLink } from "../../runtime/hints";
 
 /** The public origins of a site, as set in its configuration file. */
 interface SiteOrigins {
@@ -35,6 +36,6 @@ export function originWarnings({ filesOrigin }: SiteOrigins): readonly string[] 
   if (filesOrigin !== undefined) return [];
   return [
     "! filesOrigin: not set, so this site serves only its sample games, and uploaded files are downloaded from its " +
-      "own domain. See docs/guides/operate/host-site.md#serve-user-content-from-a-second-domain.",
+      `own domain. See ${documentLink("docs/guides/operate/host-site.md#serve-user-content-from-a-second-domain")}.`,
   ];
 }

@@ -2,11 +2,12 @@ import { setTimeout as delay } from "node:timers/promises";
 import { fail, find, type Finding } from "../../relayer/app/doctor/finding";
 import { TIMEOUT_STATUS_PATH, type TimeoutStatus } from "../../relayer/layer2/probe/outageMonitor";
 import { OUTAGES } from "../../relayer/layer2/sequencer/intake/outages";
+import { documentLink } from "../../runtime/hints";
 import type { Listening } from "../../runtime/http/listen";
 import { urlOf } from "./siteConfig";
 import { ask } from "./supervise";
 
-const RUNBOOK = "see docs/guides/operate/runbook.md#timeoutssuspended";
+const seeRunbook = (): string => `see ${documentLink("docs/guides/operate/runbook.md#timeoutssuspended")}`;
 /** How often the status is read during an outage. A sequencer that has just started needs three probes. */
 const ATTEMPTS = 5;
 const RETRY_MS = 1_000;
@@ -33,7 +34,7 @@ function parse(text: string): TimeoutStatus | undefined {
 
 /** Checks that a running sequencer has not suspended its timeouts. */
 export function timeoutsFinding(status: TimeoutStatus | undefined): Promise<Finding> {
-  return find("sequencer", "times out overdue games", RUNBOOK, async () => {
+  return find("sequencer", "times out overdue games", seeRunbook(), async () => {
     const { outage, origin, probeError } = status ?? fail("the sequencer does not respond");
     if (outage === undefined) return origin === undefined ? "yes, without a probe" : `yes, and ${origin} is reachable`;
     if (outage === "standby") return ON_STANDBY;
@@ -47,7 +48,7 @@ export function timeoutsFinding(status: TimeoutStatus | undefined): Promise<Find
  * @param status Undefined if the sequencer is not running. Only the configuration is checked then.
  */
 export function probeFinding(origin: string | undefined, status: TimeoutStatus | undefined): Promise<Finding> {
-  const remedy = `set origin to the address at which players reach the site, and restart the site; ${RUNBOOK}`;
+  const remedy = `set origin to the address at which players reach the site, and restart the site; ${seeRunbook()}`;
   return find("sequencer", "reaches its public origin", remedy, async () => {
     if (origin === undefined) {
       return fail(

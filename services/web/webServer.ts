@@ -11,6 +11,7 @@ import { uploadMs } from "../../protocol/api/fileServerApi";
 import { MAX_FILE_BYTES } from "../../protocol/files/cid";
 import { KEEPER_PATH } from "../../protocol/api/keeper";
 import { NOSTR_PATH } from "../../protocol/nostr/nostr";
+import { webAppRemedy } from "../../runtime/hints";
 import { boundJsonBodies } from "../../runtime/http/boundedJson";
 import { keepAllHeaders } from "../../runtime/http/clientIp";
 import { acceptTokens } from "../../runtime/http/client";
@@ -89,7 +90,7 @@ const appHeaders = (filesOrigin = "") => ({
 
 function requireWebApp(folder: string): void {
   if (existsSync(join(folder, PAGE_PATHS_FILE))) return;
-  const message = `web.appDirectory: ${folder} does not contain the web app. Correct web.appDirectory, or in a clone run "npm run build".`;
+  const message = `web.appDirectory: ${folder} does not contain the web app. To fix this, ${webAppRemedy()}.`;
   throw new RelayerError("CONFIG_INVALID", message);
 }
 

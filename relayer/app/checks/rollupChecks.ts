@@ -1,12 +1,14 @@
 import { formatEther } from "ethers";
 import { ROLLUP } from "../../../protocol/abi/rollup";
+import { documentLink, taskCommand } from "../../../runtime/hints";
 import { isoTime } from "../../../runtime/isoTime";
 import type { ChainAccess } from "../chainAccess";
 import { rollupService } from "./rollupService";
 import { onChain, problemIf, type StateCheck } from "./stateCheck";
 
-/** Command that pays a poster's bond. */
-export const PAY_BOND = "npx hardhat layer2:bond --network <network> with KEYSTORE set to the sender's keystore";
+/** Returns the command that pays a poster's bond. */
+export const payBondCommand = (): string =>
+  `${taskCommand("layer2:bond")} --network <network> with KEYSTORE set to the sender's keystore`;
 
 /** Checks that the rollup is not frozen, and that its batches are posted on time. */
 export function rollupCheck(access: ChainAccess, rollup: string): StateCheck {
@@ -22,7 +24,7 @@ export function rollupCheck(access: ChainAccess, rollup: string): StateCheck {
             state === "frozen",
             "RollupFrozen",
             "layer 2 is permanently frozen. Stop the layer 2 roles, and see RollupFrozen in " +
-              "docs/guides/operate/runbook.md.",
+              `${documentLink("docs/guides/operate/runbook.md")}.`,
           ),
           ...problemIf(
             state === "overdue",
@@ -59,7 +61,7 @@ export function sequencerCheck(access: ChainAccess, rollup: string, account: str
           ...unless(
             bond >= required,
             "the sequencer's bond is not paid in full. If it was slashed, find the cause of the invalid batch " +
-              `first. Then run ${PAY_BOND}`,
+              `first. Then run ${payBondCommand()}`,
           ),
           ...unless(
             withdrawable === undefined,

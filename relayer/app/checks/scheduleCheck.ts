@@ -1,3 +1,4 @@
+import { taskCommand } from "../../../runtime/hints";
 import type { ScheduledCall, ScheduleRepository } from "../../store/repositories/scheduleRepository";
 import type { ChainAccess } from "../chainAccess";
 import { MAX_CHECKED_CALLS, ScheduleReader } from "./scheduleReader";
@@ -63,7 +64,8 @@ export function scheduleCheck(access: ChainAccess, manager: string, { schedules 
 }
 
 function callProblems(chain: string, calls: readonly ScheduledCall[]): readonly Problem[] {
-  const remedy = "Review it with npx hardhat role:pending, and notify the security council unless it was announced.";
+  const review = taskCommand("role:pending");
+  const remedy = `Review it with ${review}, and notify the security council unless it was announced.`;
   return [
     ...problemIf(
       calls.some(({ isAdmission }) => isAdmission),

@@ -2,7 +2,7 @@ import { quorumOf } from "../../../protocol/crosschain/quorum";
 import { isoTime } from "../../../runtime/isoTime";
 import type { Clock } from "../../../runtime/ports";
 import type { PeerSettings } from "../../role/peerRequest";
-import { FIRST_EPOCH, renewedBeforeSeconds, type ChainAccess } from "../chainAccess";
+import { noEpochYet, renewedBeforeSeconds, type ChainAccess } from "../chainAccess";
 import { RESTORE_RESERVE, quorumReserve } from "../quorumReserve";
 import { onChain, problemIf, type StateCheck } from "./stateCheck";
 
@@ -19,7 +19,7 @@ export function signerSetCheck(access: ChainAccess, own: readonly string[], cloc
     async read(signal) {
       const { epoch, validUntil, signers } = await access.currentEpoch(signal);
       if (epoch === 0n) {
-        return { summary: "epoch 0", problems: [{ name: "EpochEndsSoon", message: `${subject} has ${FIRST_EPOCH}` }] };
+        return { summary: "epoch 0", problems: [{ name: "EpochEndsSoon", message: `${subject} has ${noEpochYet()}` }] };
       }
       const open = await access.publishableFrom(signal);
       const secondsLeft = validUntil - BigInt(Math.floor(clock.now() / 1_000));

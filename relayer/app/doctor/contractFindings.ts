@@ -1,10 +1,11 @@
 import { getAddress } from "ethers";
 import type { LaneEnds } from "../../../protocol/crosschain/hashChain";
 import type { ContractCheck } from "../../../runtime/chain/contractCheck";
+import { taskCommand } from "../../../runtime/hints";
 import { chainOf, type ChainConfig, type RelayerConfig } from "../../config/config";
 import type { StoreLocation } from "../../../runtime/sql/sqlEngine";
 import { isoTime } from "../../../runtime/isoTime";
-import { ChainAccess, FIRST_EPOCH, renewedBeforeSeconds } from "../chainAccess";
+import { ChainAccess, noEpochYet, renewedBeforeSeconds } from "../chainAccess";
 import { isVoted } from "./endpointFindings";
 import { fail, find, wrongDeploymentHint, type Finding } from "./finding";
 import { trustedBlockFinding } from "./trustedBlockFinding";
@@ -54,12 +55,12 @@ function epochFinding(chain: ChainConfig, signal: AbortSignal): Promise<Finding>
   const ifExpired =
     chain.registry === undefined
       ? "the RECOVERY role must call restoreEpoch"
-      : "anyone can publish a new one with npx hardhat qcp:rotate";
+      : `anyone can publish a new one with ${taskCommand("qcp:rotate")}`;
   const remedy = `Keep relayers running with send: true so that they renew the signer set. If it has already expired, ${ifExpired}.`;
   return find(chain.name, "has a signer set that is not about to expire", remedy, async () => {
     const access = new ChainAccess(chain);
     const { epoch, validUntil } = await access.currentEpoch(signal);
-    if (epoch === 0n) fail(FIRST_EPOCH);
+    if (epoch === 0n) fail(noEpochYet());
     const block = (await access.request("eth_getBlockByNumber", ["latest", false], signal)) as {
       readonly timestamp: string;
     };

@@ -1,5 +1,6 @@
 import { lookup } from "node:dns/promises";
 import { sql } from "kysely";
+import { documentLink } from "../../../runtime/hints";
 import { isPrivateIp } from "../../../runtime/http/publicIp";
 import { openPostgres } from "../../../runtime/sql/postgres";
 import { parsePostgresUrl } from "../../../runtime/sql/postgresUrl";
@@ -7,7 +8,7 @@ import type { RelayerConfig } from "../../config/config";
 import { find, type Finding } from "./finding";
 
 const SUBJECT = "database";
-const GUIDE = "See docs/guides/operate/failover.md#encrypt-the-connection";
+const seeGuide = (): string => `See ${documentLink("docs/guides/operate/failover.md#encrypt-the-connection")}`;
 
 /** Returns the URLs of the PostgreSQL databases that a relayer uses. */
 export function databaseUrlsOf({ store, rollup }: RelayerConfig): readonly string[] {
@@ -28,7 +29,7 @@ async function databaseFinding(url: string): Promise<Finding> {
   const check = `has a secure connection to ${name}`;
   const isVerified = sslMode === "verify-full" || sslMode === "verify-ca";
   if (isVerified || isLocal) {
-    return find(SUBJECT, check, `Check the URL and the server. ${GUIDE}`, async () => {
+    return find(SUBJECT, check, `Check the URL and the server. ${seeGuide()}`, async () => {
       const { db, close } = openPostgres(url, () => undefined);
       await sql`select 1`.execute(db).finally(close);
       return isVerified ? "TLS with a verified certificate" : "on this machine";
@@ -43,6 +44,6 @@ async function databaseFinding(url: string): Promise<Finding> {
     ok: isPrivate,
     isWarning: isPrivate,
     detail: `${weakness}, so anyone on ${isPrivate ? "your private network" : "the route to it"} can change the data`,
-    remedy: `Remove sslmode=${sslMode} from the URL. ${GUIDE}`,
+    remedy: `Remove sslmode=${sslMode} from the URL. ${seeGuide()}`,
   };
 }

@@ -1,4 +1,5 @@
 import { isBsc, isLocalChain } from "../../../protocol/chains";
+import { documentLink } from "../../../runtime/hints";
 import type { ChainConfig, RelayerConfig } from "../../config/config";
 import { LANE_TOPICS } from "../../cassini/gatewayLogs";
 import {
@@ -98,7 +99,9 @@ function textsOf({ name, chainId, finality }: ChainConfig): Record<EndpointServi
     },
     blocks: {
       check: `returns the ${finality} block`,
-      remedy: "Use another RPC endpoint. If every provider fails, see docs/guides/operate/hard-forks.md.",
+      remedy:
+        "Use another RPC endpoint. If every provider fails, see " +
+        `${documentLink("docs/guides/operate/hard-forks.md")}.`,
     },
     proofs: {
       check: "serves storage proofs",

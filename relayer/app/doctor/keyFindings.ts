@@ -1,5 +1,6 @@
 import { computeAddress, formatEther, formatUnits } from "ethers";
 import { nativeSymbolOf } from "../../../protocol/chains";
+import { documentLink } from "../../../runtime/hints";
 import type { RelayerConfig } from "../../config/config";
 import { ChainAccess } from "../chainAccess";
 import {
@@ -106,7 +107,7 @@ async function signerFindings(
     );
   }
   if (next === undefined) return findings;
-  const guide = "See docs/guides/operate/maintenance.md#replace-the-signing-key.";
+  const guide = `See ${documentLink("docs/guides/operate/maintenance.md#replace-the-signing-key")}.`;
   const rotation = await find("nextSigner", "replaces the signer", guide, async () => {
     if (next === current) return fail("signer and nextSigner are the same key");
     const { stage, summary = "" } =

@@ -3,6 +3,7 @@ import { TypedDataEncoder, ZeroHash, formatEther, getAddress, hexlify } from "et
 import type { Views } from "../../../protocol/contractAbi";
 import { rollupDomain } from "../../../protocol/layer2/batches/certificate";
 import { batchHash } from "../../../protocol/layer2/batch";
+import { documentLink } from "../../../runtime/hints";
 import {
   chainOf,
   followsRollup,
@@ -26,16 +27,16 @@ import { ROLLUP, type RollupAbi } from "../../../protocol/abi/rollup";
 import { firstBatch, type PosterView } from "../../layer2/contract/rollupCalls";
 import { ChainAccess } from "../chainAccess";
 import { addressOf, type KeySource } from "../../../runtime/config/keystore";
-import { PAY_BOND } from "../checks/rollupChecks";
+import { payBondCommand } from "../checks/rollupChecks";
 import { rollupService } from "../checks/rollupService";
 import { fail, find, wrongDeploymentHint, type Finding } from "./finding";
 
 const FIRST_BLOCK =
   "In the deployment file, set Rollup.block to the block in which the contract was deployed. A block " +
   "explorer shows it.";
-const UNSERVED =
+const unservedRemedy = (): string =>
   "If the rollup is overdue, start a sequencer immediately. A frozen rollup cannot be restarted: see " +
-  "RollupFrozen in docs/guides/operate/runbook.md.";
+  `RollupFrozen in ${documentLink("docs/guides/operate/runbook.md")}.`;
 
 /**
  * The name of the check that the sequencer's bond is paid. A site pays this bond automatically when it first starts.
@@ -85,14 +86,14 @@ function sequencerFindings(
     find(
       subject,
       "has a sender without code",
-      "See SequencerCannotPost in docs/guides/operate/runbook.md.",
+      `See SequencerCannotPost in ${documentLink("docs/guides/operate/runbook.md")}.`,
       async () => {
         const address = await addressOf(sender);
         const problem = await codeProblemOf(address);
         return problem === undefined ? address : fail(problem);
       },
     ),
-    find(subject, HAS_BOND, `Pay the bond from the sender account: ${PAY_BOND}`, async () => {
+    find(subject, HAS_BOND, `Pay the bond from the sender account: ${payBondCommand()}`, async () => {
       const { address, bond, leavingAt } = await poster();
       const required = await view("BOND");
       if (leavingAt !== 0n) fail(`${address} has announced that it will leave and can no longer post batches`);
@@ -164,7 +165,7 @@ function blobFindings(
 
 /** Checks that a rollup is neither frozen nor overdue. */
 function servedFinding(access: ChainAccess, rollup: string, signal: AbortSignal): Promise<Finding> {
-  return find(`${access.config.name} rollup`, "is neither overdue nor frozen", UNSERVED, async () => {
+  return find(`${access.config.name} rollup`, "is neither overdue nor frozen", unservedRemedy(), async () => {
     const { state, summary } = await rollupService(access, rollup, signal);
     return state === "frozen" || state === "overdue" ? fail(summary) : summary;
   });

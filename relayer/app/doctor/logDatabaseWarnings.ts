@@ -1,8 +1,9 @@
 import { sql } from "kysely";
+import { documentLink } from "../../../runtime/hints";
 import { openPostgres } from "../../../runtime/sql/postgres";
 import { parsePostgresUrl } from "../../../runtime/sql/postgresUrl";
 
-const GUIDE = "See docs/guides/operate/failover.md#prepare-the-database";
+const seeGuide = (): string => `See ${documentLink("docs/guides/operate/failover.md#prepare-the-database")}`;
 
 interface Replication {
   readonly standbys: string;
@@ -30,7 +31,7 @@ export async function logDatabaseWarnings(
         where rolname = ${parsePostgresUrl(url).user ?? ""} and pg_has_role(oid, current_user, 'member')`.execute(db);
       if (shared.rows.length > 0) problems.push(sharedRole(setting));
     }
-    return problems.map((problem) => `! sequencer: ${problem} ${GUIDE}`);
+    return problems.map((problem) => `! sequencer: ${problem} ${seeGuide()}`);
   } catch {
     return [];
   } finally {

@@ -1,13 +1,14 @@
 import { versionedHash } from "../../../protocol/layer2/batches/versionedHash";
 import type { RemoteKeySource } from "../../../runtime/config/keystore";
+import { documentLink } from "../../../runtime/hints";
 import type { UnsignedTransaction } from "../../../runtime/ports";
 import { RemoteKey, type TypedDataUse } from "../../../runtime/signers/remoteKey";
 import { EMPTY_BLOB } from "../../../runtime/txManager/sidecar";
 import { failedFinding, type Finding } from "./finding";
 
-const REMEDY =
+const signerRemedy = (): string =>
   "Start the remote signer, and check its keys, rules and chain ID. " +
-  "See docs/guides/operate/remote-signers.md#troubleshooting.";
+  `See ${documentLink("docs/guides/operate/remote-signers.md#troubleshooting")}.`;
 
 /** A client certificate that expires within this time gets a warning. */
 const RENEWAL_MS = 30 * 86_400_000;
@@ -29,10 +30,12 @@ async function keyFinding(
       ...passed,
       isWarning: true,
       detail: `${passed.detail}, with a client certificate that is valid until ${new Date(expiresAtMs).toISOString()}`,
-      remedy: "Renew the client certificate. See docs/guides/operate/remote-signers.md#use-a-client-certificate.",
+      remedy:
+        "Renew the client certificate. See " +
+        `${documentLink("docs/guides/operate/remote-signers.md#use-a-client-certificate")}.`,
     };
   } catch (error) {
-    return failedFinding(subject, check, REMEDY, error);
+    return failedFinding(subject, check, signerRemedy(), error);
   }
 }
 

@@ -1,3 +1,4 @@
+import { documentLink } from "../../../runtime/hints";
 import type { ChainConfig } from "../../config/config";
 import type { StoreLocation } from "../../../runtime/sql/sqlEngine";
 import { RelayerError } from "../../../runtime/errors";
@@ -9,9 +10,9 @@ import { Store } from "../../store/store";
 import { probeOptionsOf } from "./endpointFindings";
 import { fail, find, type Finding } from "./finding";
 
-const CHECK_FOR_FORK =
+const forkRemedy = (): string =>
   "Check the RPC endpoints and votes.trustedBlock. If they are correct, BSC has paused voting or activated a hard " +
-  "fork. See docs/guides/operate/hard-forks.md";
+  `fork. See ${documentLink("docs/guides/operate/hard-forks.md")}`;
 
 /**
  * Checks that BSC finality can be verified from validator votes, in the same way as the running relayer does it. If the
@@ -42,7 +43,7 @@ export async function trustedBlockFinding(
       return fail(`${cause}; ${await candidate(chain, signal)}`);
     }
   });
-  return isTrusted ? { ...finding, remedy: CHECK_FOR_FORK } : finding;
+  return isTrusted ? { ...finding, remedy: forkRemedy() } : finding;
 }
 
 /**

@@ -1,4 +1,5 @@
 import { relative } from "node:path";
+import { programCommand } from "../../../runtime/hints";
 import type { InitKey } from "./initKey";
 import type { InitOptions } from "./initOptions";
 
@@ -21,6 +22,6 @@ export const keystoreVariables = ({ keystore, passwordFile }: InitKey): string =
 export const startStep = (config: string): string =>
   [
     "Start the relayer within four days, and check its setup from a second terminal:",
-    `npm run relayer -- run --config ${shellWord(config)}`,
-    `npm run relayer -- doctor --config ${shellWord(config)}`,
+    `${programCommand("relayer", "run")} --config ${shellWord(config)}`,
+    `${programCommand("relayer", "doctor")} --config ${shellWord(config)}`,
   ].join("\n");

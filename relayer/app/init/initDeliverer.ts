@@ -4,6 +4,7 @@ import { GATEWAY } from "../../../protocol/abi/gateway";
 import { isBsc, isLocalChain, isTestChain } from "../../../protocol/chains";
 import type { ChainEndpoint } from "../../../runtime/config/endpointRules";
 import { configError } from "../../../runtime/config/settings";
+import { documentLink, taskCommand } from "../../../runtime/hints";
 import { isLoopback } from "../../../runtime/http/httpRequest";
 import type { ChainConfig } from "../../config/config";
 import { readDeploymentFile } from "../../config/deploymentFile";
@@ -54,7 +55,7 @@ export async function initDeliverer(options: DelivererOptions, signal: AbortSign
     const onRemote = taskOptions({ network: "custom", deployment: options.remote });
     const isLocal = isLocalChain(chainId);
     // `--token` spares the task a search of the logs, which public endpoints reject.
-    const withdraw = `${keystoreVariables(sender)} npx hardhat payouts --withdraw --token BNB`;
+    const withdraw = `${keystoreVariables(sender)} ${taskCommand("payouts")} --withdraw --token BNB`;
     return {
       remotes: [checked],
       settings: {
@@ -72,7 +73,7 @@ export async function initDeliverer(options: DelivererOptions, signal: AbortSign
           `Send this amount of the native token of chain ${chainId} from any wallet, or run the task below ` +
             `to pay from ${isLocal ? "an account of its local node" : "the account in KEYSTORE"}:`,
           `${formatEther(wei)} to the sender ${sender.address}, for gas on chain ${chainId}`,
-          `${variables} npx hardhat fund ${onRemote} --list ${shown(list)}`,
+          `${variables} ${taskCommand("fund")} ${onRemote} --list ${shown(list)}`,
         ].join("\n"),
         startStep(config),
         [
@@ -84,8 +85,7 @@ export async function initDeliverer(options: DelivererOptions, signal: AbortSign
       ],
     };
   };
-  const example = "relayer/config.example.yaml";
-  return initialize({ name: "relayer", example, homeSettings, prepare }, options, signal);
+  return initialize({ name: "relayer", homeSettings, prepare }, options, signal);
 }
 
 /** Returns the chain ID in a deployment file. Throws CONFIG_INVALID unless the file describes a remote chain. */
@@ -134,7 +134,8 @@ async function requireLane(source: ChainConfig, target: ChainConfig, signal: Abo
   if (!chainIds.includes(target.chainId)) {
     throw configError([
       `--remote: The gateway on chain ${source.chainId} has no lane to chain ${target.chainId}. Use deployment ` +
-        "files of the same network, or open the lane first as described in docs/guides/deploy/add-chain.md.",
+        "files of the same network, or open the lane first as described in " +
+        `${documentLink("docs/guides/deploy/add-chain.md")}.`,
     ]);
   }
   const { remoteGateway } = await access.lane(target.chainId, signal);

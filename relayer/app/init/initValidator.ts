@@ -2,6 +2,7 @@ import { formatEther } from "ethers";
 import { NODE_STAKING } from "../../../protocol/abi/nodeStaking";
 import { nativeSymbolOf } from "../../../protocol/chains";
 import { configError } from "../../../runtime/config/settings";
+import { taskCommand } from "../../../runtime/hints";
 import { publicHttpUrl } from "../../config/configSchema";
 import { keystoreVariables, shellWord, shown, startStep, taskOptions } from "./commandText";
 import type { InitOptions } from "./initOptions";
@@ -30,7 +31,7 @@ export async function initValidator(
     const sender = await keyOf("sender");
     const register = [
       keystoreVariables(owner),
-      `npx hardhat validator:register ${taskOptions(options)} --public-url ${shellWord(publicUrl)}`,
+      `${taskCommand("validator:register")} ${taskOptions(options)} --public-url ${shellWord(publicUrl)}`,
       `--keystore ${shown(signer.keystore)}`,
       ...(signer.passwordFile === undefined ? [] : [`--password-file ${shown(signer.passwordFile)}`]),
     ];
@@ -59,7 +60,6 @@ export async function initValidator(
       ],
     };
   };
-  const example = "relayer/config.example.yaml";
   const enrols = { key: "owner", as: "GENESIS_OPERATORS" };
-  return initialize({ name: "relayer", example, enrols, prepare }, options, signal);
+  return initialize({ name: "relayer", enrols, prepare }, options, signal);
 }

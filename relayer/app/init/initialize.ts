@@ -6,6 +6,7 @@ import { stringify } from "yaml";
 import { isBsc, nativeSymbolOf } from "../../../protocol/chains";
 import { recentEpochBlock } from "../../../runtime/chain/finality/recentEpochBlock";
 import { configError } from "../../../runtime/config/settings";
+import { exampleConfigLink, programCommand, taskCommand } from "../../../runtime/hints";
 import { readDeploymentFile, type Deployed } from "../../config/deploymentFile";
 import { ChainAccess } from "../chainAccess";
 import { probeOptionsOf } from "../doctor/endpointFindings";
@@ -19,8 +20,6 @@ import type { InitOptions } from "./initOptions";
 /** The parts of the setup that differ between `relayer init` and `site init`. */
 export interface Initializer {
   readonly name: "relayer" | "site";
-  /** The path of the example configuration file that documents every setting. */
-  readonly example: string;
   /**
    * The key whose address must be known before the contracts are deployed (`key`), and the network setting under which
    * that address is listed (`as`). Without one, the contracts must be deployed already.
@@ -61,14 +60,16 @@ export function writeFundingList(path: string, funds: readonly { key: InitKey; w
  * writes a configuration file. If a check fails, it throws CONFIG_INVALID before writing anything.
  */
 export async function initialize(
-  { name, example, enrols, homeSettings, prepare }: Initializer,
+  { name, enrols, homeSettings, prepare }: Initializer,
   options: InitOptions,
   signal: AbortSignal,
 ): Promise<readonly string[]> {
   const { network, rpc, config, deployment = `deploy/deployments/${network}.json` } = options;
+  const example = exampleConfigLink(name);
   if (existsSync(config)) {
     throw configError([
-      `--config: ${config} already exists. Run \`${name} doctor\` to check it, or choose another path.`,
+      `--config: ${config} already exists. Run \`${programCommand(name, "doctor")}\` to check it, or choose ` +
+        "another path.",
     ]);
   }
   const folder = dirname(resolve(config));
@@ -123,7 +124,7 @@ export async function initialize(
     [
       `Send these amounts of ${symbol} from any wallet, or run the task below to pay from the account in KEYSTORE:`,
       ...funds.map(({ key, wei, use }) => `${formatEther(wei)} to the ${key.name} ${key.address}, for ${use}`),
-      `npx hardhat fund ${taskOptions(options)} --list ${shown(list)}`,
+      `${taskCommand("fund")} ${taskOptions(options)} --list ${shown(list)}`,
     ].join("\n"),
     ...steps,
   ];

@@ -1,10 +1,11 @@
 import { describeError } from "../../../runtime/errors";
+import { documentLink } from "../../../runtime/hints";
 import { RemoteKey } from "../../../runtime/signers/remoteKey";
 import type { RelayerConfig } from "../../config/config";
 import type { ChainAccess } from "../chainAccess";
 import { readKeyRotation } from "../keyRotation";
 
-const SEE_RUNBOOK = "see RemoteSignerDown in docs/guides/operate/runbook.md";
+const seeRunbook = (): string => `see RemoteSignerDown in ${documentLink("docs/guides/operate/runbook.md")}`;
 
 /** The parts of a status report that describing the keys reads and extends. */
 interface Report {
@@ -31,7 +32,7 @@ export async function describeKeys({ config, accounts, access, signal, lines, ne
       await key.requireListed(signal);
       lines.push(`${name}: remote key ${key.address} at ${key.location}`);
     } catch (error) {
-      needs.push(`${name}: ${describeError(error)} (${SEE_RUNBOOK})`);
+      needs.push(`${name}: ${describeError(error)} (${seeRunbook()})`);
     }
   }
   if (signer === undefined) return;

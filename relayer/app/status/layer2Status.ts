@@ -1,5 +1,6 @@
 import { ZeroAddress, formatEther } from "ethers";
 import type { Views } from "../../../protocol/contractAbi";
+import { documentLink } from "../../../runtime/hints";
 import type { ChainAccess } from "../chainAccess";
 import type { RelayerConfig, RollupConfig } from "../../config/config";
 import { isoTime } from "../../../runtime/isoTime";
@@ -47,7 +48,8 @@ export async function describeRollup(
     lines.push(`  re-executed here up to ${progress.executed}, final up to ${progress.final}`);
     if (progress.invalidBatch !== undefined) {
       needs.push(
-        `batch ${progress.invalidBatch} of layer 2 is invalid. See InvalidBatch in docs/guides/operate/runbook.md.`,
+        `batch ${progress.invalidBatch} of layer 2 is invalid. See InvalidBatch in ` +
+          `${documentLink("docs/guides/operate/runbook.md")}.`,
       );
     }
   }

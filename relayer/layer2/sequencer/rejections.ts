@@ -58,7 +58,7 @@ export const REMEDIES: Readonly<Record<RejectionCode, string>> = {
   OVERFLOW: "The amount would overflow the recipient's balance.",
   TREE_FULL: "The layer 2 state tree is full, so no new leaf can be created.",
   WRONG_TERMS:
-    "The terms are out of range or do not match the offer or session. See docs/specification/rollup-state.md.",
+    "The terms are out of range or do not match the offer or session. See the specification of the rollup's state.",
   WRONG_PHASE:
     "The session's current phase does not allow this action, or the player does not exist. Fetch the session again.",
   WRONG_TIME: "It is too early or too late for this action.",

@@ -24,7 +24,8 @@ export type SpeedVerdict =
 
 /** The remedy for a machine without the native `secp256k1` package. */
 export const INSTALL_NATIVE_RECOVERY =
-  "Use the container image or a release archive, or install a C++ compiler, make and Python, and run npm ci again.";
+  "Use the container image or a release archive. Alternatively, install a C++ compiler, make and Python, and then " +
+  "install the npm packages again.";
 const USE_FASTER_MACHINE = "Stop other programs and measure again, or use a machine with a faster processor.";
 
 /** Decides whether a machine can follow the rollup of a chain. On a test network, a failure is only a warning. */

@@ -2,6 +2,7 @@ import { setTimeout as delay } from "node:timers/promises";
 import { describeMismatch, mismatchOf, type NamedContract } from "../../../protocol/releases/codeMismatch";
 import { orAborted } from "../../async/abort";
 import { RelayerError } from "../../errors";
+import { documentLink } from "../../hints";
 import type { Endpoint } from "./endpointPool";
 import { bytes } from "./quantity";
 
@@ -71,7 +72,7 @@ export class CodeReading {
     }
     const mismatch = mismatchOf(contract, code);
     if (mismatch !== undefined) {
-      const message = describeMismatch(mismatch, this.chain);
+      const message = describeMismatch(mismatch, this.chain, documentLink("docs/concepts/releases.md"));
       throw new RelayerError("CONTRACTS_INCOMPATIBLE", message, { alert: true, context: { ...mismatch } });
     }
     this.unconfirmed.delete(contract);

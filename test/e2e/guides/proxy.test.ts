@@ -204,7 +204,7 @@ describe("ops/haproxy.cfg: two web servers", () => {
     expect(await servingSite()).to.equal(usual === "first" ? "second" : "first");
     await other?.app.close();
     const { status, text } = await send(proxy.origin, "/");
-    expect([status, text?.includes("site -- status")]).to.deep.equal([503, true]);
+    expect([status, text?.includes("site status")]).to.deep.equal([503, true]);
   });
 });
 

@@ -233,7 +233,7 @@ export class Layer2Socket implements SocketHandler {
       return {
         id,
         error: "BAD_REQUEST",
-        message: "Expected a JSON message as documented in docs/specification/sequencer.md#websocket-api",
+        message: "Expected a JSON message as documented in the specification of the sequencer's WebSocket API",
       };
     }
   }

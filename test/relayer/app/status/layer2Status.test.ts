@@ -7,7 +7,7 @@ import { stringify } from "yaml";
 import { parseConfig } from "../../../../relayer/app/loadConfig";
 import { isoTime } from "../../../../runtime/isoTime";
 import { KeySigner } from "../../../../runtime/config/keystore";
-import { PAY_BOND } from "../../../../relayer/app/checks/rollupChecks";
+import { payBondCommand } from "../../../../relayer/app/checks/rollupChecks";
 import { describeStatus } from "../../../../relayer/app/status/relayerStatus";
 import { Store } from "../../../../relayer/store/store";
 import { DAY, Layer2, bodyOf, deployRollup } from "../../../support/layer2/rollup";
@@ -120,7 +120,7 @@ describe("relayer status command: rollup", () => {
       "! batch 1 of layer 2 is invalid. See InvalidBatch in docs/guides/operate/runbook.md.",
       "! the sequencer is not admitted. Ask ROLLUP_ADMIN to call setSequencer.",
     ]);
-    expect(needs(all).filter((line) => line.endsWith(PAY_BOND))).to.have.length(1);
+    expect(needs(all).filter((line) => line.endsWith(payBondCommand()))).to.have.length(1);
   });
 
   it("flags a sequencer that has given up its right to post batches (announceLeaving)", async () => {
