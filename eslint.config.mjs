@@ -116,6 +116,11 @@ export default tseslint.config(
     languageOptions: { globals: { process: "readonly", console: "readonly", setTimeout: "readonly" } },
   },
   {
+    // A task loads its heavy modules on use. `import()` would bypass the loader of TypeScript that Hardhat runs with.
+    files: ["tasks/**/*.ts"],
+    rules: { "@typescript-eslint/no-require-imports": ["error", { allow: ["^\\."] }] },
+  },
+  {
     files: ["tools/**/*.cjs"],
     rules: { "@typescript-eslint/no-require-imports": "off" },
     languageOptions: {

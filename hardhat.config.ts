@@ -1,12 +1,12 @@
 import "./tools/build/requireNode.cjs";
 // Loads @nomicfoundation/hardhat-toolbox, or the parts of it that this command needs.
 import { loadsEverything, requestedTask } from "./tools/hardhat/plugins";
-import { subtask, type HardhatUserConfig } from "hardhat/config";
+import { extendProvider, subtask, type HardhatUserConfig } from "hardhat/config";
 import {
   TASK_COMPILE_SOLIDITY_CHECK_ERRORS,
   TASK_COMPILE_SOLIDITY_GET_SOLC_BUILD,
 } from "hardhat/builtin-tasks/task-names";
-import type { NetworksUserConfig, SolcUserConfig } from "hardhat/types";
+import type { SolcUserConfig } from "hardhat/types";
 import { version as solcVersion } from "solc/package.json";
 // After the packages: it would look at each of their files, which takes a second.
 import "tsx/cjs";
@@ -21,20 +21,19 @@ import {
 } from "./tools/compiler/settings";
 import "./tools/compiler/threads";
 import "./tools/coverage/coverageTask";
-import "./tools/hardhat/blockingOutput";
-import "./tools/hardhat/fixedChainId";
+import "./tasks/blockingOutput";
 import { resolveByCode } from "./tools/hardhat/gasReport";
 import { loadTasks } from "./tools/hardhat/loadTasks";
-import "./tools/hardhat/redactedErrors";
 import "./tools/hardhat/steadyClock";
 import "./tools/hardhat/testTask";
 import "./tools/hardhat/traceRelease";
 import { TIMEOUT_MS, workerCount } from "./tools/testWorkers";
-import { isLocalChain } from "./protocol/chains";
-import { testnetRpcUrls } from "./deploy/trial/trialNetwork";
 import { TASK_MODULES } from "./tasks";
+import { guardProvider } from "./tasks/network/guardProvider";
+import { productNetworks } from "./tasks/network/productNetworks";
 
 loadTasks(__dirname, TASK_MODULES, loadsEverything ? undefined : requestedTask);
+extendProvider(guardProvider);
 
 subtask(TASK_COMPILE_SOLIDITY_GET_SOLC_BUILD, async (args: { solcVersion: string }) => {
   if (args.solcVersion !== solcVersion) {
@@ -71,34 +70,6 @@ if (!coverage) {
   );
 }
 
-/** A variable that is set to nothing, as in a copy of .env.example, counts as absent. */
-const given = (value: string | undefined): string | undefined => (value === "" ? undefined : value);
-
-/** Keystores and wallets are opened by the tasks that send; a bare key is Hardhat's to hold. */
-const bareKey = given(process.env.DEPLOYER_KEY);
-const accounts = bareKey === undefined ? [] : [bareKey];
-
-const [testnetUrl = ""] = testnetRpcUrls(process.env);
-
-const networks: NetworksUserConfig = {
-  hardhat: { hardfork: "prague" },
-  localhost: { url: given(process.env.LOCALHOST_RPC) ?? "http://127.0.0.1:8545" },
-  bscTestnet: { url: testnetUrl, chainId: 97, accounts },
-  trial: { url: testnetUrl, chainId: 97, accounts },
-  bsc: { url: given(process.env.BSC_RPC) ?? "https://bsc-dataseed.bnbchain.org", chainId: 56, accounts },
-};
-
-// One generic network, so that a lane can be tried between any two public chains.
-const customUrl = given(process.env.CUSTOM_RPC);
-if (customUrl !== undefined) {
-  if (!process.env.CUSTOM_CHAIN_ID) {
-    throw new Error("CUSTOM_RPC is set but CUSTOM_CHAIN_ID is not: set it to the chain id of that endpoint");
-  }
-  const chainId = Number(process.env.CUSTOM_CHAIN_ID);
-  // A chain of this machine signs by itself, as on localhost.
-  networks.custom = { url: customUrl, chainId, accounts: isLocalChain(BigInt(chainId)) ? "remote" : accounts };
-}
-
 const solc = (settings: CodeSettings): SolcUserConfig => ({
   version: SOLC_VERSION,
   settings,
@@ -111,7 +82,7 @@ const config: HardhatUserConfig = {
     compilers: [solc(DEFAULT_SETTINGS)],
     overrides: Object.fromEntries(exceptionalSources(__dirname).map((source) => [source, solc(settingsOf(source))])),
   },
-  networks,
+  networks: productNetworks(process.env),
   paths: {
     artifacts: `${buildRoot}artifacts`,
     cache: `${buildRoot}cache`,

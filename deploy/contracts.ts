@@ -1,6 +1,7 @@
 import { readFile } from "node:fs/promises";
 import { basename, join, resolve } from "node:path";
 import { Contract, Interface, type ContractRunner, type InterfaceAbi } from "ethers";
+import { taskCommand } from "../runtime/hints";
 import { APPLICATIONS, type ListedApplication } from "./applications";
 import type { ContractOf } from "./contractTable";
 import { CORE_CONTRACTS } from "./coreContracts";
@@ -60,7 +61,7 @@ export function buildArtifacts(root = resolve(__dirname, "../artifacts")): Artif
     try {
       return JSON.parse(await readFile(file, "utf8")) as ContractArtifact;
     } catch (cause) {
-      throw new DeploymentError(`${file} cannot be read. Run \`npx hardhat compile\` first.`, { cause });
+      throw new DeploymentError(`${file} cannot be read. Run \`${taskCommand("compile")}\` first.`, { cause });
     }
   };
   return (name) => {

@@ -5,6 +5,7 @@ import { APPLICATION_KEYS } from "./applications";
 import { DeploymentError, throwInvalid } from "./deploymentError";
 import type { Environment } from "./parameters/environment";
 import type { Report } from "./parameters/problems";
+import { PRODUCT_FOLDER, projectPath } from "../runtime/installation";
 
 /** Settings that a network's file may contain. Private keys, RPC URLs and passwords are not allowed. */
 export const NETWORK_KEYS: readonly string[] = [
@@ -74,7 +75,13 @@ export interface NetworkSettings {
 }
 
 /** The folder of the network files, each of which is named after its Hardhat network. */
-export const NETWORKS_FOLDER = resolve(__dirname, "./networks");
+export const NETWORKS_FOLDER = "deploy/networks";
+
+/** Returns the folder of a network's file. A file in the user's project takes the place of the product's own. */
+export function folderOfNetwork(network: string): string {
+  const own = projectPath(NETWORKS_FOLDER);
+  return existsSync(resolve(own, `${network}.yaml`)) ? own : resolve(PRODUCT_FOLDER, NETWORKS_FOLDER);
+}
 
 /**
  * Loads a network's settings from its YAML file. Non-empty environment variables override the file.
@@ -85,7 +92,7 @@ export const NETWORKS_FOLDER = resolve(__dirname, "./networks");
 export function networkSettings(
   network: string,
   environment: Environment,
-  folder = NETWORKS_FOLDER,
+  folder = folderOfNetwork(network),
   report: Report = throwInvalid,
 ): NetworkSettings {
   const file = resolve(folder, `${network}.yaml`);

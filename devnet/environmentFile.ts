@@ -1,4 +1,4 @@
-import { writeFileSync } from "node:fs";
+import { existsSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 
 /**
@@ -11,4 +11,12 @@ export function writeEnvironment(directory: string, variables: Readonly<Record<s
   // The variables may include private keys.
   writeFileSync(file, lines.join(""), { mode: 0o600 });
   return file;
+}
+
+/** Reads the variables that {@link writeEnvironment} wrote to a folder. Returns undefined if the file is not there. */
+export function readEnvironment(directory: string): Readonly<Record<string, string>> | undefined {
+  const file = join(directory, "environment.sh");
+  if (!existsSync(file)) return undefined;
+  const lines = readFileSync(file, "utf8").matchAll(/^export (\w+)='(.*)'$/gm);
+  return Object.fromEntries(lines.map(([, key = "", value = ""]) => [key, value.replaceAll(`'\\''`, "'")]));
 }

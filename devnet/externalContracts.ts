@@ -1,10 +1,35 @@
 import { readFile } from "node:fs/promises";
+import { join } from "node:path";
 import { ContractFactory, type Signer } from "ethers";
 import type { ContractArtifact } from "../deploy/contracts";
+import { BUILD_FOLDER, IS_PACKAGE } from "../runtime/installation";
 
-/** Deploys a third-party contract from an artifact in `node_modules`, and returns its address. */
-export async function createExternal(signer: Signer, artifact: string, ...args: readonly string[]): Promise<string> {
-  const { abi, bytecode } = JSON.parse(await readFile(require.resolve(artifact), "utf8")) as ContractArtifact;
+const SAFE = "@safe-global/safe-smart-account/build/artifacts/contracts";
+const EAS = "@ethereum-attestation-service/eas-contracts/artifacts/contracts";
+
+/** The artifacts of the third-party contracts that local chains get. The npm package has copies in `external`. */
+export const EXTERNAL_ARTIFACTS = {
+  SafeL2: `${SAFE}/SafeL2.sol/SafeL2.json`,
+  SafeProxyFactory: `${SAFE}/proxies/SafeProxyFactory.sol/SafeProxyFactory.json`,
+  MultiSendCallOnly: `${SAFE}/libraries/MultiSendCallOnly.sol/MultiSendCallOnly.json`,
+  CompatibilityFallbackHandler: `${SAFE}/handler/CompatibilityFallbackHandler.sol/CompatibilityFallbackHandler.json`,
+  SchemaRegistry: `${EAS}/SchemaRegistry.sol/SchemaRegistry.json`,
+  EAS: `${EAS}/EAS.sol/EAS.json`,
+  UniswapV2Factory: "@uniswap/v2-core/build/UniswapV2Factory.json",
+  UniswapV2Router02: "@uniswap/v2-periphery/build/UniswapV2Router02.json",
+  WETH9: "@uniswap/v2-periphery/build/WETH9.json",
+} as const;
+
+export type ExternalName = keyof typeof EXTERNAL_ARTIFACTS;
+
+export async function externalArtifact(name: ExternalName): Promise<ContractArtifact> {
+  const file = IS_PACKAGE ? join(BUILD_FOLDER, "external", `${name}.json`) : require.resolve(EXTERNAL_ARTIFACTS[name]);
+  return JSON.parse(await readFile(file, "utf8")) as ContractArtifact;
+}
+
+/** Deploys a third-party contract, and returns its address. */
+export async function createExternal(signer: Signer, name: ExternalName, ...args: readonly string[]): Promise<string> {
+  const { abi, bytecode } = await externalArtifact(name);
   const created = await new ContractFactory(abi, bytecode, signer).deploy(...args);
   return (await created.waitForDeployment()).getAddress();
 }

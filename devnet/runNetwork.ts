@@ -1,7 +1,7 @@
 import { once } from "node:events";
-import { resolve } from "node:path";
 import { setTimeout as delay } from "node:timers/promises";
 import { useFastKeccak } from "../runtime/fastKeccak";
+import { projectPath } from "../runtime/installation";
 import { LOCAL_APPLICATIONS } from "./applications";
 import { currentArtifacts } from "./compileContracts";
 import { playOnLayer2, standOf } from "./traffic/layer2";
@@ -18,7 +18,6 @@ import type { LocalTokens } from "./tokens";
 import { bridgeToken, reclaim, type BridgeTransfer } from "./traffic/traffic";
 import { onScreen, renderView } from "./traffic/view";
 
-const DATA = resolve(__dirname, "../.data");
 const ROUND = { fromHome: 6, fromRemote: 4 } as const;
 const TIMEOUT_MS = 90_000;
 /**
@@ -47,7 +46,7 @@ export async function runNetwork({ once, name, front, onReady }: RunOptions, sig
   // Hashing accounts for a sixth of the deployment's CPU time.
   await useFastKeccak();
   const { network, webApp, tokens, stockShop, seed, stop } = await startPlayground({
-    directory: resolve(DATA, name),
+    directory: projectPath(".data", name),
     artifacts: () => currentArtifacts(say),
     front,
     onProgress: say,

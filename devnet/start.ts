@@ -1,4 +1,7 @@
 import { Command, InvalidArgumentError } from "commander";
+import { programUsage } from "../runtime/hints";
+import { freePort } from "./nodes/nodes";
+import { parsePort } from "./parsePort";
 import { INTERRUPTED, exitOnAbort, runAndExit } from "./runAndExit";
 import { say } from "./say";
 import { startFront } from "./site/front";
@@ -12,6 +15,7 @@ import { startFront } from "./site/front";
 interface Options {
   readonly once: boolean;
   readonly name: string;
+  readonly port?: number;
 }
 
 /** Accepts only a plain name, because each start empties the folder. */
@@ -21,13 +25,16 @@ function folderName(name: string): string {
 }
 
 runAndExit(async (signal) => {
-  const { once, name } = new Command("npm start --")
+  const program = new Command(programUsage("start"))
+    .description("Run two chains with all contracts, four relayers, the rollup and the web app, until Ctrl-C")
     .option("--once", "run one round of traffic, check its results, and exit", false)
     .option("--name <name>", "folder in .data for the network's keys, databases and logs", folderName, "local")
-    .parse()
-    .opts<Options>();
+    .option("--port <number>", "port of the web app, or 0 for any free port (default: 7480 if it is free)", parsePort)
+    .parse();
+  const { once, name, port } = program.opts<Options>();
+  if (port && (await freePort(port)) !== port) program.error(`Cannot use port ${port}. Choose another with --port.`);
   const onReady = exitOnAbort(signal);
-  const front = await startFront();
+  const front = await startFront(port);
   say(`Open ${front.url} to play. Use a private window to join as a second player.`);
   // Loading the remaining modules takes a moment, so the URL is printed first.
   const { runNetwork } = await import("./runNetwork");

@@ -1,14 +1,18 @@
 import { readFileSync } from "node:fs";
-import { resolve } from "node:path";
+import { join } from "node:path";
 import { version } from "../package.json";
 import { FIRST_VERSION, versionOfJson } from "../protocol/storedVersion";
 import { RelayerError } from "./errors";
 import { documentLink } from "./hints";
+import { BUILD_FOLDER, IS_PACKAGE, PRODUCT_FOLDER } from "./installation";
 
-/** Reads the commit that a release archive records in its `package.json`, under the name that npm uses. */
-function releasedCommit(): string | undefined {
+/**
+ * Reads the commit that a release archive or the npm package records in a `package.json`, under the name that npm uses.
+ */
+export function releasedCommit(): string | undefined {
+  const manifest = join(IS_PACKAGE ? BUILD_FOLDER : PRODUCT_FOLDER, "package.json");
   try {
-    return (JSON.parse(readFileSync(resolve(__dirname, "../package.json"), "utf8")) as { gitHead?: string }).gitHead;
+    return (JSON.parse(readFileSync(manifest, "utf8")) as { gitHead?: string }).gitHead;
   } catch {
     // The programs also run if only their bundles were copied.
     return undefined;
@@ -17,11 +21,11 @@ function releasedCommit(): string | undefined {
 
 /**
  * Identifies this build. The commit is not compiled into the bundles, because every commit would then rebuild them. It
- * comes from the release archive, or in a clone from the launcher (`tools/build/launch.cjs`).
+ * comes from the release, or in a clone from the launcher (`tools/build/launch.cjs`).
  */
 export const BUILD: { readonly version: string; readonly commit: string } = {
   version,
-  commit: releasedCommit() ?? (process.env.SOURCE_COMMIT || "unknown"),
+  commit: releasedCommit()?.replace(/(?<=^\w{12})\w+/, "") ?? (process.env.SOURCE_COMMIT || "unknown"),
 };
 
 /** The output of `--version`, such as `3.0.0 (commit 3fa9c1d07b2e)`. */

@@ -1,10 +1,7 @@
-import { createRequire } from "node:module";
 import type { ApplicationName } from "../deploy/applications";
 import type { ContractName } from "../deploy/contracts";
 import type * as Allocations from "./apps/distribution/allocations";
 import type { SupplyPlanReader } from "./qsc/supplyPlan";
-
-const load = createRequire(__filename);
 
 interface AppTasks {
   /** The modules in `apps/<name>/` that define tasks. */
@@ -25,7 +22,7 @@ export const APP_TASKS: Readonly<Partial<Record<ApplicationName, AppTasks>>> = {
   distribution: {
     modules: ["release"],
     readSupplyPlan(session, file, decimals) {
-      const { readSupplyPlan } = load("./apps/distribution/allocations") as typeof Allocations;
+      const { readSupplyPlan } = require("./apps/distribution/allocations") as typeof Allocations;
       return readSupplyPlan(session, file, decimals);
     },
   },

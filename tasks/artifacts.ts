@@ -1,8 +1,12 @@
 import { HARDHAT_NETWORK_NAME } from "hardhat/plugins";
-import type { Artifacts } from "hardhat/types";
+import type { Artifacts, HardhatRuntimeEnvironment } from "hardhat/types";
 import { compiledName, type ArtifactSource, type ContractArtifact, type ContractName } from "../deploy/contracts";
 import { presentArtifacts } from "../deploy/build/packedArtifacts";
-import type { CommonArgs } from "./taskParams";
+import { buildCompilations, type CompilationSource } from "../deploy/build/compilation";
+import { packedCompilations } from "../deploy/build/packedCompilations";
+import { IS_PACKAGE, hostProject } from "../runtime/installation";
+import { TaskError } from "./taskError";
+import type { BuildArgs, CommonArgs } from "./taskParams";
 import { waitForOf } from "./waitFor";
 
 /** The subset of the Hardhat runtime environment that is needed to compile contracts and read their artifacts. */
@@ -31,10 +35,35 @@ export function clearArtifactCache(artifacts: BuildEnvironment["artifacts"]): vo
   caches.delete(artifacts);
 }
 
-/** Compiles the contracts, and clears the cached artifacts of the previous build. */
+/** Compiles the project's contracts, and clears the cached artifacts of the previous build. */
 export async function compile(hre: BuildEnvironment, args: CommonArgs = {}): Promise<void> {
   await waitForOf(args)("the contracts to compile", hre.run("compile", { quiet: true }));
   clearArtifactCache(hre.artifacts);
+}
+
+/** Brings the build of the product's contracts up to date. The npm package contains one that always is. */
+export async function compileProduct(hre: BuildEnvironment, args: BuildArgs): Promise<void> {
+  if (!IS_PACKAGE && args.noCompile !== true) await compile(hre, args);
+}
+
+/**
+ * Brings the build of the user's own contracts up to date.
+ * @param subject Starts the error message if the task does not run in a Hardhat project.
+ */
+export async function compileProject(hre: BuildEnvironment, args: BuildArgs, subject: string): Promise<void> {
+  if (IS_PACKAGE && hostProject() === undefined) {
+    throw new TaskError(
+      `${subject}: only your Hardhat project can compile its contracts. Add require("cos-gamenet/hardhat") to its ` +
+        "configuration, and run this task with Hardhat.",
+    );
+  }
+  if (args.noCompile !== true) await compile(hre, args);
+}
+
+/** Returns the compilations of the product's contracts and of the user's. */
+export function compilationsOf({ config }: Pick<HardhatRuntimeEnvironment, "config">): CompilationSource {
+  const built = buildCompilations(config.paths.artifacts);
+  return IS_PACKAGE ? packedCompilations(built) : built;
 }
 
 /**
@@ -45,7 +74,8 @@ export async function compile(hre: BuildEnvironment, args: CommonArgs = {}): Pro
 export function taskArtifacts(hre: BuildEnvironment, useBuildAsIs: boolean, args: CommonArgs = {}): ArtifactSource {
   const build = hardhatArtifacts(hre.artifacts);
   // The in-process chain runs this process's build, which differs from the sources during coverage or mutation testing.
-  if (useBuildAsIs || hre.network.name === HARDHAT_NETWORK_NAME) return build;
+  const isBuilt = useBuildAsIs || hre.network.name === HARDHAT_NETWORK_NAME;
+  if (isBuilt && !IS_PACKAGE) return build;
   let present: Promise<ArtifactSource> | undefined;
   return async (name) => {
     present ??= presentArtifacts(build, () => compile(hre, args), hre.config.paths.root);

@@ -1,7 +1,7 @@
 import { task } from "hardhat/config";
 import type { DeploymentFile } from "../deploy/deploymentFile/deploymentFile";
 import { TRIAL_NETWORK } from "../deploy/trial/trialNetwork";
-import { compile } from "./artifacts";
+import { compileProduct } from "./artifacts";
 import { cautionAboutEndpoint } from "./deployment/endpointCaution";
 import { openLaunch } from "./deployment/openLaunch";
 import { runDeployment } from "./deployment/runDeployment";
@@ -15,7 +15,7 @@ withSessionParams(
   .setAction(async (args: BuildArgs, hre): Promise<DeploymentFile> => {
     if (hre.network.name === TRIAL_NETWORK) return deployTrial(hre, args);
     const { session, account, parameters } = await openLaunch(hre, args);
-    if (args.noCompile !== true) await compile(hre, args);
+    await compileProduct(hre, args);
     await cautionAboutEndpoint(session);
     return runDeployment(session, { account, parameters });
   });

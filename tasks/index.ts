@@ -3,7 +3,6 @@ import { APP_TASKS } from "./applications";
 
 const CORE_MODULES = [
   "deploy",
-  "verify/verifyContract",
   "verify/verifyAll",
   "verify/verifyToken",
   "verify/verifyGame",
@@ -96,8 +95,15 @@ const CORE_MODULES = [
   "game/new",
 ];
 
-/** Absolute paths of the modules that define tasks. `hardhat.config.ts` loads the ones that a command needs. */
-export const TASK_MODULES: readonly string[] = [
+const MODULES = [
   ...CORE_MODULES,
   ...Object.entries(APP_TASKS).flatMap(([name, { modules }]) => modules.map((module) => `apps/${name}/${module}`)),
-].map((module) => join(__dirname, `${module}.ts`));
+];
+
+const pathOf = (module: string): string => join(__dirname, `${module}.ts`);
+
+/** Absolute paths of the modules that define a checkout's tasks. `hardhat.config.ts` loads those that a command needs. */
+export const TASK_MODULES: readonly string[] = [...MODULES, "verify/overrideVerify"].map(pathOf);
+
+/** Absolute paths of the modules that define the npm package's tasks. */
+export const PACKAGE_TASK_MODULES: readonly string[] = [...MODULES, "verify/defineVerify"].map(pathOf);

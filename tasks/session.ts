@@ -1,4 +1,3 @@
-import { createRequire } from "node:module";
 import { createInterface } from "node:readline/promises";
 import { parseUnits, type Provider } from "ethers";
 import type { HardhatRuntimeEnvironment } from "hardhat/types";
@@ -14,8 +13,8 @@ import type { LogSearch } from "../runtime/chain/logs/logHistory";
 import { counted } from "../protocol/counted";
 import { documentLink, hardhatCommand, programCommand } from "../runtime/hints";
 import { printable } from "../sdk/printable";
-import { accountsOf, namesAccount, type TaskSigner } from "./signers/accounts";
-import { compile, taskArtifacts } from "./artifacts";
+import { accountsOf, hasProjectAccounts, namesAccount, type TaskSigner } from "./signers/accounts";
+import { compileProduct, taskArtifacts } from "./artifacts";
 import { NamedAccounts } from "./namedAccounts";
 import { TaskError } from "./taskError";
 import { explain } from "./explain";
@@ -103,7 +102,7 @@ export interface Session {
 }
 
 /** Loads the trial's code, which no other network needs. */
-const loadTrial = (): typeof OpenTrial => createRequire(__filename)("./openTrial") as typeof OpenTrial;
+const loadTrial = (): typeof OpenTrial => require("./openTrial") as typeof OpenTrial;
 
 export async function openSession(hre: HardhatRuntimeEnvironment, args: BuildArgs): Promise<Session> {
   const waitFor = waitForOf(args);
@@ -152,7 +151,8 @@ export async function openSession(hre: HardhatRuntimeEnvironment, args: BuildArg
     accountOrSender: async (key, value) => (value === undefined ? (await signer()).address : named.resolve(key, value)),
     signer,
     async signerAtHand() {
-      if (live && trial === undefined && !namesAccount(process.env)) return undefined;
+      const hasAccount = namesAccount(process.env) || hasProjectAccounts(hre);
+      if (live && trial === undefined && !hasAccount) return undefined;
       const hasKey = from === undefined || (await signers()).some(({ address }) => address === from);
       return hasKey ? signer() : undefined;
     },
@@ -204,7 +204,7 @@ async function askToSend(hre: HardhatRuntimeEnvironment, chainId: bigint): Promi
  * deploy contracts or compare bytecode use this, because they must not rely on prebuilt (packed) artifacts.
  */
 export async function openBuildSession(hre: HardhatRuntimeEnvironment, args: BuildArgs): Promise<Session> {
-  if (args.noCompile !== true) await compile(hre, args);
+  await compileProduct(hre, args);
   return openSession(hre, { ...args, noCompile: true });
 }
 

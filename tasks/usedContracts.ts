@@ -1,7 +1,7 @@
 import type { Provider } from "ethers";
 import { HARDHAT_NETWORK_NAME } from "hardhat/plugins";
 import type { HardhatRuntimeEnvironment } from "hardhat/types";
-import { buildCompilations, isCodeOf } from "../deploy/build/compilation";
+import { isCodeOf } from "../deploy/build/compilation";
 import type { ContractName } from "../deploy/contracts";
 import { fileDeploymentStore } from "../deploy/deploymentFile/deploymentFile";
 import {
@@ -14,6 +14,7 @@ import {
 import { documentLink } from "../runtime/hints";
 import { TaskError } from "./taskError";
 import { isEmergencyCall, isStakeWithdrawal } from "./safetyCalls";
+import { compilationsOf } from "./artifacts";
 
 /** The connection through which a task uses a deployment. */
 interface Connection {
@@ -89,7 +90,7 @@ export class UsedContracts {
     const mismatch = mismatchOf(contract, code);
     if (mismatch === undefined || hre.network.name !== HARDHAT_NETWORK_NAME) return mismatch;
     // The in-process chain runs this process's build, which coverage and mutation testing change on purpose.
-    const compilation = await buildCompilations(hre.config.paths.artifacts)(contract.name as ContractName);
+    const compilation = await compilationsOf(hre)(contract.name as ContractName);
     return isCodeOf(code, compilation) ? undefined : mismatch;
   }
 }

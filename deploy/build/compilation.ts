@@ -3,6 +3,7 @@ import { dirname, join, resolve } from "node:path";
 import { sha256, type InterfaceAbi } from "ethers";
 import { hexToBytes } from "../../protocol/hex";
 import { hasFingerprint, type CodeFingerprint } from "../../protocol/releases/codeFingerprint";
+import { taskCommand } from "../../runtime/hints";
 import { CONTRACT_NAMES, compiledName, sourceOf, type ContractName, type QualifiedName } from "../contracts";
 import { DeploymentError } from "../deploymentError";
 
@@ -107,7 +108,7 @@ export function buildCompilations(root = resolve(__dirname, "../../artifacts")):
 }
 
 /** Returns the path of a contract's source file and the contract's name in that file. */
-function placeOf(name: ContractName | QualifiedName): readonly [string, string] {
+export function placeOf(name: ContractName | QualifiedName): readonly [string, string] {
   const known = CONTRACT_NAMES.find((each) => each === name);
   if (known !== undefined) return [sourceOf(known), compiledName(known)];
   const colon = name.lastIndexOf(":");
@@ -129,6 +130,6 @@ async function read<Content>(path: string): Promise<Content> {
   try {
     return JSON.parse(await readFile(path, "utf8")) as Content;
   } catch (cause) {
-    throw new DeploymentError(`${path} cannot be read. Run \`npx hardhat compile --force\` first.`, { cause });
+    throw new DeploymentError(`${path} cannot be read. Run \`${taskCommand("compile")} --force\` first.`, { cause });
   }
 }

@@ -1,10 +1,11 @@
 import { readFile } from "node:fs/promises";
-import { dirname, resolve } from "node:path";
+import { dirname } from "node:path";
 import { FIRST_VERSION, versionOfJson } from "../../protocol/storedVersion";
 import { createFolder, nodeFileSystem, replaceFile } from "../../sdk/store/fileSystem";
 import type { ContractName } from "../contracts";
 import { DeploymentError } from "../deploymentError";
 import type { ExternalName } from "../applications";
+import { projectPath } from "../../runtime/installation";
 
 /** The deployment file's entry for one contract. */
 export interface ContractDeployment {
@@ -158,9 +159,9 @@ export function fileDeploymentStore(path: string, fs = nodeFileSystem): Deployme
   };
 }
 
-/** Returns the path of a network's deployment file, by default in this checkout. */
-export function deploymentFilePath(network: string, directory = resolve(__dirname, "../deployments")): string {
-  return resolve(directory, `${network}.json`);
+/** Returns the default path of a network's deployment file. */
+export function deploymentFilePath(network: string): string {
+  return projectPath("deploy/deployments", `${network}.json`);
 }
 
 /** Converts constructor arguments to the format of the deployment file. */

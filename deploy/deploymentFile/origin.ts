@@ -1,11 +1,11 @@
 import { execFile } from "node:child_process";
-import { resolve } from "node:path";
 import { promisify } from "node:util";
+import { IS_PACKAGE, PRODUCT_FOLDER } from "../../runtime/installation";
+import { releasedCommit } from "../../runtime/version";
 import type { CompilationSource } from "../build/compilation";
 import type { ContractName } from "../contracts";
 import type { Origin } from "./deploymentFile";
 
-const REPOSITORY = resolve(__dirname, "../..");
 /**
  * A Git pathspec that excludes the deployment files. They change with every deployment but do not affect the code, so
  * they do not make the checkout dirty.
@@ -25,10 +25,11 @@ export function buildOrigin(compilations: CompilationSource): (name: ContractNam
 }
 
 /**
- * Returns the current Git commit, followed by `-dirty` if there are uncommitted changes. Returns undefined outside a
- * Git checkout.
+ * Returns the current Git commit, followed by `-dirty` if there are uncommitted changes. In the npm package, this is
+ * the commit that was packed. Returns undefined if neither is known.
  */
 export async function checkedOut(): Promise<string | undefined> {
+  if (IS_PACKAGE) return releasedCommit();
   try {
     const commit = await git("rev-parse", "HEAD");
     return (await git("status", "--porcelain", "--", ".", UNRELATED)) === "" ? commit : `${commit}-dirty`;
@@ -38,6 +39,6 @@ export async function checkedOut(): Promise<string | undefined> {
 }
 
 async function git(...args: readonly string[]): Promise<string> {
-  const { stdout } = await promisify(execFile)("git", args, { cwd: REPOSITORY });
+  const { stdout } = await promisify(execFile)("git", args, { cwd: PRODUCT_FOLDER });
   return stdout.trim();
 }

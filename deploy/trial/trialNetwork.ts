@@ -1,6 +1,7 @@
 import { join, resolve } from "node:path";
 import { taskCommand } from "../../runtime/hints";
 import type { Environment } from "../parameters/environment";
+import { projectPath } from "../../runtime/installation";
 
 // Hardhat's configuration loads this file for every command, so it imports nothing else from the project.
 
@@ -40,9 +41,9 @@ export interface TrialPaths {
   readonly running: string;
 }
 
-/** Returns the paths of the trial in this checkout, or in the folder that `TRIAL_ROOT` names. */
+/** Returns the paths of the trial in the user's project, or in the folder that `TRIAL_ROOT` names. */
 export function trialPaths(environment: Environment): TrialPaths {
-  const root = resolve(environment.TRIAL_ROOT || join(__dirname, "../.."));
+  const root = resolve(environment.TRIAL_ROOT || projectPath());
   return {
     root,
     keystore: join(root, "keys/trial.json"),

@@ -1,9 +1,11 @@
 import { existsSync } from "node:fs";
-import { join, resolve } from "node:path";
+import { createRequire } from "node:module";
+import { join } from "node:path";
 import { describeError } from "../../runtime/errors";
 import { requireProgram } from "../../runtime/programs";
 
-const PACKAGES = resolve(__dirname, "../../node_modules");
+/** The `node_modules` folders in which Node.js looks for the product's packages. npm may install them in any. */
+const PACKAGE_FOLDERS = createRequire(__filename).resolve.paths("@foundry-rs") ?? [];
 
 /** Returns the name of Foundry's npm package that contains anvil for a platform. */
 export function anvilPackage(platform: NodeJS.Platform, architecture: NodeJS.Architecture): string {
@@ -15,9 +17,9 @@ export function anvilPackage(platform: NodeJS.Platform, architecture: NodeJS.Arc
  *
  * The environment variable `FORBID_ANVIL` makes this function throw. `npm test` sets it, so that a test that depends
  * on anvil fails on every machine, and not only on those without anvil.
- * @param packages The `node_modules` folder to search.
+ * @param folders The `node_modules` folders to search.
  */
-export function findAnvil(packages = PACKAGES, environment = process.env): string {
+export function findAnvil(folders: readonly string[] = PACKAGE_FOLDERS, environment = process.env): string {
   if (environment.FORBID_ANVIL) {
     throw new Error(
       "Cannot start anvil because FORBID_ANVIL is set. Tests outside test/e2e must pass without anvil: " +
@@ -25,8 +27,9 @@ export function findAnvil(packages = PACKAGES, environment = process.env): strin
     );
   }
   const name = anvilPackage(process.platform, process.arch);
-  const packaged = join(packages, name, "bin", process.platform === "win32" ? "anvil.exe" : "anvil");
-  if (existsSync(packaged)) return packaged;
+  const program = join(name, "bin", process.platform === "win32" ? "anvil.exe" : "anvil");
+  const packaged = folders.map((folder) => join(folder, program)).find(existsSync);
+  if (packaged !== undefined) return packaged;
   try {
     requireProgram("anvil", environment);
     return "anvil";

@@ -1,11 +1,14 @@
 import { mkdirSync, rmSync } from "node:fs";
-import { join, resolve } from "node:path";
-import { parseArgs } from "node:util";
+import { join } from "node:path";
+import { Command, InvalidArgumentError } from "commander";
 import { Wallet, getAddress, isAddress, parseEther, toQuantity } from "ethers";
 import { networkSettings } from "../../deploy/networkFile";
+import { programUsage } from "../../runtime/hints";
+import { projectPath } from "../../runtime/installation";
 import { untilAborted } from "../../runtime/lifecycle";
 import { startBscNode } from "../bsc/bscNode";
 import { writeEnvironment } from "../environmentFile";
+import { parsePort } from "../parsePort";
 import { exitOnAbort, runAndExit } from "../runAndExit";
 import { placeSafeContracts } from "../safeContracts";
 import { ReceiptProvider } from "../../sdk/chain/receiptProvider";
@@ -13,28 +16,34 @@ import { parseRehearsalChainId } from "./rehearsalChainId";
 import { rehearseSafe } from "./rehearsalSafe";
 import { createSafe } from "./safe";
 
-const USAGE = "usage: npm run rehearsal -- [--port 8597] [--chain-id 97] [account …], or -- safe [--days 2] batch.json";
 const TESTNET = 97;
 /** BSC's block time: 0.45 s. */
 const BLOCK_SECONDS = 0.45;
 const INITIAL_BALANCE = parseEther("1000");
 const OPERATORS = 5;
 
+interface ChainOptions {
+  readonly port: number;
+  readonly chainId: string;
+}
+
+function addAccount(account: string, earlier: readonly string[] = []): readonly string[] {
+  if (!isAddress(account)) throw new InvalidArgumentError(`${account} is not an address.`);
+  return [...earlier, account];
+}
+
+function parseDays(text: string): number {
+  if (!/^\d{1,6}$/.test(text)) throw new InvalidArgumentError("Expected a whole number of days.");
+  return Number(text);
+}
+
 /**
  * Runs a local chain on which to rehearse a live deployment. It has the chain ID, gas rules and block time of BSC's
  * testnet, two Safes, and funded accounts.
  */
-async function runChain(signal: AbortSignal): Promise<void> {
-  const { values, positionals: accounts } = parseArgs({
-    options: { port: { type: "string" }, "chain-id": { type: "string", default: `${TESTNET}` } },
-    allowPositionals: true,
-  });
-  const port = Number(values.port ?? 0);
-  const chainId = parseRehearsalChainId(values["chain-id"]);
-  const wrong = accounts.find((account) => !isAddress(account));
-  if (wrong !== undefined) throw new Error(`${wrong} is not an address; ${USAGE}`);
-  if (!Number.isInteger(port)) throw new Error(USAGE);
-
+async function runChain(accounts: readonly string[], options: ChainOptions, signal: AbortSignal): Promise<void> {
+  const { port } = options;
+  const chainId = parseRehearsalChainId(options.chainId);
   const onReady = exitOnAbort(signal);
   const started = startBscNode({ blockTime: BLOCK_SECONDS, port, chainId });
   const { endpoint, node, stop } = await started.catch((error: NodeJS.ErrnoException) => {
@@ -54,7 +63,7 @@ async function runChain(signal: AbortSignal): Promise<void> {
 
   const isTestnet = chainId === TESTNET;
   const [network, prefix] = isTestnet ? ["bscTestnet", "BSC_TESTNET"] : ["custom", "CUSTOM"];
-  const directory = resolve(".data", isTestnet ? "rehearsal" : `rehearsal-${chainId}`);
+  const directory = projectPath(".data", isTestnet ? "rehearsal" : `rehearsal-${chainId}`);
   rmSync(directory, { recursive: true, force: true });
   mkdirSync(directory, { recursive: true });
   const environment = writeEnvironment(directory, {
@@ -104,5 +113,18 @@ function report(error: Error): void {
   process.exitCode = 1;
 }
 
-if (process.argv[2] === "safe") rehearseSafe(process.argv.slice(3)).catch(report);
-else runAndExit((signal) => runChain(signal).catch(report));
+const program = new Command(programUsage("rehearsal"))
+  .description("Run a local chain that behaves like BSC's testnet, with two Safes and funded accounts, until Ctrl-C")
+  .enablePositionalOptions()
+  .argument("[accounts...]", "more accounts to fund", addAccount)
+  .option("--port <number>", "port of the public RPC URL, or 0 for any free port", parsePort, 0)
+  .option("--chain-id <id>", "ID of the chain", `${TESTNET}`)
+  .action((accounts: readonly string[], options: ChainOptions) =>
+    runAndExit((signal) => runChain(accounts, options, signal).catch(report)),
+  );
+program
+  .command("safe <file>")
+  .description("execute a Safe Transaction Builder file on the rehearsal chain, and delete it")
+  .option("--days <number>", "first move the chain's clock forward", parseDays, 0)
+  .action((file: string, { days }: { readonly days: number }) => rehearseSafe(file, days).catch(report));
+program.parse();

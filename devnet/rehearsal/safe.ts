@@ -1,24 +1,11 @@
 import { readFile, rm } from "node:fs/promises";
-import {
-  ContractFactory,
-  Wallet,
-  ZeroAddress,
-  concat,
-  id,
-  solidityPacked,
-  type TransactionResponse,
-  type InterfaceAbi,
-  type Signer,
-} from "ethers";
+import { Wallet, ZeroAddress, concat, id, solidityPacked, type TransactionResponse, type Signer } from "ethers";
 import { SAFE, type SafeAbi } from "../../protocol/abi/safe";
 import { SAFE_CONTROL } from "../../protocol/abi/safeControl";
 import type { Args, FunctionName, Integer } from "../../protocol/contractAbi";
 import type { SafeBatch } from "../../tasks/role/safeBatch";
+import { createExternal } from "../externalContracts";
 
-const ARTIFACTS = "@safe-global/safe-smart-account/build/artifacts/contracts";
-const SINGLETON = "SafeL2.sol/SafeL2";
-const FACTORY = "proxies/SafeProxyFactory.sol/SafeProxyFactory";
-const MULTI_SEND = "libraries/MultiSendCallOnly.sol/MultiSendCallOnly";
 const DELEGATE_CALL = 1;
 
 /** A test Safe needs signatures from two of its three owners. Their keys are public, so use it only on local chains. */
@@ -35,8 +22,8 @@ function ownersOf(group: (typeof GROUPS)[number]): readonly Wallet[] {
 
 /** Deploys a Safe from the official contracts, and returns its address. */
 export async function createSafe(sender: Signer, group: (typeof GROUPS)[number] = "multisig"): Promise<string> {
-  const singleton = await create(SINGLETON, sender);
-  const factory = await create(FACTORY, sender);
+  const singleton = await createExternal(sender, "SafeL2");
+  const factory = await createExternal(sender, "SafeProxyFactory");
   const owners = ownersOf(group).map(({ address }) => address);
   const nothingElse = [ZeroAddress, "0x", ZeroAddress, ZeroAddress, 0, ZeroAddress] as const;
   const setup = SAFE.encodeFunctionData("setup", [owners, THRESHOLD, ...nothingElse]);
@@ -52,7 +39,7 @@ export async function createSafe(sender: Signer, group: (typeof GROUPS)[number] 
  */
 export async function executeBatch(sender: Signer, path: string): Promise<void> {
   const { meta, transactions } = JSON.parse(await readFile(path, "utf8")) as SafeBatch;
-  const multiSend = await create(MULTI_SEND, sender);
+  const multiSend = await createExternal(sender, "MultiSendCallOnly");
   const packed = transactions.map(({ to, value, data }) =>
     solidityPacked(["uint8", "address", "uint256", "uint256", "bytes"], [0, to, value, (data.length - 2) / 2, data]),
   );
@@ -81,18 +68,6 @@ export async function signBySafe(
   const signatures = concat(signers.slice(0, THRESHOLD).map(({ signingKey }) => signingKey.sign(hash).serialized));
   const data = SAFE.encodeFunctionData("execTransaction", [...call, signatures]);
   return { hash, execute: () => sender.sendTransaction({ to: address, data }) };
-}
-
-/** Deploys one of Safe's contracts, and returns its address. */
-async function create(name: string, sender: Signer): Promise<string> {
-  const { abi, bytecode } = await artifact(name);
-  const contract = await new ContractFactory(abi, bytecode, sender).deploy();
-  return (await contract.waitForDeployment()).getAddress();
-}
-
-async function artifact(name: string): Promise<{ readonly abi: InterfaceAbi; readonly bytecode: string }> {
-  const text = await readFile(require.resolve(`${ARTIFACTS}/${name}.json`), "utf8");
-  return JSON.parse(text) as { readonly abi: InterfaceAbi; readonly bytecode: string };
 }
 
 async function mined(sent: Promise<TransactionResponse>): Promise<void> {

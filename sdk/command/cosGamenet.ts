@@ -19,7 +19,7 @@ import { publishedVersions } from "./published";
 import { stockShop } from "./stockShop";
 import { MAX_SPEND, keyOf, withStudio, type Studio } from "./studio";
 
-/** The installed package's `dist` folder, which contains this file and is next to `template`. */
+/** The installed package's folder that contains this file and is next to `template`. */
 const INSTALLED = dirname(realpathSync(process.argv[1] ?? ""));
 const HERE = ".";
 const say = (line: string): void => console.log(printable(line));

@@ -5,9 +5,10 @@ import { TOTAL_CALLS_PER_SECOND } from "../../runtime/chain/endpoints/visitorRpc
 import { trustedProxies } from "../../runtime/config/trustedProxies";
 import type { Listening } from "../../runtime/http/listen";
 import type { StoreLocation } from "../../runtime/sql/sqlEngine";
+import { BUILD_FOLDER } from "../../runtime/installation";
 
 /** Folder of the built web app, both in a checkout and in a release archive. */
-export const WEB_APP_DIRECTORY = resolve(__dirname, "../../dist/web");
+export const WEB_APP_DIRECTORY = resolve(BUILD_FOLDER, "web");
 
 /** Schema of the web process's own settings, documented in `../config.example.yaml`. */
 export const webSettings = z.strictObject({

@@ -1,4 +1,4 @@
-import { formatEther, isHexString } from "ethers";
+import { TypedDataEncoder, formatEther, isHexString } from "ethers";
 import { task } from "hardhat/config";
 import { formatTime } from "../explain";
 import { TaskError } from "../taskError";
@@ -75,7 +75,7 @@ withCommonParams(task("airdrop:claim", "Claims an account's COS from an airdrop 
     } else {
       if (args.signature === undefined) {
         const domain = { name: "MerkleAirdrop", version: "1", chainId: session.chainId, verifyingContract: to };
-        const payload = hre.ethers.TypedDataEncoder.getPayload(domain, CLAIM, { round, index, account, amount });
+        const payload = TypedDataEncoder.getPayload(domain, CLAIM, { round, index, account, amount });
         throw new TaskError(
           `${account} must authorize this claim. Have it sign the following EIP-712 data, and pass the result as ` +
             `--signature:\n${JSON.stringify(payload)}`,

@@ -1,9 +1,9 @@
 import { existsSync } from "node:fs";
-import { relative } from "node:path";
+import { basename, relative } from "node:path";
 import type { HardhatRuntimeEnvironment } from "hardhat/types";
 import { checkOnChain, requireValidGenesis } from "../../deploy/chainChecks";
 import { DeploymentError } from "../../deploy/deploymentError";
-import { NETWORKS_FOLDER, networkSettings } from "../../deploy/networkFile";
+import { NETWORKS_FOLDER, folderOfNetwork, networkSettings } from "../../deploy/networkFile";
 import { readLiveParameters, type DeploymentParameters } from "../../deploy/parameters";
 import { AccountRules } from "../../deploy/parameters/accounts";
 import { EnvironmentReader } from "../../deploy/parameters/environment";
@@ -13,6 +13,8 @@ import { Problems } from "../../deploy/parameters/problems";
 import { applyRules } from "../../deploy/validateParameters";
 import { isLocalChain, isTestChain } from "../../protocol/chains";
 import { counted } from "../../protocol/counted";
+import { documentLink, taskCommand } from "../../runtime/hints";
+import { projectPath } from "../../runtime/installation";
 import { draftParameters } from "../networkParameters";
 import { openSession, withExplainedErrors, type Session } from "../session";
 import type { TaskSigner } from "../signers/accounts";
@@ -77,17 +79,21 @@ function checkOffline({ name, config }: HardhatRuntimeEnvironment["network"]): P
   const required = new Problems();
   readLiveParameters(name, chainId, new EnvironmentReader({ HOME_CHAIN: settings.HOME_CHAIN }, required.unreadable));
   if (file === undefined || required.keys.some((key) => read.optional(key) !== undefined)) return problems;
-  const trial = "To try the network with one key and no settings, run:\n  npx hardhat deploy --network trial\n\n";
+  const trial = `To try the network with one key and no settings, run:\n  ${taskCommand("deploy")} --network trial\n\n`;
+  const own = projectPath(NETWORKS_FOLDER, basename(file));
+  // The package's own file would be lost with `node_modules`.
+  const copy = file === own ? "" : `copy that file to ${relative(".", own)}, and `;
+  const guide = documentLink("docs/guides/deploy/deploy-contracts.md");
   throw new TaskError(
     `${relative(".", file)} is not filled in, so nothing was sent.\n\n${isTestChain(chainId) ? trial : ""}` +
-      `To launch a network of your own, set these values (docs/guides/deploy/deploy-contracts.md):\n` +
+      `To launch a network of your own, ${copy}set these values (${guide}):\n` +
       problems.lines.map((line) => `  ${line}`).join("\n"),
   );
 }
 
 function loadSettings(network: string, problems: Problems): ReturnType<typeof networkSettings> {
   try {
-    return networkSettings(network, process.env, NETWORKS_FOLDER, problems.unreadable);
+    return networkSettings(network, process.env, folderOfNetwork(network), problems.unreadable);
   } catch (error) {
     throw error instanceof DeploymentError ? new TaskError(error.message, error) : error;
   }

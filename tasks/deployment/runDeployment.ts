@@ -1,5 +1,4 @@
 import { formatEther } from "ethers";
-import { buildCompilations } from "../../deploy/build/compilation";
 import { deploy, stepCountOf, type Deployment } from "../../deploy/deployment";
 import {
   deploymentFilePath,
@@ -23,6 +22,7 @@ import { feesToOffer } from "../transactions/submit";
 import { briefQuestion, describePlan, fullQuestion } from "./describePlan";
 import { DeploymentProgress } from "./deploymentProgress";
 import { requireReleasedBuild } from "../../deploy/build/releasedBuild";
+import { compilationsOf } from "../artifacts";
 
 export interface DeploymentRequest {
   /** The deployer, which pays for every transaction and keeps no role. */
@@ -64,7 +64,7 @@ export function runDeployment(session: Session, request: DeploymentRequest): Pro
         artifacts,
         observe: (event) => progress.observe(event),
         say: session.live ? (line) => progress.note(line) : undefined,
-        ...(!isTrial && { origin: buildOrigin(buildCompilations(session.hre.config.paths.artifacts)) }),
+        ...(!isTrial && { origin: buildOrigin(compilationsOf(session.hre)) }),
         fees: noMoreThan(plan.gasPrice, fees),
       });
     const { deploymentFile } = await (isTemporary ? run() : withDeploymentLock(path, run));

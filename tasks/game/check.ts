@@ -2,7 +2,7 @@ import { getBytes, hexlify, isHexString, type InterfaceAbi } from "ethers";
 import { task } from "hardhat/config";
 import type { HardhatRuntimeEnvironment } from "hardhat/types";
 import { callGasProblem, describeCallGas, missingFunctions } from "../../protocol/game/rulesCheck";
-import { compile } from "../artifacts";
+import { compileProject } from "../artifacts";
 import { parseAccount } from "../parseValues";
 import { TaskError } from "../taskError";
 import { requireAdmitted } from "./purity";
@@ -23,7 +23,7 @@ async function codeOf(hre: HardhatRuntimeEnvironment, args: CheckArgs): Promise<
   if (args.rules.startsWith("0x")) {
     return getBytes(await hre.ethers.provider.getCode(parseAccount("rules", args.rules)));
   }
-  if (args.noCompile !== true) await compile(hre, args);
+  await compileProject(hre, args, `--rules ${args.rules}`);
   if (!(await hre.artifacts.artifactExists(args.rules))) {
     throw new TaskError(`--rules ${args.rules}: expected an address or the name of a compiled contract.`);
   }

@@ -1,6 +1,8 @@
 import { access, mkdir, readFile, readdir, writeFile } from "node:fs/promises";
 import { basename, dirname, join } from "node:path";
 import { task } from "hardhat/config";
+import { documentLink, taskCommand } from "../../runtime/hints";
+import { IS_PACKAGE } from "../../runtime/installation";
 import { rulesFor, testFor } from "../../sdk/command/gameTemplate";
 import { TaskError } from "../taskError";
 
@@ -25,6 +27,11 @@ task("game:new", "Generates a small sample game and its test, as a starting poin
   .addParam("name", "Name of the contract, such as ConnectFour")
   .addFlag("quiet", "Print only errors")
   .setAction(async (args: NewArgs, hre): Promise<NewGame> => {
+    if (IS_PACKAGE) {
+      throw new TaskError(
+        "game:new adds a game to a checkout. To start a game project, run: npx cos-gamenet create <folder>",
+      );
+    }
     if (!/^[A-Z][A-Za-z0-9]{1,63}$/.test(args.name)) {
       throw new TaskError(
         `--name ${args.name}: the name must have 2 to 64 letters and digits, and start with a capital letter.`,
@@ -52,10 +59,9 @@ task("game:new", "Generates a small sample game and its test, as a starting poin
     await write(game.test, testFor(await template("test/MyGame.test.ts"), args.name));
     if (args.quiet !== true) {
       console.log(`Created ${game.contract}. Edit these sample rules to make your game.`);
-      console.log(`Created ${game.test}. Run it with: npx hardhat test ${game.test}`);
-      console.log(
-        `Next, read docs/guides/games/rules.md. To check your rules, run: npx hardhat game:check --rules ${args.name}`,
-      );
+      console.log(`Created ${game.test}. Run it with: ${taskCommand("test")} ${game.test}`);
+      const guide = documentLink("docs/guides/games/rules.md");
+      console.log(`Next, read ${guide}. To check your rules, run: ${taskCommand("game:check")} --rules ${args.name}`);
     }
     return game;
   });

@@ -2,7 +2,7 @@ import { ZeroHash, getBytes } from "ethers";
 import { task } from "hardhat/config";
 import { GAME_REGISTRY } from "../../protocol/abi/gameRegistry";
 import { create2Address, create2Call } from "../../deploy/transactions/create2";
-import { compile } from "../artifacts";
+import { compileProject } from "../artifacts";
 import { TaskError } from "../taskError";
 import { openSession, type Session } from "../session";
 import { parseAccount, parseBps } from "../parseValues";
@@ -51,7 +51,7 @@ withCommonParams(task("game:register", "Registers a game, with the sender as its
     if ((args.rules === undefined) === (args.contract === undefined)) {
       throw new TaskError("Specify the game's rules with either --rules or --contract.");
     }
-    if (args.contract !== undefined && args.noCompile !== true) await compile(hre, args);
+    if (args.contract !== undefined) await compileProject(hre, args, `--contract ${args.contract}`);
     const session = await openSession(hre, args);
     const { registry } = await openGames(session);
     const rakeBps = parseBps("rake", args.rake, await registry.MAX_RAKE_BPS());

@@ -1,11 +1,12 @@
 import type { Provider } from "ethers";
-import { buildCompilations, isCodeOf } from "../../deploy/build/compilation";
+import { isCodeOf } from "../../deploy/build/compilation";
 import { connect } from "../../deploy/contracts";
 import { taskCommand } from "../../runtime/hints";
 import { networkOf, onOtherChain, loadOtherDeployment } from "../otherChain";
 import { parseAccount } from "../parseValues";
 import { TaskError } from "../taskError";
 import type { Session } from "../session";
+import { compilationsOf } from "../artifacts";
 
 /** Identifies a token on this chain whose counterpart on another chain is needed. */
 export interface CounterpartQuery {
@@ -89,7 +90,7 @@ export async function requireCounterpart(session: Session, terms: CounterpartTer
   const reject = (reason: string): never => {
     throw new TaskError(`Cannot use ${counterpart} as --counterpart: ${reason}.`);
   };
-  const qsc = await buildCompilations(session.hre.config.paths.artifacts)("QSC");
+  const qsc = await compilationsOf(session.hre)("QSC");
   await onOtherChain(session, { key: "target", named, chainId }, async (provider: Provider) => {
     const code = await provider.getCode(counterpart);
     if (!isCodeOf(code, qsc)) {

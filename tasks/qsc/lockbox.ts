@@ -1,6 +1,5 @@
 import { keccak256, type TransactionReceipt } from "ethers";
 import { task } from "hardhat/config";
-import { buildCompilations } from "../../deploy/build/compilation";
 import type { ContractTypes } from "../../deploy/contracts";
 import type { DeployedContracts } from "../../deploy/deploymentFile/deployedContracts";
 import { planLockbox, type LockboxPlan, type LockboxTerms } from "../../deploy/deploymentFile/lockboxes";
@@ -26,6 +25,7 @@ import { lostEndpoint } from "../../deploy/rpcErrors";
 import { findCounterpart, requireCounterpart } from "./counterpart";
 import { formatInboundLimit, parseInbound, withInboundParams, type InboundArgs } from "./inbound";
 import { simulateRoundTrip } from "./roundTrip";
+import { compilationsOf } from "../artifacts";
 
 interface LockboxArgs extends BuildArgs, InboundArgs {
   readonly token: string;
@@ -198,7 +198,7 @@ async function createLockbox(
     ...(receipt === undefined ? {} : { transaction: receipt.hash }),
     args,
     codeHash: keccak256(await provider.getCode(address)),
-    ...(await buildOrigin(buildCompilations(hre.config.paths.artifacts))("Lockbox")),
+    ...(await buildOrigin(compilationsOf(hre))("Lockbox")),
   };
   const others = (deploymentFile.lockboxes ?? []).filter((lockbox) => lockbox.address !== address);
   await fileDeploymentStore(session.deploymentPath).save({ ...deploymentFile, lockboxes: [...others, created] });

@@ -9,6 +9,8 @@ import { explain } from "../explain";
 import type { Session } from "../session";
 import { lostEndpoint } from "../../deploy/rpcErrors";
 import { TaskError } from "../taskError";
+import { LOCKBOX_TRIAL_CONTRACT } from "../../deploy/build/packedArtifacts";
+import { compilationsOf } from "../artifacts";
 
 /** Gas limit for the simulation. This is the maximum per transaction under EIP-7825. */
 const TRIAL_GAS = 2n ** 24n;
@@ -49,7 +51,7 @@ export async function simulateRoundTrip(
       cause,
     );
 
-  const { deployedBytecode: code } = await session.hre.artifacts.readArtifact("LockboxTrial");
+  const { deployedBytecode: code } = await compilationsOf(session.hre)(LOCKBOX_TRIAL_CONTRACT);
   const counterpart = interoperableAddress(link.chainId, link.counterpart);
   const args = [plan.call.to, plan.call.data, plan.address, counterpart, amount] as const;
   const call = {

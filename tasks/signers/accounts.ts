@@ -1,10 +1,11 @@
-import { Wallet, type Signer } from "ethers";
+import { Wallet, type Signer, type Provider } from "ethers";
 import type { HardhatRuntimeEnvironment } from "hardhat/types";
 import { EnvironmentReader, type Environment } from "../../deploy/parameters/environment";
 import { RelayerError } from "../../runtime/errors";
 import { loadPrivateKey, terminalPrompt } from "../../runtime/config/keystore";
 import { EndpointSigner } from "./endpointSigner";
 import { TaskError } from "../taskError";
+import { hostProject } from "../../runtime/installation";
 
 /** An account that tasks send with. */
 export type TaskSigner = Signer & { readonly address: string };
@@ -15,6 +16,22 @@ const SOURCES = ["KEYSTORE", "SIGNER_RPC", "DEPLOYER_KEY"] as const;
 export function namesAccount(environment: Environment): boolean {
   const read = new EnvironmentReader(environment);
   return SOURCES.some((key) => read.optional(key) !== undefined);
+}
+
+/** Returns true if the tasks run in a user's Hardhat project, which has configured accounts for the network. */
+export function hasProjectAccounts({ network }: HardhatRuntimeEnvironment): boolean {
+  const { accounts } = network.config;
+  if (hostProject() === undefined || accounts === "remote") return false;
+  return !Array.isArray(accounts) || accounts.length > 0;
+}
+
+function walletOf(key: string, provider: Provider): Wallet {
+  try {
+    return new Wallet(key, provider);
+  } catch {
+    // The error of ethers could quote the key.
+    throw new TaskError("DEPLOYER_KEY is not a private key. It must have 64 hexadecimal digits.");
+  }
 }
 
 /**
@@ -33,6 +50,7 @@ export async function accountsOf(
   const named = SOURCES.filter((key) => read.optional(key) !== undefined);
   const [first, second] = named;
   if (first === undefined) {
+    if (hasProjectAccounts(hre)) return hre.ethers.getSigners();
     throw new TaskError(
       `The network ${hre.network.name} has no account to send from. Set KEYSTORE to the path of an encrypted ` +
         "keystore, or SIGNER_RPC to the RPC URL of a wallet.",
@@ -49,7 +67,10 @@ export async function accountsOf(
     };
     return EndpointSigner.all(read.required(first, "the RPC URL of a wallet"), chainId, provider, tls);
   }
-  if (first === "DEPLOYER_KEY") return hre.ethers.getSigners();
+  if (first === "DEPLOYER_KEY") {
+    // A network of the user's own project may have other accounts.
+    return hostProject() === undefined ? hre.ethers.getSigners() : [walletOf(read.required(first, "a key"), provider)];
+  }
   const passwordFile = read.optional("KEYSTORE_PASSWORD_FILE");
   const source = { keystore: read.required(first, "the path of an encrypted keystore"), passwordFile };
   try {

@@ -1,4 +1,3 @@
-import { createRequire } from "node:module";
 import { MEASURING, judgeMachine, type MeasureMachine } from "../../relayer/layer2/speed/judgeMachine";
 import type * as measureModule from "../../relayer/layer2/speed/measureMachine";
 import { openDeployment } from "../openDeployment";
@@ -11,8 +10,7 @@ export interface SpeedArgs {
 
 /** Loads the measurement only when it is needed, so that other tasks start without the follower's code. */
 const measureThisMachine: MeasureMachine = (rates) => {
-  const load = createRequire(__filename);
-  const { measureMachine } = load("../../relayer/layer2/speed/measureMachine") as typeof measureModule;
+  const { measureMachine } = require("../../relayer/layer2/speed/measureMachine") as typeof measureModule;
   return measureMachine(rates);
 };
 

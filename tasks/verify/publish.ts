@@ -1,6 +1,5 @@
 import { types } from "hardhat/config";
 import type { ConfigurableTaskDefinition } from "hardhat/types";
-import { buildCompilations } from "../../deploy/build/compilation";
 import { EnvironmentReader } from "../../deploy/parameters/environment";
 import { Explorer } from "../../deploy/publish/explorer";
 import { publishSources, type PublishedSource, type SourceSubject } from "../../deploy/publish/publishSources";
@@ -8,6 +7,7 @@ import { explorerUrlOf } from "../../protocol/chains";
 import { TaskError } from "../taskError";
 import { withExplainedErrors, type Session } from "../session";
 import { withCommonParams, type BuildArgs } from "../taskParams";
+import { compilationsOf } from "../artifacts";
 
 export interface PublishArgs extends BuildArgs {
   readonly minutes: number;
@@ -53,7 +53,7 @@ export async function publish(
     const publishing = publishSources({
       provider,
       subjects: await subjects(),
-      compilations: buildCompilations(hre.config.paths.artifacts),
+      compilations: compilationsOf(hre),
       explorer: new Explorer({ chainId, apiKey, pauseMs: 1_000 / rate, ...(url === undefined ? {} : { url }) }),
       rounds: Math.ceil((minutes * MINUTE_MS) / POLL_MS),
       pollMs: POLL_MS,

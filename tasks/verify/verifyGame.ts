@@ -3,7 +3,8 @@ import type { PublishedSource, SourceSubject } from "../../deploy/publish/publis
 import { compiledRules, openGames } from "../game/openGames";
 import { parseNumber } from "../parseValues";
 import { publish, withPublishParams, type PublishArgs } from "./publish";
-import { withExplainedErrors, openBuildSession, type Session } from "../session";
+import { withExplainedErrors, openSession, type Session } from "../session";
+import { compileProject } from "../artifacts";
 
 interface VerifyGameArgs extends PublishArgs {
   readonly game: string;
@@ -16,7 +17,8 @@ withPublishParams(
   .addParam("game", "ID of the game")
   .addParam("contract", "Name of the game's rules contract in this build")
   .setAction(async (args: VerifyGameArgs, hre): Promise<readonly PublishedSource[]> => {
-    const session = await openBuildSession(hre, args);
+    await compileProject(hre, args, `--contract ${args.contract}`);
+    const session = await openSession(hre, { ...args, noCompile: true });
     return publish(session, args, async () => [await rulesSubject(session, args)]);
   });
 

@@ -1,5 +1,4 @@
 import { task } from "hardhat/config";
-import { buildCompilations } from "../../deploy/build/compilation";
 import type { Finding } from "../../deploy/finding";
 import { checkedOut } from "../../deploy/deploymentFile/origin";
 import { verifyState } from "../../deploy/verify/verifyState";
@@ -8,6 +7,7 @@ import { TaskError } from "../taskError";
 import { acceptWithoutLogs, withExplainedErrors, openBuildSession } from "../session";
 import { loadDeployed } from "../openDeployment";
 import { withCommonParams, withLogParam, type LogArgs } from "../taskParams";
+import { compilationsOf } from "../artifacts";
 
 const MARKS = { same: "ok", different: "DIFFERS", unknown: "unknown" } as const;
 
@@ -22,7 +22,7 @@ withLogParam(
     const deploymentFile = await loadDeployed(session);
     const parameters = await networkParameters(session);
     const { provider, artifacts } = session;
-    const compilations = buildCompilations(hre.config.paths.artifacts);
+    const compilations = compilationsOf(hre);
     const commit = await checkedOut();
     const reading = withExplainedErrors(session, () =>
       verifyState({ provider, artifacts, compilations, parameters, deploymentFile, ...(commit && { commit }) }),

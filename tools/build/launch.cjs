@@ -1,5 +1,5 @@
-// Entry point of `npm start` and of the scripts `trial`, `relayer`, `site` and `build`. It rebuilds whatever is stale,
-// and then runs the program in this same process, so that the program receives signals and owns the exit code.
+// Entry point of `npm start` and of the scripts `trial`, `rehearsal`, `relayer`, `site` and `build`. It rebuilds
+// whatever is stale, and then runs the program in this same process, so that it receives signals and owns the exit code.
 require("./requireNode.cjs");
 const { join } = require("node:path");
 const { pathToFileURL } = require("node:url");
@@ -10,6 +10,7 @@ const { TARGETS, ensureBuilt } = require("./targets.cjs");
 const COMMANDS = {
   start: ["devnet", "web", "programs"],
   trial: ["devnet", "programs"],
+  rehearsal: ["devnet"],
   relayer: ["programs"],
   site: ["programs", "web"],
   build: Object.keys(TARGETS),

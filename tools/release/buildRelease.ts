@@ -25,7 +25,7 @@ const PARTS = {
   programs: (output: string) =>
     pack(output, `${name}-programs-${version}-${process.platform}-${process.arch}`, stagePrograms),
   sdk: async (output: string) => {
-    execFileSync(process.execPath, ["--require", "tsx/cjs", "tools/package/packSdk.ts", output], { cwd: ROOT });
+    execFileSync(process.execPath, ["--require", "tsx/cjs", "tools/package/pack.ts", output], { cwd: ROOT });
   },
   // Loaded on demand, because the container image builds the programs without the contracts' sources.
   contracts: async (output: string) =>
@@ -51,7 +51,7 @@ async function buildRelease(parts: readonly Part[], options: { readonly output?:
 }
 
 new Command("release")
-  .description("Builds the programs for this platform, the SDK package and the contract artifacts, with checksums.")
+  .description("Builds the programs for this platform, the npm package and the contract artifacts, with checksums.")
   .addArgument(new Argument("[parts...]", "parts to build (default: all)").choices(ALL_PARTS))
   .option("-o, --output <folder>", "empty folder to write to (default: dist/release)")
   .action(buildRelease)

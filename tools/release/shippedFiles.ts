@@ -21,7 +21,6 @@ export const SHIPPED_FILES: Readonly<Record<string, readonly string[]>> = {
     "systemd/cos-gamenet-proxy.service",
     "systemd/cos-gamenet@.service",
   ],
-  "sdk/godot": ["addons/cos_gamenet/table.gd", "heist.gd", "heist.tscn", "project.godot"],
   "sdk/realTimeTemplate": [
     "board/board.css",
     "board/board.ts",

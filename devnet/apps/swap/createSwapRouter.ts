@@ -3,7 +3,7 @@ import { createExternal } from "../../externalContracts";
 
 /** Deploys Uniswap v2 and returns its router's address. It stands in for its fork, PancakeSwap v2. */
 export async function createSwapRouter(signer: Signer): Promise<string> {
-  const factory = await createExternal(signer, "@uniswap/v2-core/build/UniswapV2Factory.json", ZeroAddress);
-  const wrapped = await createExternal(signer, "@uniswap/v2-periphery/build/WETH9.json");
-  return createExternal(signer, "@uniswap/v2-periphery/build/UniswapV2Router02.json", factory, wrapped);
+  const factory = await createExternal(signer, "UniswapV2Factory", ZeroAddress);
+  const wrapped = await createExternal(signer, "WETH9");
+  return createExternal(signer, "UniswapV2Router02", factory, wrapped);
 }

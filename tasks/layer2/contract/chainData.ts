@@ -1,4 +1,3 @@
-import { createRequire } from "node:module";
 import { join } from "node:path";
 import type { RollupContracts } from "../../../deploy/deploymentFile/deployedContracts";
 import type { RollupDeps } from "../../../relayer/layer2/runFollower";
@@ -18,7 +17,6 @@ import type * as systemClockModule from "../../../runtime/systemClock";
  * Loads a module lazily, when the task runs. It uses `require` because `import()` cannot load TypeScript inside a
  * Hardhat task.
  */
-const load = createRequire(__filename);
 
 /** CLI parameters that select the RPC URLs and the rollup node from which a task reads chain data. */
 export interface ChainDataArgs {
@@ -43,12 +41,13 @@ export async function withChainData<Result>(
   // Under the rules of another release, an honest batch would look invalid.
   await session.requireServed();
   // Hardhat loads task modules at startup, so these dependencies are loaded only when they are needed.
-  const { Store: Stores } = load("../../../relayer/store/store") as typeof storeModule;
-  const { EndpointQuorum } = load("../../../runtime/chain/endpointQuorum") as typeof endpointQuorumModule;
-  const { NodePeer } = load("../../../relayer/layer2/peers/nodePeer") as typeof nodePeerModule;
-  const { createLedgerCrypto } = load("../../../relayer/layer2/signatures/ledgerCrypto") as typeof ledgerCryptoModule;
-  const { KzgThreads } = load("../../../relayer/layer2/kzg/kzgThreads") as typeof kzgThreadsModule;
-  const { systemClock } = load("../../../runtime/systemClock") as typeof systemClockModule;
+  const { Store: Stores } = require("../../../relayer/store/store") as typeof storeModule;
+  const { EndpointQuorum } = require("../../../runtime/chain/endpointQuorum") as typeof endpointQuorumModule;
+  const { NodePeer } = require("../../../relayer/layer2/peers/nodePeer") as typeof nodePeerModule;
+  const { createLedgerCrypto } =
+    require("../../../relayer/layer2/signatures/ledgerCrypto") as typeof ledgerCryptoModule;
+  const { KzgThreads } = require("../../../relayer/layer2/kzg/kzgThreads") as typeof kzgThreadsModule;
+  const { systemClock } = require("../../../runtime/systemClock") as typeof systemClockModule;
   const { chainId, live } = session;
   const rollup = (await contracts.rollup.getAddress()).toLowerCase();
   const endpoints = endpointsOf(session, args.rpcUrls);

@@ -1,4 +1,3 @@
-import { createRequire } from "node:module";
 import { ZeroAddress, formatEther } from "ethers";
 import { task } from "hardhat/config";
 import type { RollupContracts } from "../../../deploy/deploymentFile/deployedContracts";
@@ -18,7 +17,6 @@ import type * as signerTxManagerModule from "./signerTxManager";
  * Loads a module lazily, when the task runs. It uses `require` because `import()` cannot load TypeScript inside a
  * Hardhat task.
  */
-const load = createRequire(__filename);
 
 interface ChallengeArgs extends CommonArgs, ChainDataArgs {
   readonly batch?: string;
@@ -128,8 +126,8 @@ async function reexecute(
   payout: string,
 ): Promise<{ readonly reexecuted: Reexecuted; readonly reward: bigint }> {
   // Hardhat loads task modules at startup, so these dependencies are loaded only when they are needed.
-  const { Reexecution } = load("./reexecution") as typeof reexecutionModule;
-  const { SignerTxManager } = load("./signerTxManager") as typeof signerTxManagerModule;
+  const { Reexecution } = require("./reexecution") as typeof reexecutionModule;
+  const { SignerTxManager } = require("./signerTxManager") as typeof signerTxManagerModule;
   return withChainData(session, contracts, args, async (deps) => {
     const txManager = prover === undefined ? undefined : new SignerTxManager(prover, session, contracts, deps.store);
     const plan = { ...range, txManager, payout, say: session.say };

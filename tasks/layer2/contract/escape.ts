@@ -1,4 +1,3 @@
-import { createRequire } from "node:module";
 import { task } from "hardhat/config";
 import type { RollupContracts } from "../../../deploy/deploymentFile/deployedContracts";
 import { servedAt } from "../../../relayer/layer2/contract/servedAt";
@@ -16,7 +15,6 @@ import type * as escapePaymentsModule from "./escapePayments";
  * Loads a module lazily, when the task runs. It uses `require` because `import()` cannot load TypeScript inside a
  * Hardhat task.
  */
-const load = createRequire(__filename);
 
 interface EscapeArgs extends CommonArgs, ChainDataArgs {
   readonly account?: string;
@@ -53,8 +51,8 @@ withCommonParams(
     const named = args.account === undefined ? undefined : await session.account("account", args.account);
     const owner = args.all === true ? undefined : (named ?? (await session.signer()).address);
     await requireEnd(session, contracts);
-    const { Reexecution } = load("./reexecution") as typeof reexecutionModule;
-    const { end, payLeaves, refund } = load("./escapePayments") as typeof escapePaymentsModule;
+    const { Reexecution } = require("./reexecution") as typeof reexecutionModule;
+    const { end, payLeaves, refund } = require("./escapePayments") as typeof escapePaymentsModule;
     return withChainData(session, contracts, args, async (deps) => {
       session.say("Re-executing layer 2 from layer 1 data");
       const { number: latest } = await contracts.rollup.head();

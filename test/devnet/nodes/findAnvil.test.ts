@@ -12,12 +12,12 @@ describe("findAnvil", () => {
     const program = join(packages, name, "bin", process.platform === "win32" ? "anvil.exe" : "anvil");
     mkdirSync(dirname(program), { recursive: true });
     writeFileSync(program, "");
-    expect(findAnvil(packages, {})).to.equal(program);
-    expect(() => findAnvil(packages, { FORBID_ANVIL: "1" })).to.throw("test/e2e");
+    expect(findAnvil([packages], {})).to.equal(program);
+    expect(() => findAnvil([packages], { FORBID_ANVIL: "1" })).to.throw("test/e2e");
   });
 
   it("names the package to install if anvil is missing", () => {
     const empty = temporaryFolder("packages-");
-    expect(() => findAnvil(empty, { PATH: empty })).to.throw(name);
+    expect(() => findAnvil([empty], { PATH: empty })).to.throw(name);
   });
 });

@@ -15,7 +15,7 @@ const TIMEOUT_MS = 180_000;
 /** Starts the Heist scene without a window; resolves to the first line that matches, and ends it then. */
 async function playUntil(godot: string, url: string, pattern: RegExp): Promise<string> {
   const project = temporaryFolder("godot-");
-  cpSync(join(__dirname, "../../../sdk/godot"), project, { recursive: true });
+  cpSync(join(__dirname, "../../../godot"), project, { recursive: true });
   const engine = spawn(godot, ["--headless", "--path", project, "--", url, "--auto"], {
     stdio: ["ignore", "pipe", "inherit"],
     timeout: TIMEOUT_MS,

@@ -5,7 +5,8 @@ import { gzipSync } from "node:zlib";
 import { expect } from "chai";
 import { lastPacked } from "../../../deploy/build/packedArtifacts";
 import { expectRefusal, runAsVersion } from "../../support/processes/oldNode";
-import { createGame, openStudio, run, type Studio } from "../../support/processes/studio";
+import { run } from "../../support/processes/installedPackage";
+import { createGame, openStudio, type Studio } from "../../support/processes/studio";
 
 const ROOT = resolve(__dirname, "../../..");
 /** The entry points for token holders. All other entry points are for games. */

@@ -1,27 +1,14 @@
-import { execFile, spawn, type ChildProcess } from "node:child_process";
+import { spawn, type ChildProcess } from "node:child_process";
 import { writeFileSync } from "node:fs";
-import { join, resolve } from "node:path";
+import { join } from "node:path";
 import { createInterface } from "node:readline";
-import { promisify } from "node:util";
 import { temporaryFolder } from "../temporaryFolder";
-
-const ROOT = resolve(__dirname, "../../..");
+import { install, run, tarball, userEnvironment } from "./installedPackage";
 
 /** A folder of a studio's own, where nothing of this repository is but the installed SDK. */
 export interface Studio {
   readonly folder: string;
   readonly tarball: string;
-}
-
-/**
- * Runs a program and returns its output. It must not block, because a browser test's process also serves the RPC
- * endpoint of its network.
- */
-export async function run(folder: string, program: string, ...args: readonly string[]): Promise<string> {
-  const env = { ...process.env, NODE_OPTIONS: "" };
-  const running = promisify(execFile)(program, args, { cwd: folder, env });
-  running.child.stdin?.end();
-  return (await running).stdout;
 }
 
 /** A running `cos-gamenet`. */
@@ -33,10 +20,9 @@ export interface Running {
 
 /** Starts the package's command in a folder that has it installed. */
 export function startCommand(folder: string, ...args: readonly string[]): Running {
-  const env = { ...process.env, NODE_OPTIONS: "" };
   const child = spawn(join(folder, "node_modules/.bin/cos-gamenet"), args, {
     cwd: folder,
-    env,
+    env: userEnvironment(),
     stdio: ["ignore", "pipe", "inherit"],
   });
   const lines = createInterface(child.stdout)[Symbol.asyncIterator]();
@@ -52,7 +38,7 @@ export function startCommand(folder: string, ...args: readonly string[]): Runnin
 
 let studio: Promise<Studio> | undefined;
 
-/** Packs the SDK as `npm run pack:sdk` does, and installs it. The tests of one process share the result. */
+/** Installs the package in an empty project. The tests of one process share the result. */
 export const openStudio = (): Promise<Studio> => {
   studio ??= createStudio();
   return studio;
@@ -60,11 +46,10 @@ export const openStudio = (): Promise<Studio> => {
 
 async function createStudio(): Promise<Studio> {
   const folder = temporaryFolder("studio-");
-  const output = await run(ROOT, process.execPath, "--import", "tsx", "tools/package/packSdk.ts", folder);
-  const tarball = output.trim().split("\n").at(-1) ?? "";
+  const packed = await tarball();
   writeFileSync(join(folder, "package.json"), JSON.stringify({ name: "studio", type: "module", private: true }));
-  await install(folder, tarball);
-  return { folder, tarball };
+  await install(folder, packed);
+  return { folder, tarball: packed };
 }
 
 /** Makes a game by the package's command and installs what it needs; returns its folder. */
@@ -72,8 +57,4 @@ export async function createGame({ folder }: Studio, name: string, ...options: r
   await run(folder, join(folder, "node_modules/.bin/cos-gamenet"), "create", name, ...options);
   await install(join(folder, name));
   return join(folder, name);
-}
-
-async function install(folder: string, ...packages: readonly string[]): Promise<void> {
-  await run(folder, "npm", "install", "--no-audit", "--no-fund", "--prefer-offline", ...packages);
 }

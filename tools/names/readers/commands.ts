@@ -20,7 +20,6 @@ const SCRIPTS_WITH_FLAGS: EntryPoints = {
   "npm run start": ["devnet/start.ts"],
   "npm run trial": ["devnet/trial/trial.ts"],
   "npm run rehearsal": ["devnet/rehearsal/rehearsal.ts"],
-  "npm run rehearsal safe": ["devnet/rehearsal/rehearsal.ts", "safe"],
 };
 
 /** Ends a program that runs instead of parsing its arguments. */

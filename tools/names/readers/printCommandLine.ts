@@ -1,5 +1,4 @@
 import { writeFileSync } from "node:fs";
-import util, { type ParseArgsConfig } from "node:util";
 import { Command, type Option } from "commander";
 import type { PublicName } from "../publicName";
 
@@ -51,10 +50,5 @@ function printCommand(this: Command): never {
   return printAndExit(namesOfCommand("", this, []));
 }
 
-function printOptions({ options = {} }: ParseArgsConfig = {}): never {
-  return printAndExit([{ text: "" }, ...Object.keys(options).map((name) => ({ text: ` --${name}` }))]);
-}
-
 Command.prototype.parse = printCommand;
 Command.prototype.parseAsync = printCommand;
-util.parseArgs = printOptions;

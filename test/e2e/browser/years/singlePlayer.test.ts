@@ -1,7 +1,8 @@
 import { expect } from "chai";
 import type { Browser, Page } from "playwright-core";
 import { DAY_MS } from "../../../../protocol/api/daily";
-import { createGame, openStudio, run, startCommand } from "../../../support/processes/studio";
+import { run } from "../../../support/processes/installedPackage";
+import { createGame, openStudio, startCommand } from "../../../support/processes/studio";
 import { audit, picture } from "../audit";
 import { button, link, region, see } from "../holder";
 import { newPerson, pressAsPlayer, startBrowser, type Person } from "../person";

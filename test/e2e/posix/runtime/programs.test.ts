@@ -32,8 +32,8 @@ describe("requireProgram", () => {
 
   it("lets findAnvil use the anvil on the PATH only if it is new enough", () => {
     const packages = temporaryFolder("packages-");
-    expect(findAnvil(packages, withProgram("anvil", "anvil Version: 1.7.1"))).to.equal("anvil");
+    expect(findAnvil([packages], withProgram("anvil", "anvil Version: 1.7.1"))).to.equal("anvil");
     const old = withProgram("anvil", "anvil 0.2.0 (f625d0f 2024-04-02)");
-    expect(() => findAnvil(packages, old)).to.throw("1.7 or later");
+    expect(() => findAnvil([packages], old)).to.throw("1.7 or later");
   });
 });

@@ -1,10 +1,9 @@
-import { extendProvider } from "hardhat/config";
 import { ProviderWrapper } from "hardhat/plugins";
 import type { EIP1193Provider, RequestArguments } from "hardhat/types";
 import { EndpointRedactor } from "../../runtime/chain/endpoints/endpointRedactor";
 
 /** Removes the RPC URL's API key from errors, because providers repeat it in their messages and error pages. */
-class RedactedErrorsProvider extends ProviderWrapper {
+export class RedactedErrorsProvider extends ProviderWrapper {
   constructor(
     provider: EIP1193Provider,
     private readonly url: string,
@@ -25,8 +24,3 @@ class RedactedErrorsProvider extends ProviderWrapper {
     }
   }
 }
-
-extendProvider((provider, { networks }, name) => {
-  const network = networks[name];
-  return network !== undefined && "url" in network ? new RedactedErrorsProvider(provider, network.url) : provider;
-});

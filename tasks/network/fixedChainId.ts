@@ -1,12 +1,11 @@
-import { extendProvider } from "hardhat/config";
-import { HARDHAT_NETWORK_NAME, ProviderWrapper } from "hardhat/plugins";
+import { ProviderWrapper } from "hardhat/plugins";
 import type { RequestArguments } from "hardhat/types";
 
 /**
  * Asks an RPC endpoint for its chain ID only once. A task checks the first answer, but its signers ask again before
  * they sign, so the endpoint could otherwise obtain a transaction that is valid on another chain.
  */
-class FixedChainIdProvider extends ProviderWrapper {
+export class FixedChainIdProvider extends ProviderWrapper {
   private chainId: unknown;
 
   async request(args: RequestArguments): Promise<unknown> {
@@ -16,7 +15,3 @@ class FixedChainIdProvider extends ProviderWrapper {
     return this.chainId;
   }
 }
-
-extendProvider((provider, _config, network) =>
-  network === HARDHAT_NETWORK_NAME ? provider : new FixedChainIdProvider(provider),
-);

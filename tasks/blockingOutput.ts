@@ -6,3 +6,4 @@ interface Output {
 }
 
 for (const output of [process.stdout, process.stderr]) (output as Output)._handle?.setBlocking?.(true);
+export {};

@@ -1,0 +1,57 @@
+import { join } from "node:path";
+import { pathToFileURL } from "node:url";
+import { Command } from "commander";
+import { BUILD_FOLDER } from "../runtime/installation";
+import { VERSION_TEXT } from "../runtime/version";
+import { familyHelp, overview } from "./help";
+import { PROGRAMS, STUDIO_COMMANDS } from "./programs";
+import { commandOfTask, type TaskLine } from "./taskCommand";
+import { readCatalog } from "./tasks/taskCatalog";
+
+// Entry point of the npm package's command.
+
+/** Runs another script of the package in this process, so that it receives signals and owns the exit code. */
+async function handOver(file: string, args: readonly string[]): Promise<void> {
+  const script = join(BUILD_FOLDER, file);
+  process.argv = [process.execPath, script, ...args];
+  await import(pathToFileURL(script).href);
+}
+
+async function runTask(line: TaskLine): Promise<void> {
+  const { runTaskLine } = await import("./runTaskLine");
+  await runTaskLine(line);
+}
+
+async function parseTask(words: readonly string[]): Promise<void> {
+  const program = new Command("npx cos-gamenet").version(VERSION_TEXT).enablePositionalOptions();
+  program.configureHelp({ formatHelp: overview }).showHelpAfterError('Run "npx cos-gamenet --help" for the commands.');
+  // These never run here. They are declared so that a misspelled one is suggested.
+  for (const name of [...PROGRAMS, ...STUDIO_COMMANDS]) program.command(name);
+  for (const task of readCatalog()) program.addCommand(commandOfTask(task, runTask));
+  await program.parseAsync(words, { from: "user" });
+}
+
+async function dispatch(words: readonly string[]): Promise<void> {
+  const [word = "help", ...args] = words;
+  const [subject, ...others] = args;
+  if (PROGRAMS.includes(word)) return handOver(`bin/${word}.js`, args);
+  if (STUDIO_COMMANDS.includes(word)) return handOver("sdk/cosGamenet.js", words);
+  // Hardhat also accepts the network before the task's name.
+  if (word === "--network" && subject !== undefined && others.length > 0) return dispatch([...others, word, subject]);
+  if (word !== "help") {
+    const isTask = readCatalog().some(({ name }) => name === word);
+    const isFamily = !isTask && args.every((arg) => ["--help", "-h"].includes(arg)) && printFamily(word);
+    return isFamily ? undefined : parseTask(words);
+  }
+  if (subject === undefined) return parseTask(["--help"]);
+  return printFamily(subject) ? undefined : dispatch([...args, "--help"]);
+}
+
+/** Prints the tasks that have a prefix. Returns false if there are none. */
+function printFamily(prefix: string): boolean {
+  const help = familyHelp(prefix, readCatalog());
+  process.stdout.write(help ?? "");
+  return help !== undefined;
+}
+
+void dispatch(process.argv.slice(2));

@@ -1,0 +1,65 @@
+import { join } from "node:path";
+import type { HardhatRuntimeEnvironment } from "hardhat/types";
+import { readEnvironment } from "../devnet/environmentFile";
+import { BUILD_FOLDER, projectPath } from "../runtime/installation";
+import { withoutCredentials } from "../runtime/log/log";
+import { printable } from "../sdk/printable";
+import { productNetworks } from "../tasks/network/productNetworks";
+import "../tasks/blockingOutput";
+import type { TaskLine } from "./taskCommand";
+import { loadBundledTasks } from "./tasks/taskCatalog";
+import { types } from "./tasks/taskRegistry";
+
+/** The networks of the chains that `start` runs. */
+const LOCAL_NETWORKS: readonly string[] = ["localhost", "custom"];
+
+/** Takes the settings of the network that `start` is running in this folder, unless the user has chosen other chains. */
+function joinLocalNetwork(): void {
+  if (process.env.LOCALHOST_RPC || process.env.CUSTOM_RPC) return;
+  const variables = readEnvironment(projectPath(".data/local")) ?? {};
+  for (const [name, value] of Object.entries(variables)) process.env[name] ||= value;
+}
+
+function requireNetwork(network: string): void {
+  const known = Object.keys(productNetworks(process.env));
+  if (known.includes(network)) return;
+  const remedy = network === "custom" ? "Set CUSTOM_RPC and CUSTOM_CHAIN_ID" : `Choose one of ${known.join(", ")}`;
+  throw new Error(`--network ${network}: there is no such network. ${remedy}.`);
+}
+
+/** Converts the values to the task's types, and adds the defaults. */
+function argumentsOf({ task, values }: TaskLine): object {
+  const entries = [...task.options, ...task.positionals].map(({ name, type, defaultValue }) => {
+    const value = values[name];
+    return [name, typeof value === "string" ? types[type].parse(name, value) : (value ?? defaultValue)];
+  });
+  return Object.fromEntries(entries) as object;
+}
+
+async function run(line: TaskLine): Promise<void> {
+  const network = line.network ?? (process.env.HARDHAT_NETWORK || "hardhat");
+  if (LOCAL_NETWORKS.includes(network)) joinLocalNetwork();
+  requireNetwork(network);
+  const args = argumentsOf(line);
+  process.env.HARDHAT_CONFIG = join(BUILD_FOLDER, "bin/hardhatConfig.cjs");
+  process.env.HARDHAT_NETWORK = network;
+  const { runTask } = await loadBundledTasks();
+  const hardhat = (await import("hardhat")) as { readonly default: HardhatRuntimeEnvironment };
+  await runTask(line.task.name, args, hardhat.default);
+}
+
+/** Runs a task with Hardhat as a library, and then ends the process. An error is printed without Hardhat's code. */
+export async function runTaskLine(line: TaskLine): Promise<never> {
+  try {
+    await run(line);
+  } catch (cause) {
+    const error = cause instanceof Error ? cause : new Error(String(cause));
+    // The tasks have already redacted their own errors, which may link to a page.
+    const redact = "pluginName" in error ? String : withoutCredentials;
+    console.error(`Error: ${printable(redact(error.message.replace(/^HH\d+: /, "")))}`);
+    if (line.showsStackTraces) console.error(withoutCredentials(error.stack ?? ""));
+    process.exitCode = 1;
+  }
+  // A provider's connections and timers would keep the process alive.
+  process.exit();
+}

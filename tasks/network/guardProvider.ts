@@ -1,0 +1,10 @@
+import type { EIP1193Provider, HardhatConfig } from "hardhat/types";
+import { FixedChainIdProvider } from "./fixedChainId";
+import { RedactedErrorsProvider } from "./redactedErrors";
+
+/** Protects the user from a network's RPC endpoint. The in-process chain has none, and is left as it is. */
+export function guardProvider(provider: EIP1193Provider, { networks }: HardhatConfig, name: string): EIP1193Provider {
+  const network = networks[name];
+  if (network === undefined || !("url" in network)) return provider;
+  return new RedactedErrorsProvider(new FixedChainIdProvider(provider), network.url);
+}

@@ -1,0 +1,53 @@
+import { cpSync, existsSync, mkdtempDisposableSync, readFileSync, renameSync, rmSync, writeFileSync } from "node:fs";
+import { basename, join } from "node:path";
+import { packedArtifacts } from "../../deploy/build/packedArtifacts";
+import { checkedOut } from "../../deploy/deploymentFile/origin";
+import { PRODUCT_FOLDER } from "../../runtime/installation";
+import { buildIfStale } from "../build/cache.cjs";
+import { requireLockedVersions } from "../build/lockedVersions.cjs";
+import { TARGETS } from "../build/targets.cjs";
+import { buildPackage } from "./buildPackage";
+
+// Brings `dist/package` up to date. It is a copy of a cached build, because npm does not pack symbolic links.
+
+const FOLDER = join(PRODUCT_FOLDER, "dist/package");
+const INPUTS = [...TARGETS.devnet.inputs, "cli", "tools/package", "tools/release"];
+
+async function requireCurrentContracts(): Promise<void> {
+  const packed = await packedArtifacts();
+  if (packed.kind === "current") return;
+  throw new Error(`Cannot pack the contracts, because ${packed.reason}. Run "npm run snapshot -- packed".`);
+}
+
+function build(draft: string): Promise<void> {
+  requireLockedVersions(PRODUCT_FOLDER);
+  // Standard output belongs to npm, which prints the tarball's name there.
+  console.error("Building the package...");
+  return buildPackage(draft);
+}
+
+async function preparePackage(): Promise<void> {
+  await requireCurrentContracts();
+  const built = await buildIfStale({ root: PRODUCT_FOLDER, inputs: INPUTS, output: "dist/bundles", build });
+  // Sources that were unpacked inside another repository must not get that repository's commit.
+  const gitHead = existsSync(join(PRODUCT_FOLDER, ".git")) ? await checkedOut() : undefined;
+  const manifest = JSON.stringify({ type: "module", gitHead, build: basename(built) }, undefined, 2);
+  const current = join(FOLDER, "package.json");
+  // Another process may be packing the folder, so it is left alone if it is current.
+  const isCurrent = (): boolean => existsSync(current) && readFileSync(current, "utf8") === manifest;
+  if (isCurrent()) return;
+
+  using temporary = mkdtempDisposableSync(join(PRODUCT_FOLDER, "dist/.package-"));
+  const draft = join(temporary.path, "package");
+  cpSync(built, draft, { recursive: true, filter: (file) => !basename(file).startsWith(".") });
+  writeFileSync(join(draft, "package.json"), manifest);
+  if (isCurrent()) return;
+  rmSync(FOLDER, { recursive: true, force: true });
+  renameSync(draft, FOLDER);
+}
+
+preparePackage().catch((error: Error) => {
+  // esbuild has already printed the errors that it found in the sources, and tsc's are in its output.
+  if (!("errors" in error)) console.error(error.message, "stdout" in error ? error.stdout : "");
+  process.exitCode = 1;
+});
