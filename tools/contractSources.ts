@@ -2,11 +2,18 @@ import { createHash } from "node:crypto";
 import { readFileSync, readdirSync } from "node:fs";
 import { join } from "node:path";
 
-/** Lists the sources of the production contracts by their paths below `contracts`, without mocks and developers' games. */
+/** The folders of `contracts` that are never deployed with a network: mocks, developers' games and test tools. */
+const NON_PRODUCTION_FOLDERS: readonly string[] = ["mocks", "games", "testing"];
+
+/** Returns true for the source name of a production contract, such as `contracts/qsc/QSC.sol`. */
+export const isProductionSource = (source: string): boolean =>
+  source.startsWith("contracts/") && !NON_PRODUCTION_FOLDERS.includes(source.split("/")[1] ?? "");
+
+/** Lists the sources of the production contracts by their paths below `contracts`. */
 export function productionSources(root: string): readonly string[] {
   return readdirSync(join(root, "contracts"), { recursive: true, encoding: "utf8" })
     .map((file) => file.replaceAll("\\", "/"))
-    .filter((path) => path.endsWith(".sol") && !/^(mocks|games)\//.test(path))
+    .filter((path) => path.endsWith(".sol") && isProductionSource(`contracts/${path}`))
     .sort();
 }
 
@@ -21,7 +28,7 @@ export function productionContracts(root: string): ReadonlyMap<string, string> {
 
 /** A shell command that prints the same hash as `hashSources`, so that an auditor need not trust this code. */
 export const HASH_COMMAND =
-  "find contracts -name '*.sol' ! -path 'contracts/mocks/*' ! -path 'contracts/games/*' |\n" +
+  `find contracts -name '*.sol' ${NON_PRODUCTION_FOLDERS.map((folder) => `! -path 'contracts/${folder}/*'`).join(" ")} |\n` +
   "  LC_ALL=C sort | xargs shasum -a 256 | shasum -a 256";
 
 const sha256 = (data: string | Buffer): string => createHash("sha256").update(data).digest("hex");

@@ -23,7 +23,7 @@ const UNNAMED = {
 /** Returns the name and the code, without comments, of each production contract. */
 function sources(): readonly (readonly [name: string, code: string])[] {
   return readdirSync("contracts", { recursive: true, encoding: "utf8" })
-    .filter((file) => file.endsWith(".sol") && !file.startsWith("mocks"))
+    .filter((file) => file.endsWith(".sol") && !/^(mocks|testing)\b/.test(file))
     .map((file) => [basename(file, ".sol"), readFileSync(join("contracts", file), "utf8").replace(/\/\/.*/g, "")]);
 }
 

@@ -78,8 +78,8 @@ export function scopePage(root: string): string {
     ...summary(core),
     ...fileTables.flat(),
     "## Out of scope",
-    "Test contracts in `contracts/mocks` and the OpenZeppelin library are out of scope. So are the optional applications,\n" +
-      "which the mainnet does not deploy by default. Each needs its own audit before it holds funds.",
+    "Test contracts in `contracts/mocks` and `contracts/testing`, and the OpenZeppelin library, are out of scope. So are the\n" +
+      "optional applications, which the mainnet does not deploy by default. Each needs its own audit before it holds funds.",
     ...summary(applications),
   ]);
 }

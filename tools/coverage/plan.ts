@@ -3,7 +3,7 @@ import { join, posix, relative, resolve } from "node:path";
 import { moduleOf } from "../modules";
 
 /** Folders of `contracts` without production code. */
-const UNMEASURED: readonly string[] = ["mocks"];
+const UNMEASURED: readonly string[] = ["mocks", "testing"];
 
 /**
  * Source files that are executed only by contracts of other modules. They are excluded when coverage is measured for a

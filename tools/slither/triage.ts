@@ -95,10 +95,10 @@ export function notAnalysed(messages: string): readonly Finding[] {
 }
 
 /**
- * Matches the source files that this project does not deploy: dependencies, mocks, and games that developers write in
- * their own clone.
+ * Matches the source files that this project does not deploy: dependencies, mocks, test tools, and games that
+ * developers write in their own clone.
  */
-export const FOREIGN = /(^|\/)node_modules\/|^contracts\/(mocks|games)\//;
+export const FOREIGN = /(^|\/)node_modules\/|^contracts\/(mocks|games|testing)\//;
 
 /**
  * Returns true if the subject of a finding is in a production contract. Slither's `filter_paths` option is not used,

@@ -5,6 +5,7 @@ import { artifacts } from "hardhat";
 import type { BuildInfo } from "hardhat/types";
 import { readArguments } from "../arguments";
 import { runNode } from "../commands";
+import { isProductionSource } from "../contractSources";
 import { snapshotAbi } from "./abiModules";
 import { snapshotAuditPages } from "./auditPages";
 import { snapshotCapacity } from "./capacity";
@@ -80,13 +81,9 @@ function buildInfos(): (qualified: string) => BuildInfo {
   };
 }
 
-/**
- * Returns the deployable contracts, excluding mocks, developers' own games, and libraries with only internal functions.
- */
+/** Returns the deployable production contracts, which excludes libraries with only internal functions. */
 async function production(): Promise<readonly Compiled[]> {
-  const names = (await artifacts.getAllFullyQualifiedNames()).filter(
-    (name) => name.startsWith("contracts/") && !/^contracts\/(mocks|games)\//.test(name),
-  );
+  const names = (await artifacts.getAllFullyQualifiedNames()).filter(isProductionSource);
   const all = await Promise.all(names.map((name) => artifacts.readArtifact(name)));
   const infoOf = buildInfos();
   return all

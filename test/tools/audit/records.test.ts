@@ -38,10 +38,10 @@ describe("The hash of the contracts' sources", () => {
     expect(new Set(hashes).size).to.equal(4);
   });
 
-  it("ignores mocks, developers' games and other files", () => {
+  it("ignores mocks, test tools, developers' games and other files", () => {
     const root = repository();
     const before = hashSources(root);
-    for (const path of ["mocks/Mock.sol", "games/Mine.sol", "README.md"]) {
+    for (const path of ["mocks/Mock.sol", "games/Mine.sol", "testing/Tool.sol", "README.md"]) {
       writeContract(root, path, "contract Other {}");
     }
     expect(hashSources(root)).to.equal(before);

@@ -5,6 +5,7 @@ import type { ContractDefinition, EnumDefinition, StructDefinition } from "solid
 import type { SolcOutput } from "solidity-ast/solc";
 import { astDereferencer, findAll, type ASTDereferencer } from "solidity-ast/utils";
 import { loadSolc } from "../../compiler/solc";
+import { isProductionSource } from "../../contractSources";
 
 /** A compiled contract or interface from this repository. */
 export interface Compiled {
@@ -30,15 +31,13 @@ interface Output extends SolcOutput {
   readonly contracts: Readonly<Record<string, Readonly<Record<string, { readonly abi: readonly JsonFragment[] }>>>>;
 }
 
-const IS_TEST_ONLY = /^contracts\/(mocks|games)\//;
-
 export const isOurs = (source: string): boolean => source.startsWith("contracts/");
 
 /** Compiles to syntax trees and ABIs only, which takes seconds and needs no earlier build. */
 function outputOf(root: string): Output {
   const files = readdirSync(join(root, "contracts"), { recursive: true, encoding: "utf8" })
     .map((file) => `contracts/${file.replaceAll("\\", "/")}`)
-    .filter((file) => file.endsWith(".sol") && !IS_TEST_ONLY.test(file));
+    .filter((file) => file.endsWith(".sol") && isProductionSource(file));
   const input = {
     language: "Solidity",
     sources: Object.fromEntries(files.map((file) => [file, { content: readFileSync(join(root, file), "utf8") }])),
@@ -54,10 +53,7 @@ function outputOf(root: string): Output {
   return output;
 }
 
-/**
- * Returns the contracts, structs and enums of this repository, sorted by name. It excludes mocks and the developers'
- * own games in `contracts/games`.
- */
+/** Returns the contracts, structs and enums of the production sources, sorted by name. */
 export function buildOf(root: string): Build {
   const output = outputOf(root);
   const deref = astDereferencer(output);
