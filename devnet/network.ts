@@ -11,7 +11,7 @@ import type { DeploymentOptions } from "../deploy/deploymentRun";
 import { genesisOf, publishEpoch, registerOperator } from "../deploy/operators";
 import { localParameters, type DeploymentParameters } from "../deploy/parameters";
 import { LIVE_GAMES } from "../deploy/parameters/games";
-import { LOCAL_LANE_LIMITS } from "../deploy/parameters/lanes";
+import { LOCAL_LANE_LIMITS, NO_FEES, type LaneFees } from "../deploy/parameters/lanes";
 import { fileDeploymentStore, type DeploymentFile } from "../deploy/deploymentFile/deploymentFile";
 import { LOCAL } from "./differences";
 import { fundEconomy } from "./economy";
@@ -76,6 +76,8 @@ export interface LocalNetworkOptions extends ChainOptions {
   readonly sponsored?: readonly number[];
   /** The challenge period of a batch, in seconds. Defaults to 60. */
   readonly challengeSeconds?: number;
+  /** The message fees of both lanes. Defaults to zero. */
+  readonly laneFees?: LaneFees;
   /** Changes the deployment parameters of each chain. By default, they are those of `localParameters`. */
   readonly adjust?: (parameters: DeploymentParameters) => DeploymentParameters;
   /** Settings that replace those of the standalone sequencer, as under `rollup.sequencer` in `relayer.yaml`. */
@@ -233,7 +235,7 @@ async function startProcesses(
 }
 
 async function deployBoth(
-  { directory, layer2, isFunded, apps, challengeSeconds, sitePort, adjust, onProgress }: LocalNetworkOptions,
+  { directory, layer2, isFunded, apps, challengeSeconds, sitePort, laneFees, adjust, onProgress }: LocalNetworkOptions,
   home: ChainNode,
   remote: ChainNode,
   operators: readonly LocalOperator[],
@@ -285,6 +287,7 @@ async function deployBoth(
     chainId: BigInt(chainId),
     gateway: await deployment.gateway.getAddress(),
     limits: LOCAL_LANE_LIMITS,
+    fees: laneFees ?? NO_FEES,
   });
   await Promise.all([
     openLane(homeOptions, await laneTo(remoteDeployment, remote.node.chainId))

@@ -33,7 +33,7 @@ export interface LaneParameters {
  */
 export const LANE_LIMITS: LaneLimits = { headerInterval: 4n, maxGas: 5_000_000n, maxBytes: 48_000n };
 
-/** Zero fees, which are the default on a local chain because nobody has to be paid for deliveries there. */
+/** Zero fees, with which a lane opens. The `deploy` task keeps them on a local chain by default. */
 export const NO_FEES: LaneFees = { base: 0n, perGas: 0n, perByte: 0n };
 
 /**

@@ -2,6 +2,7 @@ import { resolve } from "node:path";
 import { Wallet } from "ethers";
 import type { ApplicationName } from "../../deploy/applications";
 import type { ArtifactSource } from "../../deploy/contracts";
+import { LANE_FEES } from "../../deploy/parameters/lanes";
 import type { ProviderName } from "../../protocol/api/identity";
 import { readGameFile } from "../../sdk/command/packGame";
 import { stockShop } from "../../sdk/command/stockShop";
@@ -80,6 +81,8 @@ export async function startPlayground({ artifacts, front, ...given }: Playground
       operators: OPERATORS,
       blockTime: LOCAL.chains.blockSeconds,
       isFunded: true,
+      // The fees of a public network, so that a contract that forgets to pay them fails here too.
+      laneFees: LANE_FEES,
       apps,
     };
     const deployed = await deployLocalNetwork(options);

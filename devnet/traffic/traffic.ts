@@ -40,7 +40,8 @@ export async function bridgeToken(
   const receiver = await to.account(atHome ? ACCOUNTS.bob : ACCOUNTS.alice).getAddress();
   const qsc = (atHome ? token.home : token.remote).connect(holder) as ContractTypes["QSC"];
   const recipient = interoperableAddress(BigInt(to.node.chainId), receiver);
-  const sent = await qsc.qcpExchange(recipient, parseEther("1"), { gasLimit: MAX_GAS });
+  const value = await qsc.qcpFee(to.node.chainId);
+  const sent = await qsc.qcpExchange(recipient, parseEther("1"), { gasLimit: MAX_GAS, value });
   const receipt = await sent.wait();
   const sendId = sendIdOf(qsc, receipt);
   return {

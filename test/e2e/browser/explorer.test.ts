@@ -398,9 +398,9 @@ describe("Web app: explorer", () => {
 
   it("lets a user retry a failed message on the remote chain, and shows the result before the progress sheet closes [WEBAPP-25]", async () => {
     const recipient = interoperableAddress(BigInt(remote.node.chainId), RECIPIENT);
-    const { logs } = await mined(
-      home.deployment.gateway.connect(home.account(ACCOUNTS.alice)).sendMessage(recipient, "0x", []),
-    );
+    const gateway = home.deployment.gateway.connect(home.account(ACCOUNTS.alice));
+    const value = await gateway.quote(remote.node.chainId, 0, await gateway.DEFAULT_GAS_LIMIT());
+    const { logs } = await mined(gateway.sendMessage(recipient, "0x", [], { value }));
     const id = logs.at(-1)!.topics[1]!;
     await useWallet(page);
     await page.goto(`/explorer/messages/${id}`);
