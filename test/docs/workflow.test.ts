@@ -5,6 +5,7 @@ import { parse } from "yaml";
 import * as z from "zod";
 
 const FOLDER = ".github/workflows";
+const TESTED_RUNNER = "ubuntu-24.04";
 
 const workflowSchema = z.object({
   on: z.record(z.string(), z.unknown()),
@@ -23,6 +24,7 @@ const workflowSchema = z.object({
         .optional(),
       steps: z.array(
         z.object({
+          if: z.string().optional(),
           run: z.string().optional(),
           uses: z.string().optional(),
           with: z.record(z.string(), z.unknown()).optional(),
@@ -35,6 +37,17 @@ const workflowSchema = z.object({
 const packageSchema = z.object({
   scripts: z.record(z.string(), z.string()),
 });
+
+interface Job {
+  readonly uses?: string;
+  readonly needs?: readonly string[];
+  readonly "runs-on"?: string;
+  readonly "continue-on-error"?: string;
+}
+
+async function jobsOf(path: string): Promise<Readonly<Record<string, Job>>> {
+  return (parse(await readFile(path, "utf8")) as { readonly jobs: Readonly<Record<string, Job>> }).jobs;
+}
 
 async function workflows() {
   const files = (await readdir(FOLDER)).filter((file) => file.endsWith(".yml"));
@@ -77,10 +90,22 @@ describe("GitHub Actions workflows", () => {
     expect(run).to.include.members(["release", "docs:build"]);
   });
 
-  it("run npm start and npm test on ARM, macOS and Windows", async () => {
+  it("run npm start on ARM, macOS and Windows, and npm test on all but Windows", async () => {
     const [job] = (await workflows()).flatMap(({ jobs }) => jobs.platforms ?? []);
     expect(job?.strategy?.matrix.os?.join()).to.match(/-arm,macos-.*,windows-/);
     expect(job?.steps.map(({ run }) => run)).to.include.members(["npm start -- --once", "npm test"]);
+    const conditional = job?.steps.filter((step) => step.if !== undefined);
+    expect(conditional).to.deep.equal([{ if: "runner.os != 'Windows'", run: "npm test" }]);
+  });
+
+  it("let no job on an untested platform block a release", async () => {
+    const jobs = await jobsOf(posix.join(FOLDER, "release.yml"));
+    const { build, ...others } = jobs;
+    expect(build?.["continue-on-error"]).to.equal(`\${{ matrix.os != '${TESTED_RUNNER}' }}`);
+    for (const job of Object.values(others)) {
+      const called = job.uses === undefined ? [job] : Object.values(await jobsOf(job.uses));
+      for (const each of called) expect(each["runs-on"]).to.equal(TESTED_RUNNER);
+    }
   });
 
   it("run `.ci/run` for every pull request, and `.ci/full` on a schedule", async () => {
@@ -95,9 +120,7 @@ describe("GitHub Actions workflows", () => {
   });
 
   it("publish a release only after the full test workflow has passed", async () => {
-    const { jobs } = parse(await readFile(posix.join(FOLDER, "release.yml"), "utf8")) as {
-      readonly jobs: Readonly<Record<string, { readonly uses?: string; readonly needs?: readonly string[] }>>;
-    };
+    const jobs = await jobsOf(posix.join(FOLDER, "release.yml"));
     expect(jobs.publish?.needs?.map((name) => jobs[name]?.uses)).to.include(`./${FOLDER}/full.yml`);
   });
 
