@@ -18,6 +18,7 @@ COPY relayer relayer
 COPY services services
 COPY web web
 COPY ops ops
+COPY docs docs
 COPY tools/build tools/build
 COPY tools/release tools/release
 # The commit that `--version` reports. The build context has no Git repository.

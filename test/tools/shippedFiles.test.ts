@@ -1,8 +1,8 @@
 import { execFileSync } from "node:child_process";
-import { cpSync, readdirSync, writeFileSync } from "node:fs";
+import { cpSync, mkdirSync, readdirSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect } from "chai";
-import { SHIPPED_FILES, copyShipped } from "../../tools/release/shippedFiles";
+import { SHIPPED_FILES, copyShipped, documentationPages } from "../../tools/release/shippedFiles";
 import { temporaryFolder } from "../support/temporaryFolder";
 
 const entriesOf = (folder: string): string[] => readdirSync(folder, { recursive: true, encoding: "utf8" });
@@ -29,5 +29,21 @@ describe("copyShipped (source files in releases)", () => {
     copyShipped(".", "LICENSE", join(release, "legal/LICENSE"));
     expect(entriesOf(join(release, "legal"))).to.deep.equal(["LICENSE"]);
     expect(() => copyShipped(".", "deploy", join(release, "deploy"))).to.throw();
+  });
+});
+
+describe("documentationPages", () => {
+  it("lists exactly the Markdown pages in docs that Git tracks", () => {
+    const tracked = execFileSync("git", ["ls-files", "docs/*.md"], { encoding: "utf8" });
+    expect(documentationPages(".")).to.have.members(tracked.trim().split("\n"));
+  });
+
+  it("leaves out somebody's own notes", () => {
+    const root = temporaryFolder("sources-");
+    mkdirSync(join(root, "docs"));
+    writeFileSync(join(root, "docs/README.md"), "[A guide](guide.md#start)");
+    writeFileSync(join(root, "docs/guide.md"), "[Back](README.md)");
+    writeFileSync(join(root, "docs/notes.md"), "secret");
+    expect(documentationPages(root)).to.deep.equal(["docs/README.md", "docs/guide.md"]);
   });
 });

@@ -1,5 +1,5 @@
-import { cpSync } from "node:fs";
-import { join } from "node:path";
+import { cpSync, readFileSync } from "node:fs";
+import { join, posix } from "node:path";
 
 /**
  * The files that releases include from each folder. These folders are never copied whole, because people keep their own
@@ -58,4 +58,23 @@ export const SHIPPED_FILES: Readonly<Record<string, readonly string[]>> = {
 export function copyShipped(root: string, path: string, destination: string): void {
   const files = SHIPPED_FILES[path] ?? [""];
   for (const file of files) cpSync(join(root, path, file), join(destination, file));
+}
+
+/** The pages that the build of the documentation site generates. A fresh checkout does not have them. */
+const GENERATED_PAGE = /^docs\/(project\/|reference\/(?!README\.md$))/;
+
+/**
+ * Returns the Markdown pages that can be reached by links from the documentation's index. Somebody's own notes in the
+ * same folders are therefore left out.
+ */
+export function documentationPages(root: string): readonly string[] {
+  const pages = new Set(["docs/README.md"]);
+  for (const page of pages) {
+    const text = readFileSync(join(root, page), "utf8");
+    for (const [, link = ""] of text.matchAll(/\]\(([\w./-]+\.md)[#)]/g)) {
+      const target = posix.join(posix.dirname(page), link);
+      if (target.startsWith("docs/") && !GENERATED_PAGE.test(target)) pages.add(target);
+    }
+  }
+  return [...pages];
 }

@@ -4,7 +4,7 @@ import { NATIVE_PACKAGES } from "../build/nativePackages";
 import { sourceCommit } from "../build/sourceCommit.cjs";
 import { TARGETS, ensureBuilt } from "../build/targets.cjs";
 import { ROOT, readManifest } from "./manifest";
-import { copyShipped } from "./shippedFiles";
+import { copyShipped, documentationPages } from "./shippedFiles";
 
 /** Files that operators need beside the programs. Each has the same path in the archive as in the repository. */
 const SUPPORTING_FILES = [
@@ -28,7 +28,8 @@ export async function stagePrograms(folder: string): Promise<void> {
   const [programs, web] = await Promise.all([ensureBuilt("programs"), ensureBuilt("web")]);
   copy(programs, TARGETS.programs.output, isVisible);
   copy(web, TARGETS.web.output, isVisible);
-  for (const path of SUPPORTING_FILES) copyShipped(ROOT, path, join(folder, path));
+  // The programs' messages link to the documentation.
+  for (const path of [...SUPPORTING_FILES, ...documentationPages(ROOT)]) copyShipped(ROOT, path, join(folder, path));
   for (const path of PUBLIC_DEPLOYMENTS.filter((each) => existsSync(join(ROOT, each)))) copy(join(ROOT, path), path);
   for (const installed of withDependencies(NATIVE_PACKAGES)) {
     copy(installed, relative(ROOT, installed), (file) => isNeeded(installed, file));

@@ -95,6 +95,10 @@ describe("Release archives", () => {
     expect(readdirSync(join(programs, "dist"), { recursive: true }).join("\n")).to.not.match(/\.tsx?$/m);
   });
 
+  it("contains the guides that the programs' messages link to", () => {
+    expect(readdirSync(join(programs, "docs/guides/operate"))).to.include("runbook.md");
+  });
+
   it("contains a web server that serves the same web app as the repository's build", async () => {
     const port = await freePort();
     const config = readYaml("site/site.yaml");
