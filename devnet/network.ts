@@ -13,6 +13,7 @@ import { localParameters, type DeploymentParameters } from "../deploy/parameters
 import { LIVE_GAMES } from "../deploy/parameters/games";
 import { LOCAL_LANE_LIMITS, NO_FEES, type LaneFees } from "../deploy/parameters/lanes";
 import { fileDeploymentStore, type DeploymentFile } from "../deploy/deploymentFile/deploymentFile";
+import { createIgnoredFolder } from "../sdk/store/gitIgnore";
 import { LOCAL } from "./differences";
 import { fundEconomy } from "./economy";
 import { writeEnvironment } from "./environmentFile";
@@ -164,7 +165,7 @@ export async function deployLocalNetwork(options: LocalNetworkOptions): Promise<
   };
   return orStop(async () => {
     rmSync(directory, { recursive: true, force: true });
-    mkdirSync(directory, { recursive: true });
+    createIgnoredFolder(directory);
     const nodes = await Promise.all([startHome(options), startRemote(options)]);
     for (const { node, provider } of nodes) {
       stops.push(async () => {

@@ -1,7 +1,9 @@
 import { Command, InvalidArgumentError, Option } from "commander";
 import { hexlify, isAddress, isHexString, randomBytes } from "ethers";
-import { readFileSync } from "node:fs";
+import { mkdirSync, readFileSync } from "node:fs";
+import { dirname } from "node:path";
 import { programUsage } from "../runtime/hints";
+import { keepOutOfGit } from "../sdk/store/gitIgnore";
 import { RELAYER_ROLES, withInitOptions, type RelayerInitOptions } from "./app/init/initOptions";
 import { loadConfig } from "./app/loadConfig";
 import type { RelayerConfig } from "./config/config";
@@ -23,6 +25,9 @@ const configOf = (options: { readonly config: string }): RelayerConfig => loadCo
 async function run(config: RelayerConfig): Promise<number> {
   const { startRelayer } = await import("./app/startRelayer");
   const { useFastKeccak } = await import("../runtime/fastKeccak");
+  const { relayerData } = await import("./app/relayerData");
+  const { keepDataOutOfGit } = await import("../runtime/backup/dataItems");
+  keepDataOutOfGit(relayerData(config));
   await useFastKeccak();
   return serve({ operator: config.operator, level: config.logLevel }, async (log, output) => {
     const relayer = await startRelayer(config, log, terminalPrompt());
@@ -176,7 +181,10 @@ function keysCommand(): Command {
       .option("--light", "use fast but weak encryption (for local chains only)")
       .action(async (path: string, options: KeyCommandOptions) => {
         const password = await newPassword(options.passwordFile);
-        out(await writeKeystore(path, await keyOf(options), password, { light: options.light === true }));
+        const privateKey = await keyOf(options);
+        keepOutOfGit(path, 0o700);
+        mkdirSync(dirname(path), { recursive: true, mode: 0o700 });
+        out(await writeKeystore(path, privateKey, password, { light: options.light === true }));
       });
   keys.addCommand(
     write(

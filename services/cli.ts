@@ -7,6 +7,7 @@ import { programUsage } from "../runtime/hints";
 import { lowerPriority, raisePriority } from "../runtime/priority";
 import { addMoveCommand } from "../runtime/move/moveCommand";
 import { systemClock } from "../runtime/systemClock";
+import { keepOutOfGit } from "../sdk/store/gitIgnore";
 import type { SiteInitOptions } from "./supervisor/initSite";
 import { SERVICES } from "./supervisor/services";
 import { loadSiteConfig, type SiteConfig } from "./supervisor/siteConfig";
@@ -61,6 +62,8 @@ withConfig("proxy")
   .description("run the reverse proxy (HAProxy), and obtain and renew its TLS certificates (lego)")
   .action(async ({ config }: { readonly config: string }) => {
     const settings = (await import("./supervisor/loadProxyConfig")).loadProxyConfig(config, process.env);
+    // The folder holds the private keys of the certificates.
+    keepOutOfGit(settings.acme.directory);
     const { startProxy } = await import("./proxy/startProxy");
     const { proxyReport, withMachineReport } = await import("./supervisor/machineReport");
     const report = settings.layout.machine && proxyReport(config, settings.tokenSecretFile);
@@ -76,6 +79,9 @@ withConfig("proxy")
   });
 
 add("run", "run the preflight checks, then start and supervise all services", async (site, { yes = false }) => {
+  const { siteData } = await import("./supervisor/siteData");
+  const { keepDataOutOfGit } = await import("../runtime/backup/dataItems");
+  keepDataOutOfGit(siteData(site));
   const { machineReport, withMachineReport } = await import("./supervisor/machineReport");
   const report = site.layout.machine && (await machineReport(site));
   await (await import("./supervisor/prepareSite")).prepareSite(site, yes, out);

@@ -2,6 +2,7 @@ import { mkdir, readFile, rm } from "node:fs/promises";
 import { dirname } from "node:path";
 import { programCommand } from "../../runtime/hints";
 import { FolderLock } from "../../sdk/store/folderLock";
+import { keepOutOfGit } from "../../sdk/store/gitIgnore";
 import { DeploymentError } from "../deploymentError";
 import type { TrialPaths } from "./trialNetwork";
 
@@ -33,6 +34,7 @@ export async function findRunningTrial(paths: TrialPaths): Promise<RunningTrial 
  * @throws `DeploymentError` if another command does.
  */
 export async function withTrialLock<Result>(paths: TrialPaths, action: () => Promise<Result>): Promise<Result> {
+  keepOutOfGit(paths.lock, 0o700);
   await mkdir(dirname(paths.lock), { recursive: true, mode: 0o700 });
   const lock = await FolderLock.take(paths.lock);
   if (lock === undefined) {

@@ -1,4 +1,4 @@
-import { mkdir, rm, writeFile } from "node:fs/promises";
+import { rm, writeFile } from "node:fs/promises";
 import { join, relative } from "node:path";
 import { setTimeout as delay } from "node:timers/promises";
 import { formatUnits, type Provider } from "ethers";
@@ -15,6 +15,7 @@ import { recentEpochBlock } from "../../runtime/chain/finality/recentEpochBlock"
 import { useFastKeccak } from "../../runtime/fastKeccak";
 import { programCommand, taskCommand } from "../../runtime/hints";
 import { announceWait } from "../../sdk/announceWait";
+import { createIgnoredFolder } from "../../sdk/store/gitIgnore";
 import { currentArtifacts } from "../compileContracts";
 import { LOCAL } from "../differences";
 import { writeEnvironment } from "../environmentFile";
@@ -62,7 +63,7 @@ export async function runTrial(options: TrialOptions, signal: AbortSignal): Prom
   const contracts = (await connectContracts(deploymentFile, provider, artifacts)) as HomeContracts;
   const home = { contracts, accounts, artifacts, deployment: paths.deployment };
   await checkDeployment(home, provider);
-  await mkdir(paths.data, { recursive: true, mode: 0o700 });
+  createIgnoredFolder(paths.data, 0o700);
 
   // Each start takes a new trusted block from the endpoints.
   const trusted = await recentEpochBlock({ urls, chainId: TRIAL_CHAIN_ID, timeoutMs: REQUEST_TIMEOUT_MS }, signal);

@@ -5,6 +5,7 @@ import { pipeline } from "node:stream/promises";
 import { constants, createGunzip, createGzip } from "node:zlib";
 import * as z from "zod";
 import { createFolder, nodeFileSystem, syncFolder, type FileSystem } from "../../sdk/store/fileSystem";
+import { keepOutOfGit } from "../../sdk/store/gitIgnore";
 import { RelayerError } from "../errors";
 import { BUILD, dataTooNew } from "../version";
 import { ByteReader, damagedBackup } from "./byteReader";
@@ -111,6 +112,7 @@ export async function writeArchive(
   { password, signal, cost, fs = nodeFileSystem }: WriteOptions,
 ): Promise<void> {
   if (existsSync(path)) throw backupFailed(`${path} already exists, and is never overwritten. Choose another name.`);
+  keepOutOfGit(path, 0o700);
   await createFolder(fs, dirname(path), 0o700);
   const partial = `${path}.${crypto.randomUUID()}.partial`;
   try {

@@ -1,6 +1,7 @@
 import { existsSync, readdirSync, statSync } from "node:fs";
 import { mkdtempDisposable, open, readdir, stat, type FileHandle } from "node:fs/promises";
 import { dirname, join } from "node:path";
+import { IGNORE_FILE, keepOutOfGit } from "../../sdk/store/gitIgnore";
 import { connectSqlite } from "../files/sqliteConnection";
 import { unlessMissing } from "../files/unlessMissing";
 import { unusableFile } from "../files/unusableFile";
@@ -13,8 +14,8 @@ import { backupFailed, requireRoom, type ArchivedFile } from "./archive";
 /** Time for which a copy waits if SQLite is recovering the database or its last user is closing it. */
 const BUSY_TIMEOUT_MS = 10_000;
 
-/** False for the folder that a file system has at its mount point, which only root can read. */
-const isData = (name: string): boolean => name !== "lost+found";
+/** False for Git's rules, and for the folder that a file system has at its mount point, which only root can read. */
+const isData = (name: string): boolean => name !== "lost+found" && name !== IGNORE_FILE;
 
 /** A consistent copy of one file. Its bytes must be read before the next copy is requested. */
 export interface FileCopy extends Omit<ArchivedFile, "name"> {
@@ -46,6 +47,11 @@ export interface RemoteData extends CheckedData {
 
 /** An entry in the list of everything that a program stores. A backup copies the entries in their order. */
 export type DataItem = LocalData | RemoteData;
+
+/** Makes Git ignore everything that a program stores on this machine. Call it before the program opens its data. */
+export function keepDataOutOfGit(items: readonly DataItem[]): void {
+  for (const item of items) if ("path" in item) keepOutOfGit(item.path);
+}
 
 /** Data that the program recreates if it is missing. */
 export const rebuildable = (path: string): LocalData => ({ path, copy: undefined });

@@ -2,6 +2,7 @@ import { createHash } from "node:crypto";
 import { createReadStream, existsSync, lstatSync, statSync } from "node:fs";
 import { dirname, join, resolve } from "node:path";
 import { createFolder, nodeFileSystem, syncFolder, type FileSystem } from "../../sdk/store/fileSystem";
+import { keepOutOfGit } from "../../sdk/store/gitIgnore";
 import { RelayerError } from "../errors";
 import { requireUsable } from "../files/unusableFile";
 import { programCommand } from "../hints";
@@ -68,6 +69,7 @@ export async function restoreBackup(path: string, options: RestoreOptions): Prom
   const folders = new Set<string>();
   try {
     const manifest = await read(path, options, async ({ bytes }, target) => {
+      keepOutOfGit(target, 0o700);
       if (!folders.has(dirname(target))) await createFolder(fs, dirname(target), 0o700);
       folders.add(dirname(target));
       if (!missing.has(target)) return;

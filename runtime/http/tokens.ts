@@ -3,6 +3,7 @@ import { existsSync, linkSync, mkdirSync, readFileSync, rmSync, writeFileSync } 
 import { dirname } from "node:path";
 import { createSigner, createVerifier } from "fast-jwt";
 import { LRUCache } from "lru-cache";
+import { keepOutOfGit } from "../../sdk/store/gitIgnore";
 import { configError } from "../config/settings";
 import type { Clock } from "../ports";
 import { systemClock } from "../systemClock";
@@ -83,6 +84,7 @@ export const tokensFrom = (secretFile: string | undefined): Tokens | undefined =
 
 function createSecret(path: string, secret: string): void {
   const draft = `${path}.${randomBytes(8).toString("hex")}`;
+  keepOutOfGit(path);
   mkdirSync(dirname(path), { recursive: true });
   writeFileSync(draft, `${secret}\n`, { mode: 0o600, flush: true });
   try {

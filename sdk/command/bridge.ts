@@ -1,6 +1,7 @@
 import { randomBytes } from "node:crypto";
 import { once } from "node:events";
 import type { AddressInfo } from "node:net";
+import { join } from "node:path";
 import { Wallet } from "ethers";
 import { WebSocketServer, type WebSocket } from "ws";
 import type { GameWithRules } from "../../protocol/api/hostedGames";
@@ -8,7 +9,8 @@ import { EngineSeat } from "../site/engineSeat";
 import { keyName, returning, type KeyStore } from "../site/playerAccount";
 import { ask, chainSeconds } from "../site/server";
 import { apiOf } from "../site/siteL2";
-import { FileStore } from "../store/fileStore";
+import { FileStore, JOURNAL } from "../store/fileStore";
+import { keepOutOfGit } from "../store/gitIgnore";
 import { CommandError } from "./commandError";
 import { networkOf, serverAt, waitFor } from "./studio";
 import { announceWait } from "../announceWait";
@@ -39,6 +41,8 @@ export async function bridge({ site, game: path, data, port, say, signal }: Brid
       { cause },
     );
   });
+  // The journal holds the session key, and so may the copies that the store makes of it.
+  keepOutOfGit(join(data, `*${JOURNAL}*`), 0o700);
   const files = await FileStore.open(data);
   const store: KeyStore = {
     get: (name) => files.load(name),

@@ -23,6 +23,7 @@ import { pause } from "../chain/pause";
 import { UNFUNDED } from "../chain/preparedCall";
 import { SdkError } from "../errors";
 import { ask, type Server } from "../site/server";
+import { keepOutOfGit } from "../store/gitIgnore";
 import { CommandError } from "./commandError";
 import { requireServedContracts } from "./servedContracts";
 import { announceWait } from "../announceWait";
@@ -95,6 +96,7 @@ export function keyOf(folder: string, say: Studio["say"], mayCreate: boolean): s
     if (!mayCreate) {
       throw new CommandError(`There is no ${KEY_FILE} here. Go to your game's folder, or set STUDIO_KEY.`);
     }
+    keepOutOfGit(file);
     writeFileSync(file, Wallet.createRandom().privateKey, { mode: 0o600, flag: "wx" });
     say(
       `Created a new private key in ${KEY_FILE}. This key owns the game and its revenue, so back it up and ` +

@@ -8,7 +8,7 @@ import { decodeJournal, encodeLine, isEncodable } from "./journalFormat";
 import type { StateStore } from "./stateStore";
 import { cutTornWrite } from "./tornWrite";
 
-const JOURNAL = "channels.journal";
+export const JOURNAL = "channels.journal";
 /** Only the owner may read the journal, because a record can hold a session key. */
 const JOURNAL_MODE = 0o600;
 const LOCK = "lock";

@@ -12,6 +12,7 @@ import type { Clock } from "../../runtime/ports";
 import { openHeader } from "../../sdk/nostr/lock";
 import { RelayLink, type LinkHandlers } from "../../sdk/nostr/relayLink";
 import { vouchesFor } from "../../sdk/nostr/voucher";
+import { keepOutOfGit } from "../../sdk/store/gitIgnore";
 import type { Holdings } from "./holdings";
 import type { NostrConfig } from "./nostrConfig";
 
@@ -113,6 +114,7 @@ export function loadKeyServerKey(path: string): Uint8Array {
 function makeKeyServerKey(path: string): void {
   const secret = Buffer.from(generateSecretKey()).toString("hex");
   const draft = `${path}.${crypto.randomUUID()}`;
+  keepOutOfGit(path);
   mkdirSync(dirname(path), { recursive: true });
   writeFileSync(draft, `${secret}\n`, { mode: 0o600, flush: true });
   try {

@@ -8,6 +8,7 @@ import { gasMoney, initialize, type Initializer } from "../../relayer/app/init/i
 import { configError } from "../../runtime/config/settings";
 import { documentLink, programCommand } from "../../runtime/hints";
 import { loadTokenSecret } from "../../runtime/http/tokens";
+import { keepOutOfGit } from "../../sdk/store/gitIgnore";
 import { proxySettings } from "../proxy/proxyConfig";
 import { sponsorSettings } from "../sponsor/sponsorConfig";
 
@@ -38,7 +39,9 @@ export function initSite(options: SiteInitOptions, signal: AbortSignal): Promise
     const { dailyGifts, maxFastWithdrawal } = sponsorSettings.parse({});
     const gifts = isTestChain(access.config.chainId) ? dailyGifts : 0n;
     loadTokenSecret(join(dirname(options.config), TOKEN_SECRET_FILE));
-    mkdirSync(join(dirname(options.config), PROXY_DIRECTORY), { recursive: true, mode: 0o700 });
+    const proxyDirectory = join(dirname(options.config), PROXY_DIRECTORY);
+    keepOutOfGit(proxyDirectory, 0o700);
+    mkdirSync(proxyDirectory, { recursive: true, mode: 0o700 });
     return {
       settings: {
         ...edge,

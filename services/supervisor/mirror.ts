@@ -9,6 +9,7 @@ import { address } from "../../runtime/json";
 import type { Started } from "../../runtime/lifecycle";
 import type { Log } from "../../runtime/log/log";
 import { requireKnownJson } from "../../runtime/version";
+import { keepOutOfGit } from "../../sdk/store/gitIgnore";
 import { filesSettings, serverOrigin } from "../files/filesConfig";
 import { startFiles } from "../files/startFiles";
 import { nostrSettings } from "../nostr/nostrConfig";
@@ -37,6 +38,7 @@ const networkSchema = z.object({ chainId: z.int(), onchain: z.object({ contracts
  */
 export async function startMirror(options: object, log: Log): Promise<Started> {
   const { site, ...config } = parseSettings(optionsSchema, JSON.stringify(options));
+  keepOutOfGit(config.directory);
   const { chainId, onchain } = await networkOf(site, config.directory);
   const visitorRpc = { urls: [`${site}/rpc`], totalCallsPerSecond: TOTAL_CALLS_PER_SECOND };
   const nostr = {

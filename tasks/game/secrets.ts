@@ -5,6 +5,7 @@ import { FIRST_VERSION, versionOfJson } from "../../protocol/storedVersion";
 import { unlessMissing } from "../../runtime/files/unlessMissing";
 import type { Secrets } from "../../sdk/games/gameBoard";
 import { createFolder, nodeFileSystem, replaceFile, type FileSystem } from "../../sdk/store/fileSystem";
+import { createIgnoredFolder } from "../../sdk/store/gitIgnore";
 import { TaskError } from "../taskError";
 
 type SavedSecrets = Readonly<Record<string, string>>;
@@ -13,7 +14,7 @@ const secretsSchema = z.record(z.string(), z.string());
 
 /**
  * Returns a store that saves commitment secrets in a file. Each secret is flushed to disk before its commitment is
- * used.
+ * used. Git ignores the file's whole folder.
  */
 export function secretsIn(file: string, fs = nodeFileSystem): Secrets {
   return {
@@ -29,6 +30,7 @@ export function secretsIn(file: string, fs = nodeFileSystem): Secrets {
 
 async function write(fs: FileSystem, file: string, saved: SavedSecrets): Promise<void> {
   const text = `${JSON.stringify(saved, undefined, 2)}\n`;
+  createIgnoredFolder(dirname(file), 0o700);
   await createFolder(fs, dirname(file), 0o700);
   await replaceFile(fs, file, text, { temporary: `${file}.${process.pid}.tmp`, mode: 0o600 });
 }

@@ -4,6 +4,7 @@ import { mkdir, readFile, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { hexlify } from "ethers";
 import { keystoreAddress, writeKeystore } from "../../../runtime/config/keystore";
+import { keepOutOfGit } from "../../../sdk/store/gitIgnore";
 
 /** A key's address and files. */
 export interface InitKey {
@@ -18,12 +19,14 @@ export interface InitKey {
 
 /**
  * Creates the keystore `keys/<name>.json` under `parent`, with a random password stored in `keys/<name>.password`.
- * Existing files are not overwritten.
+ * Git ignores both. Existing files are not overwritten.
  */
 export async function initKey(parent: string, name: string): Promise<InitKey> {
   const folder = join(parent, "keys");
   const keystore = join(folder, `${name}.json`);
   const passwordFile = join(folder, `${name}.password`);
+  keepOutOfGit(keystore, 0o700);
+  keepOutOfGit(passwordFile, 0o700);
   if (!existsSync(keystore)) {
     await mkdir(folder, { recursive: true, mode: 0o700 });
     if (!existsSync(passwordFile)) await writeFile(passwordFile, randomBytes(24).toString("hex"), { mode: 0o600 });

@@ -7,6 +7,7 @@ import { isBsc, nativeSymbolOf } from "../../../protocol/chains";
 import { recentEpochBlock } from "../../../runtime/chain/finality/recentEpochBlock";
 import { configError } from "../../../runtime/config/settings";
 import { exampleConfigLink, programCommand, taskCommand } from "../../../runtime/hints";
+import { keepOutOfGit } from "../../../sdk/store/gitIgnore";
 import { readDeploymentFile, type Deployed } from "../../config/deploymentFile";
 import { ChainAccess } from "../chainAccess";
 import { probeOptionsOf } from "../doctor/endpointFindings";
@@ -112,6 +113,7 @@ export async function initialize(
   await writeFundingList(list, funds);
   const text = `# Written by \`${name} init\`. ${example} explains every key.\n`;
   // Make the file private, because an RPC URL may contain an API key.
+  keepOutOfGit(config);
   await writeFile(config, text + stringify({ chains, ...settings }), {
     flag: "wx",
     mode: 0o600,

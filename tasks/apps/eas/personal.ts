@@ -3,6 +3,7 @@ import { hexlify, randomBytes, sha256 } from "ethers";
 import { task } from "hardhat/config";
 import { SCHEMAS, encodeRevoke, needsConsent } from "../../../protocol/apps/eas/attestations";
 import { SALTED_ENDING, salted, unsalted } from "../../../protocol/apps/eas/saltedFile";
+import { keepOutOfGit } from "../../../sdk/store/gitIgnore";
 import { parseTime, fileAt } from "../../parseValues";
 import { openSession } from "../../session";
 import { TaskError } from "../../taskError";
@@ -23,6 +24,7 @@ async function saltedCopy(path: string): Promise<string> {
   const content = await fileAt("file", path);
   const copy = path + SALTED_ENDING;
   if (unsalted(content) !== undefined) return path;
+  keepOutOfGit(copy);
   await writeFile(copy, salted(content, hexlify(randomBytes(32))), { flag: "wx", mode: 0o600 }).catch(
     (cause: unknown) => {
       throw new TaskError(

@@ -2,6 +2,7 @@ import { join } from "node:path";
 import type { RollupContracts } from "../../../deploy/deploymentFile/deployedContracts";
 import type { RollupDeps } from "../../../relayer/layer2/runFollower";
 import type { Store } from "../../../relayer/store/store";
+import { createIgnoredFolder } from "../../../sdk/store/gitIgnore";
 import { TaskError } from "../../taskError";
 import { loadDeploymentFile, openDeployment } from "../../openDeployment";
 import { parseUrl } from "../../parseValues";
@@ -56,6 +57,7 @@ export async function withChainData<Result>(
   const deploymentFile = await loadDeploymentFile(session);
   // On a live chain, use a file so that the salt of a proof commitment survives a crash. A local chain is temporary.
   const folder = join(session.hre.config.paths.root, ".data", "challenges");
+  if (live) createIgnoredFolder(folder);
   const store = await Stores.open({ sqlite: live ? join(folder, `${chainId}-${rollup}.sqlite`) : ":memory:" });
   const blobProver = new KzgThreads(1);
   try {

@@ -14,6 +14,7 @@ import { RelayerError } from "../../../runtime/errors";
 import { writeDeploymentFile } from "../../support/deploymentFile";
 import { startInProcessNode } from "../../support/endpoints/inProcessNode";
 import { listenForRpc, type Listening } from "../../support/endpoints/loopback";
+import { exposedFiles, gitProject } from "../../support/gitProject";
 import { temporaryFolder } from "../../support/temporaryFolder";
 
 const HOME_GATEWAY = `0x${"a1".repeat(20)}`;
@@ -121,6 +122,12 @@ describe("relayer init --role deliverer", () => {
     expect(rollup).not.to.equal(undefined);
   });
 
+  it("leaves no key, password or RPC URL for Git to commit", async () => {
+    gitProject(folder);
+    await init();
+    expect(exposedFiles(folder).filter((file) => /^keys\/|\.yaml$/.test(file))).to.deep.equal([]);
+  });
+
   it("creates one key and a configuration that only delivers between both chains", async () => {
     const said = await init();
     const { roles, send, chains, lanes, signer, sender, peers, api } = loadConfig(config, {});
@@ -130,7 +137,7 @@ describe("relayer init --role deliverer", () => {
     expect(chains[0]?.votes?.trustedBlock).not.to.equal(ZeroHash);
     expect(said).to.contain(chains[0]?.votes?.trustedBlock).and.contain("! bsc: there is only one RPC provider");
     const keyFiles = readdirSync(join(folder, "keys")).filter((name) => !name.endsWith("-funds.json"));
-    expect(keyFiles).to.have.members(["sender.json", "sender.password"]);
+    expect(keyFiles).to.have.members([".gitignore", "sender.json", "sender.password"]);
 
     const address = await addressOf(sender!);
     expect(fundingList("relayer-funds.json")).to.deep.equal({ [address]: `${parseEther("0.005")}` });

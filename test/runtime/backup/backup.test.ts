@@ -77,7 +77,9 @@ describe("createBackup", () => {
     const { folder, plan } = installation();
     const file = await backUp(plan);
     const restored = dirname(await restoreElsewhere(file));
-    expect(filesIn(restored)).to.deep.equal(filesIn(folder));
+    const { "keys/.gitignore": keyRules, "data/.gitignore": dataRules, ...files } = filesIn(restored);
+    expect(files).to.deep.equal(filesIn(folder));
+    for (const rules of [keyRules, dataRules]) expect(rules).to.match(/^\*$/m);
     for (const path of [file, ...Object.keys(filesIn(restored)).map((name) => join(restored, name))]) {
       expect(statSync(path).mode, path).to.equal(privateFileMode());
     }
@@ -246,7 +248,8 @@ describe("restoreBackup", () => {
     }
     const harmless = join(temporaryFolder("bytes-"), "backup");
     writeFileSync(harmless, await forged([{ name: "a/b" }]));
-    expect(filesIn(dirname(await restoreElsewhere(harmless)))).to.deep.equal({ "relayer.yaml": "x", "a/b": "x" });
+    const { "a/.gitignore": _rules, ...files } = filesIn(dirname(await restoreElsewhere(harmless)));
+    expect(files).to.deep.equal({ "relayer.yaml": "x", "a/b": "x" });
   });
 
   it("throws DATA_TOO_NEW for a newer format or release, and RESTORE_REFUSED for another program's backup", async () => {

@@ -52,7 +52,8 @@ describe("Backup and restore: power loss", () => {
       async recover(root) {
         if (!existsSync(restoreOptions(root).config)) return undefined;
         const files = Object.entries(filesIn(join(root, "new")));
-        return Object.fromEntries(files.filter(([name]) => !name.endsWith(".restoring")));
+        // Git's rules are not a part of the backup, and are not written through the simulated disk.
+        return Object.fromEntries(files.filter(([name]) => !name.endsWith(".restoring") && name !== ".gitignore"));
       },
     };
     await expectToSurvivePowerLoss(scenario);
