@@ -5,6 +5,7 @@ import { require } from "tsx/cjs/api";
 const { LAYERS, layersRule } = require("./tools/lint/layers.ts", import.meta.url);
 const { APPLICATION_LISTS } = require("./tools/lint/applications.ts", import.meta.url);
 const { browserApisRule } = require("./tools/lint/browserApis.ts", import.meta.url);
+const { hintsRule } = require("./tools/lint/hints.ts", import.meta.url);
 
 /** Compressed forms that put several steps on one line. */
 const COMPRESSED_SYNTAX = [
@@ -78,7 +79,7 @@ export default tseslint.config(
   js.configs.recommended,
   ...tseslint.configs.recommended,
   {
-    plugins: { project: { rules: { layers: layersRule, "browser-apis": browserApisRule() } } },
+    plugins: { project: { rules: { layers: layersRule, "browser-apis": browserApisRule(), hints: hintsRule } } },
     // ESLint discards its cache when the configuration changes, so the rule's tables must be a part of it.
     settings: { layers: Object.fromEntries(LAYERS), applications: APPLICATION_LISTS },
     rules: {
@@ -104,6 +105,11 @@ export default tseslint.config(
   },
   // In these folders, the rule checks the files that belong to one of its BROWSER_PROJECTS.
   { files: ["{protocol,sdk,web,examples}/**/*.{ts,tsx}"], rules: { "project/browser-apis": "error" } },
+  {
+    files: ["{protocol,runtime,relayer,services,deploy,devnet,tasks}/**/*.ts"],
+    ignores: ["runtime/hints.ts"],
+    rules: { "project/hints": "error" },
+  },
   { files: ["test/**/*.ts"], rules: { "@typescript-eslint/no-unused-expressions": "off" } },
   {
     files: ["test/**/*.{ts,tsx}"],
