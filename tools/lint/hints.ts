@@ -2,7 +2,7 @@ import type { Rule } from "eslint";
 
 /** Text that is true only in a checkout, with what to write instead. */
 const CHECKOUT_ONLY: readonly (readonly [RegExp, string])[] = [
-  [/\bnpx (hardhat|cos-gamenet)\b/, "Name a task with taskCommand, or one of Hardhat's own with hardhatCommand"],
+  [/\bnpx hardhat\b/, "Name a task with taskCommand, or one of Hardhat's own with hardhatCommand"],
   [/\bnpm (run|start|ci)\b/, "Name a program with programCommand"],
   [/\bdocs\/[\w/-]+\.md|\.env\.example|\bconfig\.example\.yaml/, "Link to a document with documentLink"],
   [/hardhat\.config\.ts|\bthis checkout\b|\bin a clone\b/i, "Do not assume a checkout"],
