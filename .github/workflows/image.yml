@@ -91,4 +91,5 @@ jobs:
       - uses: actions/setup-node@6044e13b5dc448c55e2357c09f80417699197238 # v6.2.0
         with:
           node-version-file: .node-version
-      - run: npm audit --omit=dev --audit-level=high
+      - run: npm ci --ignore-scripts
+      - run: npm run audit:bundles

@@ -1,8 +1,8 @@
 import { HardhatEthersProvider } from "@nomicfoundation/hardhat-ethers/internal/hardhat-ethers-provider";
 import { getSigners } from "@nomicfoundation/hardhat-ethers/internal/helpers";
 import { BackwardsCompatibilityProviderAdapter } from "hardhat/internal/core/providers/backwards-compatibility";
-import { LazyInitializationProviderAdapter } from "hardhat/internal/core/providers/lazy-initialization";
-import type { EthereumProvider, HardhatRuntimeEnvironment, ParamDefinition, RunSuperFunction } from "hardhat/types";
+import { lazyObject } from "hardhat/plugins";
+import type { HardhatRuntimeEnvironment, ParamDefinition, RunSuperFunction } from "hardhat/types";
 import { guardProvider } from "../../tasks/network/guardProvider";
 import type { CatalogParam, CatalogTask } from "./taskCatalog";
 import { registry } from "./taskRegistry";
@@ -33,10 +33,9 @@ export function describeTasks(): readonly CatalogTask[] {
  */
 function ownEnvironment(hre: HardhatRuntimeEnvironment): HardhatRuntimeEnvironment {
   const { name } = hre.network;
-  // The guard is added at the first request, because a trial chooses its RPC URL before that.
-  const provider = new LazyInitializationProviderAdapter(
-    async () => new BackwardsCompatibilityProviderAdapter(guardProvider(hre.network.provider, hre.config, name)),
-  ) as EthereumProvider;
+  // A trial chooses its RPC URL after this point, so the guard is made at the first request.
+  const guarded = lazyObject(() => guardProvider(hre.network.provider, hre.config, name));
+  const provider = new BackwardsCompatibilityProviderAdapter(guarded);
   const ethers = { provider: new HardhatEthersProvider(provider, name), getSigners: () => getSigners(own) };
   const members = { network: { value: { ...hre.network, provider } }, ethers: { value: ethers } };
   const own = Object.create(hre, members) as HardhatRuntimeEnvironment;

@@ -1,10 +1,9 @@
 import { mkdirSync, rmSync } from "node:fs";
-import { join } from "node:path";
+import { join, resolve } from "node:path";
 import { Command, InvalidArgumentError } from "commander";
 import { Wallet, getAddress, isAddress, parseEther, toQuantity } from "ethers";
 import { networkSettings } from "../../deploy/networkFile";
 import { programUsage } from "../../runtime/hints";
-import { projectPath } from "../../runtime/installation";
 import { untilAborted } from "../../runtime/lifecycle";
 import { startBscNode } from "../bsc/bscNode";
 import { writeEnvironment } from "../environmentFile";
@@ -63,7 +62,7 @@ async function runChain(accounts: readonly string[], options: ChainOptions, sign
 
   const isTestnet = chainId === TESTNET;
   const [network, prefix] = isTestnet ? ["bscTestnet", "BSC_TESTNET"] : ["custom", "CUSTOM"];
-  const directory = projectPath(".data", isTestnet ? "rehearsal" : `rehearsal-${chainId}`);
+  const directory = resolve(".data", isTestnet ? "rehearsal" : `rehearsal-${chainId}`);
   rmSync(directory, { recursive: true, force: true });
   mkdirSync(directory, { recursive: true });
   const environment = writeEnvironment(directory, {

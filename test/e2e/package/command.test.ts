@@ -1,0 +1,109 @@
+import { once } from "node:events";
+import { existsSync, mkdirSync, readFileSync } from "node:fs";
+import { createServer, type AddressInfo } from "node:net";
+import { join } from "node:path";
+import { expect } from "chai";
+import { PROGRAMS, STUDIO_COMMANDS } from "../../../cli/programs";
+import { freePort } from "../../../devnet/nodes/nodes";
+import { commandsUnder } from "../../support/commandsUnder";
+import { tarball } from "../../support/processes/installedPackage";
+import { expectRefusal } from "../../support/processes/oldNode";
+import { UserProject } from "../../support/processes/userProject";
+
+/** Nothing listens here. */
+const NOWHERE = "http://127.0.0.1:9";
+
+describe("The cos-gamenet command", () => {
+  let project: UserProject;
+
+  before(async () => {
+    project = await UserProject.install(await tarball());
+    Object.assign(project.environment, { BSC_RPC: NOWHERE, BSC_TESTNET_RPC: NOWHERE });
+  });
+  afterEach(async () => {
+    await project.stop();
+    project.expectPackageUnchanged();
+  });
+
+  it("delivers a message with the README's three commands", async () => {
+    const [install, start = "", echo = "", ...others] = await commandsUnder("README.md", "Install the package");
+    expect([install, others]).to.deep.equal(['npm install "$PACKAGE"', []]);
+    const port = await freePort();
+    const network = project.open(`${start.replace(/ +#.*/, "")} --port ${port}`);
+    await network.says("ready for players");
+    expect(await project.run(echo))
+      .to.contain('received "hello"')
+      .and.contain("Acknowledged on chain 31337");
+    expect((await fetch(`http://localhost:${port}`)).status).to.equal(200);
+
+    const sent = await project.run(
+      `npx cos-gamenet --network localhost qcp:send --chain 31338 --to 0x${"11".repeat(20)}`,
+    );
+    const [, hint = ""] = /follow it: (.*)/.exec(sent) ?? [];
+    expect(hint).to.match(/^npx cos-gamenet qcp:status /);
+    expect(await project.run(hint)).to.contain("from here to chain 31338");
+  });
+
+  it("refuses a port that is taken or does not exist", async () => {
+    const server = createServer().listen(0, "127.0.0.1");
+    await once(server, "listening");
+    const { port } = server.address() as AddressInfo;
+    try {
+      for (const program of ["start", "rehearsal"]) {
+        expect(await project.run(`npx cos-gamenet ${program} --port ${port}`, 1)).to.contain(`port ${port}`);
+        expect(await project.run(`npx cos-gamenet ${program} --port 65536`, 1)).to.contain("from 0 to 65535");
+      }
+    } finally {
+      server.close();
+    }
+  });
+
+  it("names itself in the help of every subcommand", async () => {
+    for (const name of [...PROGRAMS, ...STUDIO_COMMANDS, "deploy", "qcp:send"]) {
+      expect(await project.run(`npx cos-gamenet help ${name}`)).to.contain(`Usage: npx cos-gamenet ${name} `);
+    }
+    expect(await project.run("npx cos-gamenet")).to.contain("Try it:");
+    expect(await project.run("npx cos-gamenet qcp")).to.contain("qcp:retry");
+  });
+
+  const MISTAKES = {
+    strat: "Did you mean start?",
+    "qcp:stats": "Did you mean qcp:status?",
+    "qcp:retry": "required option '--id <value>'",
+    "qcp:send --chain 1 --chain 2": "already given",
+    "qcp:send --nonce one": "Invalid value one for argument nonce",
+    "qcp:status --network mainnet": "Choose one of hardhat, localhost, bscTestnet, trial, bsc",
+    "qcp:status --network custom": "Set CUSTOM_RPC and CUSTOM_CHAIN_ID",
+    "qcp:status --network bsc": "Cannot reach the RPC endpoint of bsc",
+    "game:check --rules Duel": 'require("cos-gamenet/hardhat")',
+    "game:new --name Duel": "npx cos-gamenet create",
+  };
+  for (const [words, explanation] of Object.entries(MISTAKES)) {
+    it(`explains "${words}" without a stack trace or a checkout's commands`, async () => {
+      const output = await project.run(`npx cos-gamenet ${words}`, 1);
+      expect(output).to.contain(explanation);
+      expect(output).not.to.match(/npx hardhat|npm run|HH\d|^ +at /m);
+    });
+  }
+
+  it("tells the user to copy a network file, links to a guide that exists, and then reads the copy", async () => {
+    const output = await project.run("npx cos-gamenet deploy --network bscTestnet", 1);
+    const [, shipped = "", own = "", guide = ""] =
+      /(\S+) is not filled in[^]*file to (\S+),.*\((\S+)\):/.exec(output) ?? [];
+    expect(own, output).to.equal("deploy/networks/bscTestnet.yaml");
+    expect(existsSync(join(project.folder, guide))).to.equal(true);
+
+    mkdirSync(join(project.folder, "deploy/networks"), { recursive: true });
+    project.write(own, readFileSync(join(project.folder, shipped), "utf8").replace(/^MULTISIG:.*/m, "MULTISIG: mine"));
+    expect(await project.run("npx cos-gamenet deploy --network bscTestnet", 1)).to.match(/MULTISIG.*mine/);
+  });
+
+  it("ignores a Hardhat project in the working directory", async () => {
+    project.write("hardhat.config.js", 'throw new Error("This is a Hardhat 3 project.");');
+    expect(await project.run("npx cos-gamenet deploy --no-compile")).to.contain("holds no role");
+  });
+
+  it("refuses to run on an old version of Node.js", () => {
+    expectRefusal([join(project.folder, "node_modules/.bin/cos-gamenet"), "deploy"]);
+  });
+});
