@@ -1,5 +1,5 @@
 import { once } from "node:events";
-import { existsSync, mkdirSync, readFileSync } from "node:fs";
+import { existsSync, globSync, mkdirSync, readFileSync } from "node:fs";
 import { createServer, type AddressInfo } from "node:net";
 import { join } from "node:path";
 import { expect } from "chai";
@@ -69,7 +69,7 @@ describe("The cos-gamenet command", () => {
   const MISTAKES = {
     strat: "Did you mean start?",
     "qcp:stats": "Did you mean qcp:status?",
-    "qcp:retry": "required option '--id <value>'",
+    fund: "required option '--list <value>'",
     "qcp:send --chain 1 --chain 2": "already given",
     "qcp:send --nonce one": "Invalid value one for argument nonce",
     "qcp:status --network mainnet": "Choose one of hardhat, localhost, bscTestnet, trial, bsc",
@@ -96,6 +96,14 @@ describe("The cos-gamenet command", () => {
     mkdirSync(join(project.folder, "deploy/networks"), { recursive: true });
     project.write(own, readFileSync(join(project.folder, shipped), "utf8").replace(/^MULTISIG:.*/m, "MULTISIG: mine"));
     expect(await project.run("npx cos-gamenet deploy --network bscTestnet", 1)).to.match(/MULTISIG.*mine/);
+  });
+
+  it("has every document that a message links to", () => {
+    const bin = join(project.folder, "node_modules/cos-gamenet/dist/package/bin");
+    const code = globSync("*.js", { cwd: bin }).map((file) => readFileSync(join(bin, file), "utf8"));
+    const linked = new Set(Array.from(code.join().matchAll(/documentLink\("([^"#]+)/g), ([, path = ""]) => path));
+    expect(linked).to.include.all.keys(".env.example", "docs/guides/operate/runbook.md");
+    expect([...linked].filter((path) => !existsSync(join(bin, "../../..", path)))).to.deep.equal([]);
   });
 
   it("ignores a Hardhat project in the working directory", async () => {

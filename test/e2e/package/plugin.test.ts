@@ -17,7 +17,7 @@ const SETTINGS = `module.exports = {
 const PRINT_SETTINGS = `const { config, ethers } = require("hardhat");
 const { trial, bscTestnet, ...networks } = config.networks;
 delete networks.hardhat.initialDate;
-console.log(JSON.stringify({ ...config, networks, ethers: typeof ethers }));`;
+console.dir({ ...config, networks, ethers }, { depth: null });`;
 
 describe("The Hardhat plugin, cos-gamenet/hardhat", () => {
   let project: UserProject;
