@@ -117,7 +117,7 @@ export default tseslint.config(
     rules: { "no-restricted-syntax": ["error", ...RESTRICTED_SYNTAX, POLLING_LOOP] },
   },
   {
-    files: ["hardhat.config.ts", "docs/.vitepress/**/*.ts", "*.config.mjs", "**/*.mjs"],
+    files: ["hardhat.config.ts", "cli/hardhatConfig.ts", "docs/.vitepress/**/*.ts", "*.config.mjs", "**/*.mjs"],
     rules: { "no-restricted-syntax": ["error", ...COMPRESSED_SYNTAX] },
     languageOptions: { globals: { process: "readonly", console: "readonly", setTimeout: "readonly" } },
   },

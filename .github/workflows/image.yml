@@ -4,12 +4,12 @@ name: image
 on:
   push:
     branches: [main]
-    tags: ["v*"]
   pull_request:
   schedule:
     # New advisories appear even if the code does not change.
     - cron: "43 4 * * 1"
   workflow_dispatch:
+  workflow_call:
 
 permissions:
   contents: read

@@ -15,19 +15,8 @@ jobs:
   full:
     uses: ./.github/workflows/full.yml
 
-  # The archives bundle these packages. A release contains no image, so it does not wait for image.yml.
-  audit:
-    runs-on: ubuntu-24.04
-    timeout-minutes: 10
-    steps:
-      - uses: actions/checkout@de0fac2e4500dabe0009e67214ff5f5447ce83dd # v6.0.2
-        with:
-          persist-credentials: false
-      - uses: actions/setup-node@6044e13b5dc448c55e2357c09f80417699197238 # v6.2.0
-        with:
-          node-version-file: .node-version
-          package-manager-cache: false
-      - run: npm audit --omit=dev --audit-level=high
+  image:
+    uses: ./.github/workflows/image.yml
 
   build:
     runs-on: ${{ matrix.os }}
@@ -74,7 +63,7 @@ jobs:
 
   # Only this job can write to the repository, and it runs none of the project's code or dependencies.
   publish:
-    needs: [check, full, audit, build]
+    needs: [check, full, image, build]
     runs-on: ubuntu-24.04
     timeout-minutes: 15
     permissions:

@@ -1,5 +1,6 @@
 import { hasFingerprint } from "../../protocol/releases/codeFingerprint";
 import { SERVED_CODE } from "../../protocol/releases/servedCode";
+import { installCommand } from "../../runtime/hints";
 import { CONTRACT_NAMES, type ArtifactSource } from "../contracts";
 import { DeploymentError } from "../deploymentError";
 
@@ -14,6 +15,7 @@ export async function requireReleasedBuild(artifacts: ArtifactSource): Promise<v
   if (changed.length === 0) return;
   throw new DeploymentError(
     `The build of these contracts differs from the release, so relayers and tasks would refuse them: ${changed.join(", ")}. ` +
-      "Undo your changes to the contracts, including comments, and to the compiler's settings. Then run `npm ci`.",
+      "Undo your changes to the contracts, including comments, and to the compiler's settings. " +
+      `Then run \`${installCommand()}\`.`,
   );
 }

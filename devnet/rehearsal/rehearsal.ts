@@ -121,9 +121,13 @@ const program = new Command(programUsage("rehearsal"))
   .action((accounts: readonly string[], options: ChainOptions) =>
     runAndExit((signal) => runChain(accounts, options, signal).catch(report)),
   );
-program
-  .command("safe <file>")
+const safe: Command = program
+  .command("safe [file]")
+  .usage("[options] <file>")
   .description("execute a Safe Transaction Builder file on the rehearsal chain, and delete it")
   .option("--days <number>", "first move the chain's clock forward", parseDays, 0)
-  .action((file: string, { days }: { readonly days: number }) => rehearseSafe(file, days).catch(report));
+  .action((file: string | undefined, { days }: { readonly days: number }) => {
+    if (file === undefined) safe.error("Name the file that a task wrote for the Safe, such as batch.json.");
+    return rehearseSafe(file, days).catch(report);
+  });
 program.parse();

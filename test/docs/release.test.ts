@@ -1,8 +1,13 @@
 import { readFileSync } from "node:fs";
+import { join } from "node:path";
 import { expect } from "chai";
+import { ensureBuilt } from "../../tools/build/targets.cjs";
 
 /** Licences under which a package may ship beside MIT code. MPL-2.0 binds only its own files, which are unchanged. */
-const COMPATIBLE = /^(MIT( OR .*)?|ISC|0BSD|BSD-[23]-Clause|Apache-2\.0|BlueOak-1\.0\.0|Unlicense|MPL-2\.0)$/;
+const COMPATIBLE =
+  /^(\(?MIT( OR .*)?|ISC|0BSD|BSD-[23]-Clause|Apache-2\.0|BlueOak-1\.0\.0|Unlicense|MPL-2\.0|Python-2\.0)$/;
+/** Its manifest states the MIT license in an old field, which npm leaves out of the lockfile. */
+const MIT_IN_OLD_FIELD = "node_modules/memorystream";
 
 /** The size of one screen. */
 const SCREEN_LINES = 45;
@@ -15,9 +20,12 @@ const { version, packages } = JSON.parse(read("package-lock.json")) as {
 };
 
 describe("Release package", () => {
-  it("has only production dependencies whose licenses are compatible with MIT", () => {
-    const others = Object.entries(packages).filter(([, { dev, license = "" }]) => !dev && !COMPATIBLE.test(license));
-    expect(others.map(([path]) => path)).to.deep.equal([]);
+  it("depends on and bundles only packages whose licenses are compatible with MIT", async () => {
+    const sources = read(join(await ensureBuilt("programs"), "sources.json"));
+    const shipped = Object.entries(packages).filter(([path, { dev }]) => !dev || sources.includes(`"${path}/`));
+    expect(shipped.map(([path]) => path)).to.include.members(["node_modules/hardhat", "node_modules/fastify"]);
+    const others = shipped.filter(([, { license = "" }]) => !COMPATIBLE.test(license));
+    expect(others.map(([path]) => path)).to.deep.equal([MIT_IN_OLD_FIELD]);
   });
 
   it("uses the same version number in package.json, the changelog, the Compose files and the SDK", () => {

@@ -1,5 +1,5 @@
 import { existsSync } from "node:fs";
-import { writeFile } from "node:fs/promises";
+import { cp, writeFile } from "node:fs/promises";
 import { dirname, join, relative, resolve } from "node:path";
 import { ZeroHash, formatEther } from "ethers";
 import { stringify } from "yaml";
@@ -17,6 +17,7 @@ import { shown, taskOptions } from "./commandText";
 import { enrol } from "./enrol";
 import { initKey, type InitKey } from "./initKey";
 import type { InitOptions } from "./initOptions";
+import { IS_PACKAGE, PRODUCT_FOLDER } from "../../../runtime/installation";
 
 /** The parts of the setup that differ between `relayer init` and `site init`. */
 export interface Initializer {
@@ -77,7 +78,11 @@ export async function initialize(
   const keyOf = (key: string): Promise<InitKey> => initKey(folder, key);
   const keys = join(folder, "keys");
   const values = `deploy/networks/${network}.yaml`;
-  if (enrols !== undefined && options.deployment === undefined && !existsSync(deployment) && existsSync(values)) {
+  const defaults = join(PRODUCT_FOLDER, values);
+  const hasValues = existsSync(values) || (IS_PACKAGE && existsSync(defaults));
+  if (enrols !== undefined && options.deployment === undefined && !existsSync(deployment) && hasValues) {
+    // The package's own file must not change, so the project gets a copy.
+    if (!existsSync(values)) await cp(defaults, values);
     const { address } = await keyOf(enrols.key);
     await enrol(values, enrols.as, address);
     return [

@@ -98,6 +98,14 @@ describe("The cos-gamenet command", () => {
     expect(await project.run("npx cos-gamenet deploy --network bscTestnet", 1)).to.match(/MULTISIG.*mine/);
   });
 
+  it("lists a new validator's key in the project's own copy of the network file", async () => {
+    const output = await project.run(
+      `npx cos-gamenet relayer init --network bsc --rpc ${NOWHERE} --public-url https://one.example`,
+    );
+    const [address = "none"] = /0x\w{40}/.exec(output) ?? [];
+    expect(readFileSync(join(project.folder, "deploy/networks/bsc.yaml"), "utf8")).to.contain(address);
+  });
+
   it("has every document that a message links to", () => {
     const bin = join(project.folder, "node_modules/cos-gamenet/dist/package/bin");
     const code = globSync("*.js", { cwd: bin }).map((file) => readFileSync(join(bin, file), "utf8"));
