@@ -1,12 +1,21 @@
-// npm runs this script before it packs the repository, which it also does to install it from a Git URL. It runs it after
-// an installation in the repository itself too, which needs no package.
-const { realpathSync } = require("node:fs");
+// npm runs this script before it packs the repository, and when another project installs it from a Git URL or a folder.
+// It also runs it in two cases that need no build, which the script tells apart.
+const { existsSync, realpathSync } = require("node:fs");
 const { join } = require("node:path");
 
-const { npm_command: command, npm_config_local_prefix: project } = process.env;
-const isOwnProject = project !== undefined && realpathSync(project) === realpathSync(join(__dirname, "../.."));
+const INSTALL_COMMANDS = ["install", "ci", "install-test", "install-ci-test"];
 
-if (!isOwnProject || ["pack", "publish", "run"].includes(command)) {
+/** Returns true if npm is installing a checkout's own dependencies, which is also the first step of a Git install. */
+function isInstallingDependencies() {
+  const { npm_command: command, npm_config_local_prefix: project, npm_config_global: isGlobal } = process.env;
+  if (!INSTALL_COMMANDS.includes(command) || isGlobal === "true" || project === undefined) return false;
+  return realpathSync(project) === realpathSync(join(__dirname, "../.."));
+}
+
+// A project can depend on the folder of an installed package, which is already built and has no sources.
+const hasSources = existsSync(join(__dirname, "preparePackage.ts"));
+
+if (hasSources && !isInstallingDependencies()) {
   require("../build/requireNode.cjs");
   require("tsx/cjs");
   require("./preparePackage.ts");
