@@ -65,7 +65,7 @@ async function confirm(question: string): Promise<boolean> {
   return /^y(es)?$/i.test(value.trim());
 }
 
-const program = new Command("cos-gamenet").description("Create, test and publish games for COS GameNet.");
+const program = new Command("npx cos-gamenet").description("Create, test and publish games for COS GameNet.");
 const atSite = (name: string, description: string): Command =>
   program
     .command(name)
@@ -89,7 +89,7 @@ const withGame = (options: GameOptions, work: (studio: Studio, gameId: number) =
     const id = options.game ?? (await publishedVersions(studio, HERE)).at(-1);
     if (id === undefined) {
       throw new CommandError(
-        "This game has not been published on that site. Run cos-gamenet publish first, or pass its ID with --game.",
+        "This game has not been published on that site. Run npm run release first, or pass its ID with --game.",
       );
     }
     return work(studio, id);

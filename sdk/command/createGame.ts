@@ -3,6 +3,7 @@ import { basename, dirname, join, resolve } from "node:path";
 import { LIVE_CALL_GAS } from "../../protocol/game/live";
 import { CommandError } from "./commandError";
 import { TEMPLATE_CONTRACT, TEMPLATE_NAME } from "./gameTemplate";
+import { packageSource } from "./packageSource";
 
 /** Selects a template whose files replace their counterparts in the turn-based one. */
 export interface TemplateOptions {
@@ -10,12 +11,16 @@ export interface TemplateOptions {
   readonly realTime?: true;
 }
 
+interface GameManifest {
+  readonly allowScripts: Readonly<Record<string, boolean>>;
+}
+
 /**
  * Creates a game project from the template, in a folder that does not exist yet. Returns instructions for the next
  * steps.
- * @param installed The folder of the installed package, which contains the templates.
+ * @param built The package's `dist/package` folder, which contains the templates.
  */
-export function createGame(installed: string, folder: string, { singlePlayer, realTime }: TemplateOptions): string {
+export function createGame(built: string, folder: string, { singlePlayer, realTime }: TemplateOptions): string {
   const name = basename(resolve(folder));
   if (!/^[a-z][a-z0-9]*(-[a-z0-9]+)*$/.test(name)) {
     throw new CommandError(
@@ -29,14 +34,14 @@ export function createGame(installed: string, folder: string, { singlePlayer, re
   const contract = name.replace(/(?:^|-)(.)/g, (_, first: string) => first.toUpperCase());
   const rename = (text: string): string => text.replaceAll(TEMPLATE_NAME, name).replaceAll(TEMPLATE_CONTRACT, contract);
 
-  copyTemplate(join(installed, "template"), folder, rename);
-  if (singlePlayer) copyTemplate(join(installed, "singlePlayerTemplate"), folder, rename);
+  copyTemplate(join(built, "template"), folder, rename);
+  if (singlePlayer) copyTemplate(join(built, "singlePlayerTemplate"), folder, rename);
   if (realTime) {
-    copyTemplate(join(installed, "realTimeTemplate"), folder, rename);
+    copyTemplate(join(built, "realTimeTemplate"), folder, rename);
     const script = join(folder, "scripts/compile.ts");
     writeFileSync(script, readFileSync(script, "utf8").replace(/(?<=CALL_GAS = )\w+/, `${LIVE_CALL_GAS}`));
   }
-  takeFrom(tarballOf(installed), join(folder, "package.json"));
+  dependOn(packageSource(resolve(built, "../..")), join(folder, "package.json"));
   return `Created ${folder}. Next steps:\n\n  cd ${folder}\n  npm install\n  npm start`;
 }
 
@@ -51,25 +56,10 @@ function copyTemplate(template: string, folder: string, rename: (text: string) =
   }
 }
 
-/**
- * Returns the path of the tarball that this package was installed from, or `undefined` if it was installed from the
- * registry.
- */
-function tarballOf(installed: string): string | undefined {
-  const modules = dirname(installed);
-  const lock = join(modules, ".package-lock.json");
-  if (!existsSync(lock)) return undefined;
-  const { packages } = JSON.parse(readFileSync(lock, "utf8")) as {
-    readonly packages: Readonly<Record<string, { readonly resolved?: string }>>;
-  };
-  const resolved = packages[`node_modules/${basename(installed)}`]?.resolved ?? "";
-  return resolved.startsWith("file:") ? resolve(modules, "..", resolved.slice("file:".length)) : undefined;
-}
-
-/** Points the new game's `cos-gamenet` dependency at the tarball, if there is one. */
-function takeFrom(tarball: string | undefined, manifest: string): void {
-  if (tarball === undefined) return;
-  const content = JSON.parse(readFileSync(manifest, "utf8")) as { dependencies: Record<string, string> };
-  content.dependencies["cos-gamenet"] = `file:${tarball}`;
-  writeFileSync(manifest, `${JSON.stringify(content, null, 2)}\n`);
+/** Makes the game depend on the package at `source`, whose `prepare` script builds it from a Git URL or a folder. */
+function dependOn(source: string, file: string): void {
+  const manifest = JSON.parse(readFileSync(file, "utf8")) as GameManifest;
+  const allowScripts = { ...manifest.allowScripts, [source]: true };
+  const dependencies = { "cos-gamenet": source };
+  writeFileSync(file, `${JSON.stringify({ ...manifest, allowScripts, dependencies }, null, 2)}\n`);
 }

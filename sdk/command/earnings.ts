@@ -43,7 +43,8 @@ export async function earnings(studio: Studio, gameId: number, to?: string): Pro
   const incomes = found.filter(({ asset }) => !asset);
   say(formatIncome(`Unpaid ${symbol}`, [...incomes, ...(await findCredits(studio))]));
   if (found.some((income) => income.asset && totalOf(income) > 0n)) {
-    say(`You also have income in another token. This command withdraws only ${symbol}. See guides/items.md.`);
+    const guide = "node_modules/cos-gamenet/docs/guides/games/items.md";
+    say(`You also have income in another token. This command withdraws only ${symbol}. See ${guide}.`);
   }
   if (to === undefined) return say("To withdraw, run this command with --to <address>.");
 

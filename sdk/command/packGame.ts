@@ -194,7 +194,7 @@ function read(path: string): Buffer {
     return readFileSync(path);
   } catch (cause) {
     throw new CommandError(
-      `Cannot read ${path}. Check that it exists, and run this command in a game folder made by cos-gamenet create.`,
+      `Cannot read ${path}. Check that it exists, and run this command in a game folder made by npx cos-gamenet create.`,
       {
         cause,
       },

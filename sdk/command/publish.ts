@@ -114,8 +114,8 @@ export async function register(studio: Registrar, folder: string, game: Release,
     }
     say(
       `The rules, callGas or rakeBps differ from those of game ${lastId}, or it is retired. A new version keeps the ` +
-        "game's link, items, shop and ratings. Quests belong to one version, so run `cos-gamenet items` afterwards to " +
-        "create them for the new one.",
+        "game's link, items, shop and ratings. Quests belong to one version, so run `npx cos-gamenet items` " +
+        "afterwards to create them for the new one.",
     );
     if (!(await confirm(`Register version ${versions.length + 1} permanently?`))) {
       throw new CommandError("Nothing was published. To register a new version without being asked, add --yes.");

@@ -28,14 +28,12 @@ describe("Release package", () => {
     expect(others.map(([path]) => path)).to.deep.equal([MIT_IN_OLD_FIELD]);
   });
 
-  it("uses the same version number in package.json, the changelog, the Compose files and the SDK", () => {
+  it("uses the same version number in package.json, the changelog and the Compose files", () => {
     const places = {
       "package.json": `"version": "${version}"`,
       "CHANGELOG.md": `\n## ${version} - `,
       "compose.yaml": `RELAYER_VERSION:-${version}`,
       "compose.site.yaml": `RELAYER_VERSION:-${version}`,
-      "sdk/README.md": `cos-gamenet-${version}.tgz`,
-      "sdk/template/package.json": `"cos-gamenet": "${version}"`,
     };
     expect(Object.entries(places).filter(([path, text]) => !read(path).includes(text))).to.deep.equal([]);
   });

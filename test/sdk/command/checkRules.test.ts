@@ -115,9 +115,6 @@ describe("Game project template", () => {
       typescript: root.devDependencies?.["typescript-native"]?.replace("npm:typescript@", ""),
     };
     const used = { ...game.dependencies, ...game.devDependencies };
-    expect(used).to.deep.equal({
-      ...Object.fromEntries(Object.keys(used).map((name) => [name, versions[name]])),
-      "cos-gamenet": root.version,
-    });
+    expect(used).to.deep.equal(Object.fromEntries(Object.keys(used).map((name) => [name, versions[name]])));
   });
 });
