@@ -3,11 +3,15 @@ import { join } from "node:path";
 
 /** The folder of the package that a file belongs to. */
 const PACKAGE = /^[^\0]*node_modules\/(@[^/]+\/)?[^/]+/;
+const LICENCE_FILE = /^(licen[cs]e|copying|notice)/i;
+/** Captures the text under a README's heading about the licence. */
+const LICENCE_SECTION = /\n#+ *licen[cs]e\b.*\n([^]*?)(?:\n#|$)/i;
 
 interface Manifest {
   readonly name: string;
   readonly version: string;
-  readonly license: string;
+  readonly license?: string;
+  readonly author?: string | { readonly name: string };
 }
 
 /**
@@ -24,7 +28,22 @@ export function licencesOf(files: Iterable<string>): string {
 
 function noticeOf(folder: string): string {
   const read = (file: string): string => readFileSync(join(folder, file), "utf8").trim();
-  const { name, version, license } = JSON.parse(read("package.json")) as Manifest;
-  const files = readdirSync(folder).filter((file) => /^(licen[cs]e|notice)/i.test(file));
-  return [`${name} ${version} (${license})`, ...files.sort().map(read)].join("\n\n");
+  const manifest = JSON.parse(read("package.json")) as Manifest;
+  const heading = `${manifest.name} ${manifest.version} (${manifest.license ?? "no declared license"})`;
+  const files = readdirSync(folder).sort();
+  const texts = files.filter((file) => LICENCE_FILE.test(file)).map(read);
+  if (texts.length > 0) return [heading, ...texts].join("\n\n");
+
+  const readme = files.find((file) => /^readme/i.test(file));
+  return [heading, ...withoutLicenceFile(manifest, readme === undefined ? "" : read(readme))].join("\n\n");
+}
+
+/** Returns the paragraphs that say what a package without a licence file states about its author and its licence. */
+function withoutLicenceFile({ author }: Manifest, readme: string): readonly string[] {
+  const paragraphs = ["This package has no license file. The license above is the one that its package.json declares."];
+  const name = typeof author === "string" ? author : author?.name;
+  if (name !== undefined) paragraphs.push(`Author: ${name}`);
+  const [, section] = LICENCE_SECTION.exec(readme) ?? [];
+  if (section !== undefined) paragraphs.push("Its README says:", section.trim());
+  return paragraphs;
 }

@@ -38,5 +38,7 @@ export async function buildPackage(folder: string): Promise<void> {
     copyWebApp(join(folder, "web")),
   ]);
   for (const template of TEMPLATES) copyShipped(PRODUCT_FOLDER, `sdk/${template}`, join(folder, template));
-  writeFileSync(join(folder, "licences.txt"), licencesOf([...bundled, ...external]));
+  // The compiled contracts contain OpenZeppelin's code.
+  const compiled = require.resolve("@openzeppelin/contracts/package.json");
+  writeFileSync(join(folder, "licences.txt"), licencesOf([...bundled, ...external, compiled]));
 }
