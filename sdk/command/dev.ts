@@ -16,6 +16,7 @@ import { announceWait } from "../announceWait";
 
 /** Debounce delay between a file change and the rebuild. */
 const SETTLE_MS = 100;
+/** Matches the paths that are not watched. On Linux, each watched folder uses one of a limited number of watches. */
 const IGNORED = /^(node_modules|\.)|^published\.json$/;
 
 /**
@@ -55,8 +56,8 @@ export async function dev(
     if (JSON.stringify(game) !== before) for (const listener of listeners) listener.write("data: changed\n\n");
   };
   await rebuild();
-  watch(folder, { recursive: true }, (_event, file) => {
-    if (file === null || IGNORED.test(file)) return;
+  watch(folder, { recursive: true, ignore: IGNORED }, (_event, file) => {
+    if (file === null) return;
     isUncompiled ||= file.endsWith(".sol");
     clearTimeout(timer);
     timer = setTimeout(() => void mutex.runExclusive(rebuild), SETTLE_MS);
