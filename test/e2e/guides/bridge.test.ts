@@ -1,5 +1,6 @@
 import { resolve } from "node:path";
 import { expect } from "chai";
+import { LANE_FEES } from "../../../deploy/parameters/lanes";
 import { startLocalNetwork, type LocalNetwork } from "../../../devnet/network";
 import { temporaryFolder } from "../../support/temporaryFolder";
 import { Terminal } from "../../support/processes/terminal";
@@ -15,6 +16,7 @@ describe("The local commands in docs/guides/deploy/bridge-token.md", () => {
       operators: 4,
       blockTime: 0.45,
       pollMs: 1_500,
+      laneFees: LANE_FEES,
       onProgress: () => undefined,
     });
   });
