@@ -52,6 +52,7 @@ const GUIDES_AND_CONCEPTS: Item[] = [
       "Build games",
       pagesIn("guides/games", "rules hidden-information board single-player real-time items versions sdk"),
     ),
+    group("Send messages", pagesIn("guides/messaging")),
     group("Use the app", pagesIn("guides/use")),
     group("Optional applications", pagesIn("guides/apps")),
     group("Contribute", [page("project/contributing"), ...pagesIn("guides/contribute")]),
