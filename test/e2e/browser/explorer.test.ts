@@ -2,7 +2,7 @@ import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { gzipSync } from "node:zlib";
 import { expect } from "chai";
-import { ZeroAddress, ZeroHash, parseEther, toQuantity } from "ethers";
+import { ZeroAddress, ZeroHash, formatEther, parseEther, toQuantity } from "ethers";
 import type { Browser, Page } from "playwright-core";
 import { ROLES } from "../../../deploy/roles/roles";
 import { ticTacToeAt, playScriptedMatch } from "../../../devnet/traffic/scriptedPlayer";
@@ -466,6 +466,7 @@ describe("Web app: explorer", () => {
       }),
     );
     const held = await site.tokens.frost.home.balanceOf(alice);
+    const toppedUpFee = (await site.tokens.frost.home.qcpFee(remote.node.chainId)) + parseEther("0.0001");
     await mined(gateway.connect(remote.account(ACCOUNTS.guardian)).pauseLane(home.node.chainId));
     try {
       await page.goto(
@@ -478,7 +479,7 @@ describe("Web app: explorer", () => {
       );
       await picture(page, "paused-desktop");
       await help("Increase fee", "Top up");
-      await see(region(page, "Content"), "0.0001 BNB");
+      await see(region(page, "Content"), `${formatEther(toppedUpFee)} BNB`);
       await expectAccessible(page);
       // Relayers go on signing, and cannot deliver.
       await fundRelayers("0");
@@ -498,6 +499,6 @@ describe("Web app: explorer", () => {
     await status("reclaimed");
     await page.unrouteAll({ behavior: "ignoreErrors" });
     expect(await site.tokens.frost.home.balanceOf(alice)).to.equal(held);
-    expect(await home.deployment.gateway.owed(account, ZeroAddress)).to.equal(parseEther("0.0001"));
+    expect(await home.deployment.gateway.owed(account, ZeroAddress)).to.equal(toppedUpFee);
   });
 });
