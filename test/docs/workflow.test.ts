@@ -42,7 +42,7 @@ interface Job {
   readonly uses?: string;
   readonly needs?: readonly string[];
   readonly "runs-on"?: string;
-  readonly "continue-on-error"?: string;
+  readonly "continue-on-error"?: string | true;
 }
 
 async function jobsOf(path: string): Promise<Readonly<Record<string, Job>>> {
@@ -104,7 +104,8 @@ describe("GitHub Actions workflows", () => {
     expect(build?.["continue-on-error"]).to.equal(`\${{ matrix.os != '${TESTED_RUNNER}' }}`);
     for (const job of Object.values(others)) {
       const called = job.uses === undefined ? [job] : Object.values(await jobsOf(job.uses));
-      for (const each of called) expect(each["runs-on"]).to.equal(TESTED_RUNNER);
+      const blocking = called.filter((each) => each["continue-on-error"] !== true);
+      for (const each of blocking) expect(each["runs-on"]).to.equal(TESTED_RUNNER);
     }
   });
 

@@ -69,13 +69,15 @@ describe("The Hardhat plugin, cos-gamenet/hardhat", () => {
   });
 
   describe("on a live network that the project defines", () => {
-    const [own, named] = [Wallet.createRandom(), Wallet.createRandom()];
+    const own = Wallet.createRandom();
+    const named = Wallet.createRandom();
     let live: LocalNode;
 
     before(async () => {
       live = await startHardhatNode({ chainId: 97 });
-      for (const { address } of [own, named])
+      for (const { address } of [own, named]) {
         await live.rpc("hardhat_setBalance", [address, toQuantity(parseEther("9"))]);
+      }
       const mine = { url: live.url, chainId: 97, accounts: [own.privateKey] };
       configure(PLUGIN, `module.exports = ${JSON.stringify({ networks: { mine } })};`);
     });

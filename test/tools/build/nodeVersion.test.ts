@@ -86,11 +86,12 @@ describe("The check of the Node.js version", () => {
 
   it("runs first in every npm script that runs the project's code", () => {
     // Hardhat runs the check when it loads its configuration.
-    const first = /^(node tools\/build\/(launch|tsx)\.cjs|hardhat) /;
+    const first = /^(node tools\/(build\/(launch|tsx)|package\/prepare)\.cjs|hardhat)( |$)/;
     const others = Object.entries(scripts).filter(([, command]) => !first.test(command));
     const linters = ["check", "lint", "lint:format", "lint:eslint", "lint:solhint", "format"];
     expect(others.map(([name]) => name)).to.have.members(linters);
     expectRefusal(["tools/build/launch.cjs", "build"]);
+    expectRefusal(["tools/package/prepare.cjs"]);
     expectRefusal(["tools/build/tsx.cjs", "--version"]);
   });
 });
