@@ -55,6 +55,11 @@ const SERVER_LIBRARIES = [
   "zod",
 ];
 
+interface LockedPackage {
+  readonly dependencies?: object;
+  readonly optionalDependencies?: object;
+}
+
 const packageOf = (path: string): string | undefined => /^.*node_modules\/((?:@[^/]+\/)?[^/]+)/.exec(path)?.[1];
 
 describe("Build targets", () => {
@@ -75,11 +80,12 @@ describe("Build targets", () => {
 
   it("bundle only the servers' own libraries and their dependencies into the server programs", async () => {
     const lockfile = readFileSync(join(ROOT, "package-lock.json"), "utf8");
-    const { packages } = JSON.parse(lockfile) as { packages: Record<string, { dependencies?: object }> };
+    const { packages } = JSON.parse(lockfile) as { packages: Record<string, LockedPackage> };
     const allowed = new Set(SERVER_LIBRARIES);
     for (const name of allowed) {
       const copies = Object.entries(packages).filter(([folder]) => packageOf(folder) === name);
-      for (const [, { dependencies = {} }] of copies) for (const each of Object.keys(dependencies)) allowed.add(each);
+      const needed = copies.flatMap(([, copy]) => Object.keys({ ...copy.dependencies, ...copy.optionalDependencies }));
+      for (const each of needed) allowed.add(each);
     }
     const bundled = new Set((await bundledSources("programs")).flatMap((path) => packageOf(path) ?? []));
     expect(bundled).to.include("fastify");
