@@ -5,7 +5,7 @@ import { APPLICATION_KEYS } from "./applications";
 import { DeploymentError, throwInvalid } from "./deploymentError";
 import type { Environment } from "./parameters/environment";
 import type { Report } from "./parameters/problems";
-import { PRODUCT_FOLDER, projectPath } from "../runtime/installation";
+import { PRODUCT_FOLDER, deployPath } from "../runtime/installation";
 
 /** Settings that a network's file may contain. Private keys, RPC URLs and passwords are not allowed. */
 export const NETWORK_KEYS: readonly string[] = [
@@ -74,12 +74,12 @@ export interface NetworkSettings {
   readonly overridden: readonly Override[];
 }
 
-/** The folder of the network files, each of which is named after its Hardhat network. */
-export const NETWORKS_FOLDER = "deploy/networks";
+/** The folder of the product's network files, each of which is named after its Hardhat network. */
+const NETWORKS_FOLDER = "deploy/networks";
 
 /** Returns the folder of a network's file. A file in the user's project takes the place of the product's own. */
 export function folderOfNetwork(network: string): string {
-  const own = projectPath(NETWORKS_FOLDER);
+  const own = deployPath("networks");
   return existsSync(resolve(own, `${network}.yaml`)) ? own : resolve(PRODUCT_FOLDER, NETWORKS_FOLDER);
 }
 

@@ -1,3 +1,4 @@
+import { existsSync } from "node:fs";
 import { join, resolve } from "node:path";
 
 // The product runs from a checkout, a release archive or an installed npm package. This file says where its own files
@@ -40,3 +41,24 @@ export function projectPath(...segments: readonly string[]): string {
   const folder = IS_PACKAGE ? (host?.root ?? process.cwd()) : PRODUCT_FOLDER;
   return resolve(folder, ...segments);
 }
+
+/** The folder of `networks` and `deployments`, and its substitute in a project that needs that name for itself. */
+const DEPLOY_FOLDER = "deploy";
+const SUBSTITUTE_FOLDER = "gamenet";
+
+/**
+ * Returns the name of the folder in a project that contains `networks` and `deployments`. A folder that already has one
+ * of them stays in use, so installing another tool never hides a deployment.
+ */
+export function deployFolderOf(project: string, isPackage = IS_PACKAGE): string {
+  if (!isPackage) return DEPLOY_FOLDER;
+  const has = (...segments: readonly string[]): boolean => existsSync(join(project, ...segments));
+  const used = [SUBSTITUTE_FOLDER, DEPLOY_FOLDER].find((name) => has(name, "networks") || has(name, "deployments"));
+  // hardhat-deploy runs every file below `deploy` as a script.
+  const isTaken = has(DEPLOY_FOLDER) || has("node_modules/hardhat-deploy");
+  return used ?? (isTaken ? SUBSTITUTE_FOLDER : DEPLOY_FOLDER);
+}
+
+/** Returns the absolute path of a network file or a deployment file in the user's project, or of their folder. */
+export const deployPath = (kind: "networks" | "deployments", file = ""): string =>
+  projectPath(deployFolderOf(projectPath()), kind, file);

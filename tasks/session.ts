@@ -26,6 +26,7 @@ import type * as OpenTrial from "./openTrial";
 import { persistentProvider, runOf } from "./taskRun";
 import { UsedContracts, type InvolvingCall } from "./usedContracts";
 import { waitForOf, type WaitFor } from "./waitFor";
+import { hostProject } from "../runtime/installation";
 
 /**
  * Handles a check that is incomplete because the RPC endpoint does not serve logs. Prints a warning if `--without-logs`
@@ -285,7 +286,10 @@ const RPC_SETTINGS: Readonly<Record<string, string>> = {
 };
 
 /** Returns what to do if a network's RPC endpoint is unreachable. */
-function remedyFor(network: string): string {
+function remedyFor({ network: { name: network }, userConfig }: HardhatRuntimeEnvironment): string {
+  if (hostProject() !== undefined && userConfig.networks?.[network] !== undefined) {
+    return `Check your connection, and networks.${network}.url in your Hardhat configuration.`;
+  }
   if (network === "localhost") {
     const steps = `\`${programCommand("start")}\`, and then \`. .data/local/environment.sh\` in this terminal.`;
     const node = hardhatCommand("node");
@@ -307,7 +311,7 @@ async function reaching<Result>(hre: HardhatRuntimeEnvironment, action: () => Pr
   } catch (error) {
     const lost = lostEndpoint(error);
     if (lost === undefined) throw error;
-    throw new TaskError(`Cannot reach the RPC endpoint of ${name} (${lost}). ${remedyFor(name)}`, error);
+    throw new TaskError(`Cannot reach the RPC endpoint of ${name} (${lost}). ${remedyFor(hre)}`, error);
   }
 }
 

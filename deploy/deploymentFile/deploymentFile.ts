@@ -5,7 +5,7 @@ import { createFolder, nodeFileSystem, replaceFile } from "../../sdk/store/fileS
 import type { ContractName } from "../contracts";
 import { DeploymentError } from "../deploymentError";
 import type { ExternalName } from "../applications";
-import { projectPath } from "../../runtime/installation";
+import { deployPath } from "../../runtime/installation";
 
 /** The deployment file's entry for one contract. */
 export interface ContractDeployment {
@@ -161,7 +161,7 @@ export function fileDeploymentStore(path: string, fs = nodeFileSystem): Deployme
 
 /** Returns the default path of a network's deployment file. */
 export function deploymentFilePath(network: string): string {
-  return projectPath("deploy/deployments", `${network}.json`);
+  return deployPath("deployments", `${network}.json`);
 }
 
 /** Converts constructor arguments to the format of the deployment file. */

@@ -1,9 +1,9 @@
 import { join, resolve } from "node:path";
 import { taskCommand } from "../../runtime/hints";
 import type { Environment } from "../parameters/environment";
-import { projectPath } from "../../runtime/installation";
+import { deployFolderOf, projectPath } from "../../runtime/installation";
 
-// Hardhat's configuration loads this file for every command, so it imports nothing else from the project.
+// Hardhat's configuration loads this file for every command, so it imports only small modules.
 
 /** The name of the trial's Hardhat network. */
 export const TRIAL_NETWORK = "trial";
@@ -49,7 +49,7 @@ export function trialPaths(environment: Environment): TrialPaths {
     keystore: join(root, "keys/trial.json"),
     passwordFile: join(root, "keys/trial.password"),
     lock: join(root, "keys/trial.lock"),
-    deployment: join(root, "deploy/deployments/trial.json"),
+    deployment: join(root, deployFolderOf(root), "deployments/trial.json"),
     data: join(root, ".data/trial"),
     running: join(root, ".data/trial/running.json"),
   };

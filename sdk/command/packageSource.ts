@@ -20,6 +20,9 @@ export function packageSource(folder: string): string {
 
 const fileSpecifier = (path: string): string => `file:${path.replaceAll(sep, "/")}`;
 
+/** Removes the user name and password of an HTTP URL, because the game's `package.json` will be committed. */
+const withoutLogin = (url: string): string => url.replace(/(?<=^(git\+)?https?:\/\/)[^/]*@/, "");
+
 function recordedSource(folder: string): string | undefined {
   const depth = folder.lastIndexOf(`${sep}node_modules${sep}`);
   if (depth < 0) return undefined;
@@ -30,7 +33,9 @@ function recordedSource(folder: string): string | undefined {
 
   const { packages } = JSON.parse(readFileSync(lockfile, "utf8")) as Lockfile;
   const resolved = packages?.[relative(project, folder).replaceAll(sep, "/")]?.resolved ?? "";
-  if (PINNED_URL.test(resolved)) return resolved;
+  // The query of a download link is usually a signature or a token.
+  if (resolved.includes("?")) return undefined;
+  if (PINNED_URL.test(resolved)) return withoutLogin(resolved);
   if (!resolved.startsWith("file:")) return undefined;
   const path = resolve(project, resolved.slice("file:".length));
   return existsSync(path) ? fileSpecifier(path) : undefined;

@@ -3,7 +3,7 @@ import { basename, relative } from "node:path";
 import type { HardhatRuntimeEnvironment } from "hardhat/types";
 import { checkOnChain, requireValidGenesis } from "../../deploy/chainChecks";
 import { DeploymentError } from "../../deploy/deploymentError";
-import { NETWORKS_FOLDER, folderOfNetwork, networkSettings } from "../../deploy/networkFile";
+import { folderOfNetwork, networkSettings } from "../../deploy/networkFile";
 import { readLiveParameters, type DeploymentParameters } from "../../deploy/parameters";
 import { AccountRules } from "../../deploy/parameters/accounts";
 import { EnvironmentReader } from "../../deploy/parameters/environment";
@@ -14,7 +14,7 @@ import { applyRules } from "../../deploy/validateParameters";
 import { isLocalChain, isTestChain } from "../../protocol/chains";
 import { counted } from "../../protocol/counted";
 import { documentLink, taskCommand } from "../../runtime/hints";
-import { projectPath } from "../../runtime/installation";
+import { deployPath } from "../../runtime/installation";
 import { draftParameters } from "../networkParameters";
 import { openSession, withExplainedErrors, type Session } from "../session";
 import type { TaskSigner } from "../signers/accounts";
@@ -80,7 +80,7 @@ function checkOffline({ name, config }: HardhatRuntimeEnvironment["network"]): P
   readLiveParameters(name, chainId, new EnvironmentReader({ HOME_CHAIN: settings.HOME_CHAIN }, required.unreadable));
   if (file === undefined || required.keys.some((key) => read.optional(key) !== undefined)) return problems;
   const trial = `To try the network with one key and no settings, run:\n  ${taskCommand("deploy")} --network trial\n\n`;
-  const own = projectPath(NETWORKS_FOLDER, basename(file));
+  const own = deployPath("networks", basename(file));
   // The package's own file would be lost with `node_modules`.
   const copy = file === own ? "" : `copy that file to ${relative(".", own)}, and `;
   const guide = documentLink("docs/guides/deploy/deploy-contracts.md");

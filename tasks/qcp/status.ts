@@ -9,6 +9,7 @@ import { withCommonParams, type CommonArgs } from "../taskParams";
 import type { DeployedContracts } from "../../deploy/deploymentFile/deployedContracts";
 import { openGateway, sourceGatewayOf } from "../openGateway";
 import { isRejectedCall } from "../../deploy/rpcErrors";
+import { deployFolderOf, projectPath } from "../../runtime/installation";
 
 interface StatusArgs extends CommonArgs {
   readonly id?: string;
@@ -89,7 +90,8 @@ async function lanes(
     const isAccountable = await validatorRegistry?.isAccountable(epoch).catch(falseIfRejected);
     if (isAccountable !== true) session.say(`  ${signers.join(",")}`);
     else {
-      session.say("to deploy a remote chain with this signer set, add these lines to its deploy/networks/custom.yaml:");
+      const file = `${deployFolderOf(projectPath())}/networks/custom.yaml`;
+      session.say(`to deploy a remote chain with this signer set, add these lines to its ${file}:`);
       session.say(
         `  GENESIS_EPOCH: ${epoch}\n  GENESIS_VALID_UNTIL: ${validUntil}\n  GENESIS_SIGNERS: ${signers.join(",")}`,
       );

@@ -6,6 +6,7 @@ import { loadPrivateKey, terminalPrompt } from "../../runtime/config/keystore";
 import { EndpointSigner } from "./endpointSigner";
 import { TaskError } from "../taskError";
 import { hostProject } from "../../runtime/installation";
+import { MALFORMED_KEY } from "../network/productNetworks";
 
 /** An account that tasks send with. */
 export type TaskSigner = Signer & { readonly address: string };
@@ -30,7 +31,7 @@ function walletOf(key: string, provider: Provider): Wallet {
     return new Wallet(key, provider);
   } catch {
     // The error of ethers could quote the key.
-    throw new TaskError("DEPLOYER_KEY is not a private key. It must have 64 hexadecimal digits.");
+    throw new TaskError(MALFORMED_KEY);
   }
 }
 

@@ -11,7 +11,8 @@ import { buildPackage } from "./buildPackage";
 // Brings `dist/package` up to date. It is a copy of a cached build, because npm does not pack symbolic links.
 
 const FOLDER = join(PRODUCT_FOLDER, "dist/package");
-const INPUTS = [...TARGETS.devnet.inputs, "cli", "tools/package", "tools/release"];
+/** The cache skips the Markdown files in a folder, so the one that is copied is named. */
+const INPUTS = [...TARGETS.devnet.inputs, "sdk/template/README.md", "cli", "tools/package", "tools/release"];
 
 async function requireCurrentContracts(): Promise<void> {
   const packed = await packedArtifacts();

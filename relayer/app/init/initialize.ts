@@ -17,7 +17,7 @@ import { shown, taskOptions } from "./commandText";
 import { enrol } from "./enrol";
 import { initKey, type InitKey } from "./initKey";
 import type { InitOptions } from "./initOptions";
-import { IS_PACKAGE, PRODUCT_FOLDER } from "../../../runtime/installation";
+import { IS_PACKAGE, PRODUCT_FOLDER, deployFolderOf } from "../../../runtime/installation";
 
 /** The parts of the setup that differ between `relayer init` and `site init`. */
 export interface Initializer {
@@ -66,7 +66,8 @@ export async function initialize(
   options: InitOptions,
   signal: AbortSignal,
 ): Promise<readonly string[]> {
-  const { network, rpc, config, deployment = `deploy/deployments/${network}.json` } = options;
+  const deployFolder = deployFolderOf(".");
+  const { network, rpc, config, deployment = `${deployFolder}/deployments/${network}.json` } = options;
   const example = exampleConfigLink(name);
   if (existsSync(config)) {
     throw configError([
@@ -77,8 +78,8 @@ export async function initialize(
   const folder = dirname(resolve(config));
   const keyOf = (key: string): Promise<InitKey> => initKey(folder, key);
   const keys = join(folder, "keys");
-  const values = `deploy/networks/${network}.yaml`;
-  const defaults = join(PRODUCT_FOLDER, values);
+  const values = `${deployFolder}/networks/${network}.yaml`;
+  const defaults = join(PRODUCT_FOLDER, `deploy/networks/${network}.yaml`);
   const hasValues = existsSync(values) || (IS_PACKAGE && existsSync(defaults));
   if (enrols !== undefined && options.deployment === undefined && !existsSync(deployment) && hasValues) {
     // The package's own file must not change, so the project gets a copy.

@@ -14,11 +14,6 @@ import type * as ledgerCryptoModule from "../../../relayer/layer2/signatures/led
 import type * as kzgThreadsModule from "../../../relayer/layer2/kzg/kzgThreads";
 import type * as systemClockModule from "../../../runtime/systemClock";
 
-/**
- * Loads a module lazily, when the task runs. It uses `require` because `import()` cannot load TypeScript inside a
- * Hardhat task.
- */
-
 /** CLI parameters that select the RPC URLs and the rollup node from which a task reads chain data. */
 export interface ChainDataArgs {
   readonly rpcUrls?: string;

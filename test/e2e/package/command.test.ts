@@ -9,6 +9,7 @@ import { commandsUnder } from "../../support/commandsUnder";
 import { tarball } from "../../support/processes/installedPackage";
 import { expectRefusal } from "../../support/processes/oldNode";
 import { UserProject } from "../../support/processes/userProject";
+import { PRODUCT_FOLDER } from "../../../runtime/installation";
 
 /** Nothing listens here. */
 const NOWHERE = "http://127.0.0.1:9";
@@ -112,6 +113,12 @@ describe("The cos-gamenet command", () => {
     const linked = new Set(Array.from(code.join().matchAll(/documentLink\("([^"#]+)/g), ([, path = ""]) => path));
     expect(linked).to.include.all.keys(".env.example", "docs/guides/operate/runbook.md");
     expect([...linked].filter((path) => !existsSync(join(bin, "../../..", path)))).to.deep.equal([]);
+  });
+
+  it("has every contract but the mocks", () => {
+    const sourcesIn = (cwd: string): readonly string[] => globSync("contracts/**/*.sol", { cwd });
+    const own = sourcesIn(PRODUCT_FOLDER).filter((path) => !path.startsWith("contracts/mocks/"));
+    expect(sourcesIn(join(project.folder, "node_modules/cos-gamenet"))).to.have.members(own);
   });
 
   it("ignores a Hardhat project in the working directory", async () => {

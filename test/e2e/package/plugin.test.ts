@@ -1,4 +1,4 @@
-import { existsSync, mkdirSync } from "node:fs";
+import { existsSync, mkdirSync, readdirSync, rmSync } from "node:fs";
 import { join } from "node:path";
 import { expect } from "chai";
 import { Wallet, parseEther, toQuantity } from "ethers";
@@ -68,6 +68,17 @@ describe("The Hardhat plugin, cos-gamenet/hardhat", () => {
     );
   });
 
+  it("keeps its files out of a deploy folder that has the project's own scripts", async () => {
+    rmSync(join(project.folder, "deploy"), { recursive: true, force: true });
+    mkdirSync(join(project.folder, "deploy"));
+    project.write("deploy/token.js", "");
+    configure(PLUGIN, "module.exports = { networks: {} };");
+    await project.run("DEPLOYMENT_SALT=second npx hardhat deploy --network localhost");
+    expect(readdirSync(join(project.folder, "deploy"))).to.deep.equal(["token.js"]);
+    expect(existsSync(join(project.folder, "gamenet/deployments/localhost.json"))).to.equal(true);
+    expect(await project.run("npx cos-gamenet roles --network localhost")).to.contain("multisig");
+  });
+
   describe("on a live network that the project defines", () => {
     const own = Wallet.createRandom();
     const named = Wallet.createRandom();
@@ -82,6 +93,16 @@ describe("The Hardhat plugin, cos-gamenet/hardhat", () => {
       configure(PLUGIN, `module.exports = ${JSON.stringify({ networks: { mine } })};`);
     });
     after(() => live.stop());
+
+    it("accepts a key without its prefix on a network that the plugin adds, and never prints a key", async () => {
+      const digits = named.privateKey.slice(2);
+      project.write("funds.json", JSON.stringify({ [Wallet.createRandom().address]: "1" }));
+      const fund = `BSC_TESTNET_RPC=${live.url} npx hardhat fund --network bscTestnet --list funds.json --yes`;
+      expect(await project.run(`DEPLOYER_KEY='${digits} ' ${fund}`)).to.contain(`as ${named.address}`);
+      project.write("funds.json", JSON.stringify({ [Wallet.createRandom().address]: "1" }));
+      const refusal = await project.run(`DEPLOYER_KEY=${digits}0 ${fund}`, 1);
+      expect(refusal).to.contain("DEPLOYER_KEY is not a private key").and.not.contain(digits);
+    });
 
     it("sends from the network's account, unless DEPLOYER_KEY names another", async () => {
       const fund = async (variables: string): Promise<string> => {

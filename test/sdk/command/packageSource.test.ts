@@ -30,6 +30,15 @@ describe("packageSource (what a new game depends on)", () => {
     expect(packageSource(installed)).to.equal(specifierOf(tarball));
   });
 
+  it("never returns a URL's password or token", () => {
+    record(`git+https://me:secret@git.example/network.git#${COMMIT}`);
+    expect(packageSource(installed)).to.equal(`git+https://git.example/network.git#${COMMIT}`);
+    record("https://secret@downloads.example/@team/package.tgz");
+    expect(packageSource(installed)).to.equal("https://downloads.example/@team/package.tgz");
+    record("https://downloads.example/package.tgz?token=secret");
+    expect(packageSource(installed)).to.equal(specifierOf(installed));
+  });
+
   it("returns a Git URL with its commit, or a tarball's URL, unchanged", () => {
     const urls = [
       `git+ssh://git@git.example/network.git#${COMMIT}`,
