@@ -31,20 +31,27 @@ async function parseTask(words: readonly string[]): Promise<void> {
   await program.parseAsync(words, { from: "user" });
 }
 
+const isTask = (word: string): boolean => readCatalog().some(({ name }) => name === word);
+const isHelpFlag = (word: string): boolean => word === "--help" || word === "-h";
+
 async function dispatch(words: readonly string[]): Promise<void> {
   const [word = "help", ...args] = words;
   const [subject, ...others] = args;
   if (PROGRAMS.includes(word)) return handOver(`bin/${word}.js`, args);
   if (STUDIO_COMMANDS.includes(word)) return handOver("sdk/cosGamenet.js", words);
+  if (isTask(word)) return parseTask(words);
   // Hardhat also accepts the network before the task's name.
-  if (word === "--network" && subject !== undefined && others.length > 0) return dispatch([...others, word, subject]);
-  if (word !== "help") {
-    const isTask = readCatalog().some(({ name }) => name === word);
-    const isFamily = !isTask && args.every((arg) => ["--help", "-h"].includes(arg)) && printFamily(word);
-    return isFamily ? undefined : parseTask(words);
+  if (word === "--network" && subject !== undefined && isTask(others[0] ?? "")) {
+    return parseTask([...others, word, subject]);
   }
-  if (subject === undefined) return parseTask(["--help"]);
-  return printFamily(subject) ? undefined : dispatch([...args, "--help"]);
+  if (word === "help") {
+    if (subject === undefined) return parseTask(["--help"]);
+    if (printFamily(subject)) return;
+    return dispatch([...args, "--help"]);
+  }
+  if (args.every(isHelpFlag) && printFamily(word)) return;
+  // The word is an option or a mistake. A help flag after it would hide the mistake.
+  return parseTask([word]);
 }
 
 /** Prints the tasks that have a prefix. Returns false if there are none. */

@@ -1,12 +1,13 @@
 import { join } from "node:path";
 import type { HardhatRuntimeEnvironment } from "hardhat/types";
 import { readEnvironment } from "../devnet/environmentFile";
+import { programCommand } from "../runtime/hints";
 import { BUILD_FOLDER, projectPath } from "../runtime/installation";
 import { withoutCredentials } from "../runtime/log/log";
 import { printable } from "../sdk/printable";
 import { productNetworks } from "../tasks/network/productNetworks";
 import "../tasks/blockingOutput";
-import type { TaskLine } from "./taskCommand";
+import { NETWORK_CHOICES, type TaskLine } from "./taskCommand";
 import { loadBundledTasks } from "./tasks/taskCatalog";
 import { types } from "./tasks/taskRegistry";
 
@@ -21,9 +22,11 @@ function joinLocalNetwork(): void {
 }
 
 function requireNetwork(network: string): void {
-  const known = Object.keys(productNetworks(process.env));
-  if (known.includes(network)) return;
-  const remedy = network === "custom" ? "Set CUSTOM_RPC and CUSTOM_CHAIN_ID" : `Choose one of ${known.join(", ")}`;
+  if (Object.hasOwn(productNetworks(process.env), network)) return;
+  const remedy =
+    network === "custom"
+      ? `Set CUSTOM_RPC and CUSTOM_CHAIN_ID, or run \`${programCommand("start")}\` in this folder until it is ready`
+      : `Choose ${NETWORK_CHOICES}`;
   throw new Error(`--network ${network}: there is no such network. ${remedy}.`);
 }
 

@@ -1,6 +1,8 @@
 import { Argument, Command, InvalidArgumentError, Option } from "commander";
 import type { CatalogParam, CatalogTask } from "./tasks/taskCatalog";
 
+export const NETWORK_CHOICES = "localhost, custom, trial, bscTestnet or bsc";
+
 /** A task's command line. Its values are still text. */
 export interface TaskLine {
   readonly task: CatalogTask;
@@ -34,7 +36,7 @@ function argumentOf({ name, description, isOptional, isVariadic }: CatalogParam)
 /** Returns the subcommand that parses a task's command line, and then calls `run`. */
 export function commandOfTask(task: CatalogTask, run: (line: TaskLine) => Promise<void>): Command {
   const command = new Command(task.name).description(task.description);
-  command.option("--network <name>", "localhost, custom, trial, bscTestnet or bsc (default: a temporary chain)", once);
+  command.option("--network <name>", `${NETWORK_CHOICES} (default: a temporary chain)`, once);
   for (const param of task.options) command.addOption(optionOf(param));
   for (const param of task.positionals) command.addArgument(argumentOf(param));
   command.option("--show-stack-traces", "Print the stack trace of an error");

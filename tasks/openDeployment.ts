@@ -3,6 +3,7 @@ import {
   type DeployedContracts,
   type TokenContracts,
 } from "../deploy/deploymentFile/deployedContracts";
+import { HARDHAT_NETWORK_NAME } from "hardhat/plugins";
 import { connect, type ContractTypes } from "../deploy/contracts";
 import { fileDeploymentStore, type DeploymentFile } from "../deploy/deploymentFile/deploymentFile";
 import { taskCommand } from "../runtime/hints";
@@ -16,10 +17,12 @@ import { parseAccount } from "./parseValues";
 export async function loadDeploymentFile(session: Session): Promise<DeploymentFile> {
   const deploymentFile = await fileDeploymentStore(session.deploymentPath).load();
   if (deploymentFile === undefined) {
-    throw new TaskError(
-      `No deployment file was found at ${session.deploymentPath}. Run \`${taskCommand("deploy")} --network ` +
-        `${session.network}\` first.`,
-    );
+    // The default network is a new chain in each process, so deploying to it would not help.
+    const remedy =
+      session.network === HARDHAT_NETWORK_NAME
+        ? "Choose a network, for example with --network localhost."
+        : `Run \`${taskCommand("deploy")} --network ${session.network}\` first.`;
+    throw new TaskError(`No deployment file was found at ${session.deploymentPath}. ${remedy}`);
   }
   if (BigInt(deploymentFile.chainId) !== session.chainId) {
     throw new TaskError(

@@ -16,7 +16,7 @@ withLogParam(
   withCommonParams(
     task(
       "roles",
-      "Shows each role's members, functions and delay on chain. Fails if they differ from deploy/roles/roles.ts",
+      "Shows each role's members, functions and delay on chain. Fails if they differ from the expected roles",
     ),
   ),
 )
@@ -55,7 +55,7 @@ withLogParam(
           `deploy/roles/roles.ts:\n${list.join("\n")}`,
       );
     }
-    if (!complete) acceptWithoutLogs(session, args, "role members that are not listed in deploy/roles/roles.ts");
+    if (!complete) acceptWithoutLogs(session, args, "unexpected role members");
     say(`All ${rows.length} role assignments match deploy/roles/roles.ts`);
     await session.said();
     return { ...table, suspensions };

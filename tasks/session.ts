@@ -291,7 +291,9 @@ function remedyFor({ network: { name: network }, userConfig }: HardhatRuntimeEnv
     return `Check your connection, and networks.${network}.url in your Hardhat configuration.`;
   }
   if (network === "localhost") {
-    const steps = `\`${programCommand("start")}\`, and then \`. .data/local/environment.sh\` in this terminal.`;
+    const steps =
+      `\`${programCommand("start")}\` in this folder, wait until it is ready for players, and then run ` +
+      "`. .data/local/environment.sh` in this terminal.";
     const node = hardhatCommand("node");
     return node === undefined ? `Run ${steps}` : `Start a node with \`${node}\`. Alternatively, run ${steps}`;
   }

@@ -45,7 +45,7 @@ withCommonParams(
     "Maximum amount that can ever be issued (default: the largest supply that vote counting supports)",
   )
   .addOptionalParam("holders", "Initial holders, as comma-separated address:amount pairs")
-  .addOptionalParam("allocations", "File with a fixed supply and its distribution, such as examples/tokens/chaos.yaml")
+  .addOptionalParam("allocations", "YAML file with a fixed supply and its distribution")
   .addOptionalParam("admin", "Account that grants and revokes the other roles (default: the sender)")
   .addOptionalParam("adminDelay", "Delay before a change of admin takes effect, in seconds", "172800")
   .addOptionalParam("freezer", "Account that can freeze and unfreeze balances (default: the admin)")

@@ -11,6 +11,7 @@ const NODE_ONLY: ReadonlySet<string> = new Set([
   "store/fileStore.ts",
   "store/fileSystem.ts",
   "store/folderLock.ts",
+  "store/gitIgnore.ts",
   "store/journalFormat.ts",
   "store/tornWrite.ts",
   "transport/connectionReuse.ts",

@@ -87,9 +87,9 @@ describe("SDK documentation", () => {
     typeCheck(new Map([...texts].map(([name, text]) => [name, moduleOf(text)])));
   });
 
-  it("lists every import path of the package in the README", () => {
-    const paths = readdirSync(join(SDK, "exports")).map((file) => `\`cos-gamenet/${parse(file).name}\``);
-    const readme = readFileSync(README, "utf8");
-    expect(paths.filter((path) => !readme.includes(`| ${path}`))).to.deep.equal([]);
+  it("lists every import path of the package in the specification", () => {
+    const paths = readdirSync(join(SDK, "exports")).map((file) => `\`${parse(file).name}\``);
+    const specification = readFileSync(join(REPOSITORY, "docs/specification/sdk.md"), "utf8");
+    expect(paths.filter((path) => !specification.includes(`\n| ${path}`))).to.deep.equal([]);
   });
 });

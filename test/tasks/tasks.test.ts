@@ -121,11 +121,9 @@ describe("Hardhat tasks", () => {
       );
     });
 
-    it("fail and suggest running deploy if the deployment file is missing", async () => {
+    it("fail and suggest choosing a network if the default one has no deployment file", async () => {
       const missing = join(tmpdir(), "no", "record.json");
-      expect(await errorMessageOf(run(missing, "verify:state", { noCompile: true }))).to.contain(
-        "npx hardhat deploy --network hardhat",
-      );
+      expect(await errorMessageOf(run(missing, "verify:state", { noCompile: true }))).to.contain("--network localhost");
       expect(await errorMessageOf(run(missing, "qcp:status", {}))).to.contain("No deployment file was found");
     });
   });

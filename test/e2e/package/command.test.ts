@@ -69,11 +69,13 @@ describe("The cos-gamenet command", () => {
 
   const MISTAKES = {
     strat: "Did you mean start?",
+    "help qcp:sned": "Did you mean qcp:send?",
+    "qcp:status": "for example with --network localhost",
     "qcp:stats": "Did you mean qcp:status?",
     fund: "required option '--list <value>'",
     "qcp:send --chain 1 --chain 2": "already given",
     "qcp:send --nonce one": "Invalid value one for argument nonce",
-    "qcp:status --network mainnet": "Choose one of hardhat, localhost, bscTestnet, trial, bsc",
+    "qcp:status --network mainnet": "Choose localhost, custom, trial, bscTestnet or bsc",
     "qcp:status --network custom": "Set CUSTOM_RPC and CUSTOM_CHAIN_ID",
     "qcp:status --network bsc": "Cannot reach the RPC endpoint of bsc",
     "game:check --rules Duel": 'require("cos-gamenet/hardhat")',
