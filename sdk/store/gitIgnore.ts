@@ -81,7 +81,10 @@ const patternOf = (name: string): string => `/${name.replace(/[\\?[ ]/g, "\\$&")
 function addPattern(file: string, pattern: string): void {
   const text = textOf(file);
   const lines = text.split(/\r?\n/);
-  if (lines.includes(pattern)) return;
+  // Git may be unable to confirm the user's own rule for the same name, for example because it is not installed.
+  const hasExceptions = lines.some((line) => line.startsWith("!"));
+  const isCovered = !hasExceptions && lines.includes(pattern.replace(/^\//, ""));
+  if (lines.includes(pattern) || isCovered) return;
   const lineEnd = text === "" || text.endsWith("\n") ? "" : "\n";
   const heading = lines.includes(HEADING) ? "" : `${HEADING}\n`;
   appendFileSync(file, `${lineEnd}${heading}${pattern}\n`, { flush: true });

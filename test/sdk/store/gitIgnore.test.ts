@@ -55,6 +55,14 @@ describe("keepOutOfGit", () => {
     expect(rulesOf(project)).to.equal("*.yaml\n");
   });
 
+  it("changes nothing if Git cannot be asked, but the user's rules have the same name", () => {
+    const project = temporaryFolder("broken-");
+    mkdirSync(join(project, ".git"));
+    write(project, ".gitignore", "relayer.yaml\n");
+    writeSecret(project, "relayer.yaml");
+    expect(rulesOf(project)).to.equal("relayer.yaml\n");
+  });
+
   it("matches names with special characters literally, and supports a wildcard", () => {
     const project = gitProject();
     for (const name of ["#a", "!b", "c [1].json"]) writeSecret(project, name);
