@@ -1,6 +1,6 @@
 import { spawnSync } from "node:child_process";
 import { appendFileSync, existsSync, mkdirSync, readFileSync } from "node:fs";
-import { basename, dirname, join, resolve } from "node:path";
+import { basename, dirname, join, matchesGlob, resolve } from "node:path";
 
 // Keys, passwords and run-time data are often written inside the user's own Git project, where `git add .` would commit
 // them. A folder that we create therefore ignores its whole content. In the user's own folders, we list our files.
@@ -82,8 +82,9 @@ function addPattern(file: string, pattern: string): void {
   const text = textOf(file);
   const lines = text.split(/\r?\n/);
   // Git may be unable to confirm the user's own rule for the same name, for example because it is not installed.
-  const hasExceptions = lines.some((line) => line.startsWith("!"));
-  const isCovered = !hasExceptions && lines.includes(pattern.replace(/^\//, ""));
+  const name = pattern.replace(/^\//, "");
+  const hasException = lines.some((line) => line.startsWith("!") && matchesGlob(name, basename(line.slice(1))));
+  const isCovered = lines.includes(name) && !hasException;
   if (lines.includes(pattern) || isCovered) return;
   const lineEnd = text === "" || text.endsWith("\n") ? "" : "\n";
   const heading = lines.includes(HEADING) ? "" : `${HEADING}\n`;

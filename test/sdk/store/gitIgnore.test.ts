@@ -58,9 +58,17 @@ describe("keepOutOfGit", () => {
   it("changes nothing if Git cannot be asked, but the user's rules have the same name", () => {
     const project = temporaryFolder("broken-");
     mkdirSync(join(project, ".git"));
-    write(project, ".gitignore", "relayer.yaml\n");
+    const rules = "relayer.yaml\n!/docs/README.md\n";
+    write(project, ".gitignore", rules);
     writeSecret(project, "relayer.yaml");
-    expect(rulesOf(project)).to.equal("relayer.yaml\n");
+    expect(rulesOf(project)).to.equal(rules);
+  });
+
+  it("hides a file that a later exception in the user's rules exposes", () => {
+    const project = gitProject();
+    write(project, ".gitignore", "relayer.yaml\n!*.yaml\n");
+    writeSecret(project, "relayer.yaml");
+    expect(exposedFiles(project)).to.deep.equal([".gitignore"]);
   });
 
   it("matches names with special characters literally, and supports a wildcard", () => {
