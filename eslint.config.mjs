@@ -5,6 +5,7 @@ import { require } from "tsx/cjs/api";
 const { LAYERS, layersRule } = require("./tools/lint/layers.ts", import.meta.url);
 const { APPLICATION_LISTS } = require("./tools/lint/applications.ts", import.meta.url);
 const { browserApisRule } = require("./tools/lint/browserApis.ts", import.meta.url);
+const { ethersWaitRule } = require("./tools/lint/ethersWait.ts", import.meta.url);
 const { hintsRule } = require("./tools/lint/hints.ts", import.meta.url);
 
 /** Compressed forms that put several steps on one line. */
@@ -79,11 +80,21 @@ export default tseslint.config(
   js.configs.recommended,
   ...tseslint.configs.recommended,
   {
-    plugins: { project: { rules: { layers: layersRule, "browser-apis": browserApisRule(), hints: hintsRule } } },
+    plugins: {
+      project: {
+        rules: {
+          layers: layersRule,
+          "browser-apis": browserApisRule(),
+          "ethers-wait": ethersWaitRule,
+          hints: hintsRule,
+        },
+      },
+    },
     // ESLint discards its cache when the configuration changes, so the rule's tables must be a part of it.
     settings: { layers: Object.fromEntries(LAYERS), applications: APPLICATION_LISTS },
     rules: {
       "project/layers": "error",
+      "project/ethers-wait": "error",
       "@typescript-eslint/no-explicit-any": "error",
       "@typescript-eslint/no-unused-vars": ["error", { argsIgnorePattern: "^_", varsIgnorePattern: "^_" }],
       "no-restricted-syntax": ["error", ...RESTRICTED_SYNTAX],

@@ -1,6 +1,7 @@
 import { parseEther } from "ethers";
 import type { Deployment } from "../deploy/deployment";
 import { airdropFile } from "../protocol/token/airdropList";
+import { mined } from "../sdk/chain/mined";
 
 const FUNDED_SECONDS = 10 * 365 * 86_400;
 /** The reward budget of each staking pool, which works out to 0.125 COS per second. */
@@ -32,5 +33,5 @@ export async function fundEconomy({ token, nodeStaking, cosStaking }: Deployment
     await airdropVault.approve(cos, airdrop, LOCAL_AIRDROP.total, AMPLE_GAS),
     await airdrop.openRound(LOCAL_AIRDROP.root, LOCAL_AIRDROP.total, 0, end, AMPLE_GAS),
   ];
-  await Promise.all(sent.map((transaction) => transaction.wait()));
+  await Promise.all(sent.map(mined));
 }

@@ -3,6 +3,7 @@ import { join } from "node:path";
 import { ContractFactory, type Signer } from "ethers";
 import type { ContractArtifact } from "../deploy/contracts";
 import { BUILD_FOLDER, IS_PACKAGE } from "../runtime/installation";
+import { deployed } from "../sdk/chain/mined";
 
 const SAFE = "@safe-global/safe-smart-account/build/artifacts/contracts";
 const EAS = "@ethereum-attestation-service/eas-contracts/artifacts/contracts";
@@ -31,5 +32,5 @@ export async function externalArtifact(name: ExternalName): Promise<ContractArti
 export async function createExternal(signer: Signer, name: ExternalName, ...args: readonly string[]): Promise<string> {
   const { abi, bytecode } = await externalArtifact(name);
   const created = await new ContractFactory(abi, bytecode, signer).deploy(...args);
-  return (await created.waitForDeployment()).getAddress();
+  return (await deployed(created)).getAddress();
 }

@@ -2,6 +2,7 @@ import { mkdirSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { Wallet, parseEther, type BaseWallet, type Signer } from "ethers";
 import { writeKeystore } from "../runtime/config/keystore";
+import { mined } from "../sdk/chain/mined";
 import { freePort } from "./nodes/nodes";
 import type { ProcessPlace } from "./relayerProcess";
 
@@ -54,7 +55,7 @@ export async function fundSenders(bank: Signer, operators: readonly LocalOperato
   for (const { sender } of operators) {
     sent.push(await bank.sendTransaction({ to: sender.address, value: parseEther("100") }));
   }
-  await Promise.all(sent.map((transaction) => transaction.wait()));
+  await Promise.all(sent.map(mined));
 }
 
 export interface RelayerPlace {

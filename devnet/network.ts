@@ -13,6 +13,7 @@ import { localParameters, type DeploymentParameters } from "../deploy/parameters
 import { LIVE_GAMES } from "../deploy/parameters/games";
 import { LOCAL_LANE_LIMITS, NO_FEES, type LaneFees } from "../deploy/parameters/lanes";
 import { fileDeploymentStore, type DeploymentFile } from "../deploy/deploymentFile/deploymentFile";
+import { mined } from "../sdk/chain/mined";
 import { createIgnoredFolder } from "../sdk/store/gitIgnore";
 import { LOCAL } from "./differences";
 import { fundEconomy } from "./economy";
@@ -323,7 +324,7 @@ async function payBond({ rollup }: Deployment, sequencer: Signer): Promise<void>
     throw new Error("cannot pay the sequencer bond, because the rollup is not deployed on the home chain");
   }
   const value = await rollup.rollup.BOND();
-  await (await rollup.rollup.connect(sequencer).payBond({ value })).wait();
+  await mined(rollup.rollup.connect(sequencer).payBond({ value }));
 }
 
 async function startSequencer(

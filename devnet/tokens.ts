@@ -1,5 +1,6 @@
 import { ContractFactory, ZeroAddress, parseEther } from "ethers";
 import { connect, type ArtifactSource, type ContractTypes } from "../deploy/contracts";
+import { deployed, mined } from "../sdk/chain/mined";
 import { ACCOUNTS, type LocalChain, type LocalChains } from "./network";
 
 /** A bridgeable token (QSC) on the home chain and its linked counterpart on the remote chain. */
@@ -44,14 +45,14 @@ export async function createLinkedToken(network: LocalChains, symbol: string, na
     atHome.link(remote.node.chainId, await atRemote.getAddress(), INBOUND),
     atRemote.link(home.node.chainId, await atHome.getAddress(), INBOUND),
   ]);
-  await Promise.all([linkHome.wait(), linkRemote.wait()]);
+  await Promise.all([mined(linkHome), mined(linkRemote)]);
   return { symbol, home: atHome, remote: atRemote };
 }
 
 export async function createLocalTokens(chains: LocalChains): Promise<LocalTokens> {
   const gold = await createLinkedToken(chains, "GOLD", "Game Gold");
   const frost = await createLinkedToken(chains, "FROST", "Frozen Gold");
-  await (await frost.remote.pause()).wait();
+  await mined(frost.remote.pause());
   return { gold, frost, cos: await lockCos(chains) };
 }
 
@@ -67,10 +68,7 @@ async function lockCos({ home, remote, artifacts }: LocalChains): Promise<Locked
   const links = [{ chainId: remote.node.chainId, counterpart, inbound: INBOUND }];
   const { abi, bytecode } = await artifacts("Lockbox");
   const created = await new ContractFactory(abi, bytecode, issuer).deploy(token.cos, gateway, roles, links);
-  await Promise.all([
-    created.waitForDeployment(),
-    (await counterpart.link(home.node.chainId, created, INBOUND)).wait(),
-  ]);
+  await Promise.all([deployed(created), mined(counterpart.link(home.node.chainId, created, INBOUND))]);
   return {
     home: token.cos,
     lockbox: await connect("Lockbox", await created.getAddress(), issuer, artifacts),
@@ -93,7 +91,7 @@ async function createToken(
   const multisig = chain.account(ACCOUNTS.multisig);
   const subject = `0x${"00".repeat(32)}`;
   const certified = await factory.connect(multisig).certify(issuerAddress, now + YEAR_SECONDS, subject);
-  await certified.wait();
+  await mined(certified);
 
   const { bytecode } = await artifacts("QSC");
   const created = await factory.connect(issuer).createQSC(
@@ -117,6 +115,6 @@ async function createToken(
     },
     bytecode,
   );
-  await created.wait();
+  await mined(created);
   return connect("QSC", await factory.tokenOf(symbol), issuer, artifacts);
 }

@@ -106,7 +106,7 @@ async function skipWindow(
     if (phase === "disputed" && version > 1n) break;
     await delay(100);
   }
-  await chain.wait(CHALLENGE_SECONDS + 1n);
+  await chain.passTime(CHALLENGE_SECONDS + 1n);
 }
 
 main()

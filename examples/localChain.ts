@@ -13,6 +13,7 @@ import { ContractClient } from "../sdk/chain/contractClient";
 import { GAME_REGISTRY } from "../protocol/abi/gameRegistry";
 import { nodeRpc, startHardhatNode } from "../devnet/nodes/nodes";
 import { SAMPLE_CALL_GAS } from "../protocol/game/sampleCallGas";
+import { deployed } from "../sdk/chain/mined";
 import { ReceiptProvider } from "../sdk/chain/receiptProvider";
 
 /** The usual test mnemonic, whose accounts have coins on local nodes only. */
@@ -35,7 +36,7 @@ export interface LocalChain {
   readonly channels: string;
   readonly engine: string;
   /** Advances the chain's clock. */
-  wait(seconds: bigint): Promise<void>;
+  passTime(seconds: bigint): Promise<void>;
   stop(): Promise<void>;
 }
 
@@ -58,7 +59,7 @@ export async function startLocalChain(): Promise<LocalChain> {
     provider,
     chainId: BigInt(CHAIN_ID),
     ...(await deployGame(await provider.getSigner(0), provider)),
-    async wait(seconds) {
+    async passTime(seconds) {
       await nodeRpc(rpc, "evm_increaseTime", [Number(seconds)]);
       await nodeRpc(rpc, "evm_mine");
     },
@@ -74,7 +75,7 @@ async function deployGame(deployer: Signer, provider: Provider) {
   const deploy = async (source: string, ...args: unknown[]): Promise<string> => {
     const path = resolve(__dirname, `../artifacts/${source}.sol/${basename(source)}.json`);
     const contract = await ContractFactory.fromSolidity(readFileSync(path, "utf8"), deployer).deploy(...args);
-    return (await contract.waitForDeployment()).getAddress();
+    return (await deployed(contract)).getAddress();
   };
   const manager = await deploy("@openzeppelin/contracts/access/manager/AccessManager", deployer);
   const registry = await deploy("contracts/game/GameRegistry", manager, ...SHARES);

@@ -37,7 +37,7 @@ async function main(): Promise<boolean> {
     const waiting = alice.play(left, BOB_WALKS_AWAY.alice);
     await bob.play(left, BOB_WALKS_AWAY.bob);
     // Advances the local chain's clock past the deadline.
-    await chain.wait(BigInt(MOVE_SECONDS) + 1n);
+    await chain.passTime(BigInt(MOVE_SECONDS) + 1n);
     await alice.expire(left);
     await waiting;
     const isExpired = await report(alice, left, [WON, 0n]);

@@ -3,6 +3,7 @@ import { Wallet, ZeroAddress, concat, id, solidityPacked, type TransactionRespon
 import { SAFE, type SafeAbi } from "../../protocol/abi/safe";
 import { SAFE_CONTROL } from "../../protocol/abi/safeControl";
 import type { Args, FunctionName, Integer } from "../../protocol/contractAbi";
+import { mined } from "../../sdk/chain/mined";
 import type { SafeBatch } from "../../tasks/role/safeBatch";
 import { createExternal } from "../externalContracts";
 
@@ -68,8 +69,4 @@ export async function signBySafe(
   const signatures = concat(signers.slice(0, THRESHOLD).map(({ signingKey }) => signingKey.sign(hash).serialized));
   const data = SAFE.encodeFunctionData("execTransaction", [...call, signatures]);
   return { hash, execute: () => sender.sendTransaction({ to: address, data }) };
-}
-
-async function mined(sent: Promise<TransactionResponse>): Promise<void> {
-  await (await sent).wait();
 }

@@ -1,4 +1,5 @@
 import { parseEther, toQuantity } from "ethers";
+import { mined } from "../../sdk/chain/mined";
 import { Mutex } from "../../sdk/mutex";
 import { AMPLE_GAS } from "../economy";
 import { ACCOUNTS, type LocalChains } from "../network";
@@ -26,7 +27,7 @@ export async function fillFaucet({ home, remote }: LocalChains, { gold, frost }:
     await buryStateChanges(node);
   }
   for (const token of [gold.home, frost.home]) {
-    await (await token.connect(home.account(ACCOUNTS.alice)).transfer(faucet, GIFTS * GIFT.token, AMPLE_GAS)).wait();
+    await mined(token.connect(home.account(ACCOUNTS.alice)).transfer(faucet, GIFTS * GIFT.token, AMPLE_GAS));
   }
 }
 
@@ -47,7 +48,7 @@ export async function giveTestFunds(
     await gold.home.connect(atHome).transfer(to, GIFT.token, AMPLE_GAS),
     await frost.home.connect(atHome).transfer(to, GIFT.token, AMPLE_GAS),
   ];
-  await Promise.all(sent.map((transaction) => transaction.wait()));
+  await Promise.all(sent.map(mined));
 }
 
 type Give = (address: string) => Promise<void>;

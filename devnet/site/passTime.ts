@@ -1,5 +1,6 @@
 import { setTimeout as delay } from "node:timers/promises";
 import { dataSlice, toBeHex, zeroPadValue } from "ethers";
+import { mined } from "../../sdk/chain/mined";
 import { ASSET, RollupClient } from "../../sdk/layer2/rollupClient";
 import { AMPLE_GAS } from "../economy";
 import { ACCOUNTS, type LocalChains, type LocalNetwork } from "../network";
@@ -64,9 +65,9 @@ async function restoreSigners({ home, remote }: LocalChains, move: (seconds: num
   // Reset the nonce, because Hardhat tasks use this account too.
   multisig.reset();
   const data = gateway.interface.encodeFunctionData("restoreEpoch", [await latest()]);
-  await (await accessManager.connect(multisig).schedule(gateway, data, 0)).wait();
+  await mined(accessManager.connect(multisig).schedule(gateway, data, 0));
   await move(Number(parameters.delays.timelock));
-  await (await accessManager.connect(multisig).execute(gateway, data, AMPLE_GAS)).wait();
+  await mined(accessManager.connect(multisig).execute(gateway, data, AMPLE_GAS));
 }
 
 /**
@@ -102,7 +103,7 @@ async function postBatch({ home }: LocalChains): Promise<void> {
   );
   await client.requireDeposit({ asset: ASSET.BNB, amount: 1n });
   const value = 1n + (await rollup.depositPrice());
-  await (await vault.connect(faucet).deposit(ASSET.BNB, 1n, faucet, 0, { ...AMPLE_GAS, value })).wait();
+  await mined(vault.connect(faucet).deposit(ASSET.BNB, 1n, faucet, 0, { ...AMPLE_GAS, value }));
   const { queueLength } = await rollup.head();
   await until("a batch of layer 2", async () => (await rollup.head({ blockTag: "finalized" })).queue >= queueLength);
 }

@@ -1,7 +1,8 @@
-import { parseEther, type ContractTransactionReceipt } from "ethers";
+import { parseEther, type TransactionReceipt } from "ethers";
 import { QSC } from "../../protocol/abi/qsc";
 import type { ContractTypes } from "../../deploy/contracts";
 import { interoperableAddress, messageIdSeq } from "../../protocol/crosschain/message";
+import { mined } from "../../sdk/chain/mined";
 import { ACCOUNTS, type LocalChain, type LocalNetwork } from "../network";
 import type { LinkedToken } from "../tokens";
 
@@ -42,7 +43,7 @@ export async function bridgeToken(
   const recipient = interoperableAddress(BigInt(to.node.chainId), receiver);
   const value = await qsc.qcpFee(to.node.chainId);
   const sent = await qsc.qcpExchange(recipient, parseEther("1"), { gasLimit: MAX_GAS, value });
-  const receipt = await sent.wait();
+  const receipt = await mined(sent);
   const sendId = sendIdOf(qsc, receipt);
   return {
     from,
@@ -62,12 +63,12 @@ export async function bridgeToken(
 export async function reclaim(token: LinkedToken, failed: BridgeTransfer, network: LocalNetwork): Promise<void> {
   const qsc = failed.from === network.home ? token.home : token.remote;
   const sent = await qsc.qcpReclaim(failed.sendId, { gasLimit: MAX_GAS });
-  await sent.wait();
+  await mined(sent);
   failed.status = "reclaimed";
 }
 
-function sendIdOf(qsc: ContractTypes["QSC"], receipt: ContractTransactionReceipt | null): string {
-  for (const log of receipt?.logs ?? []) {
+function sendIdOf(qsc: ContractTypes["QSC"], receipt: TransactionReceipt): string {
+  for (const log of receipt.logs) {
     const parsed = QSC.parseLog(log);
     if (parsed?.name === "Exchanged") return parsed.args.sendId;
   }

@@ -108,6 +108,7 @@ export async function findFees(studio: Studio, layer2: Layer2, gameId: number, m
         const isOwn = event?.name === "ExitClaimed" && event.args.owner === wallet.address;
         return isOwn && Number(event.args.asset) === ASSET.BNB ? sum + event.args.amount : sum;
       }, 0n);
+      // eslint-disable-next-line project/ethers-wait -- The studio's wallet returns its own wait, which uses awaitReceipt.
       if (value > 0n && to !== wallet.address) await (await wallet.sendTransaction({ to, value })).wait();
       return { to, wei: value };
     };

@@ -123,6 +123,7 @@ export async function register(studio: Registrar, folder: string, game: Release,
   }
   const id = Number(await registry.read("gameCount", [])) + 1;
   const creation = creationOf(withGameId(game.code, firstId ?? id));
+  // eslint-disable-next-line project/ethers-wait -- The studio's wallet returns its own wait, which uses awaitReceipt.
   const rules = (await (await wallet.sendTransaction({ data: creation })).wait())?.contractAddress;
   if (!rules) {
     throw new CommandError("The transaction that deploys the rules created no contract. Run the command again.");

@@ -1,6 +1,7 @@
 import { time } from "@nomicfoundation/hardhat-network-helpers";
 import { expect } from "chai";
 import type { BaseContract, ContractTransactionResponse } from "ethers";
+import { mined } from "../../sdk/chain/mined";
 
 export const MINUTE = 60n;
 export const HOUR = 3_600n;
@@ -10,7 +11,7 @@ type Send = () => Promise<ContractTransactionResponse>;
 
 /** Waits for a transaction, and returns the timestamp of its block. */
 export async function timeOf(sent: Promise<ContractTransactionResponse>): Promise<bigint> {
-  return BigInt((await (await (await sent).wait())!.getBlock()).timestamp);
+  return BigInt((await (await mined(sent)).getBlock()).timestamp);
 }
 
 /** Sends a transaction in a block with the given timestamp. */

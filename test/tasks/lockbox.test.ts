@@ -6,6 +6,7 @@ import type { Deployment } from "../../deploy/deployment";
 import { fileDeploymentStore, type LockboxDeployment } from "../../deploy/deploymentFile/deploymentFile";
 import { encodeDelivery } from "../../protocol/crosschain/delivery";
 import { interoperableAddress } from "../../protocol/crosschain/message";
+import { mined } from "../../sdk/chain/mined";
 import { findCounterpart } from "../../tasks/qsc/counterpart";
 import type { Session } from "../../tasks/session";
 import { waitForOf } from "../../tasks/waitFor";
@@ -176,8 +177,8 @@ describe("qsc:* tasks: lockbox for an existing ERC-20", () => {
       [token, gateway, lockboxRolesOf(await actors()), links],
       there,
     );
-    await (await token.approve(lockbox, MaxUint256)).wait();
-    await (await lockbox.qcpExchange(interoperableAddress(HOME, holder), parseEther("10"))).wait();
+    await mined(token.approve(lockbox, MaxUint256));
+    await mined(lockbox.qcpExchange(interoperableAddress(HOME, holder), parseEther("10")));
     await run(file, "qsc:link", { token: qsc, chain: CHAIN, counterpart: lockbox.target });
 
     const exchange = { token: qsc, chain: CHAIN, to: holder, amount: "1", target: other.node.url };
@@ -187,11 +188,11 @@ describe("qsc:* tasks: lockbox for an existing ERC-20", () => {
       return BigInt(dataSlice(sent?.args.attributes[1] ?? "", 4));
     };
     expect(await gasOf()).to.equal(250_000n);
-    await (await token.setTransferGas(300_000n)).wait();
+    await mined(token.setTransferGas(300_000n));
     expect(await gasOf()).to.equal(500_000n);
     expect(await gasOf({ gas: "700000" })).to.equal(700_000n);
     expect(await errorMessageOf(gasOf({ gas: "0" }))).to.contain("at least 250000");
-    await (await token.setTransferGas(5_000_000n)).wait();
+    await mined(token.setTransferGas(5_000_000n));
     expect(await errorMessageOf(gasOf())).to.contain("it fails even with 5000000 gas");
   });
 

@@ -16,6 +16,7 @@ import { rotationDigest, type Rotation } from "../../protocol/crosschain/header"
 import { encodeMessage, interoperableAddress } from "../../protocol/crosschain/message";
 import { sortSigners } from "../../protocol/crosschain/quorum";
 import { toJson } from "../../runtime/json";
+import { mined } from "../../sdk/chain/mined";
 import type { RoleOutcome } from "../../tasks/role/act";
 import type { SafeBatch } from "../../tasks/role/safeBatch";
 import { ATTRIBUTE, PAYLOAD, RemoteChain } from "../support/contracts/crosschain";
@@ -350,7 +351,7 @@ describe("Hardhat tasks", () => {
         const recipient = await receiver.getAddress();
         const to = interoperableAddress(31_337n, recipient);
         const sent = await gateway.sendMessage(to, PAYLOAD.revert, [ATTRIBUTE.gasLimit(300_000n)]);
-        await sent.wait();
+        await mined(sent);
 
         const target = { chainId: 31_337n, gateway: await here.gateway.getAddress() };
         const remote = new RemoteChain(target, 31_338n, remoteGateway);

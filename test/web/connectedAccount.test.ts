@@ -2,6 +2,7 @@ import { loadFixture, mine, setBalance, time } from "@nomicfoundation/hardhat-ne
 import { expect } from "chai";
 import { Signature, Wallet, ZeroAddress, ZeroHash, id as hashOf, keccak256, parseEther, toQuantity } from "ethers";
 import { ethers, network } from "hardhat";
+import { mined } from "../../sdk/chain/mined";
 import type { LockPeriod } from "../../sdk/staking/cosStakingClient";
 import { LOCAL_AIRDROP } from "../../devnet/economy";
 import { createSafe, signBySafe } from "../../devnet/rehearsal/safe";
@@ -464,7 +465,7 @@ describe("Web app: a user with a connected wallet", () => {
       ]);
       const { id, chainId } = user.journal.entries()[0]!;
       user.journal.requireFree(chainId, askedOf(FRIEND, "0x", 1n));
-      const { hash: transaction, blockNumber: block } = (await (await proposals[0]!.execute()).wait())!;
+      const { hash: transaction, blockNumber: block } = await mined(proposals[0]!.execute());
       scene.script.events = [Object.assign({ name: "NodePledged", args: {} }, { chainId, transaction, block })];
       await user.journal.poll(scene.site, id);
       expect(await user.journal.poll(scene.site, id)).to.include({ state: "done", hash: transaction });

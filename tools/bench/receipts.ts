@@ -1,12 +1,12 @@
 import type { ContractTransactionResponse } from "ethers";
+import { mined } from "../../sdk/chain/mined";
 
 /** Gas measurements by name. Each is a single number, or a series of numbers keyed by input size. */
 export type GasReport = Readonly<Record<string, number | Readonly<Record<string, number>>>>;
 
 /** Gas of a transaction, from its receipt. */
 export async function gasOf(sent: Promise<ContractTransactionResponse>): Promise<number> {
-  const receipt = await (await sent).wait();
-  if (receipt?.status !== 1) throw new Error("cannot measure gas, because the transaction reverted or has no receipt");
+  const receipt = await mined(sent);
   return Number(receipt.gasUsed);
 }
 

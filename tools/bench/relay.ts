@@ -4,6 +4,7 @@ import { setTimeout as delay } from "node:timers/promises";
 import { AbiCoder, Contract, ContractFactory, concat, hexlify, id, type InterfaceAbi } from "ethers";
 import { interoperableAddress } from "../../protocol/crosschain/message";
 import { ACCOUNTS, startLocalNetwork, type LocalChain, type LocalNetwork } from "../../devnet/network";
+import { deployed, mined } from "../../sdk/chain/mined";
 import { measureHeader } from "./relay/bscHeader";
 import { percentile } from "../../devnet/traffic/observer";
 import { record } from "./record";
@@ -35,7 +36,7 @@ function artifact(name: string): { readonly abi: InterfaceAbi; readonly bytecode
 async function deployMock(chain: LocalChain, name: string): Promise<Contract> {
   const { abi, bytecode } = artifact(name);
   const contract = await new ContractFactory(abi, bytecode, chain.account(ACCOUNTS.alice)).deploy();
-  await contract.waitForDeployment();
+  await deployed(contract);
   return contract as Contract;
 }
 
@@ -69,7 +70,7 @@ async function measureLoad(network: LocalNetwork, recipient: string): Promise<Lo
       await call(await gateway.getAddress(), recipient, payload, attributes, PER_TRANSACTION, { gasLimit: 5_000_000n }),
     );
   }
-  await Promise.all(transactions.map((transaction) => transaction.wait()));
+  for (const transaction of transactions) await mined(transaction);
   const sendSeconds = (performance.now() - began) / 1000;
   await until(async () => (await gateway.laneState(remote.node.chainId)).ackSeq >= before + BigInt(MESSAGES));
   const seconds = (performance.now() - began) / 1000;
@@ -118,8 +119,7 @@ async function measureLatency(network: LocalNetwork, recipient: string): Promise
     const sent = await gateway.connect(home.account(ACCOUNTS.bob)).sendMessage(recipient, payload, attributes, {
       gasLimit: 300_000n,
     });
-    const receipt = await sent.wait();
-    if (receipt === null) throw new Error("the message was not sent");
+    const receipt = await mined(sent);
     const { outSeq } = await gateway.laneState(remote.node.chainId);
     await until(async () => ((await home.provider.getBlock("finalized"))?.number ?? 0) >= receipt.blockNumber);
     const finalizedAt = performance.now();

@@ -2,6 +2,7 @@ import { readFileSync } from "node:fs";
 import { resolve } from "node:path";
 import { Contract, ContractFactory, type InterfaceAbi } from "ethers";
 import { ACCOUNTS, type LocalChain } from "../../devnet/network";
+import { deployed } from "../../sdk/chain/mined";
 
 const MOCKS = resolve(__dirname, "../../artifacts/contracts/mocks");
 
@@ -12,6 +13,6 @@ export async function deployMock(chain: LocalChain, name: string): Promise<Contr
     readonly bytecode: string;
   };
   const made = await new ContractFactory(abi, bytecode, chain.account(ACCOUNTS.issuer)).deploy();
-  await made.waitForDeployment();
+  await deployed(made);
   return new Contract(await made.getAddress(), abi, chain.provider);
 }

@@ -10,6 +10,7 @@ import { startRelayerProcess, type RelayerProcess } from "../../devnet/relayerPr
 import { placeSafeContracts } from "../../devnet/safeContracts";
 import { until } from "../../devnet/site/passTime";
 import { createLinkedToken, type LinkedToken } from "../../devnet/tokens";
+import { mined } from "../../sdk/chain/mined";
 import { SequencerApi } from "../../sdk/layer2/sequencerApi";
 import { launch } from "../../services/supervisor/launch";
 import { SERVICES, servicesOf } from "../../services/supervisor/services";
@@ -64,7 +65,7 @@ export async function startChaosNetwork(
   const deployed = await deployLocalNetwork(options);
   const gold = await createLinkedToken(deployed, "GOLD", "Game Gold");
   const frost = await createLinkedToken(deployed, "FROST", "Frozen Gold");
-  await (await frost.remote.pause()).wait();
+  await mined(frost.remote.pause());
   await placeSafeContracts((method, params) => deployed.home.node.rpc(method, params));
   const [network, started] = await Promise.all([deployed.start(), startSite(deployed, options, shared, signal)]);
   const { site, sequencers, services } = started;

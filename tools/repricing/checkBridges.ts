@@ -7,13 +7,14 @@ import { EXCHANGE_GAS } from "../../protocol/crosschain/bridgeTransfer";
 import { headerDigest } from "../../protocol/crosschain/header";
 import { DEFAULT_GAS_LIMIT, encodeMessage, messageLeaf, type Message } from "../../protocol/crosschain/message";
 import { DEFAULT_LIMITS, batchesOf, deliveryOf, type Backlog } from "../../relayer/cassini/deliverer/deliveryPlan";
+import { mined } from "../../sdk/chain/mined";
 import { RemoteChain, onRemote, proveQuorum, sendIdOf } from "../../test/support/contracts/crosschain";
 import { lockboxRolesOf } from "../../test/support/contracts/lockbox";
 import { UNLIMITED, actors, paramsOf } from "../../test/support/contracts/qsc";
 import { REMOTE_CHAIN, REMOTE_GATEWAY, attesters } from "../../test/support/scenes/deployment";
 import type { Lockbox, OpenZeppelinERC20CrosschainMock, QSC } from "../../typechain-types";
 import { appToolFiles } from "../modules";
-import { create, formatGas, mined, say, type GethChain } from "./gethChain";
+import { create, formatGas, say, type GethChain } from "./gethChain";
 
 /** The value that the guide to a repricing sets with `setMinGas`. */
 const MIN_GAS = 1_200_000n;
@@ -47,8 +48,8 @@ class Lane {
     for (let failures = 0; failures < MAX_ATTEMPTS; failures++) {
       const batch = batchesOf(backlog, DEFAULT_LIMITS, { minGas, failures })[0] ?? assert.fail("no delivery fits");
       const sent = gateway.deliver(deliveryOf(backlog, batch, ZeroAddress), { gasLimit: batch.gas });
-      const gas = await mined(sent).catch(() => undefined);
-      if (gas !== undefined) return `${formatGas(gas)} gas in attempt ${failures + 1}`;
+      const receipt = await mined(sent).catch(() => undefined);
+      if (receipt !== undefined) return `${formatGas(receipt.gasUsed)} gas in attempt ${failures + 1}`;
     }
     return assert.fail(`the delivery failed ${MAX_ATTEMPTS} times`);
   }
@@ -168,7 +169,7 @@ export async function checkBridges(chain: GethChain, deployment: Deployment): Pr
   const { holder, message } = await lane.transfer(standard, "20,000 gas", { gasLimit: 20_000n });
   const retry = await mined(deployment.gateway.retry(REMOTE_CHAIN, encodeMessage(message)));
   assert.equal(await standard.balanceOf(holder), AMOUNT);
-  say(`retry of that message: arrived, ${formatGas(retry)} gas`);
+  say(`retry of that message: arrived, ${formatGas(retry.gasUsed)} gas`);
 
   const before = await token.balanceOf(chain.deployer);
   await mined(lockbox.qcpExchange(onRemote(COUNTERPART), AMOUNT));
@@ -176,7 +177,7 @@ export async function checkBridges(chain: GethChain, deployment: Deployment): Pr
   say(`acknowledgment of a failed outgoing transfer: ${await lane.deliver()}`);
   const refund = await mined(lockbox.qcpReclaim(sendIdOf(lane.remote.target, 2n)));
   assert.equal(await token.balanceOf(chain.deployer), before);
-  say(`refund of that transfer: paid, ${formatGas(refund)} gas`);
+  say(`refund of that transfer: paid, ${formatGas(refund.gasUsed)} gas`);
 
   await raiseMinGas(chain, deployment);
   // New contracts make every storage slot new again, which is the most expensive case.

@@ -1,8 +1,9 @@
 import { strict as assert } from "node:assert";
 import { ZeroAddress } from "ethers";
 import type { Deployment } from "../../deploy/deployment";
+import { mined } from "../../sdk/chain/mined";
 import type { OperatorMock } from "../../typechain-types";
-import { create, formatGas, mined, say, type GethChain } from "./gethChain";
+import { create, formatGas, say, type GethChain } from "./gethChain";
 
 /** The ID of tic-tac-toe, which a local deployment registers first. */
 const GAME = 1n;
@@ -21,7 +22,8 @@ export async function checkGames(chain: GethChain, { games }: Deployment): Promi
     await mined(engine.connect(turn % 2 === 0 ? first : second).playGame(1n, move));
   }
   assert((await engine.owed(first, ZeroAddress)) > WAGER);
-  say(`prize of a game on layer 1: paid, ${formatGas(await mined(engine.withdraw(ZeroAddress, first)))} gas`);
+  const prize = await mined(engine.withdraw(ZeroAddress, first));
+  say(`prize of a game on layer 1: paid, ${formatGas(prize.gasUsed)} gas`);
 
   const wallet = await create<OperatorMock>(chain, "OperatorMock");
   const [rules, callGas] = await registry.rulesForNew(GAME);
@@ -46,7 +48,9 @@ export async function checkGames(chain: GethChain, { games }: Deployment): Promi
   await mined(wallet.execute(channels, abi.encodeFunctionData("withdrawDeposit", [channel, 0])));
   assert.equal(await channels.owed(wallet, ZeroAddress), WAGER);
   await mined(wallet.setRejects(false));
-  const gas = await mined(wallet.execute(channels, abi.encodeFunctionData("withdraw", [ZeroAddress, wallet.target])));
+  const { gasUsed } = await mined(
+    wallet.execute(channels, abi.encodeFunctionData("withdraw", [ZeroAddress, wallet.target])),
+  );
   assert.equal(await chain.provider.getBalance(wallet), WAGER);
-  say(`deferred payout of a state channel: paid, ${formatGas(gas)} gas`);
+  say(`deferred payout of a state channel: paid, ${formatGas(gasUsed)} gas`);
 }

@@ -5,6 +5,7 @@ import { memoryDeploymentStore } from "../../deploy/deploymentFile/deploymentFil
 import type { DeploymentParameters } from "../../deploy/parameters";
 import { preflight } from "../../deploy/preflight";
 import type { LocalNode } from "../../devnet/nodes/nodes";
+import { deployed } from "../../sdk/chain/mined";
 import { accountOf, providerAt } from "../../test/support/localAccounts";
 import { testArtifacts } from "../../test/support/scenes/deployment";
 
@@ -17,11 +18,6 @@ export interface GethChain {
 
 export const say = (text: string): void => console.log(`  ${text}`);
 export const formatGas = (gas: bigint): string => gas.toLocaleString("en");
-
-/** Waits until a transaction is mined, and returns its gas. Throws if it reverts. */
-export async function mined(sent: Promise<{ wait(): Promise<{ readonly gasUsed: bigint } | null> }>): Promise<bigint> {
-  return (await (await sent).wait())?.gasUsed ?? 0n;
-}
 
 export function connectGeth({ url, chainId }: LocalNode): GethChain {
   const provider = providerAt(url, chainId);
@@ -54,5 +50,5 @@ export async function deployChecked(
 export async function create<Contract>({ deployer }: GethChain, name: string, ...args: unknown[]): Promise<Contract> {
   const { abi, bytecode } = await artifacts.readArtifact(name);
   const contract = await new ContractFactory(abi, bytecode, deployer).deploy(...args);
-  return (await contract.waitForDeployment()) as Contract;
+  return (await deployed(contract)) as Contract;
 }

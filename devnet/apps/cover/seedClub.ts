@@ -1,4 +1,5 @@
 import { Wallet, parseEther } from "ethers";
+import { mined } from "../../../sdk/chain/mined";
 import { AMPLE_GAS } from "../../economy";
 import type { Seeding } from "../../seeding";
 
@@ -17,12 +18,12 @@ export async function seedClub({ network: { home }, tokens, fund }: Seeding): Pr
   const friends = [newcomer(), newcomer()];
   for (const { address } of [creator, ...friends]) await fund(address);
   const creation = await mutual.connect(creator).createClub(cos, CAP, "Broken gamepads", friends, AMPLE_GAS);
-  const clubId = (await creation.wait())?.logs[0]?.topics[1] as string;
+  const clubId = (await mined(creation)).logs[0]?.topics[1] as string;
   await Promise.all(
     [creator, ...friends].map(async (member) => {
-      if (member !== creator) await (await mutual.connect(member).join(clubId, AMPLE_GAS)).wait();
-      await (await cos.connect(member).approve(mutual, 2n * CAP, AMPLE_GAS)).wait();
-      await (await mutual.connect(member).deposit(clubId, 2n * CAP, AMPLE_GAS)).wait();
+      if (member !== creator) await mined(mutual.connect(member).join(clubId, AMPLE_GAS));
+      await mined(cos.connect(member).approve(mutual, 2n * CAP, AMPLE_GAS));
+      await mined(mutual.connect(member).deposit(clubId, 2n * CAP, AMPLE_GAS));
     }),
   );
 }

@@ -4,6 +4,7 @@ import { ZeroAddress } from "ethers";
 import { parse } from "yaml";
 import { declaredHoldings } from "../../../protocol/apps/distribution/declaredHoldings";
 import { parseDistribution } from "../../../protocol/apps/distribution/distributionFile";
+import { mined } from "../../../sdk/chain/mined";
 import { ACCOUNTS } from "../../network";
 import type { Seeding } from "../../seeding";
 
@@ -25,7 +26,7 @@ export async function seedDistribution({ network: { home, artifacts } }: Seeding
   const now = (await home.provider.getBlock("latest"))?.timestamp ?? 0;
   const table: unknown = parse(await readFile(TABLE, "utf8"), { schema: "failsafe" });
   const { supply, allocations } = parseDistribution(table, TOKEN.decimals, now);
-  const declared = await (await distributions.connect(issuer).declare(TOKEN.symbol, [...allocations])).wait();
+  const declared = await mined(distributions.connect(issuer).declare(TOKEN.symbol, [...allocations]));
   const roles = { admin: issuer, adminDelay: 0, freezer: issuer, pauser: issuer, banker: ZeroAddress, linker: issuer };
   const params = {
     ...TOKEN,
@@ -34,5 +35,5 @@ export async function seedDistribution({ network: { home, artifacts } }: Seeding
     roles,
     holdings: declaredHoldings(declared?.logs ?? []),
   };
-  await (await qscFactory.connect(issuer).createQSC(params, (await artifacts("QSC")).bytecode)).wait();
+  await mined(qscFactory.connect(issuer).createQSC(params, (await artifacts("QSC")).bytecode));
 }

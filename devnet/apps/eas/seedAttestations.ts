@@ -1,6 +1,7 @@
 import { NonceManager, Wallet, hexlify, randomBytes, sha256, toUtf8Bytes, type Signer } from "ethers";
 import { attestedIn } from "../../../protocol/apps/eas/eas";
 import { ATTESTATION_KINDS, encodeAttest, type AttestationContent } from "../../../protocol/apps/eas/attestations";
+import { mined } from "../../../sdk/chain/mined";
 import { EasReader } from "../../../sdk/eas/easReader";
 import { ACCOUNTS } from "../../network";
 import type { Seeding } from "../../seeding";
@@ -27,12 +28,12 @@ export async function seedAttestations({ network: { home }, fund }: Seeding): Pr
   const call = (to: string, data: string) => provider.call({ to, data });
   const reader = new EasReader({ eas, factory: await deployment.qscFactory.getAddress(), now: 0, call });
   for (const kind of ATTESTATION_KINDS) {
-    await reader.register(kind, async (it) => (await mill.sendTransaction(it)).wait());
+    await reader.register(kind, (it) => mined(mill.sendTransaction(it)));
   }
   const write = async (writer: Signer, content: AttestationContent, subject?: Signer) => {
     const data = encodeAttest({ ...content, subject: await subject?.getAddress() });
-    const receipt = await (await writer.sendTransaction({ to: eas, data })).wait();
-    return attestedIn(receipt?.logs ?? [], eas, await writer.getAddress());
+    const receipt = await mined(writer.sendTransaction({ to: eas, data }));
+    return attestedIn(receipt.logs, eas, await writer.getAddress());
   };
 
   const tea = { kind: "trace", lot: "TEA-7" } as const;

@@ -1,6 +1,7 @@
 import { parseEther } from "ethers";
 import { fileDeploymentStore } from "../../../deploy/deploymentFile/deploymentFile";
 import { AdminTxReader, withAdminTx } from "../../../deploy/roles/adminTxs";
+import { mined } from "../../../sdk/chain/mined";
 import { handoverCalls } from "../../../tasks/apps/governance/handovers";
 import { callArguments } from "../../../protocol/apps/governance/proposal";
 import { AMPLE_GAS } from "../../economy";
@@ -29,12 +30,12 @@ export async function seedGovernance({ network, deploymentPath, fund, pass }: Se
   const send = async (encode: (data: string) => string) => {
     // Reset the nonce, because Hardhat tasks use this account too.
     multisig.reset();
-    return (
-      await manager.multicall(
+    return mined(
+      manager.multicall(
         calls.map(({ data }) => encode(data)),
         AMPLE_GAS,
-      )
-    ).wait();
+      ),
+    );
   };
   await send((data) => manager.interface.encodeFunctionData("schedule", [manager.target, data, 0]));
 
@@ -45,7 +46,7 @@ export async function seedGovernance({ network, deploymentPath, fund, pass }: Se
     await fund(await validator.getAddress());
     validator.reset();
     await token.cos.connect(validator).approve(delegation, BOND, AMPLE_GAS);
-    await (await delegation.connect(validator).delegate(validator, BOND, AMPLE_GAS)).wait();
+    await mined(delegation.connect(validator).delegate(validator, BOND, AMPLE_GAS));
     bonded.push(governor.connect(validator));
   }
   // A proposer must have had its votes at the latest checkpoint, and checkpoints are one voting delay apart.
@@ -63,7 +64,7 @@ export async function seedGovernance({ network, deploymentPath, fund, pass }: Se
     `Grant: ${GRANT.purpose}`,
   ] as const;
   const id = await first.propose.staticCall(...proposal);
-  await (await first.propose(...proposal, AMPLE_GAS)).wait();
+  await mined(first.propose(...proposal, AMPLE_GAS));
 
   await pass(parameters.delays.admin);
   for (const voter of [first, second]) await voter.castVote(id, 1, AMPLE_GAS);

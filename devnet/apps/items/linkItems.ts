@@ -4,6 +4,7 @@ import type { DeploymentOptions } from "../../../deploy/deploymentRun";
 import type { Deployment } from "../../../deploy/deployment";
 import type { DeploymentFile } from "../../../deploy/deploymentFile/deploymentFile";
 import { AdminTxReader, withAdminTx } from "../../../deploy/roles/adminTxs";
+import { mined } from "../../../sdk/chain/mined";
 
 /** Returns the item bridge's parameters for a remote chain, which specify the home chain's `ItemLockbox`. */
 export function remoteItemParameters(home: DeploymentFile): AppParameters {
@@ -20,7 +21,7 @@ export async function linkItems(
   remote: DeploymentFile,
 ): Promise<void> {
   const lockbox = await connect("ItemLockbox", home.contracts.ItemLockbox?.address ?? "", signer, artifacts);
-  const receipt = await (await lockbox.link(remote.chainId, remote.contracts.BridgedItems?.address ?? "")).wait();
-  const adminTx = receipt && (await AdminTxReader.over(home, artifacts)).adminTxOf(receipt);
+  const receipt = await mined(lockbox.link(remote.chainId, remote.contracts.BridgedItems?.address ?? ""));
+  const adminTx = (await AdminTxReader.over(home, artifacts)).adminTxOf(receipt);
   if (adminTx) await deploymentStore.save(withAdminTx(home, adminTx));
 }

@@ -1,5 +1,6 @@
 import { MaxUint256, Wallet } from "ethers";
 import { connect } from "../../../deploy/contracts";
+import { mined } from "../../../sdk/chain/mined";
 import { AMPLE_GAS } from "../../economy";
 import type { Seeding } from "../../seeding";
 
@@ -19,6 +20,6 @@ export async function seedItems({ network: { home, remote, artifacts }, fund, se
     async () => lockbox.describe(chainId, id, 0, { ...AMPLE_GAS, value: await lockbox.describeFee(chainId, id, 0) }),
     async () => lockbox.send(chainId, wallet, id, 1, 0, 0, { ...AMPLE_GAS, value: await lockbox.fee(chainId, 0) }),
   ]) {
-    await (await step()).wait();
+    await mined(step());
   }
 }

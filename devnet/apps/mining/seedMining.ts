@@ -1,4 +1,5 @@
 import { MaxUint256, Wallet, parseEther, toBeHex } from "ethers";
+import { mined } from "../../../sdk/chain/mined";
 import { AMPLE_GAS } from "../../economy";
 import { ACCOUNTS } from "../../network";
 import type { Seeding } from "../../seeding";
@@ -31,6 +32,6 @@ export async function seedMining({ network: { home }, tokens, fund }: Seeding): 
     () => mining.lock(gold, parseEther("10"), AMPLE_GAS),
     () => mining.pay(gold, Wallet.createRandom(), parseEther("1200"), toBeHex(0, 16), AMPLE_GAS),
   ]) {
-    await (await send()).wait();
+    await mined(send());
   }
 }

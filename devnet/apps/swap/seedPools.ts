@@ -1,5 +1,6 @@
 import { MaxUint256, Wallet, parseEther } from "ethers";
 import { SWAP_ROUTER } from "../../../protocol/abi/swapRouter";
+import { mined } from "../../../sdk/chain/mined";
 import type { Seeding } from "../../seeding";
 
 /** The number of faucet requests needed to fund the swap pools. */
@@ -16,10 +17,10 @@ export async function seedPools({ network: { home }, tokens, fund }: Seeding): P
   const to = home.deployment.parameters.apps.swap?.address as string;
   const cos = tokens.cos.home.connect(wallet);
   const gold = tokens.gold.home.connect(wallet);
-  for (const token of [cos, gold]) await (await token.approve(to, MaxUint256)).wait();
+  for (const token of [cos, gold]) await mined(token.approve(to, MaxUint256));
   const limits = [0, 0, wallet.address, MaxUint256] as const;
   const send = async (data: string, value = 0n): Promise<void> => {
-    await (await wallet.sendTransaction({ to, data, value, gasLimit: NEW_POOL_GAS })).wait();
+    await mined(wallet.sendTransaction({ to, data, value, gasLimit: NEW_POOL_GAS }));
   };
   const cosAddress = await cos.getAddress();
   const goldAddress = await gold.getAddress();

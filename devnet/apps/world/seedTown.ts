@@ -7,6 +7,7 @@ import { requireContract } from "../../../protocol/api/onchainConfig";
 import { fileIdOf } from "../../../protocol/files/blocks";
 import { digestOf } from "../../../protocol/files/cid";
 import { jsonFile, type UserCreation } from "../../../protocol/files/scene";
+import { mined } from "../../../sdk/chain/mined";
 import { withStudio, type Studio } from "../../../sdk/command/studio";
 import { uploadFiles } from "../../../sdk/files/uploadFiles";
 import { lockFile } from "../../../sdk/nostr/lock";
@@ -67,7 +68,7 @@ async function build({ server: { origin }, network, wallet, provider, contracts 
   await send(cos, "approve", worldAddress, MaxUint256);
   const ids: string[] = [];
   for (const { sent, files } of creations) {
-    const priced = (await sent.wait())?.logs.find(({ address }) => address === worldAddress);
+    const priced = (await mined(sent)).logs.find(({ address }) => address === worldAddress);
     ids.push(`${BigInt(priced?.topics[1] ?? 0)}`);
     await uploadFiles(origin, files, { creation: ids.at(-1) as string });
   }
@@ -84,7 +85,7 @@ async function build({ server: { origin }, network, wallet, provider, contracts 
   }
   const uploaded = new Set<Uint8Array>();
   for (const { x, y, sent, files } of parcels) {
-    await sent.wait();
+    await mined(sent);
     await uploadFiles(
       origin,
       files.filter((file) => !uploaded.has(file)),

@@ -5,6 +5,7 @@ import { takeSnapshot, time } from "@nomicfoundation/hardhat-network-helpers";
 import { encodeDelivery } from "../../../protocol/crosschain/delivery";
 import { headerDigest, type Header } from "../../../protocol/crosschain/header";
 import { encodeMessage, messageLeaf } from "../../../protocol/crosschain/message";
+import { mined } from "../../../sdk/chain/mined";
 import type { Gateway } from "../../../typechain-types";
 import {
   DAY,
@@ -446,7 +447,7 @@ describe("Gateway: known attacks on cross-chain messaging", () => {
         const chain = remote.copy();
         chain.send({ recipient, payload, gasLimit: 3_000_000n });
         const sent = await gateway.deliver(encodeDelivery(chain.delivery(wallets)), { gasLimit: 16_000_000 });
-        const { gasUsed } = (await sent.wait())!;
+        const { gasUsed } = await mined(sent);
         await snapshot.restore();
         return gasUsed;
       };

@@ -9,6 +9,7 @@ import {
   interoperableAddress,
   parseInteroperableAddress,
 } from "../../../protocol/crosschain/message";
+import { mined } from "../../../sdk/chain/mined";
 import type { AccessManager, Gateway, QSC } from "../../../typechain-types";
 import type {} from "../../../typechain-types/hardhat";
 import {
@@ -94,7 +95,7 @@ class Direction {
     expect(this.mirror.resAccs.at(-1)).to.equal(lane.resAcc);
 
     const delivery = this.mirror.delivery([...this.wallets], { from: delivered + 1n, resultsFrom: this.results });
-    await (await this.target.gateway.deliver(encodeDelivery(delivery))).wait();
+    await mined(this.target.gateway.deliver(encodeDelivery(delivery)));
     this.results = this.mirror.results.length;
   }
 

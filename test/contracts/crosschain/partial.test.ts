@@ -4,6 +4,7 @@ import { ZeroAddress } from "ethers";
 import { encodeDelivery } from "../../../protocol/crosschain/delivery";
 import { extend, resultLeaf, resultSeed, type ResultRecord } from "../../../protocol/crosschain/hashChain";
 import { encodeMessage } from "../../../protocol/crosschain/message";
+import { mined } from "../../../sdk/chain/mined";
 import {
   PAYLOAD,
   REMOTE_CHAIN,
@@ -87,7 +88,7 @@ describe("Gateway: delivery of a batch that was already partly delivered", () =>
     await expect(replayed)
       .to.emit(gateway, "ResultRecorded")
       .withArgs(REMOTE_CHAIN, 5n, 5n, 1n, remote.results[2]!.payout);
-    expect((await replayed.wait())!.logs).to.have.length(1);
+    expect((await mined(replayed)).logs).to.have.length(1);
     const state = await gateway.laneState(REMOTE_CHAIN);
     expect([state.ackSeq, state.ackAcc]).to.deep.equal([5n, remote.resAccs[3]]);
     expect(await gateway.statusOf(sendIdOf(target, 5n))).to.equal(3n);

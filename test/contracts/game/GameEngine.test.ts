@@ -2,6 +2,7 @@ import { loadFixture, setBalance, setCode, time } from "@nomicfoundation/hardhat
 import { expect } from "chai";
 import { ethers } from "hardhat";
 import { ZeroAddress, hexlify, toBeHex, type Signer } from "ethers";
+import { mined } from "../../../sdk/chain/mined";
 import type { OperatorMock } from "../../../typechain-types";
 import { assemble } from "../../support/assemble";
 import { deploy } from "../../support/contracts/crosschain";
@@ -199,7 +200,7 @@ describe("GameEngine", () => {
       const fixture = await loaded();
       const { engine, alice } = fixture;
       const sent = engine.connect(alice).createGame(1, terms({ players: 1 }), { value: WAGER });
-      const started = (await sent.then((each) => each.wait()))!;
+      const started = await mined(sent);
       const { timestamp } = (await started.getBlock())!;
       await expect(sent)
         .to.emit(engine, "SessionStarted")
@@ -739,10 +740,8 @@ describe("GameEngine", () => {
         token: gold,
         setup: scripted("nothing", "nothing", shares),
       });
-      const receipt = await (
-        await engine.connect(alice).playGame(sessionId, scripted("finish", "nothing", shares))
-      ).wait();
-      expect(receipt?.gasUsed).to.be.lessThan(700_000n);
+      const receipt = await mined(engine.connect(alice).playGame(sessionId, scripted("finish", "nothing", shares)));
+      expect(receipt.gasUsed).to.be.lessThan(700_000n);
       for (const player of fixture.players.slice(0, 16)) {
         expect(await engine.owed(player, gold)).to.equal((WAGER * 95n) / 100n);
       }

@@ -2,6 +2,7 @@ import { loadFixture, setCode } from "@nomicfoundation/hardhat-network-helpers";
 import { expect } from "chai";
 import { Interface, concat, getBytes, getCreate2Address, hexlify, keccak256, toBeHex } from "ethers";
 import { ethers } from "hardhat";
+import { mined } from "../../../sdk/chain/mined";
 import { Random } from "../../support/random";
 import { inspectCode, type Purity } from "../../../protocol/game/purity";
 import type { PurityCheckerMock } from "../../../typechain-types";
@@ -236,9 +237,9 @@ describe("PurityChecker (checks that bytecode cannot access state or its environ
       it(`checks 24,576 bytes of ${title} within 3,000,000 gas`, async () => {
         const { checker } = await loadFixture(deployed);
         await setCode(CODE_AT, `0x${byte.repeat(MAX_CODE_BYTES)}`);
-        const receipt = await (await checker.check(CODE_AT)).wait();
-        expect(receipt?.status).to.equal(1);
-        expect(receipt?.gasUsed).to.be.lessThan(3_000_000n);
+        const receipt = await mined(checker.check(CODE_AT));
+        expect(receipt.status).to.equal(1);
+        expect(receipt.gasUsed).to.be.lessThan(3_000_000n);
       });
     }
 

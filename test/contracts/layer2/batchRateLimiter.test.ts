@@ -7,6 +7,7 @@ import { ENTRY_WORK, workOfChanges, workOfTransaction } from "../../../protocol/
 import { RESULT, type Result } from "../../../protocol/layer2/transition/result";
 import { encodeTransaction } from "../../../protocol/layer2/transactions/transactions";
 import { MICROS, MILLIS, charged, isWithinRateLimit } from "../../../protocol/layer2/batches/batchRateLimiter";
+import { mined } from "../../../sdk/chain/mined";
 import type { Rollup } from "../../../typechain-types";
 import { deployFurnace } from "../../support/games/furnace";
 import { player, segmentOf } from "../../support/layer2/ledger";
@@ -226,7 +227,7 @@ describe("Rollup: recorded gas cost of posting batches", () => {
   /** Wei that a posting is counted with; never more than its sender has paid. */
   async function counted(rollup: Rollup, send: () => Promise<ContractTransactionResponse>): Promise<bigint> {
     const before = (await rollup.rateLimitState()).postingGwei;
-    const { fee } = (await (await send()).wait())!;
+    const { fee } = await mined(send());
     const cost = ((await rollup.rateLimitState()).postingGwei - before) * GWEI;
     expect(cost).to.be.at.most(fee);
     return cost;

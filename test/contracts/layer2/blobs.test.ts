@@ -13,6 +13,7 @@ import {
   type BlobOpening,
 } from "../../../protocol/layer2/batches/blobs";
 import type { BlobKzg } from "../../../relayer/layer2/kzg/kzg";
+import { mined } from "../../../sdk/chain/mined";
 import { player, segmentOf } from "../../support/layer2/ledger";
 import { Random } from "../../support/random";
 import {
@@ -137,7 +138,7 @@ describe("Rollup: batches posted in blobs", () => {
     const before = await takeSnapshot();
     for (const blobs of [1, 2]) {
       const sent = await post(64 * blobs, blobs);
-      const receipt = (await sent.wait())!;
+      const receipt = await mined(sent);
       const { timestamp } = (await ethers.provider.getBlock(receipt.blockNumber))!;
       const { state, time, queueTime } = draft;
       const batch = {
@@ -274,7 +275,7 @@ describe("Rollup: batches posted in blobs", () => {
     const { rollup, sequencer, prover } = fixture;
     const proof = { ...layer2.proofOf(posted, AT, await prover.getAddress()), opening: encoded(opening) };
     await commit(fixture, posted, AT);
-    const receipt = (await (await rollup.connect(prover).proveFraud(proof)).wait())!;
+    const receipt = await mined(rollup.connect(prover).proveFraud(proof));
     const logs = receipt.logs.map((log) => rollup.interface.parseLog(log)!);
     expect(logs.map(({ name, args }) => [name, ...args])).to.deep.equal([
       ["FraudProven", 2n, posted.hash, await sequencer.getAddress(), await prover.getAddress(), PARAMS.bond / 2n],

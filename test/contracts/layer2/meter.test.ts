@@ -3,6 +3,7 @@ import { expect } from "chai";
 import { dataLength, hexlify } from "ethers";
 import { ethers, network } from "hardhat";
 import { BYTE, SEGMENT_METER, MAX_IN_SEGMENT } from "../../../protocol/layer2/batches/meter";
+import { mined } from "../../../sdk/chain/mined";
 import {
   HEAVY_RULES,
   PLAIN_ENTRIES,
@@ -56,8 +57,8 @@ async function deployHeavyRules() {
   const costOf = async (segment: HeavySegment): Promise<{ readonly gas: number; readonly bytes: number }> => {
     const data = await verify(segment);
     const sent = await sender!.sendTransaction({ to: verifier, data, gasLimit: MAX_GAS });
-    const receipt = await sent.wait();
-    return { gas: Number(receipt!.gasUsed), bytes: dataLength(data) };
+    const receipt = await mined(sent);
+    return { gas: Number(receipt.gasUsed), bytes: dataLength(data) };
   };
   return { verify, costOf, nothing: await costOf(heavySegment([])) };
 }

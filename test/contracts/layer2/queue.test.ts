@@ -5,6 +5,7 @@ import { encodeL1QueueEntry } from "../../../protocol/layer2/transactions/l1Queu
 import { METER } from "../../../protocol/layer2/batches/meter";
 import { RESULT } from "../../../protocol/layer2/transition/result";
 import { encodeTransaction } from "../../../protocol/layer2/transactions/transactions";
+import { mined } from "../../../sdk/chain/mined";
 import type { OperatorMock } from "../../../typechain-types";
 import { deploy } from "../../support/contracts/crosschain";
 import { player } from "../../support/layer2/ledger";
@@ -106,7 +107,7 @@ describe("Rollup: L1 queue", () => {
     const bytes = encodeTransaction({ ...WITHDRAW, from: 6, amount: 20n });
     const call = rollup.interface.encodeFunctionData("force", [bytes]);
     const forcing = await owner.execute(rollup, call, { value: await rollup.forcePrice(bytes) });
-    layer2.recordEntry(await forcing.wait());
+    layer2.recordEntry(await mined(forcing));
     const { segments } = await layer2.draft([bodyOf(layer2, 1)]);
     expect(segments[0]!.results).to.deep.equal([RESULT.Applied]);
     expect(layer2.ledger.leaf(7)).to.deep.include({ kind: "Exit", owner: to, asset: 0, amount: 20n, account: 5 });

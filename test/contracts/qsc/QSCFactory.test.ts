@@ -2,6 +2,7 @@ import { loadFixture, time } from "@nomicfoundation/hardhat-network-helpers";
 import { expect } from "chai";
 import { ZeroAddress, ZeroHash, id, keccak256 } from "ethers";
 import { ethers } from "hardhat";
+import { mined } from "../../../sdk/chain/mined";
 import { QSCFactory__factory, QSC__factory } from "../../../typechain-types";
 import { CAP, HOME, LOCAL, SUPPLY, actors, paramsOf, remoteParamsOf } from "../../support/contracts/qsc";
 
@@ -205,9 +206,9 @@ describe("QSCFactory", function () {
       expect(await token.decimals()).to.equal(6n);
       expect(await token.balanceOf(of.alice)).to.equal(SUPPLY);
       expect(await token.issued()).to.equal(SUPPLY);
-      const receipt = await (await creation).wait();
+      const receipt = await mined(creation);
       // One transaction of the target chain's 16.78 M gas.
-      expect(receipt?.gasUsed).to.be.below(16_777_216n);
+      expect(receipt.gasUsed).to.be.below(16_777_216n);
     });
 
     it("leaves the factory without any role on the new token", async function () {

@@ -2,6 +2,7 @@ import { loadFixture, mine, time } from "@nomicfoundation/hardhat-network-helper
 import { expect } from "chai";
 import { ethers, network } from "hardhat";
 import { ZeroAddress, parseEther } from "ethers";
+import { mined } from "../../../sdk/chain/mined";
 import type { HostileERC20Mock } from "../../../typechain-types";
 import { signPermit } from "../../support/contracts/behaviors/erc2612";
 import { deploy } from "../../support/contracts/crosschain";
@@ -408,7 +409,7 @@ describe("COSStaking", () => {
       await expect(pool.connect(alice).withdraw(1, NOBODY)).to.not.be.reverted;
       await pool.connect(bob).poke(1);
       const sent = await pool.sync();
-      expect((await sent.wait())!.gasUsed).to.be.at.most(16_777_216);
+      expect((await mined(sent)).gasUsed).to.be.at.most(16_777_216);
       expect(await pool.totalWeight()).to.equal(0);
     });
   });

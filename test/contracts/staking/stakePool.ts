@@ -2,6 +2,7 @@ import { loadFixture, mine, time } from "@nomicfoundation/hardhat-network-helper
 import { expect } from "chai";
 import { ethers, network } from "hardhat";
 import { MaxUint256, ZeroAddress, parseEther, type Signer } from "ethers";
+import { mined } from "../../../sdk/chain/mined";
 import type { COSStaking, NodeStaking } from "../../../typechain-types";
 import {
   ACC,
@@ -290,7 +291,7 @@ export function shouldBehaveLikeStakePool<Kind extends Pool>(subject: PoolSubjec
       await at(from + LOCK + 99n + 1_000_001n);
       await pool.poke(1);
       const sent = await pool.sync();
-      expect((await sent.wait())!.gasUsed).to.be.at.most(16_777_216);
+      expect((await mined(sent)).gasUsed).to.be.at.most(16_777_216);
       for (let index = 0n; index < 101n; index += 10n) {
         expect((await pool.earningPeriodOf(index + 1n)).to).to.equal(from + LOCK + index);
       }
@@ -474,7 +475,7 @@ export function shouldBehaveLikeStakePool<Kind extends Pool>(subject: PoolSubjec
 
     it("count seconds without stakers in idleAt, and seconds per unit of stake weight in integralAt", async () => {
       const { pool, alice, week, start } = await loadFixture(atWeek);
-      const created = (await ethers.provider.getBlock((await pool.deploymentTransaction()!.wait())!.blockNumber))!;
+      const created = (await ethers.provider.getBlock((await mined(pool.deploymentTransaction()!)).blockNumber))!;
       await at(start + 1_000n);
       await stake(pool, alice);
       expect(await pool.idleAt(week, CHEAP)).to.equal(start - BigInt(created.timestamp));

@@ -4,6 +4,7 @@ import { expect } from "chai";
 import { ethers } from "hardhat";
 import { ZeroAddress, ZeroHash, concat, parseEther, type ContractTransactionResponse } from "ethers";
 import { headerDigest, type Header } from "../../../protocol/crosschain/header";
+import { mined } from "../../../sdk/chain/mined";
 import type { Liveness, ReleaseMock } from "../../../typechain-types";
 import type { RewardCreditedEvent } from "../../../typechain-types/contracts/validators/Delegation";
 import { REMOTE_CHAIN, deploy, signDigest } from "../../support/contracts/crosschain";
@@ -136,7 +137,7 @@ async function creditedBy(
   sent: ContractTransactionResponse,
 ): Promise<ReadonlyMap<string, bigint>> {
   const credited = new Map<string, bigint>();
-  for (const log of (await sent.wait())?.logs ?? []) {
+  for (const log of (await mined(sent)).logs) {
     const event = delegation.interface.parseLog(log);
     if (event?.name !== "RewardCredited") continue;
     const { validator, commission, toDelegators } = event.args as unknown as RewardCreditedEvent.OutputObject;

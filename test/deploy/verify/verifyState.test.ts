@@ -13,6 +13,7 @@ import type { Finding } from "../../../deploy/finding";
 import { verifyCode } from "../../../deploy/verify/verifyCode";
 import { verifyState } from "../../../deploy/verify/verifyState";
 import { verifyVaults } from "../../../deploy/verify/verifyVaults";
+import { mined } from "../../../sdk/chain/mined";
 import { scaled } from "../../support/operationCount";
 import {
   REMOTE_CHAIN,
@@ -73,12 +74,12 @@ async function differences(deployment: Deployment, change: Change = {}): Promise
 }
 
 /** Makes a call of the access manager itself, or through it, as the multisig: with its delay. */
-async function asMultisig(deployment: Deployment, target: string, data: string): Promise<TransactionReceipt | null> {
+async function asMultisig(deployment: Deployment, target: string, data: string): Promise<TransactionReceipt> {
   const { multisig } = await parts();
   const manager = deployment.accessManager.connect(multisig);
   await manager.schedule(target, data, 0);
   await time.increase(61);
-  return (await manager.execute(target, data)).wait();
+  return mined(manager.execute(target, data));
 }
 
 describe("verifyState: comparing deployed contracts with the deployment parameters", () => {
@@ -187,7 +188,6 @@ describe("verifyState: comparing deployed contracts with the deployment paramete
     if (games === undefined || parameters.games === undefined) throw new Error("no games");
     const data = games.marketplace.interface.encodeFunctionData("setFee", [300]);
     const receipt = await asMultisig(deployment, await games.marketplace.getAddress(), data);
-    if (receipt === null) throw new Error("not mined");
     const adminTx = (await AdminTxReader.over(deploymentFile, testArtifacts)).adminTxOf(receipt);
     if (adminTx === undefined) throw new Error("no decision");
     const differing = async (marketFeeBps: bigint): Promise<readonly string[]> => {
@@ -284,7 +284,7 @@ describe("verifyState: comparing deployed contracts with the deployment paramete
       ["same", "4"],
     ]);
 
-    const adminTx = (await AdminTxReader.over(deployment.deploymentFile, testArtifacts)).adminTxOf(receipt!)!;
+    const adminTx = (await AdminTxReader.over(deployment.deploymentFile, testArtifacts)).adminTxOf(receipt)!;
     const amounts = async () =>
       (await differences(deployment, { deploymentFile: { adminTxs: [adminTx] } })).map(({ found }) => found);
     await cos.connect(user).transferFrom(ecosystemVault, spender, 1n);

@@ -1,5 +1,5 @@
 import { expect } from "chai";
-import { ContractFactory, JsonRpcProvider, Wallet, toQuantity, type TransactionReceipt } from "ethers";
+import { ContractFactory, JsonRpcProvider, Wallet, toQuantity } from "ethers";
 import type { RpcHeader } from "../../../protocol/proofs/blockHeader";
 import type { BscFinality } from "../../../protocol/bsc/finality";
 import { parseExtraData } from "../../../protocol/bsc/extraData";
@@ -9,6 +9,7 @@ import { BSC_TESTNET_RULES, BscEndpoint } from "../../../devnet/bsc/endpoint";
 import { NodeClient } from "../../../devnet/bsc/nodeClient";
 import { commandValidators } from "../../../devnet/bsc/roster";
 import { nodeRpc } from "../../../devnet/nodes/nodes";
+import { deployed, mined } from "../../../sdk/chain/mined";
 import { mineBlocks } from "../../support/endpoints/hardhatNode";
 import { RULES, expectProvenHeaders, finalityAt } from "./votedHeaders";
 import { startInProcessNode, type InProcessNode } from "../../support/endpoints/inProcessNode";
@@ -173,8 +174,8 @@ describe("BscEndpoint: emulated block headers and finality votes", () => {
       await ask("eth_getFilterChanges", filter);
       const contract = await new ContractFactory([], LOGS, wallet).deploy();
       const address = await contract.getAddress();
-      await contract.waitForDeployment();
-      const receipt = (await (await wallet.sendTransaction({ to: address })).wait()) as TransactionReceipt;
+      await deployed(contract);
+      const receipt = await mined(wallet.sendTransaction({ to: address }));
       const number = toQuantity(receipt.blockNumber);
       const block = await header(number);
       const { hash } = block;

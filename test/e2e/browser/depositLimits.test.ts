@@ -3,6 +3,7 @@ import type { Browser, Page } from "playwright-core";
 import { AMPLE_GAS } from "../../../devnet/economy";
 import { ACCOUNTS } from "../../../devnet/network";
 import type { Playground } from "../../../devnet/site/playground";
+import { mined } from "../../../sdk/chain/mined";
 import { ASSET } from "../../../sdk/layer2/rollupClient";
 import { until } from "../../support/until";
 import { audit } from "./audit";
@@ -27,11 +28,11 @@ describe("Web app: deposit form", () => {
     const multisig = home.account(ACCOUNTS.multisig);
     const manager = home.deployment.accessManager.connect(multisig);
     multisig.reset();
-    await (await manager.schedule(vault(), data, 0, AMPLE_GAS)).wait();
+    await mined(manager.schedule(vault(), data, 0, AMPLE_GAS));
     const readyAt = await manager.getSchedule(await manager.hashOperation(multisig, vault(), data));
     return async () => {
       await until("the delay has passed", async () => (await home.deployment.cosStaking!.clock()) > readyAt, SLOW);
-      await (await manager.execute(vault(), data, AMPLE_GAS)).wait();
+      await mined(manager.execute(vault(), data, AMPLE_GAS));
     };
   }
 
@@ -67,7 +68,7 @@ describe("Web app: deposit form", () => {
   it("explains that deposits are stopped if the guardian has stopped them", async () => {
     const guardian = local.network.home.account(ACCOUNTS.guardian);
     guardian.reset();
-    await (await vault().connect(guardian).stopDeposits(AMPLE_GAS)).wait();
+    await mined(vault().connect(guardian).stopDeposits(AMPLE_GAS));
     try {
       await page.reload();
       const deposit = await fillBridge(page, "COS: Home → Layer 2", "1");

@@ -15,6 +15,7 @@ import { QSC } from "../../../protocol/abi/qsc";
 import type { IndexedChain, IndexedEvent, Page as Rows, Replay, WholeMessage } from "../../../protocol/api/indexerApi";
 import { interoperableAddress, messageIdSeq } from "../../../protocol/crosschain/message";
 import { keystoreAddress } from "../../../runtime/config/keystore";
+import { mined } from "../../../sdk/chain/mined";
 import { WEB_APP_DIRECTORY } from "../../../services/web/webConfig";
 import { ROLE_DESCRIPTIONS } from "../../../web/src/features/explorer/roleDescriptions";
 import { LONG_WAIT, until } from "../../support/until";
@@ -34,8 +35,6 @@ const LARGEST_PAINT = `new Promise((resolve) =>
 const SLOW_NETWORK = { offline: false, latency: 150, downloadThroughput: 200_000, uploadThroughput: 90_000 };
 /** A lagging indexer catches up after the page has asked for its progress this many times. */
 const LAGGING_POLLS = 6;
-
-const mined = async <Receipt>(sent: Promise<{ wait(): Promise<Receipt> }>) => (await (await sent).wait())!;
 
 describe("Web app: explorer", () => {
   let browser: Browser;

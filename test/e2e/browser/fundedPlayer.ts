@@ -3,6 +3,7 @@ import type { Page } from "playwright-core";
 import { AMPLE_GAS } from "../../../devnet/economy";
 import { ACCOUNTS } from "../../../devnet/network";
 import type { Playground } from "../../../devnet/site/playground";
+import { mined } from "../../../sdk/chain/mined";
 import { accountOf, balance, button, see } from "./holder";
 
 /** Creates a passkey account that has `amount` BNB in one place, and nothing anywhere else. */
@@ -26,6 +27,6 @@ export async function signUpWith(
     place === "layer 1"
       ? faucet.sendTransaction({ to, value })
       : rollup.vault.connect(faucet).deposit(0, value, to, 0, payment);
-  await (await sending).wait();
+  await mined(sending);
   if (place === "layer 2") await see(balance(page, "Game balance"), `${amount} BNB`);
 }

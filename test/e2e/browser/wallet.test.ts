@@ -1,10 +1,11 @@
 import { readFileSync } from "node:fs";
 import { expect } from "chai";
-import { Wallet, dataSlice, ZeroAddress, parseEther, type ContractTransactionResponse } from "ethers";
+import { Wallet, dataSlice, ZeroAddress, parseEther } from "ethers";
 import type { Browser, Locator, Page, Route } from "playwright-core";
 import { AMPLE_GAS } from "../../../devnet/economy";
 import { ACCOUNTS } from "../../../devnet/network";
 import type { Playground } from "../../../devnet/site/playground";
+import { mined } from "../../../sdk/chain/mined";
 import type { LaneFeesStruct } from "../../../typechain-types/contracts/crosschain/Gateway";
 import { until } from "../../support/until";
 import { audit, expectAccessible } from "./audit";
@@ -41,8 +42,6 @@ const TRANSLATE = `for (const parent of document.querySelectorAll("body :not(opt
   for (const node of [...parent.childNodes])
     if (node.nodeType === Node.TEXT_NODE && parent.translate)
       node.replaceWith(Object.assign(document.createElement("font"), { textContent: node.data }));`;
-
-const mined = async (sent: Promise<ContractTransactionResponse>): Promise<unknown> => (await sent).wait();
 
 /** Its tests stake three of the four cellular nodes that open the core nodes. */
 describe("Web app: with a browser extension wallet", () => {

@@ -9,6 +9,7 @@ import type { Playground } from "../../../devnet/site/playground";
 import { headerDigest } from "../../../protocol/crosschain/header";
 import { interoperableAddress } from "../../../protocol/crosschain/message";
 import { fileIdOf } from "../../../protocol/files/blocks";
+import { mined } from "../../../sdk/chain/mined";
 import { requestFunds } from "../../../sdk/site/sponsor";
 import { accountOf } from "../../support/localAccounts";
 import { until } from "../../support/until";
@@ -101,7 +102,7 @@ describe("Web app: a new user on a phone over four years", () => {
         if ((await liveness.lastCheckedBlock()) > paused) return true;
         // Only a header of the current epoch is sampled, and one ends every five minutes.
         const epoch = await home.deployment.gateway.currentEpoch();
-        if (epoch !== sentIn) await (await gold.qcpExchange(recipient, 1n, paid)).wait();
+        if (epoch !== sentIn) await mined(gold.qcpExchange(recipient, 1n, paid));
         sentIn = epoch;
         return false;
       },
@@ -111,10 +112,10 @@ describe("Web app: a new user on a phone over four years", () => {
     const studio = home.account(ACCOUNTS.bob);
     const value = parseEther("10");
     studio.reset();
-    await (await registry.connect(studio).registerGame((await registry.gameOf(1)).rules, 0, 100_000, "", 0)).wait();
-    await (
-      await revenue.connect(studio).credit(await registry.gameCount(), ZeroAddress, value, { ...AMPLE_GAS, value })
-    ).wait();
+    await mined(registry.connect(studio).registerGame((await registry.gameOf(1)).rules, 0, 100_000, "", 0));
+    await mined(
+      revenue.connect(studio).credit(await registry.gameCount(), ZeroAddress, value, { ...AMPLE_GAS, value }),
+    );
     // Leaves the sequencer a batch of the old time.
     await requestFunds({ origin: new URL(page.url()).origin, fetcher: fetch }, address);
     await page.goto("/account");
@@ -196,7 +197,7 @@ describe("Web app: a new user on a phone over four years", () => {
       return { header, signature: signingKey.sign(headerDigest(header, target)).compactSerialized };
     };
     const slashing = home.deployment.slashing!.connect(home.account(ACCOUNTS.bob));
-    await (await slashing.proveMessages(target, signed(id("one")), signed(id("other")), AMPLE_GAS)).wait();
+    await mined(slashing.proveMessages(target, signed(id("one")), signed(id("other")), AMPLE_GAS));
     await open(page, "Earn");
     await see(position(page, "800 COS unbonding"), "This validator has been slashed by 20%");
     await act(button(page, "Withdraw 800 COS"));

@@ -18,6 +18,7 @@ import { freePort, nodeRpc } from "../../../devnet/nodes/nodes";
 import { startRelayerProcess, type RelayerProcess } from "../../../devnet/relayerProcess";
 import { interoperableAddress } from "../../../protocol/crosschain/message";
 import { keystoreAddress } from "../../../runtime/config/keystore";
+import { mined } from "../../../sdk/chain/mined";
 import { commandsUnder } from "../../support/commandsUnder";
 import { namedWallet } from "../../support/namedWallet";
 import { Terminal } from "../../support/processes/terminal";
@@ -147,7 +148,7 @@ describe("The commands in docs/guides/operate/run-deliverer.md, beside validator
     const message = [interoperableAddress(BigInt(chainId), RECIPIENT), payload, [] as string[]] as const;
     const value = await gateway.quote(chainId, payload.length, GAS_LIMIT);
     const sendId = await gateway.sendMessage.staticCall(...message, { value });
-    await (await gateway.sendMessage(...message, { value })).wait();
+    await mined(gateway.sendMessage(...message, { value }));
 
     const running = terminal(start ?? "");
     deliverer = running;

@@ -9,6 +9,7 @@ import { fileDeploymentStore } from "../../../deploy/deploymentFile/deploymentFi
 import { startBscNode, type BscNode } from "../../../devnet/bsc/bscNode";
 import { freePort } from "../../../devnet/nodes/nodes";
 import { writeKeystore } from "../../../runtime/config/keystore";
+import { mined } from "../../../sdk/chain/mined";
 import { commandsUnder } from "../../support/commandsUnder";
 import { Terminal } from "../../support/processes/terminal";
 import { temporaryFolder } from "../../support/temporaryFolder";
@@ -106,7 +107,7 @@ describe("The commands in docs/guides/operate/run-validator.md, on a local BSC-l
     );
     await init(command);
     await run(`${register} --yes --skip-speed-check`);
-    await (await registry.publishEpoch()).wait();
+    await mined(registry.publishEpoch());
 
     relayer = terminal(start ?? "");
     await relayer.says('"certifier":true');

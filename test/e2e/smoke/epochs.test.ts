@@ -17,6 +17,7 @@ import { GATEWAY } from "../../../protocol/abi/gateway";
 import type { CassiniChain } from "../../../relayer/cassini/cassiniRun";
 import { startHardhatNode, type LocalNode } from "../../../devnet/nodes/nodes";
 import type { RemoteKey } from "../../../runtime/signers/remoteKey";
+import { mined } from "../../../sdk/chain/mined";
 import { FaultyEndpoint } from "../../support/endpoints/faultyEndpoint";
 import { accountOf, providerAt } from "../../support/localAccounts";
 import { Operator, StorePeer, walletOf } from "../../support/scenes/operators";
@@ -170,7 +171,7 @@ describe("Relayer: automatic signer set rotation across two chains", () => {
     const digest = await registry.signerClaimDigest(operator.address, address);
     const proof = new SigningKey(privateKey).sign(digest).compactSerialized;
     const sent = await registry.connect(operator.connect(home.provider)).setSigner(address, proof);
-    await sent.wait();
+    await mined(sent);
   }
 
   async function pass(chain: Chain, seconds: number): Promise<void> {
@@ -206,7 +207,7 @@ describe("Relayer: automatic signer set rotation across two chains", () => {
       const sent = await gateway
         .connect(accountOf(1).connect(from.provider))
         .sendMessage(interoperableAddress(BigInt(to.node.chainId), NOBODY), "0x1234", []);
-      await sent.wait();
+      await mined(sent);
     }
     const state = async (from: Chain, to: Chain) => {
       const { outSeq, ackSeq } = await from.deployment.gateway.laneState(to.node.chainId);

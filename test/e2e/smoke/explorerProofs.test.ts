@@ -31,13 +31,13 @@ import { proveMessage } from "../../../web/src/features/explorer/proof/proveMess
 import { proveChain } from "../../../web/src/features/explorer/proof/provenChain";
 import { replayBatch } from "../../../web/src/features/explorer/proof/replayBatch";
 import { serverProver } from "../../../web/src/features/explorer/proof/serverProver";
+import { mined } from "../../../sdk/chain/mined";
 import { ATTRIBUTE, PAYLOAD, deploy, signDigest, signRotation } from "../../support/contracts/crosschain";
 import { FaultyEndpoint } from "../../support/endpoints/faultyEndpoint";
 import {
   DELIVERER,
   EPOCH_LENGTH,
   addressOf,
-  mined,
   startIndexerScene,
   type IndexerScene,
 } from "../../support/scenes/indexerScene";

@@ -5,6 +5,7 @@ import { encodeDelivery } from "../../../protocol/crosschain/delivery";
 import { certificateDigest } from "../../../protocol/layer2/batches/certificate";
 import type * as api from "../../../protocol/api/indexerApi";
 import { packMessage } from "../../../protocol/api/indexedMessage";
+import { mined } from "../../../sdk/chain/mined";
 import { ROUTES } from "../../../services/indexer/api/routes/routes";
 import { ATTRIBUTE, LIMITS, PAYLOAD, RemoteChain, proveQuorum, signRotation } from "../../support/contracts/crosschain";
 import { FaultyEndpoint } from "../../support/endpoints/faultyEndpoint";
@@ -12,7 +13,6 @@ import {
   DELIVERER,
   ISSUED,
   addressOf,
-  mined,
   startIndexerScene,
   type IndexerScene,
   type SceneChain,

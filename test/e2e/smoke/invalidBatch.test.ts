@@ -7,6 +7,7 @@ import { stringify } from "yaml";
 import { createKzg } from "../../../relayer/layer2/kzg/kzg";
 import { freePort, startAnvil, type LocalNode } from "../../../devnet/nodes/nodes";
 import { startRelayerProcess, type RelayerProcess } from "../../../devnet/relayerProcess";
+import { mined } from "../../../sdk/chain/mined";
 import { accountOf } from "../../support/localAccounts";
 import {
   Layer2,
@@ -101,7 +102,7 @@ describe("Relayer challenger role: end to end on Anvil", function () {
     const lie = Layer2.lie(await layer2.draft([bodyOf(layer2, 0), bodyOf(layer2, 0)]), 1);
     await caught(await layer2.post(lie), 1n);
 
-    await (await rollup.connect(sequencer).payBond({ value: PARAMS.bond })).wait();
+    await mined(rollup.connect(sequencer).payBond({ value: PARAMS.bond }));
     const hidden = Layer2.lie(await layer2.draft([bodyOf(layer2, 0)]), 0);
     await caught(await layer2.postBlobs(hidden, sequencer, createKzg()), 2n);
   });

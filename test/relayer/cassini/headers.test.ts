@@ -10,6 +10,7 @@ import {
   type LaneCursor,
 } from "../../../relayer/cassini/headers";
 import type { ChainLog } from "../../../runtime/ports";
+import { mined } from "../../../sdk/chain/mined";
 import { deployGateway, load, onRemote, REMOTE_CHAIN } from "../../support/contracts/crosschain";
 import { FakeChain, RECIPIENT, THERE } from "./support/fakeChain";
 import { epochOf } from "../../support/scenes/operators";
@@ -206,8 +207,8 @@ describe("laneEvent", () => {
     const recipients = [onRemote(RECIPIENT), `0x0001000002003814${RECIPIENT.slice(2)}`];
     let acc = messageSeed(remote.outbound);
     for (const recipient of recipients) {
-      const receipt = await (await gateway.sendMessage(recipient, "0x1234", [])).wait();
-      const [log] = receipt?.logs ?? [];
+      const receipt = await mined(gateway.sendMessage(recipient, "0x1234", []));
+      const [log] = receipt.logs;
       if (log === undefined) throw new Error("nothing was sent");
       const event = laneEvent(remote.outbound, { ...log, blockNumber: BigInt(log.blockNumber), logIndex: log.index });
       if (event?.kind === "message") acc = extend(acc, messageLeaf(event.message));

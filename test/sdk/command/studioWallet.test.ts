@@ -40,6 +40,7 @@ describe("withStudio: paying through an unreliable RPC endpoint", () => {
 
   const run = <Result>(work: (studio: Studio) => Promise<Result>) =>
     withStudio({ site: site.url, key: account.privateKey, say: (line) => lines.push(line) }, work);
+  // eslint-disable-next-line project/ethers-wait -- The studio's wallet returns its own wait, which uses awaitReceipt.
   const pay = async ({ wallet }: Studio) => (await wallet.sendTransaction({ to: CONTRACT, value: 1n })).wait();
   const direct = () => account.connect(ethers.provider);
 

@@ -230,6 +230,6 @@ describe("Layer2 client: with real contracts and a sequencer", () => {
   /** Moves the clocks past the challenge window of the batch that has the withdrawal. */
   async function passWindow({ index }: Exit): Promise<void> {
     await until("the withdrawal is posted", () => layer2.sequencer.proof(index, "posted"), PATIENT);
-    await local.wait((await deployment.rollup?.rollup.CHALLENGE_SECONDS()) ?? 0n);
+    await local.passTime((await deployment.rollup?.rollup.CHALLENGE_SECONDS()) ?? 0n);
   }
 });

@@ -2,6 +2,7 @@ import { expect } from "chai";
 import { ethers } from "hardhat";
 import type { Holding } from "../../../protocol/token/allocation";
 import { declaredHoldings } from "../../../protocol/apps/distribution/declaredHoldings";
+import { mined } from "../../../sdk/chain/mined";
 import { deployDistributions } from "../../support/contracts/distributions";
 import { LOCAL, paramsOf } from "../../support/contracts/qsc";
 import { startInProcessEndpoint, type InProcessEndpoint } from "../../support/endpoints/inProcessEndpoint";
@@ -13,7 +14,7 @@ describe("Indexer: token distributions (allocations that an issuer declares befo
   let endpoint: InProcessEndpoint;
   let indexer: RunningIndexer;
   const declare = async (symbol: string, rows = [scene.free, scene.locked]) =>
-    declaredHoldings((await (await scene.distributions.declare(symbol, rows)).wait())!.logs) as [Holding, Holding];
+    declaredHoldings((await mined(scene.distributions.declare(symbol, rows))).logs) as [Holding, Holding];
   async function create(symbol: string, holdings: Holding[]) {
     await scene.factory.connect(scene.of.alice).createQSC(paramsOf(scene.of, { symbol, holdings }), scene.code);
     return ethers.getContractAt("QSC", await scene.factory.tokenOf(symbol), scene.of.banker);

@@ -16,6 +16,7 @@ import { Tokens, loadTokenSecret } from "../../../runtime/http/tokens";
 import { createLog } from "../../../runtime/log/log";
 import type { ReadinessReport } from "../../../runtime/metrics/readiness";
 import { openSqlite } from "../../../runtime/sql/sqlite";
+import { mined } from "../../../sdk/chain/mined";
 import { exitBytes, fillOffer, type Exit } from "../../../sdk/layer2/exit";
 import { L2Account } from "../../../sdk/layer2/l2Account";
 import { walletSigner } from "../../../sdk/layer2/l2Signer";
@@ -195,7 +196,7 @@ describe("Sponsor service: end to end", () => {
     await filled(exit);
     await restart();
     const before = await ethers.provider.getBalance(key.address);
-    await layer2.wait(await rollup.CHALLENGE_SECONDS());
+    await layer2.passTime(await rollup.CHALLENGE_SECONDS());
     await claimed(exit);
     expect(await received(exit)).to.equal(parseEther("0.3986"));
     expect((await ethers.provider.getBalance(key.address)) - before).to.be.within(exit.amount - exit.fee, exit.amount);
@@ -239,7 +240,7 @@ describe("Sponsor service: end to end", () => {
       await post("claims", { leaf: asked.index }),
       await post("claims", { leaf: ada.balance.index }),
     ]).to.deep.equal(["OK", "UNKNOWN_EXIT"]);
-    await layer2.wait(await rollup.CHALLENGE_SECONDS());
+    await layer2.passTime(await rollup.CHALLENGE_SECONDS());
     await Promise.all([asked, large, late].map(claimed));
     expect(await received(late)).to.equal(late.amount);
     expect(await Promise.all([unasked, asked, large].map(received))).to.deep.equal([0n, asked.amount, large.amount]);
@@ -283,7 +284,7 @@ describe("Sponsor service: end to end", () => {
       const { pending } = await api.info();
       return pending.time !== undefined && pending.time >= since;
     };
-    await layer2.wait(61n);
+    await layer2.passTime(61n);
     await until("a batch is as new as the quest", opensNewBatch, WAIT);
     const [game] = await api.games();
     const terms = { players: 2, moveSeconds: 3_600, lifeSeconds: 720_000, setup: new Uint8Array(), stake: 0n };
@@ -306,7 +307,7 @@ describe("Sponsor service: end to end", () => {
     await until("Ada's win counts for the quest", async () => (await progressOf(ada))?.won === 1, WAIT);
     await restart();
     expect(await assets.balanceOf(ada.signer.address, item)).to.equal(0n);
-    await layer2.wait(await rollup.CHALLENGE_SECONDS());
+    await layer2.passTime(await rollup.CHALLENGE_SECONDS());
     await until(
       "Ada receives the quest's item",
       async () => (await assets.balanceOf(ada.signer.address, item)) === 1n,
@@ -321,11 +322,11 @@ describe("Sponsor service: end to end", () => {
     const gasPrice = BigInt(await ethers.provider.send("eth_gasPrice"));
     const own = assets.connect(player);
     const limits = { gasPrice, gasLimit: withGasMargin(await own.setApprovalForAll.estimateGas(vault, true)) };
-    const approval = await (await own.setApprovalForAll(vault, true, limits)).wait();
+    const approval = await mined(own.setApprovalForAll(vault, true, limits));
     const value = PRICE_MARGIN * (await rollup.depositPrice());
     const deposit = [item, 1, player, ada.account.index] as const;
     const gasLimit = withGasMargin(await vault.connect(player).depositItems.estimateGas(...deposit, { value }));
-    expect((approval?.fee ?? 0n) + value + gasLimit * gasPrice).to.be.below(given);
+    expect(approval.fee + value + gasLimit * gasPrice).to.be.below(given);
     await vault.connect(player).depositItems(...deposit, { value, gasLimit, gasPrice });
     expect(await assets.balanceOf(player, item)).to.equal(0n);
   });
@@ -552,7 +553,7 @@ describe("Sponsor service: end to end", () => {
       const { sender } = siteOf({ chains, sequencer: layer2.url, sponsor: { sender: nextSigner.source } }).sponsor
         .relayer;
       await restart({ relayer: { ...site.sponsor.relayer, sender } });
-      await layer2.wait(await rollup.CHALLENGE_SECONDS());
+      await layer2.passTime(await rollup.CHALLENGE_SECONDS());
       await claimed(own);
       expect(await ethers.provider.getTransactionCount(next.address)).to.be.above(0);
       expect((await client.fillOf(foreign)).claimed).to.equal(false);

@@ -2,6 +2,7 @@ import type { HardhatEthersSigner } from "@nomicfoundation/hardhat-ethers/signer
 import { time } from "@nomicfoundation/hardhat-network-helpers";
 import { ethers } from "hardhat";
 import { concat, toBeHex, toUtf8Bytes, zeroPadBytes, type ContractTransactionResponse } from "ethers";
+import { mined } from "../../../sdk/chain/mined";
 import type { AccessManager, GameAssets, GameRegistry } from "../../../typechain-types";
 import type {} from "../../../typechain-types/hardhat";
 import type { ItemParamsStruct } from "../../../typechain-types/contracts/game/GameAssets";
@@ -55,7 +56,7 @@ async function assetActors(): Promise<AssetActors> {
 export async function deployPureCode(): Promise<string> {
   const [signer] = await ethers.getSigners();
   const sent = await signer!.sendTransaction({ data: "0x6001600c60003960016000f300" });
-  return (await sent.wait())!.contractAddress!;
+  return (await mined(sent)).contractAddress!;
 }
 
 /** Deploys the contracts with a game of `developer` and `operator`, another game, and no items. */

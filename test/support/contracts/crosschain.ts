@@ -25,6 +25,7 @@ import {
 } from "../../../protocol/crosschain/header";
 import type { Delivery } from "../../../protocol/crosschain/delivery";
 import { quorumProof, sortSigners, type QuorumProof } from "../../../protocol/crosschain/quorum";
+import { deployed, mined } from "../../../sdk/chain/mined";
 import type { AccessManager, BurstSenderMock, Gateway, ReceiverMock, RegistryMock } from "../../../typechain-types";
 import { signCompact } from "../signCompact";
 import { namedWallet } from "../namedWallet";
@@ -225,7 +226,7 @@ export async function deploy<Contract>(
   const factory = factories.get(name) ?? (await ethers.getContractFactory(name));
   factories.set(name, factory);
   const contract = await (deployer === undefined ? factory : factory.connect(deployer)).deploy(...args);
-  await contract.waitForDeployment();
+  await deployed(contract);
   return contract as unknown as Contract;
 }
 
@@ -251,10 +252,10 @@ export async function deployGatewayFrom(deployer: Signer, signers = 4, isHome = 
   const gateway = await deploy<Gateway>("Gateway", parameters, deployer);
   if (isHome) {
     const registry = await deploy<RegistryMock>("RegistryMock", [], deployer);
-    await (await gateway.setRegistry(registry)).wait();
-    await (await registry.publish(gateway, first)).wait();
+    await mined(gateway.setRegistry(registry));
+    await mined(registry.publish(gateway, first));
   }
-  await (await gateway.addLane(REMOTE_CHAIN, REMOTE_GATEWAY, LIMITS)).wait();
+  await mined(gateway.addLane(REMOTE_CHAIN, REMOTE_GATEWAY, LIMITS));
   const target = { chainId: (await provider.getNetwork()).chainId, gateway: await gateway.getAddress() };
   return { manager, gateway, wallets, remote: new RemoteChain(target), target };
 }

@@ -1,6 +1,7 @@
 import type { ContractTransactionResponse } from "ethers";
 import { ethers } from "hardhat";
 import { LANE_FEES } from "../../../deploy/parameters/lanes";
+import { mined } from "../../../sdk/chain/mined";
 import type { BridgedItems, ItemLockbox } from "../../../typechain-types";
 import { mint, withItems } from "./assets";
 import { REMOTE_CHAIN, REMOTE_GATEWAY, deployGateway } from "./crosschain";
@@ -50,5 +51,5 @@ export async function itemSendId(
   sent: Promise<ContractTransactionResponse>,
 ): Promise<string> {
   const { topicHash } = end.filters.ItemSent().fragment;
-  return (await (await sent).wait())!.logs.find(({ topics }) => topics[0] === topicHash)!.topics[1]!;
+  return (await mined(sent)).logs.find(({ topics }) => topics[0] === topicHash)!.topics[1]!;
 }

@@ -1,8 +1,9 @@
 import type { HardhatEthersSigner } from "@nomicfoundation/hardhat-ethers/signers";
-import type { BaseContract, ContractTransactionReceipt, ContractTransactionResponse } from "ethers";
+import type { BaseContract, ContractTransactionResponse } from "ethers";
 import { time } from "@nomicfoundation/hardhat-network-helpers";
 import { ethers } from "hardhat";
 import { interoperableAddress } from "../../../protocol/crosschain/message";
+import { mined } from "../../../sdk/chain/mined";
 import type { GatewayMock, QSC } from "../../../typechain-types";
 import type {} from "../../../typechain-types/hardhat";
 import type { QSCParamsStruct, QSCRolesStruct } from "../../../typechain-types/contracts/qsc/QSC";
@@ -96,9 +97,9 @@ export function at(chainId: bigint, account: { readonly address: string }): stri
 
 /** The gateway's id of the one exchange in a transaction, by a token or a lockbox. */
 export async function sendIdOf(token: BaseContract, sent: Promise<ContractTransactionResponse>): Promise<string> {
-  const receipt: ContractTransactionReceipt | null = await (await sent).wait();
+  const receipt = await mined(sent);
   const topic = token.interface.getEvent("Exchanged")?.topicHash;
-  const log = receipt?.logs.find((entry) => entry.topics[0] === topic);
+  const log = receipt.logs.find((entry) => entry.topics[0] === topic);
   if (!log?.topics[1]) throw new Error("no exchange in this transaction");
   return log.topics[1];
 }

@@ -14,6 +14,7 @@ import {
   type ChannelState,
   type ChannelVenue,
 } from "../../../protocol/game/channel";
+import { deployed } from "../../../sdk/chain/mined";
 import type {
   AccessManager,
   ChannelPartyMock,
@@ -58,7 +59,7 @@ export function puppet(turn: number, mode: number, shareBps: readonly number[]):
 
 export async function deployContract<T extends BaseContract>(name: string, ...args: readonly unknown[]): Promise<T> {
   const contract = await ethers.deployContract(name, [...args]);
-  return (await contract.waitForDeployment()) as unknown as T;
+  return (await deployed(contract)) as unknown as T;
 }
 
 export interface ChannelFixture {

@@ -23,6 +23,7 @@ import { QueueReader } from "../../../relayer/layer2/follower/queueReader";
 import { MemoryJournal } from "../../../relayer/layer2/replica/journal";
 import { Replica } from "../../../relayer/layer2/replica/replica";
 import type { SignatureRecovery } from "../../../relayer/layer2/signatures/signatureBatch";
+import { mined } from "../../../sdk/chain/mined";
 import { RulesBookExecutor } from "../../../sdk/rules/rulesExecutor";
 import { RollupView } from "../../../relayer/layer2/contract/rollupView";
 import { firstBatch } from "../../../relayer/layer2/contract/rollupCalls";
@@ -130,8 +131,7 @@ export class KeyedTxManager implements TxManager {
     const row = await this.store.transactions.reserve({ ...id, to, data, gasLimit, createdAt: 0 }, nonce);
     if (row.outcome !== undefined) return row.outcome;
     const sent = await this.signer.sendTransaction({ to, data, gasLimit });
-    const receipt = await sent.wait();
-    if (receipt === null) throw new Error("not mined");
+    const receipt = await mined(sent);
     const outcome = {
       hash: receipt.hash,
       succeeded: receipt.status === 1,

@@ -34,6 +34,7 @@ import { leafContextOf } from "../../../protocol/layer2/transactions/leafContext
 import { executeSegment, type SegmentResult } from "../../../protocol/layer2/batches/segment";
 import { TRANSACTIONS, TransactionDigests, type Transaction } from "../../../protocol/layer2/transactions/transactions";
 import type { BlobKzg } from "../../../relayer/layer2/kzg/kzg";
+import { mined } from "../../../sdk/chain/mined";
 import type {
   AccessManager,
   BlobSegments,
@@ -150,13 +151,13 @@ export async function deployVerifier(admin?: Signer): Promise<RollupVerifier> {
 export async function launch(contract: Rollup, sequencer: Signer): Promise<void> {
   const rollup = contract.connect(sequencer);
   if ((await rollup.posterOf(sequencer)).bond === 0n) {
-    await (await rollup.payBond({ value: await rollup.BOND() })).wait();
+    await mined(rollup.payBond({ value: await rollup.BOND() }));
   }
   const time = (await sequencer.provider!.getBlock("latest"))!.timestamp;
   const parent = await rollup.batchHashOf(0);
   const { blockNumber } = await rollup.head();
   const claim = { parent, parentBlock: blockNumber, state: EMPTY_STATE, time, queueTime: time };
-  await (await rollup.postBatch(claim, IDLE)).wait();
+  await mined(rollup.postBatch(claim, IDLE));
 }
 
 /** The default price under coverage is one wei, at which posting would have no cost to repay. */
@@ -208,7 +209,7 @@ export async function deployRollupFrom(
     [manager, gateway, verifier, calldataSegments, blobSegments, params],
     admin,
   );
-  const { blockNumber } = (await rollup.deploymentTransaction()!.wait())!;
+  const { blockNumber } = await mined(rollup.deploymentTransaction()!);
   const time = BigInt((await provider.getBlock(blockNumber))!.timestamp);
   for (const transaction of [
     await rollup.setVault(vaultFor === undefined ? vault : await vaultFor(rollup)),
@@ -217,7 +218,7 @@ export async function deployRollupFrom(
     await rollup.connect(sequencer).payBond({ value: params.bond }),
     await rollup.connect(other).payBond({ value: params.bond }),
   ]) {
-    await transaction.wait();
+    await mined(transaction);
   }
   const domain = {
     ...DOMAIN,
@@ -364,7 +365,7 @@ export class Layer2 {
     const bytes = encodeL1QueueEntry(entry).subarray(8);
     const call = rollup.interface.encodeFunctionData("enqueue", [bytes]);
     const transaction = await vault.execute(rollup, call, { value: await rollup.depositPrice() });
-    return this.recordEntry(await transaction.wait());
+    return this.recordEntry(await mined(transaction));
   }
 
   async deposit(number: number, amount: bigint, balance = 0): Promise<bigint> {
@@ -376,15 +377,13 @@ export class Layer2 {
     await this.launch();
     const { rollup } = this.fixture;
     const transaction = await rollup.connect(sender).force(bytes, { value: await rollup.forcePrice(bytes) });
-    return this.recordEntry(await transaction.wait());
+    return this.recordEntry(await mined(transaction));
   }
 
   /** Records the entry that a transaction has queued. */
-  recordEntry(receipt: { readonly logs: readonly { topics: readonly string[]; data: string }[] } | null): bigint {
+  recordEntry(receipt: { readonly logs: readonly { topics: readonly string[]; data: string }[] }): bigint {
     const { rollup } = this.fixture;
-    const logs = (receipt?.logs ?? []).map(({ topics, data }) =>
-      rollup.interface.parseLog({ topics: [...topics], data }),
-    );
+    const logs = receipt.logs.map(({ topics, data }) => rollup.interface.parseLog({ topics: [...topics], data }));
     const queued = logs.find((log) => log?.name === "L1QueueEntryAdded");
     if (queued === undefined || queued === null) throw new Error("no entry was queued");
     this.entries.push(getBytes(queued.args[1] as string));
@@ -462,7 +461,7 @@ export class Layer2 {
     const transaction = await this.fixture.rollup
       .connect(poster)
       .postBatch(this.claimOf(draft), encodeSegments(draft.segments), POSTING_FEES);
-    return this.recordBatch(draft, poster, (await transaction.wait())!.blockNumber);
+    return this.recordBatch(draft, poster, (await mined(transaction)).blockNumber);
   }
 
   /** Posts a draft in blobs. The poster signs here, because its node only accepts raw transactions of type 3. */
@@ -479,7 +478,7 @@ export class Layer2 {
     const transaction = await this.fixture.rollup
       .connect(poster)
       .postBlobs(this.claimOf(draft), draft.segments.length, blobTransaction(sidecars));
-    const { blockNumber } = (await transaction.wait())!;
+    const { blockNumber } = await mined(transaction);
     const hashes = sidecars.map(({ commitment }) => kzg.versionedHash(commitment));
     const data = ethers.keccak256(ethers.concat(hashes));
     return { ...(await this.recordBatch(draft, poster, blockNumber, data)), blobs, sidecars };
@@ -664,7 +663,7 @@ export async function commit(
 ): Promise<void> {
   const provider = prover.provider as typeof ethers.provider;
   const commitment = commitmentTo(posted.hash, segment, witness, await prover.getAddress());
-  await (await rollup.connect(prover).commitProof(commitment)).wait();
+  await mined(rollup.connect(prover).commitProof(commitment));
   await provider.send("evm_mine", []);
 }
 

@@ -14,6 +14,7 @@ import { encodeLeaf, type Leaf } from "../../../protocol/layer2/ledger/leaves";
 import type { RulesResult, RulesCall } from "../../../protocol/layer2/transition/rulesCall";
 import { rootOf } from "../../../protocol/layer2/ledger/tree";
 import { encodeTransaction, type Transaction } from "../../../protocol/layer2/transactions/transactions";
+import { mined } from "../../../sdk/chain/mined";
 import type { GameAssets, Marketplace, RollupVault } from "../../../typechain-types";
 import type { ItemParamsStruct } from "../../../typechain-types/contracts/game/GameAssets";
 import { deploy } from "../contracts/crosschain";
@@ -223,7 +224,7 @@ export class Bank {
 
   /** Records the entry that a transaction has queued. */
   async entryOf(sent: Promise<ContractTransactionResponse>): Promise<bigint> {
-    return this.layer2.recordEntry(await (await sent).wait());
+    return this.layer2.recordEntry(await mined(sent));
   }
 
   /** Consumes all waiting entries, executes these transactions, and posts everything as one batch. */

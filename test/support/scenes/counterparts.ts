@@ -1,5 +1,6 @@
 import { ContractFactory, type Signer } from "ethers";
 import { interfaceOf } from "../../../deploy/contracts";
+import { deployed } from "../../../sdk/chain/mined";
 import type { QSCParamsStruct } from "../../../typechain-types/contracts/qsc/QSC";
 import { REMOTE_CHAIN, REMOTE_GATEWAY, testArtifacts } from "./deployment";
 import { actors, paramsOf } from "../contracts/qsc";
@@ -26,7 +27,7 @@ export async function startCounterpartChain(homeChainId: bigint): Promise<Counte
       const factory = new ContractFactory(interfaceOf(abi), bytecode, await provider.getSigner(0));
       const form = { symbol: "COS", decimals: 18n, homeChainId, cap: 0n, holdings: [] };
       const token = await factory.deploy(paramsOf(await actors(), { ...form, ...changes }), gateway);
-      await token.waitForDeployment();
+      await deployed(token);
       return token.getAddress();
     },
     signer: () => provider.getSigner(0),

@@ -10,6 +10,7 @@ import {
   type AttestationContent,
   type AttestationKind,
 } from "../../../protocol/apps/eas/attestations";
+import { mined } from "../../../sdk/chain/mined";
 import { EasReader, type EasSource } from "../../../sdk/eas/easReader";
 
 export type EasScene = Awaited<ReturnType<typeof easScene>>;
@@ -26,7 +27,7 @@ export async function easScene(
   /** Returns the id of the attestation that a call has written. */
   const send = async (from: string, data: string, to = eas): Promise<string> => {
     const sent = await (await ethers.getSigner(from)).sendTransaction({ to, data });
-    return attestedIn((await sent.wait())?.logs ?? [], eas, from) ?? "";
+    return attestedIn((await mined(sent)).logs, eas, from) ?? "";
   };
   const call = (to: string, data: string) => ethers.provider.call({ to, data });
   const reader = async (list?: EasSource["list"]) =>

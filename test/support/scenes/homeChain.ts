@@ -6,6 +6,7 @@ import { publishEpoch, registerOperator } from "../../../deploy/operators";
 import { localParameters } from "../../../deploy/parameters";
 import type { ChainNode } from "../../../devnet/localChains";
 import { ACCOUNTS } from "../../../devnet/network";
+import { mined } from "../../../sdk/chain/mined";
 
 /** Deploys the home chain with one validator, which is a quorum on its own, and a bonded sequencer. */
 export async function deployHome(home: ChainNode, file: string, attester: Wallet): Promise<Deployment> {
@@ -26,6 +27,6 @@ export async function deployHome(home: ChainNode, file: string, attester: Wallet
   await publishEpoch(deployment.validatorRegistry!, signer);
   await handOver(options);
   const { rollup } = deployment.rollup!;
-  await (await rollup.connect(home.account(ACCOUNTS.sequencer)).payBond({ value: await rollup.BOND() })).wait();
+  await mined(rollup.connect(home.account(ACCOUNTS.sequencer)).payBond({ value: await rollup.BOND() }));
   return deployment;
 }

@@ -10,6 +10,7 @@ import type { DeliveryCall, WholeMessage } from "../../../protocol/api/indexerAp
 import { interoperableAddress, messageId } from "../../../protocol/crosschain/message";
 import { toJson } from "../../../runtime/json";
 import type { Attestation, RotationAttestation } from "../../../runtime/ports";
+import { mined } from "../../../sdk/chain/mined";
 import type { QSCFactory, ReceiverMock } from "../../../typechain-types";
 import { LIMITS, deploy, deployGatewayFrom, signDigest } from "../contracts/crosschain";
 import { until } from "../until";
@@ -48,15 +49,15 @@ async function startChain(chainId: number, behindProxy: (node: LocalNode) => Pro
     [fixture.manager, fixture.gateway, keccak256(bytecode)],
     admin,
   );
-  await (await factory.certify(admin, 2 ** 40, ZeroHash)).wait();
+  await mined(factory.certify(admin, 2 ** 40, ZeroHash));
   const roles = { admin, adminDelay: 0, freezer: admin, pauser: admin, banker: admin, linker: admin };
   const holdings = chainId === 31_337 ? [{ account: admin, amount: ISSUED }] : [];
-  await (
-    await factory.createQSC(
+  await mined(
+    factory.createQSC(
       { name: "<b>Gold</b>", symbol: "GOLD", decimals: 0, homeChainId: 31_337, cap: 0, roles, holdings },
       bytecode,
-    )
-  ).wait();
+    ),
+  );
   const token = await connect("QSC", await factory.tokenOf("GOLD"), admin, testArtifacts);
   const receiver = await deploy<ReceiverMock>("ReceiverMock", [], admin);
   const mine = async (blocks: number): Promise<void> => {
@@ -67,9 +68,6 @@ async function startChain(chainId: number, behindProxy: (node: LocalNode) => Pro
 
 export type SceneChain = Awaited<ReturnType<typeof startChain>>;
 export type IndexerScene = Awaited<ReturnType<typeof startIndexerScene>>;
-
-/** Waits until a transaction is mined. */
-export const mined = async <Receipt>(sent: Promise<{ wait(): Promise<Receipt> }>) => (await (await sent).wait())!;
 
 /**
  * Two chains with a lane and a token, and their index. `home` has votes and a rollup. No relayer runs: a test publishes

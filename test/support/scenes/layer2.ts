@@ -39,7 +39,7 @@ let recovery: SignatureWorkers | undefined;
 export interface RunningLayer2 {
   readonly url: string;
   /** Advances the clocks of chain and sequencer. */
-  wait(seconds: bigint): Promise<void>;
+  passTime(seconds: bigint): Promise<void>;
   stop(): Promise<void>;
 }
 
@@ -114,7 +114,7 @@ export async function startLayer2(
   await until("the sequencer accepts transactions", () => isTaking(sequencer.sequencer));
   return {
     url: `http://127.0.0.1:${(api.server.address() as AddressInfo).port}`,
-    async wait(seconds) {
+    async passTime(seconds) {
       // With several blocks per second, the chain's clock runs ahead of the real one.
       ahead = 1_000 * (await time.increase(seconds)) - Date.now();
     },

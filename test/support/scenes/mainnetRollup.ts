@@ -1,6 +1,7 @@
 import { TypedDataEncoder, ZeroAddress, ZeroHash, getBytes, hexlify, parseEther, type Signer } from "ethers";
 import { encodeLeaf } from "../../../protocol/layer2/ledger/leaves";
 import { TransactionDigests, encodeTransaction } from "../../../protocol/layer2/transactions/transactions";
+import { mined } from "../../../sdk/chain/mined";
 import type { OperatorMock, RollupVault } from "../../../typechain-types";
 import { deploy } from "../contracts/crosschain";
 import { crypto, segmentOf } from "../layer2/ledger";
@@ -52,7 +53,7 @@ export async function deployMainnetRollup(): Promise<MainnetRollup> {
 /** Deposits BNB for `user`, and returns the number of the L1 queue entry. */
 export async function deposit(layer2: Layer2, bank: RollupVault, user: Signer, amount: bigint): Promise<bigint> {
   const value = amount + (await layer2.fixture.rollup.depositPrice());
-  return layer2.recordEntry(await (await bank.connect(user).deposit(BNB_ASSET, amount, user, 0, { value })).wait());
+  return layer2.recordEntry(await mined(bank.connect(user).deposit(BNB_ASSET, amount, user, 0, { value })));
 }
 
 /** Forces a withdrawal from the balance that the first deposit created. */

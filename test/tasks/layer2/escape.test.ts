@@ -6,6 +6,7 @@ import { fileDeploymentStore } from "../../../deploy/deploymentFile/deploymentFi
 import { ROLLUP } from "../../../protocol/abi/rollup";
 import { ROLLUP_VAULT } from "../../../protocol/abi/rollupVault";
 import { encodeTransaction } from "../../../protocol/layer2/transactions/transactions";
+import { mined } from "../../../sdk/chain/mined";
 import type { Escaped } from "../../../tasks/layer2/contract/escape";
 import { deployPureCode, idOf, params } from "../../support/contracts/assets";
 import { GAS_BURNING_CODE, frontRun } from "../../support/frontRun";
@@ -40,10 +41,10 @@ async function unavailable() {
   const price = await rollup.depositPrice();
   const deposit = async (amount: bigint, to: string): Promise<void> => {
     const sent = await vault.connect(user).deposit(0, amount, to, 0, { value: amount + price });
-    layer2.recordEntry(await sent.wait());
+    layer2.recordEntry(await mined(sent));
   };
   await deposit(300n, other.address);
-  layer2.recordEntry(await (await vault.connect(user).listGame(GAME, 0, { value: price })).wait());
+  layer2.recordEntry(await mined(vault.connect(user).listGame(GAME, 0, { value: price })));
   const terms = { players: 2, moveSeconds: 7_200, lifeSeconds: 720_000, setup: new Uint8Array() };
   await layer2.force(
     user,
@@ -99,9 +100,9 @@ async function deadWithAssets() {
   const value = await rollup.depositPrice();
   const bring = async (cos: bigint, potions: bigint): Promise<void> => {
     const paid = await vault.connect(user).deposit(COS_ASSET, cos, user, 0, { value });
-    layer2.recordEntry(await paid.wait());
+    layer2.recordEntry(await mined(paid));
     const given = await vault.connect(user).depositItems(potion, potions, user, 0, { value });
-    layer2.recordEntry(await given.wait());
+    layer2.recordEntry(await mined(given));
   };
   await bring(500n, 6n);
   await layer2.run([bodyOf(layer2, 2)]);
@@ -125,9 +126,9 @@ async function withMarket() {
   await assets.connect(seller).setApprovalForAll(vault, true);
   const own = vault.connect(seller);
   const value = await rollup.depositPrice();
-  layer2.recordEntry(await (await own.deposit(0, 1n, seller, 0, { value: value + 1n })).wait());
-  layer2.recordEntry(await (await own.depositItems(id, 1n, seller, 3, { value })).wait());
-  layer2.recordEntry(await (await own.listItem(id, 0, 0, { value })).wait());
+  layer2.recordEntry(await mined(own.deposit(0, 1n, seller, 0, { value: value + 1n })));
+  layer2.recordEntry(await mined(own.depositItems(id, 1n, seller, 3, { value })));
+  layer2.recordEntry(await mined(own.listItem(id, 0, 0, { value })));
   const sale = { item: 5, amount: 1n, price: 1_000n };
   const buyer = new Uint8Array(20);
   await layer2.force(
@@ -148,7 +149,7 @@ async function deadWithLaterFunds() {
   const newcomer = ethers.Wallet.createRandom().address;
   const deposit = async (amount: bigint): Promise<void> => {
     const sent = await vault.deposit(0, amount, newcomer, 0, { value: amount + (await rollup.depositPrice()) });
-    layer2.recordEntry(await sent.wait());
+    layer2.recordEntry(await mined(sent));
   };
   await deposit(300n);
   await layer2.run([bodyOf(layer2, 1)]);
@@ -165,9 +166,9 @@ async function deadWithFullTable() {
   const players = (await ethers.getSigners()).slice(-SEATS - 1, -1);
   const price = await rollup.depositPrice();
   for (const player of players) {
-    layer2.recordEntry(await (await vault.deposit(0, 200n, player, 0, { value: 200n + price })).wait());
+    layer2.recordEntry(await mined(vault.deposit(0, 200n, player, 0, { value: 200n + price })));
   }
-  layer2.recordEntry(await (await vault.listGame(GAME, 0, { value: price })).wait());
+  layer2.recordEntry(await mined(vault.listGame(GAME, 0, { value: price })));
   const balanceOf = (seat: number): number => 4 + 2 * seat;
   const game = balanceOf(SEATS - 1) + 1;
   const terms = { players: SEATS, moveSeconds: 7_200, lifeSeconds: 720_000, setup: new Uint8Array() };

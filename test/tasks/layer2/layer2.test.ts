@@ -73,7 +73,7 @@ describe("layer2:* tasks", () => {
     (await api.accountsOf((await address(account)).toLowerCase()))[0]!;
   const finalize = async (leaf: number): Promise<void> => {
     await until("the withdrawal is posted", () => api.proof(leaf, "posted"));
-    await layer2.wait(await rollup.CHALLENGE_SECONDS());
+    await layer2.passTime(await rollup.CHALLENGE_SECONDS());
     await until("the withdrawal is final", () => api.proof(leaf, "final"));
   };
   const balanceOf = async (account: string, asset = 0): Promise<bigint> => {
@@ -458,7 +458,7 @@ describe("layer2:* tasks", () => {
       for (const each of [join, ...moves]) await client.force(alice, each, undefined, sessionContext(shown));
       await client.force(alice, { kind: "SessionSettle", session });
       const evidence = await until("the quest's evidence is available", () => questEvidence(api, shown, 0));
-      await layer2.wait(await rollup.CHALLENGE_SECONDS());
+      await layer2.passTime(await rollup.CHALLENGE_SECONDS());
       expect(await fixture.deployment.games!.quests.recordLayer2Session.staticCall(evidence)).to.equal(shown.opening);
     });
 

@@ -1,6 +1,7 @@
 import { TypedDataEncoder, getBytes, type Signer } from "ethers";
 import { ethers } from "hardhat";
 import { TransactionDigests } from "../../../protocol/layer2/transactions/transactions";
+import { mined } from "../../../sdk/chain/mined";
 import type { Rollup, RollupVault } from "../../../typechain-types";
 import { crypto } from "../../support/layer2/ledger";
 import { Layer2, bodyOf, type BatchStruct } from "../../support/layer2/rollup";
@@ -51,7 +52,7 @@ export async function postedLayer2(): Promise<PostedLayer2> {
   const deposit = await vault
     .connect(user)
     .deposit(0, 1_000n, await user.getAddress(), 0, { value: 1_000n + (await rollup.depositPrice()) });
-  layer2.recordEntry(await deposit.wait());
+  layer2.recordEntry(await mined(deposit));
   await layer2.run([bodyOf(layer2, 1)]);
   return { ...fixture, rollup, vault, layer2 };
 }

@@ -6,6 +6,7 @@ import { Wallet, id, parseEther, verifyMessage, verifyTypedData } from "ethers";
 import type { Environment } from "../../../deploy/parameters/environment";
 import { writeKeystore } from "../../../runtime/config/keystore";
 import { sendAndConfirm } from "../../../deploy/transactions/sendAndConfirm";
+import { mined } from "../../../sdk/chain/mined";
 import { accountsOf, type TaskSigner } from "../../../tasks/signers/accounts";
 import type { Listening } from "../../support/endpoints/loopback";
 import { startSignerStub } from "../../support/scenes/signerStub";
@@ -37,8 +38,8 @@ describe("accountsOf (signers for Hardhat tasks)", () => {
       expect(signer?.address).to.equal(wallet.address);
       const [funder] = await ethers.getSigners();
       await funder?.sendTransaction({ to: wallet.address, value: parseEther("1") });
-      const sent = await signer?.sendTransaction({ to: wallet.address, value: 1n });
-      expect((await sent?.wait())?.from).to.equal(wallet.address);
+      const sent = await signer!.sendTransaction({ to: wallet.address, value: 1n });
+      expect((await mined(sent)).from).to.equal(wallet.address);
     });
 
     it("rejects a wrong password, a missing password file and a file that is not a keystore", async () => {

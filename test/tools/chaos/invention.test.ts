@@ -6,6 +6,7 @@ import { RelayerError } from "../../../runtime/errors";
 import { LANE_TOPICS } from "../../../relayer/cassini/gatewayLogs";
 import { systemClock } from "../../../runtime/systemClock";
 import { EndpointQuorum } from "../../../runtime/chain/endpointQuorum";
+import { mined } from "../../../sdk/chain/mined";
 import { Invention } from "../../../tools/chaos/invention";
 import { BSC_TESTNET_RULES, BscEndpoint } from "../../../devnet/bsc/endpoint";
 import { nodeRpc, startHardhatNode, type LocalNode } from "../../../devnet/nodes/nodes";
@@ -32,7 +33,7 @@ describe("Chaos test tool: Invention (colluding RPC endpoints)", () => {
     proxies = await Promise.all([1, 2, 3].map(() => FaultyEndpoint.before(endpoint.url)));
     provider = providerAt(node.url, CHAIN_ID);
     const { gateway, target } = await deployGatewayFrom(new NonceManager(new Wallet(KEY, provider)));
-    await (await gateway.sendMessage(onRemote(REMOTE_GATEWAY), "0x00", [])).wait();
+    await mined(gateway.sendMessage(onRemote(REMOTE_GATEWAY), "0x00", []));
     await mineBlocks(node, 5);
     const sourceChainId = target.chainId;
     const sourceGateway = target.gateway;

@@ -1,4 +1,5 @@
 import { declaredHoldings } from "../../../protocol/apps/distribution/declaredHoldings";
+import { mined } from "../../../sdk/chain/mined";
 import { deployDistributions } from "../../../test/support/contracts/distributions";
 import { paramsOf } from "../../../test/support/contracts/qsc";
 import type { AppBench } from "../../bench/apps";
@@ -17,7 +18,7 @@ async function distributionGas(): Promise<GasReport> {
       symbol,
       Array.from({ length: count }, () => ({ ...locked, start: 4e9 })),
     );
-    const holdings = declaredHoldings((await declared.wait())?.logs ?? []);
+    const holdings = declaredHoldings((await mined(declared)).logs);
     gas[`distributionDeclare${count}`] = await gasOf(Promise.resolve(declared));
     gas[`distributionCreate${count}`] = await gasOf(
       factory.connect(of.alice).createQSC(paramsOf(of, { symbol, holdings }), code),

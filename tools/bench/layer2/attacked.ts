@@ -3,6 +3,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { setTimeout as delay } from "node:timers/promises";
 import { JsonRpcSigner, parseEther, toQuantity, type Wallet } from "ethers";
+import { mined } from "../../../sdk/chain/mined";
 import { ASSET, RollupClient } from "../../../sdk/layer2/rollupClient";
 import { AMPLE_GAS } from "../../../devnet/economy";
 import { ACCOUNTS, startLocalNetwork, type LocalNetwork } from "../../../devnet/network";
@@ -65,9 +66,9 @@ async function staker({ home, sequencer }: LocalNetwork): Promise<Payer> {
   await home.node.rpc("anvil_impersonateAccount", [ecosystem]);
   await home.node.rpc("anvil_setBalance", [ecosystem, toQuantity(FUNDS)]);
   const vault = new JsonRpcSigner(home.provider, ecosystem);
-  await (await token.cos.connect(vault).transfer(owner.address, STAKE, AMPLE_GAS)).wait();
-  await (await token.cos.connect(payer).approve(cosStaking, STAKE)).wait();
-  await (await cosStaking.connect(payer).pledge(0, STAKE, 0, AMPLE_GAS)).wait();
+  await mined(token.cos.connect(vault).transfer(owner.address, STAKE, AMPLE_GAS));
+  await mined(token.cos.connect(payer).approve(cosStaking, STAKE));
+  await mined(cosStaking.connect(payer).pledge(0, STAKE, 0, AMPLE_GAS));
 
   const domain = { chainId: BigInt(home.node.chainId), rollup: await contracts.rollup.getAddress() };
   const client = new RollupClient({ ...domain, vault: await contracts.vault.getAddress() }, home.provider);

@@ -14,6 +14,7 @@ import {
 import { createKzg, type BlobKzg } from "../../../relayer/layer2/kzg/kzg";
 import { createLedgerCrypto } from "../../../relayer/layer2/signatures/ledgerCrypto";
 import { startAnvil } from "../../../devnet/nodes/nodes";
+import { mined } from "../../../sdk/chain/mined";
 import { TIME, crypto, player } from "../../../test/support/layer2/ledger";
 import { HEAVY_RULES, heaviestSegment } from "../../../test/support/layer2/heaviestSegments";
 import {
@@ -111,7 +112,7 @@ async function postCalldata(layer2: Layer2, segments: readonly PostedSegment[], 
   const on = { parent: await rollup.batchHashOf(head.number), parentBlock: head.blockNumber };
   const claim = await claimOn(layer2, { ...on, state: claimedState(layer2) });
   const sent = await rollup.connect(sequencer).postBatch(claim, encodeSegments(segments), { gasLimit: GAS_LIMIT });
-  return Number((await sent.wait())!.gasUsed) / count;
+  return Number((await mined(sent)).gasUsed) / count;
 }
 
 const claimedState = ({ latest }: Layer2) => ({
@@ -216,9 +217,9 @@ async function prove(
   const { rollup, prover, sequencer } = layer2.fixture;
   await commit(layer2.fixture, posted, at, proof.witness);
   const sent = await rollup.connect(prover).proveFraud(proof, { gasLimit: 16_700_000 });
-  const { gasUsed } = (await sent.wait())!;
+  const { gasUsed } = await mined(sent);
   layer2.forgetFrom(posted);
-  await (await rollup.connect(sequencer).payBond({ value: PARAMS.bond })).wait();
+  await mined(rollup.connect(sequencer).payBond({ value: PARAMS.bond }));
   return Number(gasUsed);
 }
 
@@ -292,7 +293,7 @@ async function blobGas(kzg: BlobKzg, { ledger, balances }: World): Promise<BlobG
         maxFeePerBlobGas: 10n ** 9n,
         gasLimit: 300_000,
       });
-      perTx[key] = Number((await sent.wait())!.gasUsed) / count;
+      perTx[key] = Number((await mined(sent)).gasUsed) / count;
     }
     return { perTx, proofs };
   } finally {

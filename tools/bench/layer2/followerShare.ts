@@ -1,4 +1,3 @@
-import { fail } from "node:assert";
 import { zeroPadBytes } from "ethers";
 import { startAnvil } from "../../../devnet/nodes/nodes";
 import { encodeSegments } from "../../../protocol/layer2/batch";
@@ -10,6 +9,7 @@ import { KzgThreads } from "../../../relayer/layer2/kzg/kzgThreads";
 import { createLedgerCrypto } from "../../../relayer/layer2/signatures/ledgerCrypto";
 import { RollupRunner } from "../../../relayer/layer2/runFollower";
 import { Store } from "../../../relayer/store/store";
+import { mined } from "../../../sdk/chain/mined";
 import { Layer2, PARAMS, deployRollupFrom, type RollupFixture } from "../../../test/support/layer2/rollup";
 import { segmentOf } from "../../../test/support/layer2/ledger";
 import { followerShares } from "../../../deploy/parameters/followerShare";
@@ -32,7 +32,7 @@ async function postPadded(layer2: Layer2, { rollup, sequencer }: RollupFixture):
   const draft = await layer2.draft([segmentOf(0)]);
   const call = await rollup.postBatch.populateTransaction(layer2.claimOf(draft), encodeSegments(draft.segments));
   const transaction = await sequencer.sendTransaction({ to: call.to, data: zeroPadBytes(call.data, CALLDATA_BYTES) });
-  const receipt = (await transaction.wait()) ?? fail("the batch was not posted");
+  const receipt = await mined(transaction);
   await layer2.recordBatch(draft, sequencer, receipt.blockNumber);
 }
 

@@ -1,5 +1,6 @@
 import { setTimeout as delay } from "node:timers/promises";
 import { Wallet, parseEther } from "ethers";
+import { mined } from "../../../sdk/chain/mined";
 import { SdkError } from "../../../sdk/errors";
 import { within } from "../../../runtime/async/abort";
 import { L2Account } from "../../../sdk/layer2/l2Account";
@@ -90,7 +91,7 @@ export class Burners {
 
     const furnace = await deployMock(home, "FurnaceGameMock");
     const registry = games.registry.connect(stranger);
-    await (await registry.registerGame(await furnace.getAddress(), 0, MAX_CALL_GAS, "ipfs://furnace", 0)).wait();
+    await mined(registry.registerGame(await furnace.getAddress(), 0, MAX_CALL_GAS, "ipfs://furnace", 0));
     const gameId = await registry.gameCount();
     await client.listGame(stranger, gameId, ASSET.BNB);
     type Opened = Pick<Burner, "api" | "signer" | "account"> & { readonly balance: number };

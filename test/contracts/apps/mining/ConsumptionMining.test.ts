@@ -2,6 +2,7 @@ import { loadFixture, setCode, time } from "@nomicfoundation/hardhat-network-hel
 import { expect } from "chai";
 import { ZeroAddress, parseEther, toBeHex, type AddressLike, type Signer } from "ethers";
 import { ethers } from "hardhat";
+import { mined } from "../../../../sdk/chain/mined";
 import { deployMining } from "../../../support/contracts/mining";
 import { actors, paramsOf } from "../../../support/contracts/qsc";
 import { DAY } from "../../../support/contracts/token";
@@ -152,7 +153,7 @@ describe("ConsumptionMining (payment rewards)", () => {
       const { mining, cos, payer, shop } = await loadFixture(funded);
       const paid = await mining.connect(payer).pay(ZeroAddress, shop, 1_000, BILL);
       await expect(paid).to.changeTokenBalances(cos, [payer, shop], [-1_000, 1_000]);
-      expect((await paid.wait())?.logs).to.have.length(2);
+      expect((await mined(paid)).logs).to.have.length(2);
     });
 
     it("accepts a permit that covers the amount plus the commission", async () => {

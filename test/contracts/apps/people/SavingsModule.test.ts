@@ -2,6 +2,7 @@ import { loadFixture, time } from "@nomicfoundation/hardhat-network-helpers";
 import { expect } from "chai";
 import { ZeroAddress, getAddress, id, parseEther, toBeHex } from "ethers";
 import { ethers } from "hardhat";
+import { mined } from "../../../../sdk/chain/mined";
 import { DAY, DELAY, IDLE, PER_DAY, deploySavings } from "../../../support/contracts/people";
 
 const [NEW_OWNER, OTHER, SHOP] = ["heir", "other", "shop"].map((name) => getAddress(id(name).slice(0, 42))) as [
@@ -235,7 +236,7 @@ describe("SavingsModule (Safe module)", () => {
       const { module, key, safe, own, alice, bob, carol, parting, partingAt } = await loadFixture(planned);
       await module.connect(bob).cancelAll(safe);
       const ran = await at(partingAt, () => key.run(safe, 2, parting));
-      const calls = (await ran.wait())?.logs.filter(
+      const calls = (await mined(ran)).logs.filter(
         (log) => own.interface.parseLog(log)?.name === "SafeModuleTransaction",
       );
       expect(calls, "no call for a tip of 0").to.have.lengthOf(1);

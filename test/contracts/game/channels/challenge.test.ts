@@ -4,6 +4,7 @@ import { expect } from "chai";
 import { concat, type Wallet } from "ethers";
 import { channelDomain, closeDigest, stateDigest, type ChannelState } from "../../../../protocol/game/channel";
 import { signedStateFault, type ChannelFault } from "../../../../protocol/game/channelFault";
+import { mined } from "../../../../sdk/chain/mined";
 import { signDigest } from "../../../support/contracts/crosschain";
 import {
   Bout,
@@ -215,7 +216,7 @@ describe("StateChannels: challenge, which starts a dispute", () => {
     const fixture = await loadFixture(deployChannels);
     const bout = await Bout.funded(fixture);
     const key = fixture.keys[1]!;
-    await (await fixture.accounts[0]!.sendTransaction({ to: key.address, value: 10n ** 18n })).wait();
+    await mined(fixture.accounts[0]!.sendTransaction({ to: key.address, value: 10n ** 18n }));
     const state = bout.state();
     await fixture.channels.connect(key).challenge(bout.struct, struct(state), bout.signed(state));
     expect((await bout.status()).version).to.equal(1);

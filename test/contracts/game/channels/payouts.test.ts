@@ -2,6 +2,7 @@ import { loadFixture, setBalance, setCode } from "@nomicfoundation/hardhat-netwo
 import { expect } from "chai";
 import { ZeroAddress, toBeHex } from "ethers";
 import { CHANNEL_BNB, type Channel } from "../../../../protocol/game/channel";
+import { mined } from "../../../../sdk/chain/mined";
 import type {
   ChannelLibrariesMock,
   ChannelPartyMock,
@@ -57,7 +58,7 @@ describe("StateChannels: payouts", () => {
         .to.emit(channels, "PayoutDeferred")
         .withArgs(party, CHANNEL_BNB, DEPOSIT + 1n);
       await expect(closed).to.changeEtherBalances([party, accounts[1]!, channels], [0n, DEPOSIT - 1n, 1n - DEPOSIT]);
-      expect((await (await closed).wait())!.gasUsed).to.be.lessThan(250_000n);
+      expect((await mined(closed)).gasUsed).to.be.lessThan(250_000n);
       expect(await channels.owed(party, CHANNEL_BNB)).to.equal(DEPOSIT + 1n);
 
       const withdraw = channels.interface.encodeFunctionData("withdraw", [

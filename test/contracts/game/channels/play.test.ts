@@ -2,6 +2,7 @@ import { loadFixture, time } from "@nomicfoundation/hardhat-network-helpers";
 import { anyValue } from "@nomicfoundation/hardhat-chai-matchers/withArgs";
 import { expect } from "chai";
 import type { ChannelState } from "../../../../protocol/game/channel";
+import { mined } from "../../../../sdk/chain/mined";
 import {
   ANYONE,
   Bout,
@@ -192,7 +193,7 @@ describe("StateChannels: play, which makes a move on chain during a dispute", ()
   it("accepts a move that is sent from the participant's session key", async () => {
     const { fixture, bout, state } = await playable();
     const key = fixture.keys[0]!;
-    await (await fixture.accounts[0]!.sendTransaction({ to: key.address, value: 10n ** 18n })).wait();
+    await mined(fixture.accounts[0]!.sendTransaction({ to: key.address, value: 10n ** 18n }));
     await expect(fixture.channels.connect(key).play(bout.struct, struct(state), 0, NEXT, { gasLimit: 8_000_000 }))
       .to.emit(fixture.channels, "MovePlayed")
       .withArgs(bout.id, 0, NEXT, anyValue, NEXT);

@@ -3,6 +3,7 @@ import { expect } from "chai";
 import { ethers } from "hardhat";
 import { ZeroAddress, parseEther } from "ethers";
 import { SIDE, type MarketOrder } from "../../../../protocol/game/marketOrder";
+import { mined } from "../../../../sdk/chain/mined";
 import { GAME, OTHER_GAME } from "../../../support/contracts/assets";
 import {
   BNB,
@@ -265,7 +266,7 @@ describe("Marketplace: payments", () => {
 
     it("keeps the account's storage slot nonzero, so that its next deposit costs 17,100 less gas [gas]", async () => {
       const { market, alice } = await loadFixture(deployMarket);
-      const deposit = async () => (await (await market.connect(alice).deposit({ value: 5n })).wait())!.gasUsed;
+      const deposit = async () => (await mined(market.connect(alice).deposit({ value: 5n }))).gasUsed;
       const first = await deposit();
       await market.connect(alice).withdraw(BNB, alice);
       expect(first - (await deposit())).to.equal(17_100n);

@@ -2,6 +2,7 @@ import { expect } from "chai";
 import { ethers } from "hardhat";
 import { ZeroAddress, getBytes, hexlify, toBeHex } from "ethers";
 import { encodeL1QueueEntry } from "../../../../protocol/layer2/transactions/l1QueueEntries";
+import { mined } from "../../../../sdk/chain/mined";
 import { deploy } from "../../../support/contracts/crosschain";
 import type { GameAssets, HostileERC20Mock } from "../../../../typechain-types";
 import { RAKE_BPS } from "../../../support/contracts/gamesFixture";
@@ -43,7 +44,7 @@ describe("RollupVault: deposits", () => {
     it("reverts with NotAToken for an EOA, the zero address, the ERC-1155 item contract or another non-ERC-20 address", async () => {
       const { bank, payer, assets, rollup } = await load(deployed);
       // Its code is a single STOP: it answers each call with nothing.
-      const silent = (await (await payer.sendTransaction({ data: "0x60015ff3" })).wait())!.contractAddress!;
+      const silent = (await mined(payer.sendTransaction({ data: "0x60015ff3" }))).contractAddress!;
       for (const token of [
         await payer.getAddress(),
         ZeroAddress,

@@ -2,6 +2,7 @@ import { setBalance, setCode, takeSnapshot } from "@nomicfoundation/hardhat-netw
 import { expect } from "chai";
 import { ethers } from "hardhat";
 import { ZeroAddress, concat, hexlify, keccak256, parseEther } from "ethers";
+import { mined } from "../../../../sdk/chain/mined";
 import type { AssetReceiverMock, OperatorMock } from "../../../../typechain-types";
 import { deploy } from "../../../support/contracts/crosschain";
 import { expectPaymentGas } from "../../../support/contracts/paymentGas";
@@ -289,7 +290,7 @@ describe("RollupVault: claimExit (withdrawals)", () => {
     describe("gas for the payout [gas]", () => {
       it("forwards a fixed amount of gas to the receiver, and reverts with NotEnoughGasToPay if the caller supplies less [ROLLUP-8]", async () => {
         const { bank, bankOf, payer } = await load(deployed);
-        const burner = (await (await payer.sendTransaction({ data: BURNER })).wait())!.contractAddress!;
+        const burner = (await mined(payer.sendTransaction({ data: BURNER }))).contractAddress!;
         await bankOf.deposit(BNB_ASSET, 500n, burner);
         await bankOf.post();
         const frozen = await bankOf.freeze();

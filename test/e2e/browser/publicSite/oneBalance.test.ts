@@ -5,6 +5,7 @@ import { AMPLE_GAS } from "../../../../devnet/economy";
 import { ACCOUNTS } from "../../../../devnet/network";
 import type { Playground } from "../../../../devnet/site/playground";
 import { SWAP_ROUTER } from "../../../../protocol/abi/swapRouter";
+import { mined } from "../../../../sdk/chain/mined";
 import { audit } from "../audit";
 import { act, balance, button, confirm, confirmPayment, position, see } from "../holder";
 import { newPerson, startBrowser, type Person } from "../person";
@@ -37,7 +38,7 @@ describe("Web app: a player with funds on only one layer", () => {
       MaxUint256,
     ]);
     await Promise.all([
-      (await faucet.sendTransaction({ to, data, value: POOL.bnb, gasLimit: 4_000_000n })).wait(),
+      mined(faucet.sendTransaction({ to, data, value: POOL.bnb, gasLimit: 4_000_000n })),
       local.stockShop(),
     ]);
   });

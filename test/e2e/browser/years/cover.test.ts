@@ -4,6 +4,7 @@ import type { Browser, Page } from "playwright-core";
 import { AMPLE_GAS } from "../../../../devnet/economy";
 import { giveTestFunds } from "../../../../devnet/site/faucet";
 import type { Playground } from "../../../../devnet/site/playground";
+import { mined } from "../../../../sdk/chain/mined";
 import { audit } from "../audit";
 import { SLOW, act, button, link, open, pay, region, seeInInbox, useWallet, whileWatching } from "../holder";
 import { newPerson, startBrowser, type Person } from "../person";
@@ -30,10 +31,9 @@ describe("Web app: mutual cover clubs", () => {
     const mutual = deployment.mutual!.connect(wallet);
     await giveTestFunds(local.network, local.tokens, wallet.address);
     // A bare estimate is too low behind a friend's transaction.
-    const send = async (method: string, ...args: unknown[]) =>
-      (await mutual.getFunction(method).send(...args, AMPLE_GAS)).wait();
+    const send = (method: string, ...args: unknown[]) => mined(mutual.getFunction(method).send(...args, AMPLE_GAS));
     const enter = async (clubId: string) => {
-      await (await local.tokens.cos.home.connect(wallet).approve(mutual, parseEther("40"))).wait();
+      await mined(local.tokens.cos.home.connect(wallet).approve(mutual, parseEther("40")));
       await send("join", clubId);
       await send("deposit", clubId, parseEther("40"));
     };

@@ -4,6 +4,7 @@ import type { Browser, Page } from "playwright-core";
 import { AMPLE_GAS } from "../../../../devnet/economy";
 import { ACCOUNTS } from "../../../../devnet/network";
 import type { Playground } from "../../../../devnet/site/playground";
+import { mined } from "../../../../sdk/chain/mined";
 import { until } from "../../../support/until";
 import { audit } from "../audit";
 import { SLOW, act, button, delegate, link, open, pay, region, see, useWallet } from "../holder";
@@ -67,7 +68,7 @@ describe("Web app: governance", () => {
     const id = page.url().split("/").at(-1) ?? "";
     await passSeconds(rules.votingDelaySeconds + 1n);
     validator.reset();
-    await (await governor!.connect(validator).castVote(id, 0, AMPLE_GAS)).wait();
+    await mined(governor!.connect(validator).castVote(id, 0, AMPLE_GAS));
     await region(page, "Your vote").getByText("The validator voted “Against”").waitFor(SLOW);
     await page.locator("header .count").waitFor(SLOW);
     await page.getByRole("link", { name: /^Inbox/ }).click();

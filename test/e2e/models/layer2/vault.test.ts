@@ -14,6 +14,7 @@ import { RESULT } from "../../../../protocol/layer2/transition/result";
 import { MAX_FILL_SECONDS } from "../../../../protocol/layer2/transition/transfers";
 import { signingOf } from "../../../../protocol/layer2/transactions/signing";
 import type { Transaction } from "../../../../protocol/layer2/transactions/transactions";
+import { mined } from "../../../../sdk/chain/mined";
 import type { OperatorMock } from "../../../../typechain-types";
 import { deploy } from "../../../support/contracts/crosschain";
 import { scripted } from "../../../support/contracts/gamesFixture";
@@ -505,8 +506,8 @@ class Run {
   /** Records failed payments, and the share of fees for posting. */
   private async settle(sent: ReturnType<VaultFixture["bank"]["claimExit"]>): Promise<void> {
     const { bank } = this.fixture;
-    const receipt = await (await sent).wait();
-    for (const log of receipt?.logs ?? []) {
+    const receipt = await mined(sent);
+    for (const log of receipt.logs) {
       const parsed = bank.interface.parseLog(log);
       if (parsed?.name === "FeesClaimed" && parsed.args.asset === BigInt(BNB_ASSET)) {
         this.reserved += ((parsed.args.amount as bigint) * REPAYMENT_BPS) / 10_000n;

@@ -2,6 +2,7 @@ import { setBalance } from "@nomicfoundation/hardhat-network-helpers";
 import { expect } from "chai";
 import { ethers, network } from "hardhat";
 import { id, toBeHex, type Interface } from "ethers";
+import { mined } from "../../../../sdk/chain/mined";
 import type { COSStaking, COSToken, NodeStaking, ReaderMock, Vault } from "../../../../typechain-types";
 import { deploy } from "../../../support/contracts/crosschain";
 import { expectDeepEqual } from "../../../support/expectDeepEqual";
@@ -68,8 +69,8 @@ export abstract class ModelRun<Pool extends NodeStaking | COSStaking> {
     this.vault = fixture.vault;
     this.treasurer = await fixture.admin.getAddress();
     this.readerAddress = await (await deploy<ReaderMock>("ReaderMock")).getAddress();
-    const created = await pool.deploymentTransaction()?.wait();
-    const block = await ethers.provider.getBlock(created!.blockNumber);
+    const created = await mined(pool.deploymentTransaction()!);
+    const block = await ethers.provider.getBlock(created.blockNumber);
     this.exact = new ExactPool(BigInt(block!.timestamp), (exact) => this.paidOf(exact));
     this.clock = await now();
     for (const { address } of this.players) await setBalance(address, ethers.parseEther("1000000"));

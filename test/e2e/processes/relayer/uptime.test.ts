@@ -13,6 +13,7 @@ import { interoperableAddress } from "../../../../protocol/crosschain/message";
 import { opposite } from "../../../../relayer/cassini/lane";
 import type { CassiniChain } from "../../../../relayer/cassini/cassiniRun";
 import { startHardhatNode } from "../../../../devnet/nodes/nodes";
+import { mined } from "../../../../sdk/chain/mined";
 import { LONG_WAIT, until } from "../../../support/until";
 import { FakeChain } from "../../../relayer/cassini/support/fakeChain";
 import { accountOf, providerAt } from "../../../support/localAccounts";
@@ -150,7 +151,7 @@ describe("Relayer: automatic liveness checks", () => {
     const sent = await deployment.gateway
       .connect(accountOf(1).connect(provider))
       .sendMessage(interoperableAddress(31_338n, ELSEWHERE), "0x1234", []);
-    await sent.wait();
+    await mined(sent);
     const opened = () => liveness.queryFilter(liveness.filters.CheckOpened());
     await until("a liveness check is opened", async () => (await opened()).length > 0, {
       ...LONG_WAIT,

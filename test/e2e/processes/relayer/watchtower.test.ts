@@ -17,6 +17,7 @@ import {
 import { toJson } from "../../../../runtime/json";
 import { freePort, startAnvil, type LocalNode } from "../../../../devnet/nodes/nodes";
 import { startRelayerProcess, type RelayerProcess } from "../../../../devnet/relayerProcess";
+import { deployed, mined } from "../../../../sdk/chain/mined";
 import type { AccessManager, GameRegistry, StateChannels, TicTacToe } from "../../../../typechain-types";
 import { given, struct } from "../../../support/contracts/stateChannels";
 import { accountOf, providerAt } from "../../../support/localAccounts";
@@ -45,7 +46,7 @@ describe("Watchtower process", function () {
   const deploy = async <T extends BaseContract>(name: string, ...args: readonly unknown[]): Promise<T> => {
     const factory = await ethers.getContractFactory(name);
     const contract = await factory.connect(alice).deploy(...args);
-    return (await contract.waitForDeployment()) as unknown as T;
+    return (await deployed(contract)) as unknown as T;
   };
 
   before(async () => {
@@ -57,7 +58,7 @@ describe("Watchtower process", function () {
     const manager = await deploy<AccessManager>("AccessManager", alice.address);
     registry = await deploy<GameRegistry>("GameRegistry", await manager.getAddress(), 7_000, 2_000, 1_000);
     const game = await deploy<TicTacToe>("TicTacToe");
-    await (await registry.registerGame(await game.getAddress(), 0, 1_000_000, "ipfs://tic-tac-toe", 0)).wait();
+    await mined(registry.registerGame(await game.getAddress(), 0, 1_000_000, "ipfs://tic-tac-toe", 0));
     channels = await deploy<StateChannels>("StateChannels", await registry.getAddress());
     venue = { chainId: 31_337n, channels: await channels.getAddress() };
 
@@ -101,7 +102,7 @@ describe("Watchtower process", function () {
       nonce,
     };
     for (const [index, account] of [alice, bob].entries()) {
-      await (await channels.connect(account).deposit(given(channel), index, { value: DEPOSIT })).wait();
+      await mined(channels.connect(account).deposit(given(channel), index, { value: DEPOSIT }));
     }
     return channel;
   }
@@ -125,7 +126,7 @@ describe("Watchtower process", function () {
   async function bobCheats(channel: Channel, version: bigint): Promise<void> {
     const { state, signatures } = signed(channel, version);
     const sent = await channels.connect(bob).challenge(given(channel), struct(state), concat(signatures));
-    await sent.wait();
+    await mined(sent);
   }
 
   const disputedVersion = async (channel: Channel): Promise<bigint> =>
@@ -165,7 +166,7 @@ describe("Watchtower process", function () {
     await node.rpc("evm_increaseTime", [Number(CHALLENGE_SECONDS) + 1]);
     const before = await provider.getBalance(alice.address);
     const { state } = signed(channel, 9n);
-    await (await channels.connect(bob).conclude(given(channel), struct(state))).wait();
+    await mined(channels.connect(bob).conclude(given(channel), struct(state)));
     expect((await provider.getBalance(alice.address)) - before).to.equal(DEPOSIT + 9n);
   });
 });

@@ -4,6 +4,7 @@ import type { Page } from "playwright-core";
 import { AMPLE_GAS } from "../../../../devnet/economy";
 import { ACCOUNTS, type LocalChain } from "../../../../devnet/network";
 import { KIND, assetId } from "../../../../protocol/game/assetId";
+import { mined } from "../../../../sdk/chain/mined";
 import { audit, picture } from "../../browser/audit";
 import {
   SLOW,
@@ -30,7 +31,7 @@ async function newAccountOn({ provider, account }: LocalChain): Promise<NonceMan
   const wallet = Wallet.createRandom(provider);
   const bank = account(ACCOUNTS.bob);
   bank.reset();
-  await (await bank.sendTransaction({ to: wallet, value: parseEther("1") })).wait();
+  await mined(bank.sendTransaction({ to: wallet, value: parseEther("1") }));
   return new NonceManager(wallet);
 }
 
@@ -38,7 +39,7 @@ async function newAccountOn({ provider, account }: LocalChain): Promise<NonceMan
 async function giveItems(home: LocalChain, to: string): Promise<bigint> {
   const { registry, assets } = home.deployment.games!;
   const studio = await newAccountOn(home);
-  await (await registry.connect(studio).registerGame((await registry.gameOf(1)).rules, 0, 100_000, "", 0)).wait();
+  await mined(registry.connect(studio).registerGame((await registry.gameOf(1)).rules, 0, 100_000, "", 0));
   const gameId = await registry.gameCount();
   const idOf = (bound: boolean) =>
     assetId({ gameId, kind: "item", unique: false, bound, number: bound ? 1n : 2n, serial: 0n });
@@ -91,7 +92,7 @@ describe("Web app: bridging items", () => {
       const receiver = getCreateAddress({ from: await stranger.getAddress(), nonce: 0 });
       await (await fill(page, "Home", "Remote", "1", receiver)).click();
       await page.getByRole("dialog").waitFor();
-      await (await stranger.sendTransaction({ data: REJECTING_RECEIVER })).wait();
+      await mined(stranger.sendTransaction({ data: REJECTING_RECEIVER }));
       await confirmPayment(page);
       await page.waitForURL(/\/wallet$/);
       await (await fill(page, "Home", "Remote", "1", receiver)).click();

@@ -2,6 +2,7 @@ import { ZeroHash, isCallException, type Wallet } from "ethers";
 import { ethers } from "hardhat";
 import { ContractRevert } from "../../../../runtime/errors";
 import type { ChainReader, TxManager, VerifiedBlock } from "../../../../runtime/ports";
+import { mined } from "../../../../sdk/chain/mined";
 
 const not = (): Promise<never> => Promise.reject(new Error("nobody asks for it"));
 
@@ -51,8 +52,7 @@ export class InProcessChain implements ChainReader {
       address: wallet.address,
       recover: async (signal) => signal,
       submit: async ({ to, data, gasLimit }) => {
-        const receipt = await (await account.sendTransaction({ to, data, gasLimit })).wait();
-        if (receipt === null) throw new Error("not mined");
+        const receipt = await mined(account.sendTransaction({ to, data, gasLimit }));
         return {
           hash: receipt.hash,
           succeeded: receipt.status === 1,

@@ -8,6 +8,7 @@ import {
   deliveryOf,
   type Backlog,
 } from "../../../../relayer/cassini/deliverer/deliveryPlan";
+import { mined } from "../../../../sdk/chain/mined";
 import { REMOTE_CHAIN, proveQuorum, type GatewayFixture } from "../../../support/contracts/crosschain";
 
 export const PAYOUT = "0x000000000000000000000000000000000000dEaD";
@@ -36,6 +37,6 @@ export async function deliver(
   const [batch] = batchesOf(backlog, DEFAULT_LIMITS);
   const sent = await fixture.gateway.deliver(deliveryOf(backlog, batch!, PAYOUT), { gasLimit: batch!.gas });
   expect(dataLength(sent.data) + 200).to.be.at.most(TX_BYTES);
-  await sent.wait();
+  await mined(sent);
   return batch!;
 }

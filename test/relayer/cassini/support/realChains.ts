@@ -13,6 +13,7 @@ import type { Rotation } from "../../../../protocol/crosschain/header";
 import { interoperableAddress, messageId } from "../../../../protocol/crosschain/message";
 import { ATTRIBUTES } from "../../../../protocol/abi/attributes";
 import type { LocalNode } from "../../../../devnet/nodes/nodes";
+import { deployed, mined } from "../../../../sdk/chain/mined";
 import { accountOf, providerAt } from "../../../support/localAccounts";
 import type { CassiniChain } from "../../../../relayer/cassini/cassiniRun";
 import { EndpointQuorum } from "../../../../runtime/chain/endpointQuorum";
@@ -45,7 +46,7 @@ export class RealChain {
     const create = async (name: string, args: readonly unknown[] = []): Promise<Contract> => {
       const { abi, bytecode } = await artifacts.readArtifact(name);
       const contract = await new ContractFactory(abi, bytecode, deployer).deploy(...args);
-      await contract.waitForDeployment();
+      await deployed(contract);
       return contract as Contract;
     };
     const manager = await create("AccessManager", [await deployer.getAddress()]);
@@ -57,8 +58,8 @@ export class RealChain {
       isHome ? { ...genesis, epoch: 0n } : genesis,
     ]);
     if (isHome) {
-      await (await gateway.getFunction("setRegistry")(await deployer.getAddress())).wait();
-      await (await gateway.getFunction("setEpoch")(genesis)).wait();
+      await mined(gateway.getFunction("setRegistry")(await deployer.getAddress()));
+      await mined(gateway.getFunction("setEpoch")(genesis));
     }
     const receiver = await create("ReceiverMock");
     const burst = await create("BurstSenderMock");
@@ -75,11 +76,11 @@ export class RealChain {
   }
 
   async openLane(remote: RealChain): Promise<void> {
-    await (await this.gateway.getFunction("addLane")(remote.chainId, remote.addresses.gateway, LIMITS)).wait();
+    await mined(this.gateway.getFunction("addLane")(remote.chainId, remote.addresses.gateway, LIMITS));
   }
 
   async setEpoch(rotation: Rotation): Promise<void> {
-    await (await this.gateway.getFunction("setEpoch")(rotation)).wait();
+    await mined(this.gateway.getFunction("setEpoch")(rotation));
   }
 
   /** Sends `count` equal messages in one transaction; `behaviour` selects the receiver's behaviour. */
@@ -89,7 +90,7 @@ export class RealChain {
     const recipient = interoperableAddress(to.chainId, to.addresses.receiver);
     const payload = `0x0${options.behaviour ?? 0}`;
     const send = this.burst.getFunction("send");
-    await (await send(this.addresses.gateway, recipient, payload, attributes, count)).wait();
+    await mined(send(this.addresses.gateway, recipient, payload, attributes, count));
   }
 
   async lane(remote: RealChain) {

@@ -2,6 +2,7 @@ import { expect } from "chai";
 import { ContractFactory, concat, dataSlice, hexlify, toBeHex, type JsonRpcProvider } from "ethers";
 import hre from "hardhat";
 import { startAnvil, type LocalNode } from "../../../../../devnet/nodes/nodes";
+import { deployed } from "../../../../../sdk/chain/mined";
 import { TicTacToeSurveyMock__factory, type TicTacToeSurveyMock } from "../../../../../typechain-types";
 import {
   EMPTY,
@@ -73,7 +74,7 @@ describe("TicTacToe", () => {
       const deploy = async (name: string): Promise<string> => {
         const { abi, bytecode } = await hre.artifacts.readArtifact(name);
         const contract = await new ContractFactory(abi, bytecode, signer).deploy();
-        await contract.waitForDeployment();
+        await deployed(contract);
         return contract.getAddress();
       };
       rules = await deploy("TicTacToe");

@@ -2,6 +2,7 @@ import { expect } from "chai";
 import { dataLength, toBeHex, type Signer } from "ethers";
 import { ethers } from "hardhat";
 import { encodeDelivery } from "../../../../../protocol/crosschain/delivery";
+import { deployed, mined } from "../../../../../sdk/chain/mined";
 import type { ReceiverMock } from "../../../../../typechain-types";
 import { startHardhatNode, type LocalNode } from "../../../../../devnet/nodes/nodes";
 import {
@@ -77,7 +78,7 @@ describe("Gateway: lane limits under the transaction gas cap [gas]", () => {
         const { gateway, remote, wallets } = await deployGatewayFrom(owner, 21);
         const receiver = await deploy<ReceiverMock>("ReceiverMock", [], owner);
         const recipient = receiver.target as string;
-        await (await gateway.setLimits(REMOTE_CHAIN, { ...LIMITS, maxGas, maxBytes })).wait();
+        await mined(gateway.setLimits(REMOTE_CHAIN, { ...LIMITS, maxGas, maxBytes }));
         // An empty payload is accepted at once: that lane's worst case is its gas limit alone.
         const payload = maxBytes === 0 ? "0x" : `${first}${"ff".repeat(maxBytes - 1)}`;
         remote.send({
@@ -91,7 +92,7 @@ describe("Gateway: lane limits under the transaction gas cap [gas]", () => {
         const packed = encodeDelivery(remote.delivery(wallets, { to: 1n }));
         const sent = await gateway.deliver(packed, { gasLimit: TX_GAS });
         expect(dataLength((await provider.getTransaction(sent.hash))!.data) + 200).to.be.lessThan(TX_BYTES);
-        const receipt = (await sent.wait())!;
+        const receipt = await mined(sent);
         expect(receipt.status).to.equal(1);
         const [delivered] = await gateway.queryFilter(gateway.filters.BatchDelivered(), receipt.blockNumber);
         expect(delivered!.args.failures).to.equal(maxBytes === 0 ? 0n : failures);
@@ -111,24 +112,24 @@ describe("Gateway: lane limits under the transaction gas cap [gas]", () => {
       rejected = true;
     }
     expect(rejected).to.equal(true);
-    await (await gateway.deliver(packed, { gasLimit: TX_GAS })).wait();
+    await mined(gateway.deliver(packed, { gasLimit: TX_GAS }));
   });
 
   it("processes the first acknowledgment of a lane's maximum backlog in one transaction, even if each message was delivered separately", async () => {
     const { gateway, remote, wallets } = await deployGatewayFrom(owner, 21);
     const burst = await ethers.deployContract("BurstSenderMock", [], owner);
-    await burst.waitForDeployment();
+    await deployed(burst);
     const recipient = onRemote(wallets[0]!.address);
     const count = 256;
     for (let sent = 0; sent < IN_FLIGHT; sent += count) {
       const { data } = await burst.getFunction("send").populateTransaction(gateway.target, recipient, "0x", [], count);
-      await (await owner.sendTransaction({ to: burst.target as string, data, gasLimit: TX_GAS })).wait();
+      await mined(owner.sendTransaction({ to: burst.target as string, data, gasLimit: TX_GAS }));
     }
     expect((await gateway.laneState(REMOTE_CHAIN)).outSeq).to.equal(BigInt(IN_FLIGHT));
     for (let seq = 1n; seq <= BigInt(IN_FLIGHT); seq++) remote.deliverBatch(seq, 1n);
     const packed = encodeDelivery(remote.delivery(wallets, { resultsFrom: 0, resultsTo: 1 }));
     expect(dataLength(packed) + 200).to.be.lessThan(TX_BYTES);
-    await (await gateway.deliver(packed, { gasLimit: TX_GAS })).wait();
+    await mined(gateway.deliver(packed, { gasLimit: TX_GAS }));
     expect((await gateway.laneState(REMOTE_CHAIN)).ackSeq).to.equal(1n);
   });
 });

@@ -2,6 +2,7 @@ import { setBalance, time } from "@nomicfoundation/hardhat-network-helpers";
 import { expect } from "chai";
 import { parseEther, toBeHex } from "ethers";
 import { ethers } from "hardhat";
+import { mined } from "../../../../../sdk/chain/mined";
 import { DAY, LOCK, MINIMUM, deployCOSPool, stream } from "../../../../support/contracts/staking";
 
 /** The index of the longest term. */
@@ -21,7 +22,7 @@ describe("COSStaking under load", () => {
       await pool.connect(owner).pledge(TWO_YEARS, MINIMUM, 0);
     }
     await time.increase(LOCK);
-    expect((await (await pool.sync()).wait())!.gasUsed).to.be.at.most(16_777_216);
+    expect((await mined(pool.sync())).gasUsed).to.be.at.most(16_777_216);
     expect(await pool.totalWeight()).to.equal(0);
   });
 });
