@@ -1,0 +1,43 @@
+import { randomInt } from "node:crypto";
+import { expect } from "chai";
+import { scaled } from "../support/operationCount";
+import { Random } from "../support/random";
+import { titleOf } from "./harness/scenario";
+import { sweep } from "./harness/sweep";
+import { SCENARIOS } from "./scenarios/all";
+
+/** Selects the sample of a short run. */
+const SEED = Number(process.env.SWEEP_SEED ?? randomInt(2 ** 31));
+const SCENARIO_COUNT = scaled(12, Infinity);
+const POINTS_PER_SCENARIO = scaled(12, Infinity);
+/** The number of faults that a failure shows. */
+const SHOWN_FAULTS = 5;
+
+/** Returns at most `count` of the values, in their order. */
+function sample<Value>(values: readonly Value[], count: number): Value[] {
+  const random = new Random(SEED + values.length);
+  const kept = [...values];
+  while (kept.length > count) kept.splice(random.below(kept.length), 1);
+  return kept;
+}
+
+describe(`A command that is interrupted and run again${scaled(` (SWEEP_SEED=${SEED})`, "")}`, () => {
+  const commands = new Set<string>();
+  let scenarioCount = 0;
+  let pointCount = 0;
+
+  for (const scenario of sample(SCENARIOS, SCENARIO_COUNT)) {
+    it(`does its job once: ${titleOf(scenario)}`, async () => {
+      const { points, faults } = await sweep(scenario, (all) => sample(all, POINTS_PER_SCENARIO));
+      commands.add(scenario.command);
+      scenarioCount += 1;
+      pointCount += points;
+      const shown = faults.slice(0, SHOWN_FAULTS).map(({ point, kind, detail }) => `${point}: ${kind}: ${detail}`);
+      expect(faults.length, `faults at ${points} points\n${shown.join("\n")}\n`).to.equal(0);
+    });
+  }
+
+  after(() => {
+    console.log(`    Swept ${commands.size} commands in ${scenarioCount} scenarios, at ${pointCount} points.`);
+  });
+});
