@@ -5,13 +5,7 @@ import { RpcError } from "../chain/endpoints/rpc";
 import type { RemoteKeySource } from "../config/keystore";
 import { RelayerError, describeError } from "../errors";
 import type { AttestationSigner, CertificateSigner, RemoteTransactionSigner, UnsignedTransaction } from "../ports";
-import {
-  SignerClient,
-  TRANSACTION_METHODS,
-  explainRejection,
-  rawTransactionOf,
-  type SignerResponse,
-} from "./signerClient";
+import { SignerClient, WEB3SIGNER, explainRejection, rawTransactionOf, type SignerMethods } from "./signerClient";
 import { SignerTls } from "./signerTls";
 import { verifySignature, verifyTransaction } from "./verifyResponse";
 
@@ -44,6 +38,8 @@ export class RemoteKey implements AttestationSigner, CertificateSigner, RemoteTr
   readonly address: string;
   /** The clients by decimal chain ID, or one client for all chains under the empty string. */
   readonly #clients: ReadonlyMap<string, SignerClient>;
+  /** The methods of each signer that has been identified. */
+  readonly #methods = new Map<SignerClient, SignerMethods>();
 
   /** @throws `CONFIG_INVALID` if a URL or a TLS file is unusable. */
   constructor(
@@ -73,8 +69,9 @@ export class RemoteKey implements AttestationSigner, CertificateSigner, RemoteTr
   /** Checks that every configured signer responds and lists this key. It signs nothing. */
   async requireListed(signal: AbortSignal): Promise<void> {
     const checks = [...this.#clients].map(([chainId, client]) =>
-      this.attempt(chainId === "" ? LISTING : `${LISTING} on chain ${chainId}`, client, signal, async () => {
-        if ((await client.accounts(signal))?.includes(this.address) === true) return;
+      this.attempt(chainId === "" ? LISTING : `${LISTING} on chain ${chainId}`, client, signal, async (methods) => {
+        const accounts = await client.accounts(methods.accounts, signal);
+        if (accounts.includes(this.address)) return;
         throw new Error(`It does not list the key ${this.address}.`);
       }),
     );
@@ -107,9 +104,9 @@ export class RemoteKey implements AttestationSigner, CertificateSigner, RemoteTr
   requestTransaction(transaction: UnsignedTransaction, signal: AbortSignal): Promise<string> {
     const client = this.clientFor(transaction.chainId);
     const request = transactionRequest(this.address, transaction);
-    return this.attempt(`transaction on chain ${transaction.chainId}`, client, signal, async () => {
-      const response = await client.request(TRANSACTION_METHODS, () => [request], signal);
-      return verifyTransaction(rawTransactionOf(resultOf(response)), transaction, this.address);
+    return this.attempt(`transaction on chain ${transaction.chainId}`, client, signal, async (methods) => {
+      const result = await client.request(methods.transaction, [request], signal);
+      return verifyTransaction(rawTransactionOf(result), transaction, this.address);
     });
   }
 
@@ -120,9 +117,9 @@ export class RemoteKey implements AttestationSigner, CertificateSigner, RemoteTr
   private sign(scope: TypedDataDomain, types: Types, value: object, signal: AbortSignal) {
     const client = this.clientFor(scope.chainId);
     const payload = TypedDataEncoder.getPayload(scope, types, value) as { readonly primaryType: string };
-    return this.attempt(payload.primaryType, client, signal, async () => {
-      const response = await client.signTypedData(this.address, payload, signal);
-      return verifySignature(resultOf(response), TypedDataEncoder.hash(scope, types, value), this.address);
+    return this.attempt(payload.primaryType, client, signal, async (methods) => {
+      const result = await client.signTypedData(methods.typedData, this.address, payload, signal);
+      return verifySignature(result, TypedDataEncoder.hash(scope, types, value), this.address);
     });
   }
 
@@ -131,20 +128,29 @@ export class RemoteKey implements AttestationSigner, CertificateSigner, RemoteTr
     return this.#clients.get(`${chainId}`) ?? ([...this.#clients.values()][0] as SignerClient);
   }
 
+  /** Identifies a signer unless that has been done. A program that is not Clef must offer Web3Signer's methods. */
+  private async methodsOf(client: SignerClient, signal: AbortSignal): Promise<SignerMethods> {
+    const methods = this.#methods.get(client) ?? (await client.identify(signal)) ?? WEB3SIGNER;
+    this.#methods.set(client, methods);
+    return methods;
+  }
+
   /** Runs one request, reports its outcome, and turns any failure into a retriable error. */
   private async attempt<Result>(
     operation: string,
     client: SignerClient,
     signal: AbortSignal,
-    request: () => Promise<Result>,
+    request: (methods: SignerMethods) => Promise<Result>,
   ): Promise<Result> {
     const report = this.observe(operation);
     try {
-      const result = await request();
+      const result = await request(await this.methodsOf(client, signal));
       report();
       return result;
     } catch (cause) {
       signal.throwIfAborted();
+      // The operator may be replacing the program behind this URL.
+      this.#methods.delete(client);
       const isInvalid = cause instanceof RelayerError && cause.code === "SIGNATURE_INVALID";
       const reason =
         cause instanceof RpcError
@@ -159,11 +165,6 @@ export class RemoteKey implements AttestationSigner, CertificateSigner, RemoteTr
       throw error;
     }
   }
-}
-
-function resultOf(response: SignerResponse | undefined): unknown {
-  if (response === undefined) throw new Error("It offers the signing methods of neither Web3Signer nor Clef.");
-  return response.result;
 }
 
 /**

@@ -4,20 +4,27 @@ import { RelayerError } from "../errors";
 import type { SignerTls } from "./signerTls";
 import { signerUrlProblem } from "./signerUrl";
 
-/** The methods for each operation. Web3Signer offers the `eth_` methods, and Clef offers the `account_` methods. */
-const LIST_METHODS = ["eth_accounts", "account_list"];
-export const TRANSACTION_METHODS = ["eth_signTransaction", "account_signTransaction"];
-export const TYPED_DATA_METHODS = ["eth_signTypedData", "account_signTypedData"];
+/** The JSON-RPC methods that a program answers itself. */
+export interface SignerMethods {
+  readonly accounts: string;
+  readonly transaction: string;
+  readonly typedData: string;
+}
 
-/** The JSON-RPC error code for "method not found". */
-const NO_METHOD = -32_601;
-const NO_METHOD_PATTERN =
-  /method .*(not (found|exist|available|supported|allowed|whitelisted)|does not exist)|unsupported method/i;
-/**
- * Matches the error for a missing key. It can also mean a missing method, because a wallet forwards the methods that it
- * lacks to its node, which does not have the key.
- */
-const NO_ACCOUNT_PATTERN = /unknown account/i;
+export const WEB3SIGNER: SignerMethods = {
+  accounts: "eth_accounts",
+  transaction: "eth_signTransaction",
+  typedData: "eth_signTypedData",
+};
+
+const CLEF: SignerMethods = {
+  accounts: "account_list",
+  transaction: "account_signTransaction",
+  typedData: "account_signTypedData",
+};
+
+/** The code of an `RpcError` for an HTTP rate limit, which says nothing about the method. */
+const RATE_LIMITED = 429;
 
 /** Advice for rejections that Clef's command line or limitations cause. */
 const ADVICE = [
@@ -35,29 +42,20 @@ export function explainRejection({ message }: RpcError): string {
   return advice === undefined ? message : `${message}. ${advice}`;
 }
 
-/** A signer's unverified response, with the method that it supports. */
-export interface SignerResponse {
-  readonly method: string;
-  readonly result: unknown;
-}
-
 /** Returns the signed transaction in a response. Clef wraps it in an object, and Web3Signer does not. */
 export const rawTransactionOf = (result: unknown): unknown =>
   typeof result === "object" && result !== null && "raw" in result ? result.raw : result;
 
 /**
- * A JSON-RPC client for a program that holds keys, such as Web3Signer, Clef or a wallet. It finds out which methods the
- * program supports, and does not verify the results.
+ * A JSON-RPC client for a program that holds keys, such as Web3Signer, Clef or a wallet. It does not verify the results.
  *
- * Every request resolves to undefined if the program supports none of the methods. It throws `RpcError` if the program
- * rejects the request, and `ENDPOINT_UNAVAILABLE` if there is no valid response within the timeout.
+ * A request throws `RpcError` if the program rejects it, and `ENDPOINT_UNAVAILABLE` if there is no valid response
+ * within the timeout.
  */
 export class SignerClient {
   /** The URL without its credentials, for logs and errors. */
   readonly name: string;
   private readonly rpc: RpcClient;
-  /** The methods that have worked before, which are tried first. */
-  private readonly supported = new Set<string>();
 
   /** @throws `CONFIG_INVALID` if the URL is not an HTTP URL, or uses plain HTTP outside a private network. */
   constructor(
@@ -71,48 +69,48 @@ export class SignerClient {
     this.name = this.rpc.name;
   }
 
+  /**
+   * Returns the methods of Web3Signer or Clef, or undefined if the program is neither.
+   *
+   * Web3Signer and wallets forward the methods that they lack to a node, so an error says nothing about the program,
+   * and a result may be the node's. Web3Signer's method comes first, so that nothing is ever sent to its node.
+   */
+  async identify(signal: AbortSignal): Promise<SignerMethods | undefined> {
+    if ((await this.probe("health_status", signal)) === "OK") return WEB3SIGNER;
+    return (await this.probe("account_version", signal)) === undefined ? undefined : CLEF;
+  }
+
+  /** Calls a method that the program may lack, and returns its result if that is a string. */
+  async probe(method: string, signal: AbortSignal): Promise<string | undefined> {
+    try {
+      const result = await this.request(method, [], signal);
+      return typeof result === "string" ? result : undefined;
+    } catch (error) {
+      if (error instanceof RpcError && error.code !== RATE_LIMITED) return undefined;
+      throw error;
+    }
+  }
+
   /** Returns the checksummed addresses of the keys that the program offers. */
-  async accounts(signal: AbortSignal): Promise<readonly string[] | undefined> {
-    const response = await this.request(LIST_METHODS, () => [], signal);
-    if (!Array.isArray(response?.result)) return undefined;
-    return response.result.filter(isAddress).map((account) => getAddress(account));
+  async accounts(method: string, signal: AbortSignal): Promise<readonly string[]> {
+    const result = await this.request(method, [], signal);
+    return Array.isArray(result) ? result.filter(isAddress).map((account) => getAddress(account)) : [];
   }
 
   /**
    * Requests an EIP-712 signature.
    * @param payload The typed data in the JSON format of EIP-712. Clef takes an object, and the others a string.
    */
-  signTypedData(
-    account: string,
-    payload: unknown,
-    signal: AbortSignal,
-    methods: readonly string[] = TYPED_DATA_METHODS,
-  ): Promise<SignerResponse | undefined> {
-    const paramsOf = (method: string) => [account, method.startsWith("eth_") ? JSON.stringify(payload) : payload];
-    return this.request(methods, paramsOf, signal);
+  signTypedData(method: string, account: string, payload: unknown, signal: AbortSignal): Promise<unknown> {
+    return this.request(method, [account, method === CLEF.typedData ? payload : JSON.stringify(payload)], signal);
   }
 
-  /** Calls the first of `methods` that the program supports. */
-  async request(
-    methods: readonly string[],
-    paramsOf: (method: string) => readonly unknown[],
-    signal: AbortSignal,
-  ): Promise<SignerResponse | undefined> {
-    const rank = (method: string): number => (this.supported.has(method) ? 0 : 1);
-    let missingAccount: RpcError | undefined;
-    for (const method of methods.toSorted((a, b) => rank(a) - rank(b))) {
-      try {
-        const result = await this.rpc.request(method, paramsOf(method), signal);
-        this.supported.add(method);
-        return { method, result };
-      } catch (error) {
-        if (!(error instanceof RpcError)) throw this.withTlsAdvice(error);
-        if (NO_ACCOUNT_PATTERN.test(error.message)) missingAccount = error;
-        else if (error.code !== NO_METHOD && !NO_METHOD_PATTERN.test(error.message)) throw error;
-      }
+  async request(method: string, params: readonly unknown[], signal: AbortSignal): Promise<unknown> {
+    try {
+      return await this.rpc.request(method, params, signal);
+    } catch (error) {
+      throw this.withTlsAdvice(error);
     }
-    if (missingAccount !== undefined) throw missingAccount;
-    return undefined;
   }
 
   /** Replaces OpenSSL's message with advice if a request failed because of TLS. Returns any other error unchanged. */

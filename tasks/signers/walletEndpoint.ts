@@ -4,17 +4,12 @@ import { classifyRejection } from "../../protocol/broadcastError";
 import { RpcError } from "../../runtime/chain/endpoints/rpc";
 import type { SignerTlsFiles } from "../../runtime/config/keystore";
 import { RelayerError, describeError } from "../../runtime/errors";
-import {
-  SignerClient,
-  TRANSACTION_METHODS,
-  TYPED_DATA_METHODS,
-  explainRejection,
-  rawTransactionOf,
-} from "../../runtime/signers/signerClient";
+import { SignerClient, explainRejection, rawTransactionOf } from "../../runtime/signers/signerClient";
 import { SignerTls, type SignerTlsNames } from "../../runtime/signers/signerTls";
 import { signerUrlProblem } from "../../runtime/signers/signerUrl";
 import { TaskError } from "../taskError";
 import { announceWait } from "../../sdk/announceWait";
+import { SENDS, identifyWallet, type WalletMethods } from "./identifyWallet";
 
 /** A transaction in JSON-RPC format, in which every field is a hex-encoded quantity or byte string. */
 export type WalletTransaction = Readonly<Record<string, string | undefined>>;
@@ -29,76 +24,49 @@ const TLS_VARIABLES: SignerTlsNames = {
 /** How long the user has to approve a request in the wallet. The wallet may time out earlier. */
 const DECISION_MS = 60 * 60_000;
 
-/**
- * The JSON-RPC methods to try for each wallet operation, in order of preference. Sign-only methods come first, because
- * approving such a request after it has timed out cannot send a transaction. Clef uses the `account_` methods,
- * Web3Signer uses the `eth_` methods, and Frame sends transactions itself.
- */
-const SENDS = "eth_sendTransaction";
-const SIGNS = [...TRANSACTION_METHODS, SENDS];
-const SIGNS_TYPED_DATA = ["eth_signTypedData_v4", ...TYPED_DATA_METHODS];
-
-const TIMED_OUT = /timed? ?-?out/i;
+/** The error code with which Clef and geth end a request that nobody has approved in time. */
+const TIMED_OUT = -32_002;
+const NO_METHOD = -32_601;
 /** Errors that a wallet passes on from its own node, which may have the transaction all the same. */
 const IN_DOUBT: ReadonlySet<string> = new Set(["known", "nonceUsed", "busy"]);
 const NEVER = new AbortController().signal;
 
-/** Client for a wallet's JSON-RPC endpoint. It uses whichever methods the wallet supports. */
+/** Client for a wallet's JSON-RPC endpoint. It identifies the wallet once, and then calls only its own methods. */
 export class WalletEndpoint {
   /** The wallet's URL without its credentials. */
   private readonly url: string;
 
   private constructor(
     private readonly client: SignerClient,
+    private readonly methods: WalletMethods,
     readonly accounts: readonly string[],
   ) {
     this.url = client.name;
   }
 
-  /**
-   * Connects to a wallet. Throws if it is unreachable or on another chain. A wallet without `eth_chainId` signs for
-   * the chain ID in the transaction.
-   */
+  /** Connects to a wallet. Throws if it is unreachable, or reports that it is on another chain. */
   static async open(fullUrl: string, chainId: bigint, tls?: SignerTlsFiles): Promise<WalletEndpoint> {
     const problem = signerUrlProblem(fullUrl);
     if (problem !== undefined) throw new TaskError(`SIGNER_RPC: ${problem}.`);
     const client = new SignerClient(fullUrl, DECISION_MS, openTls(fullUrl, tls));
     const url = client.name;
-    const stands = (
-      await explained(
-        url,
-        client.request(["eth_chainId"], () => [], NEVER),
-      )
-    )?.result;
-    if (stands !== undefined && BigInt(stands as string) !== chainId) {
-      throw new TaskError(
-        `SIGNER_RPC: the wallet at ${url} is on chain ${BigInt(stands as string)}. Switch it to chain ${chainId}.`,
-      );
-    }
-    const accounts = await explained(url, client.accounts(NEVER));
-    if (accounts === undefined) {
-      throw new TaskError(
-        `SIGNER_RPC: the server at ${url} has no method for listing accounts. Check that the URL points to a wallet.`,
-      );
-    }
+    const { methods, chainId: actual = chainId } = await explained(url, identifyWallet(client, NEVER));
+    requireChain(url, actual, chainId);
+    const accounts = await explained(url, client.accounts(methods.accounts, NEVER));
     if (accounts.length === 0) {
       throw new TaskError(
         `SIGNER_RPC: the wallet at ${url} shows no accounts. Unlock it and allow access to an account.`,
       );
     }
-    return new WalletEndpoint(client, accounts);
+    return new WalletEndpoint(client, methods, accounts);
   }
 
+  /** Asks the wallet once. Throws `NoWalletResponseError` if it is unknown whether the wallet has sent the transaction. */
   async sign(transaction: WalletTransaction): Promise<Signed> {
-    const response = await explained(
-      this.url,
-      this.client.request(SIGNS, () => [transaction], NEVER),
-    );
-    if (response === undefined) {
-      throw new TaskError(`SIGNER_RPC: the wallet at ${this.url} does not support signing transactions.`);
-    }
-    if (response.method === SENDS) return { hash: response.result as string };
-    const raw = rawTransactionOf(response.result) as string;
+    const method = this.methods.transaction;
+    const result = await explained(this.url, this.client.request(method, [transaction], NEVER));
+    if (method === SENDS) return { hash: result as string };
+    const raw = rawTransactionOf(result) as string;
     this.requireSame(Transaction.from(raw), transaction);
     return { raw };
   }
@@ -108,36 +76,34 @@ export class WalletEndpoint {
    * @param payload The typed data, in the JSON format of EIP-712.
    */
   async signTypedData(account: string, payload: unknown): Promise<string> {
-    const response = await explained(this.url, this.client.signTypedData(account, payload, NEVER, SIGNS_TYPED_DATA));
-    if (response === undefined) {
+    const method = this.methods.typedData;
+    if (method === undefined) {
       throw new TaskError(
         `SIGNER_RPC: the wallet at ${this.url} does not support signing typed data. If it forwards requests to ` +
           "Clef, set SIGNER_RPC to Clef's own URL.",
       );
     }
-    return response.result as string;
+    return (await explained(this.url, this.client.signTypedData(method, account, payload, NEVER))) as string;
   }
 
   async signMessage(account: string, data: string): Promise<string> {
-    const response = await explained(
-      this.url,
-      this.client.request(["personal_sign"], () => [data, account], NEVER),
-    );
-    if (response === undefined) {
+    const method = this.methods.message;
+    if (method === undefined) {
       throw new TaskError(`SIGNER_RPC: the wallet at ${this.url} does not support signing messages.`);
     }
-    return response.result as string;
+    return (await explained(this.url, this.client.request(method, [data, account], NEVER))) as string;
   }
 
   /** Throws if the wallet changed the transaction. Only the gas settings may differ. */
   private requireSame(signed: TransactionLike, asked: WalletTransaction): void {
+    // Web3Signer signs for its own chain, whichever one the request names.
+    requireChain(this.url, BigInt(signed.chainId ?? 0), BigInt(asked.chainId ?? 0));
     const same =
       signed.from?.toLowerCase() === asked.from?.toLowerCase() &&
       signed.to?.toLowerCase() === asked.to?.toLowerCase() &&
       (signed.data ?? "0x") === (asked.data ?? "0x") &&
       BigInt(signed.value ?? 0) === BigInt(asked.value ?? 0) &&
-      BigInt(signed.nonce ?? 0) === BigInt(asked.nonce ?? 0) &&
-      BigInt(signed.chainId ?? 0) === BigInt(asked.chainId ?? 0);
+      BigInt(signed.nonce ?? 0) === BigInt(asked.nonce ?? 0);
     if (!same) {
       throw new TaskError(
         `SIGNER_RPC: the wallet at ${this.url} signed a different transaction from the one requested, so it was ` +
@@ -145,6 +111,11 @@ export class WalletEndpoint {
       );
     }
   }
+}
+
+function requireChain(url: string, actual: bigint, wanted: bigint): void {
+  if (actual === wanted) return;
+  throw new TaskError(`SIGNER_RPC: the wallet at ${url} is on chain ${actual}. Switch it to chain ${wanted}.`);
 }
 
 function openTls(url: string, files: SignerTlsFiles | undefined): SignerTls {
@@ -168,8 +139,8 @@ function rejectionOf(url: string, error: unknown): Error {
   const isRejected = error instanceof RpcError;
   const method = isRejected ? error.method : error instanceof RelayerError ? error.context.method : undefined;
   const reason = describeError(error).replace(`${url}: `, "");
-  const isLate = isRejected && TIMED_OUT.test(reason);
-  if (method === SENDS && (!isRejected || isLate || IN_DOUBT.has(classifyRejection({ message: reason })))) {
+  const isLate = isRejected && error.code === TIMED_OUT;
+  if (method === SENDS && (!isRejected || isLate || IN_DOUBT.has(classifyRejection(error)))) {
     return new NoWalletResponseError(`the wallet at ${url}: ${reason}`, { cause: error });
   }
   if (error instanceof RelayerError && error.context.isTlsFailure === true) {
@@ -178,6 +149,12 @@ function rejectionOf(url: string, error: unknown): Error {
   if (!isRejected) {
     return new TaskError(
       `SIGNER_RPC: the wallet at ${url} did not respond (${reason}). Start the wallet and allow this request.`,
+      error,
+    );
+  }
+  if (error.code === NO_METHOD) {
+    return new TaskError(
+      `SIGNER_RPC: the server at ${url} does not offer ${error.method}. Check that the URL points to a wallet.`,
       error,
     );
   }

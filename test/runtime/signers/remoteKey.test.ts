@@ -32,22 +32,58 @@ describe("RemoteKey", () => {
   const messageOf = (work: unknown) => Promise.resolve(work).then(String, ({ message }: Error) => message);
   const signHeader = async (key: RemoteKey) => key.signHeader(HEADER, TARGET, signal);
 
-  /** Returns a key whose signer responds only to the exact requests in a file of recorded responses. */
-  async function replaying(file: string): Promise<RemoteKey> {
+  /** Returns a key whose signer identifies itself, and otherwise responds only to the exact requests in a recording. */
+  async function replaying(dialect: "clef" | "web3signer", file: string): Promise<RemoteKey> {
     const { exchanges } = JSON.parse(readFileSync(join(__dirname, file), "utf8")) as {
       readonly exchanges: readonly (RpcCall & { readonly result?: unknown; readonly error?: { code: number } })[];
     };
-    const replay = async ({ method, params }: RpcCall): Promise<unknown> => {
-      const found = exchanges.find(
-        (each) => each.method === method && (each.error?.code === NO_METHOD || isDeepStrictEqual(each.params, params)),
-      );
+    const intercept: SignerBehaviour["intercept"] = async ({ method, params }, respond) => {
+      if (params.length === 0 && method !== "account_list") return respond();
+      const found = exchanges.find((each) => each.method === method && isDeepStrictEqual(each.params, params));
       return found?.result ?? Promise.reject(found?.error ?? new Error("this request was not recorded"));
     };
-    return keyAt(await urlOf(listenForRpc(replay)));
+    return keyAt(await urlOf(startSignerStub(WALLET, dialect, { intercept })));
   }
 
+  for (const [dialect, expected] of [
+    ["web3signer", ["health_status", "eth_accounts", "eth_signTypedData", "eth_signTransaction"]],
+    ["clef", ["health_status", "account_version", "account_list", "account_signTypedData", "account_signTransaction"]],
+  ] as const) {
+    it(`identifies ${dialect} once, and then calls only its own methods`, async () => {
+      const methods: string[] = [];
+      const intercept: SignerBehaviour["intercept"] = ({ method }, respond) => {
+        methods.push(method);
+        return respond();
+      };
+      const key = keyAt(await urlOf(startSignerStub(WALLET, dialect, { intercept })));
+      await key.requireListed(signal);
+      await signHeader(key);
+      await key.requestTransaction(transactionOf(2), signal);
+      expect(methods).to.deep.equal(expected);
+    });
+  }
+
+  it("does not try another signer's method after a rejection that sounds like a missing method", async () => {
+    const forwarded: RpcCall[] = [];
+    for (const rejection of ["unknown account", "this method is not allowed"]) {
+      const key = await keyWith({ rejection, downstream: async (call) => forwarded.push(call) });
+      expect(await messageOf(signHeader(key))).to.contain(rejection);
+    }
+    expect(forwarded).to.deep.equal([]);
+  });
+
+  it("recovers if Clef was failing when it was first asked to identify itself", async () => {
+    let isDown = true;
+    const intercept: SignerBehaviour["intercept"] = (_, respond) =>
+      isDown ? Promise.reject(new Error("starting")) : respond();
+    const key = keyAt(await urlOf(startSignerStub(WALLET, "clef", { intercept })));
+    expect(await codeOf(signHeader(key))).to.equal("SIGNER_UNAVAILABLE");
+    isDown = false;
+    expect(await signHeader(key)).to.equal((await signSamples(WALLET)).header);
+  });
+
   it("produces the same signatures as a local key for all message and transaction types with Web3Signer", async () => {
-    const key = await replaying("web3jResponses.json");
+    const key = await replaying("web3signer", "web3jResponses.json");
     expect(await signSamples(key)).to.deep.equal(await signSamples(WALLET));
     await key.requireTypedData("validator", signal);
   });
@@ -67,7 +103,7 @@ describe("RemoteKey", () => {
   });
 
   it("produces the same signatures as a local key with Clef, for everything except signer set rotations", async () => {
-    const key = await replaying("clefResponses.json");
+    const key = await replaying("clef", "clefResponses.json");
     const options = { hasRotation: false };
     await key.requireListed(signal);
     expect(await signSamples(key, options)).to.deep.equal(await signSamples(WALLET, options));
@@ -75,7 +111,7 @@ describe("RemoteKey", () => {
   });
 
   it("throws an explanatory error if the Clef signer cannot sign a validator's message, uses another chain ID or denies a request", async () => {
-    const key = await replaying("clefResponses.json");
+    const key = await replaying("clef", "clefResponses.json");
     expect(await messageOf(key.signRotation(ROTATION, TARGET))).to.contain("Use Web3Signer");
     expect(await messageOf(key.requireTypedData("validator", signal))).to.contain("Use Web3Signer");
     expect(await messageOf(key.requestTransaction({ ...transactionOf(2), chainId: 56n }, signal))).to.contain(
@@ -113,7 +149,9 @@ describe("RemoteKey", () => {
 
   it("accepts a signed blob transaction that includes its sidecar, and returns it without the sidecar", async () => {
     const wrap = (raw: unknown) => concat(["0x03", encodeRlp([decodeRlp(`0x${`${raw}`.slice(4)}`), [], [], []])]);
-    const key = await keyWith({ intercept: (_, respond) => respond().then(wrap) });
+    const key = await keyWith({
+      intercept: ({ params }, respond) => (params.length === 0 ? respond() : respond().then(wrap)),
+    });
     expect(await key.requestTransaction(transactionOf(3), signal)).to.equal((await signSamples(WALLET)).blob);
   });
 
@@ -130,7 +168,9 @@ describe("RemoteKey", () => {
   it("throws SIGNATURE_INVALID if the remote signer returns anything other than a valid signature", async () => {
     const nested = encodeRlp([[["0x01"]], [["0x02"]], ["0x03"]]);
     for (const result of [null, 7, "", "0x", "hello", {}, { raw: 7 }, [], "0x02c0", nested, `0x${"00".repeat(65)}`]) {
-      const key = await keyWith({ intercept: async () => result });
+      const key = await keyWith({
+        intercept: async ({ params }, respond) => (params.length === 0 ? respond() : result),
+      });
       const work = [signHeader(key), key.requestTransaction(transactionOf(0), signal)];
       expect(await Promise.all(work.map(codeOf)), `${result}`).to.deep.equal([
         "SIGNATURE_INVALID",
@@ -141,7 +181,10 @@ describe("RemoteKey", () => {
 
   it("accepts a recovery ID of 0 or 1, and rejects a high s value, as the contracts do", async () => {
     const rewritten = (rewrite: (signature: Signature) => readonly string[]) =>
-      keyWith({ intercept: async (_, respond) => concat(rewrite(Signature.from((await respond()) as string))) });
+      keyWith({
+        intercept: async ({ params }, respond) =>
+          params.length === 0 ? respond() : concat(rewrite(Signature.from((await respond()) as string))),
+      });
     const bare = await rewritten(({ r, s, yParity }) => [r, s, toBeHex(yParity)]);
     expect(await signHeader(bare)).to.equal((await signSamples(WALLET)).header);
     const high = await rewritten(({ r, s, yParity }) => [r, toBeHex(N - BigInt(s), 32), toBeHex(28 - yParity)]);

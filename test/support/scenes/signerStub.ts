@@ -1,8 +1,9 @@
+import { text } from "node:stream/consumers";
 import { methodNotFound } from "../../../devnet/bsc/rpcFailure";
 import type { BaseWallet, TransactionLike, TypedDataDomain, TypedDataField } from "ethers";
 import type { RemoteKeySource } from "../../../runtime/config/keystore";
 import { RemoteKey } from "../../../runtime/signers/remoteKey";
-import { listenForRpc, type Listening, type RpcCall } from "../endpoints/loopback";
+import { listen, type Listening, type RpcCall } from "../endpoints/loopback";
 
 interface TypedData {
   readonly domain: TypedDataDomain;
@@ -10,31 +11,58 @@ interface TypedData {
   readonly message: Record<string, unknown>;
 }
 
-/** Methods for listing accounts and signing, by kind of signer. */
+/** The methods that each kind of signer answers itself, and its response to the one that identifies it. */
 const METHODS = {
-  clef: { list: "account_list", sign: "account_signTransaction", signTyped: "account_signTypedData" },
-  web3signer: { list: "eth_accounts", sign: "eth_signTransaction", signTyped: "eth_signTypedData" },
+  clef: {
+    identify: "account_version",
+    identity: "6.1.0",
+    list: "account_list",
+    sign: "account_signTransaction",
+    signTyped: "account_signTypedData",
+  },
+  web3signer: {
+    identify: "health_status",
+    identity: "OK",
+    list: "eth_accounts",
+    sign: "eth_signTransaction",
+    signTyped: "eth_signTypedData",
+  },
 } as const;
+
+/** Web3Signer also answers these methods itself, so the stub must not forward them. */
+const NOT_SIMULATED: readonly string[] = ["eth_sign", "eth_sendTransaction"];
+
+/** Web3Signer's response to a method that it forwards, if it cannot reach its node. */
+const NO_DOWNSTREAM = { status: 504, code: -32_000, message: "Failed to connect to downstream node" };
 
 export interface SignerBehaviour {
   /** Fields that it changes before it signs. */
   readonly change?: TransactionLike;
   /** Error that it answers with instead of signing anything. */
   readonly rejection?: string;
+  /** The node to which Web3Signer forwards the methods that it lacks. By default, it is unreachable. */
+  readonly downstream?: (call: RpcCall) => Promise<unknown>;
   /** Handles each call in the signer's place, for example to delay or replace the result of `respond`. */
   readonly intercept?: (call: RpcCall, respond: () => Promise<unknown>) => Promise<unknown>;
 }
 
-/** A signer without a chain, which sends nothing. */
+/** Starts a signer that sends nothing. Clef rejects the methods that it lacks, and Web3Signer forwards them. */
 export async function startSignerStub(
   wallet: BaseWallet,
   dialect: keyof typeof METHODS,
-  { change = {}, rejection, intercept = (_, respond) => respond() }: SignerBehaviour = {},
+  behaviour: SignerBehaviour = {},
 ): Promise<Listening> {
-  const { list, sign, signTyped } = METHODS[dialect];
+  const { change = {}, rejection, intercept = (_, respond) => respond() } = behaviour;
+  const { downstream = () => Promise.reject(NO_DOWNSTREAM) } = behaviour;
+  const { identify, identity, list, sign, signTyped } = METHODS[dialect];
   const response = async ({ method, params }: RpcCall): Promise<unknown> => {
+    if (method === identify) return identity;
     if (method === list) return [wallet.address.toLowerCase()];
-    if (method !== sign && method !== signTyped) throw methodNotFound(method);
+    if (method !== sign && method !== signTyped) {
+      if (dialect === "clef") throw methodNotFound(method);
+      if (NOT_SIMULATED.includes(method)) throw new Error(`the stub does not simulate ${method}`);
+      return downstream({ method, params });
+    }
     if (rejection !== undefined) throw new Error(rejection);
     if (method === signTyped) {
       const payload = dialect === "clef" ? params[1] : (JSON.parse(params[1] as string) as unknown);
@@ -51,7 +79,26 @@ export async function startSignerStub(
     const raw = await wallet.signTransaction({ ...numbers, type, gasLimit: gas ?? "0x0", ...change });
     return dialect === "clef" ? { raw, tx: {} } : raw;
   };
-  return listenForRpc((call) => intercept(call, () => response(call)));
+  return serve((call) => intercept(call, () => response(call)));
+}
+
+/** Serves JSON-RPC. A rejection of `handler` is answered as an error, with its `code` and its HTTP `status`. */
+function serve(handler: (call: RpcCall) => Promise<unknown>): Promise<Listening> {
+  const replyTo = async (body: string): Promise<readonly [status: number, reply: object]> => {
+    const { id, method, params } = JSON.parse(body) as RpcCall & { readonly id: unknown };
+    try {
+      return [200, { jsonrpc: "2.0", id, result: await handler({ method, params }) }];
+    } catch (error) {
+      const { status = 200, code = -32_000, message } = error as Partial<typeof NO_DOWNSTREAM>;
+      return [status, { jsonrpc: "2.0", id, error: { code, message } }];
+    }
+  };
+  return listen((request, response) => {
+    void text(request)
+      .then(replyTo)
+      .then(([status, reply]) => response.writeHead(status).end(JSON.stringify(reply)))
+      .catch(() => response.destroy());
+  });
 }
 
 /** A remote signer that holds one key, and that a test can make slow or unavailable. */
