@@ -22,12 +22,11 @@ export type BroadcastRejection =
 const BUSY_CODES: ReadonlySet<number> = new Set([429, -32_005, -32_007, -32_016]);
 
 /** Matches permanent errors whose wording or code resembles that of a temporary one. */
-const INVALID = /too many blobs|blob limit exceeded|exceeds block gas limit|not authorized to send/i;
+const INVALID = /too many blobs|blob limit exceeded|exceeds block gas limit|gas limit cap exceeded|not authorized to send/i;
 
 /**
- * The error messages of transaction pools. The transaction manager, the tasks, the deployment and the web app use this
- * list. It
- * covers geth, BSC, Erigon, Nethermind, Besu, anvil and Hardhat. The first match counts.
+ * The error messages of transaction pools, which every sender classifies with this list. It covers geth, BSC, reth,
+ * Erigon, Nethermind, Besu, anvil and Hardhat. The first match counts.
  */
 const KINDS: readonly (readonly [BroadcastRejection, RegExp])[] = [
   [
@@ -41,18 +40,18 @@ const KINDS: readonly (readonly [BroadcastRejection, RegExp])[] = [
   ],
   [
     "underpriced",
-    /underpriced|price below (configured )?minimum|below current base fee|fee ?too ?low|gas price too low|less than block (base|blob)|too low for the next block|could not replace existing|ReplacementNotAllowed/i,
+    /underpriced|(price|fee) below (configured )?minimum|below current (blob )?base fee|fee ?too ?low|gas price too low|less than block (base|blob)|too low for the next block|could not replace existing|ReplacementNotAllowed/i,
   ],
   // Nodes keep blob transactions in a separate pool, and an account cannot have both kinds pending (geth, BSC). A
   // pending EIP-7702 authorization reserves its account in the same way.
-  ["reserved", /already reserved|PendingTxsOfOtherType|pending txs of other type/i],
+  ["reserved", /already reserved|PendingTxsOf(Other|Conflicting)Type|pending txs of other type|pending transaction type conflict|authority has pending|replace blob-txn/i],
   ["insufficientFunds", /insufficient ?(funds|balance)|doesn't have enough funds|not enough balance|upfront cost/i],
   // The pool is full, or has as many transactions from this account as it allows.
-  ["busy", /pool is full|in-flight transaction limit|account limit exceeded|tries to replace pending/i],
+  ["busy", /pool is full|in-flight transaction limit|account limit exceeded|spammer|tries to replace pending/i],
   // The node or its provider is overloaded or not ready.
   [
     "busy",
-    /too many|rate.?limit|request limit|capacity|throttl|time(d)? ?out|deadline exceeded|try again|overloaded|temporar|unavailable|syncing|sync is still in progress|pool not enabled/i,
+    /too many|rate.?limit|request limit|capacity|throttl|timed?[ -]?out|deadline exceeded|try again|overloaded|temporar|unavailable|syncing|sync is still in progress|pool not enabled/i,
   ],
 ];
 
@@ -63,8 +62,13 @@ export function classifyRejection({ code, message }: PoolError): BroadcastReject
   return KINDS.find(([, pattern]) => pattern.test(message))?.[0] ?? "other";
 }
 
-/** Extracts the minimum tip, in wei per gas, from an `underpriced` error message (geth and BSC). */
+/** Matches the minimum tip in an error of geth, reth or Nethermind. */
+const MIN_TIP = /(?:minimum needed:?|minimum required priority fee|needs to be at least) (\d{1,30})\b/;
+
+/** Extracts the minimum tip, in wei per gas, from an `underpriced` error message. */
 export function minPriceOf({ message }: PoolError): bigint | undefined {
-  const named = /minimum needed:? (\d{1,30})\b/.exec(message)?.[1];
+  // geth names the minimum price of blob gas with the same words.
+  if (message.includes("blob fee cap")) return undefined;
+  const named = MIN_TIP.exec(message)?.[1];
   return named === undefined ? undefined : BigInt(named);
 }

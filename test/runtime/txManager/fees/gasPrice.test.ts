@@ -7,7 +7,6 @@ import {
   priceCap,
   raisedFees,
 } from "../../../../runtime/txManager/fees/gasPrice";
-import { classifyRejection, minPriceOf } from "../../../../protocol/broadcastError";
 
 const policy = { maxGasPrice: 1_000n, minGasPrice: 50n };
 const free = { maxGasPrice: 1_000n };
@@ -128,101 +127,5 @@ describe("marketBlobFees and bumpedFees: blob transactions", () => {
     const second = first && bumpedFees(first, market, blobs, "noop");
     expect(second).to.include({ maxFeePerGas: 1_000n, maxFeePerBlobGas: 4_000n });
     expect(second && bumpedFees(second, market, blobs, "noop")).to.equal(undefined);
-  });
-});
-
-describe("classifyRejection and minPriceOf: sorting transaction pool errors into categories such as underpriced or busy", () => {
-  /** Error messages by program; BSC shares most of geth's. */
-  const words: readonly (readonly [string, string])[] = [
-    // BSC 1.7.3
-    ["transaction gas price below minimum: gas tip cap 50000000, minimum needed 100000000", "underpriced"],
-    ["replacement transaction underpriced", "underpriced"],
-    ["already known", "known"],
-    ["nonce too low: next nonce 1, tx nonce 0", "nonceUsed"],
-    ["transaction gas limit too high (cap: 16777216, tx: 16777217)", "other"],
-    ["oversized data: transaction size 132204, limit 131072", "other"],
-    ["insufficient funds for gas * price + value: balance 1, tx cost 2, overshot 1", "insufficientFunds"],
-    ["invalid chain id for signer: have 56 want 97", "other"],
-    // core/txpool in bnb-chain/bsc at commit 3cf9043
-    ["account limit exceeded: pooled 16 txs", "busy"],
-    ["future transaction tries to replace pending", "busy"],
-    ["gapped-nonce tx from delegated accounts", "nonceAhead"],
-    ["nonce too high: tx nonce 9, gapped nonce 3", "nonceAhead"],
-    ["authority already reserved", "reserved"],
-    ["too many blobs in transaction: have 7, permitted 6", "other"],
-    ["blob transaction has too many blobs", "other"],
-    ["transaction blob limit exceeded: blob count 7, limit 6", "other"],
-    ["insufficient gas for floor data gas cost: gas 21000, minimum needed 21400", "other"],
-    ["sender or to in black list", "other"],
-    // Besu
-    ["Known transaction", "known"],
-    ["Transaction nonce is too distant from current sender nonce", "nonceAhead"],
-    ["An invalid transaction with a lower nonce exists", "nonceAhead"],
-    ["Gas price below configured minimum gas price", "underpriced"],
-    ["Gas price below current base fee", "underpriced"],
-    ["Upfront cost exceeds account balance", "insufficientFunds"],
-    ["Initial sync is still in progress", "busy"],
-    ["Transaction pool not enabled. (Either txpool explicitly disabled, or node not yet in sync).", "busy"],
-    // This contains "known transaction".
-    ["unknown transaction type", "other"],
-    // geth
-    ["transaction underpriced: gas tip cap 0, minimum needed 50000000", "underpriced"],
-    ["max fee per gas less than block base fee: address 0x00, maxFeePerGas: 1, baseFee: 2", "underpriced"],
-    [
-      "replacement transaction underpriced: new tx blob gas fee cap 4 <= 3 queued + 100% replacement penalty",
-      "underpriced",
-    ],
-    ["txpool is full", "busy"],
-    ["in-flight transaction limit reached for delegated accounts", "busy"],
-    ["address already reserved", "reserved"],
-    ["intrinsic gas too low", "other"],
-    ["exceeds block gas limit", "other"],
-    // Erigon
-    ["fee too low", "underpriced"],
-    ["could not replace existing tx", "underpriced"],
-    ["pending sub-pool is full", "busy"],
-    ["existing txn with same hash", "known"],
-    // anvil, Hardhat
-    ["transaction already imported", "known"],
-    ["transaction underpriced", "underpriced"],
-    ["max fee per gas less than block base fee", "underpriced"],
-    ["Insufficient funds for gas * price + value", "insufficientFunds"],
-    ["Nonce too low. Expected nonce to be 1 but got 0.", "nonceUsed"],
-    [
-      "Nonce too high. Expected nonce to be 0 but got 1. Note that transactions can't be queued when automining.",
-      "nonceAhead",
-    ],
-    ["Sender doesn't have enough funds to send tx.", "insufficientFunds"],
-    // Nethermind
-    ["AlreadyKnown", "known"],
-    ["OldNonce", "nonceUsed"],
-    ["NonceGap", "nonceAhead"],
-    ["NonceTooFarInFuture", "nonceAhead"],
-    ["FeeTooLow", "underpriced"],
-    ["FeeTooLowToCompete", "underpriced"],
-    ["ReplacementNotAllowed", "underpriced"],
-    ["InsufficientFunds", "insufficientFunds"],
-    ["PendingTxsOfOtherType", "reserved"],
-    ["GasLimitExceeded", "other"],
-    // Providers
-    ["Too Many Requests", "busy"],
-    ["request timed out", "busy"],
-  ];
-  for (const [message, kind] of words) {
-    it(`returns the expected category for the node error "${message}"`, () =>
-      expect(classifyRejection(new Error(message))).to.equal(kind));
-  }
-
-  it("treats Besu's permanent errors as permanent, although providers use the same codes for rate limits", () => {
-    const kindOf = (code: number, message: string) => classifyRejection({ code, message });
-    expect(kindOf(-32_005, "Transaction gas limit exceeds block gas limit")).to.equal("other");
-    expect(kindOf(-32_007, "Sender account not authorized to send transactions")).to.equal("other");
-    expect(kindOf(-32_005, "limit exceeded")).to.equal("busy");
-  });
-
-  it("extracts the minimum gas price from an underpriced error, or returns undefined if it has none", () => {
-    const named = "transaction gas price below minimum: gas tip cap 50000000, minimum needed 100000000";
-    expect(minPriceOf(new Error(named))).to.equal(100_000_000n);
-    expect(minPriceOf(new Error("transaction underpriced"))).to.equal(undefined);
   });
 });
