@@ -22,7 +22,8 @@ export type BroadcastRejection =
 const BUSY_CODES: ReadonlySet<number> = new Set([429, -32_005, -32_007, -32_016]);
 
 /** Matches permanent errors whose wording or code resembles that of a temporary one. */
-const INVALID = /too many blobs|blob limit exceeded|exceeds block gas limit|gas limit cap exceeded|not authorized to send/i;
+const INVALID =
+  /too many blobs|blob limit exceeded|exceeds block gas limit|gas limit cap exceeded|not authorized to send/i;
 
 /**
  * The error messages of transaction pools, which every sender classifies with this list. It covers geth, BSC, reth,
@@ -44,7 +45,10 @@ const KINDS: readonly (readonly [BroadcastRejection, RegExp])[] = [
   ],
   // Nodes keep blob transactions in a separate pool, and an account cannot have both kinds pending (geth, BSC). A
   // pending EIP-7702 authorization reserves its account in the same way.
-  ["reserved", /already reserved|PendingTxsOf(Other|Conflicting)Type|pending txs of other type|pending transaction type conflict|authority has pending|replace blob-txn/i],
+  [
+    "reserved",
+    /already reserved|PendingTxsOf(Other|Conflicting)Type|pending txs of other type|pending transaction type conflict|authority has pending|replace blob-txn/i,
+  ],
   ["insufficientFunds", /insufficient ?(funds|balance)|doesn't have enough funds|not enough balance|upfront cost/i],
   // The pool is full, or has as many transactions from this account as it allows.
   ["busy", /pool is full|in-flight transaction limit|account limit exceeded|spammer|tries to replace pending/i],

@@ -220,7 +220,7 @@ export interface TxManager {
    * Sends a call at most once per `key`, even if this method is called repeatedly or the process crashes in between.
    * The fee of a stuck transaction is raised within the configured limits.
    * @returns The outcome once the transaction is mined, which may be before it is final.
-   * @throws A retriable error if the call was abandoned and a no-op transaction took its nonce.
+   * @throws `TRANSACTION_ABANDONED` if the call was given up, for example because it would revert after a delay.
    * @throws `BLOBS_NOT_TAKEN` if the call has blobs and the chain does not support them.
    */
   submit(request: TransactionCall, signal: AbortSignal): Promise<TransactionOutcome>;

@@ -9,9 +9,11 @@ import { broadcastForm, isRemote, signAttempt, type TransactionSigner } from "./
 import type { FeeMarket } from "./fees/feeMarket";
 import { bumpedFees, priceCap, raisedFees, type FeePolicy, type Fees } from "./fees/gasPrice";
 import { estimateNoopGas } from "./fees/noopGas";
+import type { AccountNonces } from "./nonces/accountNonces";
 import type { TxManagerEvent } from "./txManagerEvents";
 import type { Obstacle } from "./senderDuties";
 import { GAS_PER_BLOB } from "./sidecar";
+import { simulateCall } from "./simulateCall";
 import { gapKey, type TransactionAttempt, type TransactionRow, type TransactionStore } from "./transactionStore";
 
 export interface SendingLimits {
@@ -30,8 +32,20 @@ export interface SendingDeps {
   readonly limits: SendingLimits;
   readonly pool: EndpointPool;
   readonly market: FeeMarket;
+  readonly nonces: AccountNonces;
   readonly observe: (event: TxManagerEvent) => void;
 }
+
+/** What this process knows about a transaction beyond its stored row. */
+export interface Background {
+  /** The monotonic time at which the caller simulated the call, if it has just done so. */
+  readonly simulatedAt?: number | undefined;
+  /** True if no transaction pool has ever had the stored attempts. */
+  readonly isUnsent?: boolean;
+}
+
+/** Number of polls for which a broadcast waits for a simulation. A call that cannot be simulated is still sent. */
+const MAX_UNKNOWN_SIMULATIONS = 3;
 
 /** True if an attempt offers the current price. */
 const isAbove = (offered: TransactionAttempt, market: Fees): boolean =>
@@ -56,6 +70,11 @@ export class OpenTransaction {
    */
   private isTaken = false;
   private wasTaken: boolean;
+  /** True once this process has seen a pool accept an attempt with the current nonce. It is then no longer simulated. */
+  private isAccepted = false;
+  /** The monotonic time until which the caller's own simulation allows a first broadcast. */
+  private simulatedUntil: number;
+  private unknownSimulations = 0;
   /** Monotonic times: when a pool accepted the latest attempt, and until when it is not rebroadcast. */
   private takenAt = Number.NEGATIVE_INFINITY;
   private restsUntil = Number.NEGATIVE_INFINITY;
@@ -85,12 +104,14 @@ export class OpenTransaction {
     private current: TransactionRow,
     private readonly deps: SendingDeps,
     private readonly onClosed: (transaction: OpenTransaction) => void,
+    { simulatedAt = Number.NEGATIVE_INFINITY, isUnsent = false }: Background = {},
   ) {
     this.outcome = this.result.promise;
     // It may fail before a caller awaits it.
     this.outcome.catch(() => undefined);
     if (current.outcome !== undefined) this.result.resolve(current.outcome);
-    this.wasTaken = this.latest !== undefined;
+    this.wasTaken = this.latest !== undefined && !isUnsent;
+    this.simulatedUntil = simulatedAt + deps.limits.rebroadcastMs;
   }
 
   get row(): TransactionRow {
@@ -100,6 +121,11 @@ export class OpenTransaction {
   /** True if a pool has the latest attempt. */
   get isInPool(): boolean {
     return this.isTaken;
+  }
+
+  /** True if no pool has ever had an attempt with the current nonce. */
+  get isUnsent(): boolean {
+    return !this.wasTaken;
   }
 
   private get maySign(): boolean {
@@ -126,6 +152,7 @@ export class OpenTransaction {
   /** Signs if necessary and broadcasts, in the background. */
   start(): void {
     void this.runExclusive(async () => {
+      if (this.isClosed) return;
       const { signal } = new AbortController();
       const { latest } = this;
       if (latest !== undefined) return this.broadcast(latest, signal);
@@ -157,6 +184,7 @@ export class OpenTransaction {
     this.rejected = undefined;
     this.missing = undefined;
     this.isTaken = false;
+    this.isAccepted = false;
     this.wasTaken = this.latest !== undefined;
     this.signsFrom = Number.NEGATIVE_INFINITY;
     this.restsUntil = Number.NEGATIVE_INFINITY;
@@ -284,6 +312,7 @@ export class OpenTransaction {
   /** Runs steps one at a time. A failure is reported, and the next poll retries. */
   private async runExclusive(step: () => Promise<void>): Promise<void> {
     this.working = this.working.then(step).catch((error: unknown) => {
+      this.simulatedUntil = Number.NEGATIVE_INFINITY;
       this.reportRejected(describeError(error));
       // If the store is unavailable, keep the transaction open: its nonce must not stay unused.
       if (!(error instanceof RelayerError && error.code === "INSUFFICIENT_BALANCE")) return;
@@ -321,6 +350,7 @@ export class OpenTransaction {
     this.rejected = undefined;
     if (this.isTaken) return;
     this.wasTaken = true;
+    this.isAccepted = true;
     this.isTaken = true;
     this.takenAt = this.deps.clock.monotonic();
     this.alerted = undefined;
@@ -379,7 +409,40 @@ export class OpenTransaction {
     await this.broadcast(attempt, signal);
   }
 
+  /**
+   * Returns true if a call should be broadcast now. Until a pool accepts it, others may do its work, so a call that was
+   * delayed is simulated again, and cancelled if it would revert.
+   */
+  private async isStillWanted(attempt: TransactionAttempt, signal: AbortSignal): Promise<boolean> {
+    const { pool, nonces, clock } = this.deps;
+    const isPrompt = clock.monotonic() < this.simulatedUntil;
+    this.simulatedUntil = Number.NEGATIVE_INFINITY;
+    if (isPrompt || this.isAccepted || this.current.key === gapKey(attempt.nonce)) return true;
+    const simulation = await simulateCall(pool, this.current, signal);
+    if (simulation === "unknown" && ++this.unknownSimulations < MAX_UNKNOWN_SIMULATIONS) return false;
+    this.unknownSimulations = 0;
+    if (simulation !== "reverts") return true;
+    // A pool may have the call after all, and it may revert only because it has been mined.
+    if ((await this.isKnown(attempt, signal)) || (await nonces.next(signal)) > attempt.nonce) return true;
+    if (!this.isClosed) await this.cancel(attempt, signal);
+    return false;
+  }
+
+  /** Gives up a call that would revert. If it might still be mined, only a no-op with its nonce can rule that out. */
+  private async cancel(attempt: TransactionAttempt, signal: AbortSignal): Promise<void> {
+    const { market, fees: policy, observe } = this.deps;
+    const { key, nonce, value = 0n } = this.current;
+    observe({ kind: "obsolete", key, nonce });
+    // A pool that answered with a timeout may have the call all the same, which is too great a risk for a payment.
+    if (!this.wasTaken && value === 0n) return this.abandon("was not sent, because it would now revert");
+    if (!this.maySign) return;
+    const fees = await (attempt.maxFeePerBlobGas === undefined ? market.fees(signal) : market.blobFees(signal));
+    const noop = bumpedFees(attempt, fees, policy, "noop") ?? { ...attempt, legacy: fees.legacy };
+    await this.replace("noop", noop, "given_up", signal);
+  }
+
   private async broadcast(attempt: TransactionAttempt, signal: AbortSignal): Promise<void> {
+    if (attempt.kind === "call" && !(await this.isStillWanted(attempt, signal))) return;
     const { pool, clock, limits } = this.deps;
     const response = await broadcast(pool, broadcastForm(this.current, attempt), signal);
     this.isUnderpriced = response.kind === "underpriced";

@@ -7,7 +7,7 @@ import { EndpointPool, type EndpointPoolOptions } from "../chain/endpoints/endpo
 import { FeeMarket } from "./fees/feeMarket";
 import type { FeePolicy } from "./fees/gasPrice";
 import { NonceGaps } from "./nonces/nonceGaps";
-import { OpenTransaction, type SendingDeps, type SendingLimits } from "./openTransaction";
+import { OpenTransaction, type Background, type SendingDeps, type SendingLimits } from "./openTransaction";
 import type { TransactionSigner } from "./envelope";
 import type { Obstacle } from "./senderDuties";
 import { Receipts } from "./transactionReceipts";
@@ -56,6 +56,8 @@ export class SimpleTxManager implements TxManager, GasMarket {
   private readonly receipts: Receipts;
   private readonly gaps: NonceGaps;
   private readonly open = new Map<string, OpenTransaction>();
+  /** The keys of the transactions that were closed for lack of funds before any pool had them. */
+  private readonly unsent = new Set<string>();
   private waiters = 0;
   private pumping = false;
   private wake: (() => void) | undefined;
@@ -72,8 +74,9 @@ export class SimpleTxManager implements TxManager, GasMarket {
     this.address = signer.address;
     this.account = { chainId, sender: this.address };
     const market = new FeeMarket(pool, fees, clock);
-    this.deps = { signer, store, clock, fees, pool, market, observe, limits: limitsOf(options) };
-    this.nonces = new AccountNonces(pool, this.address);
+    const nonces = new AccountNonces(pool, this.address);
+    this.deps = { signer, store, clock, fees, pool, market, nonces, observe, limits: limitsOf(options) };
+    this.nonces = nonces;
     this.receipts = new Receipts(pool, this.address);
     this.gaps = new NonceGaps(this.account, this.nonces, this.deps, (row) => this.track(row).start());
   }
@@ -91,7 +94,12 @@ export class SimpleTxManager implements TxManager, GasMarket {
     return this.deps.market.prices(signal);
   }
 
-  async submit(request: TransactionCall, signal: AbortSignal): Promise<TransactionOutcome> {
+  /** @param simulatedAt The monotonic time at which the caller simulated the call, if it has waited since. */
+  async submit(
+    request: TransactionCall,
+    signal: AbortSignal,
+    simulatedAt = this.deps.clock.monotonic(),
+  ): Promise<TransactionOutcome> {
     signal.throwIfAborted();
     const known = this.open.get(request.key);
     if (known !== undefined) {
@@ -102,7 +110,7 @@ export class SimpleTxManager implements TxManager, GasMarket {
     const affordable = request.blobs === undefined ? market.fees(signal) : market.requireBlobs(signal);
     const [next] = await Promise.all([this.nonces.next(signal), affordable]);
     const transaction = await orAborted(
-      this.assigning.runExclusive(() => this.assign(request, next, signal)),
+      this.assigning.runExclusive(() => this.assign(request, next, simulatedAt, signal)),
       signal,
     );
     return this.waitFor(transaction.outcome, signal);
@@ -128,7 +136,12 @@ export class SimpleTxManager implements TxManager, GasMarket {
     await this.waitFor(Promise.allSettled(left.map(({ outcome }) => outcome)), signal);
   }
 
-  private async assign(request: TransactionCall, next: bigint, signal: AbortSignal): Promise<OpenTransaction> {
+  private async assign(
+    request: TransactionCall,
+    next: bigint,
+    simulatedAt: number,
+    signal: AbortSignal,
+  ): Promise<OpenTransaction> {
     const known = this.open.get(request.key);
     if (known !== undefined) return known;
     const { store, clock } = this.deps;
@@ -136,6 +149,10 @@ export class SimpleTxManager implements TxManager, GasMarket {
     const carried = blobs !== undefined && { blobs };
     const wanted: TransactionRequest = { ...this.account, key, ...call, ...carried, createdAt: clock.now() };
     let row = await store.reserve(wanted, next);
+    const isNew = row.createdAt === wanted.createdAt && row.attempts.length === 0;
+    // The caller has simulated its own request, which may differ from a stored call that it resumes. An abandoned call
+    // is sent regardless, because its caller moves on to a new key only after a revert on chain.
+    const isChecked = isNew || row.status === "abandoned";
     // A pruned payment is final. Its receipt cannot be checked again, and it must never be resent.
     if (row.status === "mined" && row.attempts.length === 0) return this.track(row);
     if (row.status === "mined" || row.status === "abandoned") {
@@ -147,19 +164,22 @@ export class SimpleTxManager implements TxManager, GasMarket {
     if (blobs !== undefined && row.blobs === undefined) row = await store.keepBlobs(row, blobs);
     if (row.status === "abandoned") row = await store.reassign(row, row.nonce, next);
     if (row.status === "mined") row = await store.reopen(row);
-    const transaction = this.track(row);
+    const transaction = this.track(row, isChecked ? simulatedAt : undefined);
     transaction.start();
     return transaction;
   }
 
-  private track(row: TransactionRow): OpenTransaction {
+  private track(row: TransactionRow, simulatedAt?: number): OpenTransaction {
     const known = this.open.get(row.key);
     if (known !== undefined) return known;
-    const transaction = new OpenTransaction(row, this.deps, () => this.open.delete(row.key));
+    const background: Background = { simulatedAt, isUnsent: this.unsent.delete(row.key) };
+    const transaction = new OpenTransaction(row, this.deps, () => this.open.delete(row.key), background);
     if (row.status !== "mined" || row.outcome === undefined) this.open.set(row.key, transaction);
     transaction.outcome.catch((error: unknown) => {
       const isUnfunded = error instanceof RelayerError && error.code === "INSUFFICIENT_BALANCE";
-      if (isUnfunded) this.unfundedAt = this.deps.clock.monotonic();
+      if (!isUnfunded) return;
+      this.unfundedAt = this.deps.clock.monotonic();
+      if (transaction.isUnsent) this.unsent.add(row.key);
     });
     return transaction;
   }
@@ -224,7 +244,9 @@ export class SimpleTxManager implements TxManager, GasMarket {
     const { row } = transaction;
     const receipt = await this.receipts.find(row, signal);
     const conclude = ({ kind, mined }: NonNullable<typeof receipt>): Promise<void> =>
-      kind === "call" ? transaction.settleMined(mined) : transaction.abandon("was not mined at any allowed price");
+      kind === "call"
+        ? transaction.settleMined(mined)
+        : transaction.abandon("was replaced by a no-op, because it was not mined at any allowed price or would revert");
     if (receipt?.isAgreed === true) return conclude(receipt);
 
     const now = clock.monotonic();

@@ -7,6 +7,8 @@ interface Of {
 export type TxManagerEvent =
   | (Of & { readonly kind: "sent" | "bumped" | "given_up"; readonly hash: string })
   | (Of & { readonly kind: "rejected"; readonly reason: string })
+  /** A call that no pool had accepted yet would now revert, so it is cancelled. */
+  | (Of & { readonly kind: "obsolete" })
   /** A transaction from another source used this nonce, so this transaction is resent with a new nonce. */
   | (Of & { readonly kind: "displaced"; readonly alert: true; readonly reason: string })
   /** The transaction has not been mined, even at the maximum allowed gas price. */

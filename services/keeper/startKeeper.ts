@@ -103,7 +103,10 @@ export async function openKeeper(config: KeeperConfig, log: Log, clock: Clock, c
     address: nonces.address,
     recover: nonces.recover.bind(nonces),
     prices: nonces.prices.bind(nonces),
-    submit: (call: TransactionCall, signal: AbortSignal) => queue.run("", () => nonces.submit(call, signal)),
+    submit: (call: TransactionCall, signal: AbortSignal) => {
+      const simulatedAt = clock.monotonic();
+      return queue.run("", () => nonces.submit(call, signal, simulatedAt));
+    },
   };
   const ask = async <Result>(path: string, signal: AbortSignal): Promise<Result> => {
     const url = new URL(`/api${path}`, config.indexer);

@@ -14,7 +14,8 @@ import { RpcError } from "../endpoints/rpc";
 export type LogRejection = "rate limit" | "pruned" | "results" | "overload" | "rejected" | "failed";
 
 const RATE_LIMIT = /rate.?limit|request (rate|count)|too many requests|per second|\/sec|capacity/i;
-const PRUNED = /prun|archive request|history has expired|failed to get logs for block|pebble: not found|data before .* is not available/i;
+const PRUNED =
+  /prun|archive request|history has expired|failed to get logs for block|pebble: not found|data before .* is not available/i;
 const RESULTS = /results|response size|too many logs/i;
 /** The error code for pruned history (EIP-4444). */
 const PRUNED_CODE = 4_444;

@@ -71,8 +71,8 @@ export class NonceGaps {
     const stored = rows.flatMap((row) =>
       row.attempts
         .filter((attempt) => attempt.nonce === nonce && (attempt.maxFeePerBlobGas === undefined || isOpen(row)))
-        // The caller was notified that its transaction was abandoned, so do not rebroadcast it.
-        .filter(({ kind }) => kind === "noop" || row.status !== "abandoned")
+        // The caller of an abandoned call was told so, and an open call must be simulated before it is sent.
+        .filter(({ kind }) => kind === "noop" || row.status === "mined")
         .map((attempt) => broadcastForm(row, attempt)),
     );
     for (const raw of stored) await broadcast(pool, raw, signal);
