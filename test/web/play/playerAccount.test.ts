@@ -5,6 +5,8 @@ import { ROLLUP_VAULT } from "../../../protocol/abi/rollupVault";
 import { PRICE_MARGIN } from "../../../protocol/layer2/l1QueueFee";
 import type { RulesResult } from "../../../protocol/layer2/transition/rulesCall";
 import { exitBytes, type Exit } from "../../../sdk/layer2/exit";
+import { L2Account } from "../../../sdk/layer2/l2Account";
+import { walletSigner } from "../../../sdk/layer2/l2Signer";
 import type { L2Session } from "../../../sdk/layer2/sequencerApi";
 import type { SessionId } from "../../../sdk/layer2/terms";
 import type { Fetch } from "../../../sdk/transport/fetch";
@@ -25,16 +27,18 @@ import type { ReadyNetwork } from "../../../protocol/api/siteNetwork";
 import { CORE_CONTRACT_NAMES, type OnchainConfig } from "../../../protocol/api/onchainConfig";
 import { memoryTextStore } from "../../../devnet/traffic/newcomer";
 import { encodeLeaf } from "../../../protocol/layer2/ledger/leaves";
+import { isOpen, isPartial } from "../../../web/src/chain/journal";
 import { keyWallet } from "../../../web/src/chain/keyWallet";
 import type { Review } from "../../../web/src/ui/review";
 import { reviewTotal } from "../../../web/src/ui/reviewTotal";
 import { UserFacingError } from "../../../web/src/ui/userFacingError";
 import { Site, type Token } from "../../../web/src/chain/site";
-import { connectAccount } from "../../../web/src/chain/transact";
+import { connectAccount, type ConnectedAccount } from "../../../web/src/chain/transact";
 import { installApps } from "../../../web/src/chain/webApps";
 import { findPostedSession } from "../../../web/src/features/play/table/postedSession";
 import { withdraw, forceWithdrawal } from "../../../web/src/features/wallet/withdrawals";
 import { plansFor } from "../../../web/src/features/wallet/funding/plans";
+import { sendRest } from "../../../web/src/features/wallet/sendRest";
 import { inTransit } from "../../../web/src/features/wallet/inTransit";
 import { assetsOnLayer2 } from "../../../web/src/features/wallet/layer2Assets";
 import { codeOf, failureOf } from "../../support/failures";
@@ -84,6 +88,8 @@ interface Script {
   drops?: "requests" | "responses" | undefined;
   /** True if the sequencer has no receipts, and rejects every transaction because of its nonce. */
   forgets?: boolean;
+  /** True if the sequencer rejects every transaction without executing it. */
+  rejects?: boolean;
   /** The sponsor's fast withdrawal limit, in wei. */
   max?: bigint;
   /** The balance of every address on layer 1. */
@@ -127,6 +133,9 @@ function serverOf({ baseUrl, api }: Scene, script: Script): Server {
     if (pathname.startsWith("/sponsor")) return Response.json({ max: `${script.max ?? 0n}` });
     if (script.forgets === true && pathname.startsWith("/rollup/transactions")) {
       return Response.json({ results: [{ error: "NONCE_USED" }] }, { status: init.body === undefined ? 404 : 200 });
+    }
+    if (script.rejects === true && pathname === "/rollup/transactions") {
+      return Response.json({ results: [{ error: "WRONG_PHASE", message: "" }] });
     }
     if (pathname === "/rpc") {
       const calls = JSON.parse(init.body ?? "") as Parameters<typeof layer1>[0];
@@ -538,6 +547,104 @@ describe("Web app: a player with an L2 account", () => {
         expect([await pay(), await pay()]).to.deep.equal(["NONCE_MOVED", "done"]);
       }));
   }
+
+  describe("when a payment is split into parts", () => {
+    /** A transfer of this amount has two parts. */
+    const PRECISE = 1_234_567_890_123_456_789n;
+    const RECEIVER = walletOf(1).address;
+    const totalOf = async ({ site }: ConnectedAccount, owner: string) =>
+      (await assetsOnLayer2(site, owner)).rows[0]?.amount ?? 0n;
+    const reloaded = (user: ConnectedAccount) => connectAccount(user.site, user, user.store, user.review);
+    const partialOf = ({ journal }: ConnectedAccount) => journal.entries().find(isPartial);
+
+    async function transfer(user: ConnectedAccount, to = RECEIVER): Promise<void> {
+      const [coins] = (await assetsOnLayer2(user.site, user.address)).rows;
+      await coins?.send(user, to, PRECISE);
+    }
+
+    /** Runs a payment in a tab that closes just before or after one of its writes. Returns false if it has fewer. */
+    function closingAt(user: ConnectedAccount, point: number, pay: (tab: ConnectedAccount) => Promise<void>) {
+      let points = 0;
+      const pass = (): void => {
+        if (points++ >= point) throw new Error("the tab was closed");
+      };
+      const setItem = (key: string, value: string): void => {
+        pass();
+        user.store.setItem(key, value);
+        pass();
+      };
+      const store = { getItem: (key: string) => user.store.getItem(key), setItem };
+      return pay(connectAccount(user.site, user, store, user.review)).then(
+        () => false,
+        () => points > point,
+      );
+    }
+
+    /** Does what the page and its user do after a reload. */
+    async function finish(user: ConnectedAccount): Promise<void> {
+      for (const entry of user.journal.entries().filter(isOpen)) {
+        // The journal resends a transaction once the tab that signed it must have stopped.
+        user.journal.put({ ...entry, at: 0 });
+        expect(await user.journal.poll(user.site, entry.id)).to.include({ state: "done" });
+      }
+      const partial = partialOf(user);
+      if (partial !== undefined) await sendRest(user, partial);
+      expect(partialOf(user)).to.equal(undefined);
+    }
+
+    it("transfers the whole amount once, or nothing at all, wherever the tab is closed", () =>
+      withScene(rules, 10n * FUNDS, async (scene) => {
+        const received: bigint[] = [];
+        for (let isClosed = true; isClosed; ) {
+          const { user } = accountAt(scene, {});
+          const to = randomWallet().address;
+          isClosed = await closingAt(user, received.length, (tab) => transfer(tab, to));
+          await finish(user);
+          received.push(await totalOf(user, to));
+        }
+        expect(received).to.deep.equal([0n, ...Array<bigint>(8).fill(PRECISE)]);
+      }));
+
+    it("withdraws the whole amount from two balances once if the tab is closed between them", () =>
+      withScene(rules, FUNDS, async (scene) => {
+        const { user, nativeToken } = accountAt(scene, {});
+        await new L2Account(scene.api, accountOf(1), walletSigner(walletOf(1), VENUE)).transferToNew(balanceOf(1), user.address, WAGER, 0);
+        const amount = FUNDS + WAGER / 2n;
+        expect(await closingAt(user, 3, (tab) => withdraw(tab, nativeToken, amount, RECEIVER))).to.equal(true);
+        expect(partialOf(user)).to.include({ left: `${WAGER / 2n}` });
+        await finish(user);
+        const exits = await scene.api.exitsOf(user.address.toLowerCase());
+        expect(exits.map(({ receiver }) => receiver)).to.deep.equal(Array(2).fill(RECEIVER.toLowerCase()));
+        expect(await totalOf(user, user.address)).to.equal(WAGER / 2n);
+      }));
+
+    it("keeps the rest if the sequencer rejects it, and records nothing if it rejects the first part", () =>
+      withScene(rules, FUNDS, async (scene) => {
+        const script: Script = { rejects: true };
+        const { user } = accountAt(scene, script);
+        expect(await codeOf(transfer(user))).to.equal("L2_REJECTED");
+        expect(user.journal.entries()).to.deep.equal([]);
+        script.rejects = false;
+        await closingAt(user, 3, transfer);
+        const partial = partialOf(user)!;
+        script.rejects = true;
+        expect(await codeOf(sendRest(reloaded(user), partial))).to.equal("L2_REJECTED");
+        expect(partialOf(user)).to.deep.equal(partial);
+      }));
+
+    it("sends the rest only once if two tabs offer it, and not again if the user stopped waiting for a part", () =>
+      withScene(rules, FUNDS, async (scene) => {
+        const script: Script = { drops: "responses" };
+        const { user } = accountAt(scene, script);
+        await codeOf(transfer(user));
+        script.drops = undefined;
+        user.journal.forget(user.journal.entries().find(isOpen)!.id);
+        const partial = partialOf(user)!;
+        await sendRest(reloaded(user), partial);
+        expect(await codeOf(sendRest(reloaded(user), partial))).to.equal("PARTLY_SENT");
+        expect(await totalOf(user, RECEIVER)).to.equal(FUNDS + PRECISE);
+      }));
+  });
 
   describe("when funds must move between L1 and L2 to pay for an action", () => {
     const progress = (signal = new AbortController().signal) => ({ signal, report: () => undefined });

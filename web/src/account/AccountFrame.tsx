@@ -6,6 +6,7 @@ import { Starting } from "../chain/Starting";
 import { Empty, Title } from "../ui/parts";
 import { ActionForm } from "../chain/useAction";
 import { connectedAccount, requireAccount } from "./connectedAccount";
+import type { SendRest } from "./wallets/PartialPayment";
 import { Unfinished } from "./wallets/Unfinished";
 import { t } from "../ui/language";
 
@@ -16,11 +17,13 @@ export interface AccountProps {
 interface FrameProps {
   readonly title: string;
   readonly back?: string;
+  /** Lets the user finish a partly sent payment on this page. Other pages link to the wallet. */
+  readonly sendRest?: SendRest;
   readonly children?: ComponentChildren;
 }
 
 /** Layout for a page that sends transactions. It also lists the connected account's pending transactions. */
-export function SiteFrame({ children, title, ...link }: FrameProps) {
+export function SiteFrame({ children, title, sendRest, ...link }: FrameProps) {
   const site = currentSite.value;
   const user = connectedAccount.value;
   return (
@@ -28,7 +31,7 @@ export function SiteFrame({ children, title, ...link }: FrameProps) {
       <Title text={title} {...link} />
       <Starting />
       {site === undefined && readyNetwork() !== undefined && <p>{t("This site only offers games.")}</p>}
-      {user && <Unfinished key={user.address} user={user} />}
+      {user && <Unfinished key={user.address} user={user} sendRest={sendRest} />}
       {site && <div key={site.network.id}>{children}</div>}
     </>
   );

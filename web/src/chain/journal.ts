@@ -17,7 +17,7 @@ import type { Wallet } from "./wallet";
 import { t } from "../ui/language";
 import { parseStored } from "../ui/storedJson";
 
-/** Number of most recent entries that the journal keeps. Older entries are kept only while they are pending. */
+/** Number of most recent entries that the journal keeps. Older entries are kept only while they are unfinished. */
 const RETAINED_ENTRIES = 50;
 /**
  * Number of consecutive polls that must fail to find a transaction before it counts as missing. The nodes behind one
@@ -43,7 +43,14 @@ export interface TextStore {
   setItem(key: string, value: string): void;
 }
 
-/** A journal entry for a transaction on a chain or on layer 2. */
+/** A layer 2 payment that may need several transactions. */
+export interface Payment {
+  readonly kind: "transfer" | "withdrawal";
+  readonly asset: number;
+  readonly receiver: string;
+}
+
+/** A journal entry for a transaction on a chain or on layer 2, or for the unsent parts of a payment. */
 export interface Entry extends Partial<Asked> {
   readonly id: string;
   readonly label: string;
@@ -56,14 +63,17 @@ export interface Entry extends Partial<Asked> {
   readonly isForced?: boolean;
   /** True once a later layer 2 transaction has been checked against this one, which ended without a receipt. */
   readonly isChecked?: true;
+  /** The ID of the `partial` entry of the payment that this transaction is a part of. */
+  readonly partOf?: string;
   /**
    * The transaction's status. These states need explanation:
    * - `asked`: the wallet has not returned a hash yet, or the sequencer has not responded yet.
    * - `proposed`: a contract account returned its own internal hash, and is waiting for its owners to approve.
    * - `cancelled`: the nonce was used by an empty transfer to the account itself, which is how wallets cancel.
    * - `replaced`: the nonce was used by a different or unidentified transaction, or sending it again was rejected.
+   * - `partial`: the entry is a {@link PartialEntry}.
    */
-  readonly state: "asked" | "sent" | "proposed" | "done" | "failed" | "cancelled" | "replaced";
+  readonly state: "asked" | "sent" | "proposed" | "done" | "failed" | "cancelled" | "replaced" | "partial";
   readonly hash?: string;
   readonly logs?: readonly ReceiptLog[];
 }
@@ -79,6 +89,16 @@ export interface ChainEntry extends Omit<Entry, keyof Asked>, Asked {
   /** The chain's time, in Unix seconds, when another transaction was found to have used the guessed nonce. */
   readonly displacedAt?: number;
 }
+
+/** A journal entry for a payment with parts that have not been submitted. It is removed when the last one is. */
+export interface PartialEntry extends Entry {
+  readonly state: "partial";
+  readonly payment: Payment;
+  /** The sum of the parts that have not been submitted, as a decimal number of the asset's smallest unit. */
+  readonly left: string;
+}
+
+export const isPartial = (entry: Entry): entry is PartialEntry => entry.state === "partial";
 
 const isOnChain = (entry: Entry): entry is ChainEntry => entry.chainId !== LAYER_2;
 
@@ -140,13 +160,19 @@ export class Journal {
   }
 
   put<Kind extends Entry>(entry: Kind): Kind {
-    const all = [entry, ...this.entries().filter(({ id }) => id !== entry.id)].sort((a, b) => b.at - a.at);
-    this.write(all.filter((each, index) => index < RETAINED_ENTRIES || isOpen(each)));
+    this.replace([entry.id], [entry]);
     return entry;
   }
 
   forget(id: string): void {
-    this.write(this.entries().filter((entry) => entry.id !== id));
+    this.replace([id], []);
+  }
+
+  /** Removes some entries and adds others in a single write, so that a reload finds both changes or neither. */
+  replace(removed: readonly string[], added: readonly Entry[]): void {
+    const kept = this.entries().filter(({ id }) => !removed.includes(id));
+    const all = [...added, ...kept].sort((a, b) => b.at - a.at);
+    this.write(all.filter((each, index) => index < RETAINED_ENTRIES || isOpen(each) || isPartial(each)));
   }
 
   /** Refreshes a pending entry from its chain and returns it. Returns undefined if the entry has been removed. */

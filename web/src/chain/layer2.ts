@@ -10,10 +10,10 @@ import { walletSigner, type L2Signer } from "../../../sdk/layer2/l2Signer";
 import { apiOf, venueOf } from "../../../sdk/site/siteL2";
 import { Contract, isContract } from "./chain";
 import type { Found } from "./events";
-import { UserFacingError, isPending } from "../ui/userFacingError";
+import { UserFacingError } from "../ui/userFacingError";
 import { LAYER_2, type Entry, type Journal } from "./journal";
 import type { Site, Token } from "./site";
-import { amountText, withoutDust, type Unit } from "../ui/text";
+import type { Unit } from "../ui/text";
 import { requireBalance, requireFunds, type ConnectedAccount } from "./transact";
 import { signTyped, type TypedData, type Wallet } from "./wallet";
 import { t } from "../ui/language";
@@ -136,6 +136,14 @@ async function clientOf(user: ConnectedAccount, index: number): Promise<Client> 
   return client;
 }
 
+/** Writes a transaction's journal entry together with whatever else its submission changes. */
+export interface Recorder {
+  /** Called before the transaction leaves the browser. It may throw to prevent that. */
+  submitted<Kind extends Entry>(entry: Kind): Kind;
+  /** Called if the transaction is known not to have been executed. */
+  rejected(entry: Entry): void;
+}
+
 interface L2Action {
   /** Describes the transaction in the list of pending transactions. */
   readonly label: string;
@@ -143,7 +151,13 @@ interface L2Action {
   readonly account: number;
   /** Asks for a signed transaction that the sequencer did not accept to be forced. Resolves to true if it will be. */
   readonly force?: (signed: string) => Promise<boolean>;
+  readonly recorder?: Recorder;
 }
+
+const recorderOf = (journal: Journal): Recorder => ({
+  submitted: (entry) => journal.put(entry),
+  rejected: ({ id }) => journal.forget(id),
+});
 
 /**
  * Sends one layer 2 transaction that the user's wallet signs, and records it in the journal. If the sequencer does not
@@ -154,7 +168,7 @@ interface L2Action {
  */
 export async function sendOnLayer2<Result>(
   user: ConnectedAccount,
-  { label, account, force }: L2Action,
+  { label, account, force, recorder = recorderOf(user.journal) }: L2Action,
   send: (client: L2Account) => Promise<Result>,
 ): Promise<Result> {
   const { journal } = user;
@@ -164,7 +178,7 @@ export async function sendOnLayer2<Result>(
   client.onSubmit = (bytes) => {
     const hash = keccak256(bytes);
     const signed = hexlify(bytes);
-    entry ??= journal.put({ id: hash, label, chainId: LAYER_2, at: Date.now(), state: "asked", hash, signed });
+    entry ??= recorder.submitted({ id: hash, label, chainId: LAYER_2, at: Date.now(), state: "asked", hash, signed });
   };
   try {
     const result = await send(client.account);
@@ -180,7 +194,7 @@ export async function sendOnLayer2<Result>(
       cause.code === "L2_REJECTED" &&
       cause.context.error !== "NONCE_USED"
     ) {
-      journal.forget(entry.id);
+      recorder.rejected(entry);
       throw cause;
     }
     journal.put({ ...entry, state: "sent", isForced });
@@ -255,30 +269,6 @@ export async function takeFrom(
   const balances = balancesIn(await accountsOf(site, address), token.asset);
   requireBalance(totalOf(balances), amount, token, t("Layer 2"));
   return partsOf(balances, amount);
-}
-
-/**
- * Sends an amount as several transactions, one per balance. If it stops after some of them, it throws `PARTLY_SENT`
- * with the amount that is left, so that the user does not send the others again.
- */
-export async function inParts(
-  parts: readonly Balance[],
-  unit: Unit,
-  send: (part: Balance) => Promise<unknown>,
-): Promise<void> {
-  for (const [count, part] of parts.entries()) {
-    await send(part).catch((cause: unknown) => {
-      const unsent = parts.slice(isPending(cause) ? count + 1 : count);
-      if (withoutDust(totalOf(unsent), unit) === 0n && isPending(cause)) throw cause;
-      if (unsent.length === parts.length) throw cause;
-      const left = amountText(totalOf(unsent), unit);
-      throw new UserFacingError(
-        "PARTLY_SENT",
-        t("Only a part was sent. {left} is still in your game balance.", { left }),
-        { cause },
-      );
-    });
-  }
 }
 
 export const unitOf = ({ tokens }: Site, asset: number): Unit =>

@@ -1,10 +1,11 @@
 import { useSignal } from "@preact/signals";
 import { useEffect, useLayoutEffect } from "preact/hooks";
-import { LAYER_2, isOpen, type Entry } from "../../chain/journal";
+import { LAYER_2, isOpen, isPartial, type Entry } from "../../chain/journal";
 import type { ConnectedAccount } from "../../chain/transact";
 import { readAgain } from "../../chain/queries";
 import { t } from "../../ui/language";
 import { running } from "../../chain/useAction";
+import { PartialPayment, type SendRest } from "./PartialPayment";
 
 const POLL_MS = 1_500;
 /** A multisig proposal can be pending for days, so it is checked only once in this many polls. */
@@ -12,7 +13,7 @@ const POLLS_PER_PROPOSAL = 40;
 /** Age at which a pending transaction is listed, even if the button that sent it is still waiting for it. */
 const SLOW_MS = 20_000;
 
-const ENTRY_STATES: Readonly<Record<Entry["state"], string>> = {
+const ENTRY_STATES: Readonly<Partial<Record<Entry["state"], string>>> = {
   asked: t("your wallet has not confirmed whether it sent this. Check its activity."),
   sent: t("pending. If it takes too long, speed it up in your wallet."),
   proposed: t("waiting for your account’s owners to sign."),
@@ -22,7 +23,7 @@ const ENTRY_STATES: Readonly<Record<Entry["state"], string>> = {
   replaced: t("your wallet has since sent a transaction, which may be this one. Check your balances."),
 };
 
-function stateText(entry: Entry): string {
+function stateText(entry: Entry): string | undefined {
   if (entry.signed !== undefined && entry.state === "replaced") {
     return t("no longer pending. Check your balance to see whether it went through.");
   }
@@ -30,15 +31,30 @@ function stateText(entry: Entry): string {
   return isResent ? t("pending. This page keeps sending it, so do not send it again.") : ENTRY_STATES[entry.state];
 }
 
+const isUnfinished = (entry: Entry): boolean => isOpen(entry) || isPartial(entry);
+
+interface UnfinishedProps {
+  readonly user: ConnectedAccount;
+  readonly sendRest?: SendRest | undefined;
+}
+
 /**
- * Tracks the pending transactions that no button is waiting for, such as those sent from a tab that was closed, and
- * shows their outcome.
+ * Tracks the pending transactions and partly sent payments that no button is waiting for, such as those from a tab that
+ * was closed, and shows their outcome.
  */
-export function Unfinished({ user: { journal, site } }: { readonly user: ConnectedAccount }) {
-  const shown = useSignal(journal.entries().filter(isOpen));
+export function Unfinished({ user, sendRest }: UnfinishedProps) {
+  const { journal, site } = user;
+  const shown = useSignal(journal.entries().filter(isUnfinished));
   const update = (): void => {
-    const isLeft = (entry: Entry): boolean => isOpen(entry) && (running.value === 0 || Date.now() > entry.at + SLOW_MS);
-    shown.value = journal.entries().filter((entry) => isLeft(entry) || shown.value.some(({ id }) => id === entry.id));
+    const entries = journal.entries();
+    const isLeft = (entry: Entry): boolean =>
+      isUnfinished(entry) && (running.value === 0 || (isOpen(entry) && Date.now() > entry.at + SLOW_MS));
+    // A confirmed part would look like the whole payment.
+    const isMisleading = ({ state, partOf }: Entry): boolean =>
+      state === "done" && entries.some(({ id }) => id === partOf);
+    shown.value = entries.filter(
+      (entry) => !isMisleading(entry) && (isLeft(entry) || shown.value.some(({ id }) => id === entry.id)),
+    );
   };
   // A transaction that an action leaves pending is listed before the action's progress sheet closes.
   useLayoutEffect(update, [running.value]);
@@ -72,16 +88,26 @@ export function Unfinished({ user: { journal, site } }: { readonly user: Connect
   };
   return (
     <div ref={keepHeight} class="unfinished" role="status">
-      {shown.value.map((entry) => (
-        <p key={entry.id + entry.state} class="note">
-          {entry.label}: {stateText(entry)} {entry.chainId !== LAYER_2 && <code>{entry.hash}</code>}{" "}
-          {isOpen(entry) && (
-            <button class="plain" onClick={() => forget(entry.id)}>
-              {t("Stop waiting")}
-            </button>
-          )}
-        </p>
-      ))}
+      {shown.value.map((entry) =>
+        isPartial(entry) ? (
+          <PartialPayment
+            key={entry.id}
+            user={user}
+            entry={entry}
+            sendRest={sendRest}
+            discard={() => forget(entry.id)}
+          />
+        ) : (
+          <p key={entry.id + entry.state} class="note">
+            {entry.label}: {stateText(entry)} {entry.chainId !== LAYER_2 && <code>{entry.hash}</code>}{" "}
+            {isOpen(entry) && (
+              <button class="plain" onClick={() => forget(entry.id)}>
+                {t("Stop waiting")}
+              </button>
+            )}
+          </p>
+        ),
+      )}
     </div>
   );
 }

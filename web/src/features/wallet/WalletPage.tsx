@@ -15,6 +15,7 @@ import { useArmed } from "../../ui/useArmed";
 import { Holdings } from "./Holdings";
 import { useAssets } from "./useAssets";
 import { extensionsOf, useWaiting } from "./useWaiting";
+import { sendRest } from "./sendRest";
 import { t } from "../../ui/language";
 import { menuLinks } from "../../chain/webApps";
 
@@ -25,7 +26,7 @@ type NamedQueryResult = QueryResult<Found<unknown>> & { readonly name: string };
 
 const activity = async () => (await import("./Activity")).Activity;
 
-export const WalletPage = () => <AccountFrame title={t("Wallet")} Content={Wallet} />;
+export const WalletPage = () => <AccountFrame title={t("Wallet")} sendRest={sendRest} Content={Wallet} />;
 
 /** Sums amounts by token symbol and by item, omitting zero amounts. */
 function sumsOf(amounts: readonly (Amount | undefined)[]): readonly Amount[] {

@@ -1,13 +1,13 @@
 import { payable } from "../../../../sdk/layer2/l2Account";
 import { firstItems, type LeafNamed } from "../../../../sdk/layer2/sequencerApi";
 import type { WalletAsset } from "./assets";
+import { inParts } from "./inParts";
 import type { Found } from "../../chain/events";
 import { UserFacingError } from "../../ui/userFacingError";
 import { itemUnit } from "../../chain/itemName";
 import {
   accountsOf,
   balancesIn,
-  inParts,
   requireKey,
   requireL2Funds,
   sendOnLayer2,
@@ -17,6 +17,7 @@ import {
   totalOf,
   type Balance,
 } from "../../chain/layer2";
+import type { PartialEntry } from "../../chain/journal";
 import type { Site, Token } from "../../chain/site";
 import type { ConnectedAccount } from "../../chain/transact";
 import { amountText, shortHex, type Unit } from "../../ui/text";
@@ -61,7 +62,17 @@ function reviewTransfer(
   return review({ ...terms, ...(isNew && { warning }) });
 }
 
-async function pay(user: ConnectedAccount, token: Token, receiver: string, amount: bigint): Promise<void> {
+/**
+ * Transfers a token on layer 2, after the user has reviewed the terms.
+ * @param resumed The payment whose rest this is.
+ */
+export async function pay(
+  user: ConnectedAccount,
+  token: Token,
+  receiver: string,
+  amount: bigint,
+  resumed?: PartialEntry,
+): Promise<void> {
   await requireKey(user.site, receiver);
   let to = balancesIn(await accountsOf(user.site, receiver), token.asset)[0]?.index;
   const own = balancesIn(await accountsOf(user.site, user.address), token.asset);
@@ -69,11 +80,15 @@ async function pay(user: ConnectedAccount, token: Token, receiver: string, amoun
   if (totalOf(own) < amount) await requireL2Funds(user, token, amount - totalOf(own.slice(1)), t("send"));
   const parts = (await takeFrom(user, token, amount)).flatMap(payableParts);
   await reviewTransfer(user, amount, token, receiver, to === undefined);
-  await inParts(parts, token, ({ account, index, asset, amount: part }) =>
-    sendOnLayer2(user, { label: transferLabel(part, token, receiver), account }, async (client) => {
-      if (to === undefined) [, to] = (await client.transferToNew(index, receiver, part, asset)).leaves;
-      else await client.transfer(index, to, part, { receiver, asset });
-    }),
+  const label = transferLabel(amount, token, receiver);
+  await inParts(
+    user,
+    { kind: "transfer", label, token, receiver, parts, resumed },
+    ({ account, index, asset, amount: part }, recorder) =>
+      sendOnLayer2(user, { label: transferLabel(part, token, receiver), account, recorder }, async (client) => {
+        if (to === undefined) [, to] = (await client.transferToNew(index, receiver, part, asset)).leaves;
+        else await client.transfer(index, to, part, { receiver, asset });
+      }),
   );
 }
 

@@ -10,7 +10,9 @@ import { transact, type ConnectedAccount } from "../../chain/transact";
 import { PostedApi } from "../../../../sdk/site/postedApi";
 import { chainSeconds } from "../../../../sdk/site/server";
 import { amountText, exactText, momentText } from "../../ui/text";
-import { balancesIn, inParts, l2Signer, rollupOf, sendOnLayer2, takeFrom } from "../../chain/layer2";
+import { balancesIn, l2Signer, rollupOf, sendOnLayer2, takeFrom } from "../../chain/layer2";
+import type { PartialEntry } from "../../chain/journal";
+import { inParts } from "./inParts";
 import { t } from "../../ui/language";
 
 const sum = (amounts: readonly bigint[]): bigint => amounts.reduce((total, amount) => total + amount, 0n);
@@ -79,10 +81,17 @@ async function reviewWithdrawal(
 
 /**
  * Withdraws from layer 2 to the home chain, after the user has reviewed the terms.
+ * @param resumed The withdrawal whose rest this is.
  * @throws UserFacingError `FORCED` if the sequencer did not accept the withdrawal and the sponsor is forcing it through
  * layer 1 instead.
  */
-export async function withdraw(user: ConnectedAccount, token: Token, amount: bigint, to: string): Promise<void> {
+export async function withdraw(
+  user: ConnectedAccount,
+  token: Token,
+  amount: bigint,
+  to: string,
+  resumed?: PartialEntry,
+): Promise<void> {
   const { site } = user;
   const [parts, max] = await Promise.all([takeFrom(user, token, amount), maxInstantWithdrawal(site)]);
   await reviewWithdrawal(
@@ -92,9 +101,11 @@ export async function withdraw(user: ConnectedAccount, token: Token, amount: big
     to,
     max,
   );
-  await inParts(parts, token, async (part) => {
-    const label = t("Withdraw {what}", { what: amountText(part.amount, token) });
-    const action = { label, account: part.account, force: (signed: string) => isSponsored(site, signed) };
+  const labelOf = (part: bigint): string => t("Withdraw {what}", { what: amountText(part, token) });
+  const force = (signed: string): Promise<boolean> => isSponsored(site, signed);
+  const payment = { kind: "withdrawal", label: labelOf(amount), token, receiver: to, parts, resumed } as const;
+  await inParts(user, payment, async (part, recorder) => {
+    const action = { label: labelOf(part.amount), account: part.account, force, recorder };
     const offer = offerOf(site, token, part.amount);
     const { exit } = await sendOnLayer2(user, action, (client) => client.withdraw(part, part.amount, to, offer));
     site.awaited.add(exit.index);
