@@ -9,7 +9,6 @@ import { broadcastForm, isRemote, signAttempt, type TransactionSigner } from "./
 import type { FeeMarket } from "./fees/feeMarket";
 import { bumpedFees, priceCap, raisedFees, type FeePolicy, type Fees } from "./fees/gasPrice";
 import { estimateNoopGas } from "./fees/noopGas";
-import type { AccountNonces } from "./nonces/accountNonces";
 import type { TxManagerEvent } from "./txManagerEvents";
 import type { Obstacle } from "./senderDuties";
 import { GAS_PER_BLOB } from "./sidecar";
@@ -32,7 +31,8 @@ export interface SendingDeps {
   readonly limits: SendingLimits;
   readonly pool: EndpointPool;
   readonly market: FeeMarket;
-  readonly nonces: AccountNonces;
+  /** Reads the account's first nonce that no block has used. */
+  readonly nextNonce: (signal: AbortSignal) => Promise<bigint>;
   readonly observe: (event: TxManagerEvent) => void;
 }
 
@@ -414,7 +414,7 @@ export class OpenTransaction {
    * delayed is simulated again, and cancelled if it would revert.
    */
   private async isStillWanted(attempt: TransactionAttempt, signal: AbortSignal): Promise<boolean> {
-    const { pool, nonces, clock } = this.deps;
+    const { pool, nextNonce, clock } = this.deps;
     const isPrompt = clock.monotonic() < this.simulatedUntil;
     this.simulatedUntil = Number.NEGATIVE_INFINITY;
     if (isPrompt || this.isAccepted || this.current.key === gapKey(attempt.nonce)) return true;
@@ -423,7 +423,7 @@ export class OpenTransaction {
     this.unknownSimulations = 0;
     if (simulation !== "reverts") return true;
     // A pool may have the call after all, and it may revert only because it has been mined.
-    if ((await this.isKnown(attempt, signal)) || (await nonces.next(signal)) > attempt.nonce) return true;
+    if ((await this.isKnown(attempt, signal)) || (await nextNonce(signal)) > attempt.nonce) return true;
     if (!this.isClosed) await this.cancel(attempt, signal);
     return false;
   }

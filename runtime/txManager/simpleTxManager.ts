@@ -74,9 +74,9 @@ export class SimpleTxManager implements TxManager, GasMarket {
     this.address = signer.address;
     this.account = { chainId, sender: this.address };
     const market = new FeeMarket(pool, fees, clock);
-    const nonces = new AccountNonces(pool, this.address);
-    this.deps = { signer, store, clock, fees, pool, market, nonces, observe, limits: limitsOf(options) };
-    this.nonces = nonces;
+    this.nonces = new AccountNonces(pool, this.address);
+    const nextNonce = (signal: AbortSignal): Promise<bigint> => this.nonces.next(signal);
+    this.deps = { signer, store, clock, fees, pool, market, nextNonce, observe, limits: limitsOf(options) };
     this.receipts = new Receipts(pool, this.address);
     this.gaps = new NonceGaps(this.account, this.nonces, this.deps, (row) => this.track(row).start());
   }

@@ -36,7 +36,7 @@ describe("SimpleTxManager: a call whose first broadcast is delayed", () => {
     node = await withTransactionQueue(await startInProcessNode({ chainId: CHAIN_ID }));
     endpoint = await FaultyEndpoint.before(node.client);
     endpoint.set({
-      kind: "script",
+      kind: "scripted",
       script(method, _, truth) {
         methods.push(method);
         return faults[method]?.(truth) ?? truth();
@@ -117,7 +117,7 @@ describe("SimpleTxManager: a call whose first broadcast is delayed", () => {
   for (const [delay, fault, value, expected] of [
     ["the pool was full", rejecting("txpool is full"), 0n, []],
     ["the pool timed out on a payment", rejecting("request timed out"), 1n, ["0x"]],
-    ["the endpoint's responses were unusable", () => Promise.resolve(undefined), 0n, ["0x"]],
+    ["the endpoint was unreachable", () => Promise.reject(new Error("no connection")), 0n, ["0x"]],
   ] as const) {
     it(`cancels a call that became obsolete while ${delay}, and leaves no nonce gap`, async () => {
       faults[SEND] = fault;

@@ -135,7 +135,9 @@ function serverOf({ baseUrl, api }: Scene, script: Script): Server {
       return Response.json({ results: [{ error: "NONCE_USED" }] }, { status: init.body === undefined ? 404 : 200 });
     }
     if (script.rejects === true && pathname === "/rollup/transactions") {
-      return Response.json({ results: [{ error: "WRONG_PHASE", message: "" }] });
+      const { transactions } = JSON.parse(init.body ?? "") as { transactions: string[] };
+      const results = transactions.map((signed) => ({ hash: keccak256(signed), error: "WRONG_PHASE", message: "" }));
+      return Response.json({ results });
     }
     if (pathname === "/rpc") {
       const calls = JSON.parse(init.body ?? "") as Parameters<typeof layer1>[0];
@@ -595,7 +597,7 @@ describe("Web app: a player with an L2 account", () => {
     it("transfers the whole amount once, or nothing at all, wherever the tab is closed", () =>
       withScene(rules, 10n * FUNDS, async (scene) => {
         const received: bigint[] = [];
-        for (let isClosed = true; isClosed; ) {
+        for (let isClosed = true; isClosed;) {
           const { user } = accountAt(scene, {});
           const to = randomWallet().address;
           isClosed = await closingAt(user, received.length, (tab) => transfer(tab, to));
@@ -608,7 +610,8 @@ describe("Web app: a player with an L2 account", () => {
     it("withdraws the whole amount from two balances once if the tab is closed between them", () =>
       withScene(rules, FUNDS, async (scene) => {
         const { user, nativeToken } = accountAt(scene, {});
-        await new L2Account(scene.api, accountOf(1), walletSigner(walletOf(1), VENUE)).transferToNew(balanceOf(1), user.address, WAGER, 0);
+        const stranger = new L2Account(scene.api, accountOf(1), await walletSigner(walletOf(1), VENUE));
+        await stranger.transferToNew(balanceOf(1), user.address, WAGER, 0);
         const amount = FUNDS + WAGER / 2n;
         expect(await closingAt(user, 3, (tab) => withdraw(tab, nativeToken, amount, RECEIVER))).to.equal(true);
         expect(partialOf(user)).to.include({ left: `${WAGER / 2n}` });
