@@ -3,7 +3,7 @@ import { RpcError } from "../runtime/chain/endpoints/rpc";
 import { LogHistory } from "../runtime/chain/logs/logHistory";
 import type { ContractName } from "./contracts";
 import type { DeploymentFile } from "./deploymentFile/deploymentFile";
-import { lostEndpoint, nodeErrorOf } from "./rpcErrors";
+import { lostEndpoint, nodeErrorOf } from "../sdk/chain/rpcErrors";
 
 /** How far back a command searches if older logs could only add a detail, in seconds. */
 export const RECENT_SECONDS = 30n * 86_400n;

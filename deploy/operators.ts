@@ -5,7 +5,8 @@ import type { ContractTypes } from "./contracts";
 import { DeploymentError } from "./deploymentError";
 import { withGasMargin } from "../protocol/gasMargin";
 import { NodeStakingClient } from "../sdk/staking/nodeStakingClient";
-import { providerOf, type Request, type SendOptions } from "./transactions/sendAndConfirm";
+import { providerOf, type Request } from "../sdk/chain/sendAndConfirm";
+import type { SendOptions } from "../sdk/chain/broadcaster";
 import { awaitPending, pollFor, sendStep } from "./transactions/transactions";
 
 type Registry = ContractTypes["ValidatorRegistry"];

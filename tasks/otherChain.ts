@@ -2,7 +2,7 @@ import { Network, isError, type JsonRpcProvider } from "ethers";
 import { isLocalChain } from "../protocol/chains";
 import { fileDeploymentStore, type DeploymentFile } from "../deploy/deploymentFile/deploymentFile";
 import { RedactingProvider } from "../deploy/redactingProvider";
-import { nodeErrorOf } from "../deploy/rpcErrors";
+import { nodeErrorOf } from "../sdk/chain/rpcErrors";
 import { withoutCredentials } from "../runtime/log/log";
 import { TaskError } from "./taskError";
 import { deploymentPathOf, type Session } from "./session";

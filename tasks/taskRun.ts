@@ -1,7 +1,7 @@
 import { setTimeout as delay } from "node:timers/promises";
 import type { Provider, TransactionRequest } from "ethers";
 import type { HardhatRuntimeEnvironment } from "hardhat/types";
-import { isRejectedCall, lostEndpoint, nodeErrorOf } from "../deploy/rpcErrors";
+import { isRejectedCall, lostEndpoint, nodeErrorOf } from "../sdk/chain/rpcErrors";
 import { TaskError } from "./taskError";
 
 /** What one run of a task has used and paid for so far. */

@@ -13,8 +13,8 @@ import {
 } from "ethers";
 import { setTimeout as delay } from "node:timers/promises";
 import { DeploymentError } from "../deploymentError";
-import { isRejectedCall } from "../rpcErrors";
-import { signOrSend, type Signed, type SignsOrSends } from "./signOrSend";
+import { isRejectedCall } from "../../sdk/chain/rpcErrors";
+import { kindOf, signOrSend, type Signed, type SignerKind, type SignsOrSends } from "../../sdk/chain/signOrSend";
 
 /**
  * The maximum time to wait for the slowest node behind a load-balanced RPC endpoint to receive a block that another
@@ -127,6 +127,10 @@ export class BalancedSigner extends AbstractSigner<BalancedProvider> implements 
       throw new DeploymentError("The deployer's signer is not connected to a JSON-RPC provider.");
     }
     return new BalancedSigner(signer, new BalancedProvider(provider, pollMs));
+  }
+
+  get kind(): SignerKind {
+    return kindOf(this.signer);
   }
 
   override getAddress(): Promise<string> {

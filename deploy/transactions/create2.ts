@@ -10,9 +10,9 @@ import {
 } from "ethers";
 import { CREATE2_PROXY } from "../../protocol/chains";
 import { hexToBytes } from "../../protocol/hex";
-import { awaitReceipt } from "../../sdk/chain/awaitReceipt";
 import { DeploymentError } from "../deploymentError";
-import { LOCAL_POLL_MS, sendStep } from "./transactions";
+import { LOCAL_POLL_MS, awaitReceipt } from "../../sdk/chain/awaitReceipt";
+import { sendStep } from "./transactions";
 
 /** The presigned transaction that deploys the proxy. Nobody has the private key of its sender. */
 const PROXY_CREATION =

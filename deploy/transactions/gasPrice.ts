@@ -1,11 +1,7 @@
 import { formatUnits, type Provider } from "ethers";
 import { defaultMinGasPrice } from "../../protocol/chains";
 import { DeploymentError } from "../deploymentError";
-
-/** Gas price that a transaction offers, in wei per unit of gas. */
-export type Fees =
-  | { readonly gasPrice: bigint }
-  | { readonly maxFeePerGas: bigint; readonly maxPriorityFeePerGas: bigint };
+import { priceOf, type Fees } from "../../sdk/chain/fees";
 
 /**
  * Returns the gas fees to offer. Uses `chosen` if it is given, and otherwise the RPC endpoint's suggestion, raised to
@@ -27,11 +23,6 @@ export async function feesOf(provider: Provider, chainId: bigint, chosen?: bigin
   if (chosen !== undefined) return { maxFeePerGas: chosen, maxPriorityFeePerGas: chosen };
   const tip = atLeast(maxPriorityFeePerGas, min);
   return { maxFeePerGas: maxFeePerGas - maxPriorityFeePerGas + tip, maxPriorityFeePerGas: tip };
-}
-
-/** Returns the maximum price per unit of gas. */
-export function priceOf(fees: Fees): bigint {
-  return "gasPrice" in fees ? fees.gasPrice : fees.maxFeePerGas;
 }
 
 /** Caps the fees at `max`, the price in wei that the user agreed to. Throws if the chain now requires more. */

@@ -3,10 +3,8 @@ import type { Signer, TransactionReceipt } from "ethers";
 import { announceWait } from "../../sdk/announceWait";
 import { POLL_MS, TIMEOUT_MS, UnconfirmedError, type WaitOptions } from "../../sdk/chain/awaitReceipt";
 import { DeploymentError } from "../deploymentError";
-import { TransactionRejected, providerOf, sendAndConfirm, type Request, type SendOptions } from "./sendAndConfirm";
-
-/** The polling interval for a local chain, in milliseconds. */
-export const LOCAL_POLL_MS = 20;
+import { TransactionRejected, type SendOptions } from "../../sdk/chain/broadcaster";
+import { providerOf, sendAndConfirm, type Request } from "../../sdk/chain/sendAndConfirm";
 
 /**
  * Calls {@link sendAndConfirm} for one step of a command that resumes when it is run again.
@@ -18,7 +16,7 @@ export function sendStep(
   request: Request,
   options: SendOptions = {},
 ): Promise<TransactionReceipt> {
-  return sendAndConfirm(signer, request, options).catch((error: unknown) => {
+  return sendAndConfirm(signer, request, { needsFinality: false, ...options }).catch((error: unknown) => {
     if (error instanceof TransactionRejected) throw rejected(step, error);
     if (!(error instanceof UnconfirmedError)) throw error;
     throw new DeploymentError(`${step}: ${error.message} ${OUTCOME_ADVICE[error.outcome]}`, { cause: error });
@@ -78,6 +76,7 @@ const ONE_DEPLOYMENT = "Make sure that no other deployment is running, then try 
 const OUTCOME_ADVICE: Readonly<Record<UnconfirmedError["outcome"], string>> = {
   reverted: "Look it up in a block explorer for the reason.",
   replaced: ONE_DEPLOYMENT,
+  untraced: ONE_DEPLOYMENT,
   unknown: "Look it up in a block explorer, then run the command again. It does not repeat a step that was mined.",
 };
 

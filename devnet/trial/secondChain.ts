@@ -10,7 +10,7 @@ import { genesisOf } from "../../deploy/operators";
 import { localParameters } from "../../deploy/parameters";
 import { LANE_FEES, LANE_LIMITS } from "../../deploy/parameters/lanes";
 import { AdminTxReader, withAdminTx } from "../../deploy/roles/adminTxs";
-import { providerOf } from "../../deploy/transactions/sendAndConfirm";
+import { providerOf } from "../../sdk/chain/sendAndConfirm";
 import { walletsOf, type TrialAccounts } from "../../deploy/trial/trialAccounts";
 import { TRIAL_CHAIN_ID } from "../../deploy/trial/trialNetwork";
 import type { Rotation } from "../../protocol/crosschain/header";

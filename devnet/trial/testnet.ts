@@ -1,9 +1,10 @@
 import type { JsonRpcProvider, Provider, Signer, TransactionReceipt } from "ethers";
 import { DeploymentError } from "../../deploy/deploymentError";
 import { RedactingProvider } from "../../deploy/redactingProvider";
-import { lostEndpoint, nodeErrorOf } from "../../deploy/rpcErrors";
+import { lostEndpoint, nodeErrorOf } from "../../sdk/chain/rpcErrors";
 import { BalancedProvider } from "../../deploy/transactions/balancedEndpoint";
-import type { Request, SendOptions } from "../../deploy/transactions/sendAndConfirm";
+import type { Request } from "../../sdk/chain/sendAndConfirm";
+import type { SendOptions } from "../../sdk/chain/broadcaster";
 import { sendStep } from "../../deploy/transactions/transactions";
 import { chooseEndpoint } from "../../deploy/trial/trialEndpoints";
 import { RPC_SETTING, TRIAL_CHAIN_ID } from "../../deploy/trial/trialNetwork";

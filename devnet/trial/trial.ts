@@ -1,7 +1,7 @@
 import { Command, InvalidArgumentError } from "commander";
 import { getAddress, isAddress, parseUnits } from "ethers";
 import { DeploymentError } from "../../deploy/deploymentError";
-import { lostEndpoint, nodeErrorOf } from "../../deploy/rpcErrors";
+import { lostEndpoint, nodeErrorOf } from "../../sdk/chain/rpcErrors";
 import { withTrialLock } from "../../deploy/trial/runningTrial";
 import { testnetRpcUrls, trialPaths } from "../../deploy/trial/trialNetwork";
 import { TRIAL_MAX_GAS_PRICE } from "../../deploy/trial/trialParameters";

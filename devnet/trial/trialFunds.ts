@@ -1,6 +1,6 @@
 import { formatEther, parseEther, type Wallet } from "ethers";
 import { DeploymentError } from "../../deploy/deploymentError";
-import { providerOf } from "../../deploy/transactions/sendAndConfirm";
+import { providerOf } from "../../sdk/chain/sendAndConfirm";
 import type { TrialAccounts } from "../../deploy/trial/trialAccounts";
 import { TRIAL_STAKE } from "../../deploy/trial/trialParameters";
 import { RESERVE_GAS } from "../../relayer/app/checks/balanceCheck";

@@ -6,7 +6,7 @@ import type { ContractTypes } from "../../deploy/contracts";
 import { DeploymentError } from "../../deploy/deploymentError";
 import type { DeployedContracts } from "../../deploy/deploymentFile/deployedContracts";
 import { latestEpochOf, publishEpoch, registerOperator } from "../../deploy/operators";
-import { providerOf } from "../../deploy/transactions/sendAndConfirm";
+import { providerOf } from "../../sdk/chain/sendAndConfirm";
 import type { TrialValidator } from "../../deploy/trial/trialAccounts";
 import type { Rotation } from "../../protocol/crosschain/header";
 import { OPERATOR_STATUS } from "../../relayer/cassini/operatorStatus";

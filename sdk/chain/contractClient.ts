@@ -15,6 +15,8 @@ import { parseRevert } from "../../protocol/revertData";
 import { SdkError } from "../errors";
 import { explainContractError } from "./contractErrors";
 import { UNFUNDED } from "./preparedCall";
+import { hasReverted } from "./awaitReceipt";
+import { sendAndConfirm } from "./sendAndConfirm";
 
 /** The maximum number of blocks per `eth_getLogs` request, which is the limit of BSC's RPC endpoints. */
 const LOG_BLOCKS = 5_000;
@@ -85,10 +87,7 @@ export class ContractClient<Abi extends AbiTypes> {
       const affordable = await this.affordableGas(signer, value);
       // If the balance does not even cover the estimate, a lower limit cannot help.
       const gasLimit = affordable >= estimate && affordable < wanted ? affordable : wanted;
-      const sent = await signer.sendTransaction({ ...request, gasLimit });
-      const receipt = await sent.wait();
-      if (receipt === null) throw new SdkError("CHAIN_FAILED", { context: { method } });
-      return receipt;
+      return await sendAndConfirm(signer, { ...request, gasLimit });
     } catch (cause) {
       throw this.explain(method, cause);
     }
@@ -198,6 +197,9 @@ export class ContractClient<Abi extends AbiTypes> {
 
   private explain(method: string, cause: unknown): SdkError {
     if (cause instanceof SdkError) return cause;
+    if (hasReverted(cause)) {
+      return new SdkError("CHAIN_REVERTED", { context: { method, error: "unknown", args: [] }, cause });
+    }
     if (!isCallException(cause)) {
       return new SdkError(UNFUNDED.test(`${cause}`) ? "CHAIN_UNFUNDED" : "CHAIN_FAILED", {
         context: { method },

@@ -4,6 +4,8 @@ import { withGasMargin } from "../../protocol/gasMargin";
 import { SdkError } from "../errors";
 import { BoundContract } from "./boundContract";
 import { UNFUNDED, decodeRevert, revertError, type PreparedCall } from "./preparedCall";
+import { hasReverted } from "./awaitReceipt";
+import { sendAndConfirm } from "./sendAndConfirm";
 
 /** The approval functions of ERC-20 and ERC-1155. */
 const APPROVALS = new ContractAbi<{
@@ -23,7 +25,7 @@ const APPROVALS = new ContractAbi<{
 ]);
 
 /**
- * Sends a prepared call and waits until it is mined. If the call needs an approval that the signer has not granted
+ * Sends a prepared call and waits until it is mined, or on BSC finalized. If the call needs an approval that the signer has not granted
  * yet, the approval is sent first, as a separate transaction. An ERC-20 approval is for exactly the required amount.
  *
  * @param signer An ethers signer that is connected to the contract's chain.
@@ -40,16 +42,14 @@ export async function sendCall(signer: Signer, call: PreparedCall): Promise<Tran
       throw new SdkError("CONTRACT_MISSING", { context: { address: call.to } });
     }
     const approval = await missingApproval(signer, call);
-    if (approval === undefined) return await send(signer, call);
-    // A provider can cache the account's nonce for longer than the approval takes to be mined.
-    const { nonce } = await (await send(signer, approval)).getTransaction();
-    return await send(signer, call, nonce + 1);
+    if (approval !== undefined) await send(signer, approval);
+    return await send(signer, call);
   } catch (cause) {
     if (cause instanceof SdkError) throw cause;
     const reverted = decodeRevert(cause, call.errors);
     if (reverted !== undefined) throw reverted;
     if (UNFUNDED.test(`${cause}`)) throw new SdkError("CHAIN_UNFUNDED", { cause });
-    if (isCallException(cause)) throw revertError(call.errors, "unknown", [], cause);
+    if (isCallException(cause) || hasReverted(cause)) throw revertError(call.errors, "unknown", [], cause);
     throw new SdkError("CHAIN_FAILED", { cause });
   }
 }
@@ -66,10 +66,7 @@ async function missingApproval(signer: Signer, { approval, errors }: PreparedCal
   return allowance >= approval.amount ? undefined : token.prepare("approve", [approval.spender, approval.amount]);
 }
 
-async function send(signer: Signer, { to, data, value }: PreparedCall, minNonce?: number): Promise<TransactionReceipt> {
+async function send(signer: Signer, { to, data, value }: PreparedCall): Promise<TransactionReceipt> {
   const gasLimit = withGasMargin(await signer.estimateGas({ to, data, value }));
-  const nonce = minNonce === undefined ? null : Math.max(minNonce, await signer.getNonce("pending"));
-  const receipt = await (await signer.sendTransaction({ to, data, value, gasLimit, nonce })).wait();
-  if (receipt === null) throw new SdkError("CHAIN_FAILED");
-  return receipt;
+  return sendAndConfirm(signer, { to, data, value, gasLimit });
 }

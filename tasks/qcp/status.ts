@@ -8,7 +8,7 @@ import { openSession, type Session } from "../session";
 import { withCommonParams, type CommonArgs } from "../taskParams";
 import type { DeployedContracts } from "../../deploy/deploymentFile/deployedContracts";
 import { openGateway, sourceGatewayOf } from "../openGateway";
-import { isRejectedCall } from "../../deploy/rpcErrors";
+import { isRejectedCall } from "../../sdk/chain/rpcErrors";
 import { deployFolderOf, projectPath } from "../../runtime/installation";
 
 interface StatusArgs extends CommonArgs {

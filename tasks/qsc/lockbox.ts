@@ -21,7 +21,7 @@ import { TaskError } from "../taskError";
 import { withExplainedErrors, openBuildSession, type Session } from "../session";
 import { submit } from "../transactions/submit";
 import { withCommonParams, type BuildArgs } from "../taskParams";
-import { lostEndpoint } from "../../deploy/rpcErrors";
+import { lostEndpoint } from "../../sdk/chain/rpcErrors";
 import { findCounterpart, requireCounterpart } from "./counterpart";
 import { formatInboundLimit, parseInbound, withInboundParams, type InboundArgs } from "./inbound";
 import { simulateRoundTrip } from "./roundTrip";

@@ -6,7 +6,7 @@ import { openToken } from "../openDeployment";
 import { parseAccount } from "../parseValues";
 import { TaskError } from "../taskError";
 import type { Session } from "../session";
-import { lostEndpoint } from "../../deploy/rpcErrors";
+import { lostEndpoint } from "../../sdk/chain/rpcErrors";
 
 /** A token and the contract that bridges it. A QSC bridges itself, and any other token uses a lockbox. */
 export interface BridgedToken {

@@ -7,7 +7,7 @@ import { interoperableAddress } from "../../protocol/crosschain/message";
 import { unitOf } from "../currency";
 import { explain } from "../explain";
 import type { Session } from "../session";
-import { lostEndpoint } from "../../deploy/rpcErrors";
+import { lostEndpoint } from "../../sdk/chain/rpcErrors";
 import { TaskError } from "../taskError";
 import { LOCKBOX_TRIAL_CONTRACT } from "../../deploy/build/packedArtifacts";
 import { compilationsOf } from "../artifacts";

@@ -9,7 +9,7 @@ import {
   type TypedDataDomain,
   type TypedDataField,
 } from "ethers";
-import type { Signed, SignsOrSends } from "../../deploy/transactions/signOrSend";
+import type { Signed, SignsOrSends } from "../../sdk/chain/signOrSend";
 import type { SignerTlsFiles } from "../../runtime/config/keystore";
 import { TaskError } from "../taskError";
 import { WalletEndpoint } from "./walletEndpoint";

@@ -1,5 +1,5 @@
 import { Transaction, type TransactionLike } from "ethers";
-import { NoWalletResponseError, type Signed } from "../../deploy/transactions/signOrSend";
+import { NoWalletResponseError, type Signed } from "../../sdk/chain/signOrSend";
 import { classifyRejection } from "../../protocol/broadcastError";
 import { RpcError } from "../../runtime/chain/endpoints/rpc";
 import type { SignerTlsFiles } from "../../runtime/config/keystore";

@@ -1,9 +1,11 @@
 import { formatEther, type BaseContract, type Provider, type TransactionReceipt } from "ethers";
 import type { AbiTypes, ContractAbi, Decoded, EventFields, EventName } from "../../protocol/contractAbi";
-import { nodeErrorOf } from "../../deploy/rpcErrors";
-import { feesOf, priceOf, type Fees } from "../../deploy/transactions/gasPrice";
-import { TransactionRejected, sendAndConfirm } from "../../deploy/transactions/sendAndConfirm";
-import { LOCAL_POLL_MS } from "../../deploy/transactions/transactions";
+import { nodeErrorOf } from "../../sdk/chain/rpcErrors";
+import { feesOf } from "../../deploy/transactions/gasPrice";
+import { priceOf, type Fees } from "../../sdk/chain/fees";
+import { TransactionRejected } from "../../sdk/chain/broadcaster";
+import { sendAndConfirm } from "../../sdk/chain/sendAndConfirm";
+import { LOCAL_POLL_MS } from "../../sdk/chain/awaitReceipt";
 import { MAX_TRANSACTION_GAS, nativeSymbolOf } from "../../protocol/chains";
 import { counted } from "../../protocol/counted";
 import { withGasMargin } from "../../protocol/gasMargin";

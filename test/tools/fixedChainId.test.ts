@@ -6,7 +6,7 @@ import { config } from "hardhat";
 import { HardhatContext } from "hardhat/internal/context";
 import { createProvider } from "hardhat/internal/core/providers/construction";
 import type { HttpNetworkConfig } from "hardhat/types";
-import { signOrSend } from "../../deploy/transactions/signOrSend";
+import { signOrSend } from "../../sdk/chain/signOrSend";
 import { listenForRpc } from "../support/endpoints/loopback";
 
 describe("A network's provider", () => {

@@ -5,7 +5,7 @@ import { HardhatContext } from "hardhat/internal/context";
 import { createProvider } from "hardhat/internal/core/providers/construction";
 import type { HttpNetworkConfig } from "hardhat/types";
 import { connectTestnet } from "../../devnet/trial/testnet";
-import { lostEndpoint, nodeErrorOf } from "../../deploy/rpcErrors";
+import { lostEndpoint, nodeErrorOf } from "../../sdk/chain/rpcErrors";
 import { onOtherChain } from "../../tasks/otherChain";
 import { openSession } from "../../tasks/session";
 import { listen, listenForRpc, type Listening } from "../support/endpoints/loopback";

@@ -1,4 +1,4 @@
-import { priceOf } from "../../../deploy/transactions/gasPrice";
+import { priceOf } from "../../../sdk/chain/fees";
 import { TRIAL_MAX_GAS_PRICE } from "../../../deploy/trial/trialParameters";
 import type { Session } from "../../session";
 import { feesToOffer } from "../../transactions/submit";

@@ -1,6 +1,7 @@
 import { expect } from "chai";
 import { FeeData, parseUnits, type Provider } from "ethers";
-import { feesOf, noMoreThan, priceOf, type Fees } from "../../../deploy/transactions/gasPrice";
+import { feesOf, noMoreThan } from "../../../deploy/transactions/gasPrice";
+import { priceOf, type Fees } from "../../../sdk/chain/fees";
 import { rejection } from "../../support/expectError";
 
 const gwei = (value: string): bigint => parseUnits(value, "gwei");

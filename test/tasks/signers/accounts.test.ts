@@ -5,7 +5,7 @@ import hre, { ethers } from "hardhat";
 import { Wallet, id, parseEther, verifyMessage, verifyTypedData } from "ethers";
 import type { Environment } from "../../../deploy/parameters/environment";
 import { writeKeystore } from "../../../runtime/config/keystore";
-import { sendAndConfirm } from "../../../deploy/transactions/sendAndConfirm";
+import { sendAndConfirm } from "../../../sdk/chain/sendAndConfirm";
 import { mined } from "../../../sdk/chain/mined";
 import { accountsOf, type TaskSigner } from "../../../tasks/signers/accounts";
 import type { Listening } from "../../support/endpoints/loopback";

@@ -7,7 +7,8 @@ import { ethers, network } from "hardhat";
 import { BackwardsCompatibilityProviderAdapter } from "hardhat/internal/core/providers/backwards-compatibility";
 import { HttpProvider } from "hardhat/internal/core/providers/http";
 import { BalancedSigner } from "../../../deploy/transactions/balancedEndpoint";
-import { TransactionRejected, sendAndConfirm, type SendOptions } from "../../../deploy/transactions/sendAndConfirm";
+import { TransactionRejected, type SendOptions } from "../../../sdk/chain/broadcaster";
+import { sendAndConfirm } from "../../../sdk/chain/sendAndConfirm";
 import { UnconfirmedError } from "../../../sdk/chain/awaitReceipt";
 import { EndpointSigner } from "../../../tasks/signers/endpointSigner";
 import {
