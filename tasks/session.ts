@@ -1,5 +1,4 @@
-import { createInterface } from "node:readline/promises";
-import { parseUnits, type Provider } from "ethers";
+import { parseUnits, type JsonRpcApiProvider, type Provider } from "ethers";
 import type { HardhatRuntimeEnvironment } from "hardhat/types";
 import { DeploymentError } from "../deploy/deploymentError";
 import type { ArtifactSource } from "../deploy/contracts";
@@ -24,7 +23,13 @@ import { limitConnectionReuse } from "../sdk/transport/connectionReuse";
 import type { BuildArgs, LogArgs } from "./taskParams";
 import { parseAccount, requireUrl } from "./parseValues";
 import type * as OpenTrial from "./openTrial";
-import { persistentProvider, runOf } from "./taskRun";
+import { taskProvider } from "./taskProvider";
+import { runOf } from "./taskRun";
+import { askToSend } from "./prompts";
+import { openSender } from "./transactions/openSender";
+import { CommandRecord } from "../sdk/records/commandRecord";
+import type { CommandSender } from "../sdk/records/commandSender";
+import { RecordError } from "../sdk/records/recordError";
 import { UsedContracts, type InvolvingCall } from "./usedContracts";
 import { waitForOf, type WaitFor } from "./waitFor";
 import { hostProject } from "../runtime/installation";
@@ -61,7 +66,8 @@ export interface Session {
   readonly network: string;
   readonly chainId: bigint;
   readonly live: boolean;
-  readonly provider: Provider;
+  /** Read the chain only through this provider, so that a resumed run takes the same path as the interrupted one. */
+  readonly provider: Provider & Pick<JsonRpcApiProvider, "send">;
   readonly artifacts: ArtifactSource;
   readonly deploymentPath: string;
   /** Returns the sending account. Throws if it has no key, or has a publicly known key on a live network. */
@@ -77,10 +83,16 @@ export interface Session {
   account(key: string, value: string): Promise<string>;
   /** Like `account`, but returns the sender's address if the parameter is omitted. */
   accountOrSender(key: string, value: string | undefined): Promise<string>;
-  /** Returns the account's next nonce. For the first transaction of a run, throws if it differs from `--nonce`. */
-  nonce(account: TaskSigner): Promise<number>;
+  /** The record of the command's steps. Call its `discard` before an error that running the task again cannot fix. */
+  readonly record: CommandRecord;
+  /** Returns the sender of the account's transactions, and opens the record for that account. */
+  sender(): Promise<CommandSender>;
+  /** See {@link CommandRecord.remember}. */
+  remember<Value>(key: string, read: () => Value | Promise<Value>): Promise<Value>;
   /** Returns the gas fees to offer on a live network. Undefined on a local network, where the signer chooses them. */
   readonly fees: (() => Promise<Fees>) | undefined;
+  /** True if `GAS_PRICE` sets the price, which is then also the ceiling for a replacement. */
+  readonly isPriceFixed: boolean;
   /** Returns the timestamp of the pending block, in Unix seconds. Falls back to the latest block. */
   time(): Promise<bigint>;
   say(line: string): void;
@@ -98,7 +110,8 @@ export interface Session {
   requireServed(call?: InvolvingCall): Promise<void>;
   /**
    * Prints an action and, on a live network without `--yes`, prompts for confirmation. Throws if `requireServed` does, if
-   * the user declines, or if a name that was resolved earlier now points to another address.
+   * the user declines, or if a name that was resolved earlier now points to another address. It does nothing while the
+   * steps of an earlier run are replayed.
    */
   confirm(what: string, call?: InvolvingCall): Promise<void>;
 }
@@ -123,7 +136,11 @@ export async function openSession(hre: HardhatRuntimeEnvironment, args: BuildArg
     return accounts;
   };
   const deploymentPath = args.deployment ?? deploymentPathOf(hre.network.name);
-  const named = new NamedAccounts(hre.ethers.provider, deploymentPath, say);
+  const run = runOf(hre);
+  run.record ??= new CommandRecord(run.command, chainId);
+  const { record } = run;
+  const provider = taskProvider(hre, run, record);
+  const named = new NamedAccounts(provider, deploymentPath, say);
   const from = args.from === undefined || /^\d+$/.test(args.from) ? undefined : await named.resolve("from", args.from);
   const signer = async (): Promise<TaskSigner> => {
     const chosen = chooseSigner(hre, await signers(), from ?? args.from);
@@ -136,12 +153,9 @@ export async function openSession(hre: HardhatRuntimeEnvironment, args: BuildArg
     }
     return chosen;
   };
-  const provider = persistentProvider(hre);
-  const run = runOf(hre);
   const used = new UsedContracts({ hre, chainId, provider, deploymentPath }, run.used);
   run.explainFailure = () => used.explainFailure();
-  let expected = args.nonce;
-  return {
+  const session: Session = {
     hre,
     network: hre.network.name,
     chainId,
@@ -159,19 +173,18 @@ export async function openSession(hre: HardhatRuntimeEnvironment, args: BuildArg
       return hasKey ? signer() : undefined;
     },
     from,
-    async nonce(account) {
-      const next = await account.getNonce("pending");
-      if (expected !== undefined && next !== expected) throw new TaskError(otherNonce(account.address, expected, next));
-      expected = undefined;
-      // A node behind a load balancer may not have seen this run's last transaction yet.
-      const last = runOf(hre).lastNonces.get(account.address) ?? -1;
-      return Math.max(next, last + 1);
+    record,
+    sender() {
+      run.sender ??= openSender(this, args.nonce);
+      return run.sender;
     },
+    remember: (key, read) => record.remember(key, async () => read()),
+    isPriceFixed: live && new EnvironmentReader(process.env).optional("GAS_PRICE") !== undefined,
     fees: live ? () => feesOf(provider, chainId, chosenGasPrice(process.env)) : undefined,
     async time() {
       // Use raw JSON-RPC, because ethers rejects a pending block that has no number.
       const read = async (tag: string): Promise<{ readonly timestamp: string } | null> =>
-        (await hre.network.provider.send("eth_getBlockByNumber", [tag, false])) as { timestamp: string } | null;
+        (await provider.send("eth_getBlockByNumber", [tag, false])) as { timestamp: string } | null;
       const block = (await read("pending")) ?? (await read("latest"));
       return BigInt(block?.timestamp ?? 0);
     },
@@ -180,25 +193,16 @@ export async function openSession(hre: HardhatRuntimeEnvironment, args: BuildArg
     said: () => new Promise((done) => process.stdout.write("", () => done())),
     requireServed: (call) => used.requireServed(call),
     async confirm(what, call) {
+      if (record.isReplaying) return;
       await used.requireServed(call);
       say(what);
       if (live && args.yes !== true) await askToSend(hre, chainId);
       await named.requireUnchanged();
     },
   };
-}
-
-async function askToSend(hre: HardhatRuntimeEnvironment, chainId: bigint): Promise<void> {
-  if (!process.stdin.isTTY) {
-    throw new TaskError(
-      `${hre.network.name} is a live network, and there is no terminal to ask for confirmation. To continue, ` +
-        "add --yes.",
-    );
-  }
-  const terminal = createInterface({ input: process.stdin, output: process.stdout });
-  const response = await terminal.question(`Send this to ${hre.network.name} (chain ${chainId})? [y/N] `);
-  terminal.close();
-  if (!/^y(es)?$/i.test(response.trim())) throw new TaskError("You did not confirm, so nothing was sent.");
+  const mayResume = (await record.mayExist()) && (await session.signerAtHand()) !== undefined;
+  if (mayResume) await withExplainedErrors(session, () => session.sender());
+  return session;
 }
 
 /**
@@ -208,14 +212,6 @@ async function askToSend(hre: HardhatRuntimeEnvironment, chainId: bigint): Promi
 export async function openBuildSession(hre: HardhatRuntimeEnvironment, args: BuildArgs): Promise<Session> {
   await compileProduct(hre, args);
   return openSession(hre, { ...args, noCompile: true });
-}
-
-function otherNonce(account: string, expected: number, next: number): string {
-  return next > expected
-    ? `--nonce ${expected}: ${account} has already used this nonce, so nothing was sent now. Look up its ` +
-        "transaction in a block explorer, because it may still be pending. Run this command again without --nonce " +
-        "only if that transaction failed, or was a preliminary step such as an approval."
-    : `--nonce ${expected}: the next nonce of ${account} is ${next}, so nothing was sent. Check --nonce and --from.`;
 }
 
 /**
@@ -327,12 +323,11 @@ export async function withExplainedErrors<Result>(session: Session, action: () =
     return await action();
   } catch (error) {
     if (error instanceof TaskError) throw error;
-    if (error instanceof DeploymentError) throw new TaskError(error.message, error);
+    if (error instanceof DeploymentError || error instanceof RecordError) throw new TaskError(error.message, error);
     const lost = lostEndpoint(error);
     if (lost !== undefined) {
-      const hasPaid = runOf(session.hre).mined.length > 0;
-      const advice = hasPaid ? "" : " Run this command again when the endpoint is available.";
-      throw new TaskError(`Lost the connection to the RPC endpoint of ${session.network} (${lost}).${advice}`, error);
+      const advice = "Run this command again when the endpoint is available.";
+      throw new TaskError(`Lost the connection to the RPC endpoint of ${session.network} (${lost}). ${advice}`, error);
     }
     const explanation = await explain(error, session.artifacts);
     if (explanation === undefined) throw error;

@@ -1,6 +1,7 @@
 import { types } from "hardhat/config";
-import type { ConfigurableTaskDefinition } from "hardhat/types";
+import type { ConfigurableTaskDefinition, TaskDefinition } from "hardhat/types";
 import { trackRun } from "./taskRun";
+import { commandOf } from "./taskCommand";
 
 /** Parameters of every task. */
 export interface CommonArgs {
@@ -32,21 +33,19 @@ export interface HistoryArgs extends CommonArgs {
 export function withCommonParams(definition: ConfigurableTaskDefinition): ConfigurableTaskDefinition {
   return withSessionParams(definition).addOptionalParam(
     "nonce",
-    "Send only if this is the account's next nonce. Use it to retry safely when the outcome of an earlier " +
-      "transaction is unknown",
+    "Nonce of the first transaction. Use it to replace a pending transaction of which there is no record",
     undefined,
     types.int,
   );
 }
 
 /**
- * Adds the parameters of {@link CommonArgs} except `nonce`. A task does not need `--nonce` if it can detect its earlier
- * transactions on chain. The action that is set afterwards runs in {@link trackRun}.
+ * Adds the parameters of {@link CommonArgs} except `nonce`, for a task that sends nothing. The action that is set afterwards runs in {@link trackRun}.
  */
 export function withSessionParams(definition: ConfigurableTaskDefinition): ConfigurableTaskDefinition {
   const setAction = definition.setAction.bind(definition);
   definition.setAction = (action) =>
-    setAction((args, hre, runSuper) => trackRun(hre, () => action(args, hre, runSuper)));
+    setAction((args, hre, runSuper) => trackRun(hre, commandOf(definition as TaskDefinition, args), () => action(args, hre, runSuper)));
   return definition
     .addOptionalParam(
       "deployment",

@@ -43,7 +43,7 @@ export interface WaitOptions {
 export class UnconfirmedError extends Error {
   constructor(
     readonly outcome: "reverted" | "replaced" | "unknown" | "untraced",
-    { hash, nonce, from }: SentTransaction,
+    { hash, nonce, from }: Pick<SentTransaction, "hash" | "nonce" | "from">,
     detail: string,
     cause?: unknown,
   ) {

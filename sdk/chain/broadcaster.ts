@@ -86,7 +86,8 @@ export class Broadcaster {
     for (let attempt = 1; ; attempt++) {
       const error = await this.offer();
       if (error === undefined) return undefined;
-      const { kind, message, isTemporary } = diagnose(error, this.transaction.raw !== undefined);
+      const isFromNode = this.transaction.raw !== undefined || kindOf(this.signer) === "node";
+      const { kind, message, isTemporary } = diagnose(error, isFromNode);
       // A nonce manager chooses nonces itself, and has counted this attempt.
       if (this.signer instanceof NonceManager) this.signer.reset();
       if ((kind === "reverted" || kind === "signer") && attempt === 1) throw error;
@@ -239,8 +240,8 @@ function versionOf(raw: string): Partial<InFlight> {
   return { raw, hash: keccak256(raw), gasLimit, fees, isSentByWallet: false };
 }
 
-/** @param isSigned True if the error is from the broadcast of a signed transaction, and so cannot be the signer's. */
-function diagnose(error: unknown, isSigned: boolean) {
+/** @param isFromNode True if the request has gone to the node, so that the error cannot be the signer's. */
+function diagnose(error: unknown, isFromNode: boolean) {
   const { code, message } = nodeErrorOf(error);
   // The wallet may still be waiting for its user, who must not be asked twice.
   if (error instanceof NoWalletResponseError) return { kind: "other", message, isTemporary: false } as const;
@@ -250,7 +251,7 @@ function diagnose(error: unknown, isSigned: boolean) {
   if (code === undefined) {
     // An external wallet's errors arrive wrapped, so they have a cause.
     const isLost = lostEndpoint(error) !== undefined && (error as Error).cause === undefined;
-    const isUnanswered = isSigned || isLost || isError(error, "SERVER_ERROR");
+    const isUnanswered = isFromNode || isLost || isError(error, "SERVER_ERROR");
     return { kind: isUnanswered ? "unanswered" : "signer", message, isTemporary: isUnanswered } as const;
   }
   const kind = classifyRejection({ code, message });

@@ -68,10 +68,7 @@ export async function accountsOf(
     };
     return EndpointSigner.all(read.required(first, "the RPC URL of a wallet"), chainId, provider, tls);
   }
-  if (first === "DEPLOYER_KEY") {
-    // A network of the user's own project may have other accounts.
-    return hostProject() === undefined ? hre.ethers.getSigners() : [walletOf(read.required(first, "a key"), provider)];
-  }
+  if (first === "DEPLOYER_KEY") return [walletOf(read.required(first, "a key"), provider)];
   const passwordFile = read.optional("KEYSTORE_PASSWORD_FILE");
   const source = { keystore: read.required(first, "the path of an encrypted keystore"), passwordFile };
   try {

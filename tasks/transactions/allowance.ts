@@ -73,7 +73,7 @@ async function lacksAllowance(
 async function approve(session: Session, { token, amount, show, payee, name }: Payment): Promise<void> {
   const erc20 = await connect("QSC", token, session.provider, session.artifacts);
   const data = erc20.interface.encodeFunctionData("approve", [payee, amount]);
-  await submit(session, `Approve ${name} to spend ${show(amount)}`, { to: token, data });
+  await submit(session, `Approve ${name} to spend ${show(amount)}`, { to: token, data, isRepeatable: true });
 }
 
 /** Throws if the call would fail even after an approval, so that no gas is wasted on approving. */

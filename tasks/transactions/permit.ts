@@ -2,6 +2,7 @@ import { Signature, TypedDataEncoder } from "ethers";
 import { connect } from "../../deploy/contracts";
 import type { Permit } from "../../sdk/chain/preparedCall";
 import type { Session } from "../session";
+import { lostEndpoint } from "../../sdk/chain/rpcErrors";
 
 /** How long a permit stays valid. This gives the user time to confirm the transaction that includes it. */
 const PERMIT_SECONDS = 3_600n;
@@ -36,13 +37,14 @@ export async function signPermit(
     const domains = VERSIONS.map((version) => ({ name, version, chainId: session.chainId, verifyingContract: token }));
     const domain = domains.find((each) => TypedDataEncoder.hashDomain(each) === separator);
     if (domain === undefined) return undefined;
-    const { v, r, s } = Signature.from(
-      await signer.signTypedData(domain, TYPES, { owner, spender, value, nonce, deadline }),
-    );
+    const permit = { owner, spender, value, nonce, deadline };
+    const sign = (): Promise<string> => signer.signTypedData(domain, TYPES, permit);
+    const { v, r, s } = Signature.from(await session.remember(TypedDataEncoder.hash(domain, TYPES, permit), sign));
     // Simulate the permit, because some tokens have a domain separator and nonces but a nonstandard `permit` function.
     await erc20.permit.staticCall(owner, spender, value, deadline, v, r, s);
     return { deadline, v, r, s };
-  } catch {
+  } catch (error) {
+    if (lostEndpoint(error) !== undefined) throw error;
     return undefined;
   }
 }

@@ -1,18 +1,16 @@
 import { formatEther, type BaseContract, type Provider, type TransactionReceipt } from "ethers";
 import type { AbiTypes, ContractAbi, Decoded, EventFields, EventName } from "../../protocol/contractAbi";
 import { nodeErrorOf } from "../../sdk/chain/rpcErrors";
-import { feesOf } from "../../deploy/transactions/gasPrice";
-import { priceOf, type Fees } from "../../sdk/chain/fees";
-import { TransactionRejected } from "../../sdk/chain/broadcaster";
-import { sendAndConfirm } from "../../sdk/chain/sendAndConfirm";
-import { LOCAL_POLL_MS } from "../../sdk/chain/awaitReceipt";
 import { MAX_TRANSACTION_GAS, nativeSymbolOf } from "../../protocol/chains";
 import { counted } from "../../protocol/counted";
 import { withGasMargin } from "../../protocol/gasMargin";
-import { UnconfirmedError, type WaitOptions } from "../../sdk/chain/awaitReceipt";
 import { TaskError } from "../taskError";
 import { withExplainedErrors, type Session } from "../session";
 import { runOf } from "../taskRun";
+import { priceOf } from "../../sdk/chain/fees";
+import { feesToOffer, offerFor } from "./openSender";
+import { hasReverted } from "../../sdk/chain/awaitReceipt";
+import { RecordError } from "../../sdk/records/recordError";
 
 export interface Call {
   readonly to: string;
@@ -27,9 +25,10 @@ export interface Call {
   readonly maxGasLimit?: bigint | undefined;
   /** The number of accounts that the call pays in turn, each of which needs room in the estimated gas limit. */
   readonly recipients?: number;
+  /** Set to true if the task can tell from the chain whether it still needs the call, as it can for an approval. */
+  readonly isRepeatable?: boolean;
 }
 
-const LOCAL_WAIT: WaitOptions = { pollMs: LOCAL_POLL_MS, timeoutMs: 60_000 };
 /** The gas assumed for a contract call that a node will not simulate, because the sender lacks its value. */
 const UNKNOWN_CALL_GAS = 1_000_000n;
 
@@ -41,40 +40,35 @@ const requestOf = ({ to, data, value, maxGasLimit, gasLimit = maxGasLimit }: Cal
   ...(gasLimit !== undefined && { gasLimit }),
 });
 
-/** Chooses the fees on a local chain too, where Hardhat could otherwise offer far more than was checked or shown. */
-export const feesToOffer = ({ fees, provider, chainId }: Session): Promise<Fees> =>
-  fees?.() ?? feesOf(provider, chainId);
-
 /**
- * Simulates a call, asks for confirmation if required, sends it and waits until it is mined. Reverts are decoded into
- * readable errors. If the outcome is still unknown at the deadline, the error says how to retry without paying twice.
+ * Simulates a call, asks for confirmation if required, sends it and waits until it is mined, or on BSC finalized. Reverts
+ * are decoded into readable errors. If an interrupted run of the same command has sent it, that receipt is returned.
  */
 export async function submit(session: Session, what: string, call: Call): Promise<TransactionReceipt> {
-  const signer = await session.signer();
+  const { address } = await session.signer();
+  const simulate = (): Promise<void> => rehearse(session, address, call);
+  const sender = await withExplainedErrors(session, () => session.sender());
   await requireFunds(session, [call]);
-  await rehearse(session, signer.address, call);
-  return withExplainedErrors(session, async () => {
-    const gasLimit = call.gasLimit ?? limitFor(call, await signer.estimateGas(requestOf(call)));
-    const fees = await feesToOffer(session);
-    const symbol = nativeSymbolOf(session.chainId);
-    const cost = session.live ? `; its gas costs at most ${formatEther(gasLimit * priceOf(fees))} ${symbol}` : "";
-    const sender = `as ${signer.address} on ${session.network} (chain ${session.chainId})`;
-    await session.confirm(`${what}\n  ${sender}${cost}`, call);
-    const nonce = await session.nonce(signer);
-    const options = { ...(!session.live && LOCAL_WAIT), say: session.say, fees: async () => fees };
-    const run = runOf(session.hre);
-    const receipt = await sendAndConfirm(signer, { ...requestOf(call), gasLimit, nonce }, options).catch(
-      (error: unknown) => {
-        if (error instanceof UnconfirmedError && isRevert(error)) run.lastNonces.set(signer.address, nonce);
-        if (error instanceof UnconfirmedError) throw unconfirmed(what, nonce, error);
-        throw error instanceof TransactionRejected ? rejected(what, nonce, error) : error;
-      },
-    );
-    run.lastNonces.set(signer.address, nonce);
-    run.mined.push({ what, hash: receipt.hash });
-    session.say(`  mined in block ${receipt.blockNumber}, ${receipt.gasUsed} gas: ${receipt.hash}`);
-    return receipt;
-  });
+  await simulate();
+  const send = async (): Promise<TransactionReceipt> => {
+    const request = requestOf(call);
+    const gasLimit = call.gasLimit ?? limitFor(call, await session.provider.estimateGas({ from: address, ...request }));
+    const { question, ...offer } = await offerFor(session, what, gasLimit);
+    await session.confirm(question, call);
+    return sender.send(what, { ...request, gasLimit }, { ...offer, simulate, isRepeatable: call.isRepeatable });
+  };
+  const receipt = await withExplainedErrors(session, async () => (await sender.replay(what, call)) ?? send());
+  runOf(session.hre).mined.push({ what, hash: receipt.hash });
+  session.say(`  mined in block ${receipt.blockNumber}, ${receipt.gasUsed} gas: ${receipt.hash}`);
+  return receipt;
+}
+
+/**
+ * Declares that the task finds its remaining work on the chain, so that a later run starts afresh instead of replaying
+ * this one's reads. Call it before the task reads what is left to do, because it waits for pending transactions.
+ */
+export function continueFromChain(session: Session): Promise<void> {
+  return withExplainedErrors(session, async () => (await session.sender()).continueFromChain());
 }
 
 /**
@@ -99,7 +93,7 @@ export async function submitUnlessReverting(
 
 /** Returns true if the call itself failed. The sender's lack of funds does not count, because it stops every call. */
 function isRevert(error: unknown): boolean {
-  if (error instanceof UnconfirmedError) return error.outcome === "reverted";
+  if (error instanceof RecordError) return hasReverted(error.cause);
   return error !== undefined && /revert|out of gas|opcode/i.test(nodeErrorOf(error).message);
 }
 
@@ -175,31 +169,6 @@ function limitFor({ recipients, minGasLimit = 0n, maxGasLimit }: Call, estimate:
   const limit = withGasMargin(estimate, recipients);
   if (maxGasLimit !== undefined && limit > maxGasLimit) return maxGasLimit;
   return limit > minGasLimit ? limit : minGasLimit;
-}
-
-function unconfirmed(what: string, nonce: number, error: UnconfirmedError): TaskError {
-  const advice = {
-    reverted: "It paid only for gas. Look it up in a block explorer for the reason.",
-    replaced: "It had no effect. Make sure that no other program uses this account, and run this command again.",
-    unknown:
-      `Look it up in a block explorer. If it is not there, run this command again with --nonce ${nonce}, which is ` +
-      "safe because only one transaction with that nonce can be mined.",
-  };
-  return new TaskError(`${what}: ${error.message} ${advice[error.outcome]}`, error);
-}
-
-function rejected(what: string, nonce: number, error: TransactionRejected): TaskError {
-  const retry = `run this command again with --nonce ${nonce}, which ensures that it is mined only once.`;
-  const adviceByKind: Partial<Record<TransactionRejected["kind"], string>> = {
-    nonceUsed:
-      `A transaction with the nonce ${nonce} is already pending or mined, and it may be this one. Check the ` +
-      "account's transactions before you run this command again.",
-    underpriced: `Set GAS_PRICE to a higher price in gwei, and ${retry}`,
-    insufficientFunds: `Fund the account, and ${retry}`,
-  };
-  const advice =
-    adviceByKind[error.kind] ?? `Repeating it did not help. Wait or use another RPC endpoint, and ${retry}`;
-  return new TaskError(`The RPC endpoint rejected the transaction (${error.message}): ${what}. ${advice}`, error);
 }
 
 /**

@@ -1,0 +1,197 @@
+import { hash, randomUUID } from "node:crypto";
+import { FIRST_VERSION } from "../../protocol/storedVersion";
+import { RecordError } from "./recordError";
+import { hasRecord, readRecord, recordPath, removeRecord, writeRecord, type Step } from "./recordFile";
+import { RecordedReads } from "./recordedReads";
+
+/** A command that sends. Two runs with the same `identity` are the same command. */
+export interface Command {
+  /** The command line, as another command mentions it. */
+  readonly line: string;
+  /** The name and the arguments that decide what it sends, in a normalized form. */
+  readonly identity: string;
+}
+
+/** Returns a short digest of values that can be written as text. It needs Node. */
+export const digestOf = (...parts: readonly unknown[]): string => hash("sha256", parts.join("\n")).slice(0, 32);
+
+/** Returns true if a command that lost these steps could pay twice. */
+export const isWorthKeeping = (steps: readonly Step[]): boolean => steps.some(isBinding);
+
+const isBinding = ({ done, isRepeatable }: Step): boolean => done === undefined || !isRepeatable;
+
+const TAKEN_OVER = "Another run of this command is in progress or has finished it, so this run sends nothing more.";
+
+/**
+ * What one run of a command has sent, and is about to send.
+ *
+ * The record also holds what the command read before each step. A later run of the same command is given those
+ * responses and the results of the finished steps, so it takes the same path without sending anything, even though the
+ * chain has changed. After the last recorded step, it reads from the chain again.
+ *
+ * There is no lock that a killed run could leave behind. Instead, a new run takes over the record, and the older one
+ * stops at its next step.
+ */
+export class CommandRecord {
+  private readonly owner = randomUUID();
+  private steps: readonly Step[] = [];
+  /** The steps in the file. Undefined while there is no file. */
+  private savedSteps: readonly Step[] | undefined;
+  /** The number of steps that this run has passed. */
+  private position = 0;
+  private reads = new RecordedReads();
+  private keepsReads = true;
+  private location: string | undefined;
+
+  /** @param command If it is undefined, the record stays in memory. */
+  constructor(
+    private readonly command: Command | undefined,
+    private readonly chainId: bigint,
+  ) {}
+
+  /** The record's file, which may not exist. Undefined until {@link open} has been called. */
+  get path(): string | undefined {
+    return this.location;
+  }
+
+  /** The steps of this run and of earlier ones, oldest first. Only the last can be unsettled. */
+  get history(): readonly Step[] {
+    return this.steps;
+  }
+
+  /** True while the run is passing through steps of an earlier run. */
+  get isReplaying(): boolean {
+    return this.position < this.steps.length;
+  }
+
+  /** Returns false if no earlier run can have left a record, whatever its account. It makes no RPC request. */
+  async mayExist(): Promise<boolean> {
+    return this.command !== undefined && hasRecord(this.idOf(this.command));
+  }
+
+  /** Chooses the record's file, and takes over any steps in it. */
+  async open(genesisHash: string, account: string): Promise<void> {
+    if (this.command === undefined) return;
+    this.location = recordPath(genesisHash, account, this.idOf(this.command));
+    const found = await readRecord(this.location);
+    if (found === undefined) return;
+    await writeRecord(this.location, { ...found, owner: this.owner });
+    this.steps = found.steps;
+    this.savedSteps = found.steps;
+    this.position = found.steps.length;
+  }
+
+  /**
+   * Starts to replay the first `count` steps of an earlier run, apart from repeatable ones at their end. The others
+   * stay in the file until a new step overwrites them.
+   */
+  startReplay(count: number): void {
+    const kept = this.steps.slice(0, count);
+    this.steps = kept.slice(0, kept.findLastIndex(isBinding) + 1);
+    this.moveTo(0);
+  }
+
+  /** Declares that the command finds its remaining steps on the chain, so that a later run need not replay anything. */
+  continueFromChain(): void {
+    this.keepsReads = false;
+    this.reads = new RecordedReads();
+  }
+
+  /**
+   * Calls `read`, unless it repeats a call of an earlier run. Use it for everything that decides what a step sends
+   * and can differ between two runs, such as a random secret.
+   * @param read Returns JSON data, which may include `bigint`s. Of an error, `message`, `code` and `data` are kept.
+   */
+  remember<Value>(key: string, read: () => Promise<Value>): Promise<Value> {
+    if (this.isReplaying) return this.reads.replay(digestOf(key), read);
+    return this.keepsReads ? this.reads.record(digestOf(key), read) : read();
+  }
+
+  /**
+   * Returns the step that an earlier run took at this point, or undefined if it did not get this far. A step that is not
+   * `done` must be settled with {@link finish} or {@link drop}.
+   * @throws `RecordError`, and discards the record, if the earlier run sent something else.
+   */
+  async replay(digest: string): Promise<Step | undefined> {
+    const step = this.steps[this.position];
+    if (step === undefined) return undefined;
+    if (step.digest !== digest) {
+      await this.discard();
+      throw new RecordError(
+        `An unfinished earlier run of this command has sent something else at this point: ${step.what}. A file or a ` +
+          "setting may have changed since, so nothing was sent now. Running the command again starts it from the beginning.",
+      );
+    }
+    if (step.done !== undefined) this.moveTo(this.position + 1);
+    return step;
+  }
+
+  /** Records a step before anything is sent, or updates the one that is in flight. */
+  async begin(step: Omit<Step, "reads" | "done">): Promise<void> {
+    const isRepeatable = step.isRepeatable || !this.keepsReads;
+    const last = this.steps.at(-1);
+    const isUpdate = last !== undefined && last.done === undefined;
+    if (isUpdate && last.digest !== step.digest) {
+      throw new RecordError(`The outcome of this step is still unknown: ${last.what}. Run this command again.`);
+    }
+    const reads = isUpdate ? last.reads : this.reads.responses;
+    await this.save([...(isUpdate ? this.steps.slice(0, -1) : this.steps), { ...step, isRepeatable, reads }]);
+    if (!isUpdate) this.position = this.steps.length;
+  }
+
+  /** Records the outcome of the step in flight. A failed step has had no effect, so a later run may repeat it. */
+  async finish(done: NonNullable<Step["done"]>): Promise<void> {
+    const { what, digest, isRepeatable, reads } = this.steps.at(-1) as Step;
+    const step = { what, digest, isRepeatable: isRepeatable || done.hasFailed === true, reads, done };
+    await this.save([...this.steps.slice(0, -1), step]);
+    this.moveTo(this.steps.length);
+  }
+
+  /** Forgets the step in flight, if there is one. Call it only if that step can never take effect. */
+  async drop(): Promise<void> {
+    const settled = this.steps.filter(({ done }) => done !== undefined);
+    if (settled.length < this.steps.length) await this.save(settled);
+    this.position = Math.min(this.position, settled.length);
+  }
+
+  /** Deletes the record, so that running the command again starts it from the beginning. */
+  async discard(): Promise<void> {
+    const path = this.location;
+    if (path !== undefined && this.savedSteps !== undefined && (await this.isOwner(path))) await removeRecord(path);
+    this.savedSteps = undefined;
+    this.steps = [];
+    this.moveTo(0);
+  }
+
+  /** Ends a run that has failed. Returns true if the record stays, because a later run needs it. */
+  async suspend(): Promise<boolean> {
+    if (this.location !== undefined && isWorthKeeping(this.savedSteps ?? [])) return true;
+    await this.discard();
+    return false;
+  }
+
+  private moveTo(position: number): void {
+    this.position = position;
+    this.reads = new RecordedReads(this.steps[position]?.reads);
+  }
+
+  private async save(steps: readonly Step[]): Promise<void> {
+    const { command, location, owner } = this;
+    if (command !== undefined && location !== undefined) {
+      if (!(await this.isOwner(location))) throw new RecordError(TAKEN_OVER);
+      await writeRecord(location, { version: FIRST_VERSION, command: command.line, owner, steps });
+      this.savedSteps = steps;
+    }
+    this.steps = steps;
+  }
+
+  private async isOwner(path: string): Promise<boolean> {
+    const found = await readRecord(path);
+    return found?.owner === (this.savedSteps === undefined ? undefined : this.owner);
+  }
+
+  /** Includes the chain ID, because a local fork has the genesis block of its chain. */
+  private idOf({ identity }: Command): string {
+    return digestOf(this.chainId, identity);
+  }
+}

@@ -1,0 +1,2 @@
+/** Ends a command that records its steps. Its message tells the user what happened and what to do. */
+export class RecordError extends Error {}

@@ -1,0 +1,42 @@
+import { setTimeout as delay } from "node:timers/promises";
+import { HardhatEthersProvider } from "@nomicfoundation/hardhat-ethers/internal/hardhat-ethers-provider";
+import type { EthereumProvider, HardhatRuntimeEnvironment } from "hardhat/types";
+import { classifyRejection } from "../protocol/broadcastError";
+import { isRejectedCall, lostEndpoint, nodeErrorOf } from "../sdk/chain/rpcErrors";
+import type { CommandRecord } from "../sdk/records/commandRecord";
+import type { TaskRun } from "./taskRun";
+
+/** The reads that every node serves. A search of the logs has its own way to handle errors. */
+const REPEATED = /^eth_(call|estimateGas|blockNumber|chainId|gasPrice|get(Balance|BlockBy|Code|StorageAt|Transaction))/;
+/** The pauses between the attempts of a read, in milliseconds. */
+const PAUSES_MS = [50, 200, 750, 2_000];
+
+/**
+ * Returns the provider through which a task reads. Its responses go into the command's record, and come from there while
+ * an earlier run is replayed. It also notes the contracts that the run calls, and repeats a read for a few seconds if the
+ * endpoint is unavailable. Once the run has paid, it does so after any error that is not the call's own.
+ */
+export function taskProvider(hre: HardhatRuntimeEnvironment, run: TaskRun, record: CommandRecord): HardhatEthersProvider {
+  const mayPass = (method: string, error: unknown): boolean => {
+    if (isRejectedCall(error) || method === "eth_getLogs") return false;
+    const isUnavailable = lostEndpoint(error) !== undefined || classifyRejection(nodeErrorOf(error)) === "busy";
+    return isUnavailable || (run.mined.length > 0 && REPEATED.test(method));
+  };
+  const read = async (method: string, params: unknown[]): Promise<unknown> => {
+    for (const pauseMs of PAUSES_MS) {
+      try {
+        return await hre.ethers.provider.send(method, params);
+      } catch (error) {
+        if (!mayPass(method, error)) throw error;
+        await delay(pauseMs);
+      }
+    }
+    return hre.ethers.provider.send(method, params);
+  };
+  const send = (method: string, params: unknown[] = []): Promise<unknown> => {
+    const to = method === "eth_call" ? (params[0] as { readonly to?: string }).to : undefined;
+    if (to !== undefined) run.used.add(to.toLowerCase());
+    return record.remember(JSON.stringify([method, params]), () => read(method, params));
+  };
+  return new HardhatEthersProvider({ send } as EthereumProvider, hre.network.name);
+}

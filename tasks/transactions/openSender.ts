@@ -1,0 +1,54 @@
+import { formatEther } from "ethers";
+import { feesOf } from "../../deploy/transactions/gasPrice";
+import { isBsc, nativeSymbolOf } from "../../protocol/chains";
+import { LOCAL_POLL_MS, POLL_MS } from "../../sdk/chain/awaitReceipt";
+import { CEILING_FACTOR, priceOf, type Fees } from "../../sdk/chain/fees";
+import { CommandSender } from "../../sdk/records/commandSender";
+import { askYesOrNo } from "../prompts";
+import type { Session } from "../session";
+
+const LOCAL_WAIT = { pollMs: LOCAL_POLL_MS, timeoutMs: 60_000 };
+
+/** The fees of a transaction, and the highest gas price of its replacement. */
+export interface Offer {
+  readonly fees: () => Promise<Fees>;
+  readonly maxPrice: bigint;
+}
+
+/** Chooses the fees on a local chain too, where Hardhat could otherwise offer far more than was checked or shown. */
+export const feesToOffer = ({ fees, provider, chainId }: Session): Promise<Fees> =>
+  fees?.() ?? feesOf(provider, chainId);
+
+/** Chooses the fees of a transaction. Returns them with the text that the user must confirm, which states their ceiling. */
+export async function offerFor(
+  session: Session,
+  what: string,
+  gasLimit: bigint | undefined,
+): Promise<Offer & { readonly question: string }> {
+  const { address } = await session.signer();
+  const fees = await feesToOffer(session);
+  const maxPrice = priceOf(fees) * (session.isPriceFixed ? 1n : CEILING_FACTOR);
+  let question = `${what}\n  as ${address} on ${session.network} (chain ${session.chainId})`;
+  if (session.live && gasLimit !== undefined) {
+    const costAt = (price: bigint): string => `${formatEther(gasLimit * price)} ${nativeSymbolOf(session.chainId)}`;
+    question += `; its gas costs at most ${costAt(priceOf(fees))}`;
+    if (!session.isPriceFixed) question += `, or ${costAt(maxPrice)} if it gets stuck and is replaced`;
+  }
+  return { fees: async () => fees, maxPrice, question };
+}
+
+/** Opens the sender of a task, which resumes any earlier run of the same command. */
+export async function openSender(session: Session, nonce: number | undefined): Promise<CommandSender> {
+  return CommandSender.open(session.record, await session.signer(), {
+    ...(session.live ? { pollMs: POLL_MS } : LOCAL_WAIT),
+    needsFinality: isBsc(session.chainId),
+    say: session.say,
+    nonce,
+    ask: askYesOrNo,
+    async confirmResend(what, { gasLimit }) {
+      const { question, ...offer } = await offerFor(session, what, gasLimit);
+      await session.confirm(question);
+      return offer;
+    },
+  });
+}
