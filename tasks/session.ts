@@ -1,4 +1,4 @@
-import { parseUnits, type JsonRpcApiProvider, type Provider } from "ethers";
+import { parseUnits, type Provider } from "ethers";
 import type { HardhatRuntimeEnvironment } from "hardhat/types";
 import { DeploymentError } from "../deploy/deploymentError";
 import type { ArtifactSource } from "../deploy/contracts";
@@ -67,7 +67,9 @@ export interface Session {
   readonly chainId: bigint;
   readonly live: boolean;
   /** Read the chain only through this provider, so that a resumed run takes the same path as the interrupted one. */
-  readonly provider: Provider & Pick<JsonRpcApiProvider, "send">;
+  readonly provider: Provider;
+  /** Makes a raw JSON-RPC request through `provider`. */
+  request(method: string, params: unknown[]): Promise<unknown>;
   readonly artifacts: ArtifactSource;
   readonly deploymentPath: string;
   /** Returns the sending account. Throws if it has no key, or has a publicly known key on a live network. */
@@ -161,6 +163,7 @@ export async function openSession(hre: HardhatRuntimeEnvironment, args: BuildArg
     chainId,
     live,
     provider,
+    request: (method, params) => provider.send(method, params),
     artifacts: taskArtifacts(hre, args.noCompile === true, args),
     deploymentPath,
     account: (key, value) => named.resolve(key, value),

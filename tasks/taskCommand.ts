@@ -1,5 +1,6 @@
 import type { TaskDefinition } from "hardhat/types";
 import type { Command } from "../sdk/records/commandRecord";
+import { shellWord } from "../runtime/shellWord";
 
 /** The parameters that do not change what a task sends from an account, or that name a place it can be run from. */
 const INCIDENTAL: ReadonlySet<string> = new Set([

@@ -45,7 +45,9 @@ export function withCommonParams(definition: ConfigurableTaskDefinition): Config
 export function withSessionParams(definition: ConfigurableTaskDefinition): ConfigurableTaskDefinition {
   const setAction = definition.setAction.bind(definition);
   definition.setAction = (action) =>
-    setAction((args, hre, runSuper) => trackRun(hre, commandOf(definition as TaskDefinition, args), () => action(args, hre, runSuper)));
+    setAction((args, hre, runSuper) =>
+      trackRun(hre, commandOf(definition as TaskDefinition, args), () => action(args, hre, runSuper)),
+    );
   return definition
     .addOptionalParam(
       "deployment",

@@ -16,7 +16,11 @@ const PAUSES_MS = [50, 200, 750, 2_000];
  * an earlier run is replayed. It also notes the contracts that the run calls, and repeats a read for a few seconds if the
  * endpoint is unavailable. Once the run has paid, it does so after any error that is not the call's own.
  */
-export function taskProvider(hre: HardhatRuntimeEnvironment, run: TaskRun, record: CommandRecord): HardhatEthersProvider {
+export function taskProvider(
+  hre: HardhatRuntimeEnvironment,
+  run: TaskRun,
+  record: CommandRecord,
+): HardhatEthersProvider {
   const mayPass = (method: string, error: unknown): boolean => {
     if (isRejectedCall(error) || method === "eth_getLogs") return false;
     const isUnavailable = lostEndpoint(error) !== undefined || classifyRejection(nodeErrorOf(error)) === "busy";

@@ -9,6 +9,7 @@ import { SequencerApi, type LeafNamed, type Receipt } from "../../sdk/layer2/seq
 import { walletSigner, type L2Signer } from "../../sdk/layer2/l2Signer";
 import { ACCOUNTS, type LocalNetwork } from "../network";
 import { ticTacToeAt } from "./scriptedPlayer";
+import { TEMPORARY_REJECTIONS } from "../../sdk/layer2/l2Sender";
 
 /** Summary of layer 2 for `npm start -- --once`. */
 export interface Layer2Summary {
@@ -39,6 +40,7 @@ const MOVES: readonly (readonly [player: 0 | 1, cell: number])[] = [
 const PAYMENTS = 200;
 const PAYMENT = parseEther("0.0001");
 const POLL_MS = 250;
+const RESEND_MS = 2_000;
 const TIMEOUT_MS = 240_000;
 
 interface Player {
@@ -105,7 +107,7 @@ async function play(
     await keep((players[player] as Player).account.play(session, player, Uint8Array.of(cell)));
   }
   await keep(first.account.settle(session));
-  receipts.push(...(await payAtOnce(api, first, second.balance)));
+  receipts.push(...(await payAtOnce(api, first, second.balance, deadline)));
   const exit = await keep(first.account.withdraw({ index: first.balance, asset: ASSET.BNB }, WITHDRAWAL));
   const leaf = exit.exit.index;
   say(
@@ -127,6 +129,7 @@ async function payAtOnce(
   api: SequencerApi,
   { account, balance, signer, wallet }: Player,
   to: number,
+  signal: AbortSignal,
 ): Promise<readonly Receipt[]> {
   const nonce = await api.nonce(account.index);
   const holder = account.index;
@@ -142,7 +145,13 @@ async function payAtOnce(
       ]),
     ),
   );
-  return (await api.submit(signed)).map((result) => {
+  let results = await api.submit(signed);
+  // A payment that has been executed gets its receipt again.
+  while (results.some((result) => !("status" in result) && TEMPORARY_REJECTIONS.includes(result.error))) {
+    await delay(RESEND_MS, undefined, { signal });
+    results = await api.submit(signed);
+  }
+  return results.map((result) => {
     if ("status" in result) return result;
     throw new Error(`the sequencer rejected a payment: ${result.error}: ${result.message}`);
   });

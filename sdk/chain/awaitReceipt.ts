@@ -15,7 +15,7 @@ export interface SentTransaction {
   /** Undefined if a wallet or a node signed the transaction, and its response was lost. */
   readonly hash?: string | undefined;
   /** The hashes of its earlier versions, which offered lower fees and may still be mined instead. */
-  readonly replacedHashes?: readonly string[];
+  readonly replacedHashes?: readonly string[] | undefined;
   /** The number of the latest block before the broadcast. */
   readonly afterBlock: number;
   /** The error with which the broadcast ended, unless the transaction is known to have arrived. */
@@ -51,7 +51,8 @@ export class UnconfirmedError extends Error {
   }
 }
 
-export const hasReverted = (error: unknown): boolean => error instanceof UnconfirmedError && error.outcome === "reverted";
+export const hasReverted = (error: unknown): boolean =>
+  error instanceof UnconfirmedError && error.outcome === "reverted";
 
 export const POLL_MS = 500;
 /** The polling interval for a local chain, in milliseconds. */
@@ -111,7 +112,8 @@ export async function awaitReceipt(
   const isOver = (): boolean =>
     unusedChecksLeft === 0 || performance.now() >= deadline || Reflect.get(provider, "destroyed") === true;
 
-  const waiting = (): string => `  waiting for transaction ${sent.hash ?? `from ${sent.from}`} with nonce ${sent.nonce}`;
+  const waiting = (): string =>
+    `  waiting for transaction ${sent.hash ?? `from ${sent.from}`} with nonce ${sent.nonce}`;
   say?.(waiting());
   const reminder = setInterval(() => say?.(waiting() + reasonOf(lastError)), REMINDER_MS);
   try {
@@ -162,7 +164,9 @@ async function settledReceipt(
 }
 
 function isSameCall(mined: BlockTransaction | undefined, { to, data, value }: SentTransaction): boolean {
-  return mined !== undefined && isSameHex(mined.to, to) && isSameHex(mined.input, data) && BigInt(mined.value) === value;
+  return (
+    mined !== undefined && isSameHex(mined.to, to) && isSameHex(mined.input, data) && BigInt(mined.value) === value
+  );
 }
 
 const reasonOf = (error: unknown): string => (error === undefined ? "" : ` (${nodeErrorOf(error).message})`);

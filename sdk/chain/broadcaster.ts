@@ -90,7 +90,8 @@ export class Broadcaster {
       const { kind, message, isTemporary } = diagnose(error, isFromNode);
       // A nonce manager chooses nonces itself, and has counted this attempt.
       if (this.signer instanceof NonceManager) this.signer.reset();
-      if ((kind === "reverted" || kind === "signer") && attempt === 1) throw error;
+      const isUnsent = kind === "reverted" || (kind === "signer" && !this.transaction.isSentByWallet);
+      if (isUnsent && attempt === 1) throw error;
       const mayRepeat = isTemporary && !this.transaction.isSentByWallet;
       if (mayRepeat) await sleep(pollMs * Math.min(2 ** (attempt - 1), MAX_PAUSE_POLLS));
       if (kind === "known" || kind === "nonceUsed" || (await this.isNonceUsed(mayDisplace ? "latest" : "pending"))) {

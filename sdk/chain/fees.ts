@@ -34,6 +34,7 @@ export function raised(offered: Fees, wanted: Fees, ceiling: bigint): Fees | und
   const raise = (part: (fees: Fees) => bigint): bigint =>
     smaller(larger((part(offered) * RAISE_PERCENT) / 100n + 1n, part(wanted)), ceiling);
   const price = raise(priceOf);
-  const next = "gasPrice" in offered ? { gasPrice: price } : { maxFeePerGas: price, maxPriorityFeePerGas: raise(tipOf) };
+  const next =
+    "gasPrice" in offered ? { gasPrice: price } : { maxFeePerGas: price, maxPriorityFeePerGas: raise(tipOf) };
   return outbids(next, offered) ? next : undefined;
 }

@@ -26,9 +26,15 @@ export interface SignsOrSends {
 /** Goes by a signer's members, because a program's ethers may be another copy than the SDK's. */
 export function kindOf(signer: Signer | (Signer & SignsOrSends)): SignerKind {
   if ("signOrSend" in signer) return signer.kind;
-  if ("signingKey" in signer) return "signs";
+  if ("signingKey" in signer && !overridesSending(signer)) return "signs";
   const isHardhatSigner = "_gasLimit" in signer;
   return isHardhatSigner ? "node" : "wallet";
+}
+
+/** Returns true if a subclass of ethers' wallets has its own way to send, such as a private relay. */
+function overridesSending(signer: object): boolean {
+  const parent = Object.getPrototypeOf(signer) as object;
+  return "sendTransaction" in parent && (Object.hasOwn(signer, "sendTransaction") || overridesSending(parent));
 }
 
 /** Signs a transaction without sending it if the signer can. Otherwise, lets the signer send it. */

@@ -152,9 +152,10 @@ export class L2Sender {
   }
 
   /**
-   * Submits a transaction, and resends the same bytes for up to `resendMs` while its outcome is unknown.
-   * @param nonce Omitted for an unsigned transaction. That is sent only once, because nothing stops a second copy from
-   *   acting on a later leaf with the same index.
+   * Submits a transaction, and resends the same bytes for up to `resendMs` while its outcome is unknown, or while the
+   * sequencer cannot read layer 1.
+   * @param nonce Omitted for an unsigned transaction. That is not resent while its outcome is unknown, because nothing
+   *   stops a second copy from acting on a later leaf with the same index.
    */
   private async deliver({ kind }: Transaction, signed: Uint8Array, nonce?: bigint): Promise<Receipt> {
     const named = { hash: keccak256(signed), nonce, signed: hexlify(signed) };
@@ -162,8 +163,7 @@ export class L2Sender {
     const seatProof = takesSeat ? await this.signer.signText?.(seatProofText(named.hash)) : undefined;
     const until = performance.now() + this.settings.resendMs;
     let unknown: SdkError | undefined;
-    do {
-      if (unknown) await new Promise((resolve) => setTimeout(resolve, RESEND_PAUSE_MS));
+    for (;;) {
       const [result] = await this.sequencer.submit([signed], seatProof).catch((cause: unknown) => {
         if (!(cause instanceof SdkError)) throw cause;
         const details = { context: { ...cause.context, ...named }, cause };
@@ -172,15 +172,18 @@ export class L2Sender {
         } else if (!unknown) throw new SdkError(cause.code, details);
         return [];
       });
-      if (result === undefined) continue;
-      if ("status" in result) return result;
-      // The rejection may mean that the cached leaves are out of date.
-      this.known.clear();
-      if (!unknown) throw new SdkError("L2_REJECTED", { context: { kind, ...result, ...named } });
-      // An earlier copy may have been executed, so no rejection of this one proves that the transaction failed.
-      if (!TEMPORARY_REJECTIONS.includes(result.error)) break;
-    } while (nonce !== undefined && performance.now() < until);
-    throw unknown;
+      if (result !== undefined && "status" in result) return result;
+      // A rejection may mean that the cached leaves are out of date.
+      if (result !== undefined) this.known.clear();
+      // If an earlier copy may have been executed, no rejection of this one proves that the transaction failed.
+      const mayPass = unknown
+        ? nonce !== undefined && (result === undefined || TEMPORARY_REJECTIONS.includes(result.error))
+        : result?.error === "L1_UNAVAILABLE";
+      if (!mayPass || performance.now() >= until) {
+        throw unknown ?? new SdkError("L2_REJECTED", { context: { kind, ...result, ...named } });
+      }
+      await new Promise((resolve) => setTimeout(resolve, RESEND_PAUSE_MS));
+    }
   }
 
   async sign(unsigned: Transaction, leafContext: LeafContext, { slot, ...account }: SignedAs): Promise<Uint8Array> {

@@ -165,7 +165,8 @@ export class CommandRecord {
 
   /** Ends a run that has failed. Returns true if the record stays, because a later run needs it. */
   async suspend(): Promise<boolean> {
-    if (this.location !== undefined && isWorthKeeping(this.savedSteps ?? [])) return true;
+    const path = this.location;
+    if (path !== undefined && isWorthKeeping(this.savedSteps ?? [])) return this.isOwner(path);
     await this.discard();
     return false;
   }

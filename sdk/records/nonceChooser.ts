@@ -58,7 +58,9 @@ export class NonceChooser {
     const hasWaited = first.pending > first.mined;
     const { mined, pending } = hasWaited && first.mined !== this.stuckNonce ? await this.waitBriefly(first) : first;
     if (this.pinnedNonce !== undefined && mined > this.pinnedNonce) {
-      throw new RecordError(`The nonce ${this.pinnedNonce} has just been used, so nothing was sent. Run this command again.`);
+      throw new RecordError(
+        `The nonce ${this.pinnedNonce} has just been used, so nothing was sent. Run this command again.`,
+      );
     }
     const holder = others.find((other) => holdsNonce(other, mined));
     if (pending === mined) return { nonce: mined, hasWaited, ...(holder !== undefined && { replaces: "recorded" }) };

@@ -26,7 +26,8 @@ export function describeRecord({ command, steps, path }: OtherRecord): string {
 }
 
 /** Returns true if a record's step in flight has this nonce. */
-export const holdsNonce = ({ steps }: OtherRecord, nonce: number): boolean => steps.at(-1)?.transaction?.nonce === nonce;
+export const holdsNonce = ({ steps }: OtherRecord, nonce: number): boolean =>
+  steps.at(-1)?.transaction?.nonce === nonce;
 
 /**
  * Removes a record's step in flight, whose nonce another transaction has used. The endpoint may no longer be able to show

@@ -23,6 +23,7 @@ export function explainFailure(what: string, cause: unknown): unknown {
     return new RecordError(`${what}: ${cause.message} ${OUTCOME_ADVICE[cause.outcome]}`, { cause });
   }
   if (!(cause instanceof TransactionRejected)) return cause;
-  const advice = REJECTION_ADVICE[cause.kind] ?? `Repeating it did not help. Wait or use another endpoint, and ${AGAIN}`;
+  const advice =
+    REJECTION_ADVICE[cause.kind] ?? `Repeating it did not help. Wait or use another endpoint, and ${AGAIN}`;
   return new RecordError(`The RPC endpoint rejected the transaction (${cause.message}): ${what}. ${advice}`, { cause });
 }

@@ -9,7 +9,7 @@ import {
   type TypedDataDomain,
   type TypedDataField,
 } from "ethers";
-import type { Signed, SignsOrSends } from "../../sdk/chain/signOrSend";
+import type { Signed, SignerKind, SignsOrSends } from "../../sdk/chain/signOrSend";
 import type { SignerTlsFiles } from "../../runtime/config/keystore";
 import { TaskError } from "../taskError";
 import { WalletEndpoint } from "./walletEndpoint";
@@ -20,6 +20,8 @@ import { WalletEndpoint } from "./walletEndpoint";
  * own RPC endpoint.
  */
 export class EndpointSigner extends AbstractSigner implements SignsOrSends {
+  readonly kind: SignerKind = "wallet";
+
   private constructor(
     readonly address: string,
     private readonly wallet: WalletEndpoint,

@@ -15,12 +15,12 @@ const MAY_CHANGE = /^(ERC20Insufficient(Allowance|Balance)|UnknownLane)$/;
  * skips the check.
  */
 export async function requireFuture(session: Session, manager: string, call: Call, time: bigint): Promise<void> {
-  const { provider, artifacts } = session;
+  const { artifacts } = session;
   const request = { from: manager, to: call.to, data: call.data };
   const asRole = { [manager]: { code: ADMITS_ALL } };
   for (const atTime of [[{ time: toQuantity(time) }], []]) {
     try {
-      await provider.send("eth_call", [request, "latest", asRole, ...atTime]);
+      await session.request("eth_call", [request, "latest", asRole, ...atTime]);
       return;
     } catch (error) {
       const reason = await contractError(error, artifacts);

@@ -8,6 +8,11 @@ const SDK = join(__dirname, "../../sdk");
 /** Modules that need Node, and say so in their comments. */
 const NODE_ONLY: ReadonlySet<string> = new Set([
   "keys/nativeSignatures.ts",
+  "records/commandRecord.ts",
+  "records/commandSender.ts",
+  "records/nonceChooser.ts",
+  "records/otherRecords.ts",
+  "records/recordFile.ts",
   "store/fileStore.ts",
   "store/fileSystem.ts",
   "store/folderLock.ts",

@@ -14,7 +14,7 @@ export const GAS_ESTIMATE = 50_000n;
 /** Returns the gas limit of the transaction that `send` tries to send. The transaction does not reach the chain. */
 export async function gasLimitOf(send: (signer: Signer) => Promise<unknown>): Promise<TransactionRequest["gasLimit"]> {
   let gasLimit: TransactionRequest["gasLimit"];
-  const signer = new VoidSigner(ZeroAddress);
+  const signer = new VoidSigner(ZeroAddress, ethers.provider);
   signer.estimateGas = async () => GAS_ESTIMATE;
   signer.sendTransaction = async (transaction) => {
     gasLimit = transaction.gasLimit;

@@ -3,6 +3,8 @@ import { existsSync, statfsSync } from "node:fs";
 import { join, sep } from "node:path";
 import { inspect } from "node:util";
 import { useFastKeccak } from "../../runtime/fastKeccak";
+import { randomUUID } from "node:crypto";
+import { temporaryFolder } from "./temporaryFolder";
 
 // Loaded by each process of a parallel test run. Tests also pass without it, but slower.
 
@@ -37,4 +39,15 @@ function restrictAnvil(this: Context): void {
   process.env.FORBID_ANVIL = runsIn(this, "e2e") ? "" : "1";
 }
 
-export const mochaHooks: RootHookObject = { beforeAll: [useFastKeccak, restrictAnvil] };
+let recordsFolder: string | undefined;
+
+/** Keeps the records of a test's unfinished commands away from the user's, and from those of other tests. */
+function isolateRecords(): void {
+  recordsFolder ??= temporaryFolder("state-");
+  process.env.XDG_STATE_HOME = join(recordsFolder, randomUUID());
+}
+
+export const mochaHooks: RootHookObject = {
+  beforeAll: [useFastKeccak, restrictAnvil, isolateRecords],
+  beforeEach: [isolateRecords],
+};

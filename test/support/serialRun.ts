@@ -8,11 +8,12 @@ const HOOKS = [processHooks.beforeAll, chainHooks.beforeAll].flat();
 let currentFile: string | undefined;
 
 describe("Root hooks", function () {
-  this.parent?.on("suite", (suite) =>
+  this.parent?.on("suite", (suite) => {
     suite.beforeAll("root hooks", async function () {
       if (suite.file === currentFile) return;
       currentFile = suite.file;
       for (const hook of HOOKS) await (hook as Mocha.AsyncFunc).call(this);
-    }),
-  );
+    });
+    for (const hook of [processHooks.beforeEach].flat()) suite.beforeEach(hook as Mocha.Func);
+  });
 });

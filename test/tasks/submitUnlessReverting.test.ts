@@ -9,6 +9,7 @@ function submitFailingWith(error: Error): Promise<unknown> {
     hre: {},
     network: "bsc",
     signer: async () => ({ address: "0x" }),
+    sender: async () => ({}),
     fees: async () => ({ gasPrice: 0n }),
     provider: { getBalance: async () => 0n, call: () => Promise.reject(error) },
   };

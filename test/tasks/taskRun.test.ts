@@ -1,6 +1,6 @@
 import { setCode } from "@nomicfoundation/hardhat-network-helpers";
 import { expect } from "chai";
-import { hexlify, keccak256, randomBytes, type Provider, type Wallet } from "ethers";
+import { hexlify, keccak256, randomBytes, type Wallet } from "ethers";
 import hre, { ethers } from "hardhat";
 import type { HardhatRuntimeEnvironment } from "hardhat/types";
 import { arrival } from "../../tasks/layer2/queue";
@@ -35,12 +35,11 @@ describe("a task with an unreliable RPC endpoint", () => {
 
   /** Runs `action` as the body of a task that reads from the endpoint, and sends with `wallet`. */
   function runTask<Result>(action: (session: Session) => Promise<Result>, nonce?: number): Promise<Result> {
-    const provider: Provider = endpoint.provider;
-    const environment = { ...hre, ethers: { ...ethers, provider } } as HardhatRuntimeEnvironment;
-    return trackRun(environment, async () => {
-      const session = await openSession(environment, { quiet: true, ...(nonce !== undefined && { nonce }) });
-      return action({ ...session, signer: async () => wallet });
-    });
+    const own = { ...ethers, provider: endpoint.provider, getSigners: async () => [wallet] };
+    const environment = Object.assign(Object.create(hre) as HardhatRuntimeEnvironment, { ethers: own });
+    return trackRun(environment, { line: "pay", identity: "pay" }, async () =>
+      action(await openSession(environment, { quiet: true, ...(nonce !== undefined && { nonce }) })),
+    );
   }
   const pay = (session: Session) => submit(session, "Pay", { to, data: "0x", value: 5n });
   const paid = () => ethers.provider.getBalance(to);
@@ -79,36 +78,46 @@ describe("a task with an unreliable RPC endpoint", () => {
     expect(await paid()).to.equal(5n);
   });
 
-  it("names the payment, and does not advise a rerun, if the connection is lost after it", async () => {
+  it("names the payment if the connection is lost after it, and does not repeat it in the next run", async () => {
     let hash = "none";
     const lost = Object.assign(new Error("socket hang up"), { code: "ECONNRESET" });
     const failing = runTask(async (session) => {
       ({ hash } = await pay(session));
       await withExplainedErrors(session, () => Promise.reject(lost));
     });
-    expect(await errorMessageOf(failing))
-      .to.contain(hash)
-      .and.not.to.contain("Run this command again");
+    expect(await errorMessageOf(failing)).to.contain(hash);
+    expect((await runTask(pay)).hash).to.equal(hash);
+    expect(await paid()).to.equal(5n);
   });
 
-  it("names the first transaction and the nonce of the second if the second one's outcome is unknown", async () => {
-    let hash = "none";
-    const failing = runTask(async (session) => {
-      ({ hash } = await pay(session));
+  for (const nonce of [undefined, 1]) {
+    it(`finishes a second payment whose outcome was unknown, with --nonce ${nonce ?? "omitted"}`, async () => {
+      let hash = "none";
+      const payTwice = async (session: Session): Promise<void> => {
+        ({ hash } = await pay(session));
+        await pay(session);
+      };
+      endpoint.inject(RAW, (pass) => pass());
       endpoint.inject(RAW, refusing("internal error"));
-      await pay(session);
+      expect(await errorMessageOf(runTask(payTwice)))
+        .to.contain(hash)
+        .and.to.contain("with nonce 1");
+      await runTask(payTwice, nonce);
+      await errorMessageOf(runTask(pay, 1));
+      expect(await paid()).to.equal(10n);
     });
-    expect(await errorMessageOf(failing))
-      .to.contain(hash)
-      .and.to.contain("--nonce 1");
-    await runTask(pay, 1);
-    await errorMessageOf(runTask(pay, 1));
-    expect(await paid()).to.equal(10n);
-  });
+  }
 
-  it("advises --nonce if the endpoint claims that the funds are insufficient, because it still has the transaction", async () => {
-    endpoint.inject(RAW, refusing("insufficient funds for gas * price + value"));
-    expect(await errorMessageOf(runTask(pay))).to.contain("--nonce 0");
+  it("pays once if the endpoint claims that the funds are insufficient, but broadcasts the transaction later", async () => {
+    let broadcast = (): Promise<unknown> => Promise.resolve();
+    endpoint.inject(RAW, (pass) => {
+      broadcast = pass;
+      return Promise.reject(new Error("insufficient funds for gas * price + value"));
+    });
+    expect(await errorMessageOf(runTask(pay))).to.contain("Fund the account");
+    await broadcast();
+    await runTask(pay);
+    expect(await paid()).to.equal(5n);
   });
 
   it("keeps waiting for a paid L1 queue entry if a request to the sequencer fails", async () => {

@@ -2,10 +2,7 @@ import { relative } from "node:path";
 import { programCommand } from "../../../runtime/hints";
 import type { InitKey } from "./initKey";
 import type { InitOptions } from "./initOptions";
-
-/** Quotes a value if a POSIX shell would otherwise split or expand it. */
-export const shellWord = (value: string): string =>
-  /^[\w@%+=:,./-]+$/.test(value) ? value : `'${value.replaceAll("'", `'\\''`)}'`;
+import { shellWord } from "../../../runtime/shellWord";
 
 /** Formats a path for a command, relative to the working directory. */
 export const shown = (path: string): string => shellWord(relative(".", path));

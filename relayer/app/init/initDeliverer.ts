@@ -10,9 +10,10 @@ import type { ChainConfig } from "../../config/config";
 import { readDeploymentFile } from "../../config/deploymentFile";
 import { ChainAccess } from "../chainAccess";
 import { checkChain } from "./checkChain";
-import { keystoreVariables, shellWord, shown, startStep, taskOptions } from "./commandText";
+import { keystoreVariables, shown, startStep, taskOptions } from "./commandText";
 import type { InitOptions } from "./initOptions";
 import { gasMoney, initialize, writeFundingList, type Initializer } from "./initialize";
+import { shellWord } from "../../../runtime/shellWord";
 
 /**
  * The maximum gas price on BSC's testnet, which is five times its minimum. The sender's balance must cover a reserve at

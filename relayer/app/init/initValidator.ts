@@ -4,9 +4,10 @@ import { nativeSymbolOf } from "../../../protocol/chains";
 import { configError } from "../../../runtime/config/settings";
 import { taskCommand } from "../../../runtime/hints";
 import { publicHttpUrl } from "../../config/configSchema";
-import { keystoreVariables, shellWord, shown, startStep, taskOptions } from "./commandText";
+import { keystoreVariables, shown, startStep, taskOptions } from "./commandText";
 import type { InitOptions } from "./initOptions";
 import { gasMoney, initialize, type Initializer } from "./initialize";
+import { shellWord } from "../../../runtime/shellWord";
 
 /** Gas that covers an owner's staking and registration transactions. */
 const REGISTRATION_GAS = 1_500_000n;

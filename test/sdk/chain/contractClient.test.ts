@@ -1,11 +1,12 @@
 import { expect } from "chai";
-import { FeeData, WeiPerEther, type Log, type Provider, type Signer } from "ethers";
+import { FeeData, VoidSigner, WeiPerEther, type Log, type Provider, type Signer } from "ethers";
 import { ContractAbi, type Integer } from "../../../protocol/contractAbi";
 import { withGasMargin } from "../../../protocol/gasMargin";
 import { ContractClient } from "../../../sdk/chain/contractClient";
 import { pause } from "../../../sdk/chain/pause";
 import { SdkError } from "../../../sdk/errors";
 import { GAS_ESTIMATE, gasLimitOf } from "../chainSupport";
+import { ethers } from "hardhat";
 
 const ADDRESS = "0x00000000000000000000000000000000000000C1";
 interface PayerAbi {
@@ -40,6 +41,12 @@ function clientWithBalance(balance: bigint): ContractClient<PayerAbi> {
     getBalance: async () => balance,
     getFeeData: async () => new FeeData(GAS_PRICE),
   });
+}
+
+/** Returns a wallet that fails to send. */
+function failingWith(error: Error): Signer {
+  const overrides = { estimateGas: async () => GAS_ESTIMATE, sendTransaction: () => Promise.reject(error) };
+  return Object.assign(new VoidSigner(ACCOUNT, ethers.provider), overrides);
 }
 
 async function failureOf(work: Promise<unknown>): Promise<unknown> {
@@ -89,34 +96,18 @@ describe("ContractClient", () => {
     }
   });
 
-  it("sends a transaction with a gas margin, and throws if it has no receipt or reverts", async () => {
-    const receipt = { hash: "0x01" };
-    const sent: unknown[] = [];
-    const signer = (wait: () => Promise<unknown>): Signer =>
-      ({
-        getAddress: async () => ACCOUNT,
-        estimateGas: async () => GAS_ESTIMATE,
-        sendTransaction: async (transaction: unknown) => {
-          sent.push(transaction);
-          return { wait };
-        },
-      }) as unknown as Signer;
-    const client = clientWithBalance(WeiPerEther);
-    const mined = signer(async () => receipt);
-    expect(await client.write(mined, "pay", [5n], { value: 9n })).to.equal(receipt);
-    const data = ABI.encodeFunctionData("pay", [5n]);
-    expect(sent).to.deep.equal([{ to: ADDRESS, data, value: 9n, gasLimit: withGasMargin(GAS_ESTIMATE) }]);
-    expect(
-      await failureOf(
-        client.write(
-          signer(async () => null),
-          "pay",
-          [5n],
-        ),
-      ),
-    ).to.deep.equal(["CHAIN_FAILED", "pay"]);
-    const lost = signer(() => Promise.reject(revert(ABI.dynamic.encodeErrorResult("NothingOwed", [ACCOUNT]))));
-    expect(((await failureOf(client.write(lost, "pay", [5n]))) as unknown[])[2]).to.equal("NothingOwed");
+  it("sends a transaction with a gas margin, and returns its receipt", async () => {
+    const signer = await ethers.provider.getSigner(0);
+    const request = { to: ADDRESS, data: ABI.encodeFunctionData("pay", [5n]), value: 9n };
+    const gasLimit = withGasMargin(await signer.estimateGas(request));
+    const receipt = await clientWithBalance(WeiPerEther).write(signer, "pay", [5n], { value: 9n });
+    expect(await receipt.getTransaction()).to.deep.include({ ...request, gasLimit });
+  });
+
+  it("throws CHAIN_REVERTED with the contract's error if the signer's own simulation reverts", async () => {
+    const signer = failingWith(revert(ABI.dynamic.encodeErrorResult("NothingOwed", [ACCOUNT])));
+    const failure = await failureOf(clientWithBalance(WeiPerEther).write(signer, "pay", [5n]));
+    expect(failure).to.deep.equal(["CHAIN_REVERTED", "pay", "NothingOwed", [ACCOUNT]]);
   });
 
   it("lowers the gas margin to what the sender's balance covers beside the value", async () => {
@@ -134,11 +125,7 @@ describe("ContractClient", () => {
 
   it("throws CHAIN_UNFUNDED if the sender has insufficient funds", async () => {
     for (const words of ["insufficient funds for gas * price + value", "Sender doesn't have enough funds to send tx"]) {
-      const underfunded = {
-        getAddress: async () => ACCOUNT,
-        estimateGas: async () => GAS_ESTIMATE,
-        sendTransaction: () => Promise.reject(new Error(words)),
-      } as unknown as Signer;
+      const underfunded = failingWith(new Error(words));
       expect(await failureOf(clientWithBalance(0n).write(underfunded, "pay", [5n]))).to.deep.equal([
         "CHAIN_UNFUNDED",
         "pay",

@@ -121,7 +121,7 @@ describe("sendAndConfirm", () => {
     });
 
     it("throws nonceUsed if an identical transaction was mined before the call", async () => {
-      const request = { to, value: VALUE, nonce: 0, gasLimit: 30_000 };
+      const request = { to, value: VALUE, nonce: 0, gasLimit: 30_000n };
       const options = { pollMs: 0, fees: async () => ({ gasPrice: 10n ** 10n }) };
       await sendAndConfirm(wallet, request, options);
       expect((await errorOf(sendAndConfirm(wallet, request, options), TransactionRejected)).kind).to.equal("nonceUsed");
@@ -264,7 +264,7 @@ describe("sendAndConfirm", () => {
         await network.provider.send("evm_mine");
         return hash;
       });
-      const paying = sendAndConfirm(wallet, { to, gasLimit: 50_000 }, { pollMs: 0 });
+      const paying = sendAndConfirm(wallet, { to, gasLimit: 50_000n }, { pollMs: 0 });
       expect((await failureOf(paying)).outcome).to.equal("reverted");
     });
   });

@@ -261,6 +261,19 @@ describe("L2Account", () => {
       expect(await (await account(1)).balance(0)).to.include({ amount: FUNDS + 9n });
     }));
 
+  it("resends a transaction while the sequencer cannot read layer 1, and reports the rejection after resendMs", () =>
+    withSequencer(async ({ baseUrl }) => {
+      const { alice, bodies, pay } = await troubled(baseUrl, [
+        reject("L1_UNAVAILABLE"),
+        (send) => send(),
+        reject("L1_UNAVAILABLE"),
+      ]);
+      expect(await pay()).to.include({ nonce: 0n });
+      expect([bodies.length, new Set(bodies).size]).to.deep.equal([2, 1]);
+      alice.resendMs = 0;
+      expect((await failure(pay())).context).to.include({ error: "L1_UNAVAILABLE" });
+    }));
+
   it("does not report a resent transaction as rejected, because its first copy may have been executed", () =>
     withSequencer(async ({ baseUrl }) => {
       for (const error of ["NONCE_USED", "FORGED", "UNKNOWN_LEAF", "BUSY"]) {

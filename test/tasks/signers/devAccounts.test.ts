@@ -4,6 +4,7 @@ import hre, { ethers } from "hardhat";
 import { openSession, type Session } from "../../../tasks/session";
 import { namedWallet } from "../../support/namedWallet";
 import { errorMessageOf } from "../support";
+import { startInProcessEndpoint, type InProcessEndpoint } from "../../support/endpoints/inProcessEndpoint";
 
 const OWN = namedWallet("an owner with a secret key");
 
@@ -18,11 +19,17 @@ function open(chainId: bigint, from: string): Promise<Session> {
 
 describe("Hardhat tasks: development accounts", () => {
   const saved = process.env;
-  before(() => {
-    process.env = { DEPLOYER_KEY: OWN.privateKey };
+  let wallet: InProcessEndpoint;
+  before(async () => {
+    wallet = await startInProcessEndpoint((method, result) => {
+      if (method === "eth_chainId") return "0x61";
+      return method === "eth_accounts" ? [OWN.address, ...(result as string[])] : result;
+    });
+    process.env = { XDG_STATE_HOME: saved.XDG_STATE_HOME, SIGNER_RPC: wallet.url };
   });
-  after(() => {
+  after(async () => {
     process.env = saved;
+    await wallet.stop();
   });
 
   it("rejects one as the sender on a live network, whether --from is its index or its address", async () => {
@@ -36,7 +43,7 @@ describe("Hardhat tasks: development accounts", () => {
 
   it("accepts another account of the same wallet on a live network, and a development account on a local one", async () => {
     const live = await open(97n, "0");
-    expect(await live.signer()).to.equal(OWN);
+    expect((await live.signer()).address).to.equal(OWN.address);
     const local = await open(31_337n, "1");
     expect((await local.signer()).address).to.equal((await ethers.provider.getSigner(0)).address);
   });
