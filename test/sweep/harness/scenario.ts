@@ -46,6 +46,8 @@ export interface Stage {
   readonly file: string;
   /** Runs a task without interruption. */
   readonly run: <Result = unknown>(task: string, args?: object) => Promise<Result>;
+  /** Registers a function that ends something that the setup has started, such as a server. */
+  readonly onClose: (close: () => Promise<void>) => void;
 }
 
 export interface TaskScenario<Fixture> {
@@ -65,9 +67,22 @@ export function taskScenarios<Fixture extends { readonly deployment: Deployment 
       const loaded = await loadFixture(fixture);
       const file = join(folder, "deployment.json");
       await fileDeploymentStore(file).save(loaded.deployment.deploymentFile);
-      const chosen = await args({ ...loaded, folder, file, run: (task, taskArgs) => run(file, task, taskArgs) });
+      await using started = new AsyncDisposableStack();
+      started.defer(() => hooks?.close?.());
+      const chosen = await args({
+        ...loaded,
+        folder,
+        file,
+        run: (task, taskArgs) => run(file, task, taskArgs),
+        onClose: (close) => started.defer(close),
+      });
+      const kept = started.move();
       const taskArgs = { deployment: file, quiet: true, ...chosen };
-      return { ...hooks, run: (program) => runtimeOf(program, signing).run(command, taskArgs) };
+      return {
+        ...hooks,
+        run: (program) => runtimeOf(program, signing).run(command, taskArgs),
+        close: () => kept.disposeAsync(),
+      };
     },
   });
 }

@@ -1,59 +1,38 @@
 import { time } from "@nomicfoundation/hardhat-network-helpers";
-import { MaxUint256, parseEther } from "ethers";
 import type { StakeResult } from "../../../tasks/cos/pledge";
 import type { WithdrawResult } from "../../../tasks/cos/withdraw";
 import type { NodeResult } from "../../../tasks/node/pledge";
-import { signerAs } from "../../support/scenes/accountScene";
-import { deployHome } from "../../support/scenes/deployment";
-import { accountOf } from "../../support/localAccounts";
-import { taskScenarios, type Scenario, type Stage } from "../harness/scenario";
-
-const FUNDED_SECONDS = 1_000n * 86_400n;
-const from = "9";
-
-/** Both pools pay 1 COS a second, and the sender has 1,000 COS. */
-async function fundedPools() {
-  const deployment = await deployHome();
-  const { cos, ecosystemVault } = deployment.token!;
-  const vault = await signerAs(ecosystemVault);
-  await cos.connect(vault).transfer(accountOf(Number(from)).address, parseEther("1000"));
-  for (const pool of [deployment.nodeStaking!, deployment.cosStaking!]) {
-    await cos.connect(vault).approve(pool, MaxUint256);
-    await pool.connect(vault).fund(parseEther(`${FUNDED_SECONDS}`), BigInt(await time.latest()) + FUNDED_SECONDS);
-  }
-  return { deployment };
-}
+import type { Scenario, Stage } from "../harness/scenario";
+import { DAY, onHome } from "./home";
 
 async function endedNode({ run }: Stage): Promise<object> {
-  const { position, end } = await run<NodeResult>("node:pledge", { kind: "cellular", from });
+  const { position, end } = await run<NodeResult>("node:pledge", { kind: "cellular" });
   await time.increaseTo(end);
-  return { position: `${position}`, from };
+  return { position: `${position}` };
 }
 
 async function endedStake({ run }: Stage): Promise<object> {
-  const { position, end } = await run<StakeResult>("cos:pledge", { amount: "100", term: "90d", from });
+  const { position, end } = await run<StakeResult>("cos:pledge", { amount: "100", term: "90d" });
   await time.increaseTo(end);
-  return { position: `${position}`, from };
+  return { position: `${position}` };
 }
 
 async function flexibleStake({ run }: Stage): Promise<object> {
-  const { position } = await run<StakeResult>("cos:pledge", { amount: "100", term: "open", from });
-  return { position: `${position}`, from };
+  const { position } = await run<StakeResult>("cos:pledge", { amount: "100", term: "open" });
+  return { position: `${position}` };
 }
 
-const scenario = taskScenarios(fundedPools);
-
-export const STAKING: readonly Scenario[] = [
-  scenario("node:pledge", { args: () => ({ kind: "cellular", from }) }),
-  scenario("node:pledge", { signing: "node", args: () => ({ kind: "cellular", from }) }),
-  scenario("node:claim", { args: endedNode }),
-  scenario("node:withdraw", { args: endedNode }),
-  scenario("node:repledge", { args: endedNode }),
-  scenario("cos:pledge", { args: () => ({ amount: "100", term: "90d", from }) }),
-  scenario("cos:claim", { args: endedStake }),
-  scenario("cos:withdraw", { variant: "after the lock period", args: endedStake }),
-  scenario("cos:withdraw", { variant: "to start a cooldown", args: flexibleStake }),
-  scenario("cos:withdraw", {
+export const STAKING_TASKS: readonly Scenario[] = [
+  onHome("node:pledge", { args: () => ({ kind: "cellular" }) }),
+  onHome("node:pledge", { signing: "node", args: () => ({ kind: "cellular" }) }),
+  onHome("node:claim", { args: endedNode }),
+  onHome("node:withdraw", { args: endedNode }),
+  onHome("node:repledge", { args: endedNode }),
+  onHome("cos:pledge", { args: () => ({ amount: "100", term: "90d" }) }),
+  onHome("cos:claim", { args: endedStake }),
+  onHome("cos:withdraw", { variant: "after the lock period", args: endedStake }),
+  onHome("cos:withdraw", { variant: "to start a cooldown", args: flexibleStake }),
+  onHome("cos:withdraw", {
     variant: "after a cooldown",
     async args(stage) {
       const args = await flexibleStake(stage);
@@ -62,9 +41,9 @@ export const STAKING: readonly Scenario[] = [
       return args;
     },
   }),
-  scenario("cos:sweep", {
+  onHome("cos:sweep", {
     async args() {
-      await time.increase(86_400);
+      await time.increase(DAY);
       return {};
     },
   }),

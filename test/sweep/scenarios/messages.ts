@@ -1,0 +1,76 @@
+import { time } from "@nomicfoundation/hardhat-network-helpers";
+import { ethers } from "hardhat";
+import type { Deployment } from "../../../deploy/deployment";
+import { encodeDelivery } from "../../../protocol/crosschain/delivery";
+import { encodeMessage } from "../../../protocol/crosschain/message";
+import { rotationDigest } from "../../../protocol/crosschain/header";
+import { sortSigners } from "../../../protocol/crosschain/quorum";
+import { toJson } from "../../../runtime/json";
+import type { SentMessage } from "../../../tasks/qcp/send";
+import { PAYLOAD, RemoteChain, signDigest } from "../../support/contracts/crosschain";
+import { listen } from "../../support/endpoints/loopback";
+import { REMOTE_CHAIN, REMOTE_GATEWAY, attesters, deployBusiness } from "../../support/scenes/deployment";
+import { taskScenarios, type Scenario } from "../harness/scenario";
+import { DAY, onHome, scheduled } from "./home";
+
+const MESSAGE = { chain: `${REMOTE_CHAIN}`, to: REMOTE_GATEWAY, payload: "0x1234", deadline: "+600" };
+const FEES = { chain: `${REMOTE_CHAIN}`, base: "9000000", perGas: "100", perByte: "6400" };
+
+/** Returns the simulated chain at the other end of the deployment's lane. */
+export async function remoteOf({ gateway }: Deployment): Promise<RemoteChain> {
+  return new RemoteChain({ chainId: 31_337n, gateway: await gateway.getAddress() }, REMOTE_CHAIN, REMOTE_GATEWAY);
+}
+
+export const MESSAGE_TASKS: readonly Scenario[] = [
+  onHome("qcp:add-lane", {
+    args: (stage) => scheduled(stage, "qcp:add-lane", { chain: "97", gateway: REMOTE_GATEWAY }),
+  }),
+  onHome("qcp:fees", { args: (stage) => scheduled(stage, "qcp:fees", FEES) }),
+  onHome("qcp:send", { args: () => MESSAGE }),
+  onHome("qcp:top-up", {
+    args: async ({ run }) => ({ id: (await run<SentMessage>("qcp:send", MESSAGE)).id, amount: "0.5" }),
+  }),
+  onHome("qcp:retry", {
+    async args({ deployment }) {
+      const remote = await remoteOf(deployment);
+      const receiver = await ethers.deployContract("ReceiverMock");
+      const message = remote.send({ recipient: await receiver.getAddress(), payload: PAYLOAD.revert });
+      await deployment.gateway.deliver(encodeDelivery(remote.delivery(attesters())));
+      await receiver.setHealed(true);
+      return { message: encodeMessage(message), chain: `${REMOTE_CHAIN}` };
+    },
+  }),
+  onHome("qcp:rotate", {
+    variant: "on the home chain",
+    async args() {
+      await time.increase(DAY);
+      return {};
+    },
+  }),
+];
+
+const onRemoteChain = taskScenarios(async function remoteChain() {
+  return { deployment: await deployBusiness() };
+});
+
+export const REMOTE_CHAIN_TASKS: readonly Scenario[] = [
+  onRemoteChain("qcp:rotate", {
+    variant: "on a remote chain",
+    async args({ deployment, onClose }) {
+      await time.increase(30);
+      const { target } = await remoteOf(deployment);
+      const signers = sortSigners(attesters().map(({ address }) => address));
+      const rotation = { epoch: 2n, validUntil: BigInt((await time.latest()) + DAY), signers };
+      const digest = rotationDigest(rotation, target);
+      const rotations = attesters().map((key) => ({
+        rotation,
+        target,
+        signer: key.address,
+        signature: signDigest(key, digest),
+      }));
+      const peer = await listen((_request, response) => response.end(JSON.stringify({ rotations: toJson(rotations) })));
+      onClose(() => peer.stop());
+      return { peerUrls: peer.url };
+    },
+  }),
+];
