@@ -53,6 +53,7 @@ export const PAYMENT_TASKS: readonly Scenario[] = [
   onHome("airdrop:open", {
     variant: "to release vested COS and schedule",
     async args(stage) {
+      await time.increase(4 * 365 * DAY);
       const { cos, airdropVault } = stage.deployment.token!;
       return { ...(await round(stage, await cos.balanceOf(airdropVault))), ...AS_MULTISIG };
     },

@@ -46,7 +46,15 @@ async function delegated({ run }: HomeStage): Promise<object> {
 /** Returns the calldata of a delivery whose header all four validators have forged. */
 function forgedDelivery(): string {
   const remote = new RemoteChain({ chainId: REMOTE_CHAIN, gateway: REMOTE_GATEWAY });
-  const header = { source: 31_337n, sourceBlock: 1n, epoch: 1n, toSeq: 999n, acc: ZeroHash, ackSeq: 0n, resAcc: ZeroHash };
+  const header = {
+    source: 31_337n,
+    sourceBlock: 1n,
+    epoch: 1n,
+    toSeq: 999n,
+    acc: ZeroHash,
+    ackSeq: 0n,
+    resAcc: ZeroHash,
+  };
   return GATEWAY.encodeFunctionData("deliver", [encodeDelivery(remote.delivery(attesters(), { header }))]);
 }
 
