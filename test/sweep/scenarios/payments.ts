@@ -53,8 +53,8 @@ export const PAYMENT_TASKS: readonly Scenario[] = [
   onHome("airdrop:open", {
     variant: "to release vested COS and schedule",
     async args(stage) {
-      await time.increase(4 * 365 * DAY);
-      const { cos, airdropVault } = stage.deployment.token!;
+      const { cos, airdropVault, reserves } = stage.deployment.token!;
+      await cos.connect(await signerAs(airdropVault)).transfer(reserves.airdrop, parseEther("1000"));
       return { ...(await round(stage, await cos.balanceOf(airdropVault))), ...AS_MULTISIG };
     },
   }),
