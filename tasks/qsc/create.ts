@@ -8,6 +8,7 @@ import { openDeployment } from "../openDeployment";
 import { openSession, type Session } from "../session";
 import { parseChainId, parseWhole, parseAmount } from "../parseValues";
 import { withCommonParams, type CommonArgs } from "../taskParams";
+import { discardIfReverting } from "../transactions/discardIfReverting";
 import { rehearse, submit } from "../transactions/submit";
 import { APP_TASKS } from "../applications";
 import type { SupplyPlanReader } from "./supplyPlan";
@@ -114,7 +115,8 @@ withCommonParams(
       params.holdings = await distribution.declare(args.symbol);
     }
     const what = `Create ${args.symbol} ("${args.name}"), origin chain ${homeChainId}, admin ${admin}`;
-    await submit(session, what, creation());
+    // Vesting times count from the declaration, so a token that is created much later needs a new one.
+    await discardIfReverting(session, () => submit(session, what, creation()));
     const token = await qscFactory.tokenOf(args.symbol);
     session.say(`  ${args.symbol} is ${token}`);
     return { token };

@@ -92,7 +92,7 @@ export async function submitUnlessReverting(
 }
 
 /** Returns true if the call itself failed. The sender's lack of funds does not count, because it stops every call. */
-function isRevert(error: unknown): boolean {
+export function isRevert(error: unknown): boolean {
   if (error instanceof RecordError) return hasReverted(error.cause);
   return error !== undefined && /revert|out of gas|opcode/i.test(nodeErrorOf(error).message);
 }

@@ -1,5 +1,5 @@
 import { readFile } from "node:fs/promises";
-import { ZeroAddress, formatUnits } from "ethers";
+import { ZeroAddress, formatUnits, type TransactionReceipt } from "ethers";
 import { parse } from "yaml";
 import type { ContractTypes } from "../../../deploy/contracts";
 import { AccountRules } from "../../../deploy/parameters/accounts";
@@ -12,7 +12,8 @@ import type { SupplyPlanReader } from "../../qsc/supplyPlan";
 import type { Session } from "../../session";
 import { missingApplication } from "../../missingApplication";
 import { TaskError } from "../../taskError";
-import { submit } from "../../transactions/submit";
+import { eventIn, submit } from "../../transactions/submit";
+import { DISTRIBUTIONS } from "../../../protocol/abi/distributions";
 
 export async function openDistributions(session: Session): Promise<ContractTypes["Distributions"]> {
   const { distributions } = await openDeployment(session);
@@ -65,7 +66,29 @@ async function declareDistribution(
     ),
   ].join("\n  ");
   const data = distributions.interface.encodeFunctionData("declare", [symbol, [...allocations]]);
-  return declaredHoldings((await submit(session, what, { to: await distributions.getAddress(), data })).logs);
+  const isResumed = session.record.isReplaying;
+  const receipt = await submit(session, what, { to: await distributions.getAddress(), data });
+  if (isResumed) await requireLatest(session, distributions, receipt);
+  return declaredHoldings(receipt.logs);
+}
+
+/** Throws if a later declaration has replaced the wallets of this one, because `qsc:release` would not find them. */
+async function requireLatest(
+  session: Session,
+  distributions: ContractTypes["Distributions"],
+  declaration: TransactionReceipt,
+): Promise<void> {
+  // The token has been created too.
+  if (session.record.isReplaying) return;
+  const { token, allocations, holders } = eventIn(declaration, distributions, DISTRIBUTIONS, "DistributionDeclared");
+  const declared = holders.filter((holder, index) => holder !== allocations[index]?.beneficiary);
+  const listed = await distributions.walletsOf(token);
+  if (listed.join() === declared.join()) return;
+  await session.record.discard();
+  throw new TaskError(
+    "Another distribution has been declared for this token since an earlier run of this command, so no token was " +
+      "created. Run this command again to declare this distribution anew.",
+  );
 }
 
 function formatVesting({ start, duration, cliff }: Allocation): string {

@@ -9,6 +9,7 @@ import { TaskError } from "../../taskError";
 import { withCommonParams, type CommonArgs } from "../../taskParams";
 import { submit } from "../../transactions/submit";
 import { openDistributions } from "./allocations";
+import { discardIfReverting } from "../../transactions/discardIfReverting";
 
 interface ReleaseArgs extends CommonArgs {
   readonly token: string;
@@ -44,7 +45,8 @@ withCommonParams(task("qsc:release", "Releases vested tokens to a beneficiary of
         obstacles.push(`the issuer has frozen tokens in the vesting wallet ${to}, so ask the issuer to unfreeze them`);
       } else {
         const data = VESTING.encodeFunctionData("release(address)", [await token.getAddress()]);
-        await submit(session, `Release at least ${unit.show(due)} from ${to} to ${beneficiary}`, { to, data });
+        const what = `Release at least ${unit.show(due)} from ${to} to ${beneficiary}`;
+        await discardIfReverting(session, () => submit(session, what, { to, data }));
         amount += (await wallet["released(address)"](token)) - released;
       }
     }

@@ -58,8 +58,11 @@ export async function requireAttestation(reader: EasReader, key: string, uid: st
   return attestation;
 }
 
-export const register = (session: Session, reader: EasReader, kind: AttestationKind): Promise<void> =>
-  reader.register(kind, (call) => submit(session, `Register the schema "${kind}" (needed only once per chain)`, call));
+/** Registers the schema of a kind of attestation, unless the chain has it. */
+export function register(session: Session, reader: EasReader, kind: AttestationKind): Promise<void> {
+  const what = `Register the schema "${kind}" (needed only once per chain)`;
+  return reader.register(kind, (call) => submit(session, what, { ...call, isRepeatable: true }));
+}
 
 /** Creates an EAS attestation, registering its schema first if necessary, and returns its UID. */
 export async function write(
@@ -76,6 +79,7 @@ export async function write(
   const { logs, from } = await submit(session, what, { to: eas, data: encodeAttest(content) });
   const uid = attestedIn(logs, eas, from);
   if (uid === undefined) {
+    await session.record.discard();
     throw new TaskError(`The contract at ${eas} did not create an attestation. Check the deployment's EAS setting.`);
   }
   session.say(`  attestation UID: ${uid}`);

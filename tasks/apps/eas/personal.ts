@@ -1,40 +1,19 @@
-import { writeFile } from "node:fs/promises";
-import { hexlify, randomBytes, sha256 } from "ethers";
+import { sha256 } from "ethers";
 import { task } from "hardhat/config";
 import { SCHEMAS, encodeRevoke, needsConsent } from "../../../protocol/apps/eas/attestations";
-import { SALTED_ENDING, salted, unsalted } from "../../../protocol/apps/eas/saltedFile";
-import { keepOutOfGit } from "../../../sdk/store/gitIgnore";
+import { SALTED_ENDING } from "../../../protocol/apps/eas/saltedFile";
 import { parseTime, fileAt } from "../../parseValues";
 import { openSession } from "../../session";
 import { TaskError } from "../../taskError";
 import { withCommonParams, type CommonArgs } from "../../taskParams";
 import { submit } from "../../transactions/submit";
 import { openEas, requireAttestation, write } from "./openEas";
+import { finishSaltedCopy, saveSaltedCopy } from "./saltedCopy";
 
 type Args<Name extends string> = CommonArgs & Record<Name, string> & { readonly until?: string };
 
 const UNTIL = "Expiry, as Unix seconds or a time such as 2027-01-31T12:00:00Z (default: valid until revoked)";
 const expiryOf = ({ until }: Args<never>) => (until === undefined ? undefined : Number(parseTime("until", until)));
-
-/**
- * Saves a salted copy of a file and returns its path. A file that is already salted is used as it is. The copy must be
- * saved before its hash is sent on chain, because a lost salt cannot be recovered.
- */
-async function saltedCopy(path: string): Promise<string> {
-  const content = await fileAt("file", path);
-  const copy = path + SALTED_ENDING;
-  if (unsalted(content) !== undefined) return path;
-  keepOutOfGit(copy);
-  await writeFile(copy, salted(content, hexlify(randomBytes(32))), { flag: "wx", mode: 0o600 }).catch(
-    (cause: unknown) => {
-      throw new TaskError(
-        `Cannot create the salted copy ${copy}. If it already exists, pass it as --file or move it away.`,
-        cause,
-      );
-    },
-  );
-  return copy;
-}
 
 for (const [kind, description] of [
   ["credit", "a credit record"],
@@ -52,11 +31,14 @@ for (const [kind, description] of [
       const reader = await openEas(session);
       const subject = await session.account("subject", args.subject);
       const expires = expiryOf(args);
-      const copy = await saltedCopy(args.file);
+      const purpose = `${kind} attestation about ${subject} on chain ${session.chainId}`;
+      const { path, document } = await session.remember("salted copy", () => saveSaltedCopy(args.file, purpose));
       const what =
-        `Attest to ${description} about ${subject}, who will need the file ${copy}. Both accounts and the kind ` +
+        `Attest to ${description} about ${subject}, who will need the file ${path}. Both accounts and the kind ` +
         "of attestation are public";
-      return write(session, reader, what, { kind, subject, expires, document: sha256(await fileAt("file", copy)) });
+      const uid = await write(session, reader, what, { kind, subject, expires, document });
+      await finishSaltedCopy(args.file);
+      return uid;
     });
 }
 

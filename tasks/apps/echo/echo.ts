@@ -119,12 +119,13 @@ async function echo(
     throw new TaskError(`The lane leads to ${remoteGateway}, which is not in the deployment file of chain ${chainId}.`);
   }
   const payload = toUtf8Bytes(text);
-  const { maxBytes } = await source.requireOpenLane(new GatewayClient(remoteGateway, chainId, provider), address);
-  if (payload.length > maxBytes) {
-    throw new TaskError(`--text has ${payload.length} bytes, but a message on this lane can have at most ${maxBytes}.`);
-  }
   const history = logHistoryOf(provider);
-  const from = await history.head();
+  // A resumed run must search from the block that was the latest before its message was sent.
+  const from = await session.remember(`first block on chain ${chainId}`, async () => {
+    const { maxBytes } = await source.requireOpenLane(new GatewayClient(remoteGateway, chainId, provider), address);
+    if (payload.length <= maxBytes) return history.head();
+    throw new TaskError(`--text has ${payload.length} bytes, but a message on this lane can have at most ${maxBytes}.`);
+  });
 
   const id = await send(session, interoperableAddress(chainId, address), chainId, payload);
   const sentAt = performance.now();
@@ -138,14 +139,20 @@ async function echo(
   };
   const check = `Check it with: ${taskCommand("qcp:status")} --network ${session.network} --id ${id}`;
   const late = new TaskError(`The message is still on its way. Check that the relayers are running. ${check}`);
+  const giveUp = async (reason: string): Promise<never> => {
+    await session.record.discard();
+    throw new TaskError(`${reason} ${check}`);
+  };
   const readDelivery = async () => {
     const status = await readStatus();
-    if (status !== false && status !== "succeeded") throw new TaskError(`The message failed. ${check}`);
-    return readEcho();
+    return status === false || status === "succeeded" ? readEcho() : giveUp("The message failed.");
   };
 
   const echoed = await session.waitFor(`the delivery on chain ${chainId}`, poll(readDelivery, TIMEOUT_SECONDS));
-  if (echoed === false) throw late;
+  if (echoed === false) {
+    if ((await readStatus()) !== "succeeded") throw late;
+    return giveUp(`The message was delivered, but the RPC endpoint of chain ${chainId} does not serve its log.`);
+  }
   session.say(`Echo on chain ${chainId} received ${JSON.stringify(echoed.text)}.`);
   if ((await session.waitFor("the acknowledgment", poll(readStatus, TIMEOUT_SECONDS))) === false) throw late;
   session.say(`Acknowledged on chain ${session.chainId} after ${Math.round((performance.now() - sentAt) / 1_000)} s.`);

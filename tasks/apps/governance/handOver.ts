@@ -27,6 +27,8 @@ withSafeParam(
       throw new TaskError(`--roles ${args.roles}: expected one of ${Object.keys(HANDOVERS).join(", ")}.`);
     }
     const session = await openSession(hre, args);
+    // The order of the calls is safe only if their schedules are current.
+    session.record.continueFromChain();
     const handover = args.roles as Handover;
     const governed = await openGovernor(session);
     const { accessManager: manager, deploymentFile } = governed;

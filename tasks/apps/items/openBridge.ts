@@ -32,7 +32,7 @@ export async function openBridge(session: Session, only?: "at home") {
 
 /**
  * Runs `action` with a provider for the chain given by `--target`, which defaults to the configured network with ID
- * `chainId`.
+ * `chainId`. A resumed run gets the earlier result, because a transfer that has arrived may no longer pass its own checks.
  */
 export function onTarget<Result>(
   session: Session,
@@ -44,7 +44,7 @@ export function onTarget<Result>(
   if (named === undefined) {
     throw new TaskError(`No configured network has chain ID ${chainId}. Pass an RPC URL as --target.`);
   }
-  return onOtherChain(session, { key: "target", named, chainId }, action);
+  return session.remember(`chain ${chainId}`, () => onOtherChain(session, { key: "target", named, chainId }, action));
 }
 
 export function parseItemAmount(key: string, value: string): bigint {

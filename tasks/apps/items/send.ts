@@ -89,7 +89,11 @@ withCommonParams(task("asset:bridge", "Bridges items from the home chain to a re
     if (GameAssets && !(await assets.isApprovedForAll(from, address))) {
       await requireApprovalAlone(session, call);
       const approval = assets.interface.encodeFunctionData("setApprovalForAll", [address, true]);
-      await submit(session, "Approve the lockbox to transfer your items", { to: GameAssets.address, data: approval });
+      await submit(session, "Approve the lockbox to transfer your items", {
+        to: GameAssets.address,
+        data: approval,
+        isRepeatable: true,
+      });
     }
     const what = `Move ${amount} of item ${id} to ${to} on chain ${chainId}, for a fee of ${formatEther(value)}`;
     const receipt = await submit(session, what, call);

@@ -80,10 +80,11 @@ function needsPrice([a, b]: Sides, slippage: bigint): boolean {
 
 /**
  * Throws if one step would spend more than a thousandth of the deposit. Anyone can change the pool between two steps,
- * so this limit is what bounds the loss.
+ * so this limit is what bounds the loss. The next run then starts from the changed pool.
  */
-function requireSmall({ currency, amount }: Deposit, spent: bigint): void {
+async function requireSmall(session: Session, { currency, amount }: Deposit, spent: bigint): Promise<void> {
   if (spent * NEARLY_EMPTY <= amount) return;
+  await session.record.discard();
   throw new TaskError(
     `Correcting the pool's price would now cost ${currency.show(spent)}, which is more than a thousandth of your ` +
       "deposit. Someone has probably changed the pool in the meantime. Check its price, and run the task again.",
@@ -98,7 +99,7 @@ async function raiseReserves({ session, address }: Pool, sides: Sides, wanted: r
     const missing = (wanted[index] as bigint) - balance;
     isStale ||= missing > 0n || balance !== reserve;
     if (missing <= 0n) continue;
-    requireSmall(side, missing);
+    await requireSmall(session, side, missing);
     if (currency.address === ZeroAddress) {
       const data = SWAP_RESERVES.encodeFunctionData("deposit", []);
       await submit(session, `Wrap ${currency.show(missing)}`, { to: token, data, value: missing });
@@ -119,7 +120,7 @@ async function buyUnderpriced(pool: Pool, [a, b]: Sides): Promise<void> {
   const [sold, bought] = a.reserve * b.amount < b.reserve * a.amount ? [a, b] : [b, a];
   const amountIn = sqrt((sold.reserve * bought.reserve * sold.amount) / bought.amount) - sold.reserve;
   if (amountIn <= 0n) return;
-  requireSmall(sold, amountIn);
+  await requireSmall(session, sold, amountIn);
   const quote = await router.quote(sold.currency.address, bought.currency.address, amountIn);
   if (quote === undefined || quote.amountOut === 0n) return;
   await allow(sold.currency, amountIn);

@@ -9,6 +9,7 @@ import { withCommonParams, type CommonArgs } from "../../taskParams";
 import { requireFunds, submit } from "../../transactions/submit";
 import { setFirstPrice } from "./firstPrice";
 import { SLIPPAGE_HELP, openRouter, parseSlippage, withRemedy } from "./openRouter";
+import { discardIfReverting } from "../../transactions/discardIfReverting";
 
 type PoolArgs = CommonArgs & Readonly<Record<"token" | "amount" | "cos" | "slippage", string>>;
 
@@ -35,11 +36,9 @@ withCommonParams(
     const isNative = token.address === ZeroAddress;
     // The call is encoded only after the steps that prepare the pool, so check the value of BNB on its own.
     if (isNative) await requireFunds(session, [{ to: router.address, data: "0x", value: amount }]);
-    await setFirstPrice(
-      { ...exchange, session, slippage },
-      { currency: token, amount },
-      { currency: cos, amount: inCos },
-    ).catch(withRemedy);
+    const setPrice = () =>
+      setFirstPrice({ ...exchange, session, slippage }, { currency: token, amount }, { currency: cos, amount: inCos });
+    await discardIfReverting(session, setPrice).catch(withRemedy);
     await allow(cos, inCos);
     await allow(token, amount);
     const rest = [
@@ -54,5 +53,6 @@ withCommonParams(
     const what =
       `Add ${token.show(amount)} and ${cos.show(inCos)} to their pool, for liquidity tokens that you can redeem in ` +
       "the exchange's own app";
-    await submit(session, what, { to: router.address, data, value: isNative ? amount : 0n }).catch(withRemedy);
+    const call = { to: router.address, data, value: isNative ? amount : 0n };
+    await discardIfReverting(session, () => submit(session, what, call)).catch(withRemedy);
   });

@@ -4,7 +4,7 @@ import { openCOS } from "../../openDeployment";
 import { openRevenue } from "../../revenue/splitter";
 import { openSession } from "../../session";
 import { withCommonParams, type CommonArgs } from "../../taskParams";
-import { submit } from "../../transactions/submit";
+import { continueFromChain, submit } from "../../transactions/submit";
 import { openWorld } from "./openWorld";
 
 withCommonParams(task("world:collect", "Forwards the world's income to stakers and the treasury. Anyone can run this"))
@@ -15,6 +15,7 @@ withCommonParams(task("world:collect", "Forwards the world's income to stakers a
     const { splitter } = await openRevenue(session);
     const to = await world.getAddress();
     const token = await openCurrency(session, args.token);
+    await continueFromChain(session);
     // The World contract always retains one wei of COS.
     const income = token.address === cos ? (await (await openCOS(session)).cos.balanceOf(to)) - 1n : 0n;
     if (income > 0n) {

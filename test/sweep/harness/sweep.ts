@@ -50,7 +50,8 @@ export async function sweep(
   return await new Sweep(job, chain, folder, stateFolder).run(choose);
 }
 
-function useStateFolder(folder: string): Disposable {
+/** Makes commands keep their records in this folder, until the result is disposed of. */
+export function useStateFolder(folder: string): Disposable {
   const previous = process.env.XDG_STATE_HOME;
   process.env.XDG_STATE_HOME = folder;
   return {

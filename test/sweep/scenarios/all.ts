@@ -1,4 +1,5 @@
 import type { Scenario } from "../harness/scenario";
+import { APPLICATION_TASKS } from "./apps/all";
 import { GAME_TASKS } from "./games";
 import { MESSAGE_TASKS, REMOTE_CHAIN_TASKS } from "./messages";
 import { PAYMENT_TASKS } from "./payments";
@@ -16,5 +17,6 @@ export const SCENARIOS: readonly Scenario[] = [
   ...TOKEN_TASKS,
   ...PAYMENT_TASKS,
   ...GAME_TASKS,
+  ...APPLICATION_TASKS,
   ...REMOTE_CHAIN_TASKS,
 ];
