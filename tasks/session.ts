@@ -1,4 +1,4 @@
-import { parseUnits, type Provider } from "ethers";
+import type { Provider } from "ethers";
 import type { HardhatRuntimeEnvironment } from "hardhat/types";
 import { DeploymentError } from "../deploy/deploymentError";
 import type { ArtifactSource } from "../deploy/contracts";
@@ -6,6 +6,7 @@ import { isDevAccount } from "../deploy/parameters/accounts";
 import { EnvironmentReader, type Environment } from "../deploy/parameters/environment";
 import { feesOf } from "../deploy/transactions/gasPrice";
 import type { Fees } from "../sdk/chain/fees";
+import { parseGwei } from "../sdk/chain/gasPrice";
 import { isLocalChain } from "../protocol/chains";
 import { deploymentFilePath } from "../deploy/deploymentFile/deploymentFile";
 import { RPC_SETTING, TRIAL_NETWORK, trialPaths } from "../deploy/trial/trialNetwork";
@@ -225,10 +226,9 @@ function chosenGasPrice(environment: Environment): bigint | undefined {
   const read = new EnvironmentReader(environment);
   const value = read.optional("GAS_PRICE");
   if (value === undefined) return undefined;
-  if (!/^\d+(\.\d{1,9})?$/.test(value)) {
-    throw new TaskError(`GAS_PRICE: "${value}" is not a number of gwei, such as 0.1`);
-  }
-  return parseUnits(value, "gwei");
+  const price = parseGwei(value);
+  if (price === undefined) throw new TaskError(`GAS_PRICE: "${value}" is not a number of gwei, such as 0.1`);
+  return price;
 }
 
 /**

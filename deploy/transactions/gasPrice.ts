@@ -2,6 +2,7 @@ import { formatUnits, type Provider } from "ethers";
 import { defaultMinGasPrice } from "../../protocol/chains";
 import { DeploymentError } from "../deploymentError";
 import { priceOf, type Fees } from "../../sdk/chain/fees";
+import { currentFees } from "../../sdk/chain/gasPrice";
 
 /**
  * Returns the gas fees to offer. Uses `chosen` if it is given, and otherwise the RPC endpoint's suggestion, raised to
@@ -16,13 +17,7 @@ export async function feesOf(provider: Provider, chainId: bigint, chosen?: bigin
       key: "GAS_PRICE",
     });
   }
-  const { gasPrice, maxFeePerGas, maxPriorityFeePerGas } = await provider.getFeeData();
-  if (maxFeePerGas === null || maxPriorityFeePerGas === null) {
-    return { gasPrice: chosen ?? atLeast(gasPrice ?? 0n, min) };
-  }
-  if (chosen !== undefined) return { maxFeePerGas: chosen, maxPriorityFeePerGas: chosen };
-  const tip = atLeast(maxPriorityFeePerGas, min);
-  return { maxFeePerGas: maxFeePerGas - maxPriorityFeePerGas + tip, maxPriorityFeePerGas: tip };
+  return currentFees(provider, chainId, chosen);
 }
 
 /** Caps the fees at `max`, the price in wei that the user agreed to. Throws if the chain now requires more. */
@@ -44,8 +39,4 @@ export function noMoreThan(max: bigint, fees: () => Promise<Fees>): () => Promis
       { key: "GAS_PRICE" },
     );
   };
-}
-
-function atLeast(value: bigint, min: bigint): bigint {
-  return value > min ? value : min;
 }

@@ -16,7 +16,7 @@ import { SdkError } from "../errors";
 import { explainContractError } from "./contractErrors";
 import { UNFUNDED } from "./preparedCall";
 import { hasReverted } from "./awaitReceipt";
-import { sendAndConfirm } from "./sendAndConfirm";
+import { sendAndConfirm, type Request } from "./sendAndConfirm";
 
 /** The maximum number of blocks per `eth_getLogs` request, which is the limit of BSC's RPC endpoints. */
 const LOG_BLOCKS = 5_000;
@@ -38,6 +38,12 @@ export interface WriteOptions {
   readonly value?: bigint;
   /** The number of accounts that the call can pay in turn, each of which needs room in the gas limit. */
   readonly recipients?: number;
+}
+
+/** A signer that sends a client's transactions itself, as a command's does in order to record them. */
+export interface SendsCalls {
+  /** @param what Describes the transaction to the user. */
+  sendCall(what: string, request: Request): Promise<TransactionReceipt>;
 }
 
 /** A typed client for one contract. It reads through a provider and sends transactions through a signer. */
@@ -74,7 +80,7 @@ export class ContractClient<Abi extends AbiTypes> {
    * cannot pay for it, or `CHAIN_FAILED` for any other failure.
    */
   async write<Name extends FunctionName<Abi>>(
-    signer: Signer,
+    signer: Signer | (Signer & SendsCalls),
     method: Name,
     args: Args<Abi, Name>,
     { value = 0n, recipients = 0 }: WriteOptions = {},
@@ -87,6 +93,7 @@ export class ContractClient<Abi extends AbiTypes> {
       const affordable = await this.affordableGas(signer, value);
       // If the balance does not even cover the estimate, a lower limit cannot help.
       const gasLimit = affordable >= estimate && affordable < wanted ? affordable : wanted;
+      if ("sendCall" in signer) return await signer.sendCall(`Call ${method}`, { ...request, gasLimit });
       return await sendAndConfirm(signer, { ...request, gasLimit });
     } catch (cause) {
       throw this.explain(method, cause);

@@ -3,6 +3,7 @@ import { dirname, resolve } from "node:path";
 import { createInterface } from "node:readline";
 import { Command, InvalidArgumentError, Option } from "commander";
 import { ZeroAddress, getAddress, isAddress } from "ethers";
+import { parseGwei } from "../chain/gasPrice";
 import { SdkError } from "../errors";
 import { printable } from "../printable";
 import { ServerError } from "../site/server";
@@ -28,10 +29,12 @@ interface SiteOptions {
   readonly site: string;
   readonly rpc?: string;
   readonly spend?: string;
+  readonly nonce?: number;
 }
 
 interface GameOptions extends SiteOptions {
   readonly game?: number;
+  readonly to?: string;
   readonly isReadOnly?: boolean;
 }
 
@@ -53,6 +56,23 @@ function parseSpendLimit(text: string): string {
 function parseRecipient(text: string): string {
   if (text.startsWith("0x") && isAddress(text) && text !== ZeroAddress) return getAddress(text);
   throw new InvalidArgumentError("Expected an address with a valid checksum. Copy it from your wallet.");
+}
+
+/** Returns the gas price that the `GAS_PRICE` environment variable sets, in wei. */
+function chosenGasPrice(): bigint | undefined {
+  const text = process.env.GAS_PRICE?.trim() ?? "";
+  const price = parseGwei(text);
+  if (price !== undefined || text === "") return price;
+  throw new CommandError(`GAS_PRICE: "${text}" is not a number of gwei, such as 0.1`);
+}
+
+/** Returns the options with which a command records and prices its transactions. */
+function sendingOptions(name: string, { game, to }: GameOptions) {
+  const flags = [...(game === undefined ? [] : ["--game", game]), ...(to === undefined ? [] : ["--to", to])];
+  const line = ["cos-gamenet", name, ...flags].join(" ");
+  // Without --game, the folder decides which game is meant.
+  const identity = game === undefined ? `${line} in ${realpathSync(HERE)}` : line;
+  return { command: { line, identity }, gasPrice: chosenGasPrice(), say };
 }
 
 /** Asks a question in the terminal. Without a terminal, the answer is no. */
@@ -79,13 +99,18 @@ const onChain = (name: string, description: string): Command =>
       "maximum to spend in this run, including gas, in the native token (ignored on local chains)",
       parseSpendLimit,
       MAX_SPEND,
-    );
+    )
+    .option("--nonce <number>", "nonce of the first transaction, to replace a pending one that has no record", whole);
 const forGame = (name: string, description: string): Command =>
   onChain(name, description).option("--game <number>", "game ID (default: the newest ID in published.json)", whole);
 
 /** Connects to the site as the studio, and runs `work` for a game that has already been published. */
-const withGame = (options: GameOptions, work: (studio: Studio, gameId: number) => Promise<void>): Promise<void> =>
-  withStudio({ ...options, say, key: keyOf(HERE, say, false) }, async (studio) => {
+const withGame = (
+  name: string,
+  options: GameOptions,
+  work: (studio: Studio, gameId: number) => Promise<void>,
+): Promise<void> =>
+  withStudio({ ...options, ...sendingOptions(name, options), key: keyOf(HERE, say, false) }, async (studio) => {
     const id = options.game ?? (await publishedVersions(studio, HERE)).at(-1);
     if (id === undefined) {
       throw new CommandError(
@@ -123,16 +148,22 @@ onChain(
   .option("--yes", "register changed rules as a new version without asking")
   .action(async ({ yes, ...options }: SiteOptions & { readonly yes?: true }) => {
     const key = keyOf(HERE, say, true);
-    await withStudio({ ...options, say, key }, (studio) => publish(studio, HERE, async (text) => yes ?? confirm(text)));
+    await withStudio({ ...options, ...sendingOptions("publish", options), key }, (studio) =>
+      publish(studio, HERE, async (text) => yes ?? confirm(text)),
+    );
   });
 forGame(
   "items",
   "mint the items in game.json, offer them for sale on layer 2 and create the quests (safe to rerun)",
-).action((options: GameOptions) => withGame(options, (studio, id) => stockShop(studio, id, readGameFile(HERE))));
+).action((options: GameOptions) =>
+  withGame("items", options, (studio, id) => stockShop(studio, id, readGameFile(HERE))),
+);
 forGame("earnings", "show the game's players, tables, sales and income, and optionally withdraw it (safe to rerun)")
   .option("--to <address>", "pay out what is available to this address, and start withdrawing the rest", parseRecipient)
-  .action((options: GameOptions & { readonly to?: string }) =>
-    withGame({ ...options, isReadOnly: options.to === undefined }, (studio, id) => earnings(studio, id, options.to)),
+  .action((options: GameOptions) =>
+    withGame("earnings", { ...options, isReadOnly: options.to === undefined }, (studio, id) =>
+      earnings(studio, id, options.to),
+    ),
   );
 atSite(
   "bridge <game>",

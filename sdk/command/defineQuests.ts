@@ -1,3 +1,4 @@
+import type { TransactionReceipt } from "ethers";
 import type { Integer } from "../../protocol/contractAbi";
 import { GAME_QUESTS } from "../../protocol/abi/gameQuests";
 import type { GameQuests, IndexedQuest } from "../../protocol/api/indexerApi";
@@ -16,6 +17,12 @@ const nameOf = ({
   achievements,
 }: Record<Exclude<keyof IndexedQuest, "id" | "amount" | "left">, Integer | string>): string =>
   [item, until, played, won, achievements].join();
+
+/** Returns the names of the quests that a transaction has created. */
+function questsIn({ logs }: TransactionReceipt): readonly string[] {
+  const events = logs.map((log) => GAME_QUESTS.parseLog(log));
+  return events.flatMap((event) => (event?.name === "QuestDefined" ? [nameOf(event.args.terms)] : []));
+}
 
 type QuestStudio = Pick<Studio, "server" | "wallet" | "registry" | "assets" | "say"> & {
   readonly contracts: Pick<Studio["contracts"], "GameQuests">;
@@ -36,6 +43,9 @@ export async function defineQuests(
     return;
   }
   const contract = new ContractClient(contracts.GameQuests, GAME_QUESTS, registry.provider);
+  const sender = await wallet.sender();
+  // The site may not have indexed a quest that an interrupted run has created.
+  const created = sender.kept.flatMap(({ receipt }) => questsIn(receipt));
   for (const { item, played, won, claims, ...quest } of quests) {
     const terms = {
       gameId,
@@ -50,6 +60,10 @@ export async function defineQuests(
     const isShown = async (): Promise<boolean> =>
       (await ask<GameQuests>(server, `/api/games/${gameId}/quests`)).quests.map(nameOf).includes(nameOf(terms));
     if (1_000 * terms.until < Date.now() || (await isShown())) continue;
+    if (created.includes(nameOf(terms))) {
+      await waitFor("the quest to appear on the site", isShown, say);
+      continue;
+    }
     const { cap, minted } = await assets.read("itemOf", [terms.item]);
     if (cap - minted < claims) {
       throw new CommandError(
@@ -60,8 +74,9 @@ export async function defineQuests(
     if (!(await registry.read("isDeveloperOrOperator", [firstId, contract.address]))) {
       await registry.write(wallet, "setOperator", [firstId, contract.address, true]);
     }
-    await contract.write(wallet, "defineQuest", [terms]);
+    await wallet.keep(() => contract.write(wallet, "defineQuest", [terms]));
     await waitFor("the quest to appear on the site", isShown, say);
     say(`Created a quest that rewards item ${item}. It is open until ${quest.until}.`);
   }
+  await sender.release();
 }

@@ -1,11 +1,13 @@
-import { formatEther } from "ethers";
+import { formatEther, isCallException } from "ethers";
 import type { GameStats } from "../../protocol/api/indexerApi";
+import { hasReverted } from "../chain/awaitReceipt";
+import { SdkError } from "../errors";
 import { Layer2 } from "../layer2/layer2";
 import { ask, nativeSymbolOf } from "../site/server";
 import { CommandError } from "./commandError";
-import { findCredits, findFees, findSales, type Income } from "./income";
+import { findClaimed, findCredits, findFees, findSales, type Income } from "./income";
 import { requireDeveloper, requireIndexed } from "./published";
-import type { Studio } from "./studio";
+import { walletErrorOf, type Studio } from "./studio";
 import { announceWait } from "../announceWait";
 
 const KINDS = [
@@ -17,11 +19,13 @@ const STAGES = { layer2: "On layer 2", waiting: "Being withdrawn", available: "A
 /** Roughly the gas of one payout. Anyone can split a game's fees into withdrawals that are worth less than that. */
 const PAYOUT_GAS = 300_000n;
 
+const REFUSALS: readonly SdkError["code"][] = ["CHAIN_REVERTED", "CHAIN_UNFUNDED", "L2_REJECTED", "TERMS_CHANGED"];
+
 const totalOf = ({ sales = 0n, fees = 0n, royalties = 0n }: Income): bigint => sales + fees + royalties;
 
 /**
  * Prints the statistics and the unpaid income of a game and all its versions. If `to` is given, it then moves each
- * amount one step toward that address. It stores nothing locally, so it can be interrupted and repeated at any time.
+ * amount one step toward that address. It can be interrupted and repeated at any time.
  */
 export async function earnings(studio: Studio, gameId: number, to?: string): Promise<void> {
   const { server, network, provider, say } = studio;
@@ -35,7 +39,8 @@ export async function earnings(studio: Studio, gameId: number, to?: string): Pro
 
   const minWei = PAYOUT_GAS * ((await provider.getFeeData()).gasPrice ?? 0n);
   const search = async (): Promise<Income[]> => {
-    const all = await findSales(studio, layer2);
+    const all = to === undefined ? [] : [await findClaimed(studio)];
+    all.push(...(await findSales(studio, layer2)));
     for (const id of versions) all.push(...(await findFees(studio, layer2, id, minWei)));
     return all;
   };
@@ -66,6 +71,12 @@ function formatIncome(title: string, incomes: readonly Income[]): string {
   return `${[[title, ...Object.values(STAGES)], ...rows].map(format).join("\n")}\n`;
 }
 
+/** Returns true if a step has had no effect, for a reason that need not apply to the other steps. */
+function isRefusal(error: Error): boolean {
+  if (error instanceof SdkError) return REFUSALS.includes(error.code);
+  return error instanceof CommandError || isCallException(error) || hasReverted(error.cause);
+}
+
 interface Run extends Pick<Studio, "say"> {
   readonly to: string;
   readonly symbol: string;
@@ -76,7 +87,7 @@ interface Run extends Pick<Studio, "say"> {
 /**
  * Takes the next step for each income, and then for each credit. It ends by printing the total that it has paid.
  * @param readCredits Reads the credits. It is called last, because the other steps add to them.
- * @throws `CommandError` at the end if a step failed. One failure does not stop the others.
+ * @throws `CommandError` at the end if a step was refused, which does not stop the others. An outage stops them.
  */
 export async function payOut(
   incomes: readonly Income[],
@@ -99,9 +110,9 @@ export async function payOut(
       paidWei += payment.wei;
       say(`Paid ${show(payment.wei)} to ${payment.to}.`);
     } catch (error) {
-      // ContractClient wraps the wallet's errors.
-      const { message, cause } = error as Error;
-      failures.push(`Could not withdraw ${amount}: ${cause instanceof CommandError ? cause.message : message}`);
+      const reason = walletErrorOf(error) as Error;
+      if (!isRefusal(reason)) throw reason;
+      failures.push(`Could not withdraw ${amount}: ${reason.message}`);
     }
   };
   for (const income of incomes) await advance(income);

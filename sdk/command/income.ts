@@ -1,4 +1,4 @@
-import { ZeroAddress } from "ethers";
+import { ZeroAddress, type TransactionReceipt } from "ethers";
 import { STUDIO_REVENUE } from "../../protocol/abi/studioRevenue";
 import { ROLLUP_VAULT } from "../../protocol/abi/rollupVault";
 import type { Collection, Page } from "../../protocol/api/indexerApi";
@@ -17,6 +17,8 @@ import { poll, type Studio } from "./studio";
 
 /** Limits how long a faulty site can keep the command reading. */
 const MAX_PAGES = 1_000;
+/** Names the step in the record. */
+const FORWARD = "Forward the royalties";
 
 /** A studio's money in one place, and the step that moves it on. Amounts are the studio's own share, in wei. */
 export interface Income {
@@ -101,16 +103,8 @@ export async function findFees(studio: Studio, layer2: Layer2, gameId: number, m
     const proof = await finalProof(layer2, index);
     const royalties = await ownRoyalties(BigInt(item), BigInt(amounts.royalties));
     const advance = async (to: string): Promise<Payment> => {
-      const receipt = proof && (await layer2.contracts.claimFees(wallet, proof));
-      // The vault pays royalties to the studio's own account, so they are forwarded from there.
-      const value = (receipt?.logs ?? []).reduce((sum, log) => {
-        const event = ROLLUP_VAULT.parseLog(log);
-        const isOwn = event?.name === "ExitClaimed" && event.args.owner === wallet.address;
-        return isOwn && Number(event.args.asset) === ASSET.BNB ? sum + event.args.amount : sum;
-      }, 0n);
-      // eslint-disable-next-line project/ethers-wait -- The studio's wallet returns its own wait, which uses awaitReceipt.
-      if (value > 0n && to !== wallet.address) await (await wallet.sendTransaction({ to, value })).wait();
-      return { to, wei: value };
+      if (proof !== undefined) await wallet.keep(() => layer2.contracts.claimFees(wallet, proof));
+      return forwardRoyalties(studio, to);
     };
     const stage = proof === undefined ? "waiting" : "available";
     found.push({ stage, asset, fees: shareOf(BigInt(amounts.fees)), royalties, advance });
@@ -124,6 +118,37 @@ export async function findFees(studio: Studio, layer2: Layer2, gameId: number, m
     found.push({ stage: "available", fees: shareOf(await venue.read(view, [gameId, ZeroAddress]), 0n), advance });
   }
   return found;
+}
+
+/** Finds the royalties that an interrupted run has claimed, and has not forwarded yet. */
+export async function findClaimed(studio: Studio): Promise<Income> {
+  const royalties = await claimedRoyalties(studio);
+  if (royalties === 0n) await (await studio.wallet.sender()).release();
+  return { stage: "available", royalties, advance: (to) => forwardRoyalties(studio, to) };
+}
+
+/** Forwards claimed royalties, which the vault pays to the studio's own account. */
+async function forwardRoyalties(studio: Studio, to: string): Promise<Payment> {
+  const { wallet } = studio;
+  const value = await claimedRoyalties(studio);
+  if (value > 0n && to !== wallet.address) await wallet.keep(() => wallet.sendCall(FORWARD, { to, value }));
+  await (await wallet.sender()).release();
+  return { to, wei: value };
+}
+
+/** Returns the royalties of the recorded claims since the last forwarding, in wei. */
+async function claimedRoyalties({ wallet }: Studio): Promise<bigint> {
+  const { kept } = await wallet.sender();
+  const claims = kept.slice(kept.findLastIndex(({ what }) => what === FORWARD) + 1);
+  return claims.reduce((sum, { receipt }) => sum + paidTo(wallet.address, receipt), 0n);
+}
+
+function paidTo(owner: string, { logs }: TransactionReceipt): bigint {
+  return logs.reduce((sum, log) => {
+    const event = ROLLUP_VAULT.parseLog(log);
+    const isOwn = event?.name === "ExitClaimed" && event.args.owner === owner;
+    return isOwn && Number(event.args.asset) === ASSET.BNB ? sum + event.args.amount : sum;
+  }, 0n);
 }
 
 /** Finds what the layer 1 contracts have credited to the studio's key, from all of its games. */

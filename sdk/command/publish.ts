@@ -1,11 +1,11 @@
 import { join } from "node:path";
+import { getCreateAddress } from "ethers";
 import { ROLLUP_VAULT } from "../../protocol/abi/rollupVault";
 import { equipmentId } from "../../protocol/game/assetId";
 import { MAX_ITEMS } from "../../protocol/game/manifest";
 import { creationOf, withGameId } from "../../protocol/game/ownItems";
 import { isSinglePlayer } from "../../protocol/api/hostedGames";
 import { MAX_VERSIONS, gameUri } from "../../protocol/game/versions";
-import type { UnconfirmedError } from "../chain/awaitReceipt";
 import { ContractClient } from "../chain/contractClient";
 import type { SdkError } from "../errors";
 import { uploadFiles } from "../files/uploadFiles";
@@ -17,6 +17,11 @@ import { GAME_FILE, packGame, type PackedGame } from "./packGame";
 import { publishedVersions, requireDeveloper, requireIndexed, saveVersions, versionsAt } from "./published";
 import { waitFor, type Studio } from "./studio";
 import { announceWait } from "../announceWait";
+
+/** The number of the account's latest transactions among which rules that it has already deployed are searched for. */
+const SEARCHED_NONCES = 8;
+/** After it has deployed rules, a release that fails sends at most one more transaction. */
+const RELEASE_NONCES = 2;
 
 /** The values that the game should have in the registry. */
 interface Rules {
@@ -97,7 +102,8 @@ async function rulesOf(folder: string, { source, manifest }: PackedGame): Promis
 /** Brings the registry up to date with a game, and returns the IDs of its current version and its first version. */
 export async function register(studio: Registrar, folder: string, game: Release, confirm: Confirm) {
   const { wallet, registry, say } = studio;
-  const versions = await publishedVersions(studio, folder);
+  const saved = await publishedVersions(studio, folder);
+  const versions = (await hasLostId(studio, saved, game.code)) ? [] : saved;
   const firstId = versions[0];
   const lastId = versions.at(-1);
   if (firstId !== undefined && lastId !== undefined) {
@@ -122,24 +128,47 @@ export async function register(studio: Registrar, folder: string, game: Release,
     }
   }
   const id = Number(await registry.read("gameCount", [])) + 1;
-  const creation = creationOf(withGameId(game.code, firstId ?? id));
-  // eslint-disable-next-line project/ethers-wait -- The studio's wallet returns its own wait, which uses awaitReceipt.
-  const rules = (await (await wallet.sendTransaction({ data: creation })).wait())?.contractAddress;
-  if (!rules) {
-    throw new CommandError("The transaction that deploys the rules created no contract. Run the command again.");
-  }
+  const rules = await deployRules(studio, withGameId(game.code, firstId ?? id));
   await saveVersions(studio, folder, [...versions, id]);
   await registry
     .write(wallet, "registerGame", [rules, game.rakeBps, game.callGas, gameUri(game.cid, firstId), id])
     .catch(async (error: SdkError) => {
       // Forget the ID unless the transaction may still succeed, because another game will take it.
-      const { cause } = error;
-      const isFinal = cause instanceof CommandError && (cause.cause as UnconfirmedError)?.outcome !== "unknown";
-      if (error.code !== "CHAIN_FAILED" || isFinal) await saveVersions(studio, folder, versions);
+      if (!(await wallet.sender()).hasStepInFlight) await saveVersions(studio, folder, versions);
       throw error;
     });
   say(`Registered version ${versions.length + 1} of the game with ID ${id}.`);
   return { id, firstId: firstId ?? id };
+}
+
+/** Returns the address of rules with this code. They are deployed unless the account has recently done so. */
+async function deployRules(studio: Registrar, code: string): Promise<string> {
+  const found = await findRules(studio, code, SEARCHED_NONCES);
+  if (found !== undefined) return found;
+  const { contractAddress } = await studio.wallet.sendCall("Deploy the rules", { to: null, data: creationOf(code) });
+  if (contractAddress === null) {
+    throw new CommandError("The transaction that deploys the rules created no contract. Run the command again.");
+  }
+  return contractAddress;
+}
+
+/** Returns the address of a contract with this code that one of the account's last `count` transactions has created. */
+async function findRules({ wallet }: Registrar, code: string, count: number): Promise<string | undefined> {
+  const next = await wallet.getNonce();
+  for (let nonce = next - 1; nonce >= Math.max(0, next - count); nonce--) {
+    const address = getCreateAddress({ from: wallet.address, nonce });
+    if ((await wallet.provider.getCode(address)) === code) return address;
+  }
+  return undefined;
+}
+
+/** Returns true if a first release was interrupted after it had saved its ID, and another game has taken that ID. */
+async function hasLostId(studio: Registrar, [id, ...later]: readonly number[], code: string): Promise<boolean> {
+  if (id === undefined || later.length > 0) return false;
+  const { developer, rules } = await studio.registry.read("gameOf", [id]);
+  if (developer === studio.wallet.address) return false;
+  const deployed = await findRules(studio, withGameId(code, id), RELEASE_NONCES);
+  return deployed !== undefined && deployed !== rules;
 }
 
 /** Throws if an item of the shop is missing from the manifest, because its owners could no longer use or sell it. */

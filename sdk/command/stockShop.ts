@@ -1,10 +1,12 @@
-import { parseEther } from "ethers";
+import { ZeroAddress, parseEther } from "ethers";
+import { ROLLUP } from "../../protocol/abi/rollup";
 import { KIND, equipmentId } from "../../protocol/game/assetId";
 import { firstIdIn } from "../../protocol/game/versions";
-import type { L2Account } from "../layer2/l2Account";
+import { ContractClient } from "../chain/contractClient";
+import type { L2Account, OfferTerms } from "../layer2/l2Account";
 import { Layer2 } from "../layer2/layer2";
 import { ASSET } from "../layer2/rollupClient";
-import { firstItems } from "../layer2/sequencerApi";
+import { firstItems, type LeafNamed } from "../layer2/sequencerApi";
 import { CommandError } from "./commandError";
 import { defineQuests } from "./defineQuests";
 import { GAME_FILE, type GameSource } from "./packGame";
@@ -14,6 +16,8 @@ import { announceWait } from "../announceWait";
 /** The studio's royalty on resales, in basis points. */
 const ROYALTY_BPS = 500;
 const OFFER_SECONDS = 365 * 86_400;
+/** An offer that is younger than this is not renewed, unless its terms differ. */
+const RENEWAL_SECONDS = 86_400n;
 const DEPOSIT_MS = 300_000;
 /** Amount in wei to deposit in order to create the layer 2 account. */
 const FIRST_DEPOSIT = 10n ** 9n;
@@ -35,34 +39,28 @@ export async function stockShop(studio: Studio, versionId: number, { items, ques
   const uri = await studio.registry.read("metadataOf", [versionId]);
   const gameId = firstIdIn(uri) ?? versionId;
   const layer2 = await Layer2.connect(network.rollup, server.origin, provider, fetch);
+  // An earlier run may have made a deposit or a listing that layer 2 does not show yet.
+  await awaitQueue(studio, layer2, "layer 2 to process the latest deposits");
   const openAccount = () => layer2.deposit(wallet, ASSET.BNB, FIRST_DEPOSIT, AbortSignal.timeout(DEPOSIT_MS));
   const account =
     (await layer2.account(wallet)) ?? (await announceWait("the first deposit to layer 2", openAccount(), say));
   const marketOf = async (id: bigint) =>
     (await layer2.sequencer.marketsOf(id)).find(({ asset }) => asset === ASSET.BNB);
-  let entry = -1n;
   for (const item of items) {
     const id = equipmentId(gameId, item.number);
     const held = await mint(studio, gameId, item, quests, uri.replace(/#.*/, ""));
-    if (held > 0n) entry = await depositStock(studio, layer2, account, id, held);
-    if ((await marketOf(id)) === undefined) entry = await layer2.contracts.listItem(wallet, id, ASSET.BNB);
+    if (held > 0n) await depositStock(studio, layer2, account, id, held);
+    if ((await marketOf(id)) === undefined) await layer2.contracts.listItem(wallet, id, ASSET.BNB);
   }
-  await waitFor(
-    "the items to be deposited to layer 2",
-    async () => (await layer2.sequencer.info()).pending.queue > entry,
-    say,
-  );
+  await awaitQueue(studio, layer2, "the items to be deposited to layer 2");
   for (const { number, price } of items) {
     const id = equipmentId(gameId, number);
     const market = await waitFor("the item's market to open on layer 2", () => marketOf(id), say);
     const stock = await stockOf(account, id);
     const receive = await account.balance(ASSET.BNB);
     if (stock !== undefined) {
-      await account.offerItem(stock, market, receive?.index ?? 0, {
-        amount: stock.amount,
-        price: parseEther(price),
-        until: await layer2.after(OFFER_SECONDS),
-      });
+      const terms = { amount: stock.amount, price: parseEther(price), until: await layer2.after(OFFER_SECONDS) };
+      if (!isOffered(stock, market, terms)) await account.offerItem(stock, market, receive?.index ?? 0, terms);
     }
     const status = stock === undefined ? "sold out" : `${stock.amount} offered at ${price} each, for one year`;
     say(`item ${number}: ${status}`);
@@ -71,19 +69,31 @@ export async function stockShop(studio: Studio, versionId: number, { items, ques
   say(`The shop is at ${server.origin}/market/${gameId}`);
 }
 
-/** Deposits items to the studio's account, and approves the vault if necessary. Returns the L1 queue entry's number. */
+/** Waits until the sequencer has processed every entry that is in the L1 queue now. */
+async function awaitQueue({ network, provider, say }: Studio, { sequencer }: Layer2, what: string): Promise<void> {
+  const { queueLength } = await new ContractClient(network.rollup, ROLLUP, provider).read("head", []);
+  await waitFor(what, async () => (await sequencer.info()).pending.queue >= queueLength, say);
+}
+
+/** Returns true if the stock has a recent public offer with these terms. */
+function isOffered({ offer }: LeafNamed<"Item">, market: LeafNamed<"Market">, terms: OfferTerms): boolean {
+  if (offer?.market !== market.index || offer.feeBps !== market.feeBps || offer.buyer !== ZeroAddress) return false;
+  return offer.amount === terms.amount && offer.price === terms.price && offer.until > terms.until - RENEWAL_SECONDS;
+}
+
+/** Deposits items to the studio's account, and approves the vault if necessary. */
 async function depositStock(
   { assets, contracts, wallet }: Studio,
   layer2: Layer2,
   account: L2Account,
   item: bigint,
   amount: bigint,
-): Promise<bigint> {
+): Promise<void> {
   await layer2.contracts.requireDeposit({ item, amount });
   if (!(await assets.read("isApprovedForAll", [wallet.address, contracts.RollupVault]))) {
     await assets.write(wallet, "setApprovalForAll", [contracts.RollupVault, true]);
   }
-  return layer2.contracts.depositItems(wallet, item, amount, wallet.address, account.index);
+  await layer2.contracts.depositItems(wallet, item, amount, wallet.address, account.index);
 }
 
 /** Defines an item and mints its stock if necessary. Returns the wallet's balance of the item on layer 1. */

@@ -1,31 +1,21 @@
 import { existsSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { isDeepStrictEqual } from "node:util";
-import {
-  JsonRpcProvider,
-  MaxUint256,
-  Transaction,
-  Wallet,
-  formatEther,
-  isHexString,
-  parseEther,
-  type TransactionRequest,
-  type TransactionResponse,
-} from "ethers";
+import { JsonRpcProvider, MaxUint256, Wallet, isHexString, parseEther } from "ethers";
 import { GAME_ASSETS, type GameAssetsAbi } from "../../protocol/abi/gameAssets";
 import { GAME_REGISTRY, type GameRegistryAbi } from "../../protocol/abi/gameRegistry";
 import type { OnchainConfig } from "../../protocol/api/onchainConfig";
 import type { Network, ReadyNetwork } from "../../protocol/api/siteNetwork";
 import { isLocalChain } from "../../protocol/chains";
-import { awaitReceipt, type SentTransaction } from "../chain/awaitReceipt";
 import { ContractClient } from "../chain/contractClient";
 import { pause } from "../chain/pause";
-import { UNFUNDED } from "../chain/preparedCall";
 import { SdkError } from "../errors";
+import { RecordError } from "../records/recordError";
 import { ask, type Server } from "../site/server";
 import { keepOutOfGit } from "../store/gitIgnore";
 import { CommandError } from "./commandError";
 import { requireServedContracts } from "./servedContracts";
+import { StudioWallet, type WalletOptions } from "./studioWallet";
 import { announceWait } from "../announceWait";
 
 const KEY_FILE = "studio.key";
@@ -41,7 +31,7 @@ export interface Studio {
   readonly server: Server;
   readonly network: ReadyNetwork;
   readonly provider: JsonRpcProvider;
-  readonly wallet: Wallet;
+  readonly wallet: StudioWallet;
   readonly registry: ContractClient<GameRegistryAbi>;
   readonly assets: ContractClient<GameAssetsAbi>;
   readonly contracts: OnchainConfig["contracts"];
@@ -112,7 +102,7 @@ export function keyOf(folder: string, say: Studio["say"], mayCreate: boolean): s
   return key;
 }
 
-interface StudioOptions extends Pick<Studio, "say"> {
+interface StudioOptions extends Pick<WalletOptions, "say" | "command" | "gasPrice" | "nonce"> {
   readonly site: string;
   readonly key: string;
   /** RPC URL. Defaults to the one that the site provides for wallets. */
@@ -125,58 +115,6 @@ interface StudioOptions extends Pick<Studio, "say"> {
   readonly to?: string | undefined;
   /** Set to true if the run sends no transactions, and therefore needs no gas. */
   readonly isReadOnly?: boolean;
-}
-
-/**
- * A wallet that caps the total of value and gas that it can spend. The cap is needed because the site controls the
- * chain, RPC URL, recipients and prices.
- */
-class LimitedWallet extends Wallet {
-  constructor(
-    key: string,
-    provider: JsonRpcProvider,
-    private leftWei: bigint,
-    private readonly payee: string | undefined,
-    private readonly say: Studio["say"],
-  ) {
-    super(key, provider);
-  }
-
-  /**
-   * Broadcasts a transaction, and returns a response that has only `wait`, which is all that the clients use. That
-   * method decides the outcome with {@link awaitReceipt}, even if the broadcast has failed.
-   */
-  override async sendTransaction(request: TransactionRequest): Promise<TransactionResponse> {
-    const provider = this.provider as JsonRpcProvider;
-    const afterBlock = await provider.getBlockNumber();
-    const raw = await this.signTransaction(await this.populateTransaction(request));
-    const { hash, from, nonce, to, data, value } = Transaction.from(raw);
-    let error: unknown;
-    try {
-      await provider.send("eth_sendRawTransaction", [raw]);
-    } catch (cause) {
-      if (UNFUNDED.test(`${cause}`)) throw cause;
-      error = cause;
-    }
-    const sent = { hash, from, nonce, to, data, value, afterBlock, error } as SentTransaction;
-    const wait = (confirmations = 1) =>
-      awaitReceipt(provider, sent, { say: this.say, confirmations }).catch((cause: Error) => {
-        throw new CommandError(`${cause.message} Run the command again to continue where it stopped.`, { cause });
-      });
-    return { wait } as TransactionResponse;
-  }
-
-  override async signTransaction(request: TransactionRequest): Promise<string> {
-    const { to, data, gasLimit, gasPrice, maxFeePerGas } = request;
-    const value = this.payee !== undefined && to === this.payee && (data ?? "0x") === "0x" ? 0 : request.value;
-    const wei = BigInt(value ?? 0) + BigInt(gasLimit ?? 0) * BigInt(maxFeePerGas ?? gasPrice ?? 0);
-    this.leftWei -= wei;
-    if (this.leftWei >= 0n) return super.signTransaction(request);
-    throw new CommandError(
-      `The next transaction costs up to ${formatEther(wei)} in the native token, which would exceed the ` +
-        "--spend limit for this run. Raise --spend only if you trust the site.",
-    );
-  }
 }
 
 /**
@@ -209,12 +147,18 @@ async function askFaucet(server: Server, address: string, say: Studio["say"]): P
   await waitFor("funds from the faucet", isPaid, say);
 }
 
+/** Returns the wallet's own error if `ContractClient` has wrapped it, and any other error as it is. */
+export function walletErrorOf(error: unknown): unknown {
+  const cause = error instanceof SdkError ? error.cause : undefined;
+  return cause instanceof CommandError || cause instanceof RecordError ? cause : error;
+}
+
 /**
  * Connects to a site's home chain, runs `work`, and disconnects. On a local network, an account without funds is topped
  * up from the faucet.
  */
 export async function withStudio<Result>(
-  { site, rpc, key, say, spend = MAX_SPEND, folder = ".", to, isReadOnly }: StudioOptions,
+  { site, rpc, key, say, spend = MAX_SPEND, folder = ".", to, isReadOnly, command, gasPrice, nonce }: StudioOptions,
   work: (studio: Studio) => Promise<Result>,
 ): Promise<Result> {
   const server = serverAt(site);
@@ -230,7 +174,8 @@ export async function withStudio<Result>(
     staticNetwork: true,
   });
   try {
-    const wallet = new LimitedWallet(key, provider, isLocal ? MaxUint256 : parseEther(spend), to, say);
+    const limitWei = isLocal ? MaxUint256 : parseEther(spend);
+    const wallet = new StudioWallet(key, provider, { limitWei, payee: to, command, gasPrice, nonce, say });
     const assets = new ContractClient(contracts.GameAssets, GAME_ASSETS, provider);
     const registry = new ContractClient(await assets.read("REGISTRY", []), GAME_REGISTRY, provider);
     if (!isReadOnly) {
@@ -247,12 +192,11 @@ export async function withStudio<Result>(
       await askFaucet(server, wallet.address, say);
     }
     // The commands skip the steps that are done, but a step that an earlier run left pending does not look done.
-    const isSettled = async () => isReadOnly || (await wallet.getNonce("pending")) <= (await wallet.getNonce());
-    await waitFor("the account's pending transactions", isSettled, say);
+    if (!isReadOnly) await wallet.sender();
     return await work({ server, network, provider, wallet, registry, assets, contracts, say });
   } catch (error) {
-    // ContractClient wraps the wallet's errors in an SdkError, so unwrap it.
-    throw error instanceof SdkError && error.cause instanceof CommandError ? error.cause : error;
+    const cause = walletErrorOf(error);
+    throw cause instanceof RecordError ? new CommandError(cause.message, { cause: cause.cause }) : cause;
   } finally {
     provider.destroy();
   }

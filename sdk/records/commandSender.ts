@@ -59,6 +59,11 @@ export class CommandSender {
    */
   async continueFromChain(): Promise<void> {
     this.record.continueFromChain();
+    await this.settlePending();
+  }
+
+  /** Waits briefly for the account's pending transactions, and throws a `RecordError` if one without a record is stuck. */
+  async settlePending(): Promise<void> {
     await this.nonces.next(await otherRecords(this.record.path));
   }
 

@@ -13,6 +13,7 @@ const NODE_ONLY: ReadonlySet<string> = new Set([
   "records/nonceChooser.ts",
   "records/otherRecords.ts",
   "records/recordFile.ts",
+  "records/stepSender.ts",
   "store/fileStore.ts",
   "store/fileSystem.ts",
   "store/folderLock.ts",

@@ -1,12 +1,13 @@
 import { loadFixture, setBalance, time } from "@nomicfoundation/hardhat-network-helpers";
 import { expect } from "chai";
-import { BrowserProvider, Wallet, id, parseEther } from "ethers";
+import { BrowserProvider, MaxUint256, id, parseEther } from "ethers";
 import { network } from "hardhat";
 import { GAME_ASSETS } from "../../../protocol/abi/gameAssets";
 import { GAME_REGISTRY } from "../../../protocol/abi/gameRegistry";
 import { KIND, equipmentId } from "../../../protocol/game/assetId";
 import { ContractClient } from "../../../sdk/chain/contractClient";
 import { defineQuests } from "../../../sdk/command/defineQuests";
+import { StudioWallet } from "../../../sdk/command/studioWallet";
 import { params } from "../../support/contracts/assets";
 import { deployed } from "../../tasks/support";
 
@@ -14,7 +15,7 @@ import { deployed } from "../../tasks/support";
 async function withTwoVersions() {
   const games = (await loadFixture(deployed)).deployment.games!;
   const provider = new BrowserProvider(network.provider, undefined, { cacheTimeout: -1 });
-  const wallet = new Wallet(id("studio"), provider);
+  const wallet = new StudioWallet(id("studio"), provider, { limitWei: MaxUint256, say: () => undefined });
   await setBalance(wallet.address, parseEther("10"));
   const { rules } = await games.registry.gameOf(1);
   await games.registry.connect(wallet).registerGame(rules, 0, 100_000, "", 0);

@@ -3,10 +3,15 @@ import { parseEther } from "ethers";
 import { CommandError } from "../../../sdk/command/commandError";
 import { payOut } from "../../../sdk/command/earnings";
 import type { Income } from "../../../sdk/command/income";
+import { SdkError } from "../../../sdk/errors";
 import { errorOf } from "../../support/expectError";
 
 const RUN = { to: "0x01", symbol: "BNB", minWei: 10n, say: () => undefined };
-const FAILING: Income = { stage: "available", fees: 50n, advance: () => Promise.reject(new Error("reverted")) };
+const FAILING: Income = {
+  stage: "available",
+  fees: 50n,
+  advance: () => Promise.reject(new SdkError("CHAIN_REVERTED")),
+};
 
 describe("cos-gamenet earnings", () => {
   it("collects only earnings that are due and worth the gas, and continues after one step fails", async () => {
@@ -26,6 +31,12 @@ describe("cos-gamenet earnings", () => {
     const readCredits = async () => [income("available", 40n)];
     await errorOf(payOut(incomes, readCredits, RUN), CommandError);
     expect(advanced).to.deep.equal([10n, 30n, 40n]);
+  });
+
+  it("takes no further step after one whose outcome is unknown", async () => {
+    const lost: Income = { ...FAILING, advance: () => Promise.reject(new SdkError("SEQUENCER_UNAVAILABLE")) };
+    const readCredits = () => Promise.reject(new Error("The run went on."));
+    expect((await errorOf(payOut([lost], readCredits, RUN), SdkError)).code).to.equal("SEQUENCER_UNAVAILABLE");
   });
 
   it("ends with a total that includes royalties, counts claimed fees once and leaves out failed steps", async () => {

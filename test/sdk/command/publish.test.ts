@@ -2,18 +2,19 @@ import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { loadFixture, setBalance } from "@nomicfoundation/hardhat-network-helpers";
 import { expect } from "chai";
-import { BrowserProvider, Wallet, id, parseEther } from "ethers";
+import { BrowserProvider, MaxUint256, id, parseEther } from "ethers";
 import { ethers, network } from "hardhat";
 import { GAME_ASSETS } from "../../../protocol/abi/gameAssets";
 import { GAME_REGISTRY } from "../../../protocol/abi/gameRegistry";
 import { KIND } from "../../../protocol/game/assetId";
-import { withGameId } from "../../../protocol/game/ownItems";
+import { creationOf, withGameId } from "../../../protocol/game/ownItems";
 import { SAMPLE_RULES } from "../../../protocol/game/sampleRules";
 import { gameUri } from "../../../protocol/game/versions";
 import { ContractClient } from "../../../sdk/chain/contractClient";
 import { CommandError } from "../../../sdk/command/commandError";
 import { register } from "../../../sdk/command/publish";
 import { publishedVersions, saveVersions } from "../../../sdk/command/published";
+import { StudioWallet } from "../../../sdk/command/studioWallet";
 import { SdkError } from "../../../sdk/errors";
 import { temporaryFolder } from "../../support/temporaryFolder";
 import { deployed } from "../../tasks/support";
@@ -44,7 +45,7 @@ async function published() {
   const registry = new ContractClient(`${games?.registry.target}`, GAME_REGISTRY, provider);
   const assets = new ContractClient(`${games?.assets.target}`, GAME_ASSETS, provider);
   const studioOf = async (name: string) => {
-    const wallet = new Wallet(id(name), provider);
+    const wallet = new StudioWallet(id(name), provider, { limitWei: MaxUint256, say: () => undefined });
     await setBalance(wallet.address, parseEther("10"));
     return { server, wallet, registry, assets, network: { id: "test" }, say: () => undefined };
   };
@@ -105,6 +106,15 @@ describe("cos-gamenet publish", () => {
     await register(studio, folder, { ...GAME, rakeBps: 10_000 }, no).catch(() => undefined);
     await register(studio, temporaryFolder("other-"), GAME, no);
     expect(await publishedVersions(studio, folder)).to.deep.equal([]);
+  });
+
+  it("registers a game under a new ID if another developer has taken the one that an interrupted release saved", async () => {
+    const { studio, thief, firstId } = await published();
+    const folder = temporaryFolder("game-");
+    await studio.wallet.sendCall("Deploy", { to: null, data: creationOf(withGameId(GAME.code, firstId + 1)) });
+    await saveVersions(studio, folder, [firstId + 1]);
+    await register(thief, temporaryFolder("other-"), GAME, no);
+    expect(await register(studio, folder, GAME, no)).to.deep.equal({ id: firstId + 2, firstId: firstId + 2 });
   });
 
   it("registers nothing if published.json is malformed or states a newer version, and leaves it unchanged", async () => {

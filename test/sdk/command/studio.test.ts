@@ -32,11 +32,12 @@ describe("withStudio: protecting the developer's key from a malicious site", () 
   let told: { chainId: number; contracts: object; price: bigint; gasPrice: bigint; balance: bigint; code: string };
   /** Values of the transactions that the site has got signed. */
   let signed: bigint[];
+  let nonce: number;
 
   function respond({ id, method, params }: { id: number; method: string; params: string[] }): object {
     if (method === "eth_sendRawTransaction") {
       signed.push(Transaction.from(params[0]).value);
-      return { id, error: { message: "insufficient funds" } };
+      return { id, error: { code: -32_000, message: "insufficient funds" } };
     }
     const results: Record<string, unknown> = {
       eth_call: toBeHex(told.price, 32),
@@ -44,6 +45,7 @@ describe("withStudio: protecting the developer's key from a malicious site", () 
       eth_getBalance: toBeHex(told.balance),
       eth_getBlockByNumber: BLOCK,
       eth_getCode: told.code,
+      eth_getTransactionCount: toBeHex(nonce),
     };
     return { id, result: results[method] ?? "0x1" };
   }
@@ -57,6 +59,7 @@ describe("withStudio: protecting the developer's key from a malicious site", () 
   beforeEach(async () => {
     told = { chainId: 56, contracts: CONTRACTS, price: 1n, gasPrice: 1n, balance: 1n, code: "0x" };
     signed = [];
+    nonce = 1;
     folder = temporaryFolder("studio-");
     server = createServer(async (request, reply) => {
       const onchain = { chains: [{ walletRpc: site }], contracts: { ...UNPINNED, ...told.contracts } };
@@ -84,7 +87,15 @@ describe("withStudio: protecting the developer's key from a malicious site", () 
 
   it("signs no transaction that would push a run's total value and gas above the spending limit", async () => {
     told.price = parseEther("0.02");
-    expect(await run((studio) => list(studio).catch(() => list(studio)))).to.be.instanceOf(CommandError);
+    const listTwice = async (studio: Studio) => {
+      await list(studio).catch(() => undefined);
+      nonce += 1;
+      return list(studio);
+    };
+    expect(await run(listTwice))
+      .to.be.instanceOf(CommandError)
+      .with.property("message")
+      .that.contains("--spend");
     told.price = 1n;
     // The site estimates 1 gas, so the whole gas limit costs about 1 in the native token.
     told.gasPrice = parseEther("1") / withGasMargin(1n);
@@ -95,8 +106,8 @@ describe("withStudio: protecting the developer's key from a malicious site", () 
 
   it("exempts only plain transfers to the developer's chosen address from the spending limit", async () => {
     const value = parseEther("1");
-    const pay = (to: string, data: string | null = null) =>
-      run(({ wallet }) => wallet.sendTransaction({ to, value, data }), { to: HONEST });
+    const pay = (to: string, data = "0x") =>
+      run(({ wallet }) => wallet.sendCall("Pay", { to, value, data }), { to: HONEST });
     expect(await pay(THIEF)).to.be.instanceOf(CommandError);
     expect(await pay(HONEST, "0x01")).to.be.instanceOf(CommandError);
     await pay(HONEST);
