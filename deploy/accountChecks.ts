@@ -1,6 +1,5 @@
 import { ZeroAddress, isError, type Provider } from "ethers";
 import { SAFE_CONTROL } from "../protocol/abi/safeControl";
-import { COS_TOKEN } from "../protocol/abi/cosToken";
 import { posterCodeProblem } from "../protocol/layer2/posterCode";
 import { SENTINEL } from "../protocol/safe";
 import type { DeploymentParameters } from "./parameters";
@@ -8,6 +7,9 @@ import type { AccountRules } from "./parameters/accounts";
 import { BSC_CHAIN_ID } from "../protocol/chains";
 import type { Report } from "./parameters/problems";
 import { VESTING_GROUPS } from "./parameters/token";
+import { contractName } from "../sdk/receivers/contractName";
+import { findLoss, isToken, type Payment } from "../sdk/receivers/receiverRule";
+import { describeLoss } from "../sdk/receivers/requireReceiver";
 
 /** What the configured accounts are on the chain, for the deployer to review before anything is sent. */
 export interface AccountReport {
@@ -66,6 +68,13 @@ const MAX_LISTED_MODULES = 10;
 const MAX_NESTING = 3;
 
 const EOA_REMEDY = "On a test network, you can set ALLOW_EOA_MULTISIG to true instead.";
+
+/** What the replaceable accounts that receive funds are paid in. */
+const PAYMENTS: Readonly<Record<string, Payment>> = {
+  TREASURY: "native",
+  COMMUNITY: "token",
+  POSTING_RECEIVER: "native",
+};
 
 const KINDS = {
   eoa: "an externally owned account",
@@ -163,6 +172,11 @@ async function objectionTo(
     return because("It can never be replaced, so first create its Safe on this chain, or send a transaction from it.");
   }
   if (!hasCode(account)) return undefined;
+  const payment = need === "permanent" ? "token" : PAYMENTS[key];
+  const loss = payment && (await findLoss(address, { chain: provider, nameOf: contractName, payment }));
+  if (loss !== undefined) {
+    return { message: `${address} is ${describeLoss(loss)}, which would lose what it receives. Enter another account.` };
+  }
   if (key === "TREASURY" && !(await acceptsTransfers(provider, address, deployer))) {
     return because("It rejects plain transfers, so it could not receive its BNB. Enter an account that accepts them.");
   }
@@ -274,10 +288,7 @@ async function inspect(provider: Provider, to: string, nesting: number): Promise
   if (code.startsWith(DELEGATION_PREFIX)) return { kind: "delegated" };
   const safe = nesting === 0 ? undefined : await readSafe(provider, to, nesting);
   if (safe !== undefined) return safe;
-  const supply = await tryCall(provider, to, COS_TOKEN.encodeFunctionData("totalSupply"), (data) =>
-    COS_TOKEN.decodeReturned("totalSupply", data),
-  );
-  return { kind: supply === undefined ? "contract" : "token" };
+  return { kind: (await isToken(provider, to)) ? "token" : "contract" };
 }
 
 /** Returns undefined if the contract is not a Safe that has been set up. */

@@ -4,7 +4,13 @@ import { SdkError } from "./errors";
 import { requireKnownVersion } from "./store/knownVersion";
 
 const CONTRACT = z.object({ address: z.string().regex(/^0x[0-9a-fA-F]{40}$/), block: z.number().int().nonnegative() });
-const DEPLOYMENT_FILE = z.object({ chainId: z.number().int().positive(), contracts: z.record(z.string(), CONTRACT) });
+const DEPLOYMENT_FILE = z.object({
+  chainId: z.number().int().positive(),
+  contracts: z.record(z.string(), CONTRACT),
+  external: z.record(z.string(), CONTRACT).catch({}),
+  // A lockbox's first constructor argument is its token.
+  lockboxes: z.array(CONTRACT.extend({ args: z.array(z.unknown()) })).catch([]),
+});
 
 /** A contract's entry in a deployment file. */
 export interface DeployedContract {
@@ -28,6 +34,8 @@ export class DeploymentFile {
     /** The ID of the chain that the contracts are deployed on. */
     readonly chainId: bigint,
     private readonly contracts: Readonly<Record<string, DeployedContract>>,
+    /** The name and address of each contract in the file, including lockboxes, their tokens and external contracts. */
+    readonly known: readonly (readonly [name: string, address: string])[],
   ) {}
 
   /**
@@ -41,7 +49,12 @@ export class DeploymentFile {
     requireKnownVersion("the deployment file", versionOf(deploymentFile));
     const parsed = DEPLOYMENT_FILE.safeParse(deploymentFile);
     if (!parsed.success) throw new SdkError("DEPLOYMENT_MALFORMED", { cause: parsed.error });
-    return new DeploymentFile(BigInt(parsed.data.chainId), parsed.data.contracts);
+    const { chainId, contracts, external, lockboxes } = parsed.data;
+    const known = [
+      ...Object.entries({ ...contracts, ...external }).map(([name, { address }]) => [name, address] as const),
+      ...lockboxes.flatMap(({ address, args }) => Object.entries({ Lockbox: address, token: `${args[0]}` })),
+    ];
+    return new DeploymentFile(BigInt(chainId), contracts, known);
   }
 
   /**

@@ -26,6 +26,9 @@ export const SDK_ERRORS = /* @__PURE__ */ errorTable({
   UNKNOWN_NAME: ["the name is not registered", "check the spelling"],
   NO_NAMES: ["the provider is not configured to resolve names", "create the provider with `namesNetwork`"],
 
+  // Receivers
+  NOT_A_RECEIVER: ["the receiver would lose what it is sent, so nothing was signed", "choose another receiver"],
+
   // Turns and rounds
   NOT_YOUR_TURN: ["it is another player's turn", "wait for their move"],
   NO_ROUND: ["no round is in progress in this channel", "agree on a round first"],

@@ -8,6 +8,7 @@ import { openSession } from "./session";
 import { TaskError } from "./taskError";
 import { withCommonParams, type CommonArgs } from "./taskParams";
 import { submitAll, type PlannedCall } from "./transactions/submit";
+import { requireReceiver } from "./receivers";
 
 /** Schema of a funding list, which maps each address to its target balance in wei. */
 const listSchema = z.record(address, z.string().regex(/^\d+$/).transform(BigInt));
@@ -29,6 +30,7 @@ withCommonParams(task("fund", "Funds the new keys of an operator or a site with 
     const symbol = nativeSymbolOf(session.chainId);
     const calls: PlannedCall[] = [];
     for (const [to, wei] of Object.entries(wanted)) {
+      await requireReceiver(session, "list", to, { payment: "native" });
       const value = wei - (await provider.getBalance(to));
       // Skip accounts that are in use, so that one that has already paid its stake or bond is not funded again.
       if ((await provider.getTransactionCount(to)) > 0) session.say(`Skipping ${to}: it has already sent transactions`);

@@ -11,6 +11,9 @@ import type { TrialPaths } from "../../deploy/trial/trialNetwork";
 import { say } from "../say";
 import { connectTestnet, gasPriceOf, sendTrialStep } from "./testnet";
 import { describeGasPrice } from "./watchTrial";
+import { contractName } from "../../sdk/receivers/contractName";
+import { findLoss } from "../../sdk/receivers/receiverRule";
+import { describeLoss } from "../../sdk/receivers/requireReceiver";
 
 export interface EndOptions {
   readonly paths: TrialPaths;
@@ -42,6 +45,10 @@ export async function endTrial({ paths, urls, to, maxGasPrice }: EndOptions, sig
   const own = [...wallets, ...accounts.validators.map(({ signer }) => signer)];
   if (own.some(({ address }) => address === to)) {
     throw new DeploymentError(`--to ${to} is one of the trial's own accounts. Use the address of your wallet.`);
+  }
+  const loss = await findLoss(to, { chain: provider, nameOf: contractName });
+  if (loss !== undefined) {
+    throw new DeploymentError(`--to ${to} is ${describeLoss(loss)}. Use the address of your wallet.`);
   }
   const gasPrice = await gasPriceOf(provider);
   if (gasPrice > maxGasPrice) throw new DeploymentError(describeGasPrice(gasPrice, maxGasPrice));

@@ -2,6 +2,7 @@ import { revertError, revertName, type PreparedCall } from "../chain/preparedCal
 import { BRIDGE_ERRORS, asRevert } from "./bridgeErrors";
 import type { MessageProgress } from "./gatewayClient";
 import { TokenBridge, type BridgePrice, type NetworkProvider, type TransferRequest } from "./tokenBridge";
+import { checkReceiver } from "../receivers/requireReceiver";
 
 /** The price of a transfer with the default gas limit, and the largest amount that would arrive. */
 export interface BridgeQuote extends BridgePrice {
@@ -78,9 +79,12 @@ export class BridgeRoute {
    * @returns The price at which the delivery has enough gas.
    * @throws The errors of `GatewayClient.requireOpenLane`, or `DELIVERY_WOULD_FAIL` if the target chain rejects the
    *   transfer, for example with `InboundLimitExceeded` or `EnforcedPause`.
+   * @throws `NOT_A_RECEIVER` if the receiver would lose the tokens, such as a token contract on either chain.
    */
   async check(request: TransferRequest): Promise<BridgePrice> {
     const { source, target } = this;
+    const contracts = [...target.contracts, ...source.contracts];
+    await checkReceiver(request.receiver, { contracts, chain: target.gateway.provider });
     const { maxGas } = await source.gateway.requireOpenLane(target.gateway, request.receiver);
     return source.price(target.gateway.chainId, await target.deliveryGas(source, request, maxGas));
   }

@@ -5,6 +5,7 @@ import { BoundContract } from "../chain/boundContract";
 import type { PreparedCall } from "../chain/preparedCall";
 import { SdkError } from "../errors";
 import { BRIDGE_ERRORS } from "./bridgeErrors";
+import { isContractCode } from "../receivers/receiverRule";
 
 /** The functions of an ethers provider that the bridge clients use. */
 export interface BridgeProvider {
@@ -185,9 +186,7 @@ export class GatewayClient {
     return this.contract.prepare("retry", [sourceChainId, message]);
   }
 
-  /** An account that delegates its code (EIP-7702) has a private key, so it does not count as a contract. */
   private async isContract(account: string): Promise<boolean> {
-    const code = await this.provider.getCode(account);
-    return code !== "0x" && !code.startsWith("0xef0100");
+    return isContractCode(await this.provider.getCode(account));
   }
 }

@@ -8,6 +8,7 @@ import { SdkError } from "../errors";
 import { BRIDGE_ERRORS, asRevert } from "./bridgeErrors";
 import { GatewayClient, type BridgeProvider } from "./gatewayClient";
 import type { InboundLimit } from "./inboundLimit";
+import { requireReceiver } from "../receivers/requireReceiver";
 
 /** A provider that can also report its chain ID, as every ethers provider can. */
 export interface NetworkProvider extends BridgeProvider {
@@ -95,6 +96,11 @@ export class TokenBridge {
     return BigInt(this.token) !== BigInt(this.address);
   }
 
+  /** The names and addresses of the token, its bridge and the gateway, none of which can receive a transfer. */
+  get contracts(): readonly (readonly [name: string, address: string])[] {
+    return Object.entries({ token: this.token, Lockbox: this.address, Gateway: this.gateway.address });
+  }
+
   /** Returns the address of the bridge on another chain that this one is linked to, or undefined if there is none. */
   async counterpart(chainId: bigint): Promise<string | undefined> {
     const [, linked] = await this.contract.read("getLink", [interoperableAddress(chainId, "0x")]);
@@ -157,9 +163,11 @@ export class TokenBridge {
    * the fee has changed by the time it is mined, so the sender never pays more than `fee`.
    *
    * @param permit For a lockbox only: a permit that replaces the approval.
+   * @throws `NOT_A_RECEIVER` if the receiver is the zero address or one of `contracts`.
    */
   transfer(targetChainId: bigint, transfer: BridgeTransfer & BridgePrice, permit?: Permit): PreparedCall {
     const { receiver, amount, deadline = 0n, gasLimit, fee: value } = transfer;
+    requireReceiver(receiver, { contracts: this.contracts });
     const args = [interoperableAddress(targetChainId, receiver), amount, deadline, gasLimit] as const;
     if (permit !== undefined) return this.contract.prepare("qcpExchangeWithPermit", [...args, permit], { value });
     const approval = { kind: "erc20", token: this.token, spender: this.address, amount } as const;

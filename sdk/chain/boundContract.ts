@@ -23,6 +23,8 @@ export interface ChainReader {
 export interface ContractAddresses {
   /** Throws if the deployment has no contract with this name. */
   contract(name: string): { readonly address: string };
+  /** The name and address of each contract, which clients refuse as receivers unless it is a treasury. */
+  readonly known?: readonly (readonly [name: string, address: string])[];
 }
 
 /** A contract at an address, which reads its functions and prepares calls to them. */

@@ -3,6 +3,8 @@ import type { AbiTypes, Args, ContractAbi, FunctionName, Returned } from "../../
 import { SWAP_FACTORY } from "../../protocol/abi/swapFactory";
 import { SWAP_PAIR } from "../../protocol/abi/swapPair";
 import { SWAP_ROUTER } from "../../protocol/abi/swapRouter";
+import { withContracts } from "../receivers/receiverRule";
+import { requireReceiver } from "../receivers/requireReceiver";
 
 /** The price impact above which the web app and the CLI tasks show a warning, in basis points. */
 export const HIGH_IMPACT_BPS = 300n;
@@ -92,8 +94,11 @@ export class SwapRouter {
   /**
    * Encodes a swap. It always uses the router's fee-on-transfer functions, because only those compare `minOut` with the
    * amount that the recipient actually receives.
+   * @throws `NOT_A_RECEIVER` if the recipient would lose the output.
    */
-  swap({ tokenIn, tokenOut, amountIn, path }: SwapQuote, { minOut, to, deadline }: SwapLimits) {
+  swap({ tokenIn, tokenOut, amountIn, path, pools }: SwapQuote, { minOut, to, deadline }: SwapLimits) {
+    const tokens = [...path, ...pools].map((address) => ["token", address] as const);
+    requireReceiver(to, { contracts: withContracts({ SwapRouter: this.address }, tokens) });
     const limits = [minOut, path, to, deadline] as const;
     if (tokenIn === ZeroAddress) {
       const data = SWAP_ROUTER.encodeFunctionData("swapExactETHForTokensSupportingFeeOnTransferTokens", limits);

@@ -1,7 +1,9 @@
 import { formatEther, isCallException } from "ethers";
 import type { GameStats } from "../../protocol/api/indexerApi";
+import type { OnchainConfig } from "../../protocol/api/onchainConfig";
 import { hasReverted } from "../chain/awaitReceipt";
 import { SdkError } from "../errors";
+import { guestsAt } from "../layer2/checkedSigner";
 import { Layer2 } from "../layer2/layer2";
 import { ask, nativeSymbolOf } from "../site/server";
 import { CommandError } from "./commandError";
@@ -9,6 +11,9 @@ import { findClaimed, findCredits, findFees, findSales, type Income } from "./in
 import { requireDeveloper, requireIndexed } from "./published";
 import { walletErrorOf, type Studio } from "./studio";
 import { announceWait } from "../announceWait";
+import { contractName } from "../receivers/contractName";
+import { checkReceiver } from "../receivers/requireReceiver";
+import { siteContracts } from "../receivers/siteContracts";
 
 const KINDS = [
   ["sales", "Shop sales"],
@@ -31,6 +36,7 @@ export async function earnings(studio: Studio, gameId: number, to?: string): Pro
   const { server, network, provider, say } = studio;
   await requireDeveloper(studio, gameId);
   const layer2 = await Layer2.connect(network.rollup, server.origin, provider, fetch);
+  if (to !== undefined) await checkPayee(studio, layer2, to);
   const versions = await requireIndexed(server, gameId);
   const symbol = nativeSymbolOf(network);
   const { players, tables, itemsSold, salesWei } = await ask<GameStats>(server, `/api/games/${gameId}/stats`);
@@ -54,6 +60,16 @@ export async function earnings(studio: Studio, gameId: number, to?: string): Pro
   if (to === undefined) return say("To withdraw, run this command with --to <address>.");
 
   await payOut(incomes, () => findCredits(studio), { to, symbol, say, minWei });
+}
+
+/** Throws `NOT_A_RECEIVER` if the address would lose the earnings. */
+async function checkPayee({ network, provider, wallet }: Studio, { sequencer }: Layer2, to: string): Promise<void> {
+  if (to === wallet.address) return;
+  const onchain = network.onchain as OnchainConfig;
+  const tokens = onchain.tokens.flatMap((token) => token.contracts);
+  const contracts = siteContracts({ ...onchain, tokens }, network.rollup);
+  const isGuest = guestsAt(sequencer);
+  await checkReceiver(to, { contracts, payment: "native", chain: provider, nameOf: contractName, isGuest });
 }
 
 function formatIncome(title: string, incomes: readonly Income[]): string {

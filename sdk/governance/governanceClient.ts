@@ -25,6 +25,8 @@ import { TOKEN_ERRORS } from "../../protocol/contractErrors/tokens";
 import { BoundContract, type ChainReader, type ContractAddresses } from "../chain/boundContract";
 import type { KnownErrors, PreparedCall } from "../chain/preparedCall";
 import type { GovernorRules, Grant, Proposal, ProposalStatus, VotingPower } from "./governanceTypes";
+import { withContracts, type ReceiverFacts } from "../receivers/receiverRule";
+import { requireReceiver } from "../receivers/requireReceiver";
 
 /** The bitmap of expected states in a `GovernorUnexpectedProposalState` error, with only the `active` state set. */
 const ACTIVE_BITMAP = toBeHex(1 << PROPOSAL_STATES.indexOf("active"), 32);
@@ -57,6 +59,7 @@ export class GovernanceClient {
   private readonly delegation: BoundContract<DelegationAbi>;
   private readonly registry: BoundContract<ValidatorRegistryAbi>;
   private readonly cos: string;
+  private readonly receivers: ReceiverFacts;
 
   /**
    * @param reader An ethers provider or signer for the home chain.
@@ -75,6 +78,8 @@ export class GovernanceClient {
     this.delegation = new BoundContract(addressOf("Delegation"), DELEGATION, reader, ERRORS);
     this.registry = new BoundContract(addressOf("ValidatorRegistry"), VALIDATOR_REGISTRY, reader, ERRORS);
     this.cos = addressOf("COSToken");
+    const own = { COSStaking: this.staking.address, Delegation: this.delegation.address, token: this.cos };
+    this.receivers = { contracts: withContracts(own, deployment.known), payment: "token" };
   }
 
   /** Returns the governor's voting rules, which never change. */
@@ -180,8 +185,13 @@ export class GovernanceClient {
     return immediate || delay > 0n;
   }
 
-  /** Encodes a grant from the governor's budget, as a call to pass to `prepareProposal`. */
+  /**
+   * Encodes a grant from the governor's budget, as a call to pass to `prepareProposal`.
+   *
+   * @throws `NOT_A_RECEIVER` if the receiver would lose the grant.
+   */
   grantCall({ receiver, amount, vestingSeconds, purpose }: Grant): ProposalCall {
+    requireReceiver(receiver, this.receivers);
     const { to, data } = this.governor.prepare("grant", [receiver, amount, vestingSeconds, purpose]);
     return { to, data, value: "0" };
   }

@@ -7,6 +7,7 @@ import { addressOf } from "../chain/addressOf";
 import { pause } from "../chain/pause";
 import { SdkError } from "../errors";
 import { Mutex } from "../mutex";
+import { checkedSigner } from "./checkedSigner";
 import type { Exit, FillOffer } from "./exit";
 import { hashing } from "./l2Domain";
 import { L2Sender, keySlot, type SignedAs } from "./l2Sender";
@@ -161,7 +162,7 @@ export class L2Account {
     private readonly signer: L2Signer,
     known?: L2Holder,
   ) {
-    this.sender = new L2Sender(sequencer, index, signer, this);
+    this.sender = new L2Sender(sequencer, index, checkedSigner(signer, sequencer), this);
     if (known !== undefined) this.sender.remember(known);
   }
 
@@ -543,6 +544,8 @@ export class L2Account {
    *   also has the `hash`, the `nonce` and the `signed` bytes in hex, which anyone can force through layer 1.
    * @throws `SEQUENCER_REJECTED` or `SEQUENCER_UNAVAILABLE` without a `hash` if a read fails before anything is signed,
    *   for example during a failover. It is safe to repeat the call.
+   * @throws `NOT_A_RECEIVER` if the receiver would lose the funds or items, or `CHAIN_FAILED` if layer 1 cannot be
+   *   asked about it. Nothing is signed then.
    * @throws `TERMS_CHANGED` if a leaf differs from `expected`, or `UNKNOWN_L2_LEAF` if it does not exist.
    * @throws `UNKNOWN_L2_ACCOUNT` if the account does not exist, or `NOT_A_SIGNER` if the signer cannot sign for it.
    * @throws `NONCE_MOVED`, once, if the nonce of an unacknowledged transaction has been used. That transaction may have

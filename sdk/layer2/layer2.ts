@@ -12,6 +12,7 @@ import { l2Domain, type L2Venue } from "./l2Domain";
 import { walletSigner } from "./l2Signer";
 import { ASSET, RollupClient } from "./rollupClient";
 import { SequencerApi, type L2Holder, type L2Leaf } from "./sequencerApi";
+import { withContracts } from "../receivers/receiverRule";
 
 const POLL_MS = 1_000;
 /**
@@ -62,12 +63,13 @@ export class Layer2 {
   static async connect(rollup: string, baseUrl: string, provider: Provider, fetcher: Fetch): Promise<Layer2> {
     const vault = await new ContractClient(rollup, ROLLUP, provider).read("vault", []);
     const { chainId } = await provider.getNetwork();
-    const sequencer = new SequencerApi(baseUrl, fetcher, provider);
+    const layer1 = { chain: provider, contracts: withContracts({ Rollup: rollup, RollupVault: vault }) };
+    const sequencer = new SequencerApi(baseUrl, fetcher, provider, layer1);
     const served = await sequencer.info();
     if (served.rollup !== rollup.toLowerCase() || served.chainId !== chainId) {
       throw new SdkError("ROLLUP_MISMATCH", { context: { rollup, chainId, served } });
     }
-    return new Layer2(new RollupClient({ rollup, vault }, provider), sequencer, { chainId, rollup });
+    return new Layer2(new RollupClient({ rollup, vault }, provider, sequencer), sequencer, { chainId, rollup });
   }
 
   /**

@@ -16,9 +16,12 @@ import { ROLLUP, type RollupAbi } from "../../protocol/abi/rollup";
 import { ROLLUP_VAULT, type RollupVaultAbi } from "../../protocol/abi/rollupVault";
 import { SdkError } from "../errors";
 import { checkDeposit, type DepositCheck, type PlannedDeposit } from "./checkDeposit";
-import type { LeafEvidence } from "./sequencerApi";
+import { checkTransaction, guestsAt } from "./checkedSigner";
+import type { LeafEvidence, SequencerApi } from "./sequencerApi";
 import { exitBytes, type Exit } from "./exit";
 import { hashing } from "./l2Domain";
+import { withContracts, type ReceiverSources } from "../receivers/receiverRule";
+import { checkReceiver } from "../receivers/requireReceiver";
 
 /** A `RollupVault` event that reports a new entry in the L1 queue. */
 type QueueEvent = Extract<ParsedLog<RollupVaultAbi>, { args: { entry: bigint } }>;
@@ -36,18 +39,23 @@ export const ASSET = { BNB: 0, COS: 1 } as const;
  *
  * Methods throw `CHAIN_REVERTED` if a contract reverts, `CHAIN_UNFUNDED` if the sender cannot pay for the transaction,
  * and `CHAIN_FAILED` if the RPC request fails. Deposits throw `DEPOSIT_WOULD_FAIL` if the vault is stopped or full.
- * Amounts are in the asset's smallest unit.
+ * A method that takes a receiver throws `NOT_A_RECEIVER` if it would lose the funds. Amounts are in the asset's
+ * smallest unit.
  */
 export class RollupClient {
   private readonly vault: ContractClient<RollupVaultAbi>;
   private readonly rollup: ContractClient<RollupAbi>;
+  private readonly receivers: ReceiverSources;
 
   /**
    * Creates a client. `Layer2.connect` does this for you.
    *
    * @param venue The addresses of the `Rollup` and `RollupVault` contracts.
+   * @param sequencer Is asked whether a receiver is a guest. No method fails because it is unavailable.
    */
-  constructor(venue: { readonly rollup: string; readonly vault: string }, provider: Provider) {
+  constructor(venue: { readonly rollup: string; readonly vault: string }, provider: Provider, sequencer?: SequencerApi) {
+    const contracts = withContracts({ Rollup: venue.rollup, RollupVault: venue.vault });
+    this.receivers = { chain: provider, contracts, isGuest: sequencer && guestsAt(sequencer) };
     this.vault = new ContractClient(venue.vault, ROLLUP_VAULT, provider, [ROLLUP, TOKEN_TRANSFER_ERRORS]);
     this.rollup = new ContractClient(venue.rollup, ROLLUP, provider);
   }
@@ -84,7 +92,7 @@ export class RollupClient {
   async deposit(sender: Signer, asset: number, amount: bigint, to: string, balance = 0): Promise<bigint> {
     await this.requireDeposit({ asset, amount });
     const token = await this.vault.read("tokenOf", [asset]);
-    const args = [asset, amount, await this.addressOf(to), balance] as const;
+    const args = [asset, amount, await this.receiverOf(sender, to), balance] as const;
     return this.enqueue(sender, "deposit", args, "Deposited", token === ZeroAddress ? amount : 0n);
   }
 
@@ -97,7 +105,8 @@ export class RollupClient {
    */
   async depositItems(sender: Signer, id: bigint, amount: bigint, to: string, account = 0): Promise<bigint> {
     await this.requireDeposit({ item: id, amount });
-    return this.enqueue(sender, "depositItems", [id, amount, await this.addressOf(to), account], "ItemDeposited");
+    const receiver = await this.receiverOf(sender, to);
+    return this.enqueue(sender, "depositItems", [id, amount, receiver, account], "ItemDeposited");
   }
 
   /**
@@ -108,12 +117,8 @@ export class RollupClient {
    */
   async depositAllowance(sender: Signer, id: bigint, amount: bigint, to: string, account = 0): Promise<bigint> {
     await this.requireDeposit({ item: id, amount });
-    return this.enqueue(
-      sender,
-      "depositAllowance",
-      [id, amount, await this.addressOf(to), account],
-      "AllowanceDeposited",
-    );
+    const receiver = await this.receiverOf(sender, to);
+    return this.enqueue(sender, "depositAllowance", [id, amount, receiver, account], "AllowanceDeposited");
   }
 
   /**
@@ -189,6 +194,7 @@ export class RollupClient {
     if (missing.length > 0 && (expected !== undefined || needsContext(transaction))) {
       throw new SdkError("CONTEXT_MISSING", { context: { kind, missing } });
     }
+    await checkTransaction(transaction, expected ?? {}, await owner.getAddress(), this.receivers);
     const bytes = forcedBytes(transaction, nonce, expected && contextHashOf(hashing, kind, expected));
     return this.forceSigned(owner, bytes);
   }
@@ -298,7 +304,7 @@ export class RollupClient {
   /** Sends everything that the vault owes to `owner` in an asset to the address or name `to`. See `owed`. */
   async withdrawOwed(owner: Signer, asset: number, to: string): Promise<void> {
     const token = await this.vault.read("tokenOf", [asset]);
-    await this.vault.write(owner, "withdraw", [token, await this.addressOf(to)]);
+    await this.vault.write(owner, "withdraw", [token, await this.receiverOf(owner, to)]);
   }
 
   /**
@@ -319,6 +325,14 @@ export class RollupClient {
       if (parsed?.name === event) return parsed.args.entry;
     }
     throw new SdkError("CHAIN_FAILED", { context: { event, transaction: receipt.hash } });
+  }
+
+  /** Resolves a receiver, and checks it unless it is the sender. */
+  private async receiverOf(sender: Signer, to: string): Promise<string> {
+    const receiver = await this.addressOf(to);
+    const own = await sender.getAddress();
+    if (receiver.toLowerCase() !== own.toLowerCase()) await checkReceiver(receiver, this.receivers);
+    return receiver;
   }
 
   private addressOf(account: string): Promise<string> {

@@ -9,6 +9,7 @@ import { addressOf, type NameSource } from "../chain/addressOf";
 import { SdkError } from "../errors";
 import { excerpt, request, type FetchResponse, type Fetch } from "../transport/fetch";
 import type { SessionId } from "./terms";
+import type { ReceiverSources } from "../receivers/receiverRule";
 
 const whole = z
   .string()
@@ -300,6 +301,11 @@ export class SequencerApi {
      * The sequencer is never trusted to resolve a name.
      */
     readonly names?: NameSource,
+    /**
+     * What an `L2Account` that uses this client knows about layer 1 when it checks a receiver. `Layer2.connect` sets it.
+     * Without it, only the zero address and guests are refused.
+     */
+    readonly layer1?: Pick<ReceiverSources, "chain" | "contracts">,
   ) {}
 
   /** Returns the rollup that the sequencer serves, its wager limits for fast tables, and its latest batch numbers. */

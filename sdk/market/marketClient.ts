@@ -19,6 +19,8 @@ import {
 import { BoundContract, type ChainReader, type ContractAddresses } from "../chain/boundContract";
 import type { KnownErrors, PreparedCall } from "../chain/preparedCall";
 import { SdkError } from "../errors";
+import { paymentIn, withContracts, type KnownContract } from "../receivers/receiverRule";
+import { requireReceiver } from "../receivers/requireReceiver";
 
 /** The terms that the maker of an order chooses. */
 export interface OrderTerms {
@@ -107,6 +109,7 @@ export class MarketClient {
   readonly venue: MarketVenue;
   private readonly market: BoundContract<MarketplaceAbi>;
   private readonly assets: BoundContract<GameAssetsAbi>;
+  private readonly contracts: readonly KnownContract[];
 
   /**
    * Creates a client without making any request.
@@ -121,6 +124,8 @@ export class MarketClient {
     this.market = new BoundContract(deployment.contract("Marketplace").address, MARKETPLACE, reader, MARKET_ERRORS);
     this.assets = new BoundContract(deployment.contract("GameAssets").address, GAME_ASSETS, reader, MARKET_ERRORS);
     this.venue = { chainId: deployment.chainId, market: this.market.address };
+    const own = { Marketplace: this.market.address, GameAssets: this.assets.address };
+    this.contracts = withContracts(own, deployment.known);
   }
 
   /**
@@ -274,8 +279,10 @@ export class MarketClient {
    *
    * @param to The address that receives the payment.
    * @param token The address of an ERC-20 token. The default, the zero address, stands for BNB.
+   * @throws `NOT_A_RECEIVER` if `to` would lose the payment.
    */
   withdraw(to: string, token: string = ZeroAddress): PreparedCall {
+    requireReceiver(to, { contracts: withContracts({ token }, this.contracts), payment: paymentIn(token) });
     return this.market.prepare("withdraw", [token, to]);
   }
 

@@ -9,6 +9,8 @@ import { GAME_ENGINE, type GameEngineAbi } from "../../protocol/abi/gameEngine";
 import { pause } from "../chain/pause";
 import { SdkError } from "../errors";
 import type { RuleBook } from "../rules/ruleBook";
+import { withContracts } from "../receivers/receiverRule";
+import { checkReceiver } from "../receivers/requireReceiver";
 
 /** The settings of a game session on layer 1. The creator chooses them, and other players accept them by joining. */
 export interface SessionSettings {
@@ -183,9 +185,16 @@ export class SessionClient {
     return await this.engine.read("owed", [await addressOf(account, this.engine.provider), token]);
   }
 
-  /** Sends everything that the engine owes to `player` in a token to the address or name `to`. */
+  /**
+   * Sends everything that the engine owes to `player` in a token to the address or name `to`.
+   *
+   * @throws `NOT_A_RECEIVER` if `to` would lose the payment.
+   */
   async withdraw(player: Signer, token: string, to: string): Promise<void> {
-    await this.engine.write(player, "withdraw", [token, await addressOf(to, this.engine.provider)]);
+    const { address, provider: chain } = this.engine;
+    const receiver = await addressOf(to, chain);
+    await checkReceiver(receiver, { chain, contracts: withContracts({ GameEngine: address, token }) });
+    await this.engine.write(player, "withdraw", [token, receiver]);
   }
 
   /**

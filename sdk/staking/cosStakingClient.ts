@@ -3,6 +3,7 @@ import { BoundContract, type ChainReader, type ContractAddresses } from "../chai
 import type { Permit, PreparedCall } from "../chain/preparedCall";
 import { StakePoolClient, type OpenedPosition, type ReceiptLogs } from "./stakePoolClient";
 import { stakingErrors } from "./stakingErrors";
+import { withContracts } from "../receivers/receiverRule";
 
 /** One of the lock periods that COS can be staked for. */
 export interface LockPeriod {
@@ -46,9 +47,10 @@ export class COSStakingClient extends StakePoolClient {
   constructor(reader: ChainReader, deployment: ContractAddresses) {
     const { address } = deployment.contract("COSStaking");
     const errors = stakingErrors(COS_STAKING);
-    super(address, reader, errors);
+    const cos = deployment.contract("COSToken").address;
+    super(address, reader, errors, withContracts({ COSStaking: address, token: cos }, deployment.known), "token");
     this.contract = new BoundContract(address, COS_STAKING, reader, errors);
-    this.cos = deployment.contract("COSToken").address;
+    this.cos = cos;
   }
 
   /** Returns the available lock periods, shortest first. */

@@ -3,6 +3,8 @@ import { VALIDATOR_REGISTRY, type ValidatorRegistryAbi } from "../../protocol/ab
 import { BoundContract, type ChainReader, type ContractAddresses } from "../chain/boundContract";
 import type { Permit, PreparedCall } from "../chain/preparedCall";
 import { stakingErrors } from "./stakingErrors";
+import { withContracts, type ReceiverFacts } from "../receivers/receiverRule";
+import { requireReceiver } from "../receivers/requireReceiver";
 
 /** The share price index of a pool that has never been slashed. One share is worth `index / FULL_INDEX` wei of COS. */
 const FULL_INDEX = 10n ** 27n;
@@ -66,7 +68,8 @@ export interface DelegationTerms {
  * Delegates COS to validators. A delegator shares the validator's rewards, and loses part of its COS if the validator
  * is slashed. To get the COS back, undelegate it, wait for the unbonding period, and withdraw it.
  *
- * Reads throw `CHAIN_REVERTED` if the contract rejects them, and pass on the provider's other errors.
+ * Reads throw `CHAIN_REVERTED` if the contract rejects them, and pass on the provider's other errors. A method
+ * that takes a receiver throws `NOT_A_RECEIVER` if it would lose the payment.
  *
  * @example
  * ```ts
@@ -81,6 +84,7 @@ export class DelegationClient {
   private readonly contract: BoundContract<DelegationAbi>;
   private readonly registry: BoundContract<ValidatorRegistryAbi>;
   private readonly cos: string;
+  private readonly receivers: ReceiverFacts;
 
   /**
    * @param reader An ethers provider or signer for the home chain.
@@ -93,6 +97,8 @@ export class DelegationClient {
     this.contract = new BoundContract(this.address, DELEGATION, reader, errors);
     this.registry = new BoundContract(registry, VALIDATOR_REGISTRY, reader, errors);
     this.cos = deployment.contract("COSToken").address;
+    const own = { Delegation: this.address, ValidatorRegistry: registry, token: this.cos };
+    this.receivers = { contracts: withContracts(own, deployment.known), payment: "token" };
   }
 
   /** Reads the unbonding period, and the limit and funding of the rewards. */
@@ -183,11 +189,13 @@ export class DelegationClient {
 
   /** Prepares a call that pays one of the sender's unbondings to `receiver`. It can be sent from the unbonding's `readyAt`. */
   prepareWithdraw(validator: string, unbondingId: bigint, receiver: string): PreparedCall {
+    requireReceiver(receiver, this.receivers);
     return this.contract.prepare("withdraw", [validator, unbondingId, receiver]);
   }
 
   /** Prepares a call that pays the sender's reward from one validator to `receiver`. */
   prepareClaim(validator: string, receiver: string): PreparedCall {
+    requireReceiver(receiver, this.receivers);
     return this.contract.prepare("claim", [validator, receiver]);
   }
 

@@ -3,6 +3,7 @@ import { BoundContract, type ChainReader, type ContractAddresses } from "../chai
 import type { PreparedCall } from "../chain/preparedCall";
 import { StakePoolClient, type OpenedPosition, type ReceiptLogs } from "./stakePoolClient";
 import { stakingErrors } from "./stakingErrors";
+import { withContracts } from "../receivers/receiverRule";
 
 /** The kinds of node stakes, in the order of the contract's `NodeKind`. */
 export const NODE_KINDS = ["cellular", "core"] as const;
@@ -53,7 +54,7 @@ export class NodeStakingClient extends StakePoolClient {
   constructor(reader: ChainReader, deployment: ContractAddresses) {
     const { address } = deployment.contract("NodeStaking");
     const errors = stakingErrors(NODE_STAKING);
-    super(address, reader, errors);
+    super(address, reader, errors, withContracts({ NodeStaking: address }, deployment.known), "native");
     this.contract = new BoundContract(address, NODE_STAKING, reader, errors);
   }
 

@@ -1,6 +1,8 @@
 import { COS_STAKING, type COSStakingAbi } from "../../protocol/abi/cosStaking";
 import { BoundContract, type ChainReader } from "../chain/boundContract";
 import { revertName, type KnownErrors, type PreparedCall } from "../chain/preparedCall";
+import type { KnownContract, Payment } from "../receivers/receiverRule";
+import { requireReceiver } from "../receivers/requireReceiver";
 
 /** The time that stands for "no date yet", such as the end of a flexible position that is still staked. */
 export const NEVER = 2n ** 64n - 1n;
@@ -61,7 +63,7 @@ export interface ReceiptLogs {
  * until its lock period ends. Its owner then claims the reward and withdraws the principal, in two separate calls.
  *
  * Reads throw `CHAIN_REVERTED` if the contract rejects them, for example with `UnknownPosition`, and pass on the
- * provider's other errors.
+ * provider's other errors. A method that takes a receiver throws `NOT_A_RECEIVER` if it would lose the payment.
  */
 export abstract class StakePoolClient {
   /** Both pools inherit these functions from `StakePool`, so either ABI can encode them. */
@@ -72,6 +74,10 @@ export abstract class StakePoolClient {
     readonly address: string,
     reader: ChainReader,
     errors: KnownErrors,
+    /** The contracts that cannot be receivers. */
+    private readonly contracts: readonly KnownContract[],
+    /** What the principal is paid in. */
+    private readonly principal: Payment,
   ) {
     this.pool = new BoundContract(address, COS_STAKING, reader, errors);
   }
@@ -175,11 +181,13 @@ export abstract class StakePoolClient {
 
   /** Prepares a call that pays a position's reward to `receiver`. Only the owner can send it, from the position's `end`. */
   prepareClaim(id: bigint, receiver: string): PreparedCall {
+    requireReceiver(receiver, { contracts: this.contracts, payment: "token" });
     return this.pool.prepare("claim", [id, receiver]);
   }
 
   /** Prepares a call that pays a position's principal to `receiver`. Only the owner can send it, from `withdrawableAt`. */
   prepareWithdraw(id: bigint, receiver: string): PreparedCall {
+    requireReceiver(receiver, { contracts: this.contracts, payment: this.principal });
     return this.pool.prepare("withdraw", [id, receiver]);
   }
 

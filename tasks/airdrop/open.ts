@@ -18,6 +18,7 @@ import { openSession } from "../session";
 import { parseTime } from "../parseValues";
 import { submit } from "../transactions/submit";
 import { loadTree } from "./treeFile";
+import { requireListed } from "../receivers";
 
 interface OpenArgs extends RoleArgs {
   readonly tree: string;
@@ -60,6 +61,8 @@ withRoleParams(task("airdrop:open", "Opens an airdrop round and funds it with th
     const done = await doneBefore(context, what, call);
     if (done !== undefined) return { approval: undefined, opening: done };
 
+    const accounts = entries.map(({ account }) => account);
+    if (args.cancel !== true) await requireListed(session, "tree", accounts);
     await requireFunds(context, token, BigInt(total));
     if (args.cancel !== true) await requireExecutable(context, what, call);
     let approval: RoleOutcome | undefined;

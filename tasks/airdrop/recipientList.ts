@@ -1,7 +1,9 @@
 import { CsvError, parse } from "csv-parse/sync";
-import { ZeroAddress, formatEther, getAddress, parseUnits } from "ethers";
+import { formatEther, getAddress, parseUnits } from "ethers";
 import { COS_SUPPLY } from "../../deploy/parameters/token";
 import type { AirdropEntry } from "../../protocol/token/airdrop";
+import { knownLoss } from "../../sdk/receivers/receiverRule";
+import { describeLoss } from "../../sdk/receivers/requireReceiver";
 
 /** The units in which a list can state its amounts, with their number of decimals. */
 const UNITS = { cos: 18, wei: 0 } as const;
@@ -118,7 +120,8 @@ function entryOf(
   } catch {
     return `"${address}" does not match its checksum: check its digits and their case`;
   }
-  if (account === ZeroAddress) return "the zero address cannot be a recipient";
+  const loss = knownLoss(account, {});
+  if (loss !== undefined) return `${describeLoss(loss)} cannot be a recipient`;
   if (/^[\d.,]+e[+-]?\d+$/i.test(amount)) {
     return `"${amount}" may have been rounded by a spreadsheet: format the column as text, and export it again`;
   }

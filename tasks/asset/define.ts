@@ -8,6 +8,7 @@ import { openSession } from "../session";
 import { parseWhole, parseBps } from "../parseValues";
 import { withCommonParams, type CommonArgs } from "../taskParams";
 import { submit, eventIn } from "../transactions/submit";
+import { receiverOf } from "../receivers";
 
 interface DefineArgs extends CommonArgs {
   readonly game: string;
@@ -47,7 +48,7 @@ withCommonParams(
     const gameId = parseWhole("game", args.game);
     const { assets } = await openMarket(session);
     const royaltyBps = parseBps("royalty", args.royalty, await assets.MAX_ROYALTY_BPS());
-    const receiver = await session.accountOrSender("royalty-to", args.royaltyTo);
+    const receiver = await receiverOf(session, "royalty-to", args.royaltyTo);
     const item = {
       kind: KIND[kind],
       unique: kind === "character" || args.unique === true,

@@ -7,6 +7,7 @@ import { parseWhole } from "../parseValues";
 import { withCommonParams, type CommonArgs } from "../taskParams";
 import { submit } from "../transactions/submit";
 import { openMarket } from "../market/market";
+import { receiverOf } from "../receivers";
 
 interface MintArgs extends CommonArgs {
   readonly item: string;
@@ -29,7 +30,7 @@ withCommonParams(task("asset:mint", "Mints an item. Requires the game's develope
     const session = await openSession(hre, args);
     const itemId = parseWhole("item", args.item);
     const amount = parseWhole("amount", args.amount);
-    const to = await session.accountOrSender("to", args.to);
+    const to = await receiverOf(session, "to", args.to);
     const parts = readAssetId(itemId);
     if (parts === undefined || parts.serial !== 0n) {
       throw new TaskError(`--item ${args.item}: not an item ID. Use the ID that asset:define printed.`);

@@ -9,6 +9,7 @@ import { openCosStaking } from "../openDeployment";
 import { openSession, type Session } from "../session";
 import { withCommonParams, type CommonArgs } from "../taskParams";
 import { submit } from "../transactions/submit";
+import { receiverOf } from "../receivers";
 
 /** The result of `cos:withdraw`: either the staked COS was paid out, or the position's cooldown has started. */
 export type WithdrawResult =
@@ -36,7 +37,7 @@ withCommonParams(
           `${formatTime(withdrawableAt)}.`,
       );
     }
-    const receiver = await session.accountOrSender("to", args.to);
+    const receiver = await receiverOf(session, "to", args.to, { payment: "token" });
     const what = `Withdraw the ${formatEther(amount)} COS of position ${position} to ${receiver}`;
     await submit(session, what, pool.prepareWithdraw(position, receiver));
     session.say(`  ${formatEther(amount)} COS paid to ${receiver}`);

@@ -4,6 +4,7 @@ import { openSession } from "../session";
 import { withCommonParams, type CommonArgs } from "../taskParams";
 import { submit } from "../transactions/submit";
 import { openGames } from "./openGames";
+import { receiverOf } from "../receivers";
 
 interface ClaimQuestArgs extends CommonArgs {
   readonly quest: string;
@@ -23,7 +24,7 @@ withCommonParams(task("game:claim-quest", "Mints a quest's reward to a player wh
     const session = await openSession(hre, args);
     const { quests } = await openGames(session);
     const quest = parseNumber("quest", args.quest);
-    const account = await session.accountOrSender("account", args.account);
+    const account = await receiverOf(session, "account", args.account);
     const sessions = (args.sessions?.split(",") ?? []).map((id) => parseWhole("sessions", id));
     const ascending = sessions.sort((one, other) => (one < other ? -1 : 1));
     const data = quests.interface.encodeFunctionData("claimQuest", [quest, account, ascending]);

@@ -17,6 +17,7 @@ import {
   type SequencerArgs,
 } from "./layer2";
 import { onLayer2 } from "./onLayer2";
+import { receiverOf } from "../receivers";
 
 withSequencer(
   withCommonParams(task("layer2:accounts", "Lists an owner's layer 2 accounts, with their balances and session keys")),
@@ -62,11 +63,9 @@ withAccount(
   .addParam("to", "New owner, as an address or a name")
   .setAction(async (args: AccountArgs & { readonly to: string }, hre): Promise<Receipt> => {
     const session = await openSession(hre, args);
-    const to = await session.account("to", args.to);
-    if (to === ZeroAddress) {
-      throw new TaskError(`--to ${to}: the zero address cannot own an account, because nobody has its key.`);
-    }
-    const account = await openAccount(session, await openLayer2(session, args), undefined, args.account);
+    const layer2 = await openLayer2(session, args);
+    const to = await receiverOf(session, "to", args.to, { sequencer: layer2.sequencer });
+    const account = await openAccount(session, layer2, undefined, args.account);
     await session.confirm(
       `Transfer account ${account.index}, with its balances, items and seats, to ${to}. Its session keys are ` +
         "revoked",

@@ -19,6 +19,7 @@ import {
 } from "./layer2";
 import { onLayer2 } from "./onLayer2";
 import { arrival, checkAssetDeposit, enqueue, vaultCall } from "./queue";
+import { receiverOf } from "../receivers";
 
 interface DepositArgs extends SequencerArgs {
   readonly asset: string;
@@ -52,7 +53,7 @@ withAsset(
     const amount = parsePayment(asset, args.amount);
     const wait = parseWhole("wait", args.wait);
     const own = (await session.signer()).address;
-    const to = args.to === undefined ? own : await session.account("to", args.to);
+    const to = await receiverOf(session, "to", args.to, { sequencer });
     await requireRoom(session, layer2, asset, amount);
 
     const [known] = balancesIn(await onLayer2(() => sequencer.accountsOf(to.toLowerCase())), asset.number);

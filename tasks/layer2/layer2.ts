@@ -12,6 +12,7 @@ import type { Session } from "../session";
 import { publicUrlProblem } from "../../runtime/secretUrl";
 import { onLayer2 } from "./onLayer2";
 import { runOf } from "../taskRun";
+import type { Fetch } from "../../sdk/transport/fetch";
 
 /** Parameters of every task that talks to a sequencer. */
 export interface SequencerArgs extends CommonArgs {
@@ -108,8 +109,9 @@ export async function openLayer2(session: Session, args: SequencerArgs): Promise
 }
 
 /** Returns a client for the sequencer at `baseUrl`, without checking which rollup it serves. */
-export function sequencerAt({ waitFor }: Session, baseUrl: string): SequencerApi {
-  return new SequencerApi(baseUrl, (url, request) => waitFor("a response from the sequencer", fetch(url, request)));
+export function sequencerAt({ waitFor, provider }: Session, baseUrl: string): SequencerApi {
+  const fetcher: Fetch = (url, request) => waitFor("a response from the sequencer", fetch(url, request));
+  return new SequencerApi(baseUrl, fetcher, undefined, { chain: provider });
 }
 
 /** Returns the sequencer's URL from `--sequencer` or `SEQUENCER_URL`, or undefined if neither is set. */

@@ -6,6 +6,7 @@ import { openSession, type Session } from "../session";
 import { withCommonParams } from "../taskParams";
 import { balancesIn, openLayer2, parseLeaf, openSpending, withSpending, type SpendingArgs } from "./layer2";
 import { onLayer2 } from "./onLayer2";
+import { requireReceiver } from "../receivers";
 
 interface TransferArgs extends SpendingArgs {
   readonly amount: string;
@@ -26,7 +27,8 @@ withSpending(withCommonParams(task("layer2:transfer", "Transfers BNB or a token 
       );
     }
 
-    const { receiver, balance } = await onLayer2(() => receiverOf(session, layer2.sequencer, args.to, asset.number));
+    const { receiver, balance } = await onLayer2(() => resolveTo(session, layer2.sequencer, args.to, asset.number));
+    await requireReceiver(session, "to", receiver, { sequencer: layer2.sequencer });
     await session.confirm(`Pay ${asset.show(amount)} to ${receiver} on layer 2`);
     const receipt = await onLayer2(() =>
       balance === undefined
@@ -43,7 +45,7 @@ withSpending(withCommonParams(task("layer2:transfer", "Transfers BNB or a token 
  * Resolves `--to`, which is an address, a name or the leaf index of a balance. Returns the recipient's address, and the
  * leaf index of its balance in the asset if it has one.
  */
-async function receiverOf(
+async function resolveTo(
   session: Session,
   sequencer: SequencerApi,
   to: string,

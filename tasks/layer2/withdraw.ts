@@ -9,6 +9,8 @@ import { submitAll, type PlannedCall } from "../transactions/submit";
 import { assetOf, openLayer2, parseLeaf, type Layer2, openSpending, withSpending, type SpendingArgs } from "./layer2";
 import { onLayer2 } from "./onLayer2";
 import { formatTotal, itemAmount, type Amount } from "../payouts/total";
+import { receiverOf } from "../receivers";
+import { paymentIn } from "../../sdk/receivers/receiverRule";
 
 interface WithdrawArgs extends SpendingArgs {
   readonly amount?: string;
@@ -55,7 +57,8 @@ withSpending(
 
 async function leave(session: Session, layer2: Layer2, args: WithdrawArgs): Promise<Withdrawn> {
   const { account, asset, amount, from } = await openSpending(session, layer2, args, args.amount ?? "");
-  const receiver = await session.accountOrSender("to", args.to);
+  const payment = paymentIn(asset.address);
+  const receiver = await receiverOf(session, "to", args.to, { payment, sequencer: layer2.sequencer });
   const fee = asset.parse("fee", args.fee);
   if (fee >= amount) {
     throw new TaskError(`--fee ${args.fee}: the fee must be less than --amount, because it is deducted from it.`);

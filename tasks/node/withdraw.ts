@@ -8,6 +8,7 @@ import { openNodes } from "../openDeployment";
 import { openSession } from "../session";
 import { withCommonParams, type CommonArgs } from "../taskParams";
 import { submit } from "../transactions/submit";
+import { receiverOf } from "../receivers";
 
 withCommonParams(task("node:withdraw", "Withdraws the BNB of a node stake whose lock period has ended"))
   .addParam("position", "ID of the staking position")
@@ -28,7 +29,7 @@ withCommonParams(task("node:withdraw", "Withdraws the BNB of a node stake whose 
         `The stake is still locked. ${formatEther(amount)} BNB can be withdrawn from ${formatTime(free)} onward.`,
       );
     }
-    const receiver = await session.accountOrSender("to", args.to);
+    const receiver = await receiverOf(session, "to", args.to, { payment: "native" });
     const what = `Withdraw the ${formatEther(amount)} BNB of position ${position} to ${receiver}`;
     await submit(session, what, pool.prepareWithdraw(position, receiver));
     session.say(`  ${formatEther(amount)} BNB paid to ${receiver}; claim the rewards separately with node:claim`);

@@ -8,6 +8,8 @@ import { submitUnlessReverting } from "../transactions/submit";
 import { withCommonParams, type HistoryArgs } from "../taskParams";
 import { findHoldings, findPayouts, type Payout } from "./findPayouts";
 import { formatTotal } from "./total";
+import { receiverOf } from "../receivers";
+import { paymentIn } from "../../sdk/receivers/receiverRule";
 
 interface PayoutsArgs extends HistoryArgs {
   readonly withdraw?: boolean;
@@ -30,15 +32,17 @@ withCommonParams(task("payouts", "Lists everything that the contracts owe an acc
     const session = await openSession(hre, args);
     const deployment = await openDeployment(session);
     const account = session.from ?? (await session.signer()).address;
-    const to = args.to === undefined ? account : await session.account("to", args.to);
+    const only = args.token === undefined ? undefined : await tokenAddress(session, args.token);
+    const payment = only === undefined ? undefined : paymentIn(only);
+    const to = args.to === undefined ? account : await receiverOf(session, "to", args.to, { payment });
     const payouts = await withExplainedErrors(session, async () => {
       const holdings =
-        args.token === undefined
+        only === undefined
           ? await session.waitFor(
               "the search for payouts in the logs",
               findHoldings(session, deployment, { account, all: args.all === true }),
             )
-          : { tokens: [await tokenAddress(session, args.token)], items: [] };
+          : { tokens: [only], items: [] };
       return session.waitFor("the contracts' balances", findPayouts(session, deployment, { ...holdings, account, to }));
     });
     session.say(`${account} is owed${payouts.length === 0 ? " nothing" : ":"}`);

@@ -6,6 +6,7 @@ import { explain, formatTime } from "../explain";
 import { networkOf, onOtherChain } from "../otherChain";
 import { TaskError } from "../taskError";
 import type { Session } from "../session";
+import { requireReceiverOn } from "../receivers";
 
 export interface Arrival {
   readonly chainId: bigint;
@@ -45,6 +46,7 @@ export async function requireArrival(session: Session, bridge: TokenBridge, arri
   const { maxGas } = await bridge.gateway.lane(chainId);
   return onOtherChain(session, { key: "target", named, chainId }, async (provider) => {
     const there = await TokenBridge.connect(counterpart, provider);
+    await requireReceiverOn(session, provider, arrival.receiver, { chainId, payment: "token" });
     await requireRoom(session, there, arrival);
     return there.deliveryGas(bridge, arrival, maxGas).catch(async (error: unknown) => {
       if (!(error instanceof SdkError)) throw error;

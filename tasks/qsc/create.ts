@@ -12,6 +12,7 @@ import { discardIfReverting } from "../transactions/discardIfReverting";
 import { rehearse, submit } from "../transactions/submit";
 import { APP_TASKS } from "../applications";
 import type { SupplyPlanReader } from "./supplyPlan";
+import { receiverOf } from "../receivers";
 
 interface CreateArgs extends CommonArgs {
   readonly name: string;
@@ -135,7 +136,8 @@ async function holdingsOf(session: Session, list: string | undefined, decimals: 
     if (account === undefined || amount === undefined || rest !== undefined) {
       throw new TaskError(`Invalid entry "${entry}" in --holders. Expected address:amount.`);
     }
-    return { account: await session.account("holders", account), amount: parseAmount("holders", amount, decimals) };
+    const holder = await receiverOf(session, "holders", account, { payment: "token" });
+    return { account: holder, amount: parseAmount("holders", amount, decimals) };
   });
   return Promise.all(holdings);
 }

@@ -13,6 +13,7 @@ import { parseDeadline, requireArrived } from "../transactions/delivery";
 import { submit, type Call } from "../transactions/submit";
 import { requireArrival } from "./arrival";
 import { openBridge } from "./openBridge";
+import { requireRemoteReceiver } from "../receivers";
 
 interface TransferArgs extends CommonArgs {
   readonly token: string;
@@ -66,6 +67,8 @@ withCommonParams(
       throw new TaskError(`--gas ${gas} is too low. A bridge transfer needs at least ${EXCHANGE_GAS} gas.`);
     }
     const { token, bridge } = await openBridge(session, args.token, chainId);
+    const counterpart = await bridge.counterpart(chainId);
+    await requireRemoteReceiver(session, recipient, { chainId, counterpart, payment: "token" });
     const unit = await unitOf(token);
     const amount = unit.parse("amount", args.amount);
     const sender = (await session.signer()).address;

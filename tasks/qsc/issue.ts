@@ -4,6 +4,7 @@ import { withSafeParam, type SafeArgs } from "../role/print";
 import { openSession } from "../session";
 import { openToken } from "../openDeployment";
 import { actForTokenRole } from "./tokenRole";
+import { receiverOf } from "../receivers";
 
 interface IssueArgs extends SafeArgs {
   readonly token: string;
@@ -17,7 +18,7 @@ withSafeParam(task("qsc:issue", "Issues more of a token on its origin chain, up 
   .addParam("amount", "Amount of tokens, such as 12.5")
   .setAction(async (args: IssueArgs, hre): Promise<{ readonly balance: bigint; readonly issued: bigint }> => {
     const session = await openSession(hre, args);
-    const to = await session.account("to", args.to);
+    const to = await receiverOf(session, "to", args.to, { payment: "token" });
     const token = await openToken(session, args.token);
     const unit = await unitOf(token);
     const amount = unit.parse("amount", args.amount);

@@ -5,6 +5,8 @@ import { openSession, type Session } from "../session";
 import { withCommonParams, type CommonArgs } from "../taskParams";
 import { submit } from "../transactions/submit";
 import { POOLS, openRevenue, parsePool, parsePosition, type Revenue } from "./splitter";
+import { receiverOf } from "../receivers";
+import { paymentIn } from "../../sdk/receivers/receiverRule";
 
 interface WithdrawArgs extends CommonArgs {
   readonly token: string;
@@ -35,7 +37,7 @@ withCommonParams(
       throw new TaskError("--pool and --position go together. Pass both to identify the staking position.");
     }
     if (args.treasury === true) return payTreasury(session, revenue, token, args);
-    const to = await session.accountOrSender("to", args.to);
+    const to = await receiverOf(session, "to", args.to, { payment: paymentIn(token.address) });
     if (args.pool === undefined || args.position === undefined) {
       throw new TaskError(
         "Pass --pool and --position, or --treasury. To withdraw a game developer's revenue, run payouts --withdraw.",

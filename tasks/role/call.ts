@@ -10,6 +10,7 @@ import { loadDeployed } from "../openDeployment";
 import { openSession, withExplainedErrors, type Session } from "../session";
 import { actForRole, withRoleParams, type RoleArgs, type RoleOutcome } from "./act";
 import { formatCall, callOf, restrictedFunctions, signatureOf, type RestrictedFunction } from "./functions";
+import { requireCallReceiver } from "./callReceiver";
 
 interface RoleCallArgs extends RoleArgs {
   readonly contract?: string;
@@ -60,6 +61,7 @@ withRoleParams(
       );
     }
     const call = callOf(wanted, args.args);
+    if (args.cancel !== true) await requireCallReceiver(session, "args", wanted, call);
     if (wanted.fragment.name === "appointCouncil" && args.cancel !== true) {
       await reviewCouncil(session, deploymentFile.deployer, getAddress(dataSlice(call.data, 16)));
     }

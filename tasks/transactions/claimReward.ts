@@ -6,6 +6,7 @@ import { TaskError } from "../taskError";
 import { parseWhole } from "../parseValues";
 import type { Session } from "../session";
 import { submit } from "./submit";
+import { receiverOf } from "../receivers";
 
 export interface PositionArgs {
   readonly position: string;
@@ -48,7 +49,7 @@ export async function claimReward(
   args: PositionArgs,
 ): Promise<bigint> {
   const { id: position, end } = await ownPosition(session, pool, args.position);
-  const receiver = await session.accountOrSender("to", args.to);
+  const receiver = await receiverOf(session, "to", args.to, { payment: "token" });
   if ((await session.time()) < end) {
     throw new TaskError(`The position has not ended yet. Its reward can be claimed from ${formatTime(end)} onward.`);
   }

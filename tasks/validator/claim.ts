@@ -4,6 +4,7 @@ import { openSession } from "../session";
 import { withCommonParams, type CommonArgs } from "../taskParams";
 import { submit } from "../transactions/submit";
 import { openBonds } from "./bonds";
+import { receiverOf } from "../receivers";
 
 interface ClaimArgs extends CommonArgs {
   readonly validator: string;
@@ -20,7 +21,7 @@ withCommonParams(
     const { delegation } = await openBonds(session);
     const validator = await session.account("validator", args.validator);
     const { address: delegator } = await session.signer();
-    const to = args.to === undefined ? delegator : await session.account("to", args.to);
+    const to = await receiverOf(session, "to", args.to, { payment: "token" });
     const { reward } = await delegation.delegation(validator, delegator);
     const call = delegation.prepareClaim(validator, to);
     await submit(session, `Claim ${showCOS(reward)} of rewards from validator ${validator} for ${to}`, call);

@@ -8,6 +8,7 @@ import { parseWhole } from "../parseValues";
 import { withCommonParams, type CommonArgs } from "../taskParams";
 import { submitAll, type PlannedCall } from "../transactions/submit";
 import { openBonds } from "./bonds";
+import { receiverOf } from "../receivers";
 
 interface WithdrawArgs extends CommonArgs {
   readonly validator: string;
@@ -24,7 +25,7 @@ withCommonParams(task("validator:withdraw", "Withdraws undelegated COS after its
     const { delegation } = await openBonds(session);
     const validator = await session.account("validator", args.validator);
     const { address: delegator } = await session.signer();
-    const to = args.to === undefined ? delegator : await session.account("to", args.to);
+    const to = await receiverOf(session, "to", args.to, { payment: "token" });
     const held = await delegation.delegation(validator, delegator);
     const ids = args.id === undefined ? await readyIds(session, held, delegator) : [parseWhole("id", args.id)];
     let paid = 0n;

@@ -21,6 +21,8 @@ import { pause } from "../../chain/pause";
 import { SdkError } from "../../errors";
 import { ChannelLogs } from "./channelLogs";
 import type { ChannelPhase, ChannelStatus } from "../channelStatus";
+import { withContracts } from "../../receivers/receiverRule";
+import { checkReceiver } from "../../receivers/requireReceiver";
 
 const PHASES = new Map(Object.entries(CHANNEL_PHASE).map(([name, number]) => [BigInt(number), name as ChannelPhase]));
 
@@ -125,9 +127,17 @@ export class ChannelContract {
     return this.settle(sender, "conclude", [this.channel, disputed]);
   }
 
-  /** Sends everything that the contract owes to `account` in the channel's token to the address or name `to`. */
+  /**
+   * Sends everything that the contract owes to `account` in the channel's token to the address or name `to`.
+   *
+   * @throws `NOT_A_RECEIVER` if `to` would lose the payment.
+   */
   async withdraw(account: Signer, to: string): Promise<TransactionReceipt> {
-    return this.contract.write(account, "withdraw", [this.channel.token, await addressOf(to, this.contract.provider)]);
+    const { address, provider: chain } = this.contract;
+    const { token } = this.channel;
+    const receiver = await addressOf(to, chain);
+    await checkReceiver(receiver, { chain, contracts: withContracts({ StateChannels: address, token }) });
+    return this.contract.write(account, "withdraw", [token, receiver]);
   }
 
   /**

@@ -3,6 +3,7 @@ import { TaskError } from "../../taskError";
 import { allowPayment } from "../../transactions/allowance";
 import { submit } from "../../transactions/submit";
 import { clubTask, openClub, type ClubArgs } from "./openClub";
+import { receiverOf } from "../../receivers";
 
 clubTask("cover:deposit", "Deposits tokens into your balance in a mutual cover club")
   .addParam("amount", "Amount to deposit, such as 12.5. Cover starts 30 days after your balance reaches the club's cap")
@@ -35,7 +36,7 @@ clubTask(
       );
     }
     const amount = args.amount === undefined ? free : unit.parse("amount", args.amount);
-    const to = await session.account("to", args.to ?? address);
+    const to = await receiverOf(session, "to", args.to, { payment: "token" });
     await submit(session, `Withdraw ${unit.show(amount)} from club ${id} to ${to}`, call("withdraw", id, amount, to));
     return amount;
   });

@@ -14,6 +14,7 @@ import { missingApplication } from "../../missingApplication";
 import { TaskError } from "../../taskError";
 import { eventIn, submit } from "../../transactions/submit";
 import { DISTRIBUTIONS } from "../../../protocol/abi/distributions";
+import { receiverOf } from "../../receivers";
 
 export async function openDistributions(session: Session): Promise<ContractTypes["Distributions"]> {
   const { distributions } = await openDeployment(session);
@@ -37,7 +38,8 @@ export async function readDistribution(session: Session, file: string, decimals:
     const content: unknown = parse(await readFile(file, "utf8"), { schema: "failsafe" });
     const { supply, allocations } = parseDistribution(content, Number(decimals), now);
     const resolved = allocations.map(async (row) => {
-      const beneficiary = await session.account(`allocations ${file}: ${row.label}: to`, row.beneficiary);
+      const key = `allocations ${file}: ${row.label}: to`;
+      const beneficiary = await receiverOf(session, key, row.beneficiary, { payment: "token" });
       rules.require(row.label, beneficiary);
       return { ...row, beneficiary };
     });

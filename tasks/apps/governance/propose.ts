@@ -10,6 +10,8 @@ import { withCommonParams, type CommonArgs } from "../../taskParams";
 import { requireFuture } from "../../transactions/future";
 import { rehearse, submit } from "../../transactions/submit";
 import { formatCalls, functionOf, openGovernor, type Governed } from "./proposals";
+import { receiverOf } from "../../receivers";
+import { requireCallReceiver } from "../../role/callReceiver";
 
 const DAY_SECONDS = 86_400n;
 
@@ -38,7 +40,9 @@ withCommonParams(
           `--calls ${written}: expected Contract.function(…). Run role:call to list the available functions.`,
         );
       }
-      calls.push({ ...callOf(known, values), value: "0" });
+      const call = callOf(known, values);
+      await requireCallReceiver(session, "calls", known, call);
+      calls.push({ ...call, value: "0" });
     }
     if (new Set(calls.map(({ to, data }) => to + data)).size < calls.length) {
       throw new TaskError(
@@ -75,7 +79,7 @@ withCommonParams(task("govern:grant", "Proposes a grant from the governor's budg
   .setAction(async (args: GrantArgs, hre): Promise<string> => {
     const session = await openSession(hre, args);
     const governed = await openGovernor(session);
-    const receiver = await session.account("to", args.to);
+    const receiver = await receiverOf(session, "to", args.to, { payment: "token" });
     const amount = parseAmount("amount", args.amount, 18);
     const vestingSeconds = parseWhole("vesting-days", args.vestingDays) * DAY_SECONDS;
     const call = governed.governance.grantCall({ receiver, amount, vestingSeconds, purpose: args.purpose });

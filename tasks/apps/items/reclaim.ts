@@ -5,6 +5,7 @@ import { TaskError } from "../../taskError";
 import { withCommonParams, type CommonArgs } from "../../taskParams";
 import { submit } from "../../transactions/submit";
 import { openBridge, sentIn } from "./openBridge";
+import { receiverOf } from "../../receivers";
 
 interface ReclaimArgs extends CommonArgs {
   readonly sent: string;
@@ -33,7 +34,7 @@ withCommonParams(
       );
     }
     const { sendId, from, chainId, id, amount } = sent;
-    const receiver = args.to === undefined ? from : await session.account("to", args.to);
+    const receiver = args.to === undefined ? from : await receiverOf(session, "to", args.to);
     const data = end.interface.encodeFunctionData("reclaim", [sendId, from, chainId, id, amount, receiver]);
     await submit(session, `Reclaim ${amount} of item ${id} for ${receiver}`, { to: address, data });
   });

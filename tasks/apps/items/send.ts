@@ -1,4 +1,4 @@
-import { ZeroAddress, formatEther, type Provider } from "ethers";
+import { ZeroAddress, formatEther } from "ethers";
 import { task } from "hardhat/config";
 import { connect } from "../../../deploy/contracts";
 import { ITEM_GAS, itemDelivery } from "../../../protocol/apps/items/itemTransfer";
@@ -11,6 +11,7 @@ import { requireApprovalAlone } from "../../transactions/allowance";
 import { parseDeadline, requireArrived } from "../../transactions/delivery";
 import { submit } from "../../transactions/submit";
 import { TARGET_HELP, onTarget, openBridge, parseItemAmount, sentIn } from "./openBridge";
+import { requireReceiverOn, requireRemoteReceiver } from "../../receivers";
 
 interface SendArgs extends CommonArgs, Readonly<Record<"item" | "chain" | "amount" | "gas" | "wait", string>> {
   readonly to?: string;
@@ -18,13 +19,6 @@ interface SendArgs extends CommonArgs, Readonly<Record<"item" | "chain" | "amoun
   readonly target?: string;
   readonly unchecked?: boolean;
 }
-
-/**
- * Returns true if the account is a contract. An EOA with an EIP-7702 delegation does not count, because its key works
- * on every chain.
- */
-const isContract = async (provider: Provider, account: string): Promise<boolean> =>
-  !/^0x($|ef0100)/.test(await provider.getCode(account));
 
 withCommonParams(task("asset:bridge", "Bridges items from the home chain to a remote chain, or back"))
   .addParam("item", "Item ID. For a unique item, the ID of the individual token")
@@ -60,6 +54,7 @@ withCommonParams(task("asset:bridge", "Bridges items from the home chain to a re
         `--chain ${chainId}: the item bridge is not linked to this chain. Link it with asset:link first.`,
       );
     }
+    await requireRemoteReceiver(session, to, { chainId, counterpart });
     const { GameAssets } = deploymentFile.contracts;
     const assets = await connect("GameAssets", GameAssets?.address ?? address, session.provider, session.artifacts);
     const free = await (GameAssets ? assets.transferableOf(from, id) : assets.balanceOf(from, id));
@@ -70,12 +65,7 @@ withCommonParams(task("asset:bridge", "Bridges items from the home chain to a re
     }
     if (args.unchecked !== true) {
       await onTarget(session, chainId, args.target, async (provider) => {
-        if ((await isContract(session.provider, to)) && !(await isContract(provider, to))) {
-          throw new TaskError(
-            `--to ${to} is a contract that chain ${chainId} does not have, so the items would be lost. Choose ` +
-              "another recipient.",
-          );
-        }
+        await requireReceiverOn(session, provider, to, { chainId });
         const there = await connect("ItemLockbox", counterpart, provider, session.artifacts);
         const delivery = itemDelivery(session.chainId, address, { from, to, id, amount });
         await withExplainedErrors(session, async () =>

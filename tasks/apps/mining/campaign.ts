@@ -2,6 +2,7 @@ import { ZeroAddress } from "ethers";
 import { showCOS } from "../../currency";
 import { withCommonParams } from "../../taskParams";
 import { openCampaign, campaignTask, type CampaignArgs } from "./openMining";
+import { receiverOf } from "../../receivers";
 
 interface CreateArgs extends CampaignArgs {
   readonly daily: string;
@@ -23,7 +24,7 @@ campaignTask(
     const { session, token, unit, abi, send } = await openCampaign(hre, args);
     const daily = unit.parse("daily", args.daily);
     const ceiling = unit.parse("ceiling", args.ceiling);
-    const operator = await session.accountOrSender("operator", args.operator ?? session.from);
+    const operator = await receiverOf(session, "operator", args.operator ?? session.from);
     await send(
       `Create a campaign with permanent terms: at most ${unit.show(daily)} per day and ${unit.show(ceiling)} per ` +
         `COS of commission, with operator ${operator}`,

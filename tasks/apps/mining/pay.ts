@@ -10,6 +10,7 @@ import { withCommonParams, type CommonArgs } from "../../taskParams";
 import { permitPayment } from "../../transactions/allowance";
 import { submit } from "../../transactions/submit";
 import { openMining } from "./openMining";
+import { receiverOf } from "../../receivers";
 
 interface PayArgs extends CommonArgs {
   readonly to: string;
@@ -34,7 +35,7 @@ withCommonParams(
   .setAction(async (args: PayArgs, hre): Promise<void> => {
     const session = await openSession(hre, args);
     const mining = await openMining(session);
-    const payee = await session.account("to", args.to);
+    const payee = await receiverOf(session, "to", args.to, { payment: "token" });
     const amount = parseAmount("amount", args.amount, 18);
     const { bill = STANDING_BILL } = args;
     if (!isHexString(bill, BILL_BYTES)) {

@@ -6,6 +6,7 @@ import { TaskError } from "../../taskError";
 import { withCommonParams, type CommonArgs } from "../../taskParams";
 import { submit } from "../../transactions/submit";
 import { openNames } from "./openNames";
+import { receiverOf } from "../../receivers";
 
 withCommonParams(task("name:give", "Permanently gives an account a subname of a name that you own"))
   .addParam("name", "The new subname, such as ada@dice")
@@ -20,7 +21,7 @@ withCommonParams(task("name:give", "Permanently gives an account a subname of a 
         `--name ${args.name} is not a subname. Add a name that you own after an @ sign, as in ${label}@dice.`,
       );
     }
-    const holder = await session.account("to", args.to);
+    const holder = await receiverOf(session, "to", args.to);
     const data = names.interface.encodeFunctionData("give", [nodeOf(`${domain}.cos`), label, holder, 0, "0x"]);
     await submit(session, `Give ${name} to ${holder}, who can then set it as their primary name`, { to, data });
     return name;

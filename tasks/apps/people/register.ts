@@ -12,6 +12,7 @@ import { withCommonParams, type CommonArgs } from "../../taskParams";
 import { submitPaid } from "../../transactions/allowance";
 import { submit } from "../../transactions/submit";
 import { openNames } from "./openNames";
+import { receiverOf } from "../../receivers";
 
 interface RegisterArgs extends CommonArgs {
   readonly name: string;
@@ -43,7 +44,7 @@ async function register(session: Session, args: RegisterArgs): Promise<string> {
   if (await isTaken()) {
     throw new TaskError(`The name ${args.name} is already taken. Choose another --name.`);
   }
-  const holder = args.to === undefined ? address : await session.account("to", args.to);
+  const holder = await receiverOf(session, "to", args.to);
   const price = await names.priceOf(label);
   const held = await cos.balanceOf(address);
   if (held < price) {

@@ -12,6 +12,7 @@ import { RPC_URLS_HELP, NODE_HELP, withChainData, type ChainDataArgs } from "./c
 import type { Reexecuted } from "./reexecution";
 import type * as reexecutionModule from "./reexecution";
 import type * as signerTxManagerModule from "./signerTxManager";
+import { receiverOf } from "../../receivers";
 
 /**
  * Loads a module lazily, when the task runs. It uses `require` because `import()` cannot load TypeScript inside a
@@ -56,7 +57,7 @@ withCommonParams(
     const contracts = await openRollup(session);
     const range = await openRange(session, contracts, args.batch);
     const prover = args.dryRun === true ? undefined : (await session.signer()).address;
-    const payout = args.to === undefined ? (prover ?? "") : await session.account("to", args.to);
+    const payout = args.to === undefined ? (prover ?? "") : await receiverOf(session, "to", args.to, { payment: "native" });
     if (prover !== undefined) await withdrawEarlier(session, contracts, prover, payout);
     if (range === undefined) return { validUpTo: undefined, found: undefined, isProven: false, reward: 0n };
 

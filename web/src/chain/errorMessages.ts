@@ -42,6 +42,7 @@ const SENTENCES: Readonly<Record<string, string>> = {
   NO_MARKET: t("This item cannot be traded on layer 2 until its developer opens a market for it."),
   BAD_ORDER: t("The marketplace cannot accept this listing yet. Try again in a moment."),
   TOO_MANY_ORDERS: t("You already have the maximum of 20 listings. Cancel one first."),
+  NOT_A_RECEIVER: t("That address cannot receive funds. Anything sent to it would be lost."),
   NO_ITEM: t("That item is not in your game account. Choose another item, or play without one."),
   SAMPLES_ONLY: t("This site has no separate domain for third-party games, so it offers only its sample games."),
   FILES_UNAVAILABLE: t("The server that hosts the games is not responding. Try again in a moment."),

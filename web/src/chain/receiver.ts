@@ -1,4 +1,7 @@
 import { getAddress, isAddress } from "ethers";
+import { findLoss, knownLoss, type Loss, type Payment, type ReceiverChain } from "../../../sdk/receivers/receiverRule";
+import { siteContracts } from "../../../sdk/receivers/siteContracts";
+import { readerOf } from "./chain";
 import { UserFacingError } from "../ui/userFacingError";
 import type { Reviewer } from "../ui/review";
 import { isGuestAddress } from "./guests";
@@ -11,26 +14,26 @@ import { nameServiceOn } from "./webApps";
 /**
  * Parses a receiver address that the user entered. It rejects the zero address, token contracts and this network's own
  * contracts, because funds sent to them would be lost.
+ * @param payment Set it to accept the network's treasuries that can use such a payment.
  */
-export function parseReceiver({ tokens, contracts, chains, network }: Site, text: string): string {
+export function parseReceiver(site: Site, text: string, payment?: Payment): string {
   const typed = text.trim();
   if (typed === "") throw new UserFacingError("NOT_AN_ADDRESS", t("Enter a name or address."));
   if (!typed.startsWith("0x") || !isAddress(typed)) {
     throw new UserFacingError("NOT_AN_ADDRESS", t("Invalid address. Check it for typos, or copy it again."));
   }
-  const known = [
-    ...tokens.flatMap(({ address, exchange }) => [address, exchange]),
-    ...chains.flatMap(({ gateway, optional = {} }) => [gateway, ...Object.values(optional)]),
-    ...Object.values(contracts),
-    network.rollup,
-  ];
-  if (known.some((address) => isSameAddress(address, typed))) {
-    throw new UserFacingError(
-      "NOT_A_RECEIVER",
-      t("That address cannot receive funds. Anything sent to it would be lost."),
-    );
-  }
+  refuse(knownLoss(typed, { contracts: siteContracts(site, site.network.rollup), payment }));
   return getAddress(typed);
+}
+
+function refuse(loss: Loss | undefined): void {
+  if (loss === undefined) return;
+  throw new UserFacingError(
+    "NOT_A_RECEIVER",
+    loss.reason === "guest"
+      ? t("That address is a guest’s, and cannot receive funds. Ask its player to sign up.")
+      : t("That address cannot receive funds. Anything sent to it would be lost."),
+  );
 }
 
 /** An account that the user entered, as an address or a name. */
@@ -45,41 +48,27 @@ export interface Account {
  * Resolves an entered address or name to an account. Names are resolved on the home chain.
  * @param shown The account that was previously shown for this text.
  * @param own The user's own address. The sequencer is not asked about it, so that it cannot block a withdrawal.
- * @throws UserFacingError if `parseReceiver` rejects the address, if it is a guest's, if the name is unknown, or if it
- * no longer belongs to `shown`.
+ * @throws UserFacingError if `parseReceiver` or `inspectReceiver` rejects the address, if the name is unknown, or if
+ * it no longer belongs to `shown`.
  */
 export async function resolveAccount(site: Site, text: string, shown?: Account, own?: string): Promise<Account> {
   const account = await lookUp(site, text, shown);
-  if (!isSameAddress(own, account.address)) await rejectGuest(site, account.address);
+  if (!isSameAddress(own, account.address)) await inspectReceiver(site, account.address);
   return account;
 }
 
-/** Throws UserFacingError `NOT_A_RECEIVER` if an address is a guest's, because nobody could spend what it receives. */
-export async function rejectGuest(site: Site, address: string): Promise<void> {
-  if (await isKeylessGuest(site, address)) {
-    throw new UserFacingError(
-      "NOT_A_RECEIVER",
-      t("That address is a guest’s, and cannot receive funds. Ask its player to sign up."),
-    );
-  }
-}
-
 /**
- * Returns true if the sequencer reports an address as a guest's, and the home chain shows no use of it. A payment on
- * layer 1 must not depend on the sequencer, so the first check that disagrees or fails decides without the others.
+ * Throws UserFacingError `NOT_A_RECEIVER` if the home chain shows that an address is a token, or the sequencer that it is
+ * a guest's. An address that cannot be looked up is accepted, because it may be meant for layer 2 or another chain.
  */
-function isKeylessGuest({ server, home }: Site, address: string): Promise<boolean> {
-  const checks = [
-    isGuestAddress(server, address),
-    home.rpc("eth_getTransactionCount", address, "latest").then((count) => Number(count) === 0),
-    home.rpc("eth_getCode", address, "latest").then((code) => code === "0x"),
-  ];
-  return new Promise((resolve) => {
-    const results = checks.map(async (check) => {
-      if (!(await check.catch(() => false))) resolve(false);
-    });
-    void Promise.all(results).then(() => resolve(true));
-  });
+export async function inspectReceiver({ server, home }: Site, address: string): Promise<void> {
+  const chain: ReceiverChain = {
+    ...readerOf(home),
+    getCode: (account) => home.rpc("eth_getCode", account, "latest"),
+    getTransactionCount: async (account) => Number(await home.rpc("eth_getTransactionCount", account, "latest")),
+  };
+  const isGuest = (account: string): Promise<boolean> => isGuestAddress(server, account);
+  refuse(await findLoss(address, { chain, isGuest }).catch(() => undefined));
 }
 
 async function lookUp(site: Site, text: string, shown: Account | undefined): Promise<Account> {

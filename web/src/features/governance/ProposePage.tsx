@@ -5,7 +5,7 @@ import type { ProposalCall } from "../../../../protocol/apps/governance/proposal
 import { requireAccount } from "../../account/connectedAccount";
 import { timeOf } from "../../chain/chain";
 import { UserFacingError } from "../../ui/userFacingError";
-import { parseReceiver, rejectGuest } from "../../chain/receiver";
+import { parseReceiver, inspectReceiver } from "../../chain/receiver";
 import type { Site } from "../../chain/site";
 import { StatementField } from "../../ui/StatementField";
 import { SelectField, TextField } from "../../ui/fields";
@@ -42,7 +42,7 @@ async function withCall(
   action: Action,
   values: readonly unknown[],
 ): Promise<readonly ProposalCall[]> {
-  if (action.name === GRANT) await rejectGuest(site, parseReceiver(site, `${values[0]}`));
+  if (action.name === GRANT) await inspectReceiver(site, parseReceiver(site, `${values[0]}`, "token"));
   const call = ifValid(() => callOf(site, action, values));
   if (call === undefined) throw new UserFacingError("BAD_VALUE", t("A value is too large or has the wrong length."));
   if (!(await governanceOf(site).canCall(call))) {

@@ -3,7 +3,7 @@ import { NAME_LOOKUP } from "../../../../protocol/abi/nameLookup";
 import { BILL_BYTES, MAX_PAYMENT, STANDING_BILL } from "../../../../protocol/apps/mining/bills";
 import { UserFacingError } from "../../ui/userFacingError";
 import { likenessOf } from "../people/names/names";
-import { parseReceiver, payingTo, rejectGuest } from "../../chain/receiver";
+import { parseReceiver, payingTo, inspectReceiver } from "../../chain/receiver";
 import type { Reviewer } from "../../ui/review";
 import type { Site } from "../../chain/site";
 import { spend } from "../../chain/spend";
@@ -100,7 +100,7 @@ export async function payBill(user: ConnectedAccount, checkout: Checkout, amount
   const { site } = user;
   const { payee, id, name, mining } = checkout;
   if (payee === user.address) throw new UserFacingError("NOT_A_RECEIVER", t("That is your own address."));
-  await rejectGuest(site, payee);
+  await inspectReceiver(site, payee);
   const { commission } = quoteOf(checkout, amount);
   const contract = miningOn(site);
   const args = [mining?.token.address ?? ZeroAddress, payee, amount, id] as const;
