@@ -28,6 +28,7 @@ withCommonParams(
   .setAction(async (args: CommonArgs & PositionArgs, hre): Promise<WithdrawResult> => {
     const session = await openSession(hre, args);
     const { pool } = await openCosStaking(session);
+    const receiver = await receiverOf(session, "to", args.to, { payment: "token" });
     const { id: position, principal: amount, withdrawableAt } = await ownPosition(session, pool, args.position);
     if (amount === 0n) throw new TaskError(`Position ${position} has already been withdrawn.`);
     if (withdrawableAt === NEVER) return leave(session, pool, position, amount);
@@ -37,7 +38,6 @@ withCommonParams(
           `${formatTime(withdrawableAt)}.`,
       );
     }
-    const receiver = await receiverOf(session, "to", args.to, { payment: "token" });
     const what = `Withdraw the ${formatEther(amount)} COS of position ${position} to ${receiver}`;
     await submit(session, what, pool.prepareWithdraw(position, receiver));
     session.say(`  ${formatEther(amount)} COS paid to ${receiver}`);

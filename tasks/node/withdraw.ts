@@ -16,6 +16,7 @@ withCommonParams(task("node:withdraw", "Withdraws the BNB of a node stake whose 
   .setAction(async (args: CommonArgs & PositionArgs, hre): Promise<bigint> => {
     const session = await openSession(hre, args);
     const { pool } = await openNodes(session);
+    const receiver = await receiverOf(session, "to", args.to, { payment: "native" });
     const { id: position, principal: amount, withdrawableAt: free } = await ownPosition(session, pool, args.position);
     if (amount === 0n) throw new TaskError(`Position ${position} has no BNB left to withdraw.`);
     if (free === NEVER) {
@@ -29,7 +30,6 @@ withCommonParams(task("node:withdraw", "Withdraws the BNB of a node stake whose 
         `The stake is still locked. ${formatEther(amount)} BNB can be withdrawn from ${formatTime(free)} onward.`,
       );
     }
-    const receiver = await receiverOf(session, "to", args.to, { payment: "native" });
     const what = `Withdraw the ${formatEther(amount)} BNB of position ${position} to ${receiver}`;
     await submit(session, what, pool.prepareWithdraw(position, receiver));
     session.say(`  ${formatEther(amount)} BNB paid to ${receiver}; claim the rewards separately with node:claim`);

@@ -48,8 +48,8 @@ export async function claimReward(
   cos: ContractTypes["COSToken"],
   args: PositionArgs,
 ): Promise<bigint> {
-  const { id: position, end } = await ownPosition(session, pool, args.position);
   const receiver = await receiverOf(session, "to", args.to, { payment: "token" });
+  const { id: position, end } = await ownPosition(session, pool, args.position);
   if ((await session.time()) < end) {
     throw new TaskError(`The position has not ended yet. Its reward can be claimed from ${formatTime(end)} onward.`);
   }

@@ -27,6 +27,7 @@ clubTask(
   .addOptionalParam("to", "Recipient, as a name or an address (default: the sender)")
   .setAction(async (args: ClubArgs & { readonly amount?: string; readonly to?: string }, hre): Promise<bigint> => {
     const session = await openSession(hre, args);
+    const to = await receiverOf(session, "to", args.to, { payment: "token" });
     const { mutual, call, id, unit } = await openClub(session, args.club);
     const { address } = await session.signer();
     const free = await mutual.freeBalanceOf(id, address, { blockTag: session.live ? "latest" : "pending" });
@@ -36,7 +37,6 @@ clubTask(
       );
     }
     const amount = args.amount === undefined ? free : unit.parse("amount", args.amount);
-    const to = await receiverOf(session, "to", args.to, { payment: "token" });
     await submit(session, `Withdraw ${unit.show(amount)} from club ${id} to ${to}`, call("withdraw", id, amount, to));
     return amount;
   });

@@ -24,6 +24,7 @@ withCommonParams(
   )
   .setAction(async (args: ReclaimArgs, hre): Promise<void> => {
     const session = await openSession(hre, args);
+    const chosen = args.to === undefined ? undefined : await receiverOf(session, "to", args.to);
     const { address, end } = await openBridge(session);
     const receipt = isHexString(args.sent, 32) ? await session.provider.getTransactionReceipt(args.sent) : null;
     const sent = receipt && sentIn(receipt, end).find(({ sendId }) => sendId === (args.id ?? sendId));
@@ -34,7 +35,7 @@ withCommonParams(
       );
     }
     const { sendId, from, chainId, id, amount } = sent;
-    const receiver = args.to === undefined ? from : await receiverOf(session, "to", args.to);
+    const receiver = chosen ?? from;
     const data = end.interface.encodeFunctionData("reclaim", [sendId, from, chainId, id, amount, receiver]);
     await submit(session, `Reclaim ${amount} of item ${id} for ${receiver}`, { to: address, data });
   });

@@ -27,6 +27,11 @@ import { questEvidence } from "../../../sdk/layer2/questEvidence";
 import { RollupClient } from "../../../sdk/layer2/rollupClient";
 import { sessionContext } from "../../../sdk/layer2/terms";
 import { until } from "../../support/until";
+import { GUEST_MARK } from "../../../protocol/layer2/guest";
+import { SCOPE } from "../../../protocol/layer2/transactions/transactions";
+import { TaskError } from "../../../tasks/taskError";
+import { errorOf } from "../../support/expectError";
+import { namedWallet } from "../../support/namedWallet";
 
 /** Accounts of the local network. */
 const ALICE = "10";
@@ -35,6 +40,7 @@ const CAROL = "12";
 const DAVE = "13";
 const ERIN = "14";
 const STAKER = "15";
+const PAYER = "16";
 const TIC_TAC_TOE = "1";
 
 type Args = Readonly<Record<string, unknown>>;
@@ -101,6 +107,25 @@ describe("layer2:* tasks", () => {
       await until("the deposit arrives", () => balanceOf(BOB));
       await ask("layer2:deposit", BOB, { amount: "1" });
       expect(await balanceOf(BOB)).to.equal(parseEther("2"));
+    });
+
+    it("refuses a token or a guest as the receiver of any layer 2 payment, by address or by leaf index", async () => {
+      const wallet = namedWallet("guest of the layer 2 tasks");
+      const guest = wallet.address;
+      await ask("layer2:deposit", PAYER, { amount: "1" });
+      const { balance } = await ask<Deposit>("layer2:deposit", PAYER, { amount: "0.000001", to: guest });
+      const venue = { chainId: (await ethers.provider.getNetwork()).chainId, rollup: await rollup.getAddress() };
+      const signer = await walletSigner(wallet, venue);
+      const mark = { key: guest, asset: GUEST_MARK, expiry: 2n ** 39n, scope: SCOPE.Games, gameId: 0n, budget: 0n };
+      const [account] = await L2Account.of(api, signer);
+      await account?.grantKey(mark);
+      const cos = fixture.deployment.deploymentFile.contracts.COSToken?.address;
+      for (const name of ["layer2:deposit", "layer2:transfer", "layer2:withdraw", "layer2:change-owner"]) {
+        for (const to of name === "layer2:transfer" ? [cos, guest, `${balance}`] : [cos, guest]) {
+          const { cause } = await errorOf(ask(name, PAYER, { amount: "0.1", to }), TaskError);
+          expect(cause, `${name} ${to}`).to.include({ code: "NOT_A_RECEIVER" });
+        }
+      }
     });
 
     it("deposits COS into the same L2 account, and approves only the deposited amount", async () => {
