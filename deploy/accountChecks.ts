@@ -175,7 +175,9 @@ async function objectionTo(
   const payment = need === "permanent" ? "token" : PAYMENTS[key];
   const loss = payment && (await findLoss(address, { chain: provider, nameOf: contractName, payment }));
   if (loss !== undefined) {
-    return { message: `${address} is ${describeLoss(loss)}, which would lose what it receives. Enter another account.` };
+    return {
+      message: `${address} is ${describeLoss(loss)}, which would lose what it receives. Enter another account.`,
+    };
   }
   if (key === "TREASURY" && !(await acceptsTransfers(provider, address, deployer))) {
     return because("It rejects plain transfers, so it could not receive its BNB. Enter an account that accepts them.");

@@ -12,6 +12,12 @@ export const guestsAt =
   async (address: string): Promise<boolean> =>
     (await sequencer.accountsOf(address)).some(isGuest);
 
+/** A transaction names its receiver itself, or refers to a leaf whose owner is in the context. */
+function receiverIn(transaction: Transaction, context: LeafContext): unknown {
+  if ("receiver" in transaction) return transaction.receiver;
+  return "to" in transaction && transaction.to instanceof Uint8Array ? transaction.to : context.receiver;
+}
+
 /**
  * Checks the receiver of a layer 2 transaction, if it has one other than `owner`.
  * @throws The errors of `checkReceiver`.
@@ -22,8 +28,7 @@ export async function checkTransaction(
   owner: string,
   sources: ReceiverSources,
 ): Promise<void> {
-  // A transaction names its receiver itself, or refers to a leaf whose owner is in the context.
-  const { to, receiver = to instanceof Uint8Array ? to : context.receiver } = transaction as LeafContext;
+  const receiver = receiverIn(transaction, context);
   if (!(receiver instanceof Uint8Array) || hexlify(receiver) === owner.toLowerCase()) return;
   const paid = context.asset ? "token" : "native";
   await checkReceiver(hexlify(receiver), { ...sources, payment: transaction.kind === "Withdraw" ? paid : undefined });

@@ -53,7 +53,11 @@ export class RollupClient {
    * @param venue The addresses of the `Rollup` and `RollupVault` contracts.
    * @param sequencer Is asked whether a receiver is a guest. No method fails because it is unavailable.
    */
-  constructor(venue: { readonly rollup: string; readonly vault: string }, provider: Provider, sequencer?: SequencerApi) {
+  constructor(
+    venue: { readonly rollup: string; readonly vault: string },
+    provider: Provider,
+    sequencer?: SequencerApi,
+  ) {
     const contracts = withContracts({ Rollup: venue.rollup, RollupVault: venue.vault });
     this.receivers = { chain: provider, contracts, isGuest: sequencer && guestsAt(sequencer) };
     this.vault = new ContractClient(venue.vault, ROLLUP_VAULT, provider, [ROLLUP, TOKEN_TRANSFER_ERRORS]);

@@ -1,4 +1,4 @@
-import { time } from "@nomicfoundation/hardhat-network-helpers";
+import { setCode, time } from "@nomicfoundation/hardhat-network-helpers";
 import { expect } from "chai";
 import { id as hashOf } from "ethers";
 import { deployChain, type Deployment } from "../../deploy/deployment";
@@ -16,8 +16,10 @@ import { RemoteChain } from "../support/contracts/crosschain";
 import { startInProcessNode, type InProcessNode } from "../support/endpoints/inProcessNode";
 import { attesters, businessParameters, parts, testArtifacts } from "../support/scenes/deployment";
 import { afresh, differences, writeDeploymentFile, errorMessageOf, run, running, type TasksFixture } from "./support";
+import { namedWallet } from "../support/namedWallet";
 
 const REMOTE_CHAIN_ID = 31_338n;
+const REVERTING_CODE = "0x5f5ffd";
 const POTION = idOf("item", 1n);
 const MEDAL = idOf("item", 2n, { bound: true });
 
@@ -97,11 +99,18 @@ describe("asset:* tasks: bridging items", () => {
     expect(await errorMessageOf(task("asset:limit", unknown))).to.contain(`--item ${unknown.item}`);
     await decide("asset:limit", { limit: "1500" });
     expect(await task("asset:limit")).to.deep.equal({ capacity: 1_500n, available: 1_500n });
+    const onlyThere = namedWallet("contract on the remote chain").address;
+    const onlyHere = namedWallet("contract on the home chain").address;
+    await node.rpc("hardhat_setCode", [onlyThere, REVERTING_CODE]);
+    await setCode(onlyHere, REVERTING_CODE);
     for (const [args, words] of [
       [{ item: `${MEDAL}` }, "Bound and equipped items cannot be bridged"],
       [{ amount: "1001" }, "exceeds what remains of the item's inbound limit"],
-      [{ to: remoteDeployment.gateway.target }, "does not accept items"],
-      [{ to: home.deployment.games?.assets.target }, "is a contract that chain"],
+      [{ to: onlyThere }, "does not accept items"],
+      [{ to: onlyHere }, "is a contract that chain"],
+      [{ to: remoteDeployment.gateway.target }, "is the Gateway contract on chain"],
+      [{ to: remoteDeployment.deploymentFile.contracts.BridgedItems?.address, unchecked: true }, "would be lost"],
+      [{ to: home.deployment.games?.assets.target, unchecked: true }, "is the GameAssets contract"],
     ] as const) {
       expect(await errorMessageOf(task("asset:bridge", args))).to.contain(words);
     }

@@ -88,7 +88,7 @@ const CHECKED: Readonly<Record<string, (to: string) => object>> = {
   "payouts.to": (to) => ({ withdraw: true, to }),
   "qsc:create.allocations": (to) => ({
     ...NEW_TOKEN,
-    allocations: fileWith(JSON.stringify({ supply: "1", allocations: [{ label: "Team", percent: "100", to }] })),
+    allocations: fileWith(JSON.stringify({ supply: "1", allocations: [{ label: "Team", share: "100%", to }] })),
   }),
   "qsc:create.holders": (to) => ({ ...NEW_TOKEN, holders: `${to}:1` }),
   "qsc:exchange.to": (to) => ({ token: "GAME", chain: "56", amount: "1", unchecked: true, to }),
@@ -165,7 +165,15 @@ describe("Receivers in tasks", () => {
 
   it("refuses a guest of the sequencer at SEQUENCER_URL, and pays on layer 1 once that sequencer is down", async () => {
     const { file } = await afresh(withToken);
-    const key = { address: ZeroAddress, expiry: "1", scope: 0, gameId: "0", asset: GUEST_MARK, budget: "0" };
+    const key = {
+      address: ZeroAddress,
+      nonce: "0",
+      expiry: "1",
+      scope: 0,
+      gameId: "0",
+      asset: GUEST_MARK,
+      budget: "0",
+    };
     const account = { kind: "Account", index: 1, owner: GUEST.toLowerCase(), nonce: "0", balances: [], keys: [key] };
     const server = createServer((_, response) => response.end(JSON.stringify({ accounts: [account] })));
     await new Promise<void>((resolve) => server.listen(0, "127.0.0.1", resolve));

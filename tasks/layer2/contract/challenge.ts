@@ -57,7 +57,8 @@ withCommonParams(
     const contracts = await openRollup(session);
     const range = await openRange(session, contracts, args.batch);
     const prover = args.dryRun === true ? undefined : (await session.signer()).address;
-    const payout = args.to === undefined ? (prover ?? "") : await receiverOf(session, "to", args.to, { payment: "native" });
+    const payout =
+      args.to === undefined ? (prover ?? "") : await receiverOf(session, "to", args.to, { payment: "native" });
     if (prover !== undefined) await withdrawEarlier(session, contracts, prover, payout);
     if (range === undefined) return { validUpTo: undefined, found: undefined, isProven: false, reward: 0n };
 
