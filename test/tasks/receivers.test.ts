@@ -41,7 +41,7 @@ const NOT_RECEIVERS = {
     layer2:withdraw.account layer2:play.account layer2:change-owner.account layer2:grant-key.account
     layer2:revoke-key.account`,
   "is not an account": `qcp:send.gasLimit asset:bridge.gas layer2:withdraw.fee mining:pay.amount swap.sell swap.buy
-    airdrop:claim.signature`,
+    airdrop:claim.signature eas:trace.after market:buy.order market:cancel.order mining:create.ceiling`,
 };
 
 /** Receivers whose test needs a sequencer, a second chain or no chain, by the file that has it. */
@@ -68,7 +68,7 @@ const CHECKED: Readonly<Record<string, (to: string) => object>> = {
     ...ROUND,
     tree: fileWith(writeAirdropFile(airdropFile([{ account, amount: 1n }]))),
   }),
-  "asset:define.royaltyTo": (royaltyTo) => ({ game: "1", kind: "item", royalty: "5", uri: "a", royaltyTo }),
+  "asset:define.royaltyTo": (royaltyTo) => ({ game: "1", kind: "item", cap: "1", royalty: "5", uri: "a", royaltyTo }),
   "asset:mint.to": (to) => ({ item: "1", to }),
   "asset:reclaim.to": (to) => ({ sent: "0x", to }),
   "cos:claim.to": (to) => ({ position: "1", to }),
@@ -93,7 +93,7 @@ const CHECKED: Readonly<Record<string, (to: string) => object>> = {
   "qsc:create.holders": (to) => ({ ...NEW_TOKEN, holders: `${to}:1` }),
   "qsc:exchange.to": (to) => ({ token: "GAME", chain: "56", amount: "1", unchecked: true, to }),
   "qsc:issue.to": (to) => ({ token: "GAME", amount: "1", to }),
-  "revenue:withdraw.to": (to) => ({ pool: "cos", position: "1", to }),
+  "revenue:withdraw.to": (to) => ({ token: "BNB", pool: "cos", position: "1", to }),
   "role:call.args": (to) => ({ contract: "RevenueSplitter", function: "setTreasury", args: to }),
   "validator:claim.to": (to) => ({ validator: VALIDATOR, to }),
   "validator:withdraw.to": (to) => ({ validator: VALIDATOR, to }),
@@ -101,7 +101,7 @@ const CHECKED: Readonly<Record<string, (to: string) => object>> = {
 
 /** The names of the restricted functions whose address arguments are not paid: roles, contracts, tokens and spenders. */
 const NOT_PAYING = `addLane admitByRecovery appointCouncil approve certify fund link listAsset revoke setLiveness
-  setRecipient setRegistry setSequencer setSlashers setTokenAllowed setVault`;
+  setRecipient setRegistry setSequencer setSlashers setTokenAllowed setVault restoreEpoch`;
 
 const wordsOf = (...texts: string[]): string[] => texts.flatMap((text) => text.split(/\s+/));
 
