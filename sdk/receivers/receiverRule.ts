@@ -1,5 +1,4 @@
 import { ZeroAddress } from "ethers";
-import { inTime } from "../chain/inTime";
 
 // The one rule for receivers, which docs/concepts/receivers.md describes.
 
@@ -88,7 +87,14 @@ export async function findLoss(receiver: string, sources: ReceiverSources): Prom
   }
   // A guest's key is discarded unused, so the sequencer is not believed about an address that has sent a transaction.
   if (isGuest === undefined || (await chain?.getTransactionCount?.(receiver))) return undefined;
-  return (await inTime(isGuest(receiver), GUEST_LOOKUP_MS).catch(() => false)) ? { reason: "guest" } : undefined;
+  return (await falseIfUnanswered(isGuest(receiver))) ? { reason: "guest" } : undefined;
+}
+
+function falseIfUnanswered(lookup: Promise<boolean>): Promise<boolean> {
+  return new Promise((resolve) => {
+    const timer = setTimeout(resolve, GUEST_LOOKUP_MS, false);
+    void lookup.then(resolve, () => resolve(false)).finally(() => clearTimeout(timer));
+  });
 }
 
 /** Returns true if a contract behaves like an ERC-20 token or a collection of ERC-1155 items. */

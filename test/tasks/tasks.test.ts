@@ -637,6 +637,7 @@ describe("Hardhat tasks", () => {
           const other = await startCannedEndpoint({
             eth_chainId: "0x38",
             eth_call: qsc.encodeFunctionResult("inboundLimit", limit),
+            eth_getCode: "0x",
           });
           const sent = await ethers.provider.getTransactionCount(holder);
           const exchange = { token: "GAME", chain: "56", to: holder, amount: "1", target: other.url };
