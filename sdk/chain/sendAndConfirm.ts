@@ -1,10 +1,10 @@
 import type { Provider, Signer, TransactionReceipt } from "ethers";
 import { isBsc, isLocalChain } from "../../protocol/chains";
-import { Mutex } from "../mutex";
 import { LOCAL_POLL_MS, POLL_MS, awaitReceipt } from "./awaitReceipt";
 import { Broadcaster, type InFlight, type SendOptions } from "./broadcaster";
 import { latestBlock, nonceAt } from "./freshReads";
 import { kindOf } from "./signOrSend";
+import { pause } from "./pause";
 
 /** A transfer, a call or a creation. The gas limit defaults to the estimate, and the nonce to the account's next one. */
 export interface Request {
@@ -17,8 +17,10 @@ export interface Request {
   readonly nonce?: number;
 }
 
-/** Keeps concurrent calls with one signer from choosing the same nonce. */
-const nonceLocks = new WeakMap<Signer, Mutex>();
+/** Is aborted once a signer's latest broadcast has ended, so that a concurrent call sees its nonce. */
+const lastBroadcasts = new WeakMap<Signer, AbortSignal>();
+/** How long a call waits for that. A request that hangs must not hold up a transaction that has a deadline. */
+const TURN_MS = 5_000;
 
 /**
  * Sends one transaction at most once, and returns its receipt once it has succeeded. On BSC, it also waits until the
@@ -41,13 +43,18 @@ export async function sendAndConfirm(
 ): Promise<TransactionReceipt> {
   const provider = providerOf(signer);
   const options = await withDefaults(provider, given);
-  const start = async (): Promise<readonly [Broadcaster, unknown]> => {
-    const broadcaster = await prepare(signer, request, options);
-    return [broadcaster, await broadcaster.start()];
-  };
-  const lock = nonceLocks.get(signer) ?? new Mutex();
-  nonceLocks.set(signer, lock);
-  const [broadcaster, error] = await (request.nonce === undefined ? lock.runExclusive(start) : start());
+  const turn = new AbortController();
+  const previous = lastBroadcasts.get(signer);
+  lastBroadcasts.set(signer, turn.signal);
+  let broadcaster: Broadcaster;
+  let error: unknown;
+  try {
+    if (previous !== undefined && request.nonce === undefined) await pause(TURN_MS, previous);
+    broadcaster = await prepare(signer, request, options);
+    error = await broadcaster.start();
+  } finally {
+    turn.abort();
+  }
   return awaitReceipt(provider, { ...broadcaster.transaction, error }, options, () => broadcaster.nudge());
 }
 

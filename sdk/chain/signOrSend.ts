@@ -1,4 +1,4 @@
-import { JsonRpcApiProvider, type JsonRpcSigner, type Signer, type TransactionRequest } from "ethers";
+import { JsonRpcApiProvider, type Signer, type TransactionRequest } from "ethers";
 
 /**
  * The signed transaction for the caller to broadcast, or the hash if the signer has sent the transaction itself. A
@@ -45,14 +45,9 @@ export async function signOrSend(
   if ("signOrSend" in signer) return signer.signOrSend(request);
   const kind = kindOf(signer);
   if (kind === "signs") return { raw: await signer.signTransaction(await signer.populateTransaction(request)) };
-  // The `sendTransaction` of these two signers polls for the transaction before it reveals the hash. With Hardhat's,
-  // one failed poll ends the process with an unhandled rejection.
-  if (kind === "node") {
-    const transaction = JsonRpcApiProvider.prototype.getRpcTransaction({ ...request, from: await signer.getAddress() });
-    return { hash: await (signer.provider as JsonRpcApiProvider).send("eth_sendTransaction", [transaction]) };
-  }
-  if ("sendUncheckedTransaction" in signer) {
-    return { hash: await (signer as JsonRpcSigner).sendUncheckedTransaction(request) };
-  }
-  return signer.sendTransaction(request);
+  if (kind === "wallet") return signer.sendTransaction(request);
+  // The `sendTransaction` of Hardhat's signer polls for the transaction before it reveals the hash, and one failed poll
+  // ends the process with an unhandled rejection.
+  const transaction = JsonRpcApiProvider.prototype.getRpcTransaction({ ...request, from: await signer.getAddress() });
+  return { hash: await (signer.provider as JsonRpcApiProvider).send("eth_sendTransaction", [transaction]) };
 }

@@ -2,7 +2,7 @@ import { HardhatEthersProvider } from "@nomicfoundation/hardhat-ethers/internal/
 import { HardhatEthersSigner } from "@nomicfoundation/hardhat-ethers/signers";
 import { mine, setCode, takeSnapshot } from "@nomicfoundation/hardhat-network-helpers";
 import { expect } from "chai";
-import { NonceManager, Wallet, hexlify, randomBytes, type Signer } from "ethers";
+import { JsonRpcProvider, Network, NonceManager, VoidSigner, Wallet, hexlify, randomBytes, type Signer } from "ethers";
 import { ethers, network } from "hardhat";
 import { BackwardsCompatibilityProviderAdapter } from "hardhat/internal/core/providers/backwards-compatibility";
 import { HttpProvider } from "hardhat/internal/core/providers/http";
@@ -145,6 +145,48 @@ describe("sendAndConfirm", () => {
         endpoint.inject(RAW, refusing(message));
         expect((await failureOf(pay())).outcome).to.equal("unknown");
       }
+    });
+  });
+
+  it("pays twice for two identical calls, whether concurrent or through a provider that caches", async () => {
+    const caching = new JsonRpcProvider(endpoint.url, 31_337, { staticNetwork: true, cacheTimeout: 2_000 });
+    const signer = wallet.connect(caching);
+    const receipts = [...(await Promise.all([pay(signer), pay(signer)])), await pay(signer)];
+    caching.destroy();
+    expect(new Set(receipts.map(({ hash }) => hash)).size).to.equal(3);
+    expect(await ethers.provider.getBalance(to)).to.equal(3n * VALUE);
+  });
+
+  it("uses the sendTransaction of a wallet that overrides it", async () => {
+    class RelayedWallet extends Wallet {
+      override sendTransaction = () => sendDirectly(VALUE);
+    }
+    await expectPaidOnce(new RelayedWallet(wallet.privateKey, endpoint.provider));
+    expect(broadcasts()).to.equal(0);
+  });
+
+  it("asks a wallet that broadcasts only once, even if the error is temporary", async () => {
+    endpoint.inject("eth_sendTransaction", refusing("txpool is full"));
+    expect((await failureOf(pay(await sendingWallet()))).outcome).to.equal("unknown");
+    expect(endpoint.methods.filter((method) => method === "eth_sendTransaction")).to.have.lengthOf(1);
+  });
+
+  it("ends the wait if the provider is destroyed", async () => {
+    const provider = new JsonRpcProvider(endpoint.url, 31_337, { staticNetwork: true });
+    endpoint.inject(RECEIPT, async () => (provider.destroy(), null));
+    expect((await failureOf(pay(wallet.connect(provider)))).outcome).to.equal("unknown");
+  });
+
+  describe("on BSC", () => {
+    it("returns only once the transaction's block is finalized", async () => {
+      const provider = Object.assign(new JsonRpcProvider(endpoint.url, 31_337, { staticNetwork: true, cacheTimeout: -1 }), { getNetwork: async () => new Network("bsc", 56) });
+      const signer = Object.assign(new VoidSigner(wallet.address, provider), { sendTransaction: () => sendDirectly(VALUE) });
+      const before = await network.provider.send("eth_getBlockByNumber", ["latest", false]);
+      let askedBeforeFinal = 0;
+      const lagging: Fault = async (pass, [tag]) => (tag === "finalized" && askedBeforeFinal++ < 10 ? before : pass());
+      endpoint.inject("eth_getBlockByNumber", lagging, Infinity);
+      await expectPaidOnce(signer);
+      expect(askedBeforeFinal).to.be.above(10);
     });
   });
 

@@ -110,7 +110,7 @@ class Scene {
     const lying = new ChannelContract(channel, venue, changed(withoutLogs(provider), hostile, isHostile));
     const sender = changed<Signer>(accounts[0], { sendTransaction: fails }, () => this.holdsTransactions);
     // It also takes transactions, and passes none on.
-    const swallowing = changed<Signer>(sender, { sendTransaction: async () => ({ wait: never }) }, isHostile);
+    const swallowing = changed<Signer>(sender, { sendTransaction: never }, isHostile);
     const endless = changed(
       rules,
       { start: (setup: Uint8Array) => (setup[0] === 0xee ? never() : rules.start(setup, 2n)) },
