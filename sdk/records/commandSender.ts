@@ -9,6 +9,7 @@ import { RecordError } from "./recordError";
 import { resumeCommand, type Resumption } from "./resumeCommand";
 import { explainFailure } from "./sendFailure";
 import { restoreReceipt, storeReceipt } from "./storedReceipt";
+import { nodeErrorOf } from "../chain/rpcErrors";
 
 export interface CommandOptions extends Omit<SendOptions, "record" | "mayDisplace">, Resumption {
   /** The value of `--nonce`. */
@@ -24,6 +25,12 @@ export interface StepOptions extends Pick<SendOptions, "fees" | "maxPrice"> {
 
 const digestOfCall = ({ to, data = "0x", value = 0n }: Request): string =>
   digestOf(to?.toLowerCase(), data.toLowerCase(), value);
+
+/** Returns true if a wallet or a node has refused to send. An endpoint that rejects signed bytes still has them. */
+function wasRefused({ hash, isSentByWallet }: InFlight, error: unknown): boolean {
+  if (error instanceof UnconfirmedError || error instanceof RecordError) return false;
+  return (isSentByWallet && hash === undefined) || /revert/i.test(nodeErrorOf(error).message);
+}
 
 /** Sends the transactions of a command on layer 1, so that the command can be interrupted at any moment and run again. */
 export class CommandSender {
@@ -121,10 +128,7 @@ export class CommandSender {
     }
     const isReplaced = error instanceof UnconfirmedError && error.outcome === "replaced" && !sent.isSentByWallet;
     const hasLostNonce = isReplaced || (error instanceof TransactionRejected && error.kind === "nonceUsed");
-    // An endpoint that rejects signed bytes still has them.
-    const isSigned = error instanceof TransactionRejected && !sent.isSentByWallet;
-    const mayArrive = isSigned || error instanceof UnconfirmedError || error instanceof RecordError;
-    if (hasLostNonce || !mayArrive) await this.record.drop();
+    if (hasLostNonce || wasRefused(sent, error)) await this.record.drop();
     if (isReplaced) this.nonces.use(sent.nonce);
     return isReplaced;
   }

@@ -179,8 +179,13 @@ describe("sendAndConfirm", () => {
 
   describe("on BSC", () => {
     it("returns only once the transaction's block is finalized", async () => {
-      const provider = Object.assign(new JsonRpcProvider(endpoint.url, 31_337, { staticNetwork: true, cacheTimeout: -1 }), { getNetwork: async () => new Network("bsc", 56) });
-      const signer = Object.assign(new VoidSigner(wallet.address, provider), { sendTransaction: () => sendDirectly(VALUE) });
+      const provider = Object.assign(
+        new JsonRpcProvider(endpoint.url, 31_337, { staticNetwork: true, cacheTimeout: -1 }),
+        { getNetwork: async () => new Network("bsc", 56) },
+      );
+      const signer = Object.assign(new VoidSigner(wallet.address, provider), {
+        sendTransaction: () => sendDirectly(VALUE),
+      });
       const before = await network.provider.send("eth_getBlockByNumber", ["latest", false]);
       let askedBeforeFinal = 0;
       const lagging: Fault = async (pass, [tag]) => (tag === "finalized" && askedBeforeFinal++ < 10 ? before : pass());

@@ -1,0 +1,29 @@
+import { expect } from "chai";
+import hre from "hardhat";
+import type { TaskDefinition } from "hardhat/types";
+import { commandOf } from "../../tasks/taskCommand";
+
+const TO = "0x00000000000000000000000000000000000000Ab";
+const deposit = (args: object) =>
+  commandOf(hre.tasks["layer2:deposit"] as TaskDefinition, { amount: "10", to: TO, ...args });
+
+describe("commandOf", () => {
+  it("identifies a command however it is spelled, confirmed or waited for", () => {
+    const variants = [
+      { amount: "10.0" },
+      { to: TO.toLowerCase() },
+      { asset: "BNB" },
+      { yes: true, quiet: true, nonce: 3, from: "1", wait: "5", deployment: "../elsewhere.json" },
+    ];
+    for (const args of variants) expect(deposit(args).identity).to.equal(deposit({}).identity);
+  });
+
+  it("tells apart commands that pay differently", () => {
+    const variants = [{}, { amount: "1" }, { amount: "100" }, { amount: "10.01" }, { asset: "COS" }, { to: undefined }];
+    expect(new Set(variants.map((args) => deposit(args).identity)).size).to.equal(variants.length);
+  });
+
+  it("shows a line that can be pasted into a shell", () => {
+    expect(deposit({ to: "a b;c", yes: true }).line).to.equal("layer2:deposit --amount 10 --to 'a b;c'");
+  });
+});
