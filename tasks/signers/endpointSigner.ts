@@ -20,8 +20,6 @@ import { WalletEndpoint } from "./walletEndpoint";
  * own RPC endpoint.
  */
 export class EndpointSigner extends AbstractSigner implements SignsOrSends {
-  readonly kind: SignerKind = "wallet";
-
   private constructor(
     readonly address: string,
     private readonly wallet: WalletEndpoint,
@@ -39,6 +37,10 @@ export class EndpointSigner extends AbstractSigner implements SignsOrSends {
   ): Promise<readonly EndpointSigner[]> {
     const wallet = await WalletEndpoint.open(url, chainId, tls);
     return wallet.accounts.map((account) => new EndpointSigner(account, wallet, provider));
+  }
+
+  get kind(): SignerKind {
+    return this.wallet.broadcasts ? "wallet" : "signs";
   }
 
   override getAddress(): Promise<string> {

@@ -61,6 +61,11 @@ export class WalletEndpoint {
     return new WalletEndpoint(client, methods, accounts);
   }
 
+  /** True if the wallet cannot sign a transaction without broadcasting it. */
+  get broadcasts(): boolean {
+    return this.methods.transaction === SENDS;
+  }
+
   /** Asks the wallet once. Throws `NoWalletResponseError` if it is unknown whether the wallet has sent the transaction. */
   async sign(transaction: WalletTransaction): Promise<Signed> {
     const method = this.methods.transaction;

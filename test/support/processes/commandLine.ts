@@ -16,11 +16,11 @@ export function plainEnvironment(): NodeJS.ProcessEnv {
   return { ...Object.fromEntries(entries), HARDHAT_DISABLE_TELEMETRY_PROMPT: "true" };
 }
 
-/** `npx hardhat …` as a user runs it, without a terminal; killed once it has said `killAt`. */
+/** `npx hardhat …` as a user runs it, without a terminal; killed once it has said `killAt`, or at that signal. */
 export function hardhat(
   args: readonly string[],
   environment: Readonly<Record<string, string>>,
-  killAt?: string,
+  killAt?: string | AbortSignal,
   cwd = REPOSITORY,
 ): Promise<Outcome> {
   const env = { ...plainEnvironment(), ...environment };
@@ -29,8 +29,9 @@ export function hardhat(
     let output = "";
     const hear = (data: Buffer): void => {
       output += data.toString();
-      if (killAt !== undefined && output.includes(killAt)) child.kill("SIGKILL");
+      if (typeof killAt === "string" && output.includes(killAt)) child.kill("SIGKILL");
     };
+    if (killAt instanceof AbortSignal) killAt.addEventListener("abort", () => child.kill("SIGKILL"));
     child.stdout.on("data", hear);
     child.stderr.on("data", hear);
     child.on("error", failed);
