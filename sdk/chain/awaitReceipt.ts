@@ -117,7 +117,7 @@ export async function awaitReceipt(
   say?.(waiting());
   const reminder = setInterval(() => say?.(waiting() + reasonOf(lastError)), REMINDER_MS);
   try {
-    for (let polls = 1; !isOver(); polls++) {
+    for (let polls = 1; polls === 1 || !isOver(); polls++) {
       const receipt = await findReceipt();
       if (receipt === undefined) {
         if (polls % POLLS_PER_NONCE_CHECK === 0) await checkNonce().catch(note);

@@ -122,6 +122,7 @@ export class Broadcaster {
     if (isSentByWallet) return isPending ? undefined : new Error("the RPC endpoint has not seen it");
     if (isPending && !(await this.isOwnPending())) return undefined;
     const wanted = await this.options.fees?.();
+    if (wanted !== undefined) this.ceiling ??= CEILING_FACTOR * priceOf(wanted);
     const isRaised = fees !== undefined && wanted !== undefined && outbids(wanted, fees) && (await this.raise(wanted));
     if (!isPending) return this.start().catch((error: unknown) => error);
     if (isRaised) await this.offer();

@@ -62,8 +62,9 @@ async function settle(
   const { from, nonce, isSentByWallet } = recorded;
   const isUnused = async (block: "latest" | "pending"): Promise<boolean> =>
     (await nonceAt(provider, from, block)) <= nonce;
-  let offer: SendOptions = isSentByWallet ? { timeoutMs: WALLET_POLLS * options.pollMs } : {};
-  if (!isSentByWallet && (await isUnused("latest"))) {
+  const isUnmined = await isUnused("latest");
+  let offer: SendOptions = isSentByWallet && isUnmined ? { timeoutMs: WALLET_POLLS * options.pollMs } : {};
+  if (!isSentByWallet && isUnmined) {
     // The nonce is read after the simulation, which also fails if the transaction has just been mined.
     if ((await wouldFail(provider, recorded, isLocal)) && (await isUnused("pending"))) {
       options.say?.(`  not sent, and out of date: ${what}`);

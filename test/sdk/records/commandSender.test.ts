@@ -14,6 +14,11 @@ const stateFolder = (): string => process.env.XDG_STATE_HOME as string;
 const records = (): readonly string[] => globSync(join(stateFolder(), "**/*.json"));
 const messageOf = async (run: Promise<unknown>): Promise<string> => (await errorOf(run, RecordError)).message;
 
+/** Hardhat has no state for the blocks that it skips when it mines many at once. */
+async function mineEach(blocks: number): Promise<void> {
+  for (let mined = 0; mined < blocks; mined++) await network.provider.send("evm_mine");
+}
+
 describe("CommandSender", () => {
   let scene: CommandScene;
   beforeEach(async () => {
@@ -191,9 +196,9 @@ describe("CommandSender", () => {
     it("sends the step again if another transaction used its nonce long ago", async () => {
       await leaveStuck();
       await scene.dropPending();
-      await mine(300);
+      await mineEach(100);
       await scene.payDirectly(70n, 10);
-      await mine(300);
+      await mineEach(100);
       scene.minPrice = 0n;
       await scene.pay([5n]);
       expect(await scene.paid()).to.equal(75n);
