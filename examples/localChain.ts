@@ -3,7 +3,7 @@ import { basename, resolve } from "node:path";
 import {
   ContractFactory,
   HDNodeWallet,
-  type JsonRpcProvider,
+  JsonRpcProvider,
   Mnemonic,
   ZeroAddress,
   type Signer,
@@ -14,7 +14,6 @@ import { GAME_REGISTRY } from "../protocol/abi/gameRegistry";
 import { nodeRpc, startHardhatNode } from "../devnet/nodes/nodes";
 import { SAMPLE_CALL_GAS } from "../protocol/game/sampleCallGas";
 import { deployed } from "../sdk/chain/mined";
-import { ReceiptProvider } from "../sdk/chain/receiptProvider";
 
 /** The usual test mnemonic, whose accounts have coins on local nodes only. */
 const MNEMONIC = Mnemonic.fromPhrase("test test test test test test test test test test test junk");
@@ -46,7 +45,7 @@ export function secretOf(account: number): string {
 }
 
 export function providerOf(rpc: string): JsonRpcProvider {
-  return new ReceiptProvider(rpc, undefined, { batchMaxCount: 1, cacheTimeout: -1, pollingInterval: 50 });
+  return new JsonRpcProvider(rpc, undefined, { batchMaxCount: 1, cacheTimeout: -1 });
 }
 
 /** Starts Hardhat's node and deploys the contracts. */

@@ -1,6 +1,5 @@
 import { setTimeout as delay } from "node:timers/promises";
-import { Transaction } from "ethers";
-import { ReceiptProvider } from "../../sdk/chain/receiptProvider";
+import { JsonRpcProvider, Transaction } from "ethers";
 import type { LocalNode } from "./nodes";
 
 const CLOSED: readonly unknown[] = ["ECONNRESET", "EPIPE"];
@@ -16,7 +15,7 @@ const NOTICE_MS = 50;
 type CallParameters = unknown[] | Record<string, unknown>;
 
 /** An ethers provider for a local development node. */
-export class LocalProvider extends ReceiptProvider {
+export class LocalProvider extends JsonRpcProvider {
   /** True while each transaction sent here is mined at once, in addition to the timed blocks. */
   minesAtOnce = true;
 
@@ -25,8 +24,6 @@ export class LocalProvider extends ReceiptProvider {
       staticNetwork: true,
       batchMaxCount: 1,
       cacheTimeout: -1,
-      polling: true,
-      pollingInterval: 100,
     });
   }
 

@@ -1,7 +1,7 @@
 import { mkdirSync, rmSync } from "node:fs";
 import { join, resolve } from "node:path";
 import { Command, InvalidArgumentError } from "commander";
-import { Wallet, getAddress, isAddress, parseEther, toQuantity } from "ethers";
+import { JsonRpcProvider, Wallet, getAddress, isAddress, parseEther, toQuantity } from "ethers";
 import { networkSettings } from "../../deploy/networkFile";
 import { programUsage } from "../../runtime/hints";
 import { untilAborted } from "../../runtime/lifecycle";
@@ -10,7 +10,6 @@ import { writeEnvironment } from "../environmentFile";
 import { parsePort } from "../parsePort";
 import { exitOnAbort, runAndExit } from "../runAndExit";
 import { placeSafeContracts } from "../safeContracts";
-import { ReceiptProvider } from "../../sdk/chain/receiptProvider";
 import { parseRehearsalChainId } from "./rehearsalChainId";
 import { rehearseSafe } from "./rehearsalSafe";
 import { createSafe } from "./safe";
@@ -55,7 +54,7 @@ async function runChain(accounts: readonly string[], options: ChainOptions, sign
     await node.rpc("anvil_setBalance", [getAddress(account), toQuantity(INITIAL_BALANCE)]);
   }
   await placeSafeContracts((method, params) => node.rpc(method, params));
-  const provider = new ReceiptProvider(node.url, chainId, { staticNetwork: true });
+  const provider = new JsonRpcProvider(node.url, chainId, { staticNetwork: true });
   const safe = await createSafe(await provider.getSigner(0));
   const council = await createSafe(await provider.getSigner(0), "council");
   provider.destroy();

@@ -1,4 +1,4 @@
-import { ReceiptProvider } from "../../sdk/chain/receiptProvider";
+import { JsonRpcProvider } from "ethers";
 import { executeBatch } from "./safe";
 
 const DAY = 86_400;
@@ -10,7 +10,7 @@ const DAY = 86_400;
 export async function rehearseSafe(path: string, days: number): Promise<void> {
   const url = process.env.REHEARSAL_NODE;
   if (url === undefined) throw new Error("REHEARSAL_NODE is not set. Run: . .data/rehearsal/environment.sh");
-  const provider = new ReceiptProvider(url, undefined, { staticNetwork: true });
+  const provider = new JsonRpcProvider(url, undefined, { staticNetwork: true });
   try {
     if (days > 0) await provider.send("evm_increaseTime", [days * DAY]);
     await executeBatch(await provider.getSigner(0), path);

@@ -1,6 +1,5 @@
-import { HDNodeWallet, type JsonRpcProvider, type Provider } from "ethers";
+import { HDNodeWallet, JsonRpcProvider, type Provider } from "ethers";
 import { DEV_MNEMONIC } from "../../deploy/parameters/accounts";
-import { ReceiptProvider } from "../../sdk/chain/receiptProvider";
 
 const ROOT = HDNodeWallet.fromPhrase(DEV_MNEMONIC, undefined, "m/44'/60'/0'/0");
 
@@ -13,4 +12,4 @@ export const accountsOn = (provider: Provider, count: number): HDNodeWallet[] =>
 
 /** A provider that neither caches nor batches. */
 export const providerAt = (url: string, chainId: number | bigint = 31_337): JsonRpcProvider =>
-  new ReceiptProvider(url, chainId, { staticNetwork: true, batchMaxCount: 1, cacheTimeout: -1, pollingInterval: 100 });
+  new JsonRpcProvider(url, chainId, { staticNetwork: true, batchMaxCount: 1, cacheTimeout: -1 });

@@ -12,17 +12,6 @@ import { until } from "../../support/until";
 const BLOCK_SECONDS = 3_600;
 const KEY = "0xac0974bec39a17e36ba4a6b4d238ff944bacb478cbed5efcae784d7bf4f2ff80";
 
-/** Provider whose first request for a receipt fails, as after a machine has slept. */
-class InterruptedProvider extends LocalProvider {
-  failures = 0;
-
-  override async send(method: string, params: unknown[] | Record<string, unknown>): Promise<unknown> {
-    if (method !== "eth_getTransactionReceipt" || this.failures > 0) return super.send(method, params);
-    this.failures++;
-    throw new Error("read ECONNRESET");
-  }
-}
-
 describe("LocalProvider", () => {
   let node: LocalNode;
   let provider: LocalProvider;
@@ -120,20 +109,5 @@ describe("LocalProvider", () => {
     } finally {
       await timed.stop();
     }
-  });
-
-  it("keeps waiting for a transaction receipt after a request to the node fails", async () => {
-    const interrupted = new InterruptedProvider(node);
-    const wallet = new Wallet(KEY, interrupted);
-    const { hash } = await wallet.sendTransaction({ to: wallet.address });
-    const seen: TransactionReceipt[] = [];
-    await interrupted.once(hash, (receipt: TransactionReceipt) => seen.push(receipt));
-    await until("the listener receives the receipt", async () => {
-      await interrupted.send("evm_mine", []);
-      return seen.length > 0;
-    });
-    expect(seen.map((receipt) => receipt.hash)).to.deep.equal([hash]);
-    expect(interrupted.failures).to.equal(1);
-    interrupted.destroy();
   });
 });
