@@ -1,11 +1,9 @@
 import { BrowserProvider, VoidSigner, ZeroAddress, type Signer, type TransactionRequest } from "ethers";
-import { network } from "hardhat";
+import { ethers, network } from "hardhat";
 
 /** Returns a provider of Hardhat's chain with ethers' own errors. */
 export function browserProvider(): BrowserProvider {
-  const provider = new BrowserProvider(network.provider, undefined, { cacheTimeout: -1 });
-  provider.pollingInterval = 5;
-  return provider;
+  return new BrowserProvider(network.provider, undefined, { cacheTimeout: -1 });
 }
 
 /** The gas that the signer of {@link gasLimitOf} estimates for every transaction. */

@@ -1,6 +1,6 @@
 import { expect } from "chai";
 import { Transaction, Wallet, id, verifyTypedData } from "ethers";
-import { NoWalletResponseError } from "../../../deploy/transactions/signOrSend";
+import { NoWalletResponseError } from "../../../sdk/chain/signOrSend";
 import { methodNotFound } from "../../../devnet/bsc/rpcFailure";
 import { WalletEndpoint } from "../../../tasks/signers/walletEndpoint";
 import { listenForRpc, type Listening, type RpcCall } from "../../support/endpoints/loopback";
