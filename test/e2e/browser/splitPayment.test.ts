@@ -6,7 +6,7 @@ import { serverAt } from "../../../sdk/command/studio";
 import { apiOf } from "../../../sdk/site/siteL2";
 import { randomWallet } from "../../support/randomWallet";
 import { signUpWith } from "./fundedPlayer";
-import { button, confirm, confirmPayment, see } from "./holder";
+import { button, confirm, confirmPayment, link, see } from "./holder";
 import { newPerson, startBrowser } from "./person";
 import { playground } from "./playground";
 
@@ -43,6 +43,7 @@ describe("Web app: a layer 2 payment in several parts", () => {
     await see(notices, "0.000000000023456789 BNB has not been sent.");
     await button(notices, "Stop waiting").waitFor({ state: "detached" });
     expect(await notices.innerText()).not.to.contain("confirmed");
+    await link(notices, "Finish it on the Wallet page").click();
     await button(notices, "Send the rest").click();
     await confirmPayment(page);
     await button(notices, "Send the rest").waitFor({ state: "detached" });

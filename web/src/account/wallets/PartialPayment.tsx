@@ -29,7 +29,7 @@ export function PartialPayment({ user, entry, sendRest, discard }: PartialPaymen
           {t("Keep the rest")}
         </button>
       </p>
-      {sendRest === undefined && <a href="/wallet">{t("Finish it in your wallet")}</a>}
+      {sendRest === undefined && <a href="/wallet">{t("Finish it on the Wallet page")}</a>}
       {sendRest !== undefined && token !== undefined && <ActionForm label={t("Send the rest")} action={finish} />}
     </div>
   );

@@ -11,12 +11,11 @@ import { ActionForm } from "../../chain/useAction";
 import type { Token } from "../../chain/site";
 import type { WalletAsset } from "./assets";
 import { useAssets } from "./useAssets";
-import { sendRest } from "./sendRest";
 import { t } from "../../ui/language";
 import { formatName } from "../../chain/deployedApps";
 import { useSpendable } from "../../account/spendable";
 
-export const SendPage = () => <AccountFrame title={t("Send")} back="/wallet" sendRest={sendRest} Content={Send} />;
+export const SendPage = () => <AccountFrame title={t("Send")} back="/wallet" Content={Send} />;
 
 function Send({ user }: AccountProps) {
   const places = useAssets(user);

@@ -15,7 +15,7 @@ import { useArmed } from "../../ui/useArmed";
 import { Holdings } from "./Holdings";
 import { useAssets } from "./useAssets";
 import { extensionsOf, useWaiting } from "./useWaiting";
-import { sendRest } from "./sendRest";
+import type { SendRest } from "../../account/wallets/PartialPayment";
 import { t } from "../../ui/language";
 import { menuLinks } from "../../chain/webApps";
 
@@ -25,6 +25,8 @@ const TIMEOUT_MS = 4_000;
 type NamedQueryResult = QueryResult<Found<unknown>> & { readonly name: string };
 
 const activity = async () => (await import("./Activity")).Activity;
+
+const sendRest: SendRest = async (user, entry) => (await import("./sendRest")).sendRest(user, entry);
 
 export const WalletPage = () => <AccountFrame title={t("Wallet")} sendRest={sendRest} Content={Wallet} />;
 

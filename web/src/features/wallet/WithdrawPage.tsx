@@ -12,12 +12,9 @@ import { amountText, ifValid, parseAmount } from "../../ui/text";
 import { ActionForm } from "../../chain/useAction";
 import { withdraw, withdrawalTerms, forceWithdrawal, maxInstantWithdrawal } from "./withdrawals";
 import { accountsOf, balancesIn, totalOf } from "../../chain/layer2";
-import { sendRest } from "./sendRest";
 import { t } from "../../ui/language";
 
-export const WithdrawPage = () => (
-  <AccountFrame title={t("Withdraw")} back="/wallet" sendRest={sendRest} Content={Withdraw} />
-);
+export const WithdrawPage = () => <AccountFrame title={t("Withdraw")} back="/wallet" Content={Withdraw} />;
 
 function Withdraw({ user }: AccountProps) {
   const token = user.site.tokens.find(({ asset }) => asset === 0);

@@ -1,13 +1,13 @@
 import { payable } from "../../../../sdk/layer2/l2Account";
 import { firstItems, type LeafNamed } from "../../../../sdk/layer2/sequencerApi";
 import type { WalletAsset } from "./assets";
-import { inParts } from "./inParts";
 import type { Found } from "../../chain/events";
 import { UserFacingError } from "../../ui/userFacingError";
 import { itemUnit } from "../../chain/itemName";
 import {
   accountsOf,
   balancesIn,
+  inParts,
   requireKey,
   requireL2Funds,
   sendOnLayer2,

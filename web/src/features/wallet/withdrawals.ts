@@ -10,9 +10,8 @@ import { transact, type ConnectedAccount } from "../../chain/transact";
 import { PostedApi } from "../../../../sdk/site/postedApi";
 import { chainSeconds } from "../../../../sdk/site/server";
 import { amountText, exactText, momentText } from "../../ui/text";
-import { balancesIn, l2Signer, rollupOf, sendOnLayer2, takeFrom } from "../../chain/layer2";
+import { balancesIn, inParts, l2Signer, rollupOf, sendOnLayer2, takeFrom } from "../../chain/layer2";
 import type { PartialEntry } from "../../chain/journal";
-import { inParts } from "./inParts";
 import { t } from "../../ui/language";
 
 const sum = (amounts: readonly bigint[]): bigint => amounts.reduce((total, amount) => total + amount, 0n);
