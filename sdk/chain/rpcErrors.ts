@@ -8,7 +8,7 @@ const LOST = /^(E(CONN|NOTFOUND|AI_AGAIN|HOST|NET|PIPE|TIMEDOUT)|UND_ERR|TIMEOUT
 /** Returns the reason why an RPC endpoint did not respond, or undefined for any other error. */
 export function lostEndpoint(error: unknown): string | undefined {
   for (let cause = error; cause instanceof Error; cause = "parent" in cause ? cause.parent : cause.cause) {
-    const { code, message } = cause as NodeJS.ErrnoException;
+    const { code, message } = cause as Error & { readonly code?: unknown };
     if (typeof code === "string" && LOST.test(code)) return message === "" ? code : message;
     if (NO_RESPONSE.test(message) && !("parent" in cause && cause.parent instanceof Error)) return message;
   }

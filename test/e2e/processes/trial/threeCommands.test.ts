@@ -2,7 +2,7 @@ import { execFileSync } from "node:child_process";
 import { readdirSync } from "node:fs";
 import { join, relative } from "node:path";
 import { expect } from "chai";
-import { REPOSITORY, TrialUser } from "../../support/processes/trial";
+import { REPOSITORY, TrialUser } from "../../../support/processes/trial";
 
 const git = (...args: readonly string[]): string => execFileSync("git", args, { cwd: REPOSITORY, encoding: "utf8" });
 

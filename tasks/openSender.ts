@@ -1,11 +1,26 @@
-import { formatEther } from "ethers";
-import { feesOf } from "../../deploy/transactions/gasPrice";
-import { isBsc, nativeSymbolOf } from "../../protocol/chains";
-import { LOCAL_POLL_MS, POLL_MS } from "../../sdk/chain/awaitReceipt";
-import { CEILING_FACTOR, priceOf, type Fees } from "../../sdk/chain/fees";
-import { CommandSender } from "../../sdk/records/commandSender";
-import { askYesOrNo } from "../prompts";
-import type { Session } from "../session";
+import { formatEther, type Provider } from "ethers";
+import { feesOf } from "../deploy/transactions/gasPrice";
+import { isBsc, nativeSymbolOf } from "../protocol/chains";
+import { LOCAL_POLL_MS, POLL_MS } from "../sdk/chain/awaitReceipt";
+import { CEILING_FACTOR, priceOf, type Fees } from "../sdk/chain/fees";
+import { CommandSender } from "../sdk/records/commandSender";
+import { askYesOrNo } from "./prompts";
+import type { CommandRecord } from "../sdk/records/commandRecord";
+import type { TaskSigner } from "./signers/accounts";
+
+/** The members of a `Session` that its sender uses. */
+interface SendingSession {
+  readonly network: string;
+  readonly chainId: bigint;
+  readonly live: boolean;
+  readonly provider: Provider;
+  readonly record: CommandRecord;
+  readonly fees: (() => Promise<Fees>) | undefined;
+  readonly isPriceFixed: boolean;
+  readonly say: (line: string) => void;
+  signer(): Promise<TaskSigner>;
+  confirm(what: string): Promise<void>;
+}
 
 const LOCAL_WAIT = { pollMs: LOCAL_POLL_MS, timeoutMs: 60_000 };
 
@@ -16,12 +31,12 @@ export interface Offer {
 }
 
 /** Chooses the fees on a local chain too, where Hardhat could otherwise offer far more than was checked or shown. */
-export const feesToOffer = ({ fees, provider, chainId }: Session): Promise<Fees> =>
+export const feesToOffer = ({ fees, provider, chainId }: SendingSession): Promise<Fees> =>
   fees?.() ?? feesOf(provider, chainId);
 
 /** Chooses the fees of a transaction. Returns them with the text that the user must confirm, which states their ceiling. */
 export async function offerFor(
-  session: Session,
+  session: SendingSession,
   what: string,
   gasLimit: bigint | undefined,
 ): Promise<Offer & { readonly question: string }> {
@@ -38,7 +53,7 @@ export async function offerFor(
 }
 
 /** Opens the sender of a task, which resumes any earlier run of the same command. */
-export async function openSender(session: Session, nonce: number | undefined): Promise<CommandSender> {
+export async function openSender(session: SendingSession, nonce: number | undefined): Promise<CommandSender> {
   return CommandSender.open(session.record, await session.signer(), {
     ...(session.live ? { pollMs: POLL_MS } : LOCAL_WAIT),
     needsFinality: isBsc(session.chainId),
