@@ -27,7 +27,7 @@ import type * as OpenTrial from "./openTrial";
 import { taskProvider } from "./taskProvider";
 import { runOf } from "./taskRun";
 import { askToSend } from "./prompts";
-import { openSender } from "./transactions/openSender";
+import { openSender } from "./openSender";
 import { CommandRecord } from "../sdk/records/commandRecord";
 import type { CommandSender } from "../sdk/records/commandSender";
 import { RecordError } from "../sdk/records/recordError";

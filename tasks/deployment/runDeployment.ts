@@ -18,7 +18,7 @@ import { nativeSymbolOf } from "../../protocol/chains";
 import { withExplainedErrors, type Session } from "../session";
 import type { TaskSigner } from "../signers/accounts";
 import { TaskError } from "../taskError";
-import { feesToOffer } from "../transactions/openSender";
+import { feesToOffer } from "../openSender";
 import { briefQuestion, describePlan, fullQuestion } from "./describePlan";
 import { DeploymentProgress } from "./deploymentProgress";
 import { requireReleasedBuild } from "../../deploy/build/releasedBuild";

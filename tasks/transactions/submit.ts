@@ -8,7 +8,7 @@ import { TaskError } from "../taskError";
 import { withExplainedErrors, type Session } from "../session";
 import { runOf } from "../taskRun";
 import { priceOf } from "../../sdk/chain/fees";
-import { feesToOffer, offerFor } from "./openSender";
+import { feesToOffer, offerFor } from "../openSender";
 import { hasReverted } from "../../sdk/chain/awaitReceipt";
 import { RecordError } from "../../sdk/records/recordError";
 

@@ -1,7 +1,7 @@
 import { priceOf } from "../../../sdk/chain/fees";
 import { TRIAL_MAX_GAS_PRICE } from "../../../deploy/trial/trialParameters";
 import type { Session } from "../../session";
-import { feesToOffer } from "../../transactions/openSender";
+import { feesToOffer } from "../../openSender";
 
 /**
  * Returns a session that sends at the current gas price without asking for confirmation. If that price is above a

@@ -32,7 +32,7 @@ describe("The SDK's clients with an unreliable RPC endpoint", () => {
       const to = hexlify(randomBytes(20));
       await setCode(to, STOP);
       const sends = [
-        () => sendCall(wallet, { to, data: "0x", value: 5n, errors: [] }),
+        () => sendCall(wallet, { to, data: "0x", value: 5n, errors: { abis: [], catalogue: {} } }),
         () => new ContractClient(to, PAYEE, endpoint.provider).write(wallet, "pay", [], { value: 70n }),
       ];
       for (const send of sends) {
