@@ -1,6 +1,6 @@
 import { HardhatEthersProvider } from "@nomicfoundation/hardhat-ethers/internal/hardhat-ethers-provider";
 import { HardhatEthersSigner } from "@nomicfoundation/hardhat-ethers/signers";
-import { Wallet } from "ethers";
+import { SigningKey, Wallet } from "ethers";
 import hre from "hardhat";
 import { HardhatError } from "hardhat/internal/core/errors";
 import { ERRORS } from "hardhat/internal/core/errors-list";
@@ -14,7 +14,19 @@ import type { Program, Request } from "./program";
 /** Who signs: a `key` in the command, as on a live network, or the `node`, which reveals a hash only in its response. */
 export type Signing = "key" | "node";
 
-const ACCOUNTS = Array.from({ length: 20 }, (_, index) => accountOf(index));
+/** Keeps its public key. Deriving those of all accounts for each run would take longer than the run itself. */
+class CachingKey extends SigningKey {
+  private readonly cachedPublicKey = SigningKey.computePublicKey(this.privateKey);
+
+  override get publicKey(): string {
+    return this.cachedPublicKey;
+  }
+}
+
+const ACCOUNTS = Array.from({ length: 20 }, (_, index) => {
+  const { address, privateKey } = accountOf(index);
+  return { address, signingKey: new CachingKey(privateKey) };
+});
 
 /** Describes a JSON-RPC request. */
 export function rpcRequest(method: string): Request {
