@@ -25,19 +25,22 @@ describe(`A command that is interrupted and run again${scaled(` (SWEEP_SEED=${SE
   const commands = new Set<string>();
   let scenarioCount = 0;
   let pointCount = 0;
+  let trialCount = 0;
 
   for (const scenario of sample(SCENARIOS, SCENARIO_COUNT)) {
     it(`does its job once: ${titleOf(scenario)}`, async () => {
-      const { points, faults } = await sweep(scenario, (all) => sample(all, POINTS_PER_SCENARIO));
+      const { points, trials, faults } = await sweep(scenario, (all) => sample(all, POINTS_PER_SCENARIO));
       commands.add(scenario.command);
       scenarioCount += 1;
       pointCount += points;
+      trialCount += trials;
       const shown = faults.slice(0, SHOWN_FAULTS).map(({ point, kind, detail }) => `${point}: ${kind}: ${detail}`);
       expect(faults.length, `faults at ${points} points\n${shown.join("\n")}\n`).to.equal(0);
     });
   }
 
   after(() => {
-    console.log(`    Swept ${commands.size} commands in ${scenarioCount} scenarios, at ${pointCount} points.`);
+    const swept = `${commands.size} commands in ${scenarioCount} scenarios`;
+    console.log(`    Swept ${swept} at ${pointCount} points, of which ${trialCount} are distinct.`);
   });
 });

@@ -1,5 +1,5 @@
 import type { Chain } from "./chain";
-import type { Point } from "./points";
+import type { MadeRequest, Point } from "./points";
 import { Program, type Exchange, type Request, type Surroundings } from "./program";
 import type { Job } from "./scenario";
 
@@ -8,19 +8,21 @@ const MINING_PAUSE = 3;
 
 /** Runs a job once, lists its requests, and interrupts it at a point if one is given. */
 export class Interrupter implements Surroundings {
-  readonly requests: Request[] = [];
+  readonly requests: MadeRequest[] = [];
   /** True once the run has made the request of the point. */
   hasReachedPoint = false;
-  /** True once a request has changed something. */
-  hasWritten = false;
+  /** The number of requests that have changed something. */
+  writes = 0;
   private readonly program = new Program(this);
   private stopsAtNextRequest = false;
   private pauses = 0;
 
+  /** @param digestFiles Identifies the present contents of the command's files and records. */
   constructor(
     private readonly job: Job,
     private readonly chain: Chain,
     private readonly point?: Point,
+    private readonly digestFiles?: () => string,
   ) {}
 
   /** Returns undefined if the command succeeded, and otherwise the reason why it did not. */
@@ -30,9 +32,9 @@ export class Interrupter implements Surroundings {
 
   async request<Response>(request: Request, exchange: Exchange<Response>): Promise<Response> {
     if (this.stopsAtNextRequest) return this.interrupt("stop", exchange);
-    this.requests.push(request);
+    this.requests.push({ ...request, state: `${this.writes} ${this.pauses} ${this.digestFiles?.()}` });
     const act = (): Promise<Response> => {
-      this.hasWritten ||= request.kind !== "read";
+      if (request.kind !== "read") this.writes += 1;
       return exchange.act();
     };
     const { point } = this;

@@ -11,6 +11,14 @@ export interface Point {
   readonly moment: "before" | "after" | "later";
   /** What becomes of a broadcast transaction, unless it is mined at once. */
   readonly pool?: "pending" | "dropped";
+  /** Identifies what a stop at this point leaves behind, if that is known. Stops that leave the same are tried once. */
+  readonly leaves?: string;
+}
+
+/** A request that a run has made. */
+export interface MadeRequest extends Request {
+  /** Identifies the state of everything outside the command at that moment. */
+  readonly state: string;
 }
 
 type Interruption = Pick<Point, "fault" | "moment" | "pool">;
@@ -35,10 +43,13 @@ const OF_BROADCAST: readonly Interruption[] = [
 const INTERRUPTIONS = { read: OF_READ, write: OF_WRITE, broadcast: OF_BROADCAST };
 
 /** Lists every point at which a run with these requests can be interrupted. */
-export function pointsOf(requests: readonly Request[]): Point[] {
-  return requests.flatMap(({ name, kind }, index) => {
+export function pointsOf(requests: readonly MadeRequest[]): Point[] {
+  return requests.flatMap(({ name, kind, state }, index) => {
     const occurrence = requests.slice(0, index + 1).filter((each) => each.name === name).length;
-    return INTERRUPTIONS[kind].map((interruption) => ({ name, occurrence, ...interruption }));
+    return INTERRUPTIONS[kind].map((interruption) => {
+      const isStopBefore = interruption.fault === "stop" && interruption.moment === "before";
+      return { name, occurrence, ...interruption, ...(isStopBefore && { leaves: state }) };
+    });
   });
 }
 

@@ -60,7 +60,11 @@ const pointsWith = (faults: readonly Fault[], wanted: Fault["kind"]): string[] =
 
 describe("The interruption sweep", () => {
   it("finds no fault in a correct command, and tries a read at two points and a broadcast at eight", async () => {
-    expect(await sweepOf((payer) => payer.payOnce(1, 2))).to.deep.equal({ points: 3 * 2 + 2 * 8, faults: [] });
+    expect(await sweepOf((payer) => payer.payOnce(1, 2))).to.deep.equal({
+      points: 3 * 2 + 2 * 8,
+      trials: 20,
+      faults: [],
+    });
   });
 
   it("finds a double payment after a stop and after an error", async () => {

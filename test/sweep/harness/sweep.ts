@@ -1,3 +1,4 @@
+import { hash } from "node:crypto";
 import { isDeepStrictEqual } from "node:util";
 import { temporaryFolder } from "../../support/temporaryFolder";
 import { Chain } from "./chain";
@@ -17,6 +18,8 @@ export interface Fault {
 export interface SweepResult {
   /** The number of points at which the command was interrupted. */
   readonly points: number;
+  /** The number of those that had to be tried, because no earlier one had left the same state. */
+  readonly trials: number;
   readonly faults: readonly Fault[];
 }
 
@@ -28,6 +31,12 @@ interface Outcome {
 }
 
 type Difference = Omit<Fault, "point">;
+
+interface Trial {
+  readonly found: readonly Difference[];
+  /** False if the run never made the request, as can happen with a poll. */
+  readonly hasReachedPoint: boolean;
+}
 
 /**
  * Runs a scenario's command without interruption. Then, for each point of that run, starts over, interrupts the command
@@ -65,6 +74,7 @@ export function useStateFolder(folder: string): Disposable {
 class Sweep {
   private readonly startFiles: Files;
   private readonly startState: Files;
+  private readonly startDigest: string;
 
   constructor(
     private readonly job: Job,
@@ -74,10 +84,11 @@ class Sweep {
   ) {
     this.startFiles = readFiles(folder);
     this.startState = readFiles(stateFolder);
+    this.startDigest = this.digestFiles();
   }
 
   async run(choose: (points: readonly Point[]) => readonly Point[]): Promise<SweepResult> {
-    const cleanRun = new Interrupter(this.job, this.chain);
+    const cleanRun = new Interrupter(this.job, this.chain, undefined, () => this.digestFiles());
     const failure = await cleanRun.run();
     if (failure !== undefined) throw failure;
     const expected = await this.outcome();
@@ -85,15 +96,24 @@ class Sweep {
     if (expected.steps.some((step) => step.startsWith("reverted"))) throw new Error("The scenario's command reverts.");
 
     const faults = differences(expected, expected).map((each) => ({ point: "no interruption", ...each }));
+    const trials = new Map<string | Point, Trial>();
     let points = 0;
     for (const point of choose(pointsOf(cleanRun.requests))) {
-      await this.restore();
-      const run = new Interrupter(this.job, this.chain, point);
-      const found = await this.finish(run, point, expected);
-      faults.push(...found.map((each) => ({ point: describePoint(point), ...each })));
-      if (run.hasReachedPoint) points += 1;
+      const key = point.leaves ?? point;
+      const trial = trials.get(key) ?? (await this.tryPoint(point, expected));
+      faults.push(...trial.found.map((each) => ({ point: describePoint(point), ...each })));
+      if (!trial.hasReachedPoint) continue;
+      trials.set(key, trial);
+      points += 1;
     }
-    return { points, faults };
+    return { points, trials: trials.size, faults };
+  }
+
+  private async tryPoint(point: Point, expected: Outcome): Promise<Trial> {
+    await this.restore();
+    const run = new Interrupter(this.job, this.chain, point);
+    const found = await this.finish(run, point, expected);
+    return { found, hasReachedPoint: run.hasReachedPoint };
   }
 
   private async finish(run: Interrupter, { pool }: Point, expected: Outcome): Promise<readonly Difference[]> {
@@ -101,7 +121,7 @@ class Sweep {
     if (pool === "dropped") await this.chain.dropPending();
     if (failure !== undefined) {
       // If nothing has changed, running the command again is the same as the run without interruption.
-      if (!run.hasWritten && this.hasStartFiles()) return [];
+      if (run.writes === 0 && this.digestFiles() === this.startDigest) return [];
       failure = await new Interrupter(this.job, this.chain).run();
     }
     await this.chain.minePending();
@@ -109,8 +129,9 @@ class Sweep {
     return differences(expected, await this.outcome());
   }
 
-  private hasStartFiles(): boolean {
-    return isDeepStrictEqual([readFiles(this.folder), readFiles(this.stateFolder)], [this.startFiles, this.startState]);
+  private digestFiles(): string {
+    const files = [this.folder, this.stateFolder].flatMap((folder) => Object.entries(readFiles(folder)));
+    return files.map(([name, { bytes }]) => `${name} ${hash("sha256", bytes)}`).join();
   }
 
   private async restore(): Promise<void> {
