@@ -28,6 +28,10 @@ const SELECTOR_LENGTH = 10;
 const send = <Result>(method: string, ...params: unknown[]): Promise<Result> =>
   network.provider.send(method, params) as Promise<Result>;
 
+async function headHash(): Promise<string> {
+  return (await send<{ hash: string }>("eth_getBlockByNumber", "latest", false)).hash;
+}
+
 async function transactionsIn(block: string): Promise<readonly RpcTransaction[]> {
   return (await send<{ transactions: RpcTransaction[] }>("eth_getBlockByNumber", block, true)).transactions;
 }
@@ -51,6 +55,8 @@ export class Chain implements Disposable {
   private startBlock = 0;
   /** True while broadcast transactions stay in the pool. */
   private isHolding = false;
+  /** The results of simulations, by the latest block's hash and the request. */
+  private readonly simulations = new Map<string, unknown>();
 
   static async start(): Promise<Chain> {
     const chain = new Chain();
@@ -64,6 +70,17 @@ export class Chain implements Disposable {
   async restore(): Promise<void> {
     await send("evm_revert", this.snapshot);
     this.snapshot = await send("evm_snapshot");
+  }
+
+  /** Calls `act`, unless the same simulation has succeeded on the same block. Most runs repeat those of the first. */
+  async simulate<Result>(request: string, act: () => Promise<Result>): Promise<Result> {
+    if (this.isHolding) return act();
+    const head = await headHash();
+    const key = `${head} ${request}`;
+    if (this.simulations.has(key)) return this.simulations.get(key) as Result;
+    const result = await act();
+    if (!this.isHolding && (await headHash()) === head) this.simulations.set(key, result);
+    return result;
   }
 
   /** Keeps transactions pending until {@link minePending} or {@link dropPending}. */

@@ -35,7 +35,8 @@ export class Interrupter implements Surroundings {
     this.requests.push({ ...request, state: `${this.writes} ${this.pauses} ${this.digestFiles?.()}` });
     const act = (): Promise<Response> => {
       if (request.kind !== "read") this.writes += 1;
-      return exchange.act();
+      if (request.simulation === undefined) return exchange.act();
+      return this.chain.simulate(request.simulation, () => exchange.act());
     };
     const { point } = this;
     if (point?.name !== request.name) return act();

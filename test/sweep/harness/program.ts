@@ -8,6 +8,8 @@ export interface Request {
   readonly name: string;
   /** A `broadcast` puts a transaction into the chain's pool. A `write` changes anything else. */
   readonly kind: "read" | "write" | "broadcast";
+  /** The whole request, if it only simulates a call on the tests' chain. */
+  readonly simulation?: string;
 }
 
 /** The ways in which a request can end. */

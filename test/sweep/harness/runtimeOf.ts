@@ -41,7 +41,9 @@ class ProgramProvider extends ProviderWrapper {
 
   request(args: RequestArguments): Promise<unknown> {
     const response = "503 Service Unavailable";
-    return this.program.request(rpcRequest(args.method), {
+    const isSimulation = args.method === "eth_call" || args.method === "eth_estimateGas";
+    const request = { ...rpcRequest(args.method), ...(isSimulation && { simulation: JSON.stringify(args) }) };
+    return this.program.request(request, {
       act: () => this._wrappedProvider.request(args),
       fail: () => Promise.reject(new HardhatError(ERRORS.NETWORK.INVALID_JSON_RESPONSE, { response })),
     });
