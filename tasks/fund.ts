@@ -7,7 +7,7 @@ import { address } from "../runtime/json";
 import { openSession } from "./session";
 import { TaskError } from "./taskError";
 import { withCommonParams, type CommonArgs } from "./taskParams";
-import { submitAll, type PlannedCall } from "./transactions/submit";
+import { continueFromChain, submitAll, type PlannedCall } from "./transactions/submit";
 import { requireReceiver } from "./receivers";
 
 /** Schema of a funding list, which maps each address to its target balance in wei. */
@@ -26,6 +26,7 @@ withCommonParams(task("fund", "Funds the new keys of an operator or a site with 
         );
       });
     const session = await openSession(hre, args);
+    await continueFromChain(session);
     const { provider } = session;
     const symbol = nativeSymbolOf(session.chainId);
     const calls: PlannedCall[] = [];

@@ -34,12 +34,13 @@ export async function loadOtherDeployment(session: Session, chainId: bigint): Pr
 }
 
 /**
- * Runs `action` with a provider for another chain, after checking that its RPC endpoint serves that chain.
+ * Runs `action` with a provider for another chain, after checking that its RPC endpoint serves that chain. Its
+ * responses go into the command's record, like those of the session's provider.
  * @param key Name of the CLI parameter that selects the chain. Its value is a network in hardhat.config.ts or an RPC
  * URL.
  */
 export async function onOtherChain<Result>(
-  { hre, waitFor }: Session,
+  { hre, waitFor, remember }: Session,
   { key, named, chainId }: { readonly key: string; readonly named: string; readonly chainId: bigint },
   action: (provider: JsonRpcProvider) => Promise<Result>,
 ): Promise<Result> {
@@ -52,6 +53,9 @@ export async function onOtherChain<Result>(
   const given = `--${key} ${withoutCredentials(named)}`;
   const options = { staticNetwork: true, batchMaxCount: 1, cacheTimeout: -1 } as const;
   const provider = new RedactingProvider(url, Network.from(chainId), options);
+  const send = provider.send.bind(provider);
+  provider.send = (method, params) =>
+    remember(JSON.stringify([`${chainId}`, method, params]), () => send(method, params));
   const read = async (): Promise<Result> => {
     const served = BigInt((await provider.send("eth_chainId", [])) as string);
     if (served !== chainId) {

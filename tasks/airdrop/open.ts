@@ -105,5 +105,5 @@ async function requireFunds({ session, args }: RoleContext, token: TokenContract
   }
   const data = wallet.interface.encodeFunctionData("release(address)", [cos]);
   const what = `Release ${formatEther(vested)} vested COS to the airdrop vault`;
-  await submit(session, what, { to: await wallet.getAddress(), data });
+  await submit(session, what, { to: await wallet.getAddress(), data, isRepeatable: true });
 }

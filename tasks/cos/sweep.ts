@@ -3,6 +3,7 @@ import { showCOS } from "../currency";
 import { openNodes, openCosStaking } from "../openDeployment";
 import { openSession } from "../session";
 import { withCommonParams, type CommonArgs } from "../taskParams";
+import { discardIfReverting } from "../transactions/discardIfReverting";
 import { submitAll, type PlannedCall } from "../transactions/submit";
 import { openBonds } from "../validator/bonds";
 
@@ -23,7 +24,7 @@ withCommonParams(
   }
   const vault = await delegation.ecosystemVault();
   const before = await cos.balanceOf(vault);
-  await submitAll(session, calls);
+  await discardIfReverting(session, () => submitAll(session, calls));
   const returned = (await cos.balanceOf(vault)) - before;
   session.say(`  ${showCOS(returned)} returned to the ecosystem vault`);
   return returned;

@@ -89,7 +89,8 @@ async function rulesOf(session: Session, args: RegisterArgs, callGas: number): P
   await requireEnoughGas(deployedBytecode, callGas);
   const address = create2Address(ZeroHash, bytecode);
   if ((await session.provider.getCode(address)) === "0x") {
-    await submit(session, `Deploy ${contractName} to ${address}`, create2Call(ZeroHash, bytecode));
+    const call = { ...create2Call(ZeroHash, bytecode), isRepeatable: true };
+    await submit(session, `Deploy ${contractName} to ${address}`, call);
   }
   return address;
 }

@@ -103,6 +103,6 @@ async function fund(session: Session, here: Market, order: MarketOrder, currency
   await submit(
     session,
     `Deposit ${currency.show(deposit.value)} in the market to fund the bid; it remains yours until the bid is filled`,
-    deposit,
+    { ...deposit, isRepeatable: true },
   );
 }

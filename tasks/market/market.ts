@@ -56,7 +56,8 @@ export async function approveAssets(session: Session, { market }: Market, call?:
   const approval = await market.approveAssets((await session.signer()).address);
   if (approval === undefined) return;
   if (call !== undefined) await requireApprovalAlone(session, call);
-  await submit(session, "Approve the market to transfer your assets, for this order and future ones", approval);
+  const what = "Approve the market to transfer your assets, for this order and future ones";
+  await submit(session, what, { ...approval, isRepeatable: true });
 }
 
 /** Describes a payment to the marketplace, in the form that `allowPayment` needs to approve it. */

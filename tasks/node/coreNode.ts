@@ -21,5 +21,5 @@ export async function coreNodeOf(session: Session): Promise<bigint> {
     }
     return sent === 0 ? undefined : findCoreNode(nodes, address);
   });
-  return found ?? (await stakeNode(session, nodes, "core")).position;
+  return found ?? (await stakeNode(session, nodes, "core", { isRepeatable: true })).position;
 }

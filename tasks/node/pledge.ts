@@ -36,20 +36,24 @@ withCommonParams(task("node:pledge", "Stakes BNB in a node for two years to earn
       throw new TaskError(`Invalid --kind ${args.kind}. Expected one of: ${NODE_KINDS.join(", ")}.`);
     }
     const rewardsUntil = args.rewardsUntil === undefined ? 0n : parseTime("rewards-until", args.rewardsUntil);
-    return stakeNode(session, pool, kind, rewardsUntil);
+    return stakeNode(session, pool, kind, { rewardsUntil });
   });
 
-/**
- * Stakes BNB in a node from the sender's account.
- * @param rewardsUntil Stake only if rewards are funded until this time, in Unix seconds.
- */
+interface StakeOptions {
+  /** Stake only if rewards are funded until this time, in Unix seconds. */
+  readonly rewardsUntil?: bigint;
+  /** True if the task has looked for an earlier stake on the chain, and would do so again. */
+  readonly isRepeatable?: boolean;
+}
+
+/** Stakes BNB in a node from the sender's account. */
 export async function stakeNode(
   session: Session,
   pool: NodeStakingClient,
   kind: NodeKind,
-  rewardsUntil = 0n,
+  { rewardsUntil = 0n, isRepeatable = false }: StakeOptions,
 ): Promise<NodeResult> {
-  const call = await pool.prepareStake(kind, rewardsUntil);
+  const call = { ...(await pool.prepareStake(kind, rewardsUntil)), isRepeatable };
   const what = `Lock ${formatEther(call.value)} BNB in a ${kind} node for 730 days`;
   const { id: position, end } = openedPosition(pool, await submit(session, what, call));
   const daily = showCOS(await pool.dailyReward(position));

@@ -4,7 +4,7 @@ import { openDeployment } from "../openDeployment";
 import { parseAccount } from "../parseValues";
 import { TaskError } from "../taskError";
 import { withExplainedErrors, openSession, type Session } from "../session";
-import { submitUnlessReverting } from "../transactions/submit";
+import { continueFromChain, submitUnlessReverting } from "../transactions/submit";
 import { withCommonParams, type HistoryArgs } from "../taskParams";
 import { findHoldings, findPayouts, type Payout } from "./findPayouts";
 import { formatTotal } from "./total";
@@ -35,6 +35,7 @@ withCommonParams(task("payouts", "Lists everything that the contracts owe an acc
     const only = args.token === undefined ? undefined : await tokenAddress(session, args.token);
     const payment = only === undefined ? undefined : paymentIn(only);
     const to = args.to === undefined ? account : await receiverOf(session, "to", args.to, { payment });
+    if (args.withdraw === true) await continueFromChain(session);
     const payouts = await withExplainedErrors(session, async () => {
       const holdings =
         only === undefined

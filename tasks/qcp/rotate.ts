@@ -78,7 +78,8 @@ async function rotate(session: Session, { gateway }: DeployedContracts, list?: s
   for (const peerUrl of peerUrls) {
     let responses: readonly RotationAttestation[];
     try {
-      responses = await session.waitFor(`the relayer at ${peerUrl}`, ask(peerUrl, target.chainId, current));
+      const asking = session.remember(peerUrl, () => ask(peerUrl, target.chainId, current));
+      responses = await session.waitFor(`the relayer at ${peerUrl}`, asking);
     } catch (error) {
       unavailable.push(`${peerUrl} (${error instanceof Error ? error.message : String(error)})`);
       continue;

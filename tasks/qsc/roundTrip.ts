@@ -60,12 +60,10 @@ export async function simulateRoundTrip(
     gas: toQuantity(TRIAL_GAS),
   };
   const overrides = { [holder]: { code }, [await gateway.getAddress()]: { code } };
-  const response = await session.hre.network.provider
-    .send("eth_call", [call, "latest", overrides])
-    .catch(async (error: unknown) => {
-      if (lostEndpoint(error) !== undefined) throw error;
-      throw rejection((await explain(error, session.artifacts)) ?? `${error}`, error);
-    });
+  const response = await session.request("eth_call", [call, "latest", overrides]).catch(async (error: unknown) => {
+    if (lostEndpoint(error) !== undefined) throw error;
+    throw rejection((await explain(error, session.artifacts)) ?? `${error}`, error);
+  });
   // An RPC endpoint that ignores the overrides calls an account without code, which returns empty data.
   if (response === "0x") throw rejection("the RPC endpoint does not support state overrides in eth_call");
 

@@ -4,6 +4,7 @@ import { formatTime } from "../explain";
 import { openSession } from "../session";
 import { parseWhole } from "../parseValues";
 import { withCommonParams, type CommonArgs } from "../taskParams";
+import { discardIfReverting } from "../transactions/discardIfReverting";
 import { submitAll, type PlannedCall } from "../transactions/submit";
 import { POOLS, openRevenue, parsePool, type PoolName } from "./splitter";
 
@@ -38,7 +39,7 @@ withCommonParams(task("revenue:close-epoch", "Settles a token's revenue for the 
         calls.push({ what, call: { to: address, data } });
       }
     }
-    await submitAll(session, calls);
+    await discardIfReverting(session, () => submitAll(session, calls));
     const result: Partial<Record<PoolName, bigint>> = {};
     for (const name of names) {
       const open = await splitter.openEpoch(POOLS[name], token.address);

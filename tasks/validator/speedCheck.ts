@@ -33,7 +33,9 @@ export async function requireFastMachine(
     return;
   }
   session.say(MEASURING);
-  const verdict = judgeMachine(await measure(await rollup.rollup.workRates()), session.chainId);
+  const rates = await rollup.rollup.workRates();
+  const speed = await session.remember("speed of this machine", () => measure(rates));
+  const verdict = judgeMachine(speed, session.chainId);
   if (verdict.kind === "failure") {
     throw new TaskError(
       `Nothing was staked or registered. ${verdict.detail} ${verdict.remedy} If your relayer runs on another ` +

@@ -6,6 +6,7 @@ import { TaskError } from "../taskError";
 import { openSession, type Session } from "../session";
 import { parseWhole } from "../parseValues";
 import { withCommonParams, type CommonArgs } from "../taskParams";
+import { discardIfReverting } from "../transactions/discardIfReverting";
 import { submitAll, type PlannedCall } from "../transactions/submit";
 import { openBonds } from "./bonds";
 import { receiverOf } from "../receivers";
@@ -36,7 +37,7 @@ withCommonParams(task("validator:withdraw", "Withdraws undelegated COS after its
       calls.push({ what: `Withdraw unbonding ${id}, ${showCOS(amount)}, to ${to}`, call });
       paid += amount;
     }
-    await submitAll(session, calls);
+    await discardIfReverting(session, () => submitAll(session, calls));
     session.say(`  ${showCOS(paid)} paid`);
     return { paid, ids };
   });

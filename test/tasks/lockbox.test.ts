@@ -111,7 +111,15 @@ describe("qsc:* tasks: lockbox for an existing ERC-20", () => {
     const home = await startInProcessEndpoint();
     const hre = { config: { networks: { custom: { url: home.url, chainId: Number(HOME) } } } };
     const waitFor = waitForOf({ quiet: true });
-    const away = { hre, waitFor, live: false, chainId: REMOTE_CHAIN, artifacts: testArtifacts } as unknown as Session;
+    const remember = (_key: string, read: () => unknown): unknown => read();
+    const away = {
+      hre,
+      waitFor,
+      remember,
+      live: false,
+      chainId: REMOTE_CHAIN,
+      artifacts: testArtifacts,
+    } as unknown as Session;
     const query = { named: undefined, chainId: HOME, symbol: "COS", token: counterpart };
     const environment = process.env;
     process.env = { ...environment, CUSTOM_DEPLOYMENT: file };

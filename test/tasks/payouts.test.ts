@@ -64,12 +64,16 @@ describe("payouts task", () => {
     expect(tokens).to.contain(formatUnits(73, await token.decimals()));
   });
 
-  it("still withdraws the other amounts if one token's transfer fails, and then throws", async () => {
+  it("still withdraws the other amounts if one token's transfer fails, then throws, and withdraws the rest on a later run", async () => {
     const { token, amounts, to } = await loadFixture(owing);
     await token.setReturnsFalse(true);
     await errorMessageOf(amounts({ withdraw: true, to }));
     expect(await ethers.provider.getBalance(to)).to.equal(12n);
     expect(await amounts()).to.deep.equal([3n, 70n]);
+
+    await token.setReturnsFalse(false);
+    await amounts({ withdraw: true, to });
+    expect(await token.balanceOf(to)).to.equal(73n);
   });
 
   it("shows a token's amounts in base units if it reports more decimals than can be formatted", async () => {

@@ -7,7 +7,7 @@ import { openDeployment } from "../../openDeployment";
 import { withExplainedErrors, openSession, type Session } from "../../session";
 import { TaskError } from "../../taskError";
 import { withCommonParams, type CommonArgs } from "../../taskParams";
-import { rehearse, submit } from "../../transactions/submit";
+import { continueFromChain, rehearse, submit } from "../../transactions/submit";
 import { STATUS, openRegistry } from "../registry";
 import { LaneHistory } from "./laneHistory";
 import { proofsOf } from "./proofs";
@@ -50,6 +50,7 @@ async function slashAll(session: Session, args: EvidenceArgs): Promise<void> {
   const deployment = await openDeployment(session);
   const statements = await readStatements(session, deployment, args);
   if (statements.length === 0) throw new TaskError("The evidence is missing. Pass --transaction, --file, or both.");
+  await continueFromChain(session);
   const historyOf = await historiesOf(session, deployment);
   const spared: string[] = [];
   for (const signer of new Set(statements.map((each) => each.signer))) {

@@ -49,6 +49,18 @@ export const MESSAGE_TASKS: readonly Scenario[] = [
   }),
 ];
 
+/** Returns every validator's signature for the epoch after the gateway's current one, as JSON data. */
+async function nextRotations(deployment: Deployment): Promise<unknown> {
+  const { target } = await remoteOf(deployment);
+  const epoch = (await deployment.gateway.currentEpoch()) + 1n;
+  const signers = sortSigners(attesters().map(({ address }) => address));
+  const rotation = { epoch, validUntil: BigInt((await time.latest()) + DAY), signers };
+  const digest = rotationDigest(rotation, target);
+  return toJson(
+    attesters().map((key) => ({ rotation, target, signer: key.address, signature: signDigest(key, digest) })),
+  );
+}
+
 const onRemoteChain = taskScenarios(async function remoteChain() {
   return { deployment: await deployBusiness() };
 });
@@ -58,17 +70,9 @@ export const REMOTE_CHAIN_TASKS: readonly Scenario[] = [
     variant: "on a remote chain",
     async args({ deployment, onClose }) {
       await time.increase(30);
-      const { target } = await remoteOf(deployment);
-      const signers = sortSigners(attesters().map(({ address }) => address));
-      const rotation = { epoch: 2n, validUntil: BigInt((await time.latest()) + DAY), signers };
-      const digest = rotationDigest(rotation, target);
-      const rotations = attesters().map((key) => ({
-        rotation,
-        target,
-        signer: key.address,
-        signature: signDigest(key, digest),
-      }));
-      const peer = await listen((_request, response) => response.end(JSON.stringify({ rotations: toJson(rotations) })));
+      const peer = await listen((_request, response) => {
+        void nextRotations(deployment).then((rotations) => response.end(JSON.stringify({ rotations })));
+      });
       onClose(() => peer.stop());
       return { peerUrls: peer.url };
     },
