@@ -36,8 +36,7 @@ export async function requireArrived(session: Session, reclaim: string, id: stri
   const status = await session.waitFor("the transfer to arrive", poll(outcome, seconds));
   if (status === false) {
     throw new TaskError(
-      `The transfer has not arrived within ${seconds} s, but it still may. Do not send it again. Check it with ` +
-        "qcp:status.",
+      `The transfer has not arrived within ${seconds} s, but it still may. Check it with qcp:status.`,
     );
   }
   if (status !== "succeeded") {
