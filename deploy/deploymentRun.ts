@@ -7,7 +7,9 @@ import type { Fees } from "../sdk/chain/fees";
 import type { DeploymentParameters } from "./parameters";
 import type { DeploymentFile, Origin, DeploymentStore } from "./deploymentFile/deploymentFile";
 import type { SendOptions } from "../sdk/chain/broadcaster";
-import { awaitPending, sendStep } from "./transactions/transactions";
+import type { Request } from "../sdk/chain/sendAndConfirm";
+import type { StepSender } from "../sdk/records/stepSender";
+import { sendStep } from "./transactions/transactions";
 import { validateParameters } from "./validateParameters";
 import { describeMismatch, mismatchOf } from "../protocol/releases/codeMismatch";
 
@@ -36,6 +38,10 @@ export interface DeploymentOptions {
   readonly say?: SendOptions["say"];
   /** Returns the gas fees to offer for each transaction. If omitted, the signer chooses them. */
   readonly fees?: () => Promise<Fees>;
+  /** The highest gas price of a replacement, in wei. The default is twice a transaction's first price. */
+  readonly maxPrice?: bigint;
+  /** Records each transaction while it is in flight. If it is omitted, only the deployment file is written. */
+  readonly sender?: StepSender;
 }
 
 /** Returns the signer. If it needs several confirmations, it is wrapped so that load-balanced reads are consistent. */
@@ -77,7 +83,6 @@ export class Run {
     const deploymentFile = (await deploymentStore.load()) ?? empty;
     const run = new Run(options, options.artifacts ?? buildArtifacts(), provider, deployer, deploymentFile);
     await run.checkDeploymentFile(empty);
-    if (parameters.live) await awaitPending(options.signer, run.sending());
     return run;
   }
 
@@ -131,21 +136,22 @@ export class Run {
     done: () => Promise<boolean> = () => Promise.resolve(false),
   ): Promise<TransactionReceipt | undefined> {
     await this.observe({ step, phase: "sending" });
-    const receipt = await sendStep(this.options.signer, step, transaction, this.sending()).catch(
-      async (error: unknown) => {
-        if (!(await done())) throw error;
-        return undefined;
-      },
-    );
+    const receipt = await this.sendAtCurrentFees(step, transaction).catch(async (error: unknown) => {
+      if (this.options.sender?.hasStepInFlight === true || !(await done())) throw error;
+      return undefined;
+    });
     if (receipt === undefined) return undefined;
     await this.observe({ step, phase: "mined", transaction: receipt.hash, gasUsed: receipt.gasUsed, fee: receipt.fee });
     return receipt;
   }
 
-  private sending(): SendOptions {
-    const { say, fees, parameters } = this.options;
+  private async sendAtCurrentFees(step: string, request: Request): Promise<TransactionReceipt> {
+    const { signer, sender, say, maxPrice, parameters } = this.options;
     const { confirmations, pollMs } = parameters;
-    return { say, fees, confirmations, pollMs };
+    // The fees are read once, because a later suggestion above the confirmed price must not prevent a replacement.
+    const offered = await this.options.fees?.();
+    const fees = offered && (async () => offered);
+    return sendStep(signer, step, request, { sender, say, fees, maxPrice, confirmations, pollMs });
   }
 
   async contract<Name extends ContractName>(name: Name): Promise<ContractTypes[Name]> {

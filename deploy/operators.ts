@@ -6,8 +6,7 @@ import { DeploymentError } from "./deploymentError";
 import { withGasMargin } from "../protocol/gasMargin";
 import { NodeStakingClient } from "../sdk/staking/nodeStakingClient";
 import { providerOf, type Request } from "../sdk/chain/sendAndConfirm";
-import type { SendOptions } from "../sdk/chain/broadcaster";
-import { awaitPending, pollFor, sendStep } from "./transactions/transactions";
+import { pollFor, sendStep, type Sending } from "./transactions/transactions";
 
 type Registry = ContractTypes["ValidatorRegistry"];
 
@@ -49,21 +48,20 @@ export interface OperatorRegistration {
 /**
  * Registers an operator. A genesis operator becomes a validator immediately, and anyone else a candidate.
  *
- * It is safe to call this again after an interruption. It waits for the operator's pending transactions, reuses a core
- * node that the operator already holds, and sends nothing if the operator is already registered with this signing key.
+ * It is safe to call this again after an interruption. It reuses a core node that the operator already holds, and
+ * sends nothing if the operator is already registered with this signing key.
  * @throws `DeploymentError` if a transaction does not succeed.
  */
 export async function registerOperator(
   { validatorRegistry, nodeStaking }: ValidatorContracts,
   registration: OperatorRegistration,
-  options: SendOptions = {},
+  options: Sending = {},
 ): Promise<void> {
   if (validatorRegistry === undefined || nodeStaking === undefined) {
     throw new DeploymentError("This chain has no validator registry. Register validators on the home chain.");
   }
   const { operator, attester, publicUrl, commission = DEFAULT_COMMISSION } = registration;
   const account = await operator.getAddress();
-  await awaitPending(operator, options);
   if ((await validatorRegistry.operatorOf(account)).signer === attester.address) return;
   const position = registration.position ?? (await ensureCoreNode(await nodeStaking.getAddress(), operator, options));
   const terms = {
@@ -96,7 +94,7 @@ export async function consentDigestOf(registry: Registry, operator: string, sign
 }
 
 /** Returns the position of the operator's core node in the pool at `address`, and stakes one if it has none. */
-async function ensureCoreNode(address: string, operator: Signer, options: SendOptions): Promise<bigint> {
+async function ensureCoreNode(address: string, operator: Signer, options: Sending): Promise<bigint> {
   const nodes = new NodeStakingClient(providerOf(operator), { contract: () => ({ address }) });
   const hasSent = (await operator.getNonce()) > 0;
   const held = hasSent ? await findCoreNode(nodes, await operator.getAddress()) : undefined;
@@ -142,7 +140,7 @@ async function sendWithMargin(
   signer: Signer,
   step: string,
   { to, data = "0x", value = 0n }: Request,
-  options: SendOptions,
+  options: Sending,
 ): Promise<TransactionReceipt> {
   const gasLimit = withGasMargin(await signer.estimateGas({ to, data, value }));
   return sendStep(signer, step, { to, data, value, gasLimit }, options);
@@ -153,7 +151,7 @@ async function sendWithMargin(
  * can do this, but the registry rejects it if the last epoch is too recent.
  * @throws `DeploymentError` if the transaction does not succeed.
  */
-export async function publishEpoch(registry: Registry, caller: Signer, options: SendOptions = {}): Promise<Rotation> {
+export async function publishEpoch(registry: Registry, caller: Signer, options: Sending = {}): Promise<Rotation> {
   const call = await registry.publishEpoch.populateTransaction();
   const { blockNumber: blockTag } = await sendWithMargin(caller, "publish the epoch", call, options);
   return pollFor("the RPC endpoint to return the published epoch", () => latestEpochOf(registry, blockTag), options);

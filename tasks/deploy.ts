@@ -5,10 +5,10 @@ import { compileProduct } from "./artifacts";
 import { cautionAboutEndpoint } from "./deployment/endpointCaution";
 import { openLaunch } from "./deployment/openLaunch";
 import { runDeployment } from "./deployment/runDeployment";
-import { withSessionParams, type BuildArgs } from "./taskParams";
+import { withCommonParams, type BuildArgs } from "./taskParams";
 import { deployTrial } from "./deployment/deployTrial";
 
-withSessionParams(
+withCommonParams(
   task("deploy", "Deploys all contracts, opens the lanes and transfers the roles. Resumes an interrupted deployment"),
 )
   .addFlag("noCompile", "Skip compilation and use the existing build artifacts")
@@ -17,5 +17,5 @@ withSessionParams(
     const { session, account, parameters } = await openLaunch(hre, args);
     await compileProduct(hre, args);
     await cautionAboutEndpoint(session);
-    return runDeployment(session, { account, parameters });
+    return runDeployment(session, { account, parameters, nonce: args.nonce });
   });

@@ -4,6 +4,7 @@ import { isBsc, nativeSymbolOf } from "../protocol/chains";
 import { LOCAL_POLL_MS, POLL_MS } from "../sdk/chain/awaitReceipt";
 import { CEILING_FACTOR, priceOf, type Fees } from "../sdk/chain/fees";
 import { CommandSender } from "../sdk/records/commandSender";
+import type { Resumption } from "../sdk/records/resumeCommand";
 import { askYesOrNo } from "./prompts";
 import type { CommandRecord } from "../sdk/records/commandRecord";
 import type { TaskSigner } from "./signers/accounts";
@@ -59,11 +60,18 @@ export async function openSender(session: SendingSession, nonce: number | undefi
     needsFinality: isBsc(session.chainId),
     say: session.say,
     nonce,
+    ...involvingUser(session),
+  });
+}
+
+/** Returns the prompts with which a task resumes an earlier run. */
+export function involvingUser(session: SendingSession): Resumption {
+  return {
     ask: askYesOrNo,
     async confirmResend(what, { gasLimit }) {
       const { question, ...offer } = await offerFor(session, what, gasLimit);
       await session.confirm(question);
       return offer;
     },
-  });
+  };
 }

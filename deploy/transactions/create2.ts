@@ -54,8 +54,10 @@ export async function ensureCreate2Proxy(signer: Signer, provider: Provider, liv
     );
   }
   const pollMs = LOCAL_POLL_MS;
-  await sendStep(signer, "fund the proxy's creator", { to: creator, value: parseEther("0.01") }, { pollMs });
+  const value = parseEther("0.01");
+  const isFunded = (await provider.getBalance(creator)) >= value;
+  if (!isFunded) await sendStep(signer, "fund the proxy's creator", { to: creator, value }, { pollMs });
   const afterBlock = await provider.getBlockNumber();
-  const { hash, from, nonce, to, data, value } = await provider.broadcastTransaction(PROXY_CREATION);
-  await awaitReceipt(provider, { hash, from, nonce, to, data, value, afterBlock }, { pollMs });
+  const { hash, from, nonce, to, data } = await provider.broadcastTransaction(PROXY_CREATION);
+  await awaitReceipt(provider, { hash, from, nonce, to, data, value: 0n, afterBlock }, { pollMs });
 }

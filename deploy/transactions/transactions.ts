@@ -1,40 +1,50 @@
 import { setTimeout as delay } from "node:timers/promises";
-import type { Signer, TransactionReceipt } from "ethers";
+import type { Provider, Signer, TransactionReceipt } from "ethers";
 import { announceWait } from "../../sdk/announceWait";
-import { POLL_MS, TIMEOUT_MS, UnconfirmedError, type WaitOptions } from "../../sdk/chain/awaitReceipt";
+import { POLL_MS, TIMEOUT_MS, type WaitOptions } from "../../sdk/chain/awaitReceipt";
 import { DeploymentError } from "../deploymentError";
-import { TransactionRejected, type SendOptions } from "../../sdk/chain/broadcaster";
-import { providerOf, sendAndConfirm, type Request } from "../../sdk/chain/sendAndConfirm";
+import type { SendOptions } from "../../sdk/chain/broadcaster";
+import { latestBlock } from "../../sdk/chain/freshReads";
+import { sendAndConfirm, type Request } from "../../sdk/chain/sendAndConfirm";
+import { RecordError } from "../../sdk/records/recordError";
+import { explainFailure } from "../../sdk/records/sendFailure";
+import type { StepSender } from "../../sdk/records/stepSender";
 
-/**
- * Calls {@link sendAndConfirm} for one step of a command that resumes when it is run again.
- * @throws `DeploymentError` that names the step and says how to resume, if the transaction does not succeed.
- */
-export function sendStep(
-  signer: Signer,
-  step: string,
-  request: Request,
-  options: SendOptions = {},
-): Promise<TransactionReceipt> {
-  return sendAndConfirm(signer, request, { needsFinality: false, ...options }).catch((error: unknown) => {
-    if (error instanceof TransactionRejected) throw rejected(step, error);
-    if (!(error instanceof UnconfirmedError)) throw error;
-    throw new DeploymentError(`${step}: ${error.message} ${OUTCOME_ADVICE[error.outcome]}`, { cause: error });
-  });
+export interface Sending extends SendOptions {
+  /** A command's sender for the signer's account. Without one, the transaction is not recorded. */
+  readonly sender?: StepSender | undefined;
 }
 
 /**
- * Waits for transactions that an earlier run left pending, so that they are not sent and paid for twice.
- * @throws `DeploymentError` if some are still pending at the deadline.
+ * Sends one step of a command that finds its remaining steps on the chain. It does not wait for finality.
+ * @throws `DeploymentError` that names the step and says how to go on, if the transaction does not succeed.
  */
-export async function awaitPending(signer: Signer, options: WaitOptions = {}): Promise<void> {
-  const provider = providerOf(signer);
-  const account = await signer.getAddress();
-  const isSettled = async (): Promise<true | undefined> => {
-    const sent = await provider.getTransactionCount(account, "pending");
-    return sent <= (await provider.getTransactionCount(account, "latest")) || undefined;
+export async function sendStep(
+  signer: Signer,
+  step: string,
+  request: Request,
+  { sender, ...given }: Sending = {},
+): Promise<TransactionReceipt> {
+  const options = { needsFinality: false, ...given };
+  try {
+    return await (sender?.send(step, request, options) ?? sendAndConfirm(signer, request, options));
+  } catch (cause) {
+    const error = explainFailure(step, cause);
+    throw error instanceof RecordError ? new DeploymentError(error.message, { cause: error.cause }) : error;
+  }
+}
+
+/**
+ * Waits until the latest block is finalized, and with it every step of this run and of earlier ones.
+ * @throws `DeploymentError` at the deadline.
+ */
+export async function awaitFinality(provider: Provider, options: WaitOptions): Promise<void> {
+  let head: number | undefined;
+  const isFinal = async (): Promise<true | undefined> => {
+    head ??= await latestBlock(provider);
+    return ((await provider.getBlock("finalized"))?.number ?? 0) >= head || undefined;
   };
-  await pollFor(`the pending transactions of ${account} to be mined`, isSettled, options);
+  await pollFor("the last transaction to be finalized", isFinal, options);
 }
 
 /**
@@ -69,25 +79,4 @@ async function pollSilently<Result>(
     }
     await delay(pollMs);
   }
-}
-
-const ONE_DEPLOYMENT = "Make sure that no other deployment is running, then try again.";
-
-const OUTCOME_ADVICE: Readonly<Record<UnconfirmedError["outcome"], string>> = {
-  reverted: "Look it up in a block explorer for the reason.",
-  replaced: ONE_DEPLOYMENT,
-  untraced: ONE_DEPLOYMENT,
-  unknown: "Look it up in a block explorer, then run the command again. It does not repeat a step that was mined.",
-};
-
-const ADVICE: Partial<Record<TransactionRejected["kind"], string>> = {
-  nonceUsed: `Another transaction from this account used the same nonce. ${ONE_DEPLOYMENT}`,
-  underpriced: "Set GAS_PRICE to the price that the RPC endpoint requires, in gwei.",
-  insufficientFunds: "Fund the sending account, then try again.",
-};
-
-function rejected(step: string, { kind, message, cause }: TransactionRejected): DeploymentError {
-  const advice = ADVICE[kind] ?? "Repeating it did not help. Run the command again later, or use another RPC endpoint.";
-  const options = { cause, ...(kind === "underpriced" && { key: "GAS_PRICE" }) };
-  return new DeploymentError(`${step}: the RPC endpoint rejected the transaction (${message}). ${advice}`, options);
 }

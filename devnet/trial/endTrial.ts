@@ -5,11 +5,13 @@ import { DeploymentError } from "../../deploy/deploymentError";
 import { fileDeploymentStore } from "../../deploy/deploymentFile/deploymentFile";
 import { nodeErrorOf } from "../../sdk/chain/rpcErrors";
 import { providerOf } from "../../sdk/chain/sendAndConfirm";
-import { awaitPending } from "../../deploy/transactions/transactions";
+import { awaitFinality } from "../../deploy/transactions/transactions";
 import { loadTrialAccounts, walletsOf } from "../../deploy/trial/trialAccounts";
 import type { TrialPaths } from "../../deploy/trial/trialNetwork";
+import { programCommand } from "../../runtime/hints";
 import { say } from "../say";
-import { connectTestnet, gasPriceOf, sendTrialStep } from "./testnet";
+import { connectTestnet, gasPriceOf } from "./testnet";
+import { TrialSenders, type SenderOptions } from "./trialSenders";
 import { describeGasPrice } from "./watchTrial";
 import { contractName } from "../../sdk/receivers/contractName";
 import { findLoss } from "../../sdk/receivers/receiverRule";
@@ -23,6 +25,8 @@ export interface EndOptions {
   readonly to: string;
   /** The highest gas price to pay, in wei. */
   readonly maxGasPrice: bigint;
+  /** The values of `--nonce`. */
+  readonly nonces: readonly number[];
 }
 
 /** The contracts that keep tBNB after a trial has ended, and why. */
@@ -38,7 +42,10 @@ const HOLDERS = [
  * data and deployment file. It needs only the trial key, which it keeps. Running it again continues where it stopped.
  * @throws `DeploymentError` if gas costs too much or a transfer does not succeed. Nothing is then deleted.
  */
-export async function endTrial({ paths, urls, to, maxGasPrice }: EndOptions, signal: AbortSignal): Promise<void> {
+export async function endTrial(
+  { paths, urls, to, maxGasPrice, nonces }: EndOptions,
+  signal: AbortSignal,
+): Promise<void> {
   const provider = await connectTestnet(urls, signal);
   const accounts = await loadTrialAccounts(paths, provider);
   const wallets = walletsOf(accounts);
@@ -52,8 +59,8 @@ export async function endTrial({ paths, urls, to, maxGasPrice }: EndOptions, sig
   }
   const gasPrice = await gasPriceOf(provider);
   if (gasPrice > maxGasPrice) throw new DeploymentError(describeGasPrice(gasPrice, maxGasPrice));
-  let returned = 0n;
-  for (const wallet of wallets) returned += await sweep(wallet, to, gasPrice);
+  const returned = await returnFunds(wallets, to, { maxGasPrice, nonces, say });
+  await awaitFinality(provider, { say });
   say(`Returned ${formatEther(returned)} tBNB to ${to}.`);
   await reportRemains(paths, provider);
   await rm(paths.data, { recursive: true, force: true });
@@ -61,10 +68,29 @@ export async function endTrial({ paths, urls, to, maxGasPrice }: EndOptions, sig
   say(`Deleted the trial's data. Its key remains in ${relative(".", paths.keystore)}, and a new trial will use it.`);
 }
 
+/**
+ * Sends the balances of these accounts to `to`, and returns their total in wei.
+ *
+ * A transfer of a whole balance leaves nothing for a higher fee, so it offers the maximum price at once. A run with a
+ * higher maximum counts as another command, which replaces a stuck transfer with a smaller one.
+ */
+export async function returnFunds(
+  wallets: readonly Wallet[],
+  to: string,
+  options: Omit<SenderOptions, "command" | "gasPrice">,
+): Promise<bigint> {
+  const gasPrice = options.maxGasPrice;
+  const command = { line: `${programCommand("trial", "end")} --to ${to}`, identity: `trial end ${to} ${gasPrice}` };
+  const senders = new TrialSenders({ ...options, command, gasPrice });
+  let returned = 0n;
+  for (const wallet of wallets) returned += await sweep(wallet, to, senders);
+  return returned;
+}
+
 /** Sends an account's whole balance, less the gas. Returns the amount in wei, which is 0 if the gas would cost more. */
-async function sweep(wallet: Wallet, to: string, gasPrice: bigint): Promise<bigint> {
+async function sweep(wallet: Wallet, to: string, senders: TrialSenders): Promise<bigint> {
   const provider = providerOf(wallet);
-  await awaitPending(wallet, { say });
+  await senders.open(wallet);
   const balance = await provider.getBalance(wallet);
   if (balance === 0n) return 0n;
   const gasLimit = await provider.estimateGas({ from: wallet.address, to, value: 1n }).catch((error: unknown) => {
@@ -72,9 +98,9 @@ async function sweep(wallet: Wallet, to: string, gasPrice: bigint): Promise<bigi
       cause: error,
     });
   });
-  const value = balance - gasLimit * gasPrice;
+  const value = balance - gasLimit * senders.options.gasPrice;
   if (value <= 0n) return 0n;
-  await sendTrialStep(wallet, `Emptying ${wallet.address}`, { to, value, gasLimit }, gasPrice);
+  await senders.send(wallet, `Emptying ${wallet.address}`, { to, value, gasLimit });
   return value;
 }
 

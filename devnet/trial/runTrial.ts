@@ -5,7 +5,7 @@ import { formatUnits, type Provider } from "ethers";
 import { DeploymentError } from "../../deploy/deploymentError";
 import { connectContracts } from "../../deploy/deploymentFile/deployedContracts";
 import { firstBlockOf, logHistoryOf } from "../../deploy/logHistory";
-import { awaitPending } from "../../deploy/transactions/transactions";
+import { awaitFinality } from "../../deploy/transactions/transactions";
 import type { RunningTrial } from "../../deploy/trial/runningTrial";
 import { loadTrialAccounts } from "../../deploy/trial/trialAccounts";
 import { loadTrialDeployment, requireOwnDeployment } from "../../deploy/trial/trialDeployment";
@@ -24,8 +24,9 @@ import { say } from "../say";
 import { openTrialLane, recordMissedLanes, startSecondChain, unusedChainId } from "./secondChain";
 import type { Home, SecondChain } from "./secondChain";
 import { connectTestnet, gasPriceOf } from "./testnet";
-import { fundAccounts } from "./trialFunds";
-import { currentEpoch, registerValidator, startValidator, type HomeContracts } from "./trialValidators";
+import { prepareTestnet } from "./prepareTestnet";
+import { TrialSenders } from "./trialSenders";
+import { startValidator, type HomeContracts } from "./trialValidators";
 import { TrialWatch, describeGasPrice, requireRunning } from "./watchTrial";
 
 export interface TrialOptions {
@@ -34,12 +35,15 @@ export interface TrialOptions {
   readonly hasSite: boolean;
   /** The highest gas price to pay on the testnet, in wei. */
   readonly maxGasPrice: bigint;
+  /** The values of `--nonce`. */
+  readonly nonces: readonly number[];
   /** Called when the trial relays messages. From then on, it stops in an orderly way when the signal aborts. */
   readonly onReady: () => void;
 }
 
 /** The interval at which the trial's programs poll the testnet. It is long, to stay within a free RPC plan. */
 const TESTNET_POLL_MS = 2_000;
+const COMMAND = { line: programCommand("trial"), identity: "trial" };
 const READY_POLL_MS = 500;
 const READY_TIMEOUT_MS = 600_000;
 
@@ -132,30 +136,22 @@ async function checkDeployment({ contracts, deployment }: Home, provider: Provid
 async function prepareChains(
   home: Home,
   provider: Provider,
-  { paths, hasSite, maxGasPrice }: TrialOptions,
+  { paths, hasSite, maxGasPrice, nonces }: TrialOptions,
 ): Promise<{ readonly publicUrls: readonly string[]; readonly second: SecondChain }> {
   const { contracts, accounts } = home;
-  const { deployer, multisig, validators } = accounts;
   const gasPrice = await gasPriceOf(provider);
   if (gasPrice > maxGasPrice) throw new DeploymentError(describeGasPrice(gasPrice, maxGasPrice));
-  for (const wallet of [deployer, multisig, ...validators.map(({ owner }) => owner)]) {
-    await awaitPending(wallet, { say });
-  }
+  const senders = new TrialSenders({ command: COMMAND, gasPrice, maxGasPrice, nonces, say });
+  const { publicUrls, epoch } = await prepareTestnet(contracts, accounts, senders, hasSite);
   const lanes = await contracts.gateway.laneChainIds();
   const chainId = unusedChainId(lanes);
   await recordMissedLanes(home, lanes);
-  await fundAccounts(accounts, { hasSite, gasPrice, maxGasPrice });
-
-  const publicUrls = await Promise.all(
-    validators.map((validator) => registerValidator(contracts, validator, gasPrice)),
-  );
-  const epoch = await currentEpoch(contracts.validatorRegistry, deployer, gasPrice);
-  say(`${validators.length} validators are registered. Epoch ${epoch.epoch} is published.`);
 
   const deployment = join(paths.data, "second.json");
   const second = await announceWait("the second chain", startSecondChain(home, { chainId, epoch, deployment }), say);
   say(`Second chain ${chainId} runs at ${second.url} until you stop this command.`);
-  await openTrialLane(home, second, gasPrice);
+  await openTrialLane(home, second, senders);
+  await awaitFinality(provider, { say });
   say(`Lane ${TRIAL_CHAIN_ID} <-> ${chainId} is open.`);
   return { publicUrls, second };
 }

@@ -17,7 +17,7 @@ import type { Rotation } from "../../protocol/crosschain/header";
 import { programCommand } from "../../runtime/hints";
 import { startRemote } from "../localChains";
 import { ACCOUNTS } from "../network";
-import { sendTrialStep } from "./testnet";
+import type { TrialSenders } from "./trialSenders";
 import type { HomeContracts } from "./trialValidators";
 
 const FIRST_CHAIN_ID = 31_340n;
@@ -89,14 +89,14 @@ export async function startSecondChain(
  * Opens the lane from BSC's testnet to the second chain and sets its fees, in one transaction. The gateway rejects a
  * chain ID that it knows, so this succeeds only for a chain for which no validator has signed anything.
  */
-export async function openTrialLane(home: Home, second: SecondChain, gasPrice: bigint): Promise<void> {
+export async function openTrialLane(home: Home, second: SecondChain, senders: TrialSenders): Promise<void> {
   const { gateway, accessManager } = home.contracts;
   const calls = [
     gateway.interface.encodeFunctionData("addLane", [second.chainId, second.gateway, LANE_LIMITS]),
     gateway.interface.encodeFunctionData("setFees", [second.chainId, LANE_FEES]),
   ].map((call) => accessManager.interface.encodeFunctionData("execute", [gateway.target, call]));
   const { to, data } = await accessManager.multicall.populateTransaction(calls);
-  await recordLane(home, await sendTrialStep(home.accounts.multisig, "Opening the lane", { to, data }, gasPrice));
+  await recordLane(home, await senders.send(home.accounts.multisig, "Opening the lane", { to, data }));
 }
 
 /**

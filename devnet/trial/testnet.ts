@@ -1,17 +1,13 @@
-import type { JsonRpcProvider, Provider, Signer, TransactionReceipt } from "ethers";
+import type { JsonRpcProvider, Provider } from "ethers";
 import { DeploymentError } from "../../deploy/deploymentError";
 import { RedactingProvider } from "../../deploy/redactingProvider";
 import { lostEndpoint, nodeErrorOf } from "../../sdk/chain/rpcErrors";
 import { BalancedProvider } from "../../deploy/transactions/balancedEndpoint";
-import type { Request } from "../../sdk/chain/sendAndConfirm";
-import type { SendOptions } from "../../sdk/chain/broadcaster";
-import { sendStep } from "../../deploy/transactions/transactions";
 import { chooseEndpoint } from "../../deploy/trial/trialEndpoints";
 import { RPC_SETTING, TRIAL_CHAIN_ID } from "../../deploy/trial/trialNetwork";
-import { TRIAL_CONFIRMATIONS, requireTrialChain } from "../../deploy/trial/trialParameters";
+import { requireTrialChain } from "../../deploy/trial/trialParameters";
 import { defaultMinGasPrice } from "../../protocol/chains";
 import { POLL_MS } from "../../sdk/chain/awaitReceipt";
-import { say } from "../say";
 
 /**
  * Connects to the best of several RPC endpoints. Reads never return state from before a transaction that was confirmed
@@ -35,27 +31,4 @@ export async function gasPriceOf(provider: Provider): Promise<bigint> {
   const suggested = BigInt(await (provider as JsonRpcProvider).send("eth_gasPrice", []));
   const min = defaultMinGasPrice(TRIAL_CHAIN_ID);
   return suggested > min ? suggested : min;
-}
-
-/**
- * Returns the options with which the trial sends the transactions of a step.
- * @param step Precedes each line that is printed.
- * @param gasPrice In wei.
- */
-export function stepOptions(step: string, gasPrice: bigint): SendOptions {
-  return {
-    say: (line) => say(`${step}: ${line.trim()}`),
-    confirmations: TRIAL_CONFIRMATIONS,
-    fees: async () => ({ gasPrice }),
-  };
-}
-
-/** Sends the only transaction of a step, and throws a `DeploymentError` unless it succeeds. */
-export function sendTrialStep(
-  signer: Signer,
-  step: string,
-  request: Request,
-  gasPrice: bigint,
-): Promise<TransactionReceipt> {
-  return sendStep(signer, step, request, stepOptions(step, gasPrice));
 }

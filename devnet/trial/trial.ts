@@ -7,6 +7,7 @@ import { testnetRpcUrls, trialPaths } from "../../deploy/trial/trialNetwork";
 import { TRIAL_MAX_GAS_PRICE } from "../../deploy/trial/trialParameters";
 import { programUsage } from "../../runtime/hints";
 import { printable } from "../../sdk/printable";
+import { RecordError } from "../../sdk/records/recordError";
 import { exitOnAbort, runAndExit } from "../runAndExit";
 import { endTrial } from "./endTrial";
 import { runTrial } from "./runTrial";
@@ -27,11 +28,25 @@ function parseGasPrice(gwei: string): bigint {
   return parseUnits(gwei, "gwei");
 }
 
+function parseNonce(value: string, earlier: readonly number[] = []): readonly number[] {
+  if (!/^\d{1,9}$/.test(value)) throw new InvalidArgumentError("Expected a whole number.");
+  return [...earlier, Number(value)];
+}
+
+interface SendingFlags {
+  readonly maxGasPrice?: bigint;
+  readonly nonce?: readonly number[];
+}
+
+const sendingOf = ({ maxGasPrice = TRIAL_MAX_GAS_PRICE, nonce = [] }: SendingFlags) => ({ maxGasPrice, nonces: nonce });
+
 /** Prints an error without a stack trace. The full message of an ethers error has the RPC URL, so it is not printed. */
 function report(error: unknown): void {
   const reason = lostEndpoint(error) ?? nodeErrorOf(error).message;
-  const message = error instanceof DeploymentError ? error.message : `${reason}\nRun the command again to continue.`;
-  console.error(printable(message));
+  const isExplained = error instanceof DeploymentError || error instanceof RecordError;
+  const message = isExplained ? error.message : `${reason}\nRun the command again to continue.`;
+  // The sender's advice names the setting that limits the price of other commands.
+  console.error(printable(message.replace("GAS_PRICE", "--max-gas-price")));
   process.exitCode = 1;
 }
 
@@ -44,18 +59,21 @@ runAndExit(async (signal) => {
     .description("Run a trial's four validators and its second chain, until Ctrl-C")
     .option("--site", "also serve the web app", false)
     .option("--max-gas-price <gwei>", "highest gas price to pay (default: 0.2)", parseGasPrice)
-    .action(({ site, maxGasPrice = TRIAL_MAX_GAS_PRICE }: { site: boolean; maxGasPrice?: bigint }) =>
-      withTrialLock(paths, () => runTrial({ paths, hasSite: site, maxGasPrice, onReady }, signal)),
+    .option(
+      "--nonce <number>",
+      "replace a pending transaction that has this nonce and no record (repeatable)",
+      parseNonce,
+    )
+    .action(({ site, ...flags }: SendingFlags & { readonly site: boolean }) =>
+      withTrialLock(paths, () => runTrial({ paths, hasSite: site, ...sendingOf(flags), onReady }, signal)),
     );
   program
     .command("end")
     .description("return the funds of all the trial's accounts, and delete its data")
     .requiredOption("--to <address>", "account that receives the funds", parseRecipient)
     .action(({ to }: { to: string }) => {
-      const { maxGasPrice = TRIAL_MAX_GAS_PRICE } = program.opts<{ maxGasPrice?: bigint }>();
-      return withTrialLock(paths, () =>
-        endTrial({ paths, urls: testnetRpcUrls(process.env), to, maxGasPrice }, signal),
-      );
+      const sending = sendingOf(program.opts<SendingFlags>());
+      return withTrialLock(paths, () => endTrial({ paths, urls: testnetRpcUrls(process.env), to, ...sending }, signal));
     });
   await program.parseAsync().catch(report);
 });

@@ -5,8 +5,7 @@ import type { TrialAccounts } from "../../deploy/trial/trialAccounts";
 import { TRIAL_STAKE } from "../../deploy/trial/trialParameters";
 import { RESERVE_GAS } from "../../relayer/app/checks/balanceCheck";
 import { counted } from "../../protocol/counted";
-import { say } from "../say";
-import { sendTrialStep } from "./testnet";
+import type { TrialSenders } from "./trialSenders";
 
 /** The sponsor's limits in `site.yaml`, in tBNB. They cover five players who share one IP address. */
 export const SPONSOR_LIMITS = { dailyGifts: 0.01, dailyGas: 0.001, maxFastWithdrawal: 0.005, ipPercent: 100 } as const;
@@ -19,18 +18,10 @@ interface Budget {
   readonly target: bigint;
 }
 
-export interface FundingOptions {
-  readonly hasSite: boolean;
-  /** The gas price that the transfers pay, in wei. */
-  readonly gasPrice: bigint;
-  /** The highest gas price that the accounts may have to pay, in wei. */
-  readonly maxGasPrice: bigint;
-}
-
 /** Covers staking and registering, or opening several lanes. */
 const SETUP_GAS = 1_000_000n;
 
-function budgetsOf(accounts: TrialAccounts, { hasSite, maxGasPrice }: FundingOptions): readonly Budget[] {
+function budgetsOf(accounts: TrialAccounts, hasSite: boolean, maxGasPrice: bigint): readonly Budget[] {
   const setup = SETUP_GAS * maxGasPrice;
   const staking = TRIAL_STAKE + setup;
   // `doctor` requires this balance of an account that sends transactions.
@@ -57,11 +48,12 @@ function budgetsOf(accounts: TrialAccounts, { hasSite, maxGasPrice }: FundingOpt
  * Tops up the trial's accounts from the trial key. It reads the balances first, so repeating it pays nothing twice.
  * @throws `DeploymentError` with the missing amount, before anything is sent, if the trial key cannot pay for all.
  */
-export async function fundAccounts(accounts: TrialAccounts, options: FundingOptions): Promise<void> {
+export async function fundAccounts(accounts: TrialAccounts, senders: TrialSenders, hasSite: boolean): Promise<void> {
+  const { gasPrice, maxGasPrice, say } = senders.options;
   const { deployer } = accounts;
   const provider = providerOf(deployer);
   const payments = [];
-  for (const { name, account, min, target } of budgetsOf(accounts, options)) {
+  for (const { name, account, min, target } of budgetsOf(accounts, hasSite, maxGasPrice)) {
     const balance = await provider.getBalance(account);
     if (balance >= min) continue;
     const gasLimit = await provider.estimateGas({ to: account.address });
@@ -70,7 +62,7 @@ export async function fundAccounts(accounts: TrialAccounts, options: FundingOpti
   const sent = payments.reduce((sum, { value }) => sum + value, 0n);
   // The trial key also publishes the epochs and pays for messages.
   const gas = payments.reduce((sum, { gasLimit }) => sum + gasLimit, SETUP_GAS);
-  const missing = sent + gas * options.gasPrice - (await provider.getBalance(deployer));
+  const missing = sent + gas * gasPrice - (await provider.getBalance(deployer));
   if (missing > 0n) {
     throw new DeploymentError(
       `The trial key needs ${formatEther(missing)} tBNB more, so nothing was sent. Send at least that much to ` +
@@ -79,6 +71,6 @@ export async function fundAccounts(accounts: TrialAccounts, options: FundingOpti
   }
   if (payments.length > 0) say(`Sending ${formatEther(sent)} tBNB to ${counted(payments.length, "account")}.`);
   for (const { name, ...payment } of payments) {
-    await sendTrialStep(deployer, `Funding ${name}`, payment, options.gasPrice);
+    await senders.send(deployer, `Funding ${name}`, payment);
   }
 }

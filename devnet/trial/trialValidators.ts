@@ -14,7 +14,7 @@ import { writeKeystore } from "../../runtime/config/keystore";
 import { taskCommand } from "../../runtime/hints";
 import { freePort } from "../nodes/nodes";
 import { startRelayerProcess, type RelayerProcess } from "../relayerProcess";
-import { sendTrialStep, stepOptions } from "./testnet";
+import type { TrialSenders } from "./trialSenders";
 
 type Registry = ContractTypes["ValidatorRegistry"];
 
@@ -32,7 +32,7 @@ export const ROLLUP_POLL_MS = 5_000;
 export async function registerValidator(
   contracts: HomeContracts,
   { name, owner, signer }: TrialValidator,
-  gasPrice: bigint,
+  senders: TrialSenders,
 ): Promise<string> {
   const registry = contracts.validatorRegistry;
   const before = await registry.operatorOf(owner);
@@ -40,11 +40,11 @@ export async function registerValidator(
   const publicUrl = `http://127.0.0.1:${await freePort(registeredPort)}`;
   const isRegistered = before.status !== 0n;
   if (!isRegistered) {
-    const options = stepOptions(`Staking and registering ${name}`, gasPrice);
+    const options = senders.optionsFor(owner, `Staking and registering ${name}`);
     await registerOperator(contracts, { operator: owner, attester: signer, publicUrl }, options);
   } else if (before.publicUrl !== publicUrl) {
     const { to, data } = await registry.setPublicUrl.populateTransaction(publicUrl);
-    await sendTrialStep(owner, `Moving ${name} to ${publicUrl}`, { to, data }, gasPrice);
+    await senders.send(owner, `Moving ${name} to ${publicUrl}`, { to, data });
   }
   if ((await registry.operatorOf(owner)).status !== OPERATOR_STATUS.active) {
     throw new DeploymentError(
@@ -57,10 +57,10 @@ export async function registerValidator(
 }
 
 /** Returns the current epoch. If the next one is due, as it is after three days, it publishes that one first. */
-export async function currentEpoch(registry: Registry, caller: Wallet, gasPrice: bigint): Promise<Rotation> {
+export async function currentEpoch(registry: Registry, caller: Wallet, senders: TrialSenders): Promise<Rotation> {
   const block = await providerOf(caller).getBlock("latest");
   const isDue = BigInt(block?.timestamp ?? 0) >= (await registry.publishableFrom());
-  if (isDue) return publishEpoch(registry, caller, stepOptions("Publishing the epoch", gasPrice));
+  if (isDue) return publishEpoch(registry, caller, senders.optionsFor(caller, "Publishing the epoch"));
   return latestEpochOf(registry);
 }
 

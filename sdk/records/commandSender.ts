@@ -16,7 +16,7 @@ export interface CommandOptions extends Omit<SendOptions, "record" | "mayDisplac
   readonly nonce?: number | undefined;
 }
 
-export interface StepOptions extends Pick<SendOptions, "fees" | "maxPrice"> {
+export interface StepOptions extends Pick<SendOptions, "fees" | "maxPrice" | "say"> {
   /** True if the command can tell from the chain whether this step is still needed, as it can for an approval. */
   readonly isRepeatable?: boolean | undefined;
   /** Simulates the call again. It is called if other transactions of the account were mined since the last check. */

@@ -4,7 +4,7 @@ import { relative } from "node:path";
 import { formatEther } from "ethers";
 import type { HardhatRuntimeEnvironment } from "hardhat/types";
 import { fileDeploymentStore, type DeploymentFile } from "../../deploy/deploymentFile/deploymentFile";
-import { awaitPending, pollFor } from "../../deploy/transactions/transactions";
+import { pollFor } from "../../deploy/transactions/transactions";
 import { withTrialLock } from "../../deploy/trial/runningTrial";
 import { loadTrialAccounts } from "../../deploy/trial/trialAccounts";
 import { loadTrialDeployment, requireOwnDeployment } from "../../deploy/trial/trialDeployment";
@@ -18,7 +18,7 @@ import { openSession, withExplainedErrors, type Session } from "../session";
 import { namesAccount } from "../signers/accounts";
 import { TaskError } from "../taskError";
 import type { BuildArgs } from "../taskParams";
-import { submit } from "../transactions/submit";
+import { continueFromChain, submit } from "../transactions/submit";
 
 const FAUCET = "https://www.bnbchain.org/en/testnet-faucet";
 const FUNDING_POLL_MS = 2_000;
@@ -40,14 +40,14 @@ export async function deployTrial(hre: HardhatRuntimeEnvironment, args: BuildArg
   return withExplainedErrors(session, async () => {
     const probing = requireTrialEndpoints(process.env, session.say, new AbortController().signal);
     await session.waitFor("the RPC endpoints", probing);
-    const deploymentFile = await withTrialLock(paths, () => deployLocked(session, paths));
+    const deploymentFile = await withTrialLock(paths, () => deployLocked(session, paths, args));
     session.say(`Next: ${programCommand("trial")}`);
     await session.said();
     return deploymentFile;
   });
 }
 
-async function deployLocked(session: Session, paths: TrialPaths): Promise<DeploymentFile> {
+async function deployLocked(session: Session, paths: TrialPaths, args: BuildArgs): Promise<DeploymentFile> {
   const begun = await loadTrialDeployment(paths);
   if (begun === undefined && !existsSync(paths.keystore)) {
     await initKey(paths.root, "trial");
@@ -73,7 +73,9 @@ async function deployLocked(session: Session, paths: TrialPaths): Promise<Deploy
     });
   }
   const parameters = trialParameters(session.chainId, accounts, trialStart);
-  return runDeployment(session, { account: accounts.deployer, parameters, isTrial: true });
+  // The first transaction of a new trial is its funding, which another account sends.
+  const nonce = begun?.trialStart === undefined ? undefined : args.nonce;
+  return runDeployment(session, { account: accounts.deployer, parameters, nonce, isTrial: true });
 }
 
 /** Waits until the trial key holds the trial's budget. If the user has configured an account, offers to pay from it. */
@@ -102,8 +104,7 @@ async function awaitFunds(session: Session, address: string): Promise<void> {
 /** Returns true if the user's account has paid what was missing. Otherwise, prints why it has not. */
 async function offerPayment(session: Session, to: string, readMissing: () => Promise<bigint>): Promise<boolean> {
   try {
-    // An earlier run may have been stopped while its payment was pending.
-    await awaitPending(await session.signer(), { say: session.say });
+    await continueFromChain(session);
     const value = await readMissing();
     if (value > 0n) {
       await submit(session, `Send ${formatEther(value)} tBNB to the trial key ${to}`, { to, data: "0x", value });

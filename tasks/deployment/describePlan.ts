@@ -34,3 +34,10 @@ export function briefQuestion({ missing, expectedCost }: Preflight, { chainId }:
   const cost = Number(formatEther(expectedCost)).toLocaleString("en-US", { maximumSignificantDigits: 2 });
   return `${action} for about ${cost} ${nativeSymbolOf(chainId)}`;
 }
+
+/** States the highest gas price that the deployment can pay, which is `maxPrice` in wei. */
+export function describeCeiling({ gasPrice }: Preflight, maxPrice: bigint): string {
+  const offer = `Gas costs at most ${formatUnits(gasPrice, "gwei")} gwei`;
+  if (maxPrice === gasPrice) return offer;
+  return `${offer}, or ${formatUnits(maxPrice, "gwei")} gwei for a transaction that gets stuck and is replaced`;
+}

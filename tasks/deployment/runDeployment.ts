@@ -1,25 +1,28 @@
 import { formatEther } from "ethers";
-import { deploy, stepCountOf, type Deployment } from "../../deploy/deployment";
+import { deploy, stepCountOf } from "../../deploy/deployment";
 import {
   deploymentFilePath,
   fileDeploymentStore,
   memoryDeploymentStore,
   type DeploymentFile,
+  type DeploymentStore,
 } from "../../deploy/deploymentFile/deploymentFile";
 import { withDeploymentLock } from "../../deploy/deploymentFile/deploymentLock";
 import { buildOrigin } from "../../deploy/deploymentFile/origin";
-import { deployerOf } from "../../deploy/deploymentRun";
 import type { DeploymentParameters } from "../../deploy/parameters";
 import { checkExposure } from "../../deploy/parameters/exposure";
 import { preflight, type Preflight } from "../../deploy/preflight";
 import { readRoleTable } from "../../deploy/roles/roleTable";
 import { noMoreThan } from "../../deploy/transactions/gasPrice";
-import { nativeSymbolOf } from "../../protocol/chains";
+import { awaitFinality } from "../../deploy/transactions/transactions";
+import { isBsc, nativeSymbolOf } from "../../protocol/chains";
+import { CEILING_FACTOR } from "../../sdk/chain/fees";
 import { withExplainedErrors, type Session } from "../session";
 import type { TaskSigner } from "../signers/accounts";
 import { TaskError } from "../taskError";
 import { feesToOffer } from "../openSender";
-import { briefQuestion, describePlan, fullQuestion } from "./describePlan";
+import { openDeployer } from "./openDeployer";
+import { briefQuestion, describeCeiling, describePlan, fullQuestion } from "./describePlan";
 import { DeploymentProgress } from "./deploymentProgress";
 import { requireReleasedBuild } from "../../deploy/build/releasedBuild";
 import { compilationsOf } from "../artifacts";
@@ -28,6 +31,8 @@ export interface DeploymentRequest {
   /** The deployer, which pays for every transaction and keeps no role. */
   readonly account: TaskSigner;
   readonly parameters: DeploymentParameters;
+  /** The value of `--nonce`. */
+  readonly nonce?: number | undefined;
   /**
    * Omits the cautions, the account notes, the exposure and the address table, because nobody chose the parameters. It
    * also omits the contracts' origin, because the packed build does not record one.
@@ -42,53 +47,77 @@ export interface DeploymentRequest {
  * @throws TaskError if a check fails, if the user declines, or if a step fails. Calling it again resumes the deployment.
  */
 export function runDeployment(session: Session, request: DeploymentRequest): Promise<DeploymentFile> {
+  const path = session.deploymentPath;
+  // The in-process chain is discarded when this command ends, so a saved deployment file would be stale.
+  const isTemporary = session.network === "hardhat" && path === deploymentFilePath("hardhat");
   return withExplainedErrors(session, async () => {
-    const { account, parameters, isTrial = false } = request;
-    const { artifacts, provider, say } = session;
-    if (session.live) await requireReleasedBuild(artifacts);
-    const fees = () => feesToOffer(session);
-    const checking = preflight({ deployer: account.address, provider, parameters, artifacts, fees });
-    const plan = await session.waitFor("the preflight checks and the cost estimate", checking);
-    await confirmPlan(session, request, plan);
-
-    const signer = deployerOf({ signer: account, parameters });
-    const path = session.deploymentPath;
-    // The in-process chain is discarded when this command ends, so a saved deployment file would be stale.
-    const isTemporary = session.network === "hardhat" && path === deploymentFilePath("hardhat");
-    const progress = new DeploymentProgress(say, stepCountOf(parameters, plan.missing.length + plan.present.length));
-    const run = (): Promise<Deployment> =>
-      deploy({
-        signer,
-        parameters,
-        deploymentStore: isTemporary ? memoryDeploymentStore() : fileDeploymentStore(path),
-        artifacts,
-        observe: (event) => progress.observe(event),
-        say: session.live ? (line) => progress.note(line) : undefined,
-        ...(!isTrial && { origin: buildOrigin(compilationsOf(session.hre)) }),
-        fees: noMoreThan(plan.gasPrice, fees),
-      });
-    const { deploymentFile } = await (isTemporary ? run() : withDeploymentLock(path, run));
-
-    if (!isTrial) for (const line of addressTable(deploymentFile)) say(line);
-    await checkRoles({ ...session, provider: signer.provider ?? provider }, parameters, deploymentFile);
-    say(
-      `${progress.gasUsed} gas used, ${formatEther(progress.paid)} ${nativeSymbolOf(session.chainId)} paid. ` +
-        `Deployer ${deploymentFile.deployer} holds no role.`,
-    );
-    say(isTemporary ? "Not saved: the in-process chain is temporary" : `Deployment saved to ${path}`);
+    if (session.live) await requireReleasedBuild(session.artifacts);
+    // The lock comes first, because opening the record would stop a run that is in progress.
+    const deploymentFile = await (isTemporary
+      ? deployTo(memoryDeploymentStore(), session, request)
+      : withDeploymentLock(path, () => deployTo(fileDeploymentStore(path), session, request)));
+    session.say(isTemporary ? "Not saved: the in-process chain is temporary" : `Deployment saved to ${path}`);
     await session.said();
     return deploymentFile;
   });
 }
 
-/** Prints the plan, and asks for confirmation unless nothing remains to be sent. */
-async function confirmPlan(session: Session, request: DeploymentRequest, plan: Preflight): Promise<void> {
+async function deployTo(
+  deploymentStore: DeploymentStore,
+  session: Session,
+  request: DeploymentRequest,
+): Promise<DeploymentFile> {
+  const { account, parameters, isTrial = false } = request;
+  const { artifacts, provider, say } = session;
+  const { signer, sender } = await openDeployer(session, account, parameters, request.nonce);
+  const fees = () => feesToOffer(session);
+  const checking = preflight({ deployer: account.address, provider, parameters, artifacts, fees });
+  const plan = await session.waitFor("the preflight checks and the cost estimate", checking);
+  const maxPrice = plan.gasPrice * (session.isPriceFixed ? 1n : CEILING_FACTOR);
+  await confirmPlan(session, request, plan, maxPrice);
+
+  const progress = new DeploymentProgress(say, stepCountOf(parameters, plan.missing.length + plan.present.length));
+  const { deploymentFile } = await deploy({
+    signer,
+    sender,
+    parameters,
+    deploymentStore,
+    artifacts,
+    observe: (event) => progress.observe(event),
+    say: session.live ? (line) => progress.note(line) : undefined,
+    ...(!isTrial && { origin: buildOrigin(compilationsOf(session.hre)) }),
+    fees: noMoreThan(plan.gasPrice, fees),
+    maxPrice,
+  });
+  const balanced = signer.provider ?? provider;
+  if (isBsc(session.chainId)) await awaitFinality(balanced, { say, pollMs: parameters.pollMs });
+
+  if (!isTrial) for (const line of addressTable(deploymentFile)) say(line);
+  await checkRoles({ ...session, provider: balanced }, parameters, deploymentFile);
+  say(
+    `${progress.gasUsed} gas used, ${formatEther(progress.paid)} ${nativeSymbolOf(session.chainId)} paid. ` +
+      `Deployer ${deploymentFile.deployer} holds no role.`,
+  );
+  return deploymentFile;
+}
+
+/**
+ * Prints the plan, and asks for confirmation unless nothing remains to be sent.
+ * @param maxPrice The highest gas price of a replacement, in wei.
+ */
+async function confirmPlan(
+  session: Session,
+  request: DeploymentRequest,
+  plan: Preflight,
+  maxPrice: bigint,
+): Promise<void> {
   const { account, parameters, isTrial = false } = request;
   if (!isTrial) for (const line of describePlan(plan, parameters)) session.say(`  ${line}`);
   if (plan.gas === 0n) return;
   const exposure = checkExposure(parameters, await session.time());
   if (!isTrial) for (const line of exposure) session.say(`  ${line}`);
-  await session.confirm(isTrial ? briefQuestion(plan, parameters) : fullQuestion(plan, parameters, account.address));
+  const action = isTrial ? briefQuestion(plan, parameters) : fullQuestion(plan, parameters, account.address);
+  await session.confirm(session.live ? `${action}\n  ${describeCeiling(plan, maxPrice)}` : action);
 }
 
 function addressTable({ contracts }: DeploymentFile): readonly string[] {

@@ -48,8 +48,6 @@ export const LEFT_OUT: readonly { readonly reason: string; readonly tasks: reado
 
 /** TEMPORARY: tasks that send, and whose scenarios are still being written. Delete this list once it is empty. */
 export const AWAITING_SCENARIO: readonly string[] = [
-  "deploy",
-
   "game:play",
 
   "game:retire",

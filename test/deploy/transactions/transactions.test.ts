@@ -1,7 +1,9 @@
+import { mine } from "@nomicfoundation/hardhat-network-helpers";
 import { expect } from "chai";
-import { ethers, network } from "hardhat";
-import { VoidSigner, Wallet, id, makeError, parseEther, type Signer } from "ethers";
-import { awaitPending, sendStep } from "../../../deploy/transactions/transactions";
+import { ethers } from "hardhat";
+import { VoidSigner, Wallet, id, makeError, type Signer } from "ethers";
+import { awaitFinality, sendStep } from "../../../deploy/transactions/transactions";
+import { BAD_GATEWAY, refusing, startUnreliableEndpoint } from "../../support/endpoints/unreliableEndpoint";
 import { rejection } from "../../support/expectError";
 
 const payee = new Wallet(id("a payee of a step")).address;
@@ -33,8 +35,7 @@ describe("sendStep: deployment transactions", () => {
     };
     const wrapped = makeError("could not coalesce error", "UNKNOWN_ERROR", { error: underpriced });
     const low = await rejection(sendStep(rejecting(wrapped), "a step", call, FAST));
-    expect(low.key).to.equal("GAS_PRICE");
-    expect(low.message).to.contain(underpriced.message);
+    expect(low.message).to.contain("GAS_PRICE").and.contain(underpriced.message);
     const [other] = (await ethers.getSigners()) as unknown as [Signer];
     for (const message of ["nonce too low", "already known", "replacement transaction underpriced"]) {
       const overtaken = Object.assign(new VoidSigner(await other.getAddress(), ethers.provider), {
@@ -42,13 +43,10 @@ describe("sendStep: deployment transactions", () => {
           other.sendTransaction({ to: payee, data: "0x01" }).then(() => Promise.reject(poolError(message))),
       });
       const late = await rejection(sendStep(overtaken, "a step", call, FAST));
-      expect(late.key).to.equal(undefined);
-      expect(late.message).to.contain("no other deployment");
+      expect(late.message).to.contain("no other program").and.not.contain("GAS_PRICE");
     }
     const underfunded = rejecting(poolError("insufficient funds for gas * price + value"));
-    expect((await rejection(sendStep(underfunded, "a step", call, FAST))).message).to.contain(
-      "Fund the sending account",
-    );
+    expect((await rejection(sendStep(underfunded, "a step", call, FAST))).message).to.contain("Fund the account");
   });
 
   it("rethrows an unrecognized error unchanged", async () => {
@@ -56,25 +54,20 @@ describe("sendStep: deployment transactions", () => {
     const caught = await sendStep(rejecting(error), "a step", call, FAST).catch((e: unknown) => e);
     expect(caught).to.equal(error);
   });
+});
 
-  it("waits in awaitPending until the deployer's pending transactions are mined", async () => {
-    const [funder] = await ethers.getSigners();
-    const wallet = new Wallet(id("an interrupted deployer"), ethers.provider);
-    await funder?.sendTransaction({ to: wallet.address, value: parseEther("1") });
-    await network.provider.send("evm_setAutomine", [false]);
+describe("awaitFinality", () => {
+  it("waits through errors until the block that was the latest at its start is finalized", async () => {
+    const endpoint = await startUnreliableEndpoint();
     try {
-      await wallet.sendTransaction({ to: payee, value: 1n, gasLimit: 21_000n });
-      let settled = false;
-      const waiting = awaitPending(wallet, FAST).then(() => {
-        settled = true;
-      });
-      await new Promise((resolve) => setTimeout(resolve, 20));
-      expect(settled).to.equal(false);
-      await network.provider.send("evm_mine");
-      await waiting;
-      expect(await ethers.provider.getTransactionCount(wallet.address)).to.equal(1);
+      await mine();
+      const genesis = (await ethers.provider.send("eth_getBlockByNumber", ["earliest", false])) as unknown;
+      endpoint.inject("eth_getBlockByNumber", refusing(BAD_GATEWAY));
+      endpoint.inject("eth_getBlockByNumber", async () => genesis, 2);
+      await awaitFinality(endpoint.provider, FAST);
+      expect(endpoint.methods.filter((method) => method === "eth_getBlockByNumber")).to.have.lengthOf(4);
     } finally {
-      await network.provider.send("evm_setAutomine", [true]);
+      await endpoint.stop();
     }
   });
 });

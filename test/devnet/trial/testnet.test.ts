@@ -61,7 +61,13 @@ describe("A trial's connection to the testnet", () => {
     endpoint.inject("eth_chainId", async () => "0x61", Infinity);
     endpoint.inject("eth_gasPrice", async () => toQuantity(parseUnits("1000", "gwei")), Infinity);
 
-    const options = { paths, urls: [endpoint.url], to: Wallet.createRandom().address, maxGasPrice: 200_000_000n };
+    const options = {
+      paths,
+      urls: [endpoint.url],
+      to: Wallet.createRandom().address,
+      maxGasPrice: 200_000_000n,
+      nonces: [],
+    };
     expect((await rejection(endTrial(options, signal))).message).to.contain("--max-gas-price");
     expect(endpoint.methods).not.to.contain("eth_sendRawTransaction");
     expect(existsSync(paths.deployment)).to.equal(true);

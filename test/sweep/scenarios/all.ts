@@ -3,6 +3,7 @@ import { APPLICATION_TASKS } from "./apps/all";
 import { GAME_TASKS } from "./games";
 import { MESSAGE_TASKS, REMOTE_CHAIN_TASKS } from "./messages";
 import { PAYMENT_TASKS } from "./payments";
+import { PROGRAMS } from "./programs/all";
 import { ROLE_TASKS } from "./roles";
 import { STAKING_TASKS } from "./staking";
 import { TOKEN_TASKS } from "./tokens";
@@ -19,4 +20,5 @@ export const SCENARIOS: readonly Scenario[] = [
   ...GAME_TASKS,
   ...APPLICATION_TASKS,
   ...REMOTE_CHAIN_TASKS,
+  ...PROGRAMS,
 ];

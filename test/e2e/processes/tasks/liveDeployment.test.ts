@@ -88,17 +88,6 @@ describe("deploy task: on a chain with BSC's rules", () => {
     expect(await provider.getTransactionCount(deployer.address)).to.equal(0);
 
     await node.rpc("anvil_setBalance", [deployer.address, toQuantity(parseEther("10"))]);
-    const underpriced = await task("deploy", undefined, { BSC_TESTNET_RPC: strict.url, GAS_PRICE: "0.1" });
-    expect(underpriced.code, underpriced.output).to.equal(1);
-    expect(underpriced.output).to.contain(
-      "GAS_PRICE: create AccessManager: the RPC endpoint rejected the transaction (transaction gas price below minimum",
-    );
-    expect(underpriced.output).to.contain("does not serve eth_getLogs");
-    expect(underfunded.output).to.not.contain("does not serve");
-    expect(strict.rejected).to.have.lengthOf(1);
-    expect(await provider.getTransactionCount(deployer.address)).to.equal(0);
-
-    responses = 0;
     const moreExpensive = await task("deploy", undefined, { BSC_TESTNET_RPC: strict.url });
     expect(moreExpensive.code, moreExpensive.output).to.equal(1);
     expect(moreExpensive.output).to.contain(
@@ -106,6 +95,17 @@ describe("deploy task: on a chain with BSC's rules", () => {
     );
     expect(await provider.getTransactionCount(deployer.address)).to.equal(0);
 
+    const underpriced = await task("deploy", undefined, { BSC_TESTNET_RPC: strict.url, GAS_PRICE: "0.1" });
+    expect(underpriced.code, underpriced.output).to.equal(1);
+    for (const part of ["create AccessManager", "transaction gas price below minimum", "Set GAS_PRICE"]) {
+      expect(underpriced.output).to.contain(part);
+    }
+    expect(underpriced.output).to.contain("does not serve eth_getLogs");
+    expect(underfunded.output).to.not.contain("does not serve");
+    expect(strict.rejected).to.have.lengthOf(1);
+    expect(await provider.getTransactionCount(deployer.address)).to.equal(0);
+
+    // This run first replaces the transaction that the endpoint has rejected.
     const killed = await task("deploy", "[2/");
     expect(killed.code, killed.output).to.equal(null);
     const done = await task("deploy");
