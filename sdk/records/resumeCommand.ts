@@ -86,12 +86,14 @@ async function settle(
     return true;
   } catch (error) {
     if (!(error instanceof UnconfirmedError)) throw error;
-    if (error.outcome === "untraced" || (isSentByWallet && error.outcome !== "reverted")) {
+    // The chain shows whether a repeatable step has taken effect, so its transaction need not be found.
+    const isUntraced = error.outcome === "untraced";
+    if ((isUntraced && !isRepeatable) || (isSentByWallet && error.outcome !== "reverted")) {
       await requireConsent(provider, `${what}: ${error.message}`, from, options);
       return false;
     }
     if (error.outcome === "unknown") throw explainFailure(what, error);
-    options.say?.(`  not done: ${what}: ${error.message}`);
+    options.say?.(`  ${isUntraced ? "not traced" : "not done"}: ${what}: ${error.message}`);
     await record.drop();
     return true;
   }
