@@ -7,7 +7,9 @@ import { CommandSender } from "../sdk/records/commandSender";
 import type { Resumption } from "../sdk/records/resumeCommand";
 import { askYesOrNo } from "./prompts";
 import type { CommandRecord } from "../sdk/records/commandRecord";
+import { directSequencer, requireSequencerUrl, type SequencerArgs } from "./sequencerClient";
 import type { TaskSigner } from "./signers/accounts";
+import type { WaitFor } from "./waitFor";
 
 /** The members of a `Session` that its sender uses. */
 interface SendingSession {
@@ -19,6 +21,7 @@ interface SendingSession {
   readonly fees: (() => Promise<Fees>) | undefined;
   readonly isPriceFixed: boolean;
   readonly say: (line: string) => void;
+  readonly waitFor: WaitFor;
   signer(): Promise<TaskSigner>;
   confirm(what: string): Promise<void>;
 }
@@ -54,12 +57,14 @@ export async function offerFor(
 }
 
 /** Opens the sender of a task, which resumes any earlier run of the same command. */
-export async function openSender(session: SendingSession, nonce: number | undefined): Promise<CommandSender> {
+export async function openSender(session: SendingSession, args: SequencerArgs): Promise<CommandSender> {
   return CommandSender.open(session.record, await session.signer(), {
     ...(session.live ? { pollMs: POLL_MS } : LOCAL_WAIT),
     needsFinality: isBsc(session.chainId),
     say: session.say,
-    nonce,
+    nonce: args.nonce,
+    sequencer: () => directSequencer(session.waitFor, requireSequencerUrl(args)),
+    confirmSubmission: (what) => session.confirm(what),
     ...involvingUser(session),
   });
 }

@@ -179,7 +179,7 @@ export async function openSession(hre: HardhatRuntimeEnvironment, args: BuildArg
     from,
     record,
     sender() {
-      run.sender ??= openSender(this, args.nonce);
+      run.sender ??= openSender(this, args);
       return run.sender;
     },
     remember: (key, read) => record.remember(key, async () => read()),
@@ -197,6 +197,7 @@ export async function openSession(hre: HardhatRuntimeEnvironment, args: BuildArg
     said: () => new Promise((done) => process.stdout.write("", () => done())),
     requireServed: (call) => used.requireServed(call),
     async confirm(what, call) {
+      if (call === undefined) run.confirmed = what;
       if (record.isReplaying) return;
       await used.requireServed(call);
       say(what);

@@ -19,6 +19,8 @@ export interface TaskRun {
   readonly used: Set<string>;
   /** Describes a contract of another release that the run has used, if there is one. The session sets it. */
   explainFailure?: () => Promise<string | undefined>;
+  /** The text of the latest confirmation that named no call. It describes the next step on layer 2. */
+  confirmed?: string | undefined;
   /** How to continue after an error that leaves no record, or instead of resuming from the record. */
   resume?: string;
 }

@@ -20,6 +20,8 @@ export const isWorthKeeping = (steps: readonly Step[]): boolean => steps.some(is
 
 const isBinding = ({ done, isRepeatable }: Step): boolean => done === undefined || !isRepeatable;
 
+const unsettledOf = (steps: readonly Step[]): Step | undefined => steps.find(({ done }) => done === undefined);
+
 const TAKEN_OVER = "Another run of this command is in progress or has finished it, so this run sends nothing more.";
 
 /**
@@ -57,6 +59,16 @@ export class CommandRecord {
   /** The steps of this run and of earlier ones, oldest first. Only the last can be unsettled. */
   get history(): readonly Step[] {
     return this.steps;
+  }
+
+  /** The last step, if it is unsettled. */
+  get stepInFlight(): Step | undefined {
+    return unsettledOf(this.steps);
+  }
+
+  /** An earlier run's unsettled step that this run builds afresh. It stays in the file until a new step overwrites it. */
+  get outdatedStep(): Step | undefined {
+    return this.stepInFlight === undefined ? unsettledOf(this.savedSteps ?? []) : undefined;
   }
 
   /** True while the run is passing through steps of an earlier run. */

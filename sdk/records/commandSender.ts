@@ -135,11 +135,7 @@ export class CommandSender {
 
   private async cancelDisplaced(nonce: number, receipt: TransactionReceipt, digest: string): Promise<void> {
     for (const other of await otherRecords(this.record.path)) {
-      if (holdsNonce(other, nonce) && (await cancelStep(other, receipt, digest))) {
-        this.options.say?.(
-          `  the last step of \`${other.command}\` was not sent, so run it again if you still want it`,
-        );
-      }
+      if (holdsNonce(other, nonce)) await cancelStep(other, receipt, digest, this.options.say);
     }
   }
 }

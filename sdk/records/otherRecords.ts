@@ -31,15 +31,24 @@ export const holdsNonce = ({ steps }: OtherRecord, nonce: number): boolean =>
 
 /**
  * Removes a record's step in flight, whose nonce another transaction has used. The endpoint may no longer be able to show
- * that when its command runs again. Returns false if the step must stay, because it may have taken effect.
+ * that when its command runs again. The step stays if it may have taken effect.
  * @param digest Identifies the call of the other transaction.
  */
-export async function cancelStep(other: OtherRecord, receipt: TransactionReceipt, digest: string): Promise<boolean> {
+export async function cancelStep(
+  other: OtherRecord,
+  receipt: TransactionReceipt,
+  digest: string,
+  say?: (line: string) => void,
+): Promise<void> {
+  const step = other.steps.at(-1);
+  if (step?.transaction === undefined || step.digest === digest || step.transaction.isSentByWallet) return;
+  if (!hashesOf(step.transaction).includes(receipt.hash)) await removeLastStep(other, say);
+}
+
+/** Removes a record's step in flight, which can never take effect, and says so. */
+export async function removeLastStep(other: OtherRecord, say?: (line: string) => void): Promise<void> {
   const { path, ...content } = other;
-  const step = content.steps.at(-1);
-  if (step?.transaction === undefined || step.digest === digest || step.transaction.isSentByWallet) return false;
-  if (hashesOf(step.transaction).includes(receipt.hash)) return false;
   const steps = content.steps.slice(0, -1);
   await (isWorthKeeping(steps) ? writeRecord(path, { ...content, steps }) : removeRecord(path));
-  return true;
+  say?.(`  the last step of \`${other.command}\` was not sent, so run it again if you still want it`);
 }

@@ -10,10 +10,11 @@ import type { NonceChooser } from "./nonceChooser";
 import { RecordError } from "./recordError";
 import type { Step } from "./recordFile";
 import { explainFailure } from "./sendFailure";
+import { settleSubmission, type Layer2Resumption } from "./settleSubmission";
 import { isStoredReceipt, storeReceipt } from "./storedReceipt";
 
 /** How a program involves its user when it resumes a command. */
-export interface Resumption {
+export interface Resumption extends Layer2Resumption {
   /** Confirms a recorded transaction that is not mined yet, and returns the fees for its replacement. Throws to stop. */
   readonly confirmResend?: (what: string, transaction: InFlight) => Promise<Pick<SendOptions, "fees" | "maxPrice">>;
   /** Asks the user in person, whatever flags were given. Returns false if nobody can answer. */
@@ -39,9 +40,11 @@ export async function resumeCommand(
     return record.discard();
   }
   options.say?.("Resuming an earlier run of this command, which did not finish.");
-  const { transaction } = record.history.at(-1) as Step;
+  const { transaction, payload } = record.history.at(-1) as Step;
   for (const { done } of record.history) if (isStoredReceipt(done?.result)) nonces.use(done.result.nonce);
-  const isSettled = transaction === undefined || (await settle(record, signer, nonces, transaction, options, isLocal));
+  let isSettled = true;
+  if (transaction !== undefined) isSettled = await settle(record, signer, nonces, transaction, options, isLocal);
+  if (payload !== undefined) isSettled = await settleSubmission(record, provider, await signer.getAddress(), options);
   for (const { what, done } of record.history) {
     if (done !== undefined) options.say?.(`  ${done.hasFailed ? "reverted" : "already done"}: ${what}: ${done.hash}`);
   }

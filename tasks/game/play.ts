@@ -5,6 +5,8 @@ import { GAME_ENGINE } from "../../protocol/abi/gameEngine";
 import type { GameContracts } from "../../deploy/deploymentFile/deployedContracts";
 import { MAX_MOVE_BYTES, isEncodableMove } from "../../protocol/game/gameCall";
 import { taskCommand } from "../../runtime/hints";
+import type { Step } from "../../sdk/records/recordFile";
+import { isStoredReceipt } from "../../sdk/records/storedReceipt";
 import { openCurrency, type Currency } from "../currency";
 import { parseNumber } from "../parseValues";
 import { allowPayment, type Payment } from "../transactions/allowance";
@@ -12,12 +14,12 @@ import { TaskError } from "../taskError";
 import { withExplainedErrors, openSession, type Session } from "../session";
 import { withCommonParams, type CommonArgs } from "../taskParams";
 import { submit, eventIn } from "../transactions/submit";
-import { runOf } from "../taskRun";
 import type { Board, Position } from "./board";
 import { boardOf } from "./boards";
 import { rejectLiveGame } from "./liveGame";
+import { adviseToContinue, forgetOpener } from "./openedSessions";
 import { openGames } from "./openGames";
-import { playInTerminal, turnOf, formatTurn, rulesAt, type Seat, type SeatView } from "./terminal";
+import { encodeMove, playInTerminal, turnOf, formatTurn, rulesAt, type Seat, type SeatView } from "./terminal";
 
 interface PlayArgs extends CommonArgs {
   readonly game?: string;
@@ -82,8 +84,21 @@ withCommonParams(
     const seatless = await Player.sit(session, games, sessionId);
     const joins = args.show !== true && args.leave !== true && args.expire !== true && args.withdraw !== true;
     if (joins && args.game === undefined) await seatless.join();
-    return act(seatless, args, session);
+    const table = await act(seatless, args, session);
+    if (args.leave === true || (table.isOver && args.show !== true)) {
+      const engine = await games.engine.getAddress();
+      await forgetOpener(session, (step) => openedBy(step, engine) === sessionId);
+    }
+    return table;
   });
+
+/** Returns the ID of the session that a recorded step has opened, if it has opened one. */
+function openedBy({ done }: Step, engine: string): bigint | undefined {
+  const { topicHash } = GAME_ENGINE.getEvent("SessionCreated");
+  const logs = isStoredReceipt(done?.result) ? done.result.logs : [];
+  const log = logs.find(({ address, topics }) => address === engine && topics[0] === topicHash);
+  return log && GAME_ENGINE.decodeEventLog("SessionCreated", log).sessionId;
+}
 
 /**
  * Performs the action that the flags request. If none is requested and the input is a terminal, plays the whole game
@@ -134,7 +149,7 @@ async function open(session: Session, games: GameContracts, gameId: bigint, args
   await allowPayment(session, wagerOf(token, stake, to), { to, data, value });
   const receipt = await submit(session, what, { to, data, value });
   const sessionId = eventIn(receipt, engine, GAME_ENGINE, "SessionCreated").sessionId;
-  runOf(session.hre).resume = `The session is open, so continue with --session ${sessionId} instead of --game.`;
+  adviseToContinue(session, sessionId);
   session.say(
     `  Opened session ${sessionId}. Other players join from their own accounts with: ${taskCommand("game:play")} ` +
       `--network ${session.network} --session ${sessionId} --from 1`,
@@ -239,9 +254,7 @@ class Player implements Seat<Table> {
   async move(text: string, where = ""): Promise<void> {
     const { engine } = this.games;
     const position = await this.position(await this.table());
-    const move = await this.board.move(text.trim(), position).catch((cause: Error) => {
-      throw new TaskError(`${where}${cause.message}`, cause);
-    });
+    const move = await encodeMove(this.session, this.board, position, text, where);
     const data = engine.interface.encodeFunctionData("playGame", [this.sessionId, move]);
     await submit(this.session, `Move ${text.trim()} in session ${this.sessionId}`, {
       to: await engine.getAddress(),

@@ -4,6 +4,7 @@ import { connect, type ContractTypes } from "../../deploy/contracts";
 import { formatTime } from "../explain";
 import { TaskError } from "../taskError";
 import type { Session } from "../session";
+import type { Board, Position } from "./board";
 
 /** A game session from the point of view of one account, on either layer 1 or layer 2. */
 export interface SeatView {
@@ -34,27 +35,29 @@ export interface Seat<View extends SeatView> {
 
 const POLL_MS = 1_000;
 
-/** Plays a session interactively in the terminal, until it ends or the user quits. */
+/**
+ * Plays a session interactively in the terminal, until it ends or the user quits.
+ * @throws TaskError after Ctrl-C or Ctrl-D, which keeps the command's record, so that it can go on with this session.
+ */
 export async function playInTerminal<View extends SeatView>(player: Seat<View>, session: Session): Promise<View> {
+  // Each move is chosen from the current board, so a later run need not replay any of them.
+  session.record.continueFromChain();
   const terminal = createInterface({ input: process.stdin, output: process.stdout });
-  // Ctrl-C and Ctrl-D act like "q" at a prompt, and also stop the wait for other players.
-  let isClosed = false;
-  terminal.once("close", () => {
-    isClosed = true;
-  });
+  const closed = new AbortController();
+  terminal.once("close", () => closed.abort());
   const ask = (question: string): Promise<string> =>
-    terminal.question(question).then(
+    terminal.question(question, { signal: closed.signal }).then(
       (answer) => answer.trim().toLowerCase(),
       (error: NodeJS.ErrnoException) => {
-        if (error.code !== "ABORT_ERR") throw error;
+        if (error.code !== "ABORT_ERR" && !closed.signal.aborted) throw error;
         session.say("");
-        return "q";
+        throw interrupted();
       },
     );
   // Print task errors and continue, because the move may be mistyped or another player may have acted first.
   const attempt = (step: Promise<void>): Promise<void> =>
     step.catch((error: unknown) => {
-      if (!(error instanceof TaskError)) throw error;
+      if (!(error instanceof TaskError) || session.record.stepInFlight !== undefined) throw error;
       session.say(`  ${error.message}`);
     });
   try {
@@ -65,9 +68,11 @@ export async function playInTerminal<View extends SeatView>(player: Seat<View>, 
       const changed = key !== shown;
       if (changed) await player.show();
       shown = key;
-      if (isClosed) return table;
+      if (table.isOver && table.owed === 0n) return table;
+      if (closed.signal.aborted && table.seat === undefined) return table;
+      if (closed.signal.aborted) throw interrupted();
       if (table.isOver) {
-        if (table.owed === 0n || !isYes(await ask("Withdraw your balance now? [y/N] "))) return table;
+        if (!isYes(await ask("Withdraw your balance now? [y/N] "))) return table;
         await player.withdraw();
         return await player.table();
       }
@@ -89,6 +94,25 @@ export async function playInTerminal<View extends SeatView>(player: Seat<View>, 
     terminal.close();
   }
 }
+
+/**
+ * Converts a typed move to hex. A commitment has a random secret, so the command's record keeps the result.
+ * @param where Prefix for the error message if the text is not a valid move.
+ */
+export function encodeMove(
+  session: Session,
+  board: Board,
+  position: Position,
+  text: string,
+  where: string,
+): Promise<string> {
+  const encoding = session.remember(`move ${text}`, () => board.move(text.trim(), position));
+  return encoding.catch((cause: Error) => {
+    throw new TaskError(`${where}${cause.message}`, cause);
+  });
+}
+
+const interrupted = (): TaskError => new TaskError("This program was interrupted, but the game continues.");
 
 const isYes = (answer: string): boolean => answer === "y" || answer === "yes";
 

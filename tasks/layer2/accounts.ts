@@ -1,21 +1,12 @@
 import { ZeroAddress, getAddress } from "ethers";
 import { task } from "hardhat/config";
 import { openSession, type Session } from "../session";
-import { TaskError } from "../taskError";
 import { withCommonParams } from "../taskParams";
 import { SCOPE } from "../../protocol/layer2/transactions/transactions";
 import type { L2Holder, Receipt } from "../../sdk/layer2/sequencerApi";
 import { formatTime } from "../explain";
-import {
-  assetOf,
-  openAccount,
-  openLayer2,
-  withAccount,
-  withSequencer,
-  type AccountArgs,
-  type Layer2,
-  type SequencerArgs,
-} from "./layer2";
+import { assetOf, openAccount, openLayer2, withAccount, withSequencer, type AccountArgs, type Layer2 } from "./layer2";
+import type { SequencerArgs } from "../sequencerClient";
 import { onLayer2 } from "./onLayer2";
 import { receiverOf } from "../receivers";
 

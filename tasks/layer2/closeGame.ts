@@ -4,7 +4,8 @@ import { parseNumber } from "../parseValues";
 import { openSession, type Session } from "../session";
 import { TaskError } from "../taskError";
 import { withCommonParams } from "../taskParams";
-import { openLayer2, withSequencer, type Layer2, type SequencerArgs } from "./layer2";
+import { openLayer2, withSequencer, type Layer2 } from "./layer2";
+import type { SequencerArgs } from "../sequencerClient";
 import { onLayer2 } from "./onLayer2";
 import { enqueue, vaultCall } from "./queue";
 

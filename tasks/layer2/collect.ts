@@ -7,16 +7,8 @@ import { encodeTransaction } from "../../protocol/layer2/transactions/transactio
 import { parseWhole, parseNumber } from "../parseValues";
 import { submit } from "../transactions/submit";
 import { earningsOf } from "./earnings";
-import {
-  assetOf,
-  openAsset,
-  openLayer2,
-  parseLeaf,
-  withAsset,
-  withSequencer,
-  type Layer2,
-  type SequencerArgs,
-} from "./layer2";
+import { assetOf, openAsset, openLayer2, parseLeaf, withAsset, withSequencer, type Layer2 } from "./layer2";
+import type { SequencerArgs } from "../sequencerClient";
 import { marketOf } from "./market";
 import { onLayer2 } from "./onLayer2";
 

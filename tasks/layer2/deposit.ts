@@ -13,10 +13,10 @@ import {
   parsePayment,
   type Asset,
   type Layer2,
-  type SequencerArgs,
   withAsset,
   withSequencer,
 } from "./layer2";
+import type { SequencerArgs } from "../sequencerClient";
 import { onLayer2 } from "./onLayer2";
 import { arrival, checkAssetDeposit, enqueue, vaultCall } from "./queue";
 import { receiverOf } from "../receivers";

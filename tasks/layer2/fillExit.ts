@@ -9,7 +9,8 @@ import { exitBytes } from "../../sdk/layer2/exit";
 import type { LeafEvidence } from "../../sdk/layer2/sequencerApi";
 import { allowPayment } from "../transactions/allowance";
 import { submit } from "../transactions/submit";
-import { assetOf, openLayer2, parseLeaf, withSequencer, type SequencerArgs } from "./layer2";
+import { assetOf, openLayer2, parseLeaf, withSequencer } from "./layer2";
+import type { SequencerArgs } from "../sequencerClient";
 import { onLayer2 } from "./onLayer2";
 
 withSequencer(

@@ -1,28 +1,22 @@
 import type { ConfigurableTaskDefinition } from "hardhat/types";
 import type { RollupContracts } from "../../deploy/deploymentFile/deployedContracts";
 import { L2Account, payable } from "../../sdk/layer2/l2Account";
-import { SequencerApi, type LeafNamed, type L2Holder } from "../../sdk/layer2/sequencerApi";
+import type { LeafNamed, L2Holder, SequencerApi } from "../../sdk/layer2/sequencerApi";
 import { walletSigner, type L2Signer } from "../../sdk/layer2/l2Signer";
+import { RecordedSequencer } from "../../sdk/records/recordedSequencer";
 import { openCurrency, type Currency } from "../currency";
 import { TaskError } from "../taskError";
 import { openDeployment } from "../openDeployment";
-import { parseWhole, requireUrl } from "../parseValues";
-import type { CommonArgs } from "../taskParams";
-import type { Session } from "../session";
-import { publicUrlProblem } from "../../runtime/secretUrl";
+import { parseWhole } from "../parseValues";
+import { directSequencer, requireSequencerUrl, sequencerFetcher, type SequencerArgs } from "../sequencerClient";
+import { withExplainedErrors, type Session } from "../session";
 import { onLayer2 } from "./onLayer2";
 import { runOf } from "../taskRun";
-import type { Fetch } from "../../sdk/transport/fetch";
-
-/** Parameters of every task that talks to a sequencer. */
-export interface SequencerArgs extends CommonArgs {
-  readonly sequencer?: string;
-}
 
 /** Contracts and sequencer that a task on layer 2 works with. */
 export interface Layer2 {
   readonly contracts: RollupContracts;
-  readonly sequencer: SequencerApi;
+  readonly sequencer: RecordedSequencer;
 }
 
 /** An asset that is listed on layer 2. Its amounts are parsed and formatted with its token's decimals and symbol. */
@@ -91,12 +85,19 @@ export async function openRollup(session: Session): Promise<RollupContracts> {
 
 /** Connects to the rollup contracts and the sequencer. Throws if the sequencer serves a different rollup or chain. */
 export async function openLayer2(session: Session, args: SequencerArgs): Promise<Layer2> {
+  const { contracts } = await readLayer2(session, args);
+  const rollup = (await contracts.rollup.getAddress()).toLowerCase();
+  return { contracts, sequencer: recordedSequencer(session, requireSequencerUrl(args), rollup) };
+}
+
+/** Like {@link openLayer2}, for a task that sends nothing. Its requests to the sequencer are not recorded. */
+export async function readLayer2(
+  session: Session,
+  args: SequencerArgs,
+): Promise<{ readonly contracts: RollupContracts; readonly sequencer: SequencerApi }> {
   const contracts = await openRollup(session);
-  const baseUrl = sequencerUrl(args);
-  if (baseUrl === undefined) {
-    throw new TaskError("No sequencer is configured. Pass its URL as --sequencer, or set SEQUENCER_URL.");
-  }
-  const sequencer = sequencerAt(session, baseUrl);
+  const baseUrl = requireSequencerUrl(args);
+  const sequencer = directSequencer(session.waitFor, baseUrl);
   const { chainId, rollup } = await onLayer2(() => sequencer.info());
   const own = (await contracts.rollup.getAddress()).toLowerCase();
   if (chainId !== session.chainId || rollup !== own) {
@@ -108,18 +109,22 @@ export async function openLayer2(session: Session, args: SequencerArgs): Promise
   return { contracts, sequencer };
 }
 
-/** Returns a client for the sequencer at `baseUrl`, without checking which rollup it serves. */
-export function sequencerAt({ waitFor, provider }: Session, baseUrl: string): SequencerApi {
-  const fetcher: Fetch = (url, request) => waitFor("a response from the sequencer", fetch(url, request));
-  return new SequencerApi(baseUrl, fetcher, undefined, { chain: provider });
-}
-
-/** Returns the sequencer's URL from `--sequencer` or `SEQUENCER_URL`, or undefined if neither is set. */
-export function sequencerUrl({ sequencer }: SequencerArgs): string | undefined {
-  const [key, url] =
-    sequencer === undefined ? ["SEQUENCER_URL", process.env.SEQUENCER_URL] : ["--sequencer", sequencer];
-  if (url === undefined || url === "") return undefined;
-  return requireUrl(key, url, publicUrlProblem).replace(/\/$/, "");
+/** Returns a client that makes each submission a step of the task's record. */
+function recordedSequencer(session: Session, baseUrl: string, rollup: string): RecordedSequencer {
+  const run = runOf(session.hre);
+  return new RecordedSequencer(baseUrl, sequencerFetcher(session.waitFor), {
+    record: session.record,
+    rollup,
+    layer1: { chain: session.provider },
+    open: () => withExplainedErrors(session, () => session.sender()),
+    takeConfirmed() {
+      const { confirmed } = run;
+      run.confirmed = undefined;
+      return confirmed;
+    },
+    onDone: (what, hash) => run.mined.push({ what, hash }),
+    say: session.say,
+  });
 }
 
 /**
@@ -142,9 +147,9 @@ export async function assetOf(session: Session, { vault }: RollupContracts, numb
 }
 
 /** Returns a signer that signs layer 2 transactions for this rollup with the task's account. */
-async function signerOf(session: Session, { contracts }: Layer2): Promise<L2Signer> {
+async function signerOf(session: Session, { contracts, sequencer }: Layer2): Promise<L2Signer> {
   const venue = { chainId: session.chainId, rollup: await contracts.rollup.getAddress() };
-  return walletSigner(await session.signer(), venue);
+  return sequencer.recording(await walletSigner(await session.signer(), venue));
 }
 
 /** Returns the layer 2 accounts that the task's signer owns, as selected by `SequencerApi.accountsOf`. */

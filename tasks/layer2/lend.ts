@@ -1,4 +1,4 @@
-import { ZeroAddress, getAddress } from "ethers";
+import { TypedDataEncoder, ZeroAddress, getAddress } from "ethers";
 import { task } from "hardhat/config";
 import { registeredGame } from "../game/knownIds";
 import { parseBps } from "../parseValues";
@@ -8,7 +8,8 @@ import { withCommonParams } from "../taskParams";
 import { LOAN_TYPES, type Loan, type OwnerLoans } from "../../protocol/layer2/loan";
 import { l2Domain } from "../../sdk/layer2/l2Domain";
 import { formatTime } from "../explain";
-import { openLayer2, timeAfter, withSequencer, type SequencerArgs } from "./layer2";
+import { openLayer2, timeAfter, withSequencer } from "./layer2";
+import type { SequencerArgs } from "../sequencerClient";
 import { onLayer2 } from "./onLayer2";
 
 interface LendArgs extends SequencerArgs {
@@ -40,7 +41,9 @@ withSequencer(
     const to = args.to ?? `the players of game ${loan.gameId}`;
     await session.confirm(`Delegate ${args.percent} % of your layer 2 quota to ${to}, until ${formatTime(loan.until)}`);
     const domain = l2Domain({ chainId: session.chainId, rollup: await contracts.rollup.getAddress() });
-    const signature = await (await session.signer()).signTypedData(domain, LOAN_TYPES, loan);
+    const signer = await session.signer();
+    const sign = (): Promise<string> => signer.signTypedData(domain, LOAN_TYPES, loan);
+    const signature = await session.remember(TypedDataEncoder.hash(domain, LOAN_TYPES, loan), sign);
     await onLayer2(() => sequencer.lend(loan, signature));
     session.say("  quota delegated");
     return loan;

@@ -5,7 +5,8 @@ import { withCommonParams } from "../taskParams";
 import { itemOf } from "../../protocol/game/assetId";
 import type { LeafNamed } from "../../sdk/layer2/sequencerApi";
 import { parseWhole } from "../parseValues";
-import { openAsset, openLayer2, withAsset, withSequencer, type Asset, type Layer2, type SequencerArgs } from "./layer2";
+import { openAsset, openLayer2, withAsset, withSequencer, type Asset, type Layer2 } from "./layer2";
+import type { SequencerArgs } from "../sequencerClient";
 import { onLayer2 } from "./onLayer2";
 import { arrival, enqueue, vaultCall } from "./queue";
 
@@ -50,10 +51,12 @@ export async function listItem(session: Session, layer2: Layer2, id: bigint, ass
   const data = contracts.vault.interface.encodeFunctionData("listItem", [id, asset.number, known?.index ?? 0]);
   const what = `${known === undefined ? "Open" : "Update"} ${name} on layer 2`;
   const entry = await enqueue(session, contracts, what, await vaultCall(contracts, data));
-  const market = (await arrival(session, sequencer, entry, WAIT_SECONDS))
-    ? await marketOf(layer2, id, asset)
-    : undefined;
-  if (market === undefined) throw queued;
+  if (!(await arrival(session, sequencer, entry, WAIT_SECONDS))) throw queued;
+  const market = await marketOf(layer2, id, asset);
+  if (market === undefined) {
+    await session.record.discard();
+    throw new TaskError(`Layer 2 has processed the request for ${name}, but has not opened that market.`);
+  }
   session.say(`  market ${market.index}: ${formatShares(market)}`);
   return market;
 }

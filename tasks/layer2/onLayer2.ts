@@ -31,17 +31,14 @@ export async function onLayer2<Result>(action: () => Promise<Result>): Promise<R
 function howToForce({ code, context }: SdkError): string {
   const { signed, nonce } = context as Told;
   if (code !== "SEQUENCER_UNAVAILABLE" || signed === undefined || nonce === undefined) return "";
-  return `\nTo force its inclusion (it executes at most once), run: layer2:force --signed ${signed}`;
+  return `\nIf the sequencer stays down, force the transaction instead (it executes at most once): layer2:force --signed ${signed}`;
 }
 
 function formatSdkError(rejection: SdkError): string {
   const { error, message, baseUrl, hash } = rejection.context as Told;
   if (rejection.code === "SEQUENCER_UNAVAILABLE") {
     const unavailable = `The sequencer at ${baseUrl} did not respond. Check that it is running and that the URL is correct.`;
-    // The sequencer may have accepted the transaction, so signing a new one could pay twice.
-    return hash === undefined
-      ? unavailable
-      : `${unavailable} It may already have accepted transaction ${hash}, so check before you run this command again.`;
+    return hash === undefined ? unavailable : `${unavailable} It may already have accepted transaction ${hash}.`;
   }
   if (message !== undefined) return `${message} (${error ?? rejection.code})`;
   return `${rejection.message.replace(`${rejection.code}: `, "")} (${rejection.code}): ${rejection.remedy}`;

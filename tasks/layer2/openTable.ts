@@ -9,9 +9,10 @@ import {
 import { PROTECTED_MOVE_SECONDS } from "../../protocol/layer2/transition/turns";
 import { taskCommand } from "../../runtime/hints";
 import type { L2Account } from "../../sdk/layer2/l2Account";
-import { NO_ITEM, type GameTerms, type ItemId } from "../../sdk/layer2/terms";
+import { NO_ITEM, type GameTerms, type ItemId, type SessionId } from "../../sdk/layer2/terms";
 import { formatTime } from "../explain";
 import { rejectLiveGame } from "../game/liveGame";
+import { adviseToContinue } from "../game/openedSessions";
 import { parseNumber } from "../parseValues";
 import type { Session } from "../session";
 import { TaskError } from "../taskError";
@@ -34,14 +35,14 @@ export interface TableArgs extends SpendingArgs {
   readonly fast?: boolean;
 }
 
-/** Opens a game session on layer 2, and returns its leaf index. */
+/** Opens a game session on layer 2, and returns its ID. */
 export async function openTable(
   session: Session,
   layer2: Layer2,
   account: L2Account,
   asset: Asset,
   args: TableArgs,
-): Promise<number> {
+): Promise<SessionId> {
   const gameId = parseNumber("game", args.game ?? "");
   const games = await onLayer2(() => layer2.sequencer.games());
   const game = games.find((leaf) => leaf.gameId === gameId && leaf.asset === asset.number);
@@ -77,13 +78,14 @@ export async function openTable(
       `start at any time until ${formatTime(startBy)}, so be ready to play or leave with --leave`,
   );
   const terms = { game, stake, moveSeconds, lifeSeconds, setup: getBytes(args.setup), ...seats };
-  const { index } = (await onLayer2(() => account.openSession(balance, terms))).session;
+  const { index, opening } = (await onLayer2(() => account.openSession(balance, terms))).session;
+  adviseToContinue(session, index);
   session.say(`  Opened session ${index}. Other players join from their own accounts with:`);
   const fast = moveSeconds < PROTECTED_MOVE_SECONDS ? " --fast" : "";
   const setup = args.setup === "0x" ? "" : ` --setup ${args.setup}`;
   const options = `--stake ${args.stake}${setup}${fast}`;
   session.say(`  ${taskCommand("layer2:play")} --network ${session.network} --session ${index} ${options}`);
-  return index;
+  return { index, opening };
 }
 
 export const formatGame = ({ gameId, rules, rakeBps }: GameTerms): string =>

@@ -4,11 +4,14 @@ import { task } from "hardhat/config";
 import { PROTECTED_MOVE_SECONDS } from "../../protocol/layer2/transition/turns";
 import { taskCommand } from "../../runtime/hints";
 import type { L2Account } from "../../sdk/layer2/l2Account";
-import type { L2Session } from "../../sdk/layer2/sequencerApi";
+import type { L2Session, Receipt } from "../../sdk/layer2/sequencerApi";
+import type { SessionId } from "../../sdk/layer2/terms";
+import type { Step } from "../../sdk/records/recordFile";
 import type { Board, Position } from "../game/board";
 import { boardOf } from "../game/boards";
 import { rejectLiveGame } from "../game/liveGame";
-import { playInTerminal, turnOf, formatTurn, rulesAt, type Seat, type SeatView } from "../game/terminal";
+import { forgetOpener } from "../game/openedSessions";
+import { encodeMove, playInTerminal, turnOf, formatTurn, rulesAt, type Seat, type SeatView } from "../game/terminal";
 import { formatTime } from "../explain";
 import { parseAccount } from "../parseValues";
 import { TaskError } from "../taskError";
@@ -96,18 +99,45 @@ withSpending(withCommonParams(task("layer2:play", "Plays a game on layer 2, wher
     const own = (await session.signer()).address.toLowerCase();
     const seated = given?.players.find(({ owner }) => owner === own)?.account.toString();
     const account = await openAccount(session, layer2, asset.number, args.account ?? seated);
-    const found = given ?? (await sessionAt(layer2, await openTable(session, layer2, account, asset, args)));
+    const id = given ?? (await openTable(session, layer2, account, asset, args));
+    const found = given ?? (await onLayer2(() => layer2.sequencer.session(id)));
+    if (found === undefined) return reportEnded(session, id);
     const player = new L2Player(session, layer2, account, found, asset, await boardOf(session, found.game.rules));
-    const plays = args.show !== true && args.leave !== true && args.expire !== true && args.giveSeat === undefined;
-    if (plays && given !== undefined) await player.join(args);
-    if (args.leave === true) await player.leave();
-    else if (args.expire === true) await player.expire();
-    else if (args.giveSeat !== undefined) await player.giveSeat(args.giveSeat);
-    else if (args.move !== undefined && args.sign === true) return player.sign(args.move, `--move ${args.move}: `);
-    else if (args.move !== undefined) await player.move(args.move, `--move ${args.move}: `);
-    else if (plays && process.stdin.isTTY && args.quiet !== true) return playInTerminal(player, session);
-    return player.show();
+    const table = await act(player, args, session);
+    if (args.leave === true || (table.isOver && args.show !== true)) {
+      await forgetOpener(session, (step) => hasOpened(step, id));
+    }
+    return table;
   });
+
+/**
+ * Performs the action that the flags request. If none is requested and the input is a terminal, plays the whole game
+ * interactively.
+ */
+async function act(player: L2Player, args: PlayArgs, session: Session): Promise<L2Table> {
+  const plays = args.show !== true && args.leave !== true && args.expire !== true && args.giveSeat === undefined;
+  if (plays && args.session !== undefined) await player.join(args);
+  if (args.leave === true) await player.leave();
+  else if (args.expire === true) await player.expire();
+  else if (args.giveSeat !== undefined) await player.giveSeat(args.giveSeat);
+  else if (args.move !== undefined && args.sign === true) return player.sign(args.move, `--move ${args.move}: `);
+  else if (args.move !== undefined) await player.move(args.move, `--move ${args.move}: `);
+  else if (plays && process.stdin.isTTY && args.quiet !== true) return playInTerminal(player, session);
+  return player.show();
+}
+
+/** Reports that the session of an interrupted run has ended since. Its leaf may already hold another session. */
+function reportEnded({ say }: Session, { index }: SessionId): L2Table {
+  say(`Session ${index} has ended, and layer2:accounts shows your balance. To open a new one, run this command again.`);
+  const view = { accounts: [], seat: undefined, turn: undefined, state: "0x", deadline: 0n, owed: 0n };
+  return { session: index, phase: "over", isOver: true, ...view };
+}
+
+/** Returns true if a recorded step has opened a session at this leaf. */
+function hasOpened({ done }: Step, { index }: SessionId): boolean {
+  const receipt = done?.result as Partial<Receipt> | undefined;
+  return receipt?.leaves?.includes(index) === true;
+}
 
 async function sessionAt({ sequencer }: Layer2, index: number): Promise<L2Session> {
   const found = await onLayer2(() => sequencer.session(index));
@@ -154,7 +184,7 @@ class L2Player implements Seat<L2Table> {
       return table;
     }
     if (this.last.phase === "waiting") {
-      say("  the session is no longer waiting for players, and all wagers were refunded");
+      say("  the session has ended. If it never started, all wagers were refunded");
       return table;
     }
     // If the session was removed, its last move may not have been fetched, so draw the board only if the cached state
@@ -268,10 +298,7 @@ class L2Player implements Seat<L2Table> {
       throw new TaskError(`${where}it is player ${table.turn ?? "?"}'s turn`);
     }
     const position = await this.position(table);
-    const move = await this.board.move(text.trim(), position).catch((cause: Error) => {
-      throw new TaskError(`${where}${cause.message}`, cause);
-    });
-    return getBytes(move);
+    return getBytes(await encodeMove(this.session, this.board, position, text, where));
   }
 
   /** Does nothing, because layer 2 credits winnings directly to the player's balance. */

@@ -5,7 +5,8 @@ import { openSession } from "../session";
 import { TaskError } from "../taskError";
 import { withCommonParams } from "../taskParams";
 import { changeGame } from "./closeGame";
-import { openLayer2, sequencerUrl, withSequencer, type SequencerArgs } from "./layer2";
+import { openLayer2, withSequencer } from "./layer2";
+import { sequencerUrl, type SequencerArgs } from "../sequencerClient";
 import { submit } from "../transactions/submit";
 import { openGames } from "../game/openGames";
 

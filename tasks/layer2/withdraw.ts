@@ -5,7 +5,7 @@ import { exitBytes, fillOffer } from "../../sdk/layer2/exit";
 import { TaskError } from "../taskError";
 import { openSession, type Session } from "../session";
 import { withCommonParams } from "../taskParams";
-import { submitAll, type PlannedCall } from "../transactions/submit";
+import { continueFromChain, submitAll, type PlannedCall } from "../transactions/submit";
 import { assetOf, openLayer2, parseLeaf, type Layer2, openSpending, withSpending, type SpendingArgs } from "./layer2";
 import { onLayer2 } from "./onLayer2";
 import { formatTotal, itemAmount, type Amount } from "../payouts/total";
@@ -85,6 +85,7 @@ async function leave(session: Session, layer2: Layer2, args: WithdrawArgs): Prom
 
 async function claim(session: Session, layer2: Layer2, which: string): Promise<Withdrawn> {
   const { contracts, sequencer } = layer2;
+  if (which === "all") await continueFromChain(session);
   const exits = which === "all" ? await unpaid(session, layer2) : [parseLeaf("claim", which)];
   const paid: number[] = [];
   const amounts: Amount[] = [];

@@ -3,7 +3,7 @@ import { expect } from "chai";
 import { build } from "esbuild";
 import hre from "hardhat";
 import { SCENARIOS } from "./scenarios/all";
-import { AWAITING_SCENARIO, LEFT_OUT, READ_ONLY } from "./unsweptTasks";
+import { LEFT_OUT, READ_ONLY } from "./unsweptTasks";
 
 /** Matches each way for a task to get an account that can sign: from its session, from Hardhat, or from a key. */
 const GETS_SIGNER = /\.(signer|signerAtHand|sender|getSigners?)\(|new Wallet\d*\(|eth_send/;
@@ -27,7 +27,7 @@ describe("The scenarios of the interruption sweep", () => {
   it("cover every task, unless it is read-only or is left out for a stated reason", () => {
     const tasks = Object.values(hre.tasks).flatMap(({ name, isSubtask }) => (isSubtask ? [] : [name]));
     const swept = tasks.filter((name) => SCENARIOS.some(({ command }) => command === name));
-    const unswept = [...Object.keys(READ_ONLY), ...LEFT_OUT.flatMap((group) => group.tasks), ...AWAITING_SCENARIO];
+    const unswept = [...Object.keys(READ_ONLY), ...LEFT_OUT.flatMap((group) => group.tasks)];
     expect([...swept, ...unswept].sort()).to.deep.equal(tasks.sort());
   });
 

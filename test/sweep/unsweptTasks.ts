@@ -45,31 +45,3 @@ export const LEFT_OUT: readonly { readonly reason: string; readonly tasks: reado
     tasks: ["layer2:accounts", "layer2:delegations", "layer2:status", "mining:show", "roles", "verify:state"],
   },
 ];
-
-/** TEMPORARY: tasks that send, and whose scenarios are still being written. Delete this list once it is empty. */
-export const AWAITING_SCENARIO: readonly string[] = [
-  "game:play",
-
-  "game:retire",
-  "layer2:bond",
-  "layer2:buy",
-  "layer2:challenge",
-  "layer2:change-owner",
-  "layer2:close-game",
-  "layer2:collect",
-  "layer2:deposit",
-  "layer2:deposit-cap",
-  "layer2:escape",
-  "layer2:fill-exit",
-  "layer2:force",
-  "layer2:grant-key",
-  "layer2:lend",
-  "layer2:list-game",
-  "layer2:list-item",
-  "layer2:offer",
-  "layer2:play",
-  "layer2:reopen-game",
-  "layer2:revoke-key",
-  "layer2:transfer",
-  "layer2:withdraw",
-];

@@ -7,7 +7,7 @@ import { openRollup } from "../layer2";
 import { TaskError } from "../../taskError";
 import { withExplainedErrors, openSession, type Session } from "../../session";
 import { withCommonParams, type CommonArgs } from "../../taskParams";
-import { submit } from "../../transactions/submit";
+import { continueFromChain, submit } from "../../transactions/submit";
 import { RPC_URLS_HELP, NODE_HELP, withChainData, type ChainDataArgs } from "./chainData";
 import type { Reexecuted } from "./reexecution";
 import type * as reexecutionModule from "./reexecution";
@@ -55,6 +55,7 @@ withCommonParams(
   .setAction(async (args: ChallengeArgs, hre): Promise<Challenged> => {
     const session = await openSession(hre, args);
     const contracts = await openRollup(session);
+    if (args.dryRun !== true) await continueFromChain(session);
     const range = await openRange(session, contracts, args.batch);
     const prover = args.dryRun === true ? undefined : (await session.signer()).address;
     const payout =

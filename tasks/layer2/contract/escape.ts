@@ -7,6 +7,7 @@ import { TaskError } from "../../taskError";
 import { withExplainedErrors, openSession, type Session } from "../../session";
 import { withCommonParams, type CommonArgs } from "../../taskParams";
 import { runOf } from "../../taskRun";
+import { continueFromChain } from "../../transactions/submit";
 import { RPC_URLS_HELP, NODE_HELP, withChainData, type ChainDataArgs } from "./chainData";
 import type * as reexecutionModule from "./reexecution";
 import type * as escapePaymentsModule from "./escapePayments";
@@ -50,6 +51,7 @@ withCommonParams(
     }
     const named = args.account === undefined ? undefined : await session.account("account", args.account);
     const owner = args.all === true ? undefined : (named ?? (await session.signer()).address);
+    if (args.dryRun !== true) await continueFromChain(session);
     await requireEnd(session, contracts);
     const { Reexecution } = require("./reexecution") as typeof reexecutionModule;
     const { end, payLeaves, refund } = require("./escapePayments") as typeof escapePaymentsModule;

@@ -1,7 +1,8 @@
 import { writeFile } from "node:fs/promises";
 import { task } from "hardhat/config";
 import type { LeafEvidence } from "../../../sdk/layer2/sequencerApi";
-import { openLayer2, parseLeaf, withSequencer, type SequencerArgs } from "../layer2";
+import { parseLeaf, readLayer2, withSequencer } from "../layer2";
+import type { SequencerArgs } from "../../sequencerClient";
 import { onLayer2 } from "../onLayer2";
 import { TaskError } from "../../taskError";
 import { openSession } from "../../session";
@@ -32,7 +33,7 @@ withSequencer(
   .addOptionalParam("out", "Path of a file to write the proof to, as JSON")
   .setAction(async (args: ExitProofArgs, hre): Promise<LeafEvidence> => {
     const session = await openSession(hre, args);
-    const { contracts, sequencer } = await openLayer2(session, args);
+    const { contracts, sequencer } = await readLayer2(session, args);
     const { at } = args;
     if (at !== "final" && at !== "posted") throw new TaskError(`--at ${at}: expected "final" or "posted".`);
     const leaf = parseLeaf("leaf", args.leaf);

@@ -1,6 +1,7 @@
 import { formatEther } from "ethers";
 import { task } from "hardhat/config";
-import { openRollup, sequencerAt, sequencerUrl, type SequencerArgs } from "../layer2";
+import { openRollup } from "../layer2";
+import { directSequencer, sequencerUrl, type SequencerArgs } from "../../sequencerClient";
 import { onLayer2 } from "../onLayer2";
 import { MICROS } from "../../../protocol/layer2/batches/batchRateLimiter";
 import { servedAt } from "../../../relayer/layer2/contract/servedAt";
@@ -75,7 +76,7 @@ withCommonParams(
 
     const baseUrl = sequencerUrl(args);
     if (baseUrl !== undefined) {
-      const info = await onLayer2(() => sequencerAt(session, baseUrl).info());
+      const info = await onLayer2(() => directSequencer(session.waitFor, baseUrl).info());
       say(`Sequencer ${baseUrl}: ${info.pending.transactions} transactions in batch ${info.pending.batch}`);
       say(`  posted ${info.posted}, certified ${info.certified}, final ${info.final}; data in ${info.mode}`);
     }

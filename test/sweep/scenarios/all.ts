@@ -1,8 +1,13 @@
 import type { Scenario } from "../harness/scenario";
 import { APPLICATION_TASKS } from "./apps/all";
 import { GAME_TASKS } from "./games";
+import { LAYER2_ACCOUNT_TASKS } from "./layer2/accounts";
+import { LAYER2_CONTRACT_TASKS } from "./layer2/contract";
+import { LAYER2_GAME_TASKS } from "./layer2/games";
+import { LAYER2_PAYOUT_TASKS } from "./layer2/payouts";
 import { MESSAGE_TASKS, REMOTE_CHAIN_TASKS } from "./messages";
 import { PAYMENT_TASKS } from "./payments";
+import { PLAY_TASKS } from "./play";
 import { PROGRAMS } from "./programs/all";
 import { ROLE_TASKS } from "./roles";
 import { STAKING_TASKS } from "./staking";
@@ -18,6 +23,11 @@ export const SCENARIOS: readonly Scenario[] = [
   ...TOKEN_TASKS,
   ...PAYMENT_TASKS,
   ...GAME_TASKS,
+  ...PLAY_TASKS,
+  ...LAYER2_ACCOUNT_TASKS,
+  ...LAYER2_GAME_TASKS,
+  ...LAYER2_PAYOUT_TASKS,
+  ...LAYER2_CONTRACT_TASKS,
   ...APPLICATION_TASKS,
   ...REMOTE_CHAIN_TASKS,
   ...PROGRAMS,
