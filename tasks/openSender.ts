@@ -2,7 +2,7 @@ import { formatEther, type Provider } from "ethers";
 import { feesOf } from "../deploy/transactions/gasPrice";
 import { isBsc, nativeSymbolOf } from "../protocol/chains";
 import { LOCAL_POLL_MS, POLL_MS } from "../sdk/chain/awaitReceipt";
-import { CEILING_FACTOR, priceOf, type Fees } from "../sdk/chain/fees";
+import { CEILING_FACTOR, larger, priceOf, type Fees } from "../sdk/chain/fees";
 import { CommandSender } from "../sdk/records/commandSender";
 import type { Resumption } from "../sdk/records/resumeCommand";
 import { askYesOrNo } from "./prompts";
@@ -43,15 +43,16 @@ export async function offerFor(
   session: SendingSession,
   what: string,
   gasLimit: bigint | undefined,
+  outbiddingPrice = 0n,
 ): Promise<Offer & { readonly question: string }> {
   const { address } = await session.signer();
   const fees = await feesToOffer(session);
-  const maxPrice = priceOf(fees) * (session.isPriceFixed ? 1n : CEILING_FACTOR);
+  const maxPrice = larger(priceOf(fees) * (session.isPriceFixed ? 1n : CEILING_FACTOR), outbiddingPrice);
   let question = `${what}\n  as ${address} on ${session.network} (chain ${session.chainId})`;
   if (session.live && gasLimit !== undefined) {
     const costAt = (price: bigint): string => `${formatEther(gasLimit * price)} ${nativeSymbolOf(session.chainId)}`;
     question += `; its gas costs at most ${costAt(priceOf(fees))}`;
-    if (!session.isPriceFixed) question += `, or ${costAt(maxPrice)} if it gets stuck and is replaced`;
+    if (maxPrice > priceOf(fees)) question += `, or ${costAt(maxPrice)} to replace a stuck transaction`;
   }
   return { fees: async () => fees, maxPrice, question };
 }

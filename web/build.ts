@@ -61,7 +61,7 @@ const SOLVE_IN_WORKER = {
 /** The code behind the main tabs and the sign-in sheet, which most visitors open. */
 const PRELOADED = /src.(account|app|features.(home|play|market|earn|wallet|inbox|world.WorldPage))\b/;
 /** The pages in those folders that most visitors never open. */
-const RARELY_OPENED = /\b(Account|Components|Grant|Player)Page\.tsx$/;
+const RARELY_OPENED = /\b(Account|Bridge|Components|Grant|Player)Page\.tsx$/;
 
 /**
  * Chooses the lazy chunks whose imports are downloaded in parallel with them. The first page's script has to list those

@@ -211,10 +211,7 @@ export class Broadcaster {
 
   /** Returns true if the pending transaction with this nonce is a version of this one, or may be outbid anyway. */
   private async isOwnPending(): Promise<boolean> {
-    if (this.options.mayDisplace === true) return true;
-    for (const hash of hashesOf(this.transaction)) {
-      if ((await this.provider.getTransaction(hash)) !== null) return true;
-    }
+    if (this.options.mayDisplace === true || (await isKnown(this.provider, this.transaction))) return true;
     if (this.transaction.hash !== undefined) return false;
     // The node's response was lost, so only the node can recognize the transaction.
     const error = await this.offer();
@@ -232,6 +229,14 @@ export class Broadcaster {
     await this.options.record?.(changed);
     this.transaction = changed;
   }
+}
+
+/** Returns true if the node has any version of a transaction. */
+export async function isKnown(provider: Provider, transaction: SentTransaction): Promise<boolean> {
+  for (const hash of hashesOf(transaction)) {
+    if ((await provider.getTransaction(hash)) !== null) return true;
+  }
+  return false;
 }
 
 /** Reads the fields of a signed version, because a signer may fill in or change the gas settings. */

@@ -10,7 +10,7 @@ const RAISE_PERCENT = 140n;
 /** Transaction pools accept a replacement only if it offers this much of both the price and the tip. */
 const REPLACEMENT_PERCENT = 110n;
 
-const larger = (first: bigint, second: bigint): bigint => (first > second ? first : second);
+export const larger = (first: bigint, second: bigint): bigint => (first > second ? first : second);
 const smaller = (first: bigint, second: bigint): bigint => (first < second ? first : second);
 
 /** Returns the maximum price per unit of gas. */
@@ -37,4 +37,12 @@ export function raised(offered: Fees, wanted: Fees, ceiling: bigint): Fees | und
   const next =
     "gasPrice" in offered ? { gasPrice: price } : { maxFeePerGas: price, maxPriorityFeePerGas: raise(tipOf) };
   return outbids(next, offered) ? next : undefined;
+}
+
+/** Returns the lowest fees that replace `rival`, or those `wanted` if they are higher. */
+export function outbidding(rival: Fees, wanted: Fees = rival): Fees {
+  const raise = (part: (fees: Fees) => bigint): bigint =>
+    larger((part(rival) * REPLACEMENT_PERCENT) / 100n + 1n, part(wanted));
+  const price = raise(priceOf);
+  return "gasPrice" in wanted ? { gasPrice: price } : { maxFeePerGas: price, maxPriorityFeePerGas: raise(tipOf) };
 }

@@ -10,6 +10,7 @@ import { resumeCommand, type Resumption } from "./resumeCommand";
 import { explainFailure } from "./sendFailure";
 import { restoreReceipt, storeReceipt } from "./storedReceipt";
 import { nodeErrorOf } from "../chain/rpcErrors";
+import { larger, outbidding, priceOf, type Fees } from "../chain/fees";
 
 export interface CommandOptions extends Omit<SendOptions, "record" | "mayDisplace">, Resumption {
   /** The value of `--nonce`. */
@@ -30,6 +31,12 @@ const digestOfCall = ({ to, data = "0x", value = 0n }: Request): string =>
 function wasRefused({ hash, isSentByWallet }: InFlight, error: unknown): boolean {
   if (error instanceof UnconfirmedError || error instanceof RecordError) return false;
   return (isSentByWallet && hash === undefined) || /revert/i.test(nodeErrorOf(error).message);
+}
+
+/** Raises the first offer, and the ceiling if necessary, so that another command's transaction cannot block this one. */
+async function outbiddingWith(options: SendOptions, rival: Fees): Promise<SendOptions> {
+  const fees = outbidding(rival, await options.fees?.());
+  return { ...options, fees: async () => fees, maxPrice: larger(options.maxPrice ?? 0n, priceOf(fees)) };
 }
 
 /** Sends the transactions of a command on layer 1, so that the command can be interrupted at any moment and run again. */
@@ -74,6 +81,12 @@ export class CommandSender {
     await this.nonces.next(await otherRecords(this.record.path));
   }
 
+  /** Returns the gas price that outbids every transaction that other commands have left in flight, or 0 if there is none. */
+  async outbiddingPrice(): Promise<bigint> {
+    const rivals = (await otherRecords(this.record.path)).flatMap(({ steps }) => steps.at(-1)?.transaction?.fees ?? []);
+    return rivals.map((fees) => priceOf(outbidding(fees))).reduce(larger, 0n);
+  }
+
   /**
    * Returns the receipt if an earlier run has sent this step. Call it before the user is asked to confirm the step.
    * @throws `RecordError` if that transaction reverted, or made another call.
@@ -92,7 +105,7 @@ export class CommandSender {
   async send(what: string, request: Omit<Request, "nonce">, step: StepOptions = {}): Promise<TransactionReceipt> {
     const replayed = await this.replay(what, request);
     if (replayed !== undefined) return replayed;
-    const { nonce, replaces, hasWaited } = await this.nonces.next(await otherRecords(this.record.path));
+    const { nonce, replaces, rivalFees, hasWaited } = await this.nonces.next(await otherRecords(this.record.path));
     if (hasWaited === true) await step.simulate?.();
     const digest = digestOfCall(request);
     let sent: InFlight | undefined;
@@ -100,7 +113,8 @@ export class CommandSender {
       await this.record.begin({ what, digest, isRepeatable: step.isRepeatable === true, transaction });
       sent = transaction;
     };
-    const options = { ...this.options, ...step, record, mayDisplace: replaces !== undefined };
+    const usual = { ...this.options, ...step, record, mayDisplace: replaces !== undefined };
+    const options = rivalFees === undefined ? usual : await outbiddingWith(usual, rivalFees);
     let receipt: TransactionReceipt;
     try {
       receipt = await sendAndConfirm(this.signer, { ...request, nonce }, options);

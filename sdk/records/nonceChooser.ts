@@ -4,6 +4,8 @@ import { counted } from "../../protocol/counted";
 import { nonceAt } from "../chain/freshReads";
 import { holdsNonce, type OtherRecord } from "./otherRecords";
 import { RecordError } from "./recordError";
+import { isKnown, type InFlight } from "../chain/broadcaster";
+import type { Fees } from "../chain/fees";
 
 /** The number of polls for which a command waits for a pending transaction. With polls of 500 ms, they take 10 s. */
 const PATIENCE_POLLS = 20;
@@ -12,6 +14,8 @@ export interface ChosenNonce {
   readonly nonce: number;
   /** Whose pending transaction the next one may replace: another command's, or one that `--nonce` names. */
   readonly replaces?: "recorded" | "named";
+  /** The fees of the recorded transaction that is pending with this nonce. */
+  readonly rivalFees?: Fees | undefined;
   /** True if pending transactions were mined first, so that an earlier simulation is out of date. */
   readonly hasWaited?: boolean;
 }
@@ -62,12 +66,14 @@ export class NonceChooser {
         `The nonce ${this.pinnedNonce} has just been used, so nothing was sent. Run this command again.`,
       );
     }
-    const holder = others.find((other) => holdsNonce(other, mined));
-    if (pending === mined) return { nonce: mined, hasWaited, ...(holder !== undefined && { replaces: "recorded" }) };
-    if (holder !== undefined) {
+    const holders = others.filter((other) => holdsNonce(other, mined));
+    if (pending === mined) return { nonce: mined, hasWaited, ...(holders.length > 0 && { replaces: "recorded" }) };
+    for (const { command, steps } of holders) {
+      const transaction = steps.at(-1)?.transaction as InFlight;
+      if (transaction.hash !== undefined && !(await isKnown(this.provider, transaction))) continue;
       this.stuckNonce = mined;
-      this.options.say?.(`  replacing the stuck transaction of \`${holder.command}\`, which has the nonce ${mined}`);
-      return { nonce: mined, replaces: "recorded" };
+      this.options.say?.(`  replacing the stuck transaction of \`${command}\`, which has the nonce ${mined}`);
+      return { nonce: mined, replaces: "recorded", rivalFees: transaction.fees };
     }
     if (mined > first.mined) {
       this.options.say?.(`  queuing behind ${counted(pending - mined, "pending transaction")} of another program`);

@@ -53,7 +53,7 @@ export async function submit(session: Session, what: string, call: Call): Promis
   const send = async (): Promise<TransactionReceipt> => {
     const request = requestOf(call);
     const gasLimit = call.gasLimit ?? limitFor(call, await session.provider.estimateGas({ from: address, ...request }));
-    const { question, ...offer } = await offerFor(session, what, gasLimit);
+    const { question, ...offer } = await offerFor(session, what, gasLimit, await sender.outbiddingPrice());
     await session.confirm(question, call);
     return sender.send(what, { ...request, gasLimit }, { ...offer, simulate, isRepeatable: call.isRepeatable });
   };

@@ -232,6 +232,21 @@ describe("CommandSender", () => {
       expect([await scene.paid(), records()]).to.deep.equal([75n, []]);
     });
 
+    it("outbids another command's stuck transaction even above its own ceiling", async () => {
+      await leaveStuck();
+      scene.minPrice = gwei(11);
+      await scene.pay([70n], { price: 5, maxPrice: gwei(5) });
+      expect([prices(), await scene.paid()]).to.deep.equal([[gwei(10), gwei(11) + 1n], 70n]);
+    });
+
+    it("does not take a transaction without a record for another command's, which had the same nonce", async () => {
+      await leaveStuck();
+      await scene.dropPending();
+      await scene.payDirectly(300n, 10);
+      expect(await messageOf(scene.pay([70n], { price: 50 }))).to.contain("add --nonce 0");
+      expect(await scene.paid()).to.equal(300n);
+    });
+
     it("takes the next nonce if the other command's transaction is mined after all", async () => {
       await leaveStuck();
       scene.minPrice = 0n;
