@@ -105,8 +105,8 @@ export function keyOf(folder: string, say: Studio["say"], mayCreate: boolean): s
 interface StudioOptions extends Pick<WalletOptions, "say" | "command" | "gasPrice" | "nonce"> {
   readonly site: string;
   readonly key: string;
-  /** RPC URL. Defaults to the one that the site provides for wallets. */
-  readonly rpc?: string | undefined;
+  /** An RPC URL, or a provider that the run takes over. Defaults to the URL that the site provides for wallets. */
+  readonly rpc?: string | JsonRpcProvider | undefined;
   /** Maximum amount of the native token that the run may spend. Ignored on local chains. */
   readonly spend?: string;
   /** The game's folder. */
@@ -169,10 +169,9 @@ export async function withStudio<Result>(
   } = network.onchain as OnchainConfig;
   const isLocal = isLocalChain(BigInt(network.chainId));
   if (!isLocal) pinContracts(folder, network, contracts);
-  const provider = new JsonRpcProvider(rpc ?? home?.walletRpc, BigInt(network.chainId), {
-    cacheTimeout: -1,
-    staticNetwork: true,
-  });
+  const settings = { cacheTimeout: -1, staticNetwork: true };
+  const provider =
+    typeof rpc === "object" ? rpc : new JsonRpcProvider(rpc ?? home?.walletRpc, BigInt(network.chainId), settings);
   try {
     const limitWei = isLocal ? MaxUint256 : parseEther(spend);
     const wallet = new StudioWallet(key, provider, { limitWei, payee: to, command, gasPrice, nonce, say });
