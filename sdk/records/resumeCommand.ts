@@ -26,7 +26,7 @@ type Options = SendOptions & Resumption & { readonly pollMs: number; readonly no
 /** The number of polls for which a wallet's pending transaction is awaited before its user is asked about it. */
 const WALLET_POLLS = 60;
 
-/** Finds out what an earlier run has done, settles its transaction in flight, reports both, and starts the replay. */
+/** Finds out what an earlier run has done, settles its step in flight, reports both, and starts the replay. It needs Node. */
 export async function resumeCommand(
   record: CommandRecord,
   signer: Signer,

@@ -23,6 +23,7 @@ interface Options extends Layer2Resumption {
 /**
  * Finds out what has become of an earlier run's submission to the sequencer. One that is still valid stays in flight, so
  * that the replay sends the same bytes again. Returns false if the command should build it afresh, with the same nonce.
+ * It needs Node.
  */
 export async function settleSubmission(
   record: CommandRecord,

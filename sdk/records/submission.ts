@@ -7,6 +7,8 @@ import { otherRecords, removeLastStep } from "./otherRecords";
 import { RecordError } from "./recordError";
 import type { Step } from "./recordFile";
 
+// The steps that a command sends to the sequencer. It needs Node.
+
 /** A nonce on layer 2, with the counter that it belongs to. */
 export interface L2Nonce {
   readonly account: number;

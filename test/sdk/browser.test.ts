@@ -15,6 +15,7 @@ const NODE_ONLY: ReadonlySet<string> = new Set([
   "records/recordFile.ts",
   "records/stepSender.ts",
   "records/recordedSequencer.ts",
+  "records/resumeCommand.ts",
   "records/settleSubmission.ts",
   "records/submission.ts",
   "store/fileStore.ts",
