@@ -173,7 +173,10 @@ describe("sendAndConfirm", () => {
 
   it("ends the wait if the provider is destroyed", async () => {
     const provider = new JsonRpcProvider(endpoint.url, 31_337, { staticNetwork: true });
-    endpoint.inject(RECEIPT, async () => (provider.destroy(), null));
+    endpoint.inject(RECEIPT, async () => {
+      provider.destroy();
+      return null;
+    });
     expect((await failureOf(pay(wallet.connect(provider)))).outcome).to.equal("unknown");
   });
 

@@ -63,17 +63,17 @@ describe("CommandSender", () => {
     });
 
     it("gives a second run the values and errors that the first one read, up to its last step", async () => {
-      let next = 1n;
+      let next = 0n;
       const body: Body = async (sender, record) => {
         const failure = await record.remember("probe", () => Promise.reject(new Error(`probe ${next}`))).catch(String);
         for (const step of [1, 2]) {
-          const value = await record.remember("amount", async () => (next *= 10n));
+          const value = await record.remember("amount", async () => 10n ** ++next);
           await sender.send(`Step ${step}`, { to: scene.payee, value });
         }
         return failure;
       };
       await scene.run("draw", body, { stopAfter: 1 });
-      expect(await scene.run("draw", body)).to.equal("Error: probe 1");
+      expect(await scene.run("draw", body)).to.equal("Error: probe 0");
       expect(await scene.paid()).to.equal(110n);
     });
 
@@ -128,7 +128,11 @@ describe("CommandSender", () => {
   describe("with a transaction that is not mined", () => {
     it("resends the same bytes if the pool drops them during the wait", async () => {
       let dropped = "";
-      scene.restoreEndpoint(() => scene.endpoint.inject(RAW, async (_, [raw]) => (dropped = keccak256(String(raw)))));
+      const drop: Fault = async (_, [raw]) => {
+        dropped = keccak256(String(raw));
+        return dropped;
+      };
+      scene.restoreEndpoint(() => scene.endpoint.inject(RAW, drop));
       await scene.pay([5n]);
       expect(scene.broadcasts.map(({ hash }) => hash)).to.deep.equal([dropped]);
     });
