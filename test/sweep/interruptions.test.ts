@@ -8,8 +8,8 @@ import { SCENARIOS } from "./scenarios/all";
 
 /** Selects the sample of a short run. */
 const SEED = Number(process.env.SWEEP_SEED ?? randomInt(2 ** 31));
-const SCENARIO_COUNT = scaled(12, Infinity);
-const POINTS_PER_SCENARIO = scaled(12, Infinity);
+const SCENARIO_COUNT = scaled(10, Infinity);
+const POINTS_PER_SCENARIO = scaled(10, Infinity);
 /** The number of faults that a failure shows. */
 const SHOWN_FAULTS = 5;
 

@@ -35,8 +35,9 @@ class Payer {
     const hash = (await provider.send("eth_sendTransaction", [
       { from: PAYER, to: PAYEE, value: `0x${wei}` },
     ])) as string;
-    for (let polls = 0; polls < 10 && (await provider.getTransactionReceipt(hash)) === null; polls++)
+    for (let polls = 0; polls < 10 && (await provider.getTransactionReceipt(hash)) === null; polls++) {
       await delay(1_000);
+    }
   }
 
   /** Makes the payments that are neither mined nor pending yet. */
@@ -138,7 +139,7 @@ describe("The interruption sweep", () => {
   });
 
   it("finds an HTTP request that a server has acted on twice", async () => {
-    let orders: string[] = [];
+    const orders: string[] = [];
     const server = createServer((_request, response) => {
       orders.push("order");
       response.end();
@@ -150,8 +151,8 @@ describe("The interruption sweep", () => {
         const { ok } = await fetch(`http://127.0.0.1:${port}/orders`, { method: "POST" });
         if (!ok) throw new Error("unavailable");
       },
-      reset: async () => void (orders = []),
-      effects: async () => orders,
+      reset: async () => void orders.splice(0),
+      effects: async () => [...orders],
       close: () => server[Symbol.asyncDispose](),
     };
     const { faults } = await sweep({ command: "order", prepare: async () => job });
