@@ -53,7 +53,7 @@ describe("A task whose surroundings change before it has finished", () => {
   }
 
   it("game:register takes the next free ID if another game was registered after it had deployed the rules", async () => {
-    const args = { contract: "PuppetGameMock", callGas: "200000", noCompile: true };
+    const args = { contract: "TicTacToe", callGas: "200000", noCompile: true };
     await interrupt("game:register", args);
     const { gameId } = await registerGame(OTHER);
     expect(await run(fixture.file, "game:register", args)).to.include({ gameId: gameId + 1n });

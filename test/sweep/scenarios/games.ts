@@ -46,7 +46,7 @@ const list = (variant: string, terms: object): Scenario =>
 export const GAME_TASKS: readonly Scenario[] = [
   onHome("game:register", {
     variant: "with a new rules contract",
-    args: () => ({ contract: "PuppetGameMock", callGas: "200000", noCompile: true }),
+    args: () => ({ contract: "TicTacToe", callGas: "200000", noCompile: true }),
   }),
   onHome("game:claim-quest", {
     async args(stage) {
