@@ -41,7 +41,6 @@ export async function requireArrived(session: Session, reclaim: string, id: stri
   }
   if (status !== "succeeded") {
     await session.record.discard();
-    await session.record.discard();
     throw new TaskError(`The transfer failed on the other chain. To get a refund, run: ${reclaim}`);
   }
   session.say("  arrived");

@@ -9,7 +9,6 @@ import { SCENARIOS } from "./scenarios/all";
 /** Selects the sample of a short run. */
 const SEED = Number(process.env.SWEEP_SEED ?? randomInt(2 ** 31));
 const SCENARIO_COUNT = scaled(10, Infinity);
-const POINTS_PER_SCENARIO = scaled(10, Infinity);
 /** The number of faults that a failure shows. */
 const SHOWN_FAULTS = 5;
 
@@ -21,6 +20,9 @@ function sample<Value>(values: readonly Value[], count: number): Value[] {
   return kept;
 }
 
+/** A short run tries ten points of a typical task, and fewer of a command that is longer and so costs more at each. */
+const pointCountOf = (all: number): number => scaled(Math.min(10, Math.ceil(600 / all)), all);
+
 describe(`A command that is interrupted and run again${scaled(` (SWEEP_SEED=${SEED})`, "")}`, () => {
   const commands = new Set<string>();
   let scenarioCount = 0;
@@ -29,7 +31,7 @@ describe(`A command that is interrupted and run again${scaled(` (SWEEP_SEED=${SE
 
   for (const scenario of sample(SCENARIOS, SCENARIO_COUNT)) {
     it(`does its job once: ${titleOf(scenario)}`, async () => {
-      const { points, trials, faults } = await sweep(scenario, (all) => sample(all, POINTS_PER_SCENARIO));
+      const { points, trials, faults } = await sweep(scenario, (all) => sample(all, pointCountOf(all.length)));
       commands.add(scenario.command);
       scenarioCount += 1;
       pointCount += points;

@@ -29,7 +29,8 @@ async function mintedItem(stage: HomeStage): Promise<string> {
 }
 
 async function listing(stage: HomeStage, terms: object): Promise<{ readonly out: string }> {
-  const args = { ...ORDER, id: await mintedItem(stage), out: join(stage.folder, "order.json"), ...terms };
+  const expiry = `${(await time.latest()) + DAY}`;
+  const args = { ...ORDER, expiry, id: await mintedItem(stage), out: join(stage.folder, "order.json"), ...terms };
   return args;
 }
 
