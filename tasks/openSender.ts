@@ -1,4 +1,4 @@
-import { formatEther, type Provider } from "ethers";
+import { formatEther, formatUnits, type Provider } from "ethers";
 import { feesOf } from "../deploy/transactions/gasPrice";
 import { isBsc, nativeSymbolOf } from "../protocol/chains";
 import { LOCAL_POLL_MS, POLL_MS } from "../sdk/chain/awaitReceipt";
@@ -10,6 +10,7 @@ import type { CommandRecord } from "../sdk/records/commandRecord";
 import { directSequencer, requireSequencerUrl, type SequencerArgs } from "./sequencerClient";
 import type { TaskSigner } from "./signers/accounts";
 import type { WaitFor } from "./waitFor";
+import { mayBeUndone } from "./safetyCalls";
 
 /** The members of a `Session` that its sender uses. */
 interface SendingSession {
@@ -66,6 +67,7 @@ export async function openSender(session: SendingSession, args: SequencerArgs): 
     nonce: args.nonce,
     sequencer: () => directSequencer(session.waitFor, requireSequencerUrl(args)),
     confirmSubmission: (what) => session.confirm(what),
+    mayBeUndone,
     ...involvingUser(session),
   });
 }
@@ -74,9 +76,13 @@ export async function openSender(session: SendingSession, args: SequencerArgs): 
 export function involvingUser(session: SendingSession): Resumption {
   return {
     ask: askYesOrNo,
-    async confirmResend(what, { gasLimit }) {
+    async confirmResend(what, { gasLimit, fees }) {
       const { question, ...offer } = await offerFor(session, what, gasLimit);
-      await session.confirm(question);
+      const isDearer = fees !== undefined && priceOf(fees) > offer.maxPrice;
+      const note = isDearer
+        ? `\n  it was signed at ${formatUnits(priceOf(fees), "gwei")} gwei, which it pays if it is pending`
+        : "";
+      await session.confirm(question + note);
       return offer;
     },
   };

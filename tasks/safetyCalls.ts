@@ -35,6 +35,18 @@ export function isEmergencyCall(data: string): boolean {
   );
 }
 
+/** Reversing most emergency calls takes the multisig's delay, which is far longer than this. */
+const SURELY_IN_EFFECT_SECONDS = 600;
+
+/**
+ * True if an emergency call that was mined this long ago may have been undone, given that it would succeed again. A
+ * token's pause succeeds only if the token is running. A freeze adds to the frozen amount, so it is never repeated.
+ */
+export function mayBeUndone(data: string, ageSeconds: number): boolean {
+  if (calls(data, QSC, "frozen")) return false;
+  return calls(data, QSC, "pause") || ageSeconds > SURELY_IN_EFFECT_SECONDS;
+}
+
 /** True if calldata is a step in the withdrawal of a stake or its rewards. These functions are the same in 2.0.0. */
 export function isStakeWithdrawal(data: string): boolean {
   return (

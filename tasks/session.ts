@@ -142,7 +142,7 @@ export async function openSession(hre: HardhatRuntimeEnvironment, args: BuildArg
   const run = runOf(hre);
   run.record ??= new CommandRecord(run.command, chainId);
   const { record } = run;
-  const provider = taskProvider(hre, run, record);
+  const provider = taskProvider(hre, run, record, live);
   const named = new NamedAccounts(provider, deploymentPath, say);
   const from = args.from === undefined || /^\d+$/.test(args.from) ? undefined : await named.resolve("from", args.from);
   const signer = async (): Promise<TaskSigner> => {

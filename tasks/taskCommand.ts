@@ -1,19 +1,19 @@
 import type { TaskDefinition } from "hardhat/types";
 import type { Command } from "../sdk/records/commandRecord";
 import { shellWord } from "../runtime/shellWord";
+import { basename } from "node:path";
 
-/** The parameters that do not change what a task sends from an account, or that name a place it can be run from. */
-const INCIDENTAL: ReadonlySet<string> = new Set([
-  "deployment",
-  "from",
-  "noCompile",
-  "nonce",
-  "quiet",
-  "sequencer",
-  "timeout",
-  "wait",
-  "yes",
-]);
+/** The parameters that do not change what a task sends. Some are URLs with API keys, so none of them is stored. */
+const INCIDENTAL: ReadonlySet<string> = new Set(
+  [
+    ["from", "nonce", "noCompile", "quiet", "timeout", "wait", "yes"],
+    ["deployment", "otherDeployment", "passwordFile"],
+    ["node", "peerUrls", "rpc", "rpcUrls", "sequencer", "source", "target"],
+    ["skipSpeedCheck", "unchecked", "untried", "withoutLogs"],
+  ].flat(),
+);
+/** Matches the description of a parameter that names a file. */
+const NAMES_FILE = /^(Path|(\w+ )?file)\b/i;
 
 const flagOf = (name: string): string => `--${name.replaceAll(/[A-Z]/g, (letter) => `-${letter.toLowerCase()}`)}`;
 
@@ -29,13 +29,14 @@ export function commandOf(task: TaskDefinition, args: Readonly<Record<string, un
   const params = [...Object.values(paramDefinitions), ...positionalParamDefinitions];
   const words = [taskName];
   const identity: unknown[] = [taskName];
-  for (const { name, defaultValue, isFlag } of params) {
+  for (const { name, defaultValue, isFlag, description = "" } of params) {
     const value = args[name] ?? defaultValue;
     if (INCIDENTAL.has(name) || value === defaultValue) continue;
     const texts = [value].flat().map(String);
     if (name in paramDefinitions) words.push(flagOf(name));
     if (!isFlag) words.push(...texts.map(shellWord));
-    identity.push([name, texts.map(normalized)]);
+    // A file's path depends on the working directory. If another file has the same name, the replay notices it.
+    identity.push([name, texts.map((text) => (NAMES_FILE.test(description) ? basename(text) : normalized(text)))]);
   }
   return { line: words.join(" "), identity: JSON.stringify(identity) };
 }

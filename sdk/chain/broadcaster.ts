@@ -124,6 +124,7 @@ export class Broadcaster {
     const wanted = await this.options.fees?.();
     if (wanted !== undefined) this.ceiling ??= CEILING_FACTOR * priceOf(wanted);
     const isRaised = fees !== undefined && wanted !== undefined && outbids(wanted, fees) && (await this.raise(wanted));
+    if (!isPending && wanted !== undefined) await this.lowerTo(wanted);
     if (!isPending) return this.start().catch((error: unknown) => error);
     if (isRaised) await this.offer();
     return undefined;
@@ -193,6 +194,14 @@ export class Broadcaster {
     await this.update({ ...version, replacedHashes: hashesOf(this.transaction) });
     this.options.say?.(`  raising its price to ${gwei(priceOf(fees))}${version.hash ? `: ${version.hash}` : ""}`);
     return true;
+  }
+
+  /** Signs the transaction again if it offers more than the ceiling, as it does after a mistyped price. */
+  private async lowerTo(wanted: Fees): Promise<void> {
+    if (priceOf(this.transaction.fees ?? wanted) <= this.ceilingOver(wanted)) return;
+    const version = await this.versionAt(wanted);
+    if (version === undefined) throw new Error("The signer did not sign the transaction at its new gas price.");
+    await this.update({ ...version, replacedHashes: hashesOf(this.transaction) });
   }
 
   /** Signs a replacement, unless the signer would broadcast it. Returns undefined if the signer refuses. */

@@ -4,7 +4,7 @@ import { LOCAL_POLL_MS, POLL_MS, awaitReceipt } from "./awaitReceipt";
 import { Broadcaster, type InFlight, type SendOptions } from "./broadcaster";
 import { latestBlock, nonceAt } from "./freshReads";
 import { kindOf } from "./signOrSend";
-import { pause } from "./pause";
+import { SignerNonces } from "./signerNonces";
 
 /** A transfer, a call or a creation. The gas limit defaults to the estimate, and the nonce to the account's next one. */
 export interface Request {
@@ -16,11 +16,6 @@ export interface Request {
   readonly gasLimit?: bigint;
   readonly nonce?: number;
 }
-
-/** Is aborted once a signer's latest broadcast has ended, so that a concurrent call sees its nonce. */
-const lastBroadcasts = new WeakMap<Signer, AbortSignal>();
-/** How long a call waits for that. A request that hangs must not hold up a transaction that has a deadline. */
-const TURN_MS = 5_000;
 
 /**
  * Sends one transaction at most once, and returns its receipt once it has succeeded. On BSC, it also waits until the
@@ -43,19 +38,21 @@ export async function sendAndConfirm(
 ): Promise<TransactionReceipt> {
   const provider = providerOf(signer);
   const options = await withDefaults(provider, given);
-  const turn = new AbortController();
-  const previous = lastBroadcasts.get(signer);
-  lastBroadcasts.set(signer, turn.signal);
-  let broadcaster: Broadcaster;
-  let error: unknown;
+  if (request.nonce !== undefined) return confirm(await start(signer, request, request.nonce, options));
+  const nonces = SignerNonces.of(signer);
+  const isLocal = isLocalChain((await provider.getNetwork()).chainId);
+  let nonce: number | undefined;
   try {
-    if (previous !== undefined && request.nonce === undefined) await pause(TURN_MS, previous);
-    broadcaster = await prepare(signer, request, options);
-    error = await broadcaster.start();
+    const started = await nonces.inTurn(async () => {
+      nonce = nonces.take(await nonceAt(provider, await signer.getAddress(), "pending"));
+      return start(signer, request, nonce, options);
+    });
+    const receipt = await confirm(started);
+    if (!isLocal) nonces.noteMined(started.broadcaster.transaction.nonce);
+    return receipt;
   } finally {
-    turn.abort();
+    if (nonce !== undefined) nonces.release(nonce);
   }
-  return awaitReceipt(provider, { ...broadcaster.transaction, error }, options, () => broadcaster.nudge());
 }
 
 /**
@@ -72,7 +69,7 @@ export async function resumeSending(
   const broadcaster = new Broadcaster(signer, provider, transaction, options);
   const isUsed = (await nonceAt(provider, transaction.from, "latest")) > transaction.nonce;
   const error = isUsed ? undefined : await broadcaster.resume();
-  return awaitReceipt(provider, { ...broadcaster.transaction, error }, options, () => broadcaster.nudge());
+  return confirm({ provider, broadcaster, error, options });
 }
 
 export function providerOf({ provider }: Signer): Provider {
@@ -92,14 +89,27 @@ export async function withDefaults(
   return { ...options, pollMs: pollMs ?? defaultPollMs, needsFinality: needsFinality ?? isBsc(chainId) };
 }
 
-async function prepare(signer: Signer, request: Request, options: SendOptions): Promise<Broadcaster> {
+/** A broadcast that has ended, with its error if it is unknown whether the transaction has arrived. */
+interface Started {
+  readonly provider: Provider;
+  readonly broadcaster: Broadcaster;
+  readonly error: unknown;
+  readonly options: SendOptions;
+}
+
+async function start(signer: Signer, request: Request, nonce: number, options: SendOptions): Promise<Started> {
   const provider = providerOf(signer);
   const from = await signer.getAddress();
-  const { to, data = "0x", value = 0n, gasLimit, nonce = await nonceAt(provider, from, "pending") } = request;
+  const { to, data = "0x", value = 0n, gasLimit } = request;
   const fees = await options.fees?.();
   const afterBlock = await latestBlock(provider);
   const isSentByWallet = kindOf(signer) === "wallet";
   const transaction = { from, nonce, to, data, value, gasLimit, fees, afterBlock, isSentByWallet };
   const walletRequest = isSentByWallet ? { ...request, data, value, ...fees } : undefined;
-  return new Broadcaster(signer, provider, transaction, options, walletRequest);
+  const broadcaster = new Broadcaster(signer, provider, transaction, options, walletRequest);
+  return { provider, broadcaster, error: await broadcaster.start(), options };
+}
+
+function confirm({ provider, broadcaster, error, options }: Started): Promise<TransactionReceipt> {
+  return awaitReceipt(provider, { ...broadcaster.transaction, error }, options, () => broadcaster.nudge());
 }

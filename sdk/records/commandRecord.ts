@@ -3,6 +3,7 @@ import { FIRST_VERSION } from "../../protocol/storedVersion";
 import { RecordError } from "./recordError";
 import { hasRecord, readRecord, recordPath, removeRecord, writeRecord, type Step } from "./recordFile";
 import { RecordedReads } from "./recordedReads";
+import { isStoredReceipt } from "./storedReceipt";
 
 /** A command that sends. Two runs with the same `identity` are the same command. */
 export interface Command {
@@ -35,6 +36,10 @@ const TAKEN_OVER = "Another run of this command is in progress or has finished i
  * stops at its next step.
  */
 export class CommandRecord {
+  /** When an earlier run wrote its last step, in ISO 8601. */
+  interruptedAt: string | undefined;
+  /** The latest block known to hold one of the command's transactions. An older state would hide its effects. */
+  lastBlock = 0;
   private readonly owner = randomUUID();
   private steps: readonly Step[] = [];
   /** The steps in the file. Undefined while there is no file. */
@@ -91,6 +96,13 @@ export class CommandRecord {
     this.steps = found.steps;
     this.savedSteps = found.steps;
     this.position = found.steps.length;
+    this.interruptedAt = found.time;
+    for (const { done } of found.steps) this.noteBlock(done?.result);
+  }
+
+  /** Goes on without a file, so that the command is not protected from an interruption. */
+  detach(): void {
+    this.location = undefined;
   }
 
   /**
@@ -122,20 +134,24 @@ export class CommandRecord {
   /**
    * Returns the step that an earlier run took at this point, or undefined if it did not get this far. A step that is not
    * `done` must be settled with {@link finish} or {@link drop}.
-   * @throws `RecordError`, and discards the record, if the earlier run sent something else.
+   * @throws `RecordError` if the earlier run sent something else.
    */
   async replay(digest: string): Promise<Step | undefined> {
     const step = this.steps[this.position];
     if (step === undefined) return undefined;
     if (step.digest !== digest) {
-      await this.discard();
       throw new RecordError(
         `An unfinished earlier run of this command has sent something else at this point: ${step.what}. A file or a ` +
-          "setting may have changed since, so nothing was sent now. Running the command again starts it from the beginning.",
+          "setting may have changed since. Restore it to finish that run, because a new one would repeat its steps.",
       );
     }
     if (step.done !== undefined) this.moveTo(this.position + 1);
     return step;
+  }
+
+  /** Ends the replay if it has reached a transaction that no node has. That step becomes the {@link outdatedStep}. */
+  stopAtUnsent(): void {
+    if (this.steps[this.position]?.transaction !== undefined) this.steps = this.steps.slice(0, this.position);
   }
 
   /** Records a step before anything is sent, or updates the one that is in flight. */
@@ -153,8 +169,9 @@ export class CommandRecord {
 
   /** Records the outcome of the step in flight. A failed step has had no effect, so a later run may repeat it. */
   async finish(done: NonNullable<Step["done"]>): Promise<void> {
-    const { what, digest, isRepeatable, reads } = this.steps.at(-1) as Step;
-    const step = { what, digest, isRepeatable: isRepeatable || done.hasFailed === true, reads, done };
+    const { what, digest, isRepeatable, emergency, reads } = this.steps.at(-1) as Step;
+    const step = { what, digest, isRepeatable: isRepeatable || done.hasFailed === true, emergency, reads, done };
+    this.noteBlock(done.result);
     await this.save([...this.steps.slice(0, -1), step]);
     this.moveTo(this.steps.length);
   }
@@ -172,6 +189,7 @@ export class CommandRecord {
     if (path !== undefined && this.savedSteps !== undefined && (await this.isOwner(path))) await removeRecord(path);
     this.savedSteps = undefined;
     this.steps = [];
+    this.lastBlock = 0;
     this.moveTo(0);
   }
 
@@ -183,6 +201,10 @@ export class CommandRecord {
     return false;
   }
 
+  private noteBlock(result: unknown): void {
+    if (isStoredReceipt(result)) this.lastBlock = Math.max(this.lastBlock, result.blockNumber);
+  }
+
   private moveTo(position: number): void {
     this.position = position;
     this.reads = new RecordedReads(this.steps[position]?.reads);
@@ -192,7 +214,8 @@ export class CommandRecord {
     const { command, location, owner } = this;
     if (command !== undefined && location !== undefined) {
       if (!(await this.isOwner(location))) throw new RecordError(TAKEN_OVER);
-      await writeRecord(location, { version: FIRST_VERSION, command: command.line, owner, steps });
+      const time = new Date().toISOString();
+      await writeRecord(location, { version: FIRST_VERSION, command: command.line, owner, time, steps });
       this.savedSteps = steps;
     }
     this.steps = steps;

@@ -1,11 +1,12 @@
 import type { Provider, Signer, TransactionReceipt } from "ethers";
 import { UnconfirmedError, hasReverted } from "../chain/awaitReceipt";
 import { TransactionRejected, type InFlight, type SendOptions } from "../chain/broadcaster";
-import { providerOf, sendAndConfirm, withDefaults, type Request } from "../chain/sendAndConfirm";
+import { providerOf, resumeSending, sendAndConfirm, withDefaults, type Request } from "../chain/sendAndConfirm";
 import { digestOf, type CommandRecord } from "./commandRecord";
 import { NonceChooser } from "./nonceChooser";
 import { cancelStep, describeRecord, holdsNonce, otherRecords } from "./otherRecords";
-import { RecordError } from "./recordError";
+import type { Step } from "./recordFile";
+import { RecordError, UnusableFolderError } from "./recordError";
 import { resumeCommand, type Resumption } from "./resumeCommand";
 import { explainFailure } from "./sendFailure";
 import { restoreReceipt, storeReceipt } from "./storedReceipt";
@@ -20,6 +21,8 @@ export interface CommandOptions extends Omit<SendOptions, "record" | "mayDisplac
 export interface StepOptions extends Pick<SendOptions, "fees" | "maxPrice" | "say"> {
   /** True if the command can tell from the chain whether this step is still needed, as it can for an approval. */
   readonly isRepeatable?: boolean | undefined;
+  /** True for a pause or a similar measure. It is sent even if it cannot be recorded, and see `mayBeUndone`. */
+  readonly isEmergency?: boolean;
   /** Simulates the call again. It is called if other transactions of the account were mined since the last check. */
   readonly simulate?: () => Promise<void>;
 }
@@ -47,6 +50,8 @@ export class CommandSender {
     private readonly provider: Provider,
     private readonly nonces: NonceChooser,
     private readonly options: CommandOptions,
+    /** An earlier run's last step, if no node has its transaction. */
+    private readonly unsent: Step | undefined,
   ) {}
 
   /**
@@ -63,8 +68,8 @@ export class CommandSender {
     await record.open(genesis.hash, account);
     for (const other of await otherRecords(record.path, options.say)) options.say?.(describeRecord(other));
     const nonces = new NonceChooser(provider, account, options.nonce, options);
-    if (record.history.length > 0) await resumeCommand(record, signer, nonces, options);
-    return new CommandSender(record, signer, provider, nonces, options);
+    const unsent = record.history.length > 0 ? await resumeCommand(record, signer, nonces, options) : undefined;
+    return new CommandSender(record, signer, provider, nonces, options, unsent);
   }
 
   /**
@@ -92,6 +97,7 @@ export class CommandSender {
    * @throws `RecordError` if that transaction reverted, or made another call.
    */
   async replay(what: string, request: Request): Promise<TransactionReceipt | undefined> {
+    this.record.stopAtUnsent();
     const done = (await this.record.replay(digestOfCall(request)))?.done;
     if (done === undefined) return undefined;
     if (done.hasFailed !== true) return restoreReceipt(done.result, this.provider);
@@ -110,14 +116,20 @@ export class CommandSender {
     const digest = digestOfCall(request);
     let sent: InFlight | undefined;
     const record = async (transaction: InFlight): Promise<void> => {
-      await this.record.begin({ what, digest, isRepeatable: step.isRepeatable === true, transaction });
+      const emergency = step.isEmergency === true ? { to: request.to as string, data: transaction.data } : undefined;
+      const isRepeatable = step.isRepeatable === true;
+      await this.begin({ what, digest, isRepeatable, emergency, namedNonce: this.options.nonce, transaction });
       sent = transaction;
     };
     const usual = { ...this.options, ...step, record, mayDisplace: replaces !== undefined };
     const options = rivalFees === undefined ? usual : await outbiddingWith(usual, rivalFees);
+    const signed = this.unsent?.digest === digest ? this.unsent.transaction : undefined;
+    const isResent = signed?.nonce === nonce;
+    if (isResent) await record(signed);
     let receipt: TransactionReceipt;
     try {
-      receipt = await sendAndConfirm(this.signer, { ...request, nonce }, options);
+      if (isResent) receipt = await resumeSending(this.signer, signed, options);
+      else receipt = await sendAndConfirm(this.signer, { ...request, nonce }, options);
     } catch (error) {
       const hasLostNonce = sent !== undefined && (await this.settleFailure(sent, error));
       if (!hasLostNonce || replaces !== "recorded") throw explainFailure(what, error);
@@ -130,6 +142,17 @@ export class CommandSender {
     await this.record.finish({ hash: receipt.hash, result: storeReceipt(receipt, usedNonce) });
     if (sent?.isSentByWallet === false) await this.cancelDisplaced(usedNonce, receipt, digest);
     return receipt;
+  }
+
+  private async begin(step: Omit<Step, "reads" | "done">): Promise<void> {
+    try {
+      await this.record.begin(step);
+    } catch (error) {
+      if (!(error instanceof UnusableFolderError) || step.emergency === undefined) throw error;
+      this.options.say?.(`${error.message} This transaction is urgent, so it is sent without one.`);
+      this.record.detach();
+      await this.record.begin(step);
+    }
   }
 
   /** Keeps a failed step in the record if it can still take effect. Returns true if another transaction has its nonce. */

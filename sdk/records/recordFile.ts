@@ -4,7 +4,7 @@ import { dirname, isAbsolute, join } from "node:path";
 import * as z from "zod";
 import { FIRST_VERSION, versionOfJson } from "../../protocol/storedVersion";
 import { createFolder, nodeFileSystem, replaceFile, syncFolder } from "../store/fileSystem";
-import { RecordError } from "./recordError";
+import { RecordError, UnusableFolderError } from "./recordError";
 
 // The file of an unfinished command. It needs Node.
 
@@ -41,6 +41,10 @@ const STEP = z.object({
   reads: z.record(z.string(), z.array(RESPONSE)),
   /** The transaction on layer 1, until it is settled. */
   transaction: TRANSACTION.optional(),
+  /** The value of `--nonce` in the run that sent the transaction. Giving it again confirms nothing. */
+  namedNonce: z.number().optional(),
+  /** The call, if it is a pause or another emergency measure. */
+  emergency: z.object({ to: z.string(), data: z.string() }).optional(),
   /** What any other kind of step sends, until it is settled. */
   payload: z.unknown().optional(),
   /** Is present once the step is settled. */
@@ -52,6 +56,8 @@ const RECORD = z.object({
   command: z.string(),
   /** A random ID of the run that has opened the record last. */
   owner: z.string(),
+  /** When the last step was written, in ISO 8601. */
+  time: z.string(),
   steps: z.array(STEP).readonly(),
 });
 
@@ -89,7 +95,7 @@ const restoreBigInt = (_key: string, value: unknown): unknown =>
 /** Returns undefined if there is no record. Throws a `RecordError` if there is one that this release cannot read. */
 export async function readRecord(path: string): Promise<RecordContent | undefined> {
   const text = await readFile(path, "utf8").catch((cause: NodeJS.ErrnoException) => {
-    if (cause.code === "ENOENT") return undefined;
+    if (cause.code === "ENOENT" || cause.code === "ENOTDIR") return undefined;
     throw unusableFolder(cause);
   });
   if (text === undefined) return undefined;
@@ -121,7 +127,7 @@ export async function removeRecord(path: string): Promise<void> {
 }
 
 function unusableFolder(cause: Error): RecordError {
-  return new RecordError(
+  return new UnusableFolderError(
     `Cannot keep the record that protects this command from paying twice (${cause.message}). Make that folder ` +
       "writable, or set XDG_STATE_HOME to one that is.",
     { cause },

@@ -19,6 +19,10 @@ export interface Resumption extends Layer2Resumption {
   readonly confirmResend?: (what: string, transaction: InFlight) => Promise<Pick<SendOptions, "fees" | "maxPrice">>;
   /** Asks the user in person, whatever flags were given. Returns false if nobody can answer. */
   readonly ask?: (question: string) => Promise<boolean>;
+  /** Returns true if an emergency measure that was mined this many seconds ago, and would succeed again, may have been undone. */
+  readonly mayBeUndone?: (data: string, ageSeconds: number) => boolean;
+  /** Resends a dropped transaction at once, instead of when the command reaches its step with the same call. */
+  readonly resendsAtOnce?: boolean;
 }
 
 type Options = SendOptions & Resumption & { readonly pollMs: number; readonly nonce?: number | undefined };
@@ -26,59 +30,80 @@ type Options = SendOptions & Resumption & { readonly pollMs: number; readonly no
 /** The number of polls for which a wallet's pending transaction is awaited before its user is asked about it. */
 const WALLET_POLLS = 60;
 
-/** Finds out what an earlier run has done, settles its step in flight, reports both, and starts the replay. It needs Node. */
+/**
+ * What has become of the last step.
+ * - `settled`: it is done, or has been dropped from the record.
+ * - `outdated`: the command builds it afresh.
+ * - `unsent`: no node has its transaction, which is sent again if the command still makes the same call.
+ */
+type LastStep = "settled" | "outdated" | "unsent";
+
+/**
+ * Finds out what an earlier run has done, settles its step in flight, reports both, and starts the replay. It needs Node.
+ * @returns The last step if its transaction can be sent again as it is.
+ */
 export async function resumeCommand(
   record: CommandRecord,
   signer: Signer,
   nonces: NonceChooser,
   options: Options,
-): Promise<void> {
+): Promise<Step | undefined> {
   const provider = providerOf(signer);
+  const account = await signer.getAddress();
   const isLocal = isLocalChain((await provider.getNetwork()).chainId);
-  if (await isFromAnotherChain(provider, record.history, isLocal)) {
+  if (await isFromAnotherChain(provider, record.history, isLocal, options.needsFinality === true)) {
     options.say?.("An earlier run of this command was on a chain that has been reset or forked, so it does not count.");
-    return record.discard();
+    await record.discard();
+    return undefined;
   }
-  options.say?.("Resuming an earlier run of this command, which did not finish.");
-  const { transaction, payload } = record.history.at(-1) as Step;
+  options.say?.(`Resuming a run of this command from ${record.interruptedAt}, which did not finish.`);
+  const step = record.history.at(-1) as Step;
   for (const { done } of record.history) if (isStoredReceipt(done?.result)) nonces.use(done.result.nonce);
-  let isSettled = true;
-  if (transaction !== undefined) isSettled = await settle(record, signer, nonces, transaction, options, isLocal);
-  if (payload !== undefined) isSettled = await settleSubmission(record, provider, await signer.getAddress(), options);
-  for (const { what, done } of record.history) {
+  let last: LastStep = "settled";
+  if (step.transaction !== undefined) last = await settle(record, signer, nonces, step, options, isLocal);
+  if (step.payload !== undefined && !(await settleSubmission(record, provider, account, options))) last = "outdated";
+  if (last === "settled" && (await hasLapsed(provider, account, record.history.at(-1), options, isLocal))) {
+    options.say?.(`  done, but may have been undone since: ${step.what}`);
+    last = "outdated";
+  }
+  const isReplayed = last === "settled" || (last === "unsent" && !step.isRepeatable);
+  const count = record.history.length - (isReplayed ? 0 : 1);
+  for (const { what, done } of record.history.slice(0, count)) {
     if (done !== undefined) options.say?.(`  ${done.hasFailed ? "reverted" : "already done"}: ${what}: ${done.hash}`);
   }
-  record.startReplay(record.history.length - (isSettled ? 0 : 1));
+  record.startReplay(count);
+  return last === "unsent" ? step : undefined;
 }
 
-/** Settles the transaction in flight. Returns false if the command should build that step afresh instead. */
 async function settle(
   record: CommandRecord,
   signer: Signer,
   nonces: NonceChooser,
-  recorded: InFlight,
+  step: Step,
   options: Options,
   isLocal: boolean,
-): Promise<boolean> {
+): Promise<LastStep> {
   const provider = providerOf(signer);
-  const { what, digest, isRepeatable } = record.history.at(-1) as Step;
+  const { what, isRepeatable } = step;
+  const recorded = step.transaction as InFlight;
   const { from, nonce, isSentByWallet } = recorded;
   const isUnused = async (block: "latest" | "pending"): Promise<boolean> =>
     (await nonceAt(provider, from, block)) <= nonce;
   const isUnmined = await isUnused("latest");
   let offer: SendOptions = isSentByWallet && isUnmined ? { timeoutMs: WALLET_POLLS * options.pollMs } : {};
   if (!isSentByWallet && isUnmined) {
+    const isOutdated = await wouldFail(provider, recorded, isLocal);
     // The nonce is read after the simulation, which also fails if the transaction has just been mined.
-    if ((await wouldFail(provider, recorded, isLocal)) && (await isUnused("pending"))) {
-      options.say?.(`  not sent, and out of date: ${what}`);
+    if ((isOutdated || options.resendsAtOnce !== true) && (await isUnused("pending"))) {
+      options.say?.(`  not sent${isOutdated ? ", and out of date" : " yet"}: ${what}`);
       nonces.pin(nonce);
-      return false;
+      return isOutdated ? "outdated" : "unsent";
     }
     offer = (await options.confirmResend?.(what, recorded)) ?? {};
   }
   let sent = recorded;
   const update = async (transaction: InFlight): Promise<void> => {
-    await record.begin({ what, digest, isRepeatable, transaction });
+    await record.begin({ ...step, transaction });
     sent = transaction;
   };
   try {
@@ -86,23 +111,45 @@ async function settle(
     const receipt = await resumeSending(signer, recorded, { ...options, ...offer, mayDisplace, record: update });
     await record.finish({ hash: receipt.hash, result: storeReceipt(receipt, sent.nonce) });
     nonces.use(sent.nonce);
-    return true;
+    return "settled";
   } catch (error) {
     if (!(error instanceof UnconfirmedError)) throw error;
     // The chain shows whether a repeatable step has taken effect, so its transaction need not be found.
     const isUntraced = error.outcome === "untraced";
     if ((isUntraced && !isRepeatable) || (isSentByWallet && error.outcome !== "reverted")) {
+      if (options.nonce !== undefined && options.nonce !== step.namedNonce) return "outdated";
+      // From now on, the flag is the user's answer to the doubt.
+      await record.begin({ ...step, transaction: sent, namedNonce: undefined });
       await requireConsent(provider, `${what}: ${error.message}`, from, options);
-      return false;
+      return "outdated";
     }
     if (error.outcome === "unknown") throw explainFailure(what, error);
     options.say?.(`  ${isUntraced ? "not traced" : "not done"}: ${what}: ${error.message}`);
     await record.drop();
-    return true;
+    return "settled";
   }
 }
 
-async function wouldFail(provider: Provider, transaction: InFlight, isLocal: boolean): Promise<boolean> {
+/** Returns true if a step is an emergency measure that must not count as done, because it may be needed again. */
+async function hasLapsed(
+  provider: Provider,
+  from: string,
+  step: Step | undefined,
+  { mayBeUndone }: Options,
+  isLocal: boolean,
+): Promise<boolean> {
+  const receipt = step?.done?.result;
+  if (step?.emergency === undefined || mayBeUndone === undefined || !isStoredReceipt(receipt)) return false;
+  const [mined, latest] = await Promise.all([provider.getBlock(receipt.blockNumber), provider.getBlock("latest")]);
+  const isSuspect = mayBeUndone(step.emergency.data, (latest?.timestamp ?? 0) - (mined?.timestamp ?? 0));
+  return isSuspect && !(await wouldFail(provider, { from, value: 0n, ...step.emergency }, isLocal));
+}
+
+async function wouldFail(
+  provider: Provider,
+  transaction: Pick<InFlight, "from" | "to" | "data" | "value" | "gasLimit">,
+  isLocal: boolean,
+): Promise<boolean> {
   const { from, to, data, value, gasLimit = null } = transaction;
   try {
     // An idle local node's latest block has an old timestamp.
@@ -116,7 +163,6 @@ async function wouldFail(provider: Provider, transaction: InFlight, isLocal: boo
 
 /** Throws unless the user accepts that a transaction is sent again although the first may have paid, or may still. */
 async function requireConsent(provider: Provider, doubt: string, from: string, options: Options): Promise<void> {
-  if (options.nonce !== undefined) return;
   const check = "Check the account's transactions in your wallet and in a block explorer";
   if ((await options.ask?.(`${doubt}\n${check}. Sending it again could pay twice. Send it again?`)) === true) return;
   const nonce = await nonceAt(provider, from, "latest");
@@ -126,7 +172,12 @@ async function requireConsent(provider: Provider, doubt: string, from: string, o
 }
 
 /** Returns true if the steps belong to a chain with the same genesis block and ID, such as a fork or a reset local one. */
-async function isFromAnotherChain(provider: Provider, steps: readonly Step[], isLocal: boolean): Promise<boolean> {
+async function isFromAnotherChain(
+  provider: Provider,
+  steps: readonly Step[],
+  isLocal: boolean,
+  wasFinal: boolean,
+): Promise<boolean> {
   const transaction = steps.at(-1)?.transaction;
   if (isLocal && transaction !== undefined) {
     if ((await latestBlock(provider)) < transaction.afterBlock) return true;
@@ -135,9 +186,11 @@ async function isFromAnotherChain(provider: Provider, steps: readonly Step[], is
   const receipt = steps.map(({ done }) => done?.result).findLast(isStoredReceipt);
   if (receipt === undefined || (await provider.getTransactionReceipt(receipt.hash)) !== null) return false;
   const block = await provider.getBlock(receipt.blockNumber);
-  if (block !== null || isLocal) return block?.hash !== receipt.blockHash;
+  if (block?.hash === receipt.blockHash) return false;
+  // On another chain, a reorganization may have returned the transaction to the pool.
+  if (isLocal || (wasFinal && block !== null)) return true;
   throw new RecordError(
-    `The RPC endpoint does not have block ${receipt.blockNumber}, in which an earlier run of this command sent ` +
-      `${receipt.hash}. Run the command again when the endpoint has caught up, or use another one.`,
+    `The RPC endpoint does not show the transaction ${receipt.hash}, which an earlier run of this command saw in ` +
+      `block ${receipt.blockNumber}. Run the command again once it does, or use another endpoint.`,
   );
 }

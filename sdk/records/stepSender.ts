@@ -30,7 +30,7 @@ export class StepSender {
   static async open(command: Command | undefined, signer: Signer, options: CommandOptions): Promise<StepSender> {
     const provider = providerOf(signer);
     const record = new CommandRecord(command, (await provider.getNetwork()).chainId);
-    const sender = await CommandSender.open(record, signer, options);
+    const sender = await CommandSender.open(record, signer, { ...options, resendsAtOnce: true });
     for (const { digest } of record.history) await record.replay(digest);
     const steps = new StepSender(record, sender, provider);
     await steps.tidy();

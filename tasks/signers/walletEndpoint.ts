@@ -27,8 +27,10 @@ const DECISION_MS = 60 * 60_000;
 /** The error code with which Clef and geth end a request that nobody has approved in time. */
 const TIMED_OUT = -32_002;
 const NO_METHOD = -32_601;
-/** Errors that a wallet passes on from its own node, which may have the transaction all the same. */
-const IN_DOUBT: ReadonlySet<string> = new Set(["known", "nonceUsed", "busy"]);
+/** The error codes of EIP-1193 for a request that the user has declined, or that needs an authorization. */
+const DECLINED: ReadonlySet<unknown> = new Set([4_001, 4_100]);
+/** The errors from a wallet's own node that rule out a broadcast. After any other, the node may have the transaction. */
+const REFUSED: ReadonlySet<string> = new Set(["insufficientFunds", "underpriced", "nonceAhead", "reserved"]);
 const NEVER = new AbortController().signal;
 
 /** Client for a wallet's JSON-RPC endpoint. It identifies the wallet once, and then calls only its own methods. */
@@ -145,7 +147,9 @@ function rejectionOf(url: string, error: unknown): Error {
   const method = isRejected ? error.method : error instanceof RelayerError ? error.context.method : undefined;
   const reason = describeError(error).replace(`${url}: `, "");
   const isLate = isRejected && error.code === TIMED_OUT;
-  if (method === SENDS && (!isRejected || isLate || IN_DOUBT.has(classifyRejection(error)))) {
+  const isRefused =
+    isRejected && (DECLINED.has(error.code) || error.code === NO_METHOD || REFUSED.has(classifyRejection(error)));
+  if (method === SENDS && !isRefused) {
     return new NoWalletResponseError(`the wallet at ${url}: ${reason}`, { cause: error });
   }
   if (error instanceof RelayerError && error.context.isTlsFailure === true) {

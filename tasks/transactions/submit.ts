@@ -11,6 +11,7 @@ import { priceOf } from "../../sdk/chain/fees";
 import { feesToOffer, offerFor } from "../openSender";
 import { hasReverted } from "../../sdk/chain/awaitReceipt";
 import { RecordError } from "../../sdk/records/recordError";
+import { isEmergencyCall } from "../safetyCalls";
 
 export interface Call {
   readonly to: string;
@@ -55,7 +56,8 @@ export async function submit(session: Session, what: string, call: Call): Promis
     const gasLimit = call.gasLimit ?? limitFor(call, await session.provider.estimateGas({ from: address, ...request }));
     const { question, ...offer } = await offerFor(session, what, gasLimit, await sender.outbiddingPrice());
     await session.confirm(question, call);
-    return sender.send(what, { ...request, gasLimit }, { ...offer, simulate, isRepeatable: call.isRepeatable });
+    const step = { ...offer, simulate, isRepeatable: call.isRepeatable, isEmergency: isEmergencyCall(call.data) };
+    return sender.send(what, { ...request, gasLimit }, step);
   };
   const receipt = await withExplainedErrors(session, async () => (await sender.replay(what, call)) ?? send());
   runOf(session.hre).mined.push({ what, hash: receipt.hash });

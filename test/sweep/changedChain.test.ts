@@ -16,7 +16,7 @@ import { readFiles } from "./harness/files";
 import { Interrupter } from "./harness/interrupter";
 import type { Point } from "./harness/points";
 import { interceptGlobals } from "./harness/program";
-import type { Scenario } from "./harness/scenario";
+import { titleOf, type Scenario } from "./harness/scenario";
 import { useStateFolder } from "./harness/sweep";
 import { DECLARING } from "./scenarios/apps/distribution";
 import { ATTESTING_CREDIT } from "./scenarios/apps/eas";
@@ -27,8 +27,11 @@ import { REGISTERING } from "./scenarios/apps/people";
 import type { SecondChain } from "./scenarios/apps/secondChain";
 import { CORRECTING_PRICE, SELLING_TOKEN } from "./scenarios/apps/swap";
 import { AS_MULTISIG, DAY, OTHER, SENDER } from "./scenarios/home";
+import { SCENARIOS } from "./scenarios/all";
 
-describe("An application's task that is run again after the chain has changed", () => {
+const scenarioOf = (title: string): Scenario => SCENARIOS.find((each) => titleOf(each) === title)!;
+
+describe("A task that is run again after the chain has changed", () => {
   let cleanup: AsyncDisposableStack;
   beforeEach(() => {
     cleanup = new AsyncDisposableStack();
@@ -129,5 +132,23 @@ describe("An application's task that is run again after the chain has changed", 
     const { rerun, records } = await stopAfter(echoing("failed"), 1);
     expect(await rerun()).to.contain("The message failed");
     expect(records()).to.deep.equal([]);
+  });
+
+  it("pauses a lane again if it was unpaused after the interrupted pause", async () => {
+    const { contracts, run, rerun } = await stopAfter(scenarioOf("role:call without a delay"), 1);
+    const unpause = { contract: "Gateway", function: "unpauseLane", args: "56", ...AS_MULTISIG };
+    const isPaused = async (): Promise<boolean> => (await contracts.gateway.laneState(56)).paused;
+    await run("role:call", unpause);
+    await time.increase(3 * DAY);
+    if (await isPaused()) await run("role:call", unpause);
+    expect(await isPaused()).to.equal(false);
+    expect([await rerun(), await isPaused()]).to.deep.equal([undefined, true]);
+  });
+
+  it("pauses a token again if it was unpaused right after the interrupted pause", async () => {
+    const { chain, run, rerun } = await stopAfter(scenarioOf("qsc:pause"), 1);
+    await run("qsc:pause", { token: "GOLD", unpause: true });
+    expect(await rerun()).to.equal(undefined);
+    expect(await chain.transactions()).to.have.length(3);
   });
 });

@@ -23,6 +23,23 @@ describe("commandOf", () => {
     expect(new Set(variants.map((args) => deposit(args).identity)).size).to.equal(variants.length);
   });
 
+  it("ignores the endpoint of another chain and the folder of a file, and stores no API key", () => {
+    const of = (name: string, args: object) => commandOf(hre.tasks[name] as TaskDefinition, { ...args });
+    const viaUrl = of("qsc:exchange", { amount: "1", target: "https://rpc.example/secret-key" });
+    expect(viaUrl).to.deep.equal(of("qsc:exchange", { amount: "1", unchecked: true }));
+    expect(of("fund", { list: "./keys/a.json" }).identity).to.equal(of("fund", { list: "/srv/keys/a.json" }).identity);
+  });
+
+  it("stores no parameter that takes an RPC URL", () => {
+    for (const task of Object.values(hre.tasks).filter(({ paramDefinitions }) => "nonce" in paramDefinitions)) {
+      const endpoints = Object.values(task.paramDefinitions).filter(({ description }) =>
+        /RPC URL/.test(description ?? ""),
+      );
+      const args = Object.fromEntries(endpoints.map(({ name }) => [name, "https://rpc.example/secret-key"]));
+      expect(JSON.stringify(commandOf(task, args))).not.to.contain("secret-key");
+    }
+  });
+
   it("shows a line that can be pasted into a shell", () => {
     expect(deposit({ to: "a b;c", yes: true }).line).to.equal("layer2:deposit --amount 10 --to 'a b;c'");
   });

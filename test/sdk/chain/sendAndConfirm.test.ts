@@ -2,7 +2,17 @@ import { HardhatEthersProvider } from "@nomicfoundation/hardhat-ethers/internal/
 import { HardhatEthersSigner } from "@nomicfoundation/hardhat-ethers/signers";
 import { mine, setCode, takeSnapshot } from "@nomicfoundation/hardhat-network-helpers";
 import { expect } from "chai";
-import { JsonRpcProvider, Network, NonceManager, VoidSigner, Wallet, hexlify, randomBytes, type Signer } from "ethers";
+import {
+  JsonRpcProvider,
+  Network,
+  NonceManager,
+  VoidSigner,
+  Wallet,
+  hexlify,
+  randomBytes,
+  toQuantity,
+  type Signer,
+} from "ethers";
 import { ethers, network } from "hardhat";
 import { BackwardsCompatibilityProviderAdapter } from "hardhat/internal/core/providers/backwards-compatibility";
 import { HttpProvider } from "hardhat/internal/core/providers/http";
@@ -155,6 +165,17 @@ describe("sendAndConfirm", () => {
     caching.destroy();
     expect(new Set(receipts.map(({ hash }) => hash)).size).to.equal(3);
     expect(await ethers.provider.getBalance(to)).to.equal(3n * VALUE);
+  });
+
+  it("pays twice for two identical calls if a lagging node of a live chain has not seen the first", async () => {
+    const provider = new JsonRpcProvider(endpoint.url, 31_337, { staticNetwork: true, cacheTimeout: -1 });
+    provider.getNetwork = async () => new Network("live", 5_611);
+    const signer = (await ethers.provider.getSigner(0)).connect(provider);
+    const stale = toQuantity(await signer.getNonce());
+    endpoint.inject("eth_getTransactionCount", async () => stale, Infinity);
+    await pay(signer);
+    await pay(signer);
+    expect(await ethers.provider.getBalance(to)).to.equal(2n * VALUE);
   });
 
   it("uses the sendTransaction of a wallet that overrides it", async () => {

@@ -2,8 +2,8 @@ import { globSync, readFileSync, statSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { mine, setCode, takeSnapshot } from "@nomicfoundation/hardhat-network-helpers";
 import { expect } from "chai";
-import { NonceManager, keccak256 } from "ethers";
-import { network } from "hardhat";
+import { Network, NonceManager, keccak256 } from "ethers";
+import { ethers, network } from "hardhat";
 import { RecordError } from "../../../sdk/records/recordError";
 import { refusing, type Fault } from "../../support/endpoints/unreliableEndpoint";
 import { errorOf } from "../../support/expectError";
@@ -77,16 +77,44 @@ describe("CommandSender", () => {
       expect(await scene.paid()).to.equal(110n);
     });
 
-    it("stops a second run that would send something else, and then lets a third start afresh", async () => {
+    it("stops a second run that would send something else, and finishes once its input is restored", async () => {
       const paying =
         (value: bigint): Body =>
         (sender) =>
           sender.send(`Pay ${value}`, { to: scene.payee, value });
       await scene.run("pay file", paying(5n), { stopAfter: 1 });
       expect(await messageOf(scene.run("pay file", paying(70n)))).to.contain("Pay 5");
-      expect(await scene.paid()).to.equal(5n);
-      await scene.run("pay file", paying(70n));
-      expect(await scene.paid()).to.equal(75n);
+      await messageOf(scene.run("pay file", paying(70n)));
+      await scene.run("pay file", paying(5n));
+      expect([await scene.paid(), records()]).to.deep.equal([5n, []]);
+    });
+
+    it("lets a second run correct a step that no node has, and does not repeat the one before it", async () => {
+      const paying =
+        (second: bigint): Body =>
+        async (sender) => {
+          for (const value of [100n, second]) await sender.send(`Pay ${value}`, { to: scene.payee, value });
+        };
+      scene.restoreEndpoint(() => {
+        scene.endpoint.inject(RAW, (pass) => pass().finally(mine));
+        scene.endpoint.inject(RAW, refusing("insufficient funds for gas * price + value"));
+      });
+      await messageOf(scene.run("pay file", paying(20n)));
+      await scene.run("pay file", paying(2n));
+      expect(await scene.paid()).to.equal(102n);
+    });
+
+    it("stays if a reorganization has removed one of its transactions from a live chain", async () => {
+      const snapshot = await takeSnapshot();
+      scene.endpoint.provider.getNetwork = async () => new Network("live", 5_611);
+      const signer = await ethers.provider.getSigner(0);
+      const live = { signer: signer.connect(scene.endpoint.provider) };
+      scene.endpoint.inject("eth_sendTransaction", (pass) => pass().finally(mine), Infinity);
+      await scene.pay([1n, 10n], { ...live, stopAfter: 2 });
+      await snapshot.restore();
+      await mine(3);
+      expect(await messageOf(scene.pay([1n, 10n], live))).to.contain("does not show the transaction");
+      expect(records()).to.have.lengthOf(1);
     });
 
     it("is taken over by a second run, after which the first sends nothing more", async () => {
@@ -123,6 +151,12 @@ describe("CommandSender", () => {
       expect(await messageOf(scene.pay([5n]))).to.contain("XDG_STATE_HOME");
       expect(scene.broadcasts).to.deep.equal([]);
     });
+
+    it("does not hold up an emergency call if it cannot be written", async () => {
+      writeFileSync(stateFolder(), "");
+      await scene.run("pause", (sender) => sender.send("Pause", { to: scene.payee, value: 5n }, { isEmergency: true }));
+      expect(await scene.paid()).to.equal(5n);
+    });
   });
 
   describe("with a transaction that is not mined", () => {
@@ -144,6 +178,13 @@ describe("CommandSender", () => {
       await scene.pay([5n]);
       expect(new Set(scene.broadcasts.map(({ hash }) => hash)).size).to.equal(1);
       expect(await scene.paid()).to.equal(5n);
+    });
+
+    it("signs again at the same nonce if the recorded price is above the second run's ceiling", async () => {
+      scene.restoreEndpoint(() => scene.endpoint.inject(RAW, refusing("tx fee exceeds the configured cap")));
+      await messageOf(scene.pay([5n], { price: 50_000 }));
+      await scene.pay([5n]);
+      expect([prices(), await scene.paid()]).to.deep.equal([[gwei(10)], 5n]);
     });
 
     it("does not resend recorded bytes that would now revert", async () => {
@@ -295,6 +336,17 @@ describe("CommandSender", () => {
       await scene.pay([5n], { ...wallet(), stopAfter: 1 });
       await scene.pay([5n], wallet());
       expect([await scene.paid(), scene.broadcasts.length]).to.deep.equal([5n, 1]);
+    });
+
+    it("does not take the --nonce of the first run for a confirmation", async () => {
+      scene.minPrice = NEVER;
+      await scene.pay([5n], { ...wallet(), nonce: 0, stopAfter: 1 });
+      await scene.dropPending();
+      scene.minPrice = 0n;
+      await messageOf(scene.pay([5n], { ...wallet(), nonce: 0 }));
+      expect(scene.broadcasts).to.have.lengthOf(1);
+      await scene.pay([5n], { ...wallet(), nonce: 0 });
+      expect(await scene.paid()).to.equal(5n);
     });
 
     for (const [name, consent] of Object.entries({ "--nonce": { nonce: 0 }, "a yes": { ask: async () => true } })) {
