@@ -142,14 +142,18 @@ function explained<Result>(url: string, request: Promise<Result>): Promise<Resul
   return waiting.catch((error: unknown) => Promise.reject(rejectionOf(url, error)));
 }
 
+/** Returns true if a wallet's error shows that it has broadcast nothing. */
+function isRefusal(error: RpcError): boolean {
+  if (DECLINED.has(error.code) || error.code === NO_METHOD) return true;
+  return /unknown account|revert/i.test(error.message) || REFUSED.has(classifyRejection(error));
+}
+
 function rejectionOf(url: string, error: unknown): Error {
   const isRejected = error instanceof RpcError;
   const method = isRejected ? error.method : error instanceof RelayerError ? error.context.method : undefined;
   const reason = describeError(error).replace(`${url}: `, "");
   const isLate = isRejected && error.code === TIMED_OUT;
-  const isRefused =
-    isRejected && (DECLINED.has(error.code) || error.code === NO_METHOD || REFUSED.has(classifyRejection(error)));
-  if (method === SENDS && !isRefused) {
+  if (method === SENDS && !(isRejected && isRefusal(error))) {
     return new NoWalletResponseError(`the wallet at ${url}: ${reason}`, { cause: error });
   }
   if (error instanceof RelayerError && error.context.isTlsFailure === true) {

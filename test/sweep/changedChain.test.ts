@@ -147,7 +147,7 @@ describe("A task that is run again after the chain has changed", () => {
 
   it("pauses a token again if it was unpaused right after the interrupted pause", async () => {
     const { chain, run, rerun } = await stopAfter(scenarioOf("qsc:pause"), 1);
-    await run("qsc:pause", { token: "GOLD", unpause: true });
+    await run("qsc:pause", { token: "GAME", unpause: true });
     expect(await rerun()).to.equal(undefined);
     expect(await chain.transactions()).to.have.length(3);
   });

@@ -120,6 +120,7 @@ describe("WalletEndpoint", () => {
     [4_001, "User rejected the request", false],
     [-32_000, "unknown account", false],
     [-32_000, "already known", true],
+    [-32_603, "Internal error", true],
     [-32_002, "request timed out", true],
     [-32_005, "limit exceeded", true],
   ] as const) {
