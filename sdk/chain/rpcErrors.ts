@@ -1,3 +1,5 @@
+import { EVM_FAILURE } from "../../protocol/evmFailure";
+
 /**
  * Matches Hardhat's errors for an unreachable network and for a response that is not JSON, such as a proxy's error
  * page.
@@ -42,5 +44,6 @@ export function nodeErrorOf(error: unknown): NodeError {
  * error may pass, or come from a node that does not have the block yet.
  */
 export function isRejectedCall(error: unknown): boolean {
-  return /revert|out of gas|opcode|funds|allowance/i.test(nodeErrorOf(error).message);
+  const { message } = nodeErrorOf(error);
+  return EVM_FAILURE.test(message) || /funds|allowance/i.test(message);
 }

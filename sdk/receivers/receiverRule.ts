@@ -1,4 +1,5 @@
 import { ZeroAddress } from "ethers";
+import { EVM_FAILURE } from "../../protocol/evmFailure";
 
 // The one rule for receivers, which docs/concepts/receivers.md describes.
 
@@ -101,7 +102,7 @@ function falseIfUnanswered(lookup: Promise<boolean>): Promise<boolean> {
 export async function isToken(chain: Pick<ReceiverChain, "call">, to: string): Promise<boolean> {
   const read = (data: string): Promise<string> =>
     chain.call({ to, data }).catch((error: unknown) => {
-      if (/CALL_EXCEPTION|revert|invalid opcode/i.test(`${error}`)) return "0x";
+      if (EVM_FAILURE.test(`${error}`) || `${error}`.includes("CALL_EXCEPTION")) return "0x";
       throw error;
     });
   return /^0x.{64}$/.test(await read(TOTAL_SUPPLY_CALL)) || /^0x0{63}1$/.test(await read(IS_ERC1155_CALL));

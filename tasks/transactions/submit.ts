@@ -12,6 +12,7 @@ import { feesToOffer, offerFor } from "../openSender";
 import { hasReverted } from "../../sdk/chain/awaitReceipt";
 import { RecordError } from "../../sdk/records/recordError";
 import { isEmergencyCall } from "../safetyCalls";
+import { EVM_FAILURE } from "../../protocol/evmFailure";
 
 export interface Call {
   readonly to: string;
@@ -59,8 +60,10 @@ export async function submit(session: Session, what: string, call: Call): Promis
     const step = { ...offer, simulate, isRepeatable: call.isRepeatable, isEmergency: isEmergencyCall(call.data) };
     return sender.send(what, { ...request, gasLimit }, step);
   };
-  const receipt = await withExplainedErrors(session, async () => (await sender.replay(what, call)) ?? send());
+  const replayed = await withExplainedErrors(session, () => sender.replay(what, call));
+  const receipt = replayed ?? (await withExplainedErrors(session, send));
   runOf(session.hre).mined.push({ what, hash: receipt.hash });
+  if (replayed !== undefined) return receipt;
   session.say(`  mined in block ${receipt.blockNumber}, ${receipt.gasUsed} gas: ${receipt.hash}`);
   return receipt;
 }
@@ -96,7 +99,7 @@ export async function submitUnlessReverting(
 /** Returns true if the call itself failed. The sender's lack of funds does not count, because it stops every call. */
 export function isRevert(error: unknown): boolean {
   if (error instanceof RecordError) return hasReverted(error.cause);
-  return error !== undefined && /revert|out of gas|opcode/i.test(nodeErrorOf(error).message);
+  return error !== undefined && EVM_FAILURE.test(nodeErrorOf(error).message);
 }
 
 /** A call with its description. */

@@ -1,7 +1,7 @@
 import { expect } from "chai";
 import { ZeroAddress } from "ethers";
 import { ethers } from "hardhat";
-import { findLoss, knownLoss, type ReceiverChain } from "../../../sdk/receivers/receiverRule";
+import { isToken, findLoss, knownLoss, type ReceiverChain } from "../../../sdk/receivers/receiverRule";
 import { checkReceiver } from "../../../sdk/receivers/requireReceiver";
 import { codeOf } from "../../support/failures";
 import { namedWallet } from "../../support/namedWallet";
@@ -59,6 +59,17 @@ describe("The rule for receivers", () => {
     expect(await findLoss(RECEIVER, { chain: chainWith("0x", 1), isGuest })).to.equal(undefined);
     expect(await findLoss(RECEIVER, { chain: chainWith("0x"), isGuest: down })).to.equal(undefined);
   });
+
+  for (const message of [
+    "gas uint64 overflow",
+    "invalid jump destination",
+    "stack underflow (0 <=> 1)",
+    "out of gas",
+  ]) {
+    it(`takes a contract for no token if BSC's node answers "${message}"`, async () => {
+      expect(await isToken({ call: () => Promise.reject(new Error(message)) }, ethers.ZeroAddress)).to.equal(false);
+    });
+  }
 
   it("throws CHAIN_FAILED instead of accepting a contract that the node fails to call", async () => {
     const chain = { ...chainWith("0x60"), call: () => Promise.reject(new Error("503")) };
