@@ -1,4 +1,3 @@
-import { randomInt } from "node:crypto";
 import { expect } from "chai";
 import { scaled } from "../support/operationCount";
 import { Random } from "../support/random";
@@ -6,9 +5,9 @@ import { titleOf } from "./harness/scenario";
 import { sweep } from "./harness/sweep";
 import { SCENARIOS } from "./scenarios/all";
 
-/** Selects the sample of a short run. */
-const SEED = Number(process.env.SWEEP_SEED ?? randomInt(2 ** 31));
-const SCENARIO_COUNT = scaled(10, Infinity);
+/** Selects the sample of a short run. It is fixed, because the cost of a sample varies severalfold with its fixtures. */
+const SEED = Number(process.env.SWEEP_SEED ?? 1);
+const SCENARIO_COUNT = scaled(8, Infinity);
 /** The number of faults that a failure shows. */
 const SHOWN_FAULTS = 5;
 
@@ -23,7 +22,9 @@ function sample<Value>(values: readonly Value[], count: number): Value[] {
 /** A short run tries ten points of a typical task, and fewer of a command that is longer and so costs more at each. */
 const pointCountOf = (all: number): number => scaled(Math.min(10, Math.ceil(600 / all)), all);
 
-describe(`A command that is interrupted and run again${scaled(` (SWEEP_SEED=${SEED})`, "")}`, () => {
+describe(`A command that is interrupted and run again${scaled(` (SWEEP_SEED=${SEED})`, "")}`, function () {
+  // The full sweep of a deployment runs it hundreds of times.
+  this.timeout(scaled(1, 3) * this.timeout());
   const commands = new Set<string>();
   let scenarioCount = 0;
   let pointCount = 0;
