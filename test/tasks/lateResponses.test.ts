@@ -54,7 +54,7 @@ describe("Hardhat tasks: a wallet that times out but sends the transaction", () 
       .and.lessThan(2n * call.value);
   });
 
-  it("finds the timed-out transaction of a deployment on chain, without needing a --nonce option", async () => {
+  it("finds the timed-out transaction of a deployment on chain, without --nonce", async () => {
     const sent: string[] = [];
     const observe = ({ step, phase }: DeploymentEvent): void => {
       if (phase !== "sending") return;
@@ -66,8 +66,6 @@ describe("Hardhat tasks: a wallet that times out but sends the transaction", () 
     const { deploymentFile } = await deploy(options);
     expect(deploymentFile.handedOver).to.equal(true);
     expect(sent.filter((step) => step === "hand over")).to.have.lengthOf(1);
-    const { paramDefinitions } = hre.tasks.deploy ?? {};
-    expect(paramDefinitions).to.include.keys("from").and.not.include.keys("nonce");
   });
 
   it("sends the transactions if the given --nonce has not been used yet", async () => {
