@@ -1,15 +1,18 @@
-import * as z from "zod";
+import * as z from "zod/mini";
 import { versionOf } from "../protocol/storedVersion";
 import { SdkError } from "./errors";
 import { requireKnownVersion } from "./store/knownVersion";
 
-const CONTRACT = z.object({ address: z.string().regex(/^0x[0-9a-fA-F]{40}$/), block: z.number().int().nonnegative() });
+const CONTRACT = z.object({
+  address: z.string().check(z.regex(/^0x[0-9a-fA-F]{40}$/)),
+  block: z.int().check(z.nonnegative()),
+});
 const DEPLOYMENT_FILE = z.object({
-  chainId: z.number().int().positive(),
+  chainId: z.int().check(z.positive()),
   contracts: z.record(z.string(), CONTRACT),
-  external: z.record(z.string(), CONTRACT).catch({}),
+  external: z.catch(z.record(z.string(), CONTRACT), {}),
   // A lockbox's first constructor argument is its token.
-  lockboxes: z.array(CONTRACT.extend({ args: z.array(z.unknown()) })).catch([]),
+  lockboxes: z.catch(z.array(z.extend(CONTRACT, { args: z.array(z.unknown()) })), []),
 });
 
 /** A contract's entry in a deployment file. */

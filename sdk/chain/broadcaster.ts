@@ -1,7 +1,6 @@
 import {
   NonceManager,
   Transaction,
-  formatUnits,
   isError,
   isHexString,
   keccak256,
@@ -276,5 +275,6 @@ function diagnose(error: unknown, isFromNode: boolean) {
   return { kind, message, isTemporary: isOutbid || kind === "busy" || kind === "reserved" || kind === "nonceAhead" };
 }
 
-const gwei = (wei: bigint): string => `${formatUnits(wei, "gwei")} gwei`;
+/** Avoids ethers' `formatUnits`, which would add its fixed-point library to every page that sends. */
+const gwei = (wei: bigint): string => `${Number(wei) / 1e9} gwei`;
 const sleep = (milliseconds: number): Promise<void> => new Promise((resolve) => setTimeout(resolve, milliseconds));

@@ -1,4 +1,4 @@
-import * as z from "zod";
+import * as z from "zod/mini";
 import { initialState, type Channel, type ChannelVenue, type SignedState } from "../../protocol/game/channel";
 import { versionOfJson } from "../../protocol/storedVersion";
 import { SdkError } from "../errors";
@@ -54,10 +54,10 @@ export interface ChannelRecord {
 
 const recordSchema = z.strictObject({
   agreed: signedStateSchema,
-  pending: proposalSchema.nullable(),
-  request: requestSchema.nullable(),
-  accepted: termsSchema.nullable(),
-  closing: closingSchema.nullable(),
+  pending: z.nullable(proposalSchema),
+  request: z.nullable(requestSchema),
+  accepted: z.nullable(termsSchema),
+  closing: z.nullable(closingSchema),
   stopped: z.boolean(),
 });
 

@@ -1,5 +1,5 @@
 import { getBytes, hexlify, keccak256 } from "ethers";
-import * as z from "zod";
+import * as z from "zod/mini";
 import { isHexBytes } from "../../protocol/hex";
 import { SEAT_PROOF_HEADER } from "../../protocol/api/seats";
 import { decodeLeaf, type Leaf } from "../../protocol/layer2/ledger/leaves";
@@ -11,15 +11,12 @@ import { excerpt, request, type FetchResponse, type Fetch } from "../transport/f
 import type { SessionId } from "./terms";
 import type { ReceiverSources } from "../receivers/receiverRule";
 
-const whole = z
-  .string()
-  .regex(/^\d{1,78}$/)
-  .transform(BigInt);
-const hex = z
-  .string()
-  .regex(/^0x[0-9a-f]*$/)
-  .refine(isHexBytes);
-const index = z.number().int().nonnegative();
+const whole = z.pipe(
+  z.string().check(z.regex(/^\d{1,78}$/)),
+  z.transform((digits: string) => BigInt(digits)),
+);
+const hex = z.string().check(z.regex(/^0x[0-9a-f]*$/), z.refine(isHexBytes));
+const index = z.int().check(z.nonnegative());
 
 /** One of an account's session key slots. The `expiry` of an empty slot is 0. */
 const KEY = z.object({
@@ -68,7 +65,7 @@ const MARKET = z.object({
 const LEAF = z.discriminatedUnion("kind", [
   ACCOUNT,
   BALANCE,
-  z.object({ index, kind: z.literal("Item"), account: index, id: whole, amount: whole, offer: OFFER.optional() }),
+  z.object({ index, kind: z.literal("Item"), account: index, id: whole, amount: whole, offer: z.optional(OFFER) }),
   z.object({ index, kind: z.literal("Allowance"), account: index, id: whole, amount: whole }),
   GAME,
   z.object({ index, kind: z.literal("Session") }),
@@ -94,7 +91,7 @@ const LEAF = z.discriminatedUnion("kind", [
   }),
   z.object({ index, kind: z.literal("ItemExit"), owner: hex, id: whole, amount: whole, receiver: hex }),
   MARKET,
-  MARKET.extend({ kind: z.literal("MarketExit") }),
+  z.extend(MARKET, { kind: z.literal("MarketExit") }),
   z.object({ index, kind: z.literal("FeeExit"), gameId: whole, asset: index, amount: whole }),
 ]);
 
@@ -116,13 +113,13 @@ export type L2Leaf = z.infer<typeof LEAF>;
 /** The variant of `L2Leaf` with the given `kind`. */
 export type LeafNamed<Kind extends L2Leaf["kind"]> = Extract<L2Leaf, { kind: Kind }>;
 
-const HOLDER = ACCOUNT.extend({ balances: z.array(BALANCE) }).refine(({ index, balances }) =>
-  balances.every(({ account }) => account === index),
-);
+const HOLDER = z
+  .extend(ACCOUNT, { balances: z.array(BALANCE) })
+  .check(z.refine(({ index, balances }) => balances.every(({ account }) => account === index)));
 /** An account leaf together with its balance leaves. */
 export type L2Holder = z.infer<typeof HOLDER>;
 
-const PAGE = z.object({ leaves: z.array(LEAF), next: index.optional() });
+const PAGE = z.object({ leaves: z.array(LEAF), next: z.optional(index) });
 /** One page of a list of leaves. `next` is the cursor of the next page, and is `undefined` on the last page. */
 export type LeafPage = z.infer<typeof PAGE>;
 
@@ -144,11 +141,11 @@ const RECEIPT = z.object({
   batch: whole,
   segment: index,
   position: index,
-  nonce: whole.optional(),
+  nonce: z.optional(whole),
   leaves: z.array(index),
-  error: z.string().optional(),
-  message: z.string().optional(),
-  seat: z.object({ token: z.string(), session: z.lazy(() => SESSION) }).optional(),
+  error: z.optional(z.string()),
+  message: z.optional(z.string()),
+  seat: z.optional(z.object({ token: z.string(), session: z.lazy(() => SESSION) })),
 });
 /**
  * The sequencer's receipt for a transaction.
@@ -161,7 +158,7 @@ const RECEIPT = z.object({
  */
 export type Receipt = z.infer<typeof RECEIPT>;
 
-const REJECTED = z.object({ hash: hex, error: z.string(), message: z.string(), nonce: whole.optional() });
+const REJECTED = z.object({ hash: hex, error: z.string(), message: z.string(), nonce: z.optional(whole) });
 const RESULTS = z.object({ results: z.array(z.union([REJECTED, RECEIPT])) });
 /** The result of submitting one transaction: a receipt, or a rejection with an `error` code and no `status`. */
 export type Submitted = z.infer<typeof REJECTED> | Receipt;
@@ -179,7 +176,7 @@ const SESSION = z.object({
   endsBy: whole,
   startBy: whole,
   extensions: index,
-  extraTimeUntil: whole.optional(),
+  extraTimeUntil: z.optional(whole),
   guests: z.array(hex),
   state: hex,
   items: z.array(whole),
@@ -202,9 +199,9 @@ export type L2Session = z.infer<typeof SESSION>;
 /** Parses a session that was pushed over a WebSocket. Returns `undefined` if the value is not a valid session. */
 export const parseSession = (json: unknown): L2Session | undefined => SESSION.safeParse(json).data;
 
-const MOVE = SESSION.pick({ opening: true, state: true, deadline: true, endsBy: true, extensions: true }).extend({
+const MOVE = z.extend(z.pick(SESSION, { opening: true, state: true, deadline: true, endsBy: true, extensions: true }), {
   nonces: z.array(whole),
-  extraTimeUntil: whole.optional(),
+  extraTimeUntil: z.optional(whole),
 });
 /** Parses the fields that a move has changed in a session. Returns `undefined` if the value is malformed. */
 export const parseMove = (json: unknown): z.infer<typeof MOVE> | undefined => MOVE.safeParse(json).data;
@@ -237,7 +234,7 @@ const BATCH = z.object({
 /** A batch's header, in the format that the `Rollup` contract accepts. */
 export type PostedBatch = z.infer<typeof BATCH>;
 
-const PROOF = z.object({ batch: BATCH, hash: hex, index, leaf: hex, siblings: z.array(hex).length(32) });
+const PROOF = z.object({ batch: BATCH, hash: hex, index, leaf: hex, siblings: z.array(hex).check(z.length(32)) });
 /**
  * A Merkle proof that a leaf is part of a batch's state. `RollupVault` pays out against these proofs. It contains the
  * `batch`, the leaf's `index`, the encoded `leaf` in hex, and the 32 `siblings` from the leaf up to the root.
@@ -250,7 +247,7 @@ const INFO = z.object({
   mode: z.enum(["calldata", "blobs", "cheapest"]),
   /** The maximum wager at a fast table, for each asset. The limit is 0 for assets that are not listed here. */
   fastStakes: z.array(z.object({ asset: index, stake: whole })),
-  pending: z.object({ batch: whole, time: whole.optional(), nextLeaf: index, queue: whole, transactions: index }),
+  pending: z.object({ batch: whole, time: z.optional(whole), nextLeaf: index, queue: whole, transactions: index }),
   sealed: whole,
   posted: whole,
   certified: whole,
@@ -487,7 +484,7 @@ export class SequencerApi {
 
   /** Returns the leaf indexes of the sessions in which the account at this leaf index has a seat. */
   async sessionsOf(account: number): Promise<readonly number[]> {
-    const form = z.object({ sessions: z.array(index), next: index.optional() });
+    const form = z.object({ sessions: z.array(index), next: z.optional(index) });
     return (await this.allPages(`/rollup/accounts/${account}/sessions`, form)).flatMap(({ sessions }) => sessions);
   }
 
@@ -510,7 +507,10 @@ export class SequencerApi {
    * Fetches every page of a list, until the cursor is missing or stops advancing.
    * @throws `SEQUENCER_FAILED` if the list has not ended after `MAX_PAGES` pages.
    */
-  private async allPages<Page extends Pick<LeafPage, "next">>(path: string, form: z.ZodType<Page>): Promise<Page[]> {
+  private async allPages<Page extends Pick<LeafPage, "next">>(
+    path: string,
+    form: z.ZodMiniType<Page>,
+  ): Promise<Page[]> {
     const pages: Page[] = [];
     for (let after = 0; pages.length < MAX_PAGES;) {
       const page = await this.get(`${path}?after=${after}`, form);
@@ -527,11 +527,11 @@ export class SequencerApi {
     return page;
   }
 
-  private async get<Value>(path: string, form: z.ZodType<Value>): Promise<Value> {
+  private async get<Value>(path: string, form: z.ZodMiniType<Value>): Promise<Value> {
     return this.ask("GET", path, form);
   }
 
-  private async find<Value>(path: string, form: z.ZodType<Value>): Promise<Value | undefined> {
+  private async find<Value>(path: string, form: z.ZodMiniType<Value>): Promise<Value | undefined> {
     const { status, text } = await this.send("GET", path);
     return status === 404 ? undefined : read(path, status, text, form);
   }
@@ -539,7 +539,7 @@ export class SequencerApi {
   private async ask<Value>(
     method: "GET" | "POST",
     path: string,
-    form: z.ZodType<Value>,
+    form: z.ZodMiniType<Value>,
     body?: string,
     headers?: Record<string, string>,
   ): Promise<Value> {
@@ -586,7 +586,7 @@ function about<Value extends object | undefined>(response: Value, asked: Partial
   throw new SdkError("SEQUENCER_FAILED", { context: { asked, response } });
 }
 
-function read<Value>(path: string, status: number, text: string, form: z.ZodType<Value>): Value {
+function read<Value>(path: string, status: number, text: string, form: z.ZodMiniType<Value>): Value {
   let value: unknown;
   try {
     value = JSON.parse(text);

@@ -1,5 +1,5 @@
 import { keccak256, toUtf8Bytes } from "ethers";
-import * as z from "zod";
+import * as z from "zod/mini";
 import { MAX_PARTICIPANTS } from "../../../protocol/game/channelFault";
 import { MAX_INPUT_BYTES, MAX_STATE_BYTES } from "../../../protocol/game/gameCall";
 import { isHexBytes } from "../../../protocol/hex";
@@ -8,28 +8,22 @@ import { isSdkErrorCode, type SdkErrorCode } from "../../errors";
 const MAX_UINT64 = (1n << 64n) - 1n;
 const MAX_UINT128 = (1n << 128n) - 1n;
 
-function uint(max: bigint): z.ZodType<bigint, unknown> {
+function uint(max: bigint): z.ZodMiniType<bigint, unknown> {
   return z
-    .string()
-    .regex(/^(0|[1-9][0-9]{0,38})$/)
-    .transform((digits) => BigInt(digits))
-    .refine((value) => value <= max);
+    .pipe(
+      z.string().check(z.regex(/^(0|[1-9][0-9]{0,38})$/)),
+      z.transform((digits: string) => BigInt(digits)),
+    )
+    .check(z.refine((value) => value <= max));
 }
 
-function hex(maxBytes: number): z.ZodType<string, unknown> {
-  return z
-    .string()
-    .max(2 + 2 * maxBytes)
-    .regex(/^0x[0-9a-f]*$/)
-    .refine(isHexBytes);
+function hex(maxBytes: number): z.ZodMiniType<string, unknown> {
+  return z.string().check(z.maxLength(2 + 2 * maxBytes), z.regex(/^0x[0-9a-f]*$/), z.refine(isHexBytes));
 }
 
-const player = z
-  .int()
-  .min(0)
-  .max(MAX_PARTICIPANTS - 1);
-const signature = z.string().regex(/^0x[0-9a-f]{128}$/);
-const balances = z.array(uint(MAX_UINT128)).min(2).max(MAX_PARTICIPANTS).readonly();
+const player = z.int().check(z.minimum(0), z.maximum(MAX_PARTICIPANTS - 1));
+const signature = z.string().check(z.regex(/^0x[0-9a-f]{128}$/));
+const balances = z.readonly(z.array(uint(MAX_UINT128)).check(z.minLength(2), z.maxLength(MAX_PARTICIPANTS)));
 const version = uint(MAX_UINT64);
 const terms = { stake: uint(MAX_UINT128), setup: hex(MAX_INPUT_BYTES) };
 
@@ -41,7 +35,7 @@ const step = z.discriminatedUnion("kind", [
 ]);
 
 const state = z.strictObject({
-  channelId: z.string().regex(/^0x[0-9a-f]{64}$/),
+  channelId: z.string().check(z.regex(/^0x[0-9a-f]{64}$/)),
   version,
   stake: uint(MAX_UINT128),
   balances,
@@ -50,20 +44,20 @@ const state = z.strictObject({
 
 export const signedStateSchema = z.strictObject({
   state,
-  signatures: z.array(signature).max(MAX_PARTICIPANTS).readonly(),
+  signatures: z.readonly(z.array(signature).check(z.maxLength(MAX_PARTICIPANTS))),
 });
 
 export const proposalSchema = z.strictObject({
   proposer: player,
   step,
   state,
-  signatures: z.array(signature.nullable()).min(2).max(MAX_PARTICIPANTS).readonly(),
+  signatures: z.readonly(z.array(z.nullable(signature)).check(z.minLength(2), z.maxLength(MAX_PARTICIPANTS))),
 });
 
 export const closingSchema = z.strictObject({
   version,
   balances,
-  signatures: z.array(signature.nullable()).min(2).max(MAX_PARTICIPANTS).readonly(),
+  signatures: z.readonly(z.array(z.nullable(signature)).check(z.minLength(2), z.maxLength(MAX_PARTICIPANTS))),
 });
 
 export const requestSchema = z.strictObject({ version, step });
@@ -74,8 +68,8 @@ const message = z.discriminatedUnion("type", [
   z.strictObject({
     type: z.literal("hello"),
     agreed: signedStateSchema,
-    pending: proposalSchema.nullable(),
-    closing: closingSchema.nullable(),
+    pending: z.nullable(proposalSchema),
+    closing: z.nullable(closingSchema),
     reply: z.boolean(),
   }),
   z.strictObject({ type: z.literal("propose"), proposer: player, step, state, signature }),
@@ -88,10 +82,10 @@ const message = z.discriminatedUnion("type", [
   z.strictObject({ type: z.literal("close"), version, balances, signature }),
   z.strictObject({
     type: z.literal("refuse"),
-    of: z.string().max(16),
+    of: z.string().check(z.maxLength(16)),
     version,
     code: z.custom<SdkErrorCode>((code) => typeof code === "string" && isSdkErrorCode(code)),
-    signature: signature.nullable(),
+    signature: z.nullable(signature),
   }),
 ]);
 

@@ -205,7 +205,7 @@ describe("CommandSender", () => {
     it("stays within the ceiling, says so, and accepts the receipt of an earlier version", async () => {
       scene.minPrice = NEVER;
       const mineFirstVersion: Fault = async (pass) => {
-        if (scene.output.includes("the ceiling is 15.0 gwei")) {
+        if (scene.output.includes("the ceiling is 15 gwei")) {
           await scene.dropPending();
           await network.provider.send(RAW, [scene.broadcasts[0]?.serialized]);
           await mine();
