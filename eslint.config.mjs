@@ -6,6 +6,7 @@ const { LAYERS, layersRule } = require("./tools/lint/layers.ts", import.meta.url
 const { APPLICATION_LISTS } = require("./tools/lint/applications.ts", import.meta.url);
 const { browserApisRule } = require("./tools/lint/browserApis.ts", import.meta.url);
 const { ethersWaitRule } = require("./tools/lint/ethersWait.ts", import.meta.url);
+const { terminalOutputRule } = require("./tools/lint/terminalOutput.ts", import.meta.url);
 const { hintsRule } = require("./tools/lint/hints.ts", import.meta.url);
 
 /** Compressed forms that put several steps on one line. */
@@ -87,6 +88,7 @@ export default tseslint.config(
           "browser-apis": browserApisRule(),
           "ethers-wait": ethersWaitRule,
           hints: hintsRule,
+          "terminal-output": terminalOutputRule,
         },
       },
     },
@@ -120,6 +122,12 @@ export default tseslint.config(
     files: ["{protocol,runtime,relayer,services,deploy,devnet,tasks}/**/*.ts"],
     ignores: ["runtime/hints.ts"],
     rules: { "project/hints": "error" },
+  },
+  {
+    files: ["{protocol,sdk,runtime,relayer,services,deploy,devnet,tasks,cli}/**/*.ts"],
+    // A template becomes the user's own code.
+    ignores: ["sdk/terminal.ts", "sdk/template/**"],
+    rules: { "project/terminal-output": "error" },
   },
   { files: ["test/**/*.ts"], rules: { "@typescript-eslint/no-unused-expressions": "off" } },
   {

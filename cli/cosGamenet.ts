@@ -7,6 +7,7 @@ import { familyHelp, overview } from "./help";
 import { PROGRAMS, STUDIO_COMMANDS } from "./programs";
 import { commandOfTask, type TaskLine } from "./taskCommand";
 import { readCatalog } from "./tasks/taskCatalog";
+import { print } from "../sdk/terminal";
 
 // Entry point of the npm package's command.
 
@@ -57,7 +58,7 @@ async function dispatch(words: readonly string[]): Promise<void> {
 /** Prints the tasks that have a prefix. Returns false if there are none. */
 function printFamily(prefix: string): boolean {
   const help = familyHelp(prefix, readCatalog());
-  process.stdout.write(help ?? "");
+  if (help !== undefined) print(help.trimEnd());
   return help !== undefined;
 }
 

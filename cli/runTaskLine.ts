@@ -4,12 +4,12 @@ import { readEnvironment } from "../devnet/environmentFile";
 import { programCommand } from "../runtime/hints";
 import { BUILD_FOLDER, projectPath } from "../runtime/installation";
 import { withoutCredentials } from "../runtime/log/log";
-import { printable } from "../sdk/printable";
 import { productNetworks } from "../tasks/network/productNetworks";
 import "../tasks/blockingOutput";
 import { NETWORK_CHOICES, type TaskLine } from "./taskCommand";
 import { loadBundledTasks } from "./tasks/taskCatalog";
 import { types } from "./tasks/taskRegistry";
+import { printError } from "../sdk/terminal";
 
 /** The networks of the chains that `start` runs. */
 const LOCAL_NETWORKS: readonly string[] = ["localhost", "custom"];
@@ -59,8 +59,8 @@ export async function runTaskLine(line: TaskLine): Promise<never> {
     const error = cause instanceof Error ? cause : new Error(String(cause));
     // The tasks have already redacted their own errors, which may link to a page.
     const redact = "pluginName" in error ? String : withoutCredentials;
-    console.error(`Error: ${printable(redact(error.message.replace(/^HH\d+: /, "")))}`);
-    if (line.showsStackTraces) console.error(withoutCredentials(error.stack ?? ""));
+    printError(`Error: ${redact(error.message.replace(/^HH\d+: /, ""))}`);
+    if (line.showsStackTraces) printError(withoutCredentials(error.stack ?? ""));
     process.exitCode = 1;
   }
   // A provider's connections and timers would keep the process alive.

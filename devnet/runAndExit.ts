@@ -1,5 +1,6 @@
 import { ensureExit } from "../runtime/ensureExit";
 import { limitConnectionReuse } from "../sdk/transport/connectionReuse";
+import { printError } from "../sdk/terminal";
 
 /** Conventional exit code of a program that Ctrl-C ended before it had finished. */
 export const INTERRUPTED = 130;
@@ -45,6 +46,6 @@ export function exitOnAbort(signal: AbortSignal): () => void {
 
 function fail(message: string): void {
   process.exitCode = 1;
-  process.stderr.write(`${message}\n`);
+  printError(message);
   ensureExit();
 }

@@ -17,6 +17,7 @@ import { SupplyObserver } from "./traffic/supply";
 import type { LocalTokens } from "./tokens";
 import { bridgeToken, reclaim, type BridgeTransfer } from "./traffic/traffic";
 import { onScreen, renderView } from "./traffic/view";
+import { print, printScreen } from "../sdk/terminal";
 
 const ROUND = { fromHome: 6, fromRemote: 4 } as const;
 const TIMEOUT_MS = 90_000;
@@ -125,7 +126,7 @@ async function runOnce(network: LocalNetwork, webApp: Front, tokens: LocalTokens
   ];
   for (const problem of problems) say(`problem: ${problem}`);
   for (const line of supply.lines) say(`supply: ${line}`);
-  process.stdout.write(`${JSON.stringify(summary)}\n`);
+  print(JSON.stringify(summary));
   if (problems.length > 0) process.exitCode = 1;
 }
 
@@ -172,7 +173,8 @@ async function runLive(network: LocalNetwork, webApp: Front, tokens: LocalTokens
     const { lines } = await supplies.poll();
     const stand = [await standOf(network), activity];
     const view = await renderView(network, webApp.url, transfers, observer.deliveries, lines, stand);
-    process.stdout.write(process.stdout.isTTY ? onScreen(view, process.stdout.columns) : `${view}\n\n`);
+    if (process.stdout.isTTY) printScreen(onScreen(view, process.stdout.columns));
+    else print(`${view}\n`);
   };
   void Promise.all([repeat(traffic, TRAFFIC_MS), repeat(game, TRAFFIC_MS), repeat(show, VIEW_MS)]);
   // Does not wait for the current round: Ctrl-C also ends the chains, so it might never finish.

@@ -14,8 +14,8 @@ import { addMoveCommand } from "../runtime/move/moveCommand";
 import { addressOf, keystoreAddress, terminalPrompt, writeKeystore, type KeyOptions } from "../runtime/config/keystore";
 import { announceWait } from "../sdk/announceWait";
 import { Mutex } from "../sdk/mutex";
-
-const out = (line: string): void => void process.stdout.write(`${line}\n`);
+import { print, printError } from "../sdk/terminal";
+import { oneLine } from "../sdk/printable";
 
 const withConfig = (command: Command): Command =>
   command.option("-c, --config <path>", "path of the configuration file", "relayer.yaml");
@@ -42,7 +42,7 @@ async function doctor(config: RelayerConfig, skipsSpeedCheck: boolean): Promise<
   const warnings = [...(await import("./app/doctor/providerWarnings")).providerWarnings(config.chains)];
   // A notice is held back while a password prompt is open, because it would overwrite the prompt.
   const terminal = new Mutex();
-  const notify = (line: string): void => void terminal.runExclusive(async () => console.error(line));
+  const notify = (line: string): void => void terminal.runExclusive(async () => printError(line));
   const prompt = terminalPrompt();
   const keys: KeyOptions = {
     prompt: prompt && ((question) => terminal.runExclusive(() => prompt(question))),
@@ -62,7 +62,7 @@ async function doctor(config: RelayerConfig, skipsSpeedCheck: boolean): Promise<
   const { measureMachine } = await import("./layer2/speed/measureMachine");
   const { MEASURING } = await import("./layer2/speed/judgeMachine");
   const measure: typeof measureMachine = (rates) => {
-    console.error(MEASURING);
+    printError(MEASURING);
     return measureMachine(rates);
   };
   return reportFindings([...findings, ...(await speedFindings(config, measure, signal))], warnings);
@@ -83,7 +83,7 @@ async function status(config: RelayerConfig): Promise<number> {
     const reading = describeStatus(config, store, accounts, new AbortController().signal);
     const lines = await announceWait("the RPC endpoints and peers", reading);
     const shown = problems.length === 0 ? lines : [...lines.filter((line) => line !== NOTHING_NEEDED), ...problems];
-    shown.forEach(out);
+    shown.forEach(print);
     return shown.at(-1) === NOTHING_NEEDED ? 0 : 1;
   } finally {
     await store.close();
@@ -95,7 +95,7 @@ async function inspect(config: RelayerConfig, words: readonly string[]): Promise
   const { openForDiagnosis } = await import("./app/status/diagnosisStore");
   const found = findMessage(config, words);
   if (found === undefined) {
-    out(
+    print(
       "No configured lane matches these arguments. Pass a message ID, or a source chain, a target chain and a " +
         "sequence number.",
     );
@@ -104,7 +104,7 @@ async function inspect(config: RelayerConfig, words: readonly string[]): Promise
   const { store, problems } = await openForDiagnosis(config.store);
   try {
     const lines = await announceWait("the message's status", describeMessage(config, store, found.lane, found.seq));
-    [...lines, ...problems].forEach(out);
+    [...lines, ...problems].map(oneLine).forEach(print);
   } finally {
     await store.close();
   }
@@ -117,9 +117,9 @@ async function evidence(config: RelayerConfig, own: boolean): Promise<void> {
   const store = await Store.openReadOnly(config.store);
   try {
     const lines = exportEvidence(await store.evidence.all(), own);
-    lines.forEach(out);
+    lines.forEach(print);
     const subject = own ? "this operator's validator" : "other validators";
-    if (lines.length === 0) process.stderr.write(`There is no open evidence against ${subject}.\n`);
+    if (lines.length === 0) printError(`There is no open evidence against ${subject}.`);
   } finally {
     await store.close();
   }
@@ -184,7 +184,7 @@ function keysCommand(): Command {
         const privateKey = await keyOf(options);
         keepOutOfGit(path, 0o700);
         mkdirSync(dirname(path), { recursive: true, mode: 0o700 });
-        out(await writeKeystore(path, privateKey, password, { light: options.light === true }));
+        print(await writeKeystore(path, privateKey, password, { light: options.light === true }));
       });
   keys.addCommand(
     write(
@@ -205,7 +205,7 @@ function keysCommand(): Command {
       .description("print the address of a keystore")
       .argument("<path>")
       .action(async (path: string) => {
-        out(await keystoreAddress(path));
+        print(await keystoreAddress(path));
       }),
   );
   withConfig(keys.command("consent"))
@@ -213,9 +213,9 @@ function keysCommand(): Command {
     .argument("<owner>", "address of the validator's owner account", ownerAddress)
     .action(async (owner: string, options: { readonly config: string }) => {
       const { signConsent } = await import("./app/keyConsent");
-      const warn: KeyOptions["warn"] = (message, { path }) => console.warn(`${String(path)}: ${message}`);
+      const warn: KeyOptions["warn"] = (message, { path }) => printError(`${String(path)}: ${message}`);
       const { signer, consent } = await signConsent(configOf(options), owner, { prompt: terminalPrompt(), warn });
-      out(`--signer ${signer} --consent ${consent}`);
+      print(`--signer ${signer} --consent ${consent}`);
     });
   return keys;
 }
@@ -230,7 +230,7 @@ function initCommand(): Command {
     .action(async (options: RelayerInitOptions) => {
       const { initRelayer } = await import("./app/init/initRelayer");
       const setup = initRelayer(options, new AbortController().signal);
-      (await announceWait("the checks of the RPC endpoints and the encryption of the keys", setup)).forEach(out);
+      (await announceWait("the checks of the RPC endpoints and the encryption of the keys", setup)).forEach(print);
     });
 }
 

@@ -6,6 +6,7 @@ import { runUntilStopped, type Started } from "./lifecycle";
 import type { Log } from "./log/log";
 import { standardOutput, type LogOutput } from "./log/logOutput";
 import { BUILD, VERSION_TEXT } from "./version";
+import { printError } from "../sdk/terminal";
 
 /** Longest time for a shutdown. */
 const DRAIN_MS = 15_000;
@@ -41,7 +42,7 @@ export function runCommand(program: Command): void {
     .catch(async (error: unknown) => {
       const { withoutCredentials } = await import("./log/log");
       const stack = withoutCredentials(String((error as Error).stack ?? error));
-      process.stderr.write(`${error instanceof RelayerError ? `${error.code}: ${error.message}` : stack}\n`);
+      printError(error instanceof RelayerError ? `${error.code}: ${error.message}` : stack);
       process.exitCode = 1;
     })
     .finally(ensureExit);

@@ -1,3 +1,5 @@
+import { flushed } from "../sdk/terminal";
+
 /** Time allowed for handles that are already closing, so that Node can exit on its own before it is forced to. */
 const GRACE_MS = 2_000;
 
@@ -9,5 +11,5 @@ const GRACE_MS = 2_000;
  */
 export function ensureExit(): void {
   // Output to a pipe can be asynchronous, and `process.exit` would cut it off.
-  setTimeout(() => process.stdout.write("", () => process.exit()), GRACE_MS).unref();
+  setTimeout(() => void flushed().then(() => process.exit()), GRACE_MS).unref();
 }

@@ -1,3 +1,5 @@
+import { printError } from "./terminal";
+
 const FIRST_NOTICE_MS = 3_000;
 const REMINDER_MS = 60_000;
 
@@ -10,7 +12,7 @@ const REMINDER_MS = 60_000;
 export async function announceWait<Result>(
   what: string,
   work: Promise<Result>,
-  say: (line: string) => void = console.error,
+  say: (line: string) => void = printError,
 ): Promise<Result> {
   let minutes = 0;
   const notice = setTimeout(() => say(`Waiting for ${what}...`), FIRST_NOTICE_MS);

@@ -13,6 +13,7 @@ import { SERVICES } from "./supervisor/services";
 import { loadSiteConfig, type SiteConfig } from "./supervisor/siteConfig";
 import { originWarnings } from "./supervisor/siteOrigins";
 import { announceWait } from "../sdk/announceWait";
+import { print } from "../sdk/terminal";
 
 // Entry point of `npm run site`.
 
@@ -20,7 +21,6 @@ const program = new Command(programUsage("site")).description(
   "Runs the public services of a site: the web app and its backend. They need no validator key.",
 );
 const { signal } = new AbortController();
-const out = (line: string): void => void process.stdout.write(`${line}\n`);
 
 const withConfig = (name: string): Command =>
   program.command(name).option("-c, --config <path>", "configuration file", "site.yaml");
@@ -55,7 +55,7 @@ withInitOptions(withConfig("init"), 7_480)
   .action(async (options: SiteInitOptions) => {
     const { initSite } = await import("./supervisor/initSite");
     const setup = initSite(options, signal);
-    (await announceWait("the checks of the RPC endpoints and the encryption of the keys", setup)).forEach(out);
+    (await announceWait("the checks of the RPC endpoints and the encryption of the keys", setup)).forEach(print);
   });
 
 withConfig("proxy")
@@ -84,7 +84,7 @@ add("run", "run the preflight checks, then start and supervise all services", as
   keepDataOutOfGit(siteData(site));
   const { machineReport, withMachineReport } = await import("./supervisor/machineReport");
   const report = site.layout.machine && (await machineReport(site));
-  await (await import("./supervisor/prepareSite")).prepareSite(site, yes, out);
+  await (await import("./supervisor/prepareSite")).prepareSite(site, yes, print);
   const { supervise } = await import("./supervisor/supervise");
   return serve({ operator: "site", level: site.logLevel }, async (log, output) => {
     const start = () => supervise(site, { clock: systemClock, log, write: (line) => output.write(line) });

@@ -4,6 +4,7 @@ import { CONTRACT_NAMES, interfaceOf, type ArtifactSource } from "../deploy/cont
 import { parseRevert, revertData } from "../protocol/revertData";
 import { classifyRejection } from "../protocol/broadcastError";
 import { CONTRACT_ERRORS } from "../protocol/allContractErrors";
+import { oneLine } from "../sdk/printable";
 
 /**
  * Formats the earliest time at which an action is possible: "now" if that time has been reached, and "from <time> on"
@@ -56,7 +57,7 @@ export async function explain(error: unknown, artifacts: ArtifactSource): Promis
  * 2048): <meaning>; <remedy>".
  */
 export function formatRevert(error: ErrorDescription): string {
-  if (!isDeclared(error)) return `reverted: ${error.args.join(", ")}`;
+  if (!isDeclared(error)) return `reverted: ${oneLine(error.args.join(", "))}`;
   const words = error.name.replace(/([a-z0-9])([A-Z])/g, "$1 $2").toLowerCase();
   const values = error.fragment.inputs.map(({ name }, index) => `${name} ${formatValue(name, error.args[index])}`);
   const shown = values.length === 0 ? "" : ` (${values.join(", ")})`;
@@ -70,7 +71,7 @@ const TIMES = /^(timestamp|earliest|validUntil|deadline|latest|withdrawableAt|re
 function formatValue(name: string, value: unknown): string {
   if (typeof value === "bigint" && TIMES.test(name) && value > 1_000_000_000n) return formatTime(value);
   if (typeof value === "bigint" && name === "deposit") return `${formatEther(value)} native tokens`;
-  return String(value);
+  return oneLine(String(value));
 }
 
 export function formatTime(seconds: bigint): string {

@@ -13,7 +13,6 @@ import { RPC_SETTING, TRIAL_NETWORK, trialPaths } from "../deploy/trial/trialNet
 import type { LogSearch } from "../runtime/chain/logs/logHistory";
 import { counted } from "../protocol/counted";
 import { documentLink, hardhatCommand, programCommand } from "../runtime/hints";
-import { printable } from "../sdk/printable";
 import { accountsOf, hasProjectAccounts, namesAccount, type TaskSigner } from "./signers/accounts";
 import { compileProduct, taskArtifacts } from "./artifacts";
 import { NamedAccounts } from "./namedAccounts";
@@ -34,6 +33,7 @@ import { RecordError } from "../sdk/records/recordError";
 import { UsedContracts, type InvolvingCall } from "./usedContracts";
 import { waitForOf, type WaitFor } from "./waitFor";
 import { hostProject } from "../runtime/installation";
+import { flushed, print } from "../sdk/terminal";
 
 /**
  * Handles a check that is incomplete because the RPC endpoint does not serve logs. Prints a warning if `--without-logs`
@@ -129,7 +129,7 @@ export async function openSession(hre: HardhatRuntimeEnvironment, args: BuildArg
   const { chainId } = await waitFor(`the RPC endpoint of ${hre.network.name}`, connecting);
   const live = !isLocalChain(chainId);
   const say = (line: string): void => {
-    if (args.quiet !== true) console.log(printable(line));
+    if (args.quiet !== true) print(line);
   };
   // The accounts are cached, so that the user is prompted for a keystore's password only once.
   let accounts: Promise<readonly TaskSigner[]> | undefined;
@@ -194,7 +194,7 @@ export async function openSession(hre: HardhatRuntimeEnvironment, args: BuildArg
     },
     say,
     waitFor,
-    said: () => new Promise((done) => process.stdout.write("", () => done())),
+    said: flushed,
     requireServed: (call) => used.requireServed(call),
     async confirm(what, call) {
       if (call === undefined) run.confirmed = what;

@@ -4,6 +4,7 @@ import { TaskError } from "./taskError";
 import type { Command, CommandRecord } from "../sdk/records/commandRecord";
 import type { CommandSender } from "../sdk/records/commandSender";
 import { RecordError } from "../sdk/records/recordError";
+import { printable } from "../sdk/printable";
 
 /** What one run of a task has used and paid for so far. */
 export interface TaskRun {
@@ -51,11 +52,17 @@ export async function trackRun<Result>(
   } catch (cause) {
     const isKept = (await run.record?.suspend()) === true;
     const error = await withRelease(run, cause instanceof RecordError ? new TaskError(cause.message, cause) : cause);
-    if (run.mined.length === 0 && !isKept) throw error;
+    if (run.mined.length === 0 && !isKept) throw madePrintable(error);
     throw new TaskError([nodeErrorOf(error).message, ...howToGoOn(run, isKept)].join("\n"), error);
   } finally {
     runs.delete(hre);
   }
+}
+
+/** Hardhat prints an unexpected error as it is, and its message may quote a contract or a server. */
+function madePrintable(error: unknown): unknown {
+  if (!(error instanceof Error) || printable(error.message) === error.message) return error;
+  return new TaskError(error.message, error);
 }
 
 function howToGoOn({ mined, resume, record }: TaskRun, isKept: boolean): readonly string[] {

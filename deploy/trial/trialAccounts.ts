@@ -4,6 +4,7 @@ import { loadPrivateKey, terminalPrompt } from "../../runtime/config/keystore";
 import { RelayerError } from "../../runtime/errors";
 import { DeploymentError } from "../deploymentError";
 import { deployTrialCommand, TRIAL_CHAIN_ID, type TrialPaths } from "./trialNetwork";
+import { printError } from "../../sdk/terminal";
 
 /** The smallest signer set that a gateway accepts on a public chain. */
 const VALIDATORS = 4;
@@ -84,7 +85,7 @@ export async function loadTrialAccounts(paths: TrialPaths, provider: Provider): 
   }
   const passwordFile = existsSync(paths.passwordFile) ? paths.passwordFile : undefined;
   const warn = (message: string, { path }: Readonly<Record<string, unknown>>): void => {
-    console.warn(`${String(path)}: ${message}`);
+    printError(`${String(path)}: ${message}`);
   };
   try {
     const trialKey = await loadPrivateKey({ keystore, passwordFile }, { prompt: terminalPrompt(), warn });

@@ -10,6 +10,7 @@ import type { HardhatNetworkUserConfig } from "hardhat/types";
 import { childEnvironment } from "../childEnvironment";
 import { endWithParent } from "../endWithParent";
 import { findAnvil } from "./findAnvil";
+import { printError } from "../../sdk/terminal";
 
 /** A node process, which the caller must stop. Its accounts are those of the usual test mnemonic. */
 export interface LocalNode {
@@ -167,7 +168,7 @@ async function start(
   // Report an unexpected exit, because callers would otherwise only see closed connections.
   child.once("close", (code, signal) => {
     if (!child.killed && signal !== "SIGINT" && code !== WINDOWS_CTRL_C) {
-      process.stderr.write(`the node at ${url} ended with ${signal ?? `code ${code}`}: ${errors}\n`);
+      printError(`the node at ${url} ended with ${signal ?? `code ${code}`}: ${errors}`);
     }
   });
   return {

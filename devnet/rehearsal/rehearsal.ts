@@ -13,6 +13,7 @@ import { placeSafeContracts } from "../safeContracts";
 import { parseRehearsalChainId } from "./rehearsalChainId";
 import { rehearseSafe } from "./rehearsalSafe";
 import { createSafe } from "./safe";
+import { print, printError } from "../../sdk/terminal";
 
 const TESTNET = 97;
 /** BSC's block time: 0.45 s. */
@@ -76,14 +77,14 @@ async function runChain(accounts: readonly string[], options: ChainOptions, sign
     MULTISIG: safe,
     SECURITY_COUNCIL: council,
   });
-  console.log(`public RPC URL of chain ${chainId}: ${endpoint.url}`);
-  console.log(`admin RPC URL, which can impersonate accounts (eth_sendTransaction) and advance time: ${node.url}`);
-  console.log(`created a Safe: ${safe}`);
-  console.log(`created a Safe for the security council: ${council}`);
-  console.log(`funded ${accounts.length + 2} accounts with 1000 native tokens each`);
-  console.log(`load the environment in another terminal: . ${environment}`);
+  print(`public RPC URL of chain ${chainId}: ${endpoint.url}`);
+  print(`admin RPC URL, which can impersonate accounts (eth_sendTransaction) and advance time: ${node.url}`);
+  print(`created a Safe: ${safe}`);
+  print(`created a Safe for the security council: ${council}`);
+  print(`funded ${accounts.length + 2} accounts with 1000 native tokens each`);
+  print(`load the environment in another terminal: . ${environment}`);
   onReady();
-  console.log("Ctrl-C ends it");
+  print("Ctrl-C ends it");
   await untilAborted(signal);
   // Other programs may use these ports once the chain has ended.
   rmSync(environment, { force: true });
@@ -107,7 +108,7 @@ function missingSettings(network: string, guardian: string): Readonly<Record<str
 
 /** Prints only the message of an error, because most errors are mistakes in the arguments. */
 function report(error: Error): void {
-  console.error(error.message);
+  printError(error.message);
   process.exitCode = 1;
 }
 

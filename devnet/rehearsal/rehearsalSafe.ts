@@ -1,5 +1,6 @@
 import { JsonRpcProvider } from "ethers";
 import { executeBatch } from "./safe";
+import { print } from "../../sdk/terminal";
 
 const DAY = 86_400;
 
@@ -14,7 +15,7 @@ export async function rehearseSafe(path: string, days: number): Promise<void> {
   try {
     if (days > 0) await provider.send("evm_increaseTime", [days * DAY]);
     await executeBatch(await provider.getSigner(0), path);
-    console.log(`executed ${path} and deleted the file`);
+    print(`executed ${path} and deleted the file`);
   } finally {
     provider.destroy();
   }

@@ -15,7 +15,7 @@ const MARKS: Readonly<Record<BridgeTransfer["status"], string>> = {
 /** Clears the terminal and cuts each line to its width, so that no line wraps and scrolls the view. */
 export function onScreen(view: string, columns: number): string {
   const lines = view.split("\n").map((line) => (line.length > columns ? `${line.slice(0, columns - 1)}…` : line));
-  return `\x1b[2J\x1b[H${lines.join("\n")}\n`;
+  return lines.join("\n");
 }
 
 /** Renders the live terminal view, which shows the chains, lanes, deliveries and most recent bridge transfers. */

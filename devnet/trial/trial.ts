@@ -6,11 +6,11 @@ import { withTrialLock } from "../../deploy/trial/runningTrial";
 import { testnetRpcUrls, trialPaths } from "../../deploy/trial/trialNetwork";
 import { TRIAL_MAX_GAS_PRICE } from "../../deploy/trial/trialParameters";
 import { programUsage } from "../../runtime/hints";
-import { printable } from "../../sdk/printable";
 import { RecordError } from "../../sdk/records/recordError";
 import { exitOnAbort, runAndExit } from "../runAndExit";
 import { endTrial } from "./endTrial";
 import { runTrial } from "./runTrial";
+import { printError } from "../../sdk/terminal";
 
 // The entry point of `npm run trial`. See docs/tutorials/testnet-trial.md.
 
@@ -46,7 +46,7 @@ function report(error: unknown): void {
   const isExplained = error instanceof DeploymentError || error instanceof RecordError;
   const message = isExplained ? error.message : `${reason}\nRun the command again to continue.`;
   // The sender's advice names the setting that limits the price of other commands.
-  console.error(printable(message.replace("GAS_PRICE", "--max-gas-price")));
+  printError(message.replace("GAS_PRICE", "--max-gas-price"));
   process.exitCode = 1;
 }
 

@@ -4,6 +4,7 @@ import { terminalPrompt } from "../config/keystore";
 import { RelayerError, describeError } from "../errors";
 import type { BackupPlan } from "./createBackup";
 import { announceWait } from "../../sdk/announceWait";
+import { print } from "../../sdk/terminal";
 
 /** The parts of `backup` and `restore` that differ between the relayer and the site. */
 export interface BackedUpProgram {
@@ -71,7 +72,7 @@ async function report(
       code === "BACKUP_FAILED" ? "the backup to be written" : "the backup to be read",
       work(stop.signal),
     );
-    process.stdout.write(`${lines.join("\n")}\n`);
+    print(lines.join("\n"));
   } catch (cause) {
     if (stop.signal.aborted) throw new RelayerError(code, "The command was interrupted. Run it again.", { cause });
     if ((cause as NodeJS.ErrnoException).syscall === undefined) throw cause;

@@ -13,6 +13,7 @@ import {
 } from "../../protocol/crosschain/header";
 import { RelayerError } from "../errors";
 import type { AttestationSigner, CertificateSigner } from "../ports";
+import { printError, printQuestion } from "../../sdk/terminal";
 
 /** Where a private key comes from: an encrypted keystore file, or plain text on local chains. */
 export type LocalKeySource =
@@ -174,10 +175,10 @@ export function terminalPrompt(): KeyOptions["prompt"] {
     new Promise((resolve) => {
       const silent = new Writable({ write: (_chunk, _encoding, done) => done() });
       const lines = createInterface({ input: process.stdin, output: silent, terminal: true });
-      process.stderr.write(question);
+      printQuestion(question);
       lines.question("", (response) => {
         lines.close();
-        process.stderr.write("\n");
+        printError("");
         resolve(response);
       });
     });

@@ -1,5 +1,6 @@
 import { setTimeout as delay } from "node:timers/promises";
 import { pino, type DestinationStream } from "pino";
+import { printError } from "../../sdk/terminal";
 
 /** Bytes of log that may wait in memory; a pipe holds about 65,536 more. */
 const MAX_WAITING = 4_000_000;
@@ -16,6 +17,11 @@ export interface LogOutput extends DestinationStream {
   /** Waits a bounded time for the rest to be written; reports lost lines on standard error. */
   close(): Promise<void>;
 }
+
+/** Matches the characters that JSON leaves as they are, although they control a terminal or the direction of its text. */
+const UNESCAPED_CONTROLS = /[\u007f-\u009f\u202a-\u202e\u2066-\u2069]/g;
+
+const escaped = (character: string): string => `\\u${character.charCodeAt(0).toString(16).padStart(4, "0")}`;
 
 /** Standard output as a log destination. Never blocks: beyond a limit, lines are dropped and counted. */
 export function standardOutput(): LogOutput {
@@ -52,7 +58,7 @@ export function standardOutput(): LogOutput {
     write(line) {
       if (isClosed) return;
       isWaiting = true;
-      destination.write(line);
+      destination.write(line.replace(UNESCAPED_CONTROLS, escaped));
     },
     onDrop: (listener) => {
       dropListener = listener;
@@ -66,7 +72,7 @@ export function standardOutput(): LogOutput {
       destination.destroy();
       if (isWaiting || dropped > 0) {
         const end = isWaiting ? "; the last lines were not read either" : "";
-        process.stderr.write(`${dropped} lines of the log were dropped, because the output was not being read${end}\n`);
+        printError(`${dropped} lines of the log were dropped, because the output was not being read${end}`);
       }
     },
   };

@@ -1,6 +1,7 @@
 import type { Command } from "commander";
 import type { Move } from "./moveToPostgres";
 import { announceWait } from "../../sdk/announceWait";
+import { print } from "../../sdk/terminal";
 
 /**
  * Adds the command `move-to-postgres` to a program, and returns it.
@@ -18,7 +19,7 @@ export function addMoveCommand<Options extends { readonly config: string }>(
     .option("-c, --config <path>", "path of the configuration file", `${program.name()}.yaml`)
     .action(async (options: Options) => {
       const { moveToPostgres } = await import("./moveToPostgres");
-      const moving = moveToPostgres(await plan(options), (line) => void process.stdout.write(`${line}\n`));
+      const moving = moveToPostgres(await plan(options), print);
       await announceWait("the data to be copied and verified", moving);
     });
 }

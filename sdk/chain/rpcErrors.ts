@@ -1,4 +1,5 @@
 import { EVM_FAILURE } from "../../protocol/evmFailure";
+import { oneLine } from "../printable";
 
 /**
  * Matches Hardhat's errors for an unreachable network and for a response that is not JSON, such as a proxy's error
@@ -12,7 +13,9 @@ export function lostEndpoint(error: unknown): string | undefined {
   for (let cause = error; cause instanceof Error; cause = "parent" in cause ? cause.parent : cause.cause) {
     const { code, message } = cause as Error & { readonly code?: unknown };
     if (typeof code === "string" && LOST.test(code)) return message === "" ? code : message;
-    if (NO_RESPONSE.test(message) && !("parent" in cause && cause.parent instanceof Error)) return message;
+    if (NO_RESPONSE.test(message) && !("parent" in cause && cause.parent instanceof Error)) {
+      return oneLine(message.replaceAll("\n", " "));
+    }
   }
   return undefined;
 }
@@ -36,7 +39,7 @@ export function nodeErrorOf(error: unknown): NodeError {
   if (inner != null) return nodeErrorOf(inner);
   // The full message of an ethers error contains the request's URL, which may have an API key.
   const message = String(wrapper.shortMessage ?? wrapper.message ?? error);
-  return typeof wrapper.code === "number" ? { code: wrapper.code, message } : { message };
+  return typeof wrapper.code === "number" ? { code: wrapper.code, message: oneLine(message) } : { message };
 }
 
 /**

@@ -5,7 +5,6 @@ import { Command, InvalidArgumentError, Option } from "commander";
 import { ZeroAddress, getAddress, isAddress } from "ethers";
 import { parseGwei } from "../chain/gasPrice";
 import { SdkError } from "../errors";
-import { printable } from "../printable";
 import { ServerError } from "../site/server";
 import { limitConnectionReuse } from "../transport/connectionReuse";
 import { bridge } from "./bridge";
@@ -19,11 +18,14 @@ import { publish } from "./publish";
 import { publishedVersions } from "./published";
 import { stockShop } from "./stockShop";
 import { MAX_SPEND, keyOf, withStudio, type Studio } from "./studio";
+import { inspect } from "node:util";
+import { print, printError, printQuestion } from "../terminal";
+import { oneLine } from "../printable";
 
 /** The installed package's folder that contains this file and is next to `template`. */
 const INSTALLED = dirname(realpathSync(process.argv[1] ?? ""));
 const HERE = ".";
-const say = (line: string): void => console.log(printable(line));
+const say = print;
 
 interface SiteOptions {
   readonly site: string;
@@ -78,7 +80,7 @@ function sendingOptions(name: string, { game, to }: GameOptions) {
 /** Asks a question in the terminal. Without a terminal, the answer is no. */
 async function confirm(question: string): Promise<boolean> {
   if (!process.stdin.isTTY) return false;
-  process.stdout.write(`${question} [y/N] `);
+  printQuestion(`${question} [y/N] `);
   const lines = createInterface(process.stdin);
   const { value = "" } = await lines[Symbol.asyncIterator]().next();
   lines.close();
@@ -175,11 +177,14 @@ atSite(
     say(`Connect your engine to ${await bridge({ ...options, game, say, signal: new AbortController().signal })}`),
   );
 
+function describeFailure(error: unknown): string {
+  if (error instanceof ServerError) return `The request to the site failed with ${oneLine(error.code)}. Try again.`;
+  if (error instanceof CommandError) return error.message;
+  return error instanceof SdkError ? oneLine(error.message) : inspect(error);
+}
+
 limitConnectionReuse();
 program.parseAsync().catch((error: unknown) => {
-  if (error instanceof ServerError) {
-    console.error(`The request to the site failed with ${printable(error.code)}. Try again.`);
-  } else if (error instanceof CommandError || error instanceof SdkError) console.error(printable(error.message));
-  else throw error;
+  printError(describeFailure(error));
   process.exit(1);
 });

@@ -5,6 +5,7 @@ import { airdropFile, writeAirdropFile, type AirdropFile } from "../../protocol/
 import { fileAt } from "../parseValues";
 import { TaskError } from "../taskError";
 import { parseRecipientList } from "./recipientList";
+import { print } from "../../sdk/terminal";
 
 interface BuildArgs {
   readonly csv: string;
@@ -38,11 +39,9 @@ task("airdrop:build", "Builds the Merkle tree of an airdrop round from a CSV fil
       throw new TaskError(`--out ${args.out}: the file cannot be written. Check its folder and permissions.`, cause);
     }
     if (args.quiet !== true) {
-      console.log(`${file.entries.length} accounts, ${formatEther(file.total)} COS in total`);
-      console.log(`root ${file.root}`);
-      console.log(
-        `Tree written to ${args.out}. Publish it together with the list, then open the round with airdrop:open.`,
-      );
+      print(`${file.entries.length} accounts, ${formatEther(file.total)} COS in total`);
+      print(`root ${file.root}`);
+      print(`Tree written to ${args.out}. Publish it together with the list, then open the round with airdrop:open.`);
     }
     return file;
   });

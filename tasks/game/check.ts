@@ -11,6 +11,7 @@ import { MAX_CALL_GAS, MIN_CALL_GAS } from "../../protocol/game/gameCall";
 import { LIVE_CALL_GAS } from "../../protocol/game/live";
 import { rulesOfCode } from "../../sdk/rules/ruleBook";
 import { playTrials } from "../../sdk/rules/trialGames";
+import { print } from "../../sdk/terminal";
 
 interface CheckArgs {
   readonly rules: string;
@@ -45,9 +46,9 @@ function checkLiveGame(code: Uint8Array, args: CheckArgs): number {
   const callGas = args.callGas === undefined ? LIVE_CALL_GAS : parseCallGas(args.callGas);
   requireLiveGas(callGas);
   if (args.quiet !== true) {
-    console.log(`${args.rules} is admitted: ${code.length} bytes of pure code`);
-    console.log(`It is a real-time game, so register it with --call-gas ${callGas}.`);
-    console.log("This task plays no trial matches. `cos-gamenet check` plays them in a project made with the SDK.");
+    print(`${args.rules} is admitted: ${code.length} bytes of pure code`);
+    print(`It is a real-time game, so register it with --call-gas ${callGas}.`);
+    print("This task plays no trial matches. `cos-gamenet check` plays them in a project made with the SDK.");
   }
   return code.length;
 }
@@ -69,12 +70,10 @@ task("game:check", "Checks whether the registry would accept a game's rules cont
     const problem = callGasProblem(callGas, needed);
     if (problem !== undefined) throw new TaskError(`--call-gas ${callGas}: ${problem}`);
     if (args.quiet !== true) {
-      console.log(`${args.rules} is admitted: ${code.length} bytes of pure code`);
-      console.log(summary);
-      console.log(`with --call-gas ${callGas} ${describeCallGas(callGas)}`);
-      console.log(
-        "Trial games use the default setup and simple moves. Test your most expensive states with this gas limit.",
-      );
+      print(`${args.rules} is admitted: ${code.length} bytes of pure code`);
+      print(summary);
+      print(`with --call-gas ${callGas} ${describeCallGas(callGas)}`);
+      print("Trial games use the default setup and simple moves. Test your most expensive states with this gas limit.");
     }
     return code.length;
   });

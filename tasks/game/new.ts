@@ -5,6 +5,7 @@ import { documentLink, taskCommand } from "../../runtime/hints";
 import { IS_PACKAGE } from "../../runtime/installation";
 import { rulesFor, testFor } from "../../sdk/command/gameTemplate";
 import { TaskError } from "../taskError";
+import { print } from "../../sdk/terminal";
 
 interface NewArgs {
   readonly name: string;
@@ -58,10 +59,10 @@ task("game:new", "Generates a small sample game and its test, as a starting poin
     await write(game.contract, rulesFor(await template("contracts/MyGame.sol"), args.name));
     await write(game.test, testFor(await template("test/MyGame.test.ts"), args.name));
     if (args.quiet !== true) {
-      console.log(`Created ${game.contract}. Edit these sample rules to make your game.`);
-      console.log(`Created ${game.test}. Run it with: ${taskCommand("test")} ${game.test}`);
+      print(`Created ${game.contract}. Edit these sample rules to make your game.`);
+      print(`Created ${game.test}. Run it with: ${taskCommand("test")} ${game.test}`);
       const guide = documentLink("docs/guides/games/rules.md");
-      console.log(`Next, read ${guide}. To check your rules, run: ${taskCommand("game:check")} --rules ${args.name}`);
+      print(`Next, read ${guide}. To check your rules, run: ${taskCommand("game:check")} --rules ${args.name}`);
     }
     return game;
   });

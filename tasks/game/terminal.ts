@@ -5,6 +5,7 @@ import { formatTime } from "../explain";
 import { TaskError } from "../taskError";
 import type { Session } from "../session";
 import type { Board, Position } from "./board";
+import { printable } from "../../sdk/printable";
 
 /** A game session from the point of view of one account, on either layer 1 or layer 2. */
 export interface SeatView {
@@ -46,7 +47,7 @@ export async function playInTerminal<View extends SeatView>(player: Seat<View>, 
   const closed = new AbortController();
   terminal.once("close", () => closed.abort());
   const ask = (question: string): Promise<string> =>
-    terminal.question(question, { signal: closed.signal }).then(
+    terminal.question(printable(question), { signal: closed.signal }).then(
       (answer) => answer.trim().toLowerCase(),
       (error: NodeJS.ErrnoException) => {
         if (error.code !== "ABORT_ERR" && !closed.signal.aborted) throw error;

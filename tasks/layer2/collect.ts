@@ -11,6 +11,7 @@ import { assetOf, openAsset, openLayer2, parseLeaf, withAsset, withSequencer, ty
 import type { SequencerArgs } from "../sequencerClient";
 import { marketOf } from "./market";
 import { onLayer2 } from "./onLayer2";
+import { oneLine } from "../../sdk/printable";
 
 interface CollectArgs extends SequencerArgs {
   readonly asset: string;
@@ -65,7 +66,9 @@ async function collect(session: Session, layer2: Layer2, args: CollectArgs): Pro
   );
   const exit = result !== undefined && "status" in result ? result.leaves[0] : undefined;
   if (exit === undefined) {
-    throw new TaskError(`${result?.message ?? "The sequencer did not return a withdrawal"} (${result?.error})`);
+    throw new TaskError(
+      oneLine(`${result?.message ?? "The sequencer did not return a withdrawal"} (${result?.error})`),
+    );
   }
   session.say(`  Started withdrawal ${exit}. When its batch is final, pay it out with:`);
   session.say(`  ${taskCommand("layer2:collect")} --network ${session.network} --claim ${exit}`);

@@ -1,5 +1,6 @@
 import { SdkError } from "../../sdk/errors";
 import { TaskError } from "../taskError";
+import { oneLine } from "../../sdk/printable";
 
 /** Optional fields in the `context` of an SDK error. */
 interface Told {
@@ -20,7 +21,7 @@ export async function onLayer2<Result>(action: () => Promise<Result>): Promise<R
     return await action();
   } catch (error) {
     if (!(error instanceof SdkError)) throw error;
-    throw new TaskError(formatSdkError(error) + howToForce(error), error);
+    throw new TaskError(oneLine(formatSdkError(error)) + howToForce(error), error);
   }
 }
 

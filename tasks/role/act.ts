@@ -17,6 +17,7 @@ import { importAdminTxByHash, findExecution, sendAndImport } from "./importAdmin
 import { argsOf, restrictedFunctions } from "./functions";
 import { findRoleMember, knownAccounts, requiredRole, type RoleMember, type Manager } from "./roleMember";
 import { printStep, withSafeParam, type SafeArgs } from "./print";
+import { shellQuoted } from "../../runtime/shellWord";
 
 /** Parameters of a task that needs a role. */
 export interface RoleArgs extends SafeArgs {
@@ -102,7 +103,7 @@ async function rejectForGovernor(
   const calls = known === undefined ? "…" : `${known.contract}.${known.fragment.name}(${argsOf(known, call)})`;
   throw new TaskError(
     `${what}: the governor holds ${roleName(role)}, so this needs a vote: ${taskCommand(governor.proposeTask)} ` +
-      `--network ${session.network} --calls '${calls}' --description '…'`,
+      `--network ${session.network} --calls ${shellQuoted(calls)} --description '…'`,
   );
 }
 

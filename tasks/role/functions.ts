@@ -5,6 +5,7 @@ import type { DeploymentFile } from "../../deploy/deploymentFile/deploymentFile"
 import { ADMIN_ROLE, CONTRACT_ROLES, MANAGER_FUNCTIONS, ROLES, type RoleDefinition } from "../../deploy/roles/roles";
 import type { Call } from "../transactions/submit";
 import { TaskError } from "../taskError";
+import { oneLine } from "../../sdk/printable";
 
 /** A contract function that is restricted to a role. Roles that only contracts can hold are excluded. */
 export interface RestrictedFunction {
@@ -74,7 +75,7 @@ export function formatCall(
   { data }: Pick<Call, "data">,
 ): string {
   const args = new Interface([fragment]).decodeFunctionData(fragment, data);
-  return `${contract}.${fragment.name}(${formatArgs(fragment.inputs, args)})`;
+  return oneLine(`${contract}.${fragment.name}(${formatArgs(fragment.inputs, args)})`);
 }
 
 function formatArgs(inputs: readonly ParamType[], args: Result): string {

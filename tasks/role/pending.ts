@@ -14,6 +14,7 @@ import type { Call } from "../transactions/submit";
 import { argsOf, formatCall, restrictedFunctions, callOf, type RestrictedFunction } from "./functions";
 import { longestDelay } from "./longestDelay";
 import { loadSchedule, saveSchedule, type ScheduledCall } from "./scheduleFile";
+import { shellQuoted } from "../../runtime/shellWord";
 
 /** A scheduled call that has not been executed, cancelled or expired. */
 export interface PendingCall {
@@ -128,7 +129,7 @@ async function print(
     known === undefined
       ? `call ${await manager.getAddress()} with ${manager.interface.encodeFunctionData("cancel", [caller, target, data])}`
       : `${taskCommand("role:call")} --network ${session.network} --contract ${known.contract} --function ` +
-        `${known.fragment.name} --args '${argsOf(known, call)}' --by ${caller} --cancel`;
+        `${known.fragment.name} --args ${shellQuoted(argsOf(known, call))} --by ${caller} --cancel`;
   session.say(`  to cancel it: ${named}`);
   return { what, by: caller, readyAt, expiresAt };
 }

@@ -7,6 +7,7 @@ import { EndpointSigner } from "./endpointSigner";
 import { TaskError } from "../taskError";
 import { hostProject } from "../../runtime/installation";
 import { MALFORMED_KEY } from "../network/productNetworks";
+import { printError } from "../../sdk/terminal";
 
 /** An account that tasks send with. */
 export type TaskSigner = Signer & { readonly address: string };
@@ -73,7 +74,7 @@ export async function accountsOf(
   const source = { keystore: read.required(first, "the path of an encrypted keystore"), passwordFile };
   try {
     const warn = (message: string, { path }: Readonly<Record<string, unknown>>): void => {
-      console.warn(`${String(path)}: ${message}`);
+      printError(`${String(path)}: ${message}`);
     };
     return [new Wallet(await loadPrivateKey(source, { prompt: terminalPrompt(), warn }), provider)];
   } catch (error) {

@@ -6,6 +6,7 @@ import { withCommonParams, type CommonArgs } from "../taskParams";
 import { submit } from "../transactions/submit";
 import { publicUrlProblem } from "../../runtime/secretUrl";
 import { openRegistry } from "./registry";
+import { oneLine } from "../../sdk/printable";
 
 interface ChangeArgs extends CommonArgs {
   readonly publicUrl: string;
@@ -20,6 +21,9 @@ withCommonParams(task("validator:change", "Changes your validator's public URL")
     const { address: operator } = await session.signer();
     const registered = async (): Promise<string> => operatorView(await registry.operatorOf(operator)).publicUrl;
     const data = registry.interface.encodeFunctionData("setPublicUrl", [publicUrl]);
-    await submit(session, `Change the public URL from ${await registered()} to ${publicUrl}`, { to: address, data });
+    await submit(session, `Change the public URL from ${oneLine(await registered())} to ${publicUrl}`, {
+      to: address,
+      data,
+    });
     return { publicUrl: await registered() };
   });

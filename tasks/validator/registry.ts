@@ -7,6 +7,7 @@ import { TaskError } from "../taskError";
 import { openDeployment } from "../openDeployment";
 import { parseAccount } from "../parseValues";
 import type { Session } from "../session";
+import { printError } from "../../sdk/terminal";
 
 /** Display labels, indexed by the registry's `OperatorStatus` enum. */
 export const STATUS_LABELS = [
@@ -78,7 +79,7 @@ export async function keyWithConsent(
 ): Promise<{ readonly signer: string; readonly consent: string }> {
   if (args.keystore !== undefined) {
     const source = { keystore: args.keystore, passwordFile: args.passwordFile };
-    const warn = (message: string): void => console.warn(`${args.keystore}: ${message}`);
+    const warn = (message: string): void => printError(`${args.keystore}: ${message}`);
     let key: string;
     try {
       key = await loadPrivateKey(source, { prompt: terminalPrompt(), warn });

@@ -7,6 +7,7 @@ import { TaskError } from "../taskError";
 import { openSession, type Session } from "../session";
 import { withCommonParams, type CommonArgs } from "../taskParams";
 import { ABSENCE_LABELS, openRegistry, STATUS, STATUS_LABELS, type Validators } from "./registry";
+import { oneLine } from "../../sdk/printable";
 
 interface StatusArgs extends CommonArgs {
   readonly validator?: string;
@@ -67,7 +68,7 @@ async function show(session: Session, validators: Validators, account: string): 
     `  commission ${Number(found.commissionBps) / 100} %, missed ${found.missed} of the last 10,000 attestations ` +
       "(jailed above 3,000)",
   );
-  const publicUrl = operatorView(operator).publicUrl.replaceAll("\n", "?");
+  const publicUrl = oneLine(operatorView(operator).publicUrl);
   session.say(`  signing key ${found.signer}, public URL ${publicUrl}`);
   return found;
 }

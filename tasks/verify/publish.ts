@@ -8,6 +8,7 @@ import { TaskError } from "../taskError";
 import { withExplainedErrors, type Session } from "../session";
 import { withCommonParams, type BuildArgs } from "../taskParams";
 import { compilationsOf } from "../artifacts";
+import { oneLine } from "../../sdk/printable";
 
 export interface PublishArgs extends BuildArgs {
   readonly minutes: number;
@@ -66,7 +67,7 @@ export async function publish(
   const page = explorerUrlOf(chainId);
   for (const { name, address, outcome, reason } of published) {
     const where = page === undefined ? address : `${page}/address/${address}#code`;
-    say(`${outcome.padEnd(16)} ${name.padEnd(width)} ${where}${reason === undefined ? "" : `  ${reason}`}`);
+    say(`${outcome.padEnd(16)} ${name.padEnd(width)} ${where}${reason === undefined ? "" : `  ${oneLine(reason)}`}`);
   }
   await session.said();
   const failed = published.filter(({ outcome }) => outcome === "failed");

@@ -7,6 +7,7 @@ import { build, type Plugin } from "esbuild";
 const SDK = join(__dirname, "../../sdk");
 /** Modules that need Node, and say so in their comments. */
 const NODE_ONLY: ReadonlySet<string> = new Set([
+  "announceWait.ts",
   "keys/nativeSignatures.ts",
   "records/commandRecord.ts",
   "records/commandSender.ts",
@@ -24,6 +25,7 @@ const NODE_ONLY: ReadonlySet<string> = new Set([
   "store/gitIgnore.ts",
   "store/journalFormat.ts",
   "store/tornWrite.ts",
+  "terminal.ts",
   "transport/connectionReuse.ts",
   "transport/webSocketServer.ts",
 ]);

@@ -19,6 +19,8 @@ import { checkContracts } from "../../../runtime/chain/contractCheck";
 import { checkData } from "../../../runtime/backup/checkData";
 import { relayerData } from "../relayerData";
 import { usedContracts } from "../usedContracts";
+import { print } from "../../../sdk/terminal";
+import { oneLine } from "../../../sdk/printable";
 
 /**
  * Reports which RPC providers the relayer trusts for a chain's state. This finding is informational and never fails.
@@ -134,7 +136,7 @@ export async function diagnose(
 export function reportFindings(findings: readonly Finding[], warnings: readonly string[] = []): number {
   const wrong = findings.filter(({ ok }) => !ok).length;
   const verdict = wrong === 0 ? "all is well" : `${wrong} of ${findings.length} checks failed`;
-  process.stdout.write(`${[renderFindings(findings), ...warnings, verdict].join("\n")}\n`);
+  print([renderFindings(findings), ...warnings, verdict].join("\n"));
   return wrong === 0 ? 0 : 1;
 }
 
@@ -144,8 +146,11 @@ export function renderFindings(findings: readonly Finding[]): string {
   return findings
     .map(({ ok, isWarning, subject, check, detail, remedy }) => {
       const passed = isWarning === true ? "!" : "✓";
-      const line = `${ok ? passed : "✗"} ${subject.padEnd(width)}  ${check}: ${detail}`;
-      return remedy === undefined ? line : `${line}\n  ${" ".repeat(width)}  → ${remedy}`;
+      const line = oneLine(
+        `${ok ? passed : "✗"} ${subject.padEnd(width)}  ${check}: ${detail.replace(/\s*\n\s*/g, " ")}`,
+      );
+      const indent = `\n  ${" ".repeat(width)}  `;
+      return remedy === undefined ? line : `${line}${indent}→ ${remedy.replaceAll("\n", `${indent}  `)}`;
     })
     .join("\n");
 }

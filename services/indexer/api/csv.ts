@@ -17,8 +17,13 @@ function cellsOf(name: string, value: unknown): [string, string][] {
   return Object.entries(value).flatMap(([part, each]) => cellsOf(`${name}.${part}`, each));
 }
 
+/**
+ * Matches each place where a spreadsheet can start a formula. Depending on its locale, it also starts a new cell at a
+ * semicolon, a tab or a line break between quotes, and takes the full-width signs for the usual ones.
+ */
+const FORMULA_START = /(?<=^|[;\t\r\n])(?=[ "\u3000]*[=+\-@＝＋－＠])|^(?=[\t\r\n])/g;
+
 function quoted(cell: string): string {
-  // Prevent CSV injection: spreadsheets evaluate a cell that starts like a formula.
-  const text = /^[=+\-@\t\r]/.test(cell) ? `'${cell}` : cell;
-  return /[",;\r\n]/.test(text) ? `"${text.replaceAll('"', '""')}"` : text;
+  const text = cell.replace(FORMULA_START, "'");
+  return /[",;\t\r\n]/.test(text) ? `"${text.replaceAll('"', '""')}"` : text;
 }

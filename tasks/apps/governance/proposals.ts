@@ -142,7 +142,7 @@ export function formatCalls(session: Session, deploymentFile: DeploymentFile, ca
     const known = await functionOf(session, deploymentFile, contract, call.data.slice(0, 10));
     const paying = call.value === "0" ? "" : `, paying ${call.value} wei`;
     try {
-      if (known !== undefined) return `  ${formatCall(known, call).replace(/\p{C}/gu, " ")}${paying}`;
+      if (known !== undefined) return `  ${formatCall(known, call)}${paying}`;
     } catch {
       // The arguments cannot be decoded, so return the warning below.
     }

@@ -6,6 +6,7 @@ import { RelayerError } from "../../../runtime/errors";
 import { formatTime } from "../../explain";
 import { TaskError } from "../../taskError";
 import type { SignerTxManager } from "./signerTxManager";
+import { oneLine } from "../../../sdk/printable";
 
 /**
  * The result of re-executing layer 2: the last valid batch, the first invalid segment, and whether a fraud proof
@@ -105,7 +106,7 @@ export class Reexecution {
           new TaskError(`The rollup contract rejected the fraud proof for batch ${event.number}: ${event.reason}`),
         );
       case "snapshot_rejected":
-        return plan.say(`  could not load a state snapshot from ${event.source} (${event.reason})`);
+        return plan.say(`  could not load a state snapshot from ${event.source} (${oneLine(event.reason)})`);
       case "failed":
         return this.failed(event.error, event.retryInMs !== undefined);
       default:

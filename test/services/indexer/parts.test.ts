@@ -49,6 +49,13 @@ describe("Indexer: decodeAnyLog", () => {
 });
 
 describe("Indexer: csvOf", () => {
+  for (const text of ["x;=1+1", "x\t@SUM(1)", "x\n+1", 'x;"=1', " -1+1", "＝1+1"]) {
+    it(`lets no cell start a formula in any locale with the text ${JSON.stringify(text)}`, () => {
+      const cells = csvOf([{ [text]: text }]).split(/[,;\t\r\n]/);
+      expect(cells.filter((cell) => /^[ "]*[=+\-@＝]/.test(cell))).to.deep.equal([]);
+    });
+  }
+
   it("quotes CSV cells, and escapes spreadsheet formulas", () => {
     expect(csvOf([{ args: { uri: "x;=1+1;" } }])).not.to.contain(";");
     expect(csvOf([{ a: "=1+1", b: { c: 'x,"y"' } }, { d: 1 }])).to.equal(`a,b.c,d\r\n'=1+1,"x,""y""",\r\n,,1\r\n`);
