@@ -4,7 +4,8 @@
 #   .env          Sets POSTGRES_PASSWORD and GRAFANA_PASSWORD, which are required. Use `openssl rand -hex 24`.
 #   relayer.yaml  The configuration, with api.host 0.0.0.0 and api.port 7400. Its deployment files must be in
 #                 deploy/deployments.
-#   keys/         The keystores and their passwords, readable only by user 1000.
+#   keys/         The keystores and their passwords, readable only by user 1000. The relayer gets a copy of this folder
+#                 without the files whose names start with "owner".
 #
 # Alertmanager needs alertmanager.yml, which is your copy of ops/alertmanager/alertmanager.example.yml.
 # docs/guides/operate/monitoring.md explains how to fill it in.
@@ -33,13 +34,38 @@ x-relayer: &relayer
     driver: json-file
     options: { max-size: 50m, max-file: "10" }
 
+x-with-keys: &with-keys
+  postgres:
+    condition: service_healthy
+  keys:
+    condition: service_completed_successfully
+
 services:
+  # Refreshes the relayers' copy of the keys, and exits. The relayers face the internet, so they never see the owner's key.
+  keys:
+    <<: *relayer
+    restart: "no"
+    network_mode: none
+    environment: {}
+    depends_on: {}
+    entrypoint:
+      - bash
+      - -euo
+      - pipefail
+      - -c
+      - find /config/keys -mindepth 1 -delete; tar -C /original --exclude='owner*' -cf - . | tar -C /config/keys -xf -
+    command: []
+    volumes:
+      - ./keys:/original:ro
+      - relayer-keys:/config/keys
+
   relayer:
     <<: *relayer
+    depends_on: *with-keys
     volumes:
       - ./relayer.yaml:/config/relayer.yaml:ro
       - ./deploy/deployments:/config/deploy/deployments:ro
-      - ./keys:/config/keys:ro
+      - relayer-keys:/config/keys:ro
       - relayer-data:/config/data
     ports:
       - "${ATTESTATION_BIND:-0.0.0.0}:7400:7400"
@@ -49,10 +75,11 @@ services:
   relayer-second:
     <<: *relayer
     profiles: [second]
+    depends_on: *with-keys
     volumes:
       - ./relayer.yaml:/config/relayer.yaml:ro
       - ./deploy/deployments:/config/deploy/deployments:ro
-      - ./keys:/config/keys:ro
+      - relayer-keys:/config/keys:ro
       - relayer-second-data:/config/data
     ports:
       - "${ATTESTATION_BIND:-0.0.0.0}:7401:7400"
@@ -138,6 +165,7 @@ services:
     logging: *logging
 
 volumes:
+  relayer-keys:
   relayer-data:
   relayer-second-data:
   postgres-data:

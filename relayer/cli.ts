@@ -22,11 +22,14 @@ const withConfig = (command: Command): Command =>
 
 const configOf = (options: { readonly config: string }): RelayerConfig => loadConfig(options.config, process.env);
 
-async function run(config: RelayerConfig): Promise<number> {
+async function run(path: string): Promise<number> {
+  const config = configOf({ config: path });
   const { startRelayer } = await import("./app/startRelayer");
   const { useFastKeccak } = await import("../runtime/fastKeccak");
   const { relayerData } = await import("./app/relayerData");
   const { keepDataOutOfGit } = await import("../runtime/backup/dataItems");
+  const { keepSecretsOutOfGit } = await import("../runtime/backup/configuredSecrets");
+  keepSecretsOutOfGit(path);
   keepDataOutOfGit(relayerData(config));
   await useFastKeccak();
   return serve({ operator: config.operator, level: config.logLevel }, async (log, output) => {
@@ -225,6 +228,7 @@ function initCommand(): Command {
   return withInitOptions(withConfig(new Command("init")), 7_400)
     .addOption(role.choices(RELAYER_ROLES).default("validator"))
     .option("--public-url <url>", "for a validator: public URL at which other relayers fetch its signatures")
+    .option("--owner <address>", "for a validator: its owner account, whose key stays elsewhere (required on bsc)")
     .option("--remote <path>", "for a deliverer: path of the remote chain's deployment file")
     .option("--remote-rpc <urls...>", "for a deliverer: RPC URLs for the remote chain, from two or more providers")
     .action(async (options: RelayerInitOptions) => {
@@ -244,7 +248,7 @@ const program = new Command(programUsage("relayer")).description(
 program.addCommand(initCommand());
 withConfig(
   program.command("run").description("start the relayer with the roles that the configuration enables"),
-).action(async (options: { readonly config: string }) => exit(await run(configOf(options))));
+).action(async (options: { readonly config: string }) => exit(await run(options.config)));
 withConfig(
   program
     .command("doctor")

@@ -38,8 +38,9 @@ send: false
 
 # The relayer always stores evidence of validators' misbehavior and raises an alert. If this is true, it also submits
 # the proof, which gets the validator slashed. It pays the gas, receives no reward, and never reports its own validator.
-# Requires `send`, `sender`, the home chain, and the deliverer, certifier or challenger role.
-# submitEvidence: false
+# Requires `send`, `sender`, the home chain, and the deliverer, certifier or challenger role. Enabled by default for an
+# attestor or a certifier that sends on the home chain. Any other relayer could report its own operator.
+# submitEvidence: true
 
 # The chains that this process reads. The home chain alone is enough. Without the home chain, the process publishes no
 # epochs, records no liveness checks and cannot run the layer 2 roles.

@@ -81,6 +81,8 @@ withConfig("proxy")
 add("run", "run the preflight checks, then start and supervise all services", async (site, { yes = false }) => {
   const { siteData } = await import("./supervisor/siteData");
   const { keepDataOutOfGit } = await import("../runtime/backup/dataItems");
+  const { keepSecretsOutOfGit } = await import("../runtime/backup/configuredSecrets");
+  keepSecretsOutOfGit(site.path);
   keepDataOutOfGit(siteData(site));
   const { machineReport, withMachineReport } = await import("./supervisor/machineReport");
   const report = site.layout.machine && (await machineReport(site));

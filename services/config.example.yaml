@@ -378,8 +378,8 @@ nostr:
   # Other sites, such as https://play.example, on whose relays the key server also responds to requests.
   # joins: []
   # Path of the key server's secret key, which is created on the first start. Defaults to nostr/key-server.key in
-  # `directory`. Back it up, because files that were encrypted for this site cannot be decrypted without it. Sites
-  # behind the same load balancer need the same key.
+  # `directory`. Back it up, because the files that were encrypted for this site and the secrets in its databases cannot
+  # be decrypted without it. Sites that share a database or a load balancer need the same key.
   # e.g. keyFile: keys/key-server.key
 
 # The bots, which play against people at free tables (docs/specification/services/bots.md).

@@ -15,7 +15,7 @@ import { parseSettings, readSettings, configError } from "../../runtime/config/s
 import { describeError } from "../../runtime/errors";
 import { mapPostgresFiles } from "../../runtime/sql/postgresUrl";
 import { validateCassini } from "../cassini/cassiniConfig";
-import { validateEvidence } from "../evidence/evidenceConfig";
+import { submitsEvidenceByDefault, validateEvidence } from "../evidence/evidenceConfig";
 import { validateRollup } from "../layer2/layer2Config";
 import { validateSequencer, validateSharedLog } from "../layer2/sequencer/sequencerConfig";
 import { validateWatchtower } from "../watchtower/watchtowerConfig";
@@ -60,11 +60,13 @@ export function resolveConfig(file: ConfigFile, directory: string, environment: 
   const chainNamed = (name: string): ChainConfig => chains.find((chain) => chain.name === name) as ChainConfig;
   const rollup = rollupOf(given, directory);
   return freeze({
+    directory: resolve(directory),
     operator: given.operator,
     roles: given.roles,
     rollup,
     send: given.send,
-    submitEvidence: given.submitEvidence,
+    submitEvidence: given.submitEvidence ?? submitsEvidenceByDefault(given),
+    isEvidenceDefault: given.submitEvidence === undefined,
     chains,
     lanes: given.lanes.flatMap(([one, other]) => lanesOf(chainNamed(one), chainNamed(other))),
     signer: keyOf(given.signer, environment.RELAYER_SIGNER_PASSWORD_FILE, directory),

@@ -25,6 +25,7 @@ import type { EndpointScreen } from "../../runtime/chain/endpoints/endpointPool"
 import { relayerData } from "./relayerData";
 import { screenFor } from "../../runtime/chain/contractCheck";
 import { usedContracts } from "./usedContracts";
+import { checkSignerNetworks, markSigners } from "./homeNetwork/signerNetwork";
 
 /**
  * Opens the resources that all roles share. These are the keys, the database, and each chain's reader and transaction
@@ -42,6 +43,7 @@ export async function openContext(
   const metrics = new Metrics();
   const signerMonitor = new SignerMonitor({ log, metrics: metrics.remoteSigners, clock: systemClock });
   const keyOptions: KeyOptions = { prompt, warn: (message, context) => log.warn(context, message) };
+  const checkedSigners = await checkSignerNetworks(config);
   const { signers, senderKey } = await openKeys(config, signerMonitor, keyOptions);
   requireTrustedBlocks(config);
   const followed = followsRollup(config) ? config.rollup : undefined;
@@ -60,6 +62,7 @@ export async function openContext(
   if (lock !== undefined) closables.unshift({ name: "store lock", close: async () => lock.release() });
   const store = await Store.open(config.store, (error) => log.warn({ error }, "store connection failed"));
   closables.unshift({ name: "store", close: () => store.close() });
+  markSigners(checkedSigners, log);
   metrics.watchProcess();
   for (const [role, on] of Object.entries(config.roles)) metrics.role.set({ role }, on ? 1 : 0);
   const readers = new Map(

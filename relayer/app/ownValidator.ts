@@ -4,6 +4,7 @@ import { taskCommand } from "../../runtime/hints";
 import { isoTime } from "../../runtime/isoTime";
 import { OPERATOR_STATUS } from "../cassini/operatorStatus";
 import type { ChainAccess } from "./chainAccess";
+import { NETWORK_NAMES } from "./homeNetwork/homeNetwork";
 
 /** The registry's record of the validator that a signing key belongs to. */
 export interface OwnValidator {
@@ -39,13 +40,6 @@ export async function readOwnValidator(
 /** Why a validator is inactive, by the value of the registry's `Absence`. */
 const ABSENCES = ["is inactive", "has left", "was jailed for missing liveness checks"];
 
-/** The names that Hardhat tasks use for the possible home chains, by chain ID. */
-const NETWORKS: ReadonlyMap<bigint, string> = new Map([
-  [56n, "bsc"],
-  [97n, "bscTestnet"],
-  [31_337n, "localhost"],
-]);
-
 /** Describes a validator's status. Unless it is a member, the text also says what follows from that. */
 export function describeValidator(
   { account, status, absence, returnDeadline }: Omit<OwnValidator, "signer">,
@@ -62,7 +56,7 @@ export function describeValidator(
       return (
         `${account} ${ABSENCES[Number(absence)] ?? ABSENCES[0]}, and can never return after ` +
         `${isoTime(returnDeadline)}. Before then, set KEYSTORE to the owner's keystore and run: ` +
-        `${taskCommand("validator:unjail")} --network ${NETWORKS.get(chainId) ?? "custom"}`
+        `${taskCommand("validator:unjail")} --network ${NETWORK_NAMES.get(chainId) ?? "custom"}`
       );
     case OPERATOR_STATUS.closed:
       return `${account} is closed, so its signatures no longer count`;

@@ -131,6 +131,8 @@ export interface RollupConfig {
 }
 
 export interface RelayerConfig {
+  /** The absolute path of the configuration file's folder. */
+  readonly directory: string;
   readonly operator: string;
   readonly roles: {
     readonly attestor: boolean;
@@ -144,6 +146,8 @@ export interface RelayerConfig {
   readonly send: boolean;
   /** True if the relayer submits slashing proofs against other validators. */
   readonly submitEvidence: boolean;
+  /** True if the operator has not set `submitEvidence`. The relayer then reports only once its own key is registered. */
+  readonly isEvidenceDefault: boolean;
   readonly chains: readonly ChainConfig[];
   /** Lanes in both directions. */
   readonly lanes: readonly LaneEnds[];

@@ -236,7 +236,7 @@ export const documentSchema = z.strictObject({
     })
     .prefault({}),
   send: z.boolean("Expected true or false").default(false),
-  submitEvidence: z.boolean("Expected true or false").default(false),
+  submitEvidence: z.boolean("Expected true or false").optional(),
   chains: z.array(chain).min(1, "Expected at least one chain"),
   lanes: z.array(z.tuple([chainName, chainName], "Expected two chain names, such as [bsc, games]")).optional(),
   rollup: rollup.prefault({}),

@@ -1,4 +1,4 @@
-import { keccak256 } from "ethers";
+import { ZeroAddress, keccak256 } from "ethers";
 import { VALIDATOR_REGISTRY, type ValidatorRegistryAbi } from "../../protocol/abi/validatorRegistry";
 import type { Views } from "../../protocol/contractAbi";
 import { decodeCallResult, revertOf } from "../../runtime/chain/callResult";
@@ -32,11 +32,13 @@ export class Reporter {
   /** The time of this relayer's next turn in Unix milliseconds, and the length of a round, by the seed of the order. */
   private readonly turns = new Map<string, { next: number; readonly roundMs: number }>();
 
+  /** @param needsOwnValidator Submits no proof while none of this relayer's signing keys is registered. */
   constructor(
     private readonly home: HomeChain,
     private readonly txManager: TxManager,
     private readonly examiner: Pick<Examiner, "recheck">,
     private readonly deps: Pick<EvidenceDeps, "ownKeys" | "store" | "clock" | "log" | "metrics">,
+    private readonly needsOwnValidator: boolean,
   ) {}
 
   async step(signal: AbortSignal): Promise<void> {
@@ -83,6 +85,9 @@ export class Reporter {
   private async report(evidence: Evidence, signal: AbortSignal): Promise<void> {
     const { log, metrics } = this.deps;
     const { validator, offense } = evidence;
+    if (this.needsOwnValidator && !(await this.hasOwnValidator(signal))) {
+      return log.warn({ validator, offense }, "slashing proof not sent: this relayer's signing key is not registered");
+    }
     const proof = await this.examiner.recheck(evidence, signal);
     if (proof === undefined) return;
     const { contract, data } = encodeProof(proof);
@@ -98,6 +103,13 @@ export class Reporter {
     if (!sent.succeeded) return log.warn(fields, "slashing proof reverted");
     log.warn(fields, "validator slashed");
     await this.pauseLanes(signal);
+  }
+
+  /** False while an operator replaces a lost or stolen key, when the offender may be that operator's own validator. */
+  private async hasOwnValidator(signal: AbortSignal): Promise<boolean> {
+    const registry = await this.registry(signal);
+    const keys = await Promise.all(this.deps.ownKeys.map((key) => registry("keyOf", key)));
+    return keys.some(({ operator }) => operator !== ZeroAddress);
   }
 
   /**

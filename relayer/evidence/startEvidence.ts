@@ -63,7 +63,7 @@ export function evidenceLoops(context: EvidenceContext): readonly EvidenceLoop[]
   ];
   const txManager = home && txManagers.get(home.chainId);
   if (!config.submitEvidence || home === undefined || txManager === undefined) return loops;
-  const reporter = new Reporter(home, txManager, examiner, deps);
+  const reporter = new Reporter(home, txManager, examiner, deps, config.isEvidenceDefault);
   const report = (signal: AbortSignal): Promise<void> =>
     whileSending(txManager, "evidence reporter", (term) => reporter.step(term), signal);
   return [...loops, { part: "evidence reporter", pollMs: POLL_MS, step: report }];

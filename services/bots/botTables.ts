@@ -8,6 +8,8 @@ import { migrate, type StoreSchema } from "../../runtime/sql/migrate";
 import type { SqlEngine } from "../../runtime/sql/sqlEngine";
 import { Mutex } from "../../sdk/mutex";
 import type { KeyStore } from "../../sdk/site/playerAccount";
+import { encryptColumn, nameOf, type SecretColumn } from "../secrets/encryptColumn";
+import type { SecretBox } from "../secrets/secretBox";
 
 /** The time after which another process takes over a table whose process has stopped. A turn lasts 60 seconds. */
 export const LEASE_MS = 10_000;
@@ -16,6 +18,7 @@ export const MAX_GAME_MS = 2 * 3_600_000;
 const TABLES_PER_CLIENT = 3;
 /** The part of all seats that the players at one IP address can hold together. */
 const ADDRESS_SHARE = 1 / 4;
+const SAVED: SecretColumn = { table: "bot_tables", key: "opening", column: "saved" };
 
 /** A table at which bots play. */
 export interface BotTable {
@@ -32,7 +35,7 @@ export interface BotTable {
   readonly runner: string;
   readonly lease_until: bigint;
   readonly ends_at: bigint;
-  /** The bots' unconfirmed moves and secrets, as a JSON object. */
+  /** The bots' unconfirmed moves and secrets, as an encrypted JSON object. */
   readonly saved: string;
   /** 1 while the process that plays the table is failing at it and offers it to the others, and otherwise 0. */
   readonly is_offered: bigint;
@@ -68,6 +71,8 @@ export const BOTS_SCHEMA: StoreSchema = {
         "alter table bot_tables add column handed_over_at bigint not null default 0",
       ],
     },
+    // It keeps 3.0.0 from opening the database, whose secrets the service encrypts when it starts.
+    { name: "encrypted secrets", statements: [] },
   ],
 };
 
@@ -75,12 +80,17 @@ export const BOTS_SCHEMA: StoreSchema = {
  * Migrates the database, and checks that this process has the same bots as the others that share it.
  * @throws CONFIG_INVALID if it has other bots, which the other machines would count as people.
  */
-export async function openBotTables(engine: SqlEngine<BotsDatabase>, owner: string, keyFile: string): Promise<void> {
+export async function openBotTables(
+  engine: SqlEngine<BotsDatabase>,
+  owner: string,
+  keyFile: string,
+  box: SecretBox,
+): Promise<void> {
   await migrate(engine, BOTS_SCHEMA);
   const adding = engine.db.insertInto("bot_keys").values({ id: 1n, owner });
   await adding.onConflict((conflict) => conflict.doNothing()).execute();
   const known = await engine.db.selectFrom("bot_keys").select("owner").executeTakeFirstOrThrow();
-  if (known.owner === owner) return;
+  if (known.owner === owner) return encryptColumn(engine.db, SAVED, box);
   throw configError([
     `bots: ${keyFile} is not the key file that this site's database was created with. ` +
       "Copy that file from another machine of the site or from a backup, and restart the site.",
@@ -96,6 +106,7 @@ export class BotTables {
     private readonly db: Kysely<BotsDatabase>,
     private readonly maxSeats: number,
     private readonly clock: Pick<Clock, "now">,
+    private readonly box: SecretBox,
   ) {}
 
   /**
@@ -115,7 +126,8 @@ export class BotTables {
       if (seatsOf(all) > this.maxSeats || seatsOf(neighbors) > ADDRESS_SHARE * this.maxSeats) {
         throw new HttpError(503, "BOTS_BUSY", "All bots are busy. Try again in a minute.");
       }
-      const fresh = { ends_at: BigInt(this.clock.now() + MAX_GAME_MS), saved: "{}", handovers: 0n, handed_over_at: 0n };
+      const saved = this.box.encrypt(nameOf(SAVED), "{}");
+      const fresh = { ends_at: BigInt(this.clock.now() + MAX_GAME_MS), saved, handovers: 0n, handed_over_at: 0n };
       return this.db
         .insertInto("bot_tables")
         .values({ ...table, ...this.lease(), ...fresh })
@@ -181,12 +193,14 @@ export class BotTables {
       .select("saved")
       .where("opening", "=", opening)
       .executeTakeFirst();
-    let saved: Readonly<Record<string, string | undefined>> = JSON.parse(row?.saved ?? "{}");
+    const json = row === undefined ? "{}" : this.box.decrypt(nameOf(SAVED), row.saved);
+    let saved: Readonly<Record<string, string | undefined>> = JSON.parse(json);
     const mutex = new Mutex();
     const put = (name: string, value?: string): Promise<void> =>
       mutex.runExclusive(async () => {
         const next = { ...saved, [name]: value };
-        const update = this.db.updateTable("bot_tables").set({ saved: JSON.stringify(next) });
+        const encrypted = this.box.encrypt(nameOf(SAVED), JSON.stringify(next));
+        const update = this.db.updateTable("bot_tables").set({ saved: encrypted });
         const own = update.where((where) => where.and({ opening, runner: this.runner }));
         await own.returning("opening").executeTakeFirstOrThrow();
         saved = next;

@@ -20,6 +20,8 @@ export interface BotsConfig extends Readonly<z.output<typeof botsSettings>>, Lis
   readonly tokenSecretFile: string;
   /** The file with the secret from which the bots' keys are derived. */
   readonly keyFile: string;
+  /** The file from which the key that encrypts the secrets in the store is derived. */
+  readonly secretsKeyFile: string;
   readonly store: StoreLocation;
   readonly venue: L2Venue;
   /** True if this site runs the sequencer. Another operator's sequencer never receives a token. */

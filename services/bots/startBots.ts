@@ -20,6 +20,7 @@ import { loadBots } from "./botKeys";
 import type { BotsConfig } from "./botsConfig";
 import { BotsMetrics } from "./botsMetrics";
 import { BotTables, LEASE_MS, openBotTables, type BotsDatabase } from "./botTables";
+import { SecretBox } from "../secrets/secretBox";
 
 /** The rate at which a client can ask for games. */
 const RATE = { perSecond: 0.2, burst: 10, clientsPerAddress: 10 } as const;
@@ -34,8 +35,9 @@ const body = z.strictObject({ session: z.int().positive().max(0xffff_ffff) });
  */
 export async function startBots(config: BotsConfig, log: Log, clock: Clock = systemClock): Promise<Started> {
   const bots = new Map(loadBots(config).map((bot) => [bot.owner, bot]));
+  const box = new SecretBox(config.secretsKeyFile);
   const engine = openEngine<BotsDatabase>(config.store, (error) => log.warn({ error }, "store connection failed"));
-  const host = new BotHost({ config, bots, tables: new BotTables(engine.db, config.maxSeats, clock), clock, log });
+  const host = new BotHost({ config, bots, tables: new BotTables(engine.db, config.maxSeats, clock, box), clock, log });
   const app = createHttpApi(config.proxies, log, config.tokenSecretFile);
   const { registry, dutyFailing } = new BotsMetrics();
   const countFailures = (): void => {
@@ -59,7 +61,7 @@ export async function startBots(config: BotsConfig, log: Log, clock: Clock = sys
     (signal) =>
       repeat(async () => void (await Promise.all([step(signal), clock.sleep(ms, signal)])), retries, signal);
   try {
-    await openBotTables(engine, [...bots.keys()][0] ?? "", config.keyFile);
+    await openBotTables(engine, [...bots.keys()][0] ?? "", config.keyFile, box);
     return {
       address: await listen(app, config, "bots.port"),
       parts: [

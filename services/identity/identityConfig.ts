@@ -24,6 +24,8 @@ export interface IdentityConfig extends Readonly<z.output<typeof identitySetting
   /** The origin of the web app. If absent, it is taken from the `Host` header of each request. */
   readonly origin?: string | undefined;
   readonly store: StoreLocation;
+  /** The file from which the key that encrypts the secrets in the store is derived. */
+  readonly secretsKeyFile: string;
   /** Trusted reverse proxies. */
   readonly proxies: readonly string[];
   /** The file with the secret that signs the site's tokens. Without it, every client counts as anonymous. */

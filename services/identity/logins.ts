@@ -18,7 +18,8 @@ import { subscriberOf } from "../../runtime/http/clientIp";
 import { HttpError } from "../../runtime/http/httpError";
 import type { Clock } from "../../runtime/ports";
 import type { OpenIdProvider } from "./openIdProvider";
-import type { Records, Secrets } from "./records";
+import type { Records } from "./records";
+import type { Secrets } from "./secrets";
 import type { Upstreams } from "./upstreams";
 
 const DAY_SECONDS = 86_400;

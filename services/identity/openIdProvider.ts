@@ -6,7 +6,9 @@ import { hasPrivateScheme, isRegisteredRedirect } from "../../protocol/game/redi
 import { anonymousClient, type Client } from "../../runtime/http/client";
 import { HttpError } from "../../runtime/http/httpError";
 import type { Log } from "../../runtime/log/log";
-import type { Records, Secrets } from "./records";
+import type { Records } from "./records";
+import type { Secrets } from "./secrets";
+import { storedId, withoutId } from "./bearerTokens";
 
 const TOKEN_SECONDS = 3_600;
 const CODE_SECONDS = 60;
@@ -172,19 +174,22 @@ function adapters({ Provider, errors }: Library, { records, redirectsOf }: Provi
   };
   const stored = (kind: string): Partial<Adapter> => ({
     async upsert(id, payload, seconds = TOKEN_SECONDS) {
-      await records.put(kind, id, payload, { seconds, owner: payload.accountId ?? "", login: payload.grantId ?? "" });
+      const terms = { seconds, owner: payload.accountId ?? "", login: payload.grantId ?? "" };
+      await records.put(kind, storedId(kind, id), withoutId(payload), terms);
     },
     async find(id) {
-      const [found] = await records.find<AdapterPayload>(kind, "id", id);
-      const isUsed = kind === "AuthorizationCode" && (await records.find("UsedCode", "id", id)).length > 0;
-      return found && { ...found.payload, ...(isUsed && { consumed: true }) };
+      const [found] = await records.find<AdapterPayload>(kind, "id", storedId(kind, id));
+      const isUsed =
+        kind === "AuthorizationCode" && (await records.find("UsedCode", "id", storedId("UsedCode", id))).length > 0;
+      return found && { ...found.payload, jti: id, ...(isUsed && { consumed: true }) };
     },
     // The library checks a code before consuming it, so two concurrent requests could both pass its check.
     async consume(id) {
-      if (await records.put("UsedCode", id, {}, { seconds: 2 * CODE_SECONDS, isNew: true })) return;
+      const used = storedId("UsedCode", id);
+      if (await records.put("UsedCode", used, {}, { seconds: 2 * CODE_SECONDS, isNew: true })) return;
       throw new errors.InvalidGrant("authorization code already consumed");
     },
-    destroy: (id) => records.remove(kind, "id", id),
+    destroy: (id) => records.remove(kind, "id", storedId(kind, id)),
     revokeByGrantId: (login) => records.remove(kind, "login", login),
   });
   return (kind) => ({ ...none, ...(special[kind] ?? stored(kind)) });

@@ -1,9 +1,6 @@
-import { generateKeyPair, randomBytes, type webcrypto } from "node:crypto";
-import { promisify } from "node:util";
 import { sql, type Kysely } from "kysely";
 import type { Clock } from "../../runtime/ports";
-import { migrate, type StoreSchema } from "../../runtime/sql/migrate";
-import type { SqlEngine } from "../../runtime/sql/sqlEngine";
+import type { StoreSchema } from "../../runtime/sql/migrate";
 
 /** Maximum number of writers (hashed IP addresses) whose audit log entries are trimmed in one sweep. */
 const TRIMMED_WRITERS = 1_000;
@@ -19,6 +16,7 @@ interface Marks {
 }
 
 export interface IdentityTables {
+  /** `secrets` is encrypted. */
   identity_secrets: { id: bigint; secrets: string };
   /** `payload` is JSON, and `expires` is a Unix timestamp in milliseconds. */
   identity_records: Marks & { origin: string; kind: string; id: string; payload: string; expires: bigint };
@@ -36,31 +34,12 @@ const STATEMENTS = [
 export const IDENTITY_SCHEMA: StoreSchema = {
   title: "The identity service's database",
   versionTable: "identity_schema_version",
-  migrations: [{ name: "1.0", statements: STATEMENTS }],
+  migrations: [
+    { name: "1.0", statements: STATEMENTS },
+    // It keeps 3.0.0 from opening the database, whose secrets the service encrypts when it starts.
+    { name: "encrypted secrets", statements: [] },
+  ],
 };
-
-export interface Secrets {
-  /** Key of all HMACs, in hex. */
-  readonly mac: string;
-  /** RSA key that signs ID tokens. */
-  readonly signing: webcrypto.JsonWebKey;
-}
-
-/**
- * Migrates the tables, and creates the secrets if they do not exist. Processes that do this concurrently all get the
- * same secrets.
- */
-export async function openTables(engine: SqlEngine<IdentityTables>): Promise<Secrets> {
-  await migrate(engine, IDENTITY_SCHEMA);
-  const stored = engine.db.selectFrom("identity_secrets").select("secrets");
-  if ((await stored.executeTakeFirst()) === undefined) {
-    const { privateKey } = await promisify(generateKeyPair)("rsa", { modulusLength: 2_048 });
-    const made: Secrets = { mac: randomBytes(32).toString("hex"), signing: privateKey.export({ format: "jwk" }) };
-    const adding = engine.db.insertInto("identity_secrets").values({ id: 1n, secrets: JSON.stringify(made) });
-    await adding.onConflict((conflict) => conflict.doNothing()).execute();
-  }
-  return JSON.parse((await stored.executeTakeFirstOrThrow()).secrets) as Secrets;
-}
 
 /**
  * Stores expiring records for one origin. Origins are isolated, so a request with a different `Host` header cannot

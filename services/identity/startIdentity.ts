@@ -14,11 +14,13 @@ import type { Clock } from "../../runtime/ports";
 import { openEngine } from "../../runtime/sql/openEngine";
 import { systemClock } from "../../runtime/systemClock";
 import { ask, type ServerError } from "../../sdk/site/server";
+import { SecretBox } from "../secrets/secretBox";
 import type { IdentityConfig } from "./identityConfig";
 import { addIdentityRoutes, type RouteDeps } from "./identityRoutes";
 import { Logins } from "./logins";
 import { openIdProvider } from "./openIdProvider";
-import { Records, openTables, sweep, type IdentityTables } from "./records";
+import { Records, sweep, type IdentityTables } from "./records";
+import { openSecrets } from "./secrets";
 import { Upstreams } from "./upstreams";
 
 /** Maximum number of entries in all audit logs together. */
@@ -44,7 +46,7 @@ export async function startIdentity(
     { name: "store", close: () => engine.close() },
   ];
   try {
-    const secrets = await openTables(engine);
+    const secrets = await openSecrets(engine, new SecretBox(config.secretsKeyFile));
     const redirectsOf = redirectsAt(config.files);
     const issuers = new LRUCache<string, Awaited<ReturnType<RouteDeps["issuerOf"]>>>({
       max: CACHED_ORIGINS,

@@ -2,6 +2,8 @@ import { sql, type Kysely } from "kysely";
 import type { PushTarget } from "../../protocol/api/push";
 import { migrate, type StoreSchema } from "../../runtime/sql/migrate";
 import type { SqlEngine } from "../../runtime/sql/sqlEngine";
+import { encryptColumn, nameOf, type SecretColumn } from "../secrets/encryptColumn";
+import type { SecretBox } from "../secrets/secretBox";
 
 export const PUSH_LIMITS = {
   /** Number of subscriptions of one owner, and also of one account, whose owner can change any number of times. */
@@ -17,7 +19,10 @@ export const PUSH_LIMITS = {
 /** A wager has 128 bits, so it is stored as text. Padding it to this length makes it sort as a number. */
 const WAGER_DIGITS = 39;
 
-/** All times are Unix seconds. */
+const PRIVATE_KEY: SecretColumn = { table: "push_keys", key: "id", column: "private_key" };
+const AUTH: SecretColumn = { table: "push_subscriptions", key: "endpoint", column: "auth" };
+
+/** All times are Unix seconds. The columns `private_key` and `auth` are encrypted. */
 export interface PushTables {
   push_keys: { id: bigint; public_key: string; private_key: string };
   push_subscriptions: {
@@ -55,6 +60,8 @@ export const PUSH_SCHEMA: StoreSchema = {
         "create index if not exists push_sent_expiry on push_sent (expires_at)",
       ],
     },
+    // It keeps 3.0.0 from opening the database, whose secrets the service encrypts when it starts.
+    { name: "encrypted secrets", statements: [] },
   ],
 };
 
@@ -88,20 +95,31 @@ interface WatchedTable {
 export class PushStore {
   private constructor(
     private readonly db: Kysely<PushTables>,
+    private readonly box: SecretBox,
     readonly keys: VapidKeys,
   ) {}
 
-  /** Migrates the database. `newKeys` become the site's keys unless it already has some. */
-  static async open(engine: SqlEngine<PushTables>, newKeys: VapidKeys): Promise<PushStore> {
+  /**
+   * Migrates the database. `newKeys` become the site's keys unless it already has some.
+   * @throws CONFIG_INVALID if its secrets were encrypted with another key.
+   */
+  static async open(engine: SqlEngine<PushTables>, newKeys: VapidKeys, box: SecretBox): Promise<PushStore> {
     await migrate(engine, PUSH_SCHEMA);
     const { db } = engine;
     await db
       .insertInto("push_keys")
-      .values({ id: 1n, public_key: newKeys.publicKey, private_key: newKeys.privateKey })
+      .values({
+        id: 1n,
+        public_key: newKeys.publicKey,
+        private_key: box.encrypt(nameOf(PRIVATE_KEY), newKeys.privateKey),
+      })
       .onConflict((conflict) => conflict.doNothing())
       .execute();
-    const stored = db.selectFrom("push_keys").select(["public_key as publicKey", "private_key as privateKey"]);
-    return new PushStore(db, await stored.executeTakeFirstOrThrow());
+    await encryptColumn(db, PRIVATE_KEY, box);
+    const stored = await db.selectFrom("push_keys").selectAll().executeTakeFirstOrThrow();
+    const privateKey = box.decrypt(nameOf(PRIVATE_KEY), stored.private_key);
+    await encryptColumn(db, AUTH, box);
+    return new PushStore(db, box, { publicKey: stored.public_key, privateKey });
   }
 
   /** Adds or renews a subscription, and deletes the account's and the owner's oldest ones beyond the limit. */
@@ -110,7 +128,8 @@ export class PushStore {
       owner,
       account: BigInt(account),
       signer,
-      ...keys,
+      p256dh: keys.p256dh,
+      auth: this.box.encrypt(nameOf(AUTH), keys.auth),
       expires_at: BigInt(now + PUSH_LIMITS.subscriptionSeconds),
     };
     await this.db
@@ -144,7 +163,7 @@ export class PushStore {
       owner,
       account: Number(row.account),
       signer: row.signer,
-      target: { endpoint: row.endpoint, keys: { p256dh: row.p256dh, auth: row.auth } },
+      target: { endpoint: row.endpoint, keys: { p256dh: row.p256dh, auth: this.box.decrypt(nameOf(AUTH), row.auth) } },
     }));
   }
 

@@ -27,6 +27,7 @@ import { addPushRoutes } from "./pushRoutes";
 import { sendNotification, type Notification, type SenderDeps } from "./pushSender";
 import { PushStore, type PushTables } from "./pushStore";
 import { TurnWatcher } from "./turnWatcher";
+import { SecretBox } from "../secrets/secretBox";
 
 const STEP_MS = 1_000;
 const INVITATIONS_MS = 2_000;
@@ -40,6 +41,8 @@ const CACHED_RULES = 32;
 /** Configuration of the push service. It contains no key that can spend funds. */
 export interface PushConfig extends Listening {
   readonly store: StoreLocation;
+  /** The file from which the key that encrypts the secrets in the store is derived. */
+  readonly secretsKeyFile: string;
   /** The web server's database of invitations. */
   readonly invitations: StoreLocation;
   /** The push services to which notifications may be sent. See `findPushHost`. */
@@ -72,7 +75,7 @@ export async function startPush(
     { name: "invitations", close: () => invitations.close() },
   ];
   try {
-    const store = await PushStore.open(engine, generateVAPIDKeys());
+    const store = await PushStore.open(engine, generateVAPIDKeys(), new SecretBox(config.secretsKeyFile));
     await migrate(invitations, INVITATIONS_SCHEMA);
     // Push services accept only an HTTPS origin as the contact.
     const subject = config.origin?.startsWith("https:") ? config.origin : "https://site.invalid";

@@ -284,6 +284,7 @@ export function loadSiteConfig(path: string, env: NodeJS.ProcessEnv = {}): SiteC
     files: urlOf(files),
     chainId: nostr.chainId,
     store: storeOf("identity"),
+    secretsKeyFile: nostr.keyFile,
   };
   const push = {
     ...place(11, file.push),
@@ -293,6 +294,7 @@ export function loadSiteConfig(path: string, env: NodeJS.ProcessEnv = {}): SiteC
     web: urlOf(file.web),
     hosts: file.push.hosts,
     store: storeOf("push"),
+    secretsKeyFile: nostr.keyFile,
     invitations: storeOf("invitations"),
   };
   const live = liveOf(file, layout, tokenSecretFile);
@@ -418,14 +420,14 @@ function nostrOf({ nostr }: SiteFile, home: SiteChain, folder: string, directory
 function botsOf(
   own: Pick<BotsConfig, "maxSeats" | "host" | "port" | "proxies" | "tokenSecretFile">,
   web: Listening & Pick<BotsConfig, "sequencer" | "sponsor" | "ownsSequencer">,
-  { chainId, rollup }: { readonly chainId: number; readonly rollup: string },
+  { chainId, rollup, keyFile: secretsKeyFile }: Pick<SiteConfig["nostr"], "chainId" | "rollup" | "keyFile">,
   directory: string,
   store: BotsConfig["store"],
 ): BotsConfig {
   const { sequencer, sponsor, ownsSequencer } = web;
   const keyFile = join(directory, "bots/bots.key");
   const venue = { chainId: BigInt(chainId), rollup };
-  return { ...own, sequencer, sponsor, ownsSequencer, web: urlOf(web), keyFile, store, venue };
+  return { ...own, sequencer, sponsor, ownsSequencer, web: urlOf(web), keyFile, secretsKeyFile, store, venue };
 }
 
 function liveOf(file: SiteFile, layout: Layout, tokenSecretFile: string): LiveConfig {

@@ -10,6 +10,7 @@ import { coreNodeOf } from "../node/coreNode";
 import { publicUrlProblem } from "../../runtime/secretUrl";
 import { keyWithConsent, openRegistry, STATUS, STATUS_LABELS, withKeyParams, type KeyArgs } from "./registry";
 import { requireFastMachine, type SpeedArgs } from "./speedCheck";
+import { requireKeyOfNetwork } from "./keyNetwork";
 
 interface RegisterArgs extends CommonArgs, KeyArgs, SpeedArgs {
   readonly position?: string;
@@ -63,6 +64,7 @@ export async function register(
     commissionBps: parseBps("commission", args.commission),
     publicUrl: parseUrl("public-url", args.publicUrl, publicUrlProblem),
   };
+  await requireKeyOfNetwork(session, registration.signer, args.keystore);
   await requireFastMachine(session, args, measure);
   // Do this last, so that no BNB is staked if another argument is invalid or the machine is too slow.
   const position = args.position === undefined ? await coreNodeOf(session) : parseWhole("position", args.position);

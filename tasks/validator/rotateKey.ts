@@ -4,6 +4,7 @@ import { withCommonParams, type CommonArgs } from "../taskParams";
 import { submit } from "../transactions/submit";
 import { fromWhenOn } from "../explain";
 import { keyWithConsent, openRegistry, withKeyParams, type KeyArgs } from "./registry";
+import { requireKeyOfNetwork } from "./keyNetwork";
 
 interface RotateKeyArgs extends CommonArgs, KeyArgs {}
 
@@ -14,6 +15,7 @@ withKeyParams(
   const { registry, address } = await openRegistry(session);
   const { address: operator } = await session.signer();
   const { signer, consent } = await keyWithConsent(registry, operator, args);
+  await requireKeyOfNetwork(session, signer, args.keystore);
   const before = (await registry.operatorOf(operator)).signer;
   const data = registry.interface.encodeFunctionData("setSigner", [signer, consent]);
   await submit(session, `Replace the signing key ${before} with ${signer}`, { to: address, data });

@@ -1,8 +1,11 @@
-import { existsSync } from "node:fs";
+import { execFileSync } from "node:child_process";
+import { existsSync, mkdirSync, readdirSync, statSync, writeFileSync } from "node:fs";
+import { join } from "node:path";
 import { readFile } from "node:fs/promises";
 import { expect } from "chai";
 import { parse } from "yaml";
 import { TARGETS } from "../../tools/build/targets.cjs";
+import { temporaryFolder } from "../support/temporaryFolder";
 
 /** Files that an operator creates, by the document. */
 const OPERATORS_OWN = [
@@ -31,6 +34,8 @@ interface Service {
   readonly read_only?: boolean;
   readonly build?: unknown;
   readonly network_mode?: string;
+  readonly entrypoint?: readonly string[];
+  readonly depends_on?: object;
   readonly command?: readonly string[];
 }
 
@@ -81,6 +86,38 @@ describe("Dockerfile", () => {
     expect(text).to.match(/^USER node$/m);
     const [, major = ""] = /^FROM node:(\d+)\.\d+\.\d+-/m.exec(text) ?? [];
     expect(await readFile(".github/workflows/check.yml", "utf8")).to.contain(`, "${major}"`);
+  });
+});
+
+describe("compose.yaml: keys", () => {
+  it("mounts the folder of the keys only into a container without a network, on which the relayers wait", async () => {
+    const { services } = await compose("compose.yaml");
+    const mounting = (source: string): readonly Service[] =>
+      Object.values(services).filter(({ volumes = [] }) => volumes.some((each) => each.startsWith(source)));
+    expect(mounting("./keys")).to.deep.equal([services.keys]);
+    expect(services.keys?.network_mode).to.equal("none");
+    for (const name of ["relayer", "relayer-second"]) {
+      expect(mounting("relayer-keys:")).to.include(services[name]);
+      expect(services[name]?.depends_on).to.deep.include({ keys: { condition: "service_completed_successfully" } });
+    }
+  });
+
+  it("copies every key except the owner's with its permissions, and deletes the copies of retired keys", async () => {
+    const original = temporaryFolder("keys-");
+    const copy = temporaryFolder("copy-");
+    const kept = ["signer-2.json", "signer-2.password", "signer-2.network", "tls", "tls/client.key"];
+    mkdirSync(join(original, "tls"));
+    for (const name of ["owner.json", "owner.password", ...kept.filter((each) => each !== "tls")]) {
+      writeFileSync(join(original, name), "", { mode: 0o600 });
+    }
+    writeFileSync(join(copy, "signer.json"), "");
+    const { entrypoint = [] } = (await compose("compose.yaml")).services.keys ?? {};
+    const [shell = "", ...args] = entrypoint.map((word) =>
+      word.replaceAll("/config/keys", `"$COPY"`).replaceAll("/original", `"$ORIGINAL"`),
+    );
+    execFileSync(shell, args, { env: { ...process.env, COPY: copy, ORIGINAL: original } });
+    expect(readdirSync(copy, { recursive: true })).to.have.members(kept);
+    expect(statSync(join(copy, "signer-2.password")).mode).to.equal(statSync(join(original, "signer-2.password")).mode);
   });
 });
 

@@ -7,7 +7,9 @@ import { openEngine } from "../../runtime/sql/openEngine";
 import type { SqlEngine, StoreLocation } from "../../runtime/sql/sqlEngine";
 import { systemClock } from "../../runtime/systemClock";
 import { BOTS_SCHEMA } from "../../services/bots/botTables";
-import { openTables as openIdentity } from "../../services/identity/records";
+import type { IdentityTables } from "../../services/identity/records";
+import { openSecrets } from "../../services/identity/secrets";
+import type { SecretBox } from "../../services/secrets/secretBox";
 import { PushStore, type PushTables } from "../../services/push/pushStore";
 import { APPS } from "../../services/indexer/apps/apps";
 import { IndexerStore } from "../../services/indexer/indexerStore";
@@ -19,8 +21,10 @@ import { INVITATIONS_SCHEMA } from "../../services/web/invitations/invitationSto
 import { codeOf } from "../support/expectError";
 import { startPostgres, type LocalPostgres } from "../support/store/postgres";
 import { temporaryFolder } from "../support/temporaryFolder";
+import { newSecretBox } from "../support/store/secretBox";
 
 const ignore = (): void => undefined;
+let box: SecretBox;
 
 async function using<Tables, Result>(at: StoreLocation, use: (engine: SqlEngine<Tables>) => Promise<Result>) {
   const engine = openEngine<Tables>(at, ignore);
@@ -34,14 +38,14 @@ const APP_VERSION_TABLES = APPS.filter((app) => app.migrations).map(({ name }) =
 const STORES: Readonly<Record<string, (at: StoreLocation) => Promise<unknown>>> = {
   schema_version: async (at) => (await Store.open(at)).close(),
   sponsor_schema_version: (at) => using(at, openSponsor),
-  identity_schema_version: (at) => using(at, openIdentity),
+  identity_schema_version: (at) => using(at, (engine: SqlEngine<IdentityTables>) => openSecrets(engine, box)),
   bots_schema_version: (at) => using(at, (engine) => migrate(engine, BOTS_SCHEMA)),
   daily_schema_version: (at) => using(at, (engine) => migrate(engine, RUNS_SCHEMA)),
   invitations_schema_version: (at) => using(at, (engine) => migrate(engine, INVITATIONS_SCHEMA)),
   keeper_barred_schema_version: (at) => using(at, (engine) => openBarredSafes({ engine } as Store)),
   nostr_schema_version: (at) => using(at, (engine) => EventStore.open(engine as never, systemClock)),
   push_schema_version: (at) =>
-    using(at, (engine: SqlEngine<PushTables>) => PushStore.open(engine, { publicKey: "", privateKey: "" })),
+    using(at, (engine: SqlEngine<PushTables>) => PushStore.open(engine, { publicKey: "", privateKey: "" }, box)),
   indexer_schema_version: openIndexer,
   ...Object.fromEntries(APP_VERSION_TABLES.map((table) => [table, openIndexer])),
 };
@@ -55,6 +59,7 @@ for (const kind of ["SQLite", "PostgreSQL"]) {
     const openAll = () => Promise.all(Object.values(STORES).map((open) => open(at)));
 
     before(async () => {
+      box = newSecretBox();
       server = kind === "SQLite" ? undefined : await startPostgres();
       const sqlite = join(temporaryFolder("stores-"), "all.sqlite");
       at = server === undefined ? { sqlite } : { postgres: await server.createDatabase("stores") };

@@ -18,7 +18,9 @@ import { register } from "../../tasks/validator/register";
 import { requireFastMachine } from "../../tasks/validator/speedCheck";
 import type { ValidatorStatus } from "../../tasks/validator/status";
 import { parts, startValidators, announceBytes } from "../support/scenes/deployment";
+import { temporaryFolder } from "../support/temporaryFolder";
 import { recordingSay, errorMessageOf, run, deployed, writeDeploymentFile } from "./support";
+import { markKey } from "../../relayer/app/homeNetwork/networkMarks";
 
 /** The account index of the first of the four operators. */
 const FIRST = 3;
@@ -283,6 +285,19 @@ describe("validator:* tasks", () => {
   });
 
   describe("validator:rotate-key", () => {
+    it("rejects a keystore that is marked for another network", async () => {
+      const { file, deployment } = await loadFixture(running);
+      const folder = temporaryFolder("keys-");
+      const keystore = join(folder, "signer.json");
+      const passwordFile = join(folder, "signer.password");
+      await writeFile(passwordFile, "secret", { mode: 0o600 });
+      const address = await writeKeystore(keystore, id("a key of the mainnet"), "secret", { light: true });
+      markKey(folder, { name: "signer", address }, { chainId: 56n });
+      const rotating = run(file, "validator:rotate-key", { from: String(FIRST), keystore, passwordFile });
+      expect(await errorMessageOf(rotating)).to.contain("signer.network");
+      expect(await deployment.validatorRegistry!.activeSigners()).not.to.include(address);
+    });
+
     it("replaces a validator's signing key, and rejects a key that is already in use", async () => {
       const fixture = await loadFixture(running);
       const { deployment } = fixture;

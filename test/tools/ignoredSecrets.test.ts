@@ -15,7 +15,7 @@ describe(".gitignore", () => {
   const isIgnored = (path: string): boolean => spawnSync("git", ["check-ignore", path], { cwd }).status === 0;
 
   it("covers keystores, passwords and configuration files in any folder that --config or TRIAL_ROOT names", () => {
-    const secrets = ["keys/sender.json", "keys/trial.password", "relayer.yaml", "site.yaml"];
+    const secrets = ["keys/sender.json", "keys/trial.password", "relayer.yaml", "relayer-api.yaml", "site.yaml"];
     const paths = ["", "deliverer/", "servers/first/"].flatMap((folder) => secrets.map((file) => folder + file));
     expect(paths.filter((path) => !isIgnored(path))).to.deep.equal([]);
   });

@@ -15,6 +15,7 @@ import { keyOf } from "../../sdk/command/studio";
 import { secretsIn } from "../../tasks/game/secrets";
 import { BACKUP } from "../support/backups";
 import { exposedFiles, gitProject } from "../support/gitProject";
+import { keepSecretsOutOfGit } from "../../runtime/backup/configuredSecrets";
 
 /** The folders that the product writes to, which a user's project may already have. */
 const FOLDERS = ["keys", "data", ".data", "backups"];
@@ -51,6 +52,16 @@ for (const hasFolders of [false, true]) {
       loadTokenSecret(join(project, "keys/token-secret"));
       keyOf(project, () => undefined, true);
       expectOnlyOwnFiles(project);
+    });
+
+    it("ignores a configuration of any name and the secrets that it names, but not its deployment file", () => {
+      const project = newProject();
+      const files = { keystore: "one.json", passwordFile: "one.txt", tokenSecretFile: "token", deployment: "bsc.json" };
+      mkdirSync(join(project, "servers"));
+      for (const name of Object.values(files)) writeFileSync(join(project, "servers", name), "");
+      writeFileSync(join(project, "servers/api.yml"), JSON.stringify({ signer: files }));
+      keepSecretsOutOfGit(join(project, "servers/api.yml"));
+      expect(exposedFiles(project)).to.have.members([...ownFiles, "servers/.gitignore", "servers/bsc.json"]);
     });
 
     it("ignores a program's open database", async () => {

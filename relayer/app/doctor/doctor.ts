@@ -21,6 +21,8 @@ import { relayerData } from "../relayerData";
 import { usedContracts } from "../usedContracts";
 import { print } from "../../../sdk/terminal";
 import { oneLine } from "../../../sdk/printable";
+import { ownerKeyFindings } from "./ownerKeyFindings";
+import { signerNetworkFindings } from "./signerNetworkFindings";
 
 /**
  * Reports which RPC providers the relayer trusts for a chain's state. This finding is informational and never fails.
@@ -124,6 +126,8 @@ export async function diagnose(
     ...configured.chains.flatMap(trustFindings),
     ...remote,
     ...(await keyFindings(config, keys, signal)),
+    ...(await signerNetworkFindings(configured)),
+    ...(await ownerKeyFindings(configured, signal)),
     ...(await operatorFindings(config, signal)),
     await storeFinding(config),
     ...(await databaseFindings(databaseUrlsOf(config))),

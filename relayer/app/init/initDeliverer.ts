@@ -86,7 +86,7 @@ export async function initDeliverer(options: DelivererOptions, signal: AbortSign
       ],
     };
   };
-  return initialize({ name: "relayer", homeSettings, prepare }, options, signal);
+  return initialize({ name: "relayer", outlivesTrials: true, homeSettings, prepare }, options, signal);
 }
 
 /** Returns the chain ID in a deployment file. Throws CONFIG_INVALID unless the file describes a remote chain. */

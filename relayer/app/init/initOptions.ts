@@ -24,6 +24,8 @@ export interface RelayerInitOptions extends InitOptions {
   readonly role?: RelayerRole;
   /** The URL at which other relayers fetch a validator's signatures. */
   readonly publicUrl?: string;
+  /** The address of a validator's owner account, whose key is on another machine. The mainnet requires it. */
+  readonly owner?: string;
   /** The path of the deployment file of the remote chain that a deliverer serves. */
   readonly remote?: string;
   /** The RPC URLs for that chain. */

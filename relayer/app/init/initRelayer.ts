@@ -35,5 +35,8 @@ function requireOptionsOf(chosen: RelayerRole, options: RelayerInitOptions): voi
       problems.push(`${option}: This option is only for a ${role}. Remove it, or pass --role ${role}.`);
     }
   }
+  if (chosen !== "validator" && options.owner !== undefined) {
+    problems.push("--owner: This option is only for a validator. Remove it, or pass --role validator.");
+  }
   if (problems.length > 0) throw configError(problems);
 }

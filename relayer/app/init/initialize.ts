@@ -18,6 +18,15 @@ import { enrol } from "./enrol";
 import { initKey, type InitKey } from "./initKey";
 import type { InitOptions } from "./initOptions";
 import { IS_PACKAGE, PRODUCT_FOLDER, deployFolderOf } from "../../../runtime/installation";
+import { chainIdOfName, homeNetworkOf, type HomeNetwork } from "../homeNetwork/homeNetwork";
+import { markKey } from "../homeNetwork/networkMarks";
+import { requireFolderOf, requireUndeployedFolder } from "./folderNetwork";
+
+/** Returns the key with this name, creating it if necessary, and records the network that it serves. */
+export type KeyOf = (name: string) => Promise<InitKey>;
+
+/** An account, whose key may be on another machine. */
+export type Account = Pick<InitKey, "name" | "address">;
 
 /** The parts of the setup that differ between `relayer init` and `site init`. */
 export interface Initializer {
@@ -26,7 +35,14 @@ export interface Initializer {
    * The key whose address must be known before the contracts are deployed (`key`), and the network setting under which
    * that address is listed (`as`). Without one, the contracts must be deployed already.
    */
-  readonly enrols?: { readonly key: string; readonly as: string };
+  readonly enrols?: {
+    readonly key: string;
+    readonly as: string;
+    /** Returns the address if the key is on another machine. `chainId` is undefined if the network's name has none. */
+    readonly addressOn?: (chainId: bigint | undefined) => string | undefined;
+  };
+  /** True if the keys sign nothing that can be slashed, so that they may outlive a trial and serve the next one. */
+  readonly outlivesTrials?: boolean;
   /** Returns settings of the home chain that replace the defaults. */
   readonly homeSettings?: (chainId: bigint) => object;
   /**
@@ -36,12 +52,12 @@ export interface Initializer {
   readonly prepare: (setting: {
     readonly access: ChainAccess;
     readonly contracts: Deployed["contracts"];
-    readonly keyOf: (name: string) => Promise<InitKey>;
+    readonly keyOf: KeyOf;
   }) => Promise<{
     /** The chains to configure besides the home chain. */
     readonly remotes?: readonly CheckedChain[];
     readonly settings: object;
-    readonly funds: readonly { readonly key: InitKey; readonly wei: bigint; readonly use: string }[];
+    readonly funds: readonly { readonly key: Account; readonly wei: bigint; readonly use: string }[];
     readonly steps: readonly string[];
   }>;
 }
@@ -50,19 +66,29 @@ export interface Initializer {
 export const gasMoney = ({ config }: ChainAccess): bigint => 2n * RESERVE_GAS * config.maxGasPrice;
 
 /** Writes the amount of wei that each key needs to a file that the `fund` task reads. */
-export function writeFundingList(path: string, funds: readonly { key: InitKey; wei: bigint }[]): Promise<void> {
+export function writeFundingList(path: string, funds: readonly { key: Account; wei: bigint }[]): Promise<void> {
+  keepOutOfGit(path);
   return writeFile(path, JSON.stringify(Object.fromEntries(funds.map(({ key, wei }) => [key.address, `${wei}`]))));
 }
+
+const keysFor =
+  (folder: string, network: HomeNetwork | undefined): KeyOf =>
+  async (name) => {
+    const key = await initKey(folder, name);
+    if (network !== undefined) markKey(dirname(key.keystore), key, network);
+    return key;
+  };
 
 /**
  * Sets up a relayer or a site, and returns the next steps as lines to print. It sends no transactions.
  *
- * If the contracts are not deployed yet, it generates the key that the deployment needs and adds its address to the
- * network's settings. Otherwise it checks the deployment file against the RPC endpoints, generates any missing keys and
- * writes a configuration file. If a check fails, it throws CONFIG_INVALID before writing anything.
+ * If the contracts are not deployed yet, it adds the account that the deployment needs to the network's settings.
+ * Otherwise it checks the deployment file against the RPC endpoints, generates any missing keys and writes a
+ * configuration file. If a check fails, or the folder serves another network, it throws CONFIG_INVALID before writing
+ * anything.
  */
 export async function initialize(
-  { name, enrols, homeSettings, prepare }: Initializer,
+  { name, enrols, outlivesTrials, homeSettings, prepare }: Initializer,
   options: InitOptions,
   signal: AbortSignal,
 ): Promise<readonly string[]> {
@@ -76,19 +102,23 @@ export async function initialize(
     ]);
   }
   const folder = dirname(resolve(config));
-  const keyOf = (key: string): Promise<InitKey> => initKey(folder, key);
+  const at = { folder, parameters: `${deployFolder}/networks` };
   const keys = join(folder, "keys");
-  const values = `${deployFolder}/networks/${network}.yaml`;
+  const values = `${at.parameters}/${network}.yaml`;
   const defaults = join(PRODUCT_FOLDER, `deploy/networks/${network}.yaml`);
   const hasValues = existsSync(values) || (IS_PACKAGE && existsSync(defaults));
   if (enrols !== undefined && options.deployment === undefined && !existsSync(deployment) && hasValues) {
+    const chainId = chainIdOfName(network);
+    await requireUndeployedFolder(at, chainId, network);
+    const keyOf = keysFor(folder, chainId === undefined ? undefined : { chainId });
+    const given = enrols.addressOn?.(chainId);
+    const address = given ?? (await keyOf(enrols.key)).address;
     // The package's own file must not change, so the project gets a copy.
     if (!existsSync(values)) await cp(defaults, values);
-    const { address } = await keyOf(enrols.key);
     await enrol(values, enrols.as, address);
     return [
-      `The deployment file ${deployment} does not exist yet. The address of the ${enrols.key} key in ` +
-        `${shown(keys)}, ${address}, is now listed under ${enrols.as} in ${values}.`,
+      `The deployment file ${deployment} does not exist yet. The address of the ${enrols.key} key` +
+        `${given === undefined ? ` in ${shown(keys)}` : ""}, ${address}, is now listed under ${enrols.as} in ${values}.`,
       "Commit that file, and run this command again after the deployment.",
     ];
   }
@@ -99,6 +129,9 @@ export async function initialize(
         `deployment file, or copy ${example} and edit it by hand.`,
     ]);
   }
+  const deployed = homeNetworkOf(BigInt(chainId), contracts.Gateway.address);
+  const served = outlivesTrials === true && network === "trial" ? { chainId: deployed.chainId } : deployed;
+  await requireFolderOf(at, served);
   const entryOf = (rpcUrls: readonly string[]) => ({
     name: "bsc",
     deployment: relative(folder, deployment),
@@ -113,6 +146,7 @@ export async function initialize(
   });
 
   const access = new ChainAccess(home.chain);
+  const keyOf = keysFor(folder, served);
   const { remotes = [], settings, funds, steps } = await prepare({ access, contracts, keyOf });
   const chains = [{ ...home.entry, votes: { trustedBlock: block.hash } }, ...remotes.map(({ entry }) => entry)];
   const list = join(keys, `${name}-funds.json`);

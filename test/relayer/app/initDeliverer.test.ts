@@ -1,6 +1,6 @@
 import { expect } from "chai";
 import { AbiCoder, ZeroHash, id, parseEther } from "ethers";
-import { mkdirSync, readFileSync, readdirSync, writeFileSync } from "node:fs";
+import { mkdirSync, readFileSync, readdirSync, rmSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { parseDocument } from "yaml";
 import { BscEndpoint } from "../../../devnet/bsc/endpoint";
@@ -137,7 +137,7 @@ describe("relayer init --role deliverer", () => {
     expect(chains[0]?.votes?.trustedBlock).not.to.equal(ZeroHash);
     expect(said).to.contain(chains[0]?.votes?.trustedBlock).and.contain("! bsc: there is only one RPC provider");
     const keyFiles = readdirSync(join(folder, "keys")).filter((name) => !name.endsWith("-funds.json"));
-    expect(keyFiles).to.have.members([".gitignore", "sender.json", "sender.password"]);
+    expect(keyFiles).to.have.members([".gitignore", "sender.json", "sender.network", "sender.password"]);
 
     const address = await addressOf(sender!);
     expect(fundingList("relayer-funds.json")).to.deep.equal({ [address]: `${parseEther("0.005")}` });
@@ -167,6 +167,19 @@ describe("relayer init --role deliverer", () => {
     expect(said)
       .to.contain(`CUSTOM_RPC=${working} `)
       .and.match(/^! remote: .*eth_getBlockByNumber/m);
+  });
+
+  it("keeps its key for the next trial, but not for another deployment of a lasting network", async () => {
+    const sender = await existingSender();
+    const redeployed = writeDeploymentFile(97, { ...HOME, Gateway: REMOTE_GATEWAY });
+    const lanes = { remoteRpc: [await rpc(LOCAL, { 97: REMOTE_GATEWAY })], deployment: redeployed };
+    await init({ network: "trial" });
+    rmSync(config);
+    expect(await init({ network: "trial", ...lanes })).to.contain(sender);
+    rmSync(config);
+    await init();
+    rmSync(config);
+    expect(await init(lanes).catch(String)).to.contain("--config:");
   });
 
   it("names every option that the role lacks or does not use", async () => {

@@ -1,6 +1,6 @@
 import { expect } from "chai";
-import { ZeroHash, computeAddress, concat, id, parseEther, toBeHex } from "ethers";
-import { copyFileSync, mkdirSync, readFileSync, readdirSync, statSync } from "node:fs";
+import { ZeroAddress, ZeroHash, computeAddress, concat, id, parseEther, toBeHex, verifyTypedData } from "ethers";
+import { copyFileSync, mkdirSync, readFileSync, readdirSync, rmSync, statSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { networkSettings } from "../../../deploy/networkFile";
 import { BscEndpoint } from "../../../devnet/bsc/endpoint";
@@ -16,6 +16,10 @@ import { listenForRpc } from "../../support/endpoints/loopback";
 import { writeDeploymentFile } from "../../support/deploymentFile";
 import { temporaryFolder } from "../../support/temporaryFolder";
 import { privateFileMode } from "../../support/privateFileMode";
+import { SIGNER_CLAIM_TYPES, signerClaimDomain } from "../../../protocol/crosschain/signerClaim";
+import { Store } from "../../../relayer/store/store";
+import { initSite } from "../../../services/supervisor/initSite";
+import { codeOf } from "../../support/expectError";
 
 const CONTRACT = `0x${"cc".repeat(20)}`;
 const HOME = { ValidatorRegistry: CONTRACT, NodeStaking: CONTRACT, Rollup: CONTRACT };
@@ -25,7 +29,11 @@ const DEPLOYED = {
   eth_call: concat([toBeHex(parseEther("0.1"), 32), ZeroHash, ZeroHash, ZeroHash]),
 };
 
+const OWNER = computeAddress(id("owner"));
+
 type InitOptions = Parameters<typeof initRelayer>[0];
+/** Options to replace. Undefined leaves an option out. */
+type Change = { readonly [Key in keyof InitOptions]?: InitOptions[Key] | undefined };
 
 describe("relayer init command", () => {
   const endpoints: { stop(): Promise<void> }[] = [];
@@ -34,13 +42,19 @@ describe("relayer init command", () => {
   const servers: { stop(): Promise<void> }[] = [];
   /** The URLs of two different chains that both look like BSC's testnet. */
   const testnets: string[] = [];
+  let mainnet: string;
   before(async () => {
-    for (const baseFee of [0, 1]) {
-      const node = await startInProcessNode({ chainId: 97, baseFee });
+    for (const [chainId, baseFee] of [
+      [97, 0],
+      [97, 1],
+      [56, 0],
+    ] as const) {
+      const node = await startInProcessNode({ chainId, baseFee });
       await mineBlocks(node, 8);
       const bsc = await BscEndpoint.before(node.client);
       servers.unshift(bsc, node);
-      testnets.push(bsc.url);
+      if (chainId === 56) mainnet = bsc.url;
+      else testnets.push(bsc.url);
     }
   });
   after(async () => {
@@ -61,22 +75,132 @@ describe("relayer init command", () => {
     return endpoint.url;
   }
 
-  async function init(change: Partial<InitOptions> = {}): Promise<string> {
+  async function init(change: Change = {}): Promise<string> {
     const given = {
       network: "bscTestnet",
       deployment: writeDeploymentFile(97, HOME),
       publicUrl: "https://relayer.one.net",
     };
-    const options: InitOptions = { ...given, port: 7_400, rpc: [await rpc()], config, ...change };
+    const options = { ...given, port: 7_400, rpc: [await rpc()], config, ...change } as InitOptions;
     return (await initRelayer(options, new AbortController().signal)).join("\n");
   }
 
   /** Returns the option that a refusal names. */
-  async function rejected(change: Partial<InitOptions>): Promise<string | undefined> {
+  async function rejected(change: Change): Promise<string | undefined> {
     const error: unknown = await init(change).catch((thrown: unknown) => thrown);
     expect(error).to.be.instanceOf(RelayerError).with.property("code", "CONFIG_INVALID");
     return ((error as RelayerError).context.problems as readonly string[])[0]?.split(":")[0];
   }
+
+  const onMainnet = async (): Promise<Change> => ({
+    network: "bsc",
+    deployment: writeDeploymentFile(56, HOME),
+    rpc: [await rpc({}, mainnet)],
+    config: join(folder, "mainnet.yaml"),
+    owner: OWNER,
+  });
+
+  /** Creates keystores in advance, because full-strength encryption is slow. */
+  async function existingKeys(...names: readonly string[]): Promise<void> {
+    mkdirSync(join(folder, "keys"), { recursive: true });
+    for (const name of names) {
+      writeFileSync(join(folder, `keys/${name}.password`), "secret", { mode: 0o600 });
+      await writeKeystore(join(folder, `keys/${name}.json`), id(name), "secret", { light: true });
+    }
+  }
+
+  function removeMarks(): void {
+    for (const name of ["owner", "signer", "sender"]) rmSync(join(folder, `keys/${name}.network`));
+  }
+
+  it("creates no owner's key on the mainnet, and prints the signing key's consent for the address in --owner", async () => {
+    const options = await onMainnet();
+    for (const owner of [undefined, "0x12", ZeroAddress]) {
+      expect(await rejected({ ...options, owner })).to.equal("--owner");
+    }
+    expect(readdirSync(folder)).to.deep.equal([]);
+    await existingKeys("signer", "sender");
+    expect(await rejected({ ...options, owner: computeAddress(id("sender")) })).to.equal("--owner");
+
+    const said = await init(options);
+    const [, signer = "", consent = ""] = /--signer (\w+) --consent (\w+)/.exec(said) ?? [];
+    const claim = { operator: OWNER, signer: computeAddress(id("signer")) };
+    expect(verifyTypedData(signerClaimDomain(56n, CONTRACT), SIGNER_CLAIM_TYPES, claim, consent)).to.equal(
+      claim.signer,
+    );
+    expect(signer).to.equal(claim.signer);
+    expect(said).to.contain(`to the owner ${OWNER}`).and.not.contain("KEYSTORE=");
+    expect(readdirSync(join(folder, "keys")).filter((name) => name.startsWith("owner"))).to.deep.equal([]);
+  });
+
+  it("refuses a folder whose keys serve another chain or gateway, also for a site, and keeps them for the same one", async () => {
+    await existingKeys("owner", "signer", "sender");
+    await init();
+    rmSync(config);
+    const before = readdirSync(folder, { recursive: true });
+    const redeployed = writeDeploymentFile(97, { ...HOME, Gateway: CONTRACT });
+    expect(await rejected(await onMainnet())).to.equal("--config");
+    expect(await rejected({ deployment: redeployed })).to.equal("--config");
+    const site = { network: "bscTestnet", deployment: redeployed, rpc: [await rpc()], port: 7_480, config };
+    const refusal = await initSite({ ...site, domain: "play.example" }, new AbortController().signal).catch(String);
+    expect(refusal).to.contain("--config:");
+    expect(readdirSync(folder, { recursive: true })).to.deep.equal(before);
+    expect(await init()).to.contain(OWNER);
+  });
+
+  it("recognizes a testnet's folder of 3.0.0 by its configuration or by its store", async () => {
+    await existingKeys("owner", "signer", "sender");
+    await init();
+    removeMarks();
+    expect(await rejected(await onMainnet())).to.equal("--config");
+
+    const store = await Store.open(loadConfig(config, {}).store);
+    await store.engine.db.insertInto("evidence_cursors").values({ chain_id: 97n, block: 1n }).execute();
+    await store.close();
+    rmSync(config);
+    expect(await rejected(await onMainnet())).to.equal("--config");
+    expect(await init()).to.contain(OWNER);
+  });
+
+  describe("before the deployment", () => {
+    const home = process.cwd();
+    const undeployed = (network: string): Change => ({ network, deployment: undefined });
+    const operatorsOf = (network: string): string | undefined =>
+      networkSettings(network, {}, join(folder, "deploy/networks")).settings.GENESIS_OPERATORS;
+
+    beforeEach(() => {
+      mkdirSync(join(folder, "deploy/networks"), { recursive: true });
+      for (const name of ["bsc", "bscTestnet"]) {
+        copyFileSync(`deploy/networks/${name}.yaml`, join(folder, `deploy/networks/${name}.yaml`));
+      }
+      process.chdir(folder);
+    });
+    afterEach(() => process.chdir(home));
+
+    it("lists the address in --owner for the mainnet, and creates no key", async () => {
+      expect(await rejected(undeployed("bsc"))).to.equal("--owner");
+      await init({ ...undeployed("bsc"), owner: OWNER });
+      expect(operatorsOf("bsc")).to.equal(OWNER);
+      expect(readdirSync(folder)).to.deep.equal(["deploy"]);
+    });
+
+    it("does not list a key for the mainnet that is listed for the testnet, with or without its mark", async () => {
+      await existingKeys("owner");
+      await init(undeployed("bscTestnet"));
+      await init(undeployed("bscTestnet"));
+      expect(await rejected({ ...undeployed("bsc"), owner: OWNER })).to.equal("--config");
+      rmSync(join(folder, "keys/owner.network"));
+      expect(await rejected({ ...undeployed("bsc"), owner: OWNER })).to.equal("--config");
+      expect(operatorsOf("bsc") ?? "").to.equal("");
+    });
+
+    it("refuses the keys of a deployed network for a new deployment on the same chain", async () => {
+      await existingKeys("owner", "signer", "sender");
+      await init();
+      rmSync(config);
+      expect(await codeOf(init(undeployed("bscTestnet")))).to.equal("CONFIG_INVALID");
+    });
+  });
 
   it("writes the keys and the configuration file, keeps an existing key, and prints the accounts to fund and a block hash to verify", async () => {
     mkdirSync(join(folder, "keys"));

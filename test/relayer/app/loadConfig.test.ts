@@ -92,6 +92,29 @@ function rejection(parse: () => unknown): readonly string[] {
   throw new Error("it was not refused");
 }
 
+describe("the default of submitEvidence", () => {
+  const attestor = { attestor: true, certifier: false, challenger: false };
+  const cases: readonly (readonly [submits: boolean, condition: string, change: Record<string, unknown>])[] = [
+    [true, "an attestor delivers", { roles: { ...attestor, deliverer: true } }],
+    [true, "a certifier sends", { roles: { certifier: true } }],
+    [true, "an attestor is a watchtower", { roles: { ...attestor, watchtower: true } }],
+    [false, "the operator has turned it off", { submitEvidence: false }],
+    [false, "a validator does not send", { roles: { attestor: true, deliverer: true }, send: false }],
+    [false, "a validator has no role that sends", { roles: attestor }],
+    [false, "a certifier has no sender", { roles: { certifier: true }, sender: undefined }],
+    [false, "a deliverer has a signer that no role opens", { roles: { deliverer: true, challenger: true } }],
+    [false, "a validator lacks the home chain", { roles: { attestor: true, deliverer: true }, ...minimal() }],
+    [true, "the operator has turned it on for a deliverer", { roles: { deliverer: true }, submitEvidence: true }],
+  ];
+  for (const [submits, condition, change] of cases) {
+    it(`is ${submits} if ${condition}`, () => {
+      const document = minimal();
+      follow(document, change);
+      expect(parsed(document).submitEvidence).to.equal(submits);
+    });
+  }
+});
+
 describe("relayer configuration", () => {
   /** The rejected key, the condition for the title, and the change to the minimal document that makes it invalid. */
   const rejected: readonly (readonly [key: string, condition: string, spoil: (document: Document) => void])[] = [

@@ -443,6 +443,14 @@ describe("Relayer: slashing evidence", () => {
       expect([exportEvidence(all, false).length, exportEvidence(all, true).length]).to.deep.equal([0, 1]);
     });
 
+    it("submits evidence by default, but only once its own signing key is registered [EVIDENCE-4]", async () => {
+      const relayer = await scene.startRelayer({ submitEvidence: "default", key: namedWallet("not registered yet") });
+      await relayer.detect();
+      expect(await report(relayer)).to.deep.equal([]);
+      await relayer.start({ submitEvidence: "default", key: SECOND });
+      expect(await report(relayer)).to.have.length(1);
+    });
+
     it("does not submit evidence against its own validator that a process without the signing key stored [EVIDENCE-4]", async () => {
       const relayer = await scene.startRelayer();
       await relayer.detect();

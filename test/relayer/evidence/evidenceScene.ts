@@ -66,7 +66,8 @@ class DeliveryList {
 }
 
 export interface RelayerOptions {
-  readonly submitEvidence?: boolean;
+  /** `default` leaves the setting out, and configures a validator that signs with `key`. */
+  readonly submitEvidence?: boolean | "default";
   /** The relayer's own signing key. */
   readonly key?: Wallet;
   /** The index of the development account that pays for transactions. */
@@ -228,14 +229,17 @@ export class TestRelayer {
     return (await this.store.evidence.all()).flatMap(({ offense, status }) => (status === "open" ? [offense] : []));
   }
 
-  private configOf({ submitEvidence = false, hasHome = true }: RelayerOptions): RelayerConfig {
+  private configOf({ submitEvidence = false, hasHome = true, key }: RelayerOptions): RelayerConfig {
     const { deploymentFile, endpoint, peer, lanes } = this.scene;
+    const reporting =
+      submitEvidence === "default"
+        ? { roles: { attestor: true, deliverer: true }, signer: { privateKey: key?.privateKey } }
+        : { roles: { deliverer: true }, submitEvidence };
     const file = {
       operator: "one",
-      roles: { deliverer: true },
+      ...reporting,
       peers: { static: [peer.url] },
       send: true,
-      submitEvidence,
       sender: { privateKey: accountOf(9).privateKey },
       chains: [{ name: "home", deployment: deploymentFile, rpcUrls: [endpoint.url], finality: "latest" }],
     };

@@ -27,6 +27,8 @@ import { FREE, SILENT, newGuest, startPlaySite } from "../../support/scenes/play
 import { startPostgres, type LocalPostgres } from "../../support/store/postgres";
 import { temporaryFolder } from "../../support/temporaryFolder";
 import { until } from "../../support/until";
+import { newSecretBox } from "../../support/store/secretBox";
+import type { SecretBox } from "../../../services/secrets/secretBox";
 
 const filesIn = (folder: string) => ({ keyFile: join(folder, "bots.key"), tokenSecretFile: join(folder, "secret") });
 
@@ -48,6 +50,7 @@ async function siteWithBots(scene: Scene, changes: Partial<BotsConfig> = {}, clo
   const site = await startPlaySite(scene, { bots: `http://127.0.0.1:${port}` });
   const config: BotsConfig = {
     ...filesIn(folder),
+    secretsKeyFile: join(folder, "key-server.key"),
     maxSeats: 40,
     host: "127.0.0.1",
     port,
@@ -180,8 +183,9 @@ describe("Bots service", () => {
 describe("BotTables on PostgreSQL", () => {
   let server: LocalPostgres;
   let engine: SqlEngine<BotsDatabase>;
+  let box: SecretBox;
   let time = 0;
-  const newProcess = () => new BotTables(engine.db, 40, { now: () => time });
+  const newProcess = () => new BotTables(engine.db, 40, { now: () => time }, box);
   const tableOf = (opening: number, address = `${opening}`, weight = 1n) => ({
     opening: `${opening}`,
     leaf: 1n,
@@ -194,7 +198,8 @@ describe("BotTables on PostgreSQL", () => {
   before(async () => {
     server = await startPostgres();
     engine = openEngine({ postgres: await server.createDatabase("bots") }, () => undefined);
-    await openBotTables(engine, "0xb0", "bots.key");
+    box = newSecretBox();
+    await openBotTables(engine, "0xb0", "bots.key", box);
   });
   afterEach(() => engine.db.deleteFrom("bot_tables").execute());
   after(() => engine.close().then(() => server.stop()));
@@ -283,6 +288,6 @@ describe("BotTables on PostgreSQL", () => {
   });
 
   it("throws CONFIG_INVALID for a machine that is configured with different bot accounts", async () => {
-    expect(await codeOf(openBotTables(engine, "0xb1", "bots.key"))).to.equal("CONFIG_INVALID");
+    expect(await codeOf(openBotTables(engine, "0xb1", "bots.key", box))).to.equal("CONFIG_INVALID");
   });
 });

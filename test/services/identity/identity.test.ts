@@ -23,12 +23,16 @@ import { openSqlite } from "../../../runtime/sql/sqlite";
 import { systemClock } from "../../../runtime/systemClock";
 import { ask } from "../../../sdk/site/server";
 import { identitySettings } from "../../../services/identity/identityConfig";
-import { Records, openTables, sweep, type IdentityTables } from "../../../services/identity/records";
+import { IDENTITY_SCHEMA, Records, sweep, type IdentityTables } from "../../../services/identity/records";
 import { startIdentity } from "../../../services/identity/startIdentity";
 import { addIdentityProxy } from "../../../services/web/identityProxy";
 import { startPostgres } from "../../support/store/postgres";
 import { temporaryFolder } from "../../support/temporaryFolder";
 import { randomWallet } from "../../support/randomWallet";
+import { migrate } from "../../../runtime/sql/migrate";
+import { openSecrets } from "../../../services/identity/secrets";
+import { SecretBox } from "../../../services/secrets/secretBox";
+import { sql } from "kysely";
 
 const CHAIN_ID = 97;
 const LOCAL = { host: "127.0.0.1", port: 0 } as const;
@@ -49,6 +53,9 @@ describe("Identity service (OpenID Connect), tested with openid-client", () => {
   let origin = "";
   let files = "";
   let service = "";
+  let secretsKeyFile = "";
+  let sqlite = "";
+  let siteSettings: { readonly origin: string };
   let aheadMs = 0;
 
   /** Runs the service behind the pages' proxy, and returns the URLs of both. */
@@ -62,6 +69,7 @@ describe("Identity service (OpenID Connect), tested with openid-client", () => {
       origin,
       ...LOCAL,
       store,
+      secretsKeyFile,
       files,
       chainId: CHAIN_ID,
       proxies: [LOCAL.host],
@@ -107,13 +115,16 @@ describe("Identity service (OpenID Connect), tested with openid-client", () => {
     );
     files = await host.listen(LOCAL);
     const folder = temporaryFolder("identity-");
+    secretsKeyFile = join(folder, "key-server.key");
     const port = await freePort();
     origin = `http://127.0.0.1:${port}`;
     const google = await startStandIn("google", origin, folder);
     const apple = await startStandIn("apple", origin, folder);
     stops.push(() => host.close(), google.stop, apple.stop);
     const settings = { origin, google: google.settings, apple: apple.settings };
-    [, service] = await startSite({ sqlite: join(folder, "identity.sqlite") }, settings, port);
+    siteSettings = settings;
+    sqlite = join(folder, "identity.sqlite");
+    [, service] = await startSite({ sqlite }, settings, port);
   });
   afterEach(() => {
     aheadMs = 0;
@@ -331,6 +342,42 @@ describe("Identity service (OpenID Connect), tested with openid-client", () => {
     });
   }
 
+  it("stores no code or token, and keeps the tokens and linked accounts of 3.0.0 while it replaces the RSA key", async () => {
+    const ada = randomWallet();
+    await accountOf(await proofOf(ada), { bind: await visit("google", "earlier") });
+    const { back, redeem } = await logIn(ada, 1);
+    const { access_token: token } = await redeem(back);
+    const engine = openSqlite<IdentityTables>(sqlite);
+    stops.push(() => engine.close());
+    const { db } = engine;
+    const stored = async (): Promise<string> => {
+      const rows = await db.selectFrom("identity_records").select(["id", "payload"]).execute();
+      return JSON.stringify(rows);
+    };
+    const code = new URL(back.redirect).searchParams.get("code");
+    expect(await stored())
+      .not.to.contain(token)
+      .and.not.to.contain(code);
+
+    const plain = JSON.stringify(await openSecrets(engine, new SecretBox(secretsKeyFile)));
+    await db.updateTable("identity_secrets").set({ secrets: plain }).execute();
+    await db
+      .updateTable("identity_records")
+      .set({ id: token, payload: sql`json_set(payload, '$.jti', ${token})` })
+      .where((where) => where.and({ kind: "AccessToken", owner: ada.address }))
+      .execute();
+    const [upgraded] = await startSite({ sqlite }, siteSettings);
+
+    expect(await stored()).not.to.contain(token);
+    const info = await fetch(`${upgraded}/identity/userinfo`, { headers: { authorization: `Bearer ${token}` } });
+    expect(await info.json()).to.deep.equal({ sub: ada.address });
+    const next = await requestOf(1);
+    const again = await send(next.query, { bound: await visit("google", "earlier") }, upgraded);
+    expect((await next.redeem(again)).claims()).to.include({ sub: ada.address, acr: "bound" });
+    const [before, after] = await Promise.all([origin, upgraded].map((at) => fetch(`${at}/identity/jwks`)));
+    expect(await after?.text()).not.to.equal(await before?.text());
+  });
+
   it("links an Apple ID only if the wallet and Apple logins come from one browser, and never relinks it to another wallet [IDENTITY-5]", async () => {
     const ada = await proofOf(randomWallet());
     const thief = await proofOf(randomWallet());
@@ -402,7 +449,7 @@ describe("Identity service (OpenID Connect), tested with openid-client", () => {
       "sqlite" in store
         ? openSqlite<IdentityTables>(store.sqlite)
         : openPostgres<IdentityTables>(store.postgres, () => undefined);
-    await openTables(engine);
+    await migrate(engine, IDENTITY_SCHEMA);
     const records = new Records(engine.db, "https://flooded.example", { now: () => 0 });
     const writers = [...Array<string>(3).fill("ada"), ...Array<string>(20).fill("thief")];
     for (const [at, writer] of writers.entries()) {

@@ -27,6 +27,8 @@ import { mockLiveCode } from "../../support/live/liveTables";
 import { PushDevice } from "../../support/pushDevice";
 import { startPostgres, type LocalPostgres } from "../../support/store/postgres";
 import { temporaryFolder } from "../../support/temporaryFolder";
+import { newSecretBox } from "../../support/store/secretBox";
+import type { SecretBox } from "../../../services/secrets/secretBox";
 
 const NOW = 1_800_000_000;
 const ADA = `0x${"a".repeat(40)}`;
@@ -115,6 +117,7 @@ for (const kind of ["SQLite", "PostgreSQL"]) {
     let server: LocalPostgres | undefined;
     let engine: SqlEngine<PushTables>;
     let store: PushStore;
+    let box: SecretBox;
     let elapsedMs: number;
     let hosts: readonly string[];
     let metrics: PushMetrics;
@@ -127,6 +130,7 @@ for (const kind of ["SQLite", "PostgreSQL"]) {
     const clock = { now: () => 1_000 * NOW, monotonic: () => elapsedMs };
 
     before(async () => {
+      box = newSecretBox();
       server = kind === "SQLite" ? undefined : await startPostgres();
       const sqlite = join(temporaryFolder("push-"), "push.sqlite");
       engine = openEngine(server ? { postgres: await server.createDatabase("push") } : { sqlite }, () => undefined);
@@ -136,7 +140,7 @@ for (const kind of ["SQLite", "PostgreSQL"]) {
       await server?.stop();
     });
     beforeEach(async () => {
-      store = await PushStore.open(engine, generateVAPIDKeys());
+      store = await PushStore.open(engine, generateVAPIDKeys(), box);
       elapsedMs = 0;
       logged = [];
       hosts = DEFAULT_PUSH_HOSTS;
@@ -279,7 +283,7 @@ for (const kind of ["SQLite", "PostgreSQL"]) {
         expect(headers).to.include({ TTL: 50, "Content-Encoding": "aes128gcm" });
         const [, signedPart = "", claims = "", signature = ""] =
           /t=([^.]+\.([^.]+))\.([^,]+)/.exec(`${headers.Authorization}`) ?? [];
-        const point = Buffer.from((await PushStore.open(engine, generateVAPIDKeys())).keys.publicKey, "base64url");
+        const point = Buffer.from((await PushStore.open(engine, generateVAPIDKeys(), box)).keys.publicKey, "base64url");
         const x = point.toString("base64url", 1, 33);
         const y = point.toString("base64url", 33);
         const key = createPublicKey({ format: "jwk", key: { kty: "EC", crv: "P-256", x, y } });

@@ -31,7 +31,11 @@ function recordedPartOf(value: unknown, recorded: unknown): unknown {
 async function expectAnswers({ fixture, front }: ReleasedNetwork): Promise<void> {
   for (const [path, recorded] of Object.entries(fixture.answers)) {
     const answer = await ask<unknown>(serverAt(front.url), path);
-    expect(recordedPartOf(answer, recorded), path).to.deep.equal(recorded);
+    // 3.0.0 stored the key that signs ID tokens unencrypted, so the upgrade replaces it.
+    if (path === "/identity/jwks" && fixture.version === "3.0.0") {
+      expect(answer).to.have.nested.property("keys[0].n").that.is.a("string");
+      expect(JSON.stringify(recorded)).not.to.contain((answer as { keys: { n: string }[] }).keys[0]?.n);
+    } else expect(recordedPartOf(answer, recorded), path).to.deep.equal(recorded);
   }
 }
 
