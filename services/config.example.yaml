@@ -123,7 +123,8 @@ sequencer:
   # mempool: { transactions: 20000, bytes: 8388608 }
   # Quotas divide the rollup's capacity, which is the execution time that layer 1's batch rate limit allows.
   # Transactions are free while less than half of the capacity is in use and posting has used less than `dailyGas` gas
-  # that day. Beyond that, a transaction needs quota from staked COS or from a sponsored game.
+  # that day. Beyond that, a transaction needs quota from staked COS or from a sponsored game. Once the sequencer's
+  # balance is down to its gas reserve, only withdrawals and games in progress continue.
   # - `signerPercent` and `ipPercent` are the percentages of the capacity that one signer, and one IP address, can use
   #   without a stake of their own. One client can use half of its address's share.
   # - Unused quota accumulates for up to `burstSeconds` seconds.
@@ -138,7 +139,7 @@ sequencer:
   # `proxy.connections` too. See docs/guides/operate/capacity.md#serve-a-full-rollup.
   # seatSockets: 4000
   # The sequencer posts each call to a game's rules with a gas limit that is this many percent above the gas that it
-  # used, so that the batch rate limit charges less. Set this to false eight days before BSC reprices any opcode.
+  # used, so that the batch rate limit charges less. It posts none if this is false, or during an unknown hard fork.
   # gasMarginPercent: 50
   # Number of threads that recover the signers of transactions.
   # threads: 2

@@ -3,7 +3,7 @@ import { DeploymentError } from "../../deploy/deploymentError";
 import { providerOf } from "../../sdk/chain/sendAndConfirm";
 import type { TrialAccounts } from "../../deploy/trial/trialAccounts";
 import { TRIAL_STAKE } from "../../deploy/trial/trialParameters";
-import { RESERVE_GAS } from "../../relayer/app/checks/balanceCheck";
+import { RESERVE_GAS } from "../../runtime/txManager/fees/gasLimit";
 import { counted } from "../../protocol/counted";
 import type { TrialSenders } from "./trialSenders";
 
@@ -39,7 +39,13 @@ function budgetsOf(accounts: TrialAccounts, hasSite: boolean, maxGasPrice: bigin
   const sponsored = parseEther(`${dailyGifts}`) + parseEther(`${maxFastWithdrawal}`);
   return [
     ...budgets,
-    { name: "the sequencer", account: accounts.sequencer, min: sending.min, target: TRIAL_STAKE + sending.target },
+    // The sequencer spends only what exceeds its reserve on new games and transfers.
+    {
+      name: "the sequencer",
+      account: accounts.sequencer,
+      min: sending.min + reserve,
+      target: TRIAL_STAKE + sending.target + reserve,
+    },
     { name: "the sponsor", account: accounts.sponsor, min: sending.min, target: sponsored + sending.target },
   ];
 }

@@ -325,7 +325,7 @@ tests:
               instance: relayer:7400
               chain: "56"
             exp_annotations:
-              summary: Chain 56 has scheduled a hard fork that this version does not know
+              summary: Chain 56 has a hard fork that this version does not know
               runbook: docs/guides/operate/runbook.md#unknownforkahead
   - name: QuorumFallbackActive fires
     interval: 1m
@@ -928,6 +928,23 @@ tests:
       - eval_time: 40m
         alertname: RecoveryAdmissionScheduled
         exp_alerts: []
+  - name: UnpublishedSetScheduled fires with the command that cancels the call
+    interval: 1m
+    input_series:
+      - series: relayer_scheduled_call{problem="UnpublishedSetScheduled",operation="0xa1",chain="204",cancel="command"}
+        values: _x5 1x30 stale
+    alert_rule_test:
+      - eval_time: 3m
+        alertname: UnpublishedSetScheduled
+        exp_alerts: []
+      - eval_time: 6m
+        alertname: UnpublishedSetScheduled
+        exp_alerts:
+          - exp_labels:
+              { severity: critical, problem: UnpublishedSetScheduled, operation: "0xa1", chain: "204", cancel: command }
+            exp_annotations:
+              summary: "Chain 204 is about to restore an unpublished signer set. Cancel it with: command"
+              runbook: docs/guides/operate/runbook.md#unpublishedsetscheduled
   - name: LivenessChecksMissed fires while the problem lasts
     interval: 1m
     input_series:
@@ -1220,6 +1237,25 @@ tests:
             exp_annotations:
               summary: The sequencer has suspended timeouts because moves may not reach it
               runbook: docs/guides/operate/runbook.md#timeoutssuspended
+  - name: SequencerOnReserve fires at once, and outlasts a brief recovery
+    interval: 1m
+    input_series:
+      - series: relayer_l2_on_reserve{job="relayer",instance="relayer:7400"}
+        values: 0x9 1 0x20
+    alert_rule_test:
+      - eval_time: 5m
+        alertname: SequencerOnReserve
+        exp_alerts: []
+      - eval_time: 12m
+        alertname: SequencerOnReserve
+        exp_alerts:
+          - exp_labels: { severity: critical, job: relayer, instance: "relayer:7400" }
+            exp_annotations:
+              summary: The sequencer is low on gas, and accepts only withdrawals and games in progress
+              runbook: docs/guides/operate/runbook.md#sequenceronreserve
+      - eval_time: 20m
+        alertname: SequencerOnReserve
+        exp_alerts: []
   - name: SequencerBusy fires
     interval: 1m
     input_series:

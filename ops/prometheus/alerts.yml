@@ -156,7 +156,7 @@ groups:
         labels:
           severity: warning
         annotations:
-          summary: "Chain {{ $labels.chain }} has scheduled a hard fork that this version does not know"
+          summary: "Chain {{ $labels.chain }} has a hard fork that this version does not know"
           runbook: docs/guides/operate/runbook.md#unknownforkahead
       - alert: QuorumFallbackActive
         expr: >-
@@ -431,6 +431,14 @@ groups:
         annotations:
           summary: "A scheduled call lets ADMIN admit a validator without the normal vote"
           runbook: docs/guides/operate/runbook.md#recoveryadmissionscheduled
+      - alert: UnpublishedSetScheduled
+        expr: >-
+          relayer_scheduled_call{problem="UnpublishedSetScheduled"} == 1
+        labels:
+          severity: critical
+        annotations:
+          summary: "Chain {{ $labels.chain }} is about to restore an unpublished signer set. Cancel it with: {{ $labels.cancel }}"
+          runbook: docs/guides/operate/runbook.md#unpublishedsetscheduled
       - alert: LivenessCallsRejected
         expr: >-
           increase(relayer_rejections_total{part="liveness",code!~"ENDPOINT_.*|PROOF_.*|LOGS_INCOMPLETE|DATA_UNAVAILABLE|UNEXPECTED"}[1h]) > 3
@@ -551,6 +559,14 @@ groups:
         annotations:
           summary: "The sequencer has suspended timeouts because moves may not reach it"
           runbook: docs/guides/operate/runbook.md#timeoutssuspended
+      - alert: SequencerOnReserve
+        expr: >-
+          max_over_time(relayer_l2_on_reserve[5m]) == 1
+        labels:
+          severity: critical
+        annotations:
+          summary: "The sequencer is low on gas, and accepts only withdrawals and games in progress"
+          runbook: docs/guides/operate/runbook.md#sequenceronreserve
       - alert: SequencerBusy
         expr: >-
           sum by (instance) (increase(relayer_l2_rejections_total{code="BUSY"}[10m])) > 100

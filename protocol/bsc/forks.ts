@@ -23,18 +23,25 @@ export type Schedule = readonly BscRules[];
 /** BSC's parameters since the Maxwell hard fork. The turn length is not among them, as each epoch header states it. */
 export const BSC_RULES: BscRules = { time: 0, epochLength: 1_000, voteInterval: 1 };
 
-/** The forks after Maxwell that this version supports, with their activation times on BSC and on its testnet. */
-const BSC_FORKS: readonly (readonly [fork: Omit<Fork, "time">, mainnet: number, testnet: number])[] = [
+/**
+ * The forks after Maxwell that this version supports, with their activation times on BSC and on its testnet. A time is
+ * undefined until it is scheduled. Add a fork only if the off-chain EVM charges its gas costs, because the sequencer
+ * posts gas limits under every fork in this list.
+ */
+const BSC_FORKS: readonly (readonly [fork: Omit<Fork, "time">, mainnet: number | undefined, testnet: number])[] = [
   [{ name: "Fermi" }, 1_768_357_800, 1_762_741_500],
   [{ name: "Mendel" }, 1_777_343_400, 1_774_319_400],
   [{ name: "Pasteur" }, 1_787_625_000, 1_784_601_000],
+  [{ name: "Jenner" }, 1_796_697_000, 1_793_241_000],
+  [{ name: "Hooke" }, undefined, 1_797_834_600],
 ];
 
 /** Returns the forks that this version knows for a chain. The list is empty except for BSC and its testnet. */
 export const builtInForks = (chainId: bigint): readonly Fork[] =>
-  BSC_FORKS.flatMap(([fork, mainnet, testnet]) =>
-    chainId === 56n ? { ...fork, time: mainnet } : chainId === 97n ? { ...fork, time: testnet } : [],
-  );
+  BSC_FORKS.flatMap(([fork, mainnet, testnet]) => {
+    const time = chainId === 56n ? mainnet : chainId === 97n ? testnet : undefined;
+    return time === undefined ? [] : { ...fork, time };
+  });
 
 /**
  * Builds the schedule of a chain.

@@ -1,60 +1,28 @@
-import * as z from "zod";
 import { isLocalChain } from "../../protocol/chains";
-import { RpcClient } from "../../runtime/chain/endpoints/rpc";
+import { FORK_WATCH_MS, UnknownForks } from "../../runtime/chain/unknownForks";
 import { documentLink } from "../../runtime/hints";
 import { isoTime } from "../../runtime/isoTime";
+import { systemClock } from "../../runtime/systemClock";
 import type { ChainConfig } from "../config/config";
 import type { Context } from "../role/role";
 
-/** The interval at which RPC endpoints are asked for upcoming forks, and at which the warnings are logged again. */
-const WATCH_MS = 600_000;
 const guide = (): string => documentLink("docs/guides/operate/hard-forks.md");
 
-/** The last second that `isoTime` can format, which is the end of the year 9999. */
-const MAX_TIME = 253_402_300_799;
-const scheduledFork = z.object({ activationTime: z.int().positive().max(MAX_TIME) }).nullish();
-/** The parts of an `eth_config` response (EIP-7910) that describe the next and the last scheduled fork. */
-const nodeConfig = z.object({ next: scheduledFork, last: scheduledFork });
-
-/** What a chain's RPC endpoints report about its upcoming hard forks. */
-export interface ForkReport {
-  /** The number of endpoints that returned a valid `eth_config` response. */
-  readonly responses: number;
-  /** The activation time of the earliest fork that is neither built in nor configured, in Unix seconds. */
-  readonly unknownAt: number | undefined;
-}
-
-/**
- * Asks all RPC endpoints of a chain for upcoming hard forks with `eth_config` (EIP-7910). A report from one endpoint is
- * enough, because providers update their nodes at different times. The responses never change how blocks are verified.
- */
-export async function upcomingForks(chain: ChainConfig, signal: AbortSignal): Promise<ForkReport> {
-  const settled = await Promise.allSettled(
-    chain.endpoints.map(async ({ url }) =>
-      nodeConfig.parse(await new RpcClient(url, chain.requestTimeoutMs).request("eth_config", [], signal)),
-    ),
-  );
-  const responses = settled.flatMap((each) => (each.status === "fulfilled" ? [each.value] : []));
-  const unknown = responses
-    .flatMap(({ next, last }) => [next, last].flatMap((fork) => fork?.activationTime ?? []))
-    .filter((time) => !chain.forks.some((fork) => fork.time === time));
-  return { responses: responses.length, unknownAt: unknown.length === 0 ? undefined : Math.min(...unknown) };
-}
-
-/** Returns the warnings of `doctor` about upcoming hard forks and about the fallback to an RPC quorum. */
+/** Returns the warnings of `doctor` about unknown hard forks and about the fallback to an RPC quorum. */
 export async function forkWarnings(chains: readonly ChainConfig[], signal: AbortSignal): Promise<readonly string[]> {
   const warnings = await Promise.all(
     chains.map(async (chain) => {
-      const { responses, unknownAt } = await upcomingForks(chain, signal);
+      const { responses, unknownAt } = await new UnknownForks(chain, systemClock).ask(signal);
       if (responses === 0 && !isLocalChain(chain.chainId)) {
         return [
           `${chain.name}: no RPC endpoint answered eth_config, so nothing warns you of hard forks. See ${guide()}`,
         ];
       }
       if (unknownAt === undefined) return [];
+      const [verb, when] = 1_000 * unknownAt > systemClock.now() ? ["activates", "before then"] : ["activated", "now"];
       return [
-        `${chain.name}: a hard fork that this version does not know activates at ${isoTime(BigInt(unknownAt))}. ` +
-          `Update the program before then, or add the fork to chains[${chain.name}].forks with time: ${unknownAt}. ` +
+        `${chain.name}: a hard fork that this version does not know ${verb} at ${isoTime(BigInt(unknownAt))}. ` +
+          `Update the program ${when}, or add the fork to chains[${chain.name}].forks with time: ${unknownAt}. ` +
           `See ${guide()}`,
       ];
     }),
@@ -84,20 +52,20 @@ export async function watchForks(
   { log, metrics, clock }: Pick<Context, "log" | "metrics" | "clock">,
   signal: AbortSignal,
 ): Promise<void> {
-  const watch = async (chain: ChainConfig): Promise<void> => {
+  const watched = chains.map((chain) => ({ chain, forks: new UnknownForks(chain, clock) }));
+  const watch = async ({ chain, forks }: (typeof watched)[number]): Promise<void> => {
     const labels = { chain: `${chain.chainId}` };
     metrics.quorumFallback.set(labels, chain.quorumFallback ? 1 : 0);
     if (chain.quorumFallback) {
       log.warn({ chain: chain.name, quorum: chain.quorum }, "trusting an RPC quorum instead of validator votes");
     }
-    const { responses, unknownAt } = await upcomingForks(chain, signal);
-    // Keep the last value during an outage, so that the alert does not resolve.
+    const { responses, unknownAt } = await forks.ask(signal);
     if (responses > 0) metrics.unknownFork.set(labels, unknownAt ?? 0);
     if (unknownAt === undefined) return;
-    log.warn({ chain: chain.name, activatesAt: isoTime(BigInt(unknownAt)), guide: guide() }, "unknown hard fork ahead");
+    log.warn({ chain: chain.name, activatesAt: isoTime(BigInt(unknownAt)), guide: guide() }, "unknown hard fork");
   };
   while (!signal.aborted) {
-    await Promise.all(chains.map(watch));
-    await clock.sleep(WATCH_MS, signal).catch(() => undefined);
+    await Promise.all(watched.map(watch));
+    await clock.sleep(FORK_WATCH_MS, signal).catch(() => undefined);
   }
 }

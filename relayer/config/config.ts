@@ -93,7 +93,7 @@ export interface SequencerConfig {
   readonly seatSockets: number;
   /**
    * The gas that the posted limit of a call to a game's rules leaves beyond what the call has used, in percent. If false,
-   * no limits are posted.
+   * no limits are posted. None are posted during an unknown hard fork either.
    */
   readonly gasMarginPercent: number | false;
   readonly threads: number;

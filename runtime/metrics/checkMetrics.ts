@@ -9,7 +9,7 @@ export class CheckMetrics {
   readonly validatorStatus: Gauge<"chain">;
   readonly returnDeadline: Gauge<"chain">;
   readonly missedChecks: Gauge<"chain" | "period">;
-  readonly scheduledCall: Gauge<"chain" | "operation" | "problem">;
+  readonly scheduledCall: Gauge<"chain" | "operation" | "problem" | "cancel">;
   readonly balance: Gauge<"chain" | "account">;
   readonly minBalance: Gauge<"chain">;
   readonly balanceLeft: Gauge<"chain" | "account">;
@@ -53,6 +53,7 @@ export class CheckMetrics {
       "chain",
       "operation",
       "problem",
+      "cancel",
     );
     this.balance = gauge("sender_balance_wei", "Balance of the sender", "chain", "account");
     this.minBalance = gauge("sender_balance_min_wei", "Minimum balance that the sender should have", "chain");

@@ -69,6 +69,11 @@ export class Metrics {
   readonly l2Transactions = this.counter("l2_transactions_total", "Layer 2 transactions acknowledged", []);
   readonly l2Rejections = this.counter("l2_rejections_total", "Layer 2 transactions rejected", ["code"]);
   readonly l2Waiting = this.gauge("l2_waiting", "Layer 2 transactions waiting for execution", []);
+  readonly l2OnReserve = this.gauge(
+    "l2_on_reserve",
+    "1 while the sequencer's balance is down to its reserve, so that it accepts only exits and games in progress",
+    [],
+  );
   readonly l2TimeoutsSuspended = this.counter(
     "l2_timeouts_suspended_seconds_total",
     "Time for which the sequencer has suspended timeouts because moves might not arrive",
@@ -153,7 +158,7 @@ export class Metrics {
   ]);
   readonly unknownFork = this.gauge(
     "unknown_fork_timestamp_seconds",
-    "Activation time of an upcoming hard fork that is neither built in nor configured, Unix seconds, or 0",
+    "Activation time of a hard fork that is neither built in nor configured, Unix seconds, or 0",
     ["chain"],
   );
   readonly quorumFallback = this.gauge(

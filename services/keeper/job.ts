@@ -6,6 +6,7 @@ import { RelayerError } from "../../runtime/errors";
 import type { Log } from "../../runtime/log/log";
 import type { Clock, GasMarket, TxManager } from "../../runtime/ports";
 import type { StoreSchema } from "../../runtime/sql/migrate";
+import { RESERVE_GAS } from "../../runtime/txManager/fees/gasLimit";
 import type { Worker } from "./runRounds";
 
 /** What the keeper provides to all of its jobs. */
@@ -36,18 +37,25 @@ export interface KeeperJob {
 }
 
 /**
- * Throws unless the keeper's balance is at least twice `cost`. A transaction that the keeper cannot pay for would block
- * all later nonces.
+ * Returns the balance that calls for strangers must leave. Such a call pays the keeper only if it behaves as simulated,
+ * so a series of bad ones must not take the gas for revenue and governance.
+ */
+export const dutyReserve = (gasPrice: bigint): bigint => RESERVE_GAS * gasPrice;
+
+/**
+ * Throws unless the keeper's balance exceeds `reserve` by twice `cost`. A transaction that the keeper cannot pay for
+ * would block all later nonces.
  */
 export async function requireGasBalance(
   deps: Pick<KeeperDeps, "request" | "txManager">,
   cost: bigint,
   signal: AbortSignal,
+  reserve = 0n,
 ) {
   const { address } = deps.txManager;
-  if (BigInt(`${await deps.request("eth_getBalance", [address, "latest"], signal)}`) >= 2n * cost) return;
+  if (BigInt(`${await deps.request("eth_getBalance", [address, "latest"], signal)}`) >= reserve + 2n * cost) return;
   throw new RelayerError(
     "CONFIG_INVALID",
-    `The keeper's balance is too low to pay for gas. Send ${formatEther(10n * cost)} BNB to ${address}.`,
+    `The keeper's balance is too low to pay for gas. Send ${formatEther(reserve + 10n * cost)} BNB to ${address}.`,
   );
 }

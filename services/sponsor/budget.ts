@@ -33,6 +33,13 @@ export function percentFor(value: bigint, siteWager: bigint): 25 | 50 | 100 {
   return value >= wager ? 100 : 10n * value >= wager ? 50 : 25;
 }
 
+/**
+ * Returns the percentage of the gas reserve that the sponsor may use for a transaction that protects `value` wei. Half
+ * of the reserve always remains for fraud proofs and for the claims that repay the sponsor.
+ */
+export const reservePercentFor = (value: bigint, siteWager: bigint): number =>
+  Math.floor(percentFor(value, siteWager) / 2);
+
 const budgetSpent = (purpose: Purpose): HttpError =>
   new HttpError(
     429,

@@ -13,7 +13,7 @@ import { HttpError, rateLimited } from "../../runtime/http/httpError";
 import { RateLimit } from "../../runtime/http/rateLimit";
 import { ASSET } from "../../sdk/layer2/rollupClient";
 import { Mutex } from "../../sdk/mutex";
-import { EVERYBODY, percentFor } from "./budget";
+import { EVERYBODY, percentFor, reservePercentFor } from "./budget";
 import { succeeded } from "./sponsorAccount";
 import { readForRequest, settleAll, type SponsorDeps } from "./sponsorDeps";
 import { GWEI, gweiOf, type ForceRow } from "./sponsorTables";
@@ -162,8 +162,9 @@ export class Forces {
     const { client } = atRisk;
     // This is the price of a recent transaction of the same kind. `force` reads the exact price.
     const { cost } = await this.prices.get(parse(signed).transaction.kind, () => this.priceOf(signed, signal));
-    await budget.demandFor("forces", cost, await this.valueOf(atRisk));
-    if ((await account.spare(signal)) < cost) {
+    const value = await this.valueOf(atRisk);
+    await budget.demandFor("forces", cost, value);
+    if ((await account.spare(signal, reservePercentFor(value, config.stake))) < cost) {
       throw new HttpError(
         503,
         "SPONSOR_BALANCE_LOW",
@@ -196,7 +197,7 @@ export class Forces {
   }
 
   private async force(row: ForceRow, signal: AbortSignal): Promise<void> {
-    const { db, runner, budget, account, rollup, clock, log } = this.deps;
+    const { db, runner, budget, account, config, rollup, clock, log } = this.deps;
     const { subject, signed } = row;
     const atRisk = await runner.between((node) => this.simulate(parse(signed), node, signal));
     if (atRisk === undefined) return;
@@ -205,7 +206,8 @@ export class Forces {
     let isQueued = row.queued === 1n;
     const { price, cost } = await this.priceOf(signed, signal);
     const call = { to: rollup, data: ROLLUP.encodeFunctionData("force", [signed]), value: PRICE_MARGIN * price };
-    const send = () => account.send(`force ${keccak256(signed)}`, call, signal);
+    const reservePercent = reservePercentFor(atRisk.value, config.stake);
+    const send = () => account.send(`force ${keccak256(signed)}`, call, signal, reservePercent);
     // The transaction manager sends a mined call again only if a reorg has dropped it.
     if (isQueued) await send();
     else {

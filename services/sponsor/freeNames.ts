@@ -6,7 +6,7 @@ import { ReadCache } from "../../runtime/chain/readCache";
 import { ContractRevert } from "../../runtime/errors";
 import { HttpError, notFound } from "../../runtime/http/httpError";
 import { Mutex } from "../../sdk/mutex";
-import { succeeded } from "./sponsorAccount";
+import { UNAFFORDABLE, succeeded } from "./sponsorAccount";
 import { settleAll, shareOf, type Requester, type SponsorDeps } from "./sponsorDeps";
 
 /**
@@ -138,6 +138,7 @@ export class FreeNames {
     const rows = await db.selectFrom("sponsor_names").selectAll().orderBy("asked_at").limit(AT_ONCE).execute();
     const sending = rows.map(async ({ owner, label, data }) => {
       const sent = await account.send(`name ${keccak256(data)}`, { to: names, data, maxGas: GAS }, signal);
+      if (sent === UNAFFORDABLE) return;
       await db.deleteFrom("sponsor_names").where("owner", "=", owner).execute();
       log.info({ owner, label }, succeeded(sent) ? "name registered" : "name registration rejected by the contract");
     });

@@ -17,7 +17,7 @@ import type { L2Session } from "../../sdk/layer2/sequencerApi";
 import { Mutex } from "../../sdk/mutex";
 import { lacking, type Counted } from "./questGames";
 import { RewardGas } from "./rewardGas";
-import { succeeded } from "./sponsorAccount";
+import { UNAFFORDABLE, succeeded } from "./sponsorAccount";
 import { settleAll, shareOf, type Requester, type SponsorDeps } from "./sponsorDeps";
 
 /** Gas of `recordLayer2Session`, and of `claimQuest`, rounded up. */
@@ -269,6 +269,7 @@ export class Quests {
     for (const { opening, proof } of counted) {
       const call = { to: config.quests, data: proof, maxGas: MAX_GAS.record };
       const sent = await account.send(`record ${opening} ${owner}`, call, signal);
+      if (sent === UNAFFORDABLE) return;
       if (typeof sent !== "string" && !succeeded(sent)) return this.update(player, { batch: 0n });
     }
     const sessions = counted.map(({ opening }) => BigInt(opening)).sort((a, b) => (a < b ? -1 : 1));

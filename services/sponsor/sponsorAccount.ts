@@ -1,7 +1,7 @@
 import { hexlify, randomBytes } from "ethers";
 import type { AbiTypes, Args, ContractAbi, FunctionName, Returned } from "../../protocol/contractAbi";
 import { ChainAccess } from "../../relayer/app/chainAccess";
-import { RESERVE_GAS } from "../../relayer/app/checks/balanceCheck";
+import { RESERVE_GAS } from "../../runtime/txManager/fees/gasLimit";
 import type { ChainConfig } from "../../relayer/config/config";
 import { sendOnce, type Call, type SendDeps, type Sent } from "../../relayer/layer2/contract/sendOnce";
 import { lastAttempt } from "../../relayer/store/submitAttempt";
@@ -13,7 +13,7 @@ import type { ChainReader, Clock, GasMarket } from "../../runtime/ports";
 /** Time for which the balance and the gas price are cached, because anyone can trigger these lookups with a request. */
 const CACHE_TTL_MS = 10_000;
 
-/** The reason that `send` returns if a call's value would reduce the balance below the gas reserve. */
+/** The reason that `send` returns if a call would use more of the gas reserve than it may. */
 export const UNAFFORDABLE = "the sponsor cannot afford it";
 
 interface AccountDeps extends SendDeps {
@@ -42,9 +42,9 @@ interface VisitorReads extends Pick<SponsorAccount, "view"> {
 /** The sponsor's account on layer 1. */
 export class SponsorAccount {
   readonly address: string;
-  /** Balance in wei that is reserved for gas, so that the sponsor can always pay for claims and for a fraud proof. */
+  /** Balance in wei that is kept for forced transactions, claims and fraud proofs. */
   readonly reserve: bigint;
-  /** Total value in wei of the calls that are not mined yet. */
+  /** Total cost in wei of the calls that are not mined yet. */
   private inFlight = 0n;
   private readonly mined = new Map<string, Mined>();
   private readonly access: ChainAccess;
@@ -61,11 +61,12 @@ export class SponsorAccount {
   }
 
   /**
-   * Returns the balance in wei that exceeds the reserve and the value of pending calls. It is negative if the balance
+   * Returns the balance in wei that exceeds the reserve and the cost of pending calls. It is negative if the balance
    * does not cover them.
+   * @param reservePercent The part of the reserve that counts as spare.
    */
-  async spare(signal: AbortSignal): Promise<bigint> {
-    return this.spareOf(await this.balance(signal));
+  async spare(signal: AbortSignal, reservePercent = 0): Promise<bigint> {
+    return this.spareOf(await this.balance(signal), reservePercent);
   }
 
   /** Returns another account's balance in wei, from a single RPC endpoint. The result is unverified. */
@@ -117,15 +118,17 @@ export class SponsorAccount {
   }
 
   /**
-   * Sends a call at most once per key (see `sendOnce`). Returns `UNAFFORDABLE` if the value exceeds the spare balance,
-   * because a transaction that cannot be paid for would block all later nonces.
+   * Sends a call at most once per key (see `sendOnce`). Returns `UNAFFORDABLE` if its value and its `maxGas` exceed the
+   * spare balance.
+   * @param reservePercent The part of the reserve that the call may use.
    */
-  async send(key: string, call: Call, signal: AbortSignal): Promise<Sent> {
-    const { value = 0n } = call;
-    if (value > 0n && value > this.spareOf(await this.balance(signal))) return UNAFFORDABLE;
-    this.inFlight += value;
+  async send(key: string, call: Call, signal: AbortSignal, reservePercent = 0): Promise<Sent> {
+    const { value = 0n, maxGas } = call;
+    const cost = value + (maxGas === undefined ? 0n : await this.costOf(maxGas, signal));
+    if (cost > this.spareOf(await this.balance(signal), reservePercent)) return UNAFFORDABLE;
+    this.inFlight += cost;
     return this.sendWatched(key, call, signal).finally(() => {
-      this.inFlight -= value;
+      this.inFlight -= cost;
       this.cache.delete("balance");
     });
   }
@@ -168,8 +171,8 @@ export class SponsorAccount {
     return this.cache.get("balance", () => this.access.balance(this.address, signal));
   }
 
-  private spareOf(balance: bigint): bigint {
-    return balance - this.reserve - this.inFlight;
+  private spareOf(balance: bigint, reservePercent: number): bigint {
+    return balance - (this.reserve * BigInt(100 - reservePercent)) / 100n - this.inFlight;
   }
 }
 

@@ -13,7 +13,7 @@ import { notFound } from "../../runtime/http/httpError";
 import type { VerifiedBlock } from "../../runtime/ports";
 import { ASSET } from "../../sdk/layer2/rollupClient";
 import { Mutex } from "../../sdk/mutex";
-import { EVERYBODY, percentFor } from "./budget";
+import { EVERYBODY, percentFor, reservePercentFor } from "./budget";
 import { UNAFFORDABLE, succeeded } from "./sponsorAccount";
 import { readForRequest, settleAll, type SponsorDeps } from "./sponsorDeps";
 import { GWEI, gweiOf } from "./sponsorTables";
@@ -254,16 +254,23 @@ export class Withdrawals {
     const isOthers = payer !== ZeroAddress && !(await account.isOwnPayer(payer, fillKey(row)));
     if (isOthers) log.info({ leaf: row.leaf, payer }, "withdrawal filled by another account");
     if (isClaimed || isOthers || proof === null || hexlify(proof.leaf) !== row.bytes) return forget();
+    const { amount } = decodeLeaf(getBytes(row.bytes)) as Exit;
     if (row.state !== "claim" && payer === ZeroAddress) {
       // It was not filled, so no fee pays for the gas. If the budget is spent, its owner can still request a claim.
       const cost = await account.costOf(CLAIM_GAS, signal);
-      const { amount } = decodeLeaf(getBytes(row.bytes)) as Exit;
       if (!(await budget.covers("exits", cost, amount))) return forget();
       await budget.spend("exits", EVERYBODY, cost);
       await this.mark(row, "claim");
     }
     const data = ROLLUP_VAULT.encodeFunctionData("claimExit", [abiBatch(proof.batch), proof]);
-    const sent = await account.send(`claim ${keccak256(row.bytes)}`, { to: config.vault, data }, signal);
+    // The claim of a filled withdrawal repays the sponsor.
+    const reservePercent = payer === ZeroAddress ? reservePercentFor(amount, config.stake) : 100;
+    const sent = await account.send(
+      `claim ${keccak256(row.bytes)}`,
+      { to: config.vault, data },
+      signal,
+      reservePercent,
+    );
     if (typeof sent !== "string" && !sent.known) log.info({ leaf: row.leaf, ...sent.outcome }, "withdrawal claimed");
   }
 

@@ -9,7 +9,7 @@ import { creationOf, needsGameId, withGameId } from "../../protocol/game/ownItem
 import { SAMPLE_CALL_GAS } from "../../protocol/game/sampleCallGas";
 import { SAMPLE_RULES } from "../../protocol/game/sampleRules";
 import { ChainAccess } from "../../relayer/app/chainAccess";
-import { RESERVE_GAS } from "../../relayer/app/checks/balanceCheck";
+import { RESERVE_GAS } from "../../runtime/txManager/fees/gasLimit";
 import { sendOnce, type Call } from "../../relayer/layer2/contract/sendOnce";
 import { Store } from "../../relayer/store/store";
 import { EndpointQuorum } from "../../runtime/chain/endpointQuorum";

@@ -191,5 +191,18 @@ async function stepAfterAdmission({ registry }: Validators, { status, readyAt }:
   }
   const missing = (await registry.MIN_ACTIVE_VALIDATORS()) - (await registry.members());
   if (missing > 0n) return { name: "admit", text: `Admit ${missing} more, so that a signer set can be published.` };
-  return { name: "publish", text: "Publish the next signer set with qcp:rotate, unless a relayer has done so." };
+  const publish = "Publish the next signer set with qcp:rotate, unless a relayer has done so.";
+  return { name: "publish", text: `${publish} ${await goalOf(registry)}` };
+}
+
+/** States when the recovery is complete. Jailed operators count, because they can return at any time. */
+async function goalOf(registry: Validators["registry"]): Promise<string> {
+  const operators = (await registry.members()) + (await registry.jailed());
+  const toAdmit = ((await registry.ADMISSION_BPS()) * operators) / 10_000n + 1n;
+  const moreThanTwoThirds = (2n * operators) / 3n + 1n;
+  const working = toAdmit > moreThanTwoThirds ? toAdmit : moreThanTwoThirds;
+  return (
+    `Admit more candidates unless ${working} of the ${operators} operators sign and vote. Jailing does not remove a ` +
+    "striker, which can return with validator:unjail."
+  );
 }

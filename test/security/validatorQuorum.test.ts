@@ -522,6 +522,33 @@ describe("ValidatorRegistry: recovering the validator set, with mainnet paramete
     for (const absent of [3, 4]) expect(await validators.statusOf(absent)).to.equal(STATUS.inactive);
   });
 
+  /** Recovers from a strike of validators 3 and 4, which are then jailed and return at once. */
+  async function outlastStrike(newcomers: readonly number[], candidate: number) {
+    const validators = await loadFixture(deployFive);
+    const working = [0, 1, 2, ...newcomers];
+    await validators.recover([0, 1, 2], newcomers);
+    await validators.publishWhenAllowed();
+    await validators.jailAllBut(working);
+    for (const striker of [3, 4]) await (await validators.as(striker)).unjail();
+    await validators.publishWhenAllowed();
+    await validators.register(candidate);
+    await validators.vote(working, candidate);
+    return { validators, working };
+  }
+
+  it("leaves two strikers that unjail in control of admissions if only one newcomer was admitted [VAL-14]", async () => {
+    const { validators } = await outlastStrike([OUTSIDER], OUTSIDER + 1);
+    await validators.expectNotAdmitted(OUTSIDER + 1);
+  });
+
+  it("keeps the quorum and the admissions after two strikers unjail if two newcomers were admitted [VAL-14]", async () => {
+    const candidate = OUTSIDER + 2;
+    const { validators, working } = await outlastStrike([OUTSIDER, OUTSIDER + 1], candidate);
+    await validators.forge(working.map(keyOf));
+    await validators.registry.admit(await operatorOf(candidate));
+    expect(await validators.statusOf(candidate)).to.equal(STATUS.active);
+  });
+
   it("restores a quorum if three of five validators have lost all their keys [VAL-14]", async () => {
     const validators = await loadFixture(deployFive);
     await validators.recover([0, 1], NEWCOMERS);

@@ -156,7 +156,10 @@ describe("validator:recover task (admitting a validator through the multisig whe
     await follow("vote", candidate, OPERATORS[1]);
     expect(await recover(candidate)).to.include({ votes: 2n, next: "wait", outcome: undefined });
     await time.increase((await registry().VOTING_SECONDS()) / 2n);
-    expect(await recover(candidate)).to.include({ next: "publish", outcome: "executed" });
+    const { lines: advice, ...executed } = await recordingSay(() => recover(candidate, { quiet: false }));
+    expect(executed).to.include({ next: "publish", outcome: "executed" });
+    // Three of five work, so the advice must ask for as many as a normal admission needs.
+    expect(advice.join()).to.contain(`${await registry().votesNeeded(namedWallet("next").address)} of the 5`);
     expect(await registry().members()).to.equal(5n);
   });
 

@@ -1,12 +1,10 @@
 import { formatEther } from "ethers";
 import { nativeSymbolOf } from "../../../protocol/chains";
 import type { Clock } from "../../../runtime/ports";
+import { RESERVE_GAS } from "../../../runtime/txManager/fees/gasLimit";
 import type { BalanceRepository, BalanceSample } from "../../store/repositories/balanceRepository";
 import type { ChainAccess } from "../chainAccess";
 import { onChain, problemIf, type StateCheck } from "./stateCheck";
-
-/** Gas that the sender's balance should cover at the highest configured price. */
-export const RESERVE_GAS = 5_000_000n;
 
 const HOUR_MS = 3_600_000;
 /** The rate of spending is averaged over this time, which evens out the daily cycle of traffic. */

@@ -1,5 +1,4 @@
 import { onlyDelivers, type RelayerConfig } from "../../config/config";
-import type { ChainAccess } from "../chainAccess";
 import { balanceCheck, type BalanceDeps } from "./balanceCheck";
 import { dataDirectories, diskChecks } from "./diskChecks";
 import { failoverChecks } from "./failoverCheck";
@@ -11,8 +10,6 @@ import type { StateCheck } from "./stateCheck";
 import { validatorCheck } from "./validatorCheck";
 
 interface RelayerCheckDeps extends BalanceDeps, ScheduleDeps {
-  /** The chains to check, by chain ID. */
-  readonly access: ReadonlyMap<bigint, ChainAccess>;
   /** The addresses of the signing keys that the relayer holds. Empty if it does not sign. */
   readonly signers: readonly string[];
   readonly sender: string | undefined;

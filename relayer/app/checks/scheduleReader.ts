@@ -11,6 +11,7 @@ import { RelayerError } from "../../../runtime/errors";
 import type { ChainLog } from "../../../runtime/ports";
 import type { Schedule, ScheduledCall } from "../../store/repositories/scheduleRepository";
 import type { ChainAccess } from "../chainAccess";
+import { mentionsRestoration } from "./restorations";
 
 /** The maximum number of pages of logs in one search. An update makes one search for new blocks and one for old ones. */
 export const MAX_PAGES = 25;
@@ -21,6 +22,8 @@ const OVERLAP_BLOCKS = 1_000n;
 
 const min = (one: bigint, other: bigint): bigint => (one < other ? one : other);
 const max = (one: bigint, other: bigint): bigint => (one > other ? one : other);
+
+const mayBeCritical = (call: ScheduledCall): boolean => call.isAdmission || typeof call.restoration === "string";
 
 /** What one RPC endpoint reports about a call. */
 type CallState = "pending" | "ended" | "unknown";
@@ -49,12 +52,21 @@ export class ScheduleReader {
 
   /** Adds the calls that were scheduled since `previous` was made, and removes those that have ended. */
   async update(previous: Schedule): Promise<UpdatedSchedule> {
-    const recent = await this.searchNewBlocks(previous);
+    const recent = await this.searchNewBlocks({ ...previous, calls: await this.completed(previous.calls) });
     const searched: UpdatedSchedule = await this.searchGap(recent).catch((gapFailure: unknown) => ({
       ...recent,
       gapFailure,
     }));
     return { ...searched, calls: await this.withoutEnded(searched) };
+  }
+
+  /** Reads the logs of stored calls again if it is not known yet whether they restore a signer set. */
+  private async completed(calls: readonly ScheduledCall[]): Promise<readonly ScheduledCall[]> {
+    if (this.access.config.registry !== undefined) return calls;
+    const blocks = new Set(calls.flatMap(({ block, restoration }) => (restoration === undefined ? BigInt(block) : [])));
+    const found: ScheduledCall[] = [];
+    for (const block of [...blocks].slice(0, MAX_PAGES)) found.push(...this.callsIn(await this.search(block, block)));
+    return calls.map((call) => found.find(({ id, block }) => id === call.id && block === call.block) ?? call);
   }
 
   /** Searches back from the finalized block. The blocks that it does not reach are added to the gap. */
@@ -115,17 +127,19 @@ export class ScheduleReader {
     const id = keccak256(AbiCoder.defaultAbiCoder().encode(["address", "address", "bytes"], [caller, target, data]));
     const { registry } = this.access.config;
     const isAdmission = registry !== undefined && leadsToAdmission(registry, target, data);
-    return { id, nonce: Number(nonce), block: Number(log.blockNumber), caller, target, isAdmission };
+    // The home chain's gateway rejects every restoration.
+    const restoration = registry === undefined && mentionsRestoration(data) ? data : false;
+    return { id, nonce: Number(nonce), block: Number(log.blockNumber), caller, target, isAdmission, restoration };
   }
 
-  /** Removes duplicates and ended calls. Admissions come first, so that a flood of other calls cannot hide one. */
+  /** Removes duplicates and ended calls. Critical ones come first, so that a flood of other calls cannot hide one. */
   private async withoutEnded({ calls }: Schedule): Promise<readonly ScheduledCall[]> {
     const latest = new Map<string, ScheduledCall>();
     for (const call of calls) {
       // Blocks are compared instead of nonces, because a false nonce could exceed that of every later scheduling.
       if (call.block > (latest.get(call.id)?.block ?? -1)) latest.set(call.id, call);
     }
-    const ordered = [...latest.values()].sort((a, b) => Number(b.isAdmission) - Number(a.isAdmission));
+    const ordered = [...latest.values()].sort((a, b) => Number(mayBeCritical(b)) - Number(mayBeCritical(a)));
     const checked = ordered.slice(0, MAX_CHECKED_CALLS);
     const reports = await this.access.survey((endpoint) => this.statesAt(endpoint, checked));
     // A call whose state no endpoint knows counts as pending, so that an RPC rate limit cannot suppress its alert.

@@ -19,6 +19,7 @@ export const PROBLEMS = [
   "EpochEndsSoon",
   "CallScheduled",
   "RecoveryAdmissionScheduled",
+  "UnpublishedSetScheduled",
   "RollupFrozen",
   "RollupOverdue",
   "SequencerCannotPost",

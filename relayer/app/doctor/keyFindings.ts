@@ -10,7 +10,7 @@ import {
   type KeySource,
   type LocalKeySource,
 } from "../../../runtime/config/keystore";
-import { RESERVE_GAS } from "../checks/balanceCheck";
+import { RESERVE_GAS } from "../../../runtime/txManager/fees/gasLimit";
 import { readKeyRotation } from "../keyRotation";
 import { fail, find, type Finding } from "./finding";
 import { transactionFinding, typedDataFinding } from "./remoteKeyFindings";

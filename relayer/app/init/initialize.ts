@@ -11,7 +11,7 @@ import { keepOutOfGit } from "../../../sdk/store/gitIgnore";
 import { readDeploymentFile, type Deployed } from "../../config/deploymentFile";
 import { ChainAccess } from "../chainAccess";
 import { probeOptionsOf } from "../doctor/endpointFindings";
-import { RESERVE_GAS } from "../checks/balanceCheck";
+import { RESERVE_GAS } from "../../../runtime/txManager/fees/gasLimit";
 import { checkChain, type CheckedChain } from "./checkChain";
 import { shown, taskOptions } from "./commandText";
 import { enrol } from "./enrol";

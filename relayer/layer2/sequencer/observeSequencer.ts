@@ -7,6 +7,9 @@ import { describeFailures } from "./duties";
 import type { EmitSequencer, SequencerEvent } from "./sequencerEvents";
 
 const PART = "sequencer";
+const RESERVE_REMEDY =
+  "Only withdrawals, games in progress and the L1 queue continue. Send BNB to the sequencer's account, whose address " +
+  "`status` shows.";
 
 /** Writes sequencer events to the log and metrics. */
 export function sequencerObserver(deps: {
@@ -65,6 +68,13 @@ export function sequencerObserver(deps: {
       case "checkpointed":
         log.info(event, "checkpoint written");
         return;
+      case "funds":
+        metrics.l2OnReserve.set(event.isOnReserve ? 1 : 0);
+        if (!event.isOnReserve) return log.info(event, "sequencer has gas for free transactions");
+        return log.warn({ ...event, alert: true, detail: RESERVE_REMEDY }, "sequencer is down to its gas reserve");
+      case "unknown_fork":
+        if (event.activatesAt === undefined) return log.info("gas limits resumed");
+        return log.warn(event, "gas limits suspended because of an unknown hard fork");
       case "failed":
         return observeFailure(deps, PART, event);
       default:
@@ -82,6 +92,8 @@ function observeFailover(
       // `RoleMonitor` reports the role, because it must also do so when no events arrive.
       return;
     case "session_ended":
+      // Only a leader reads the balance.
+      metrics.l2OnReserve.set(0);
       if (event.reason === "replaced") return log.info(event, "standby restarts from a checkpoint");
       return log.warn(event, "sequencer stepped down");
     case "handed_over":

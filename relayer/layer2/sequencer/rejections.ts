@@ -79,6 +79,14 @@ export const REMEDIES: Readonly<Record<RejectionCode, string>> = {
   BUSY: "The sequencer cannot accept transactions right now. Try again in a second.",
 };
 
+/** The rejection of a transaction for which the sequencer has no gas to spare. */
+export const ON_RESERVE: RejectedTransaction = {
+  code: "RATE_LIMITED",
+  message:
+    "The sequencer is low on gas, so it accepts only withdrawals and games in progress, at a limited rate. Try again " +
+    "later, or force the transaction through layer 1.",
+};
+
 export function rejected(code: RejectionCode, nonce?: bigint): RejectedTransaction {
   return { code, message: REMEDIES[code], ...(nonce !== undefined && { nonce }) };
 }

@@ -1,6 +1,7 @@
 import { BLOB_BYTES } from "../../../protocol/layer2/batches/blobs";
 import { insist, repeat } from "../../../runtime/async/loop";
 import { VisitorRpc } from "../../../runtime/chain/endpoints/visitorRpc";
+import type { ForkedChain } from "../../../runtime/chain/unknownForks";
 import type { BodyReader, ChainReader, Clock, GasMarket, StateReader, TxManager } from "../../../runtime/ports";
 import type { SequencerConfig } from "../../config/config";
 import type { Layer2Store } from "../layer2Store";
@@ -30,6 +31,8 @@ import { logScope, type LogStore } from "./storage/logPort";
 import { Sidecars } from "./posting/sidecars";
 import type { StakeReader } from "./quotas/stakeChanges";
 import { ChainStakes, NO_STAKES } from "./quotas/stakes";
+import { RepricingWatch } from "./repricingWatch";
+import { chainFunds, type PostingAccount } from "./posting/chainFunds";
 
 export interface SequencerRunDeps {
   readonly chainId: bigint;
@@ -39,6 +42,9 @@ export interface SequencerRunDeps {
   readonly config: SequencerConfig;
   readonly reader: ChainReader & StateReader & BodyReader;
   readonly txManager: TxManager & GasMarket;
+  readonly account: PostingAccount;
+  /** The endpoints that are asked for hard forks, and the forks that are known. */
+  readonly chain: ForkedChain;
   readonly blobProver: BlobProver;
   readonly recovery: SignatureRecovery;
   readonly store: Pick<Layer2Store, "transactions">;
@@ -82,6 +88,7 @@ export async function assembleSequencer(deps: SequencerRunDeps, signal: AbortSig
   const sidecars = new Sidecars(blobProver, clock, emit);
   const poster = new Poster({ chainId, rollup, route: config.mode, reader, txManager, store, sidecars });
   const layer1 = new Layer1({ rollup, crypto, reader, view, queue, poster, sidecars, clock });
+  const repricing = new RepricingWatch({ ...deps.chain, chainId }, deps);
   const sequencer = new Sequencer(optionsOf(deps, domain), {
     crypto,
     digests,
@@ -93,6 +100,8 @@ export async function assembleSequencer(deps: SequencerRunDeps, signal: AbortSig
     signers: new KnownSigners(crypto),
     recovery: deps.recovery,
     stakes: stakesOf(deps),
+    funds: chainFunds(deps.account, txManager, config.mode),
+    repricing,
     chain: layer1,
     queue: layer1,
     states: new ChainStates(runner, crypto),
@@ -114,12 +123,12 @@ export async function assembleSequencer(deps: SequencerRunDeps, signal: AbortSig
     work: async (until) => {
       const end = new AbortController();
       const both = AbortSignal.any([until, end.signal]);
-      const reporting = reportProgress(deps, sequencer, archive, both);
+      const watching = Promise.all([reportProgress(deps, sequencer, archive, both), repricing.run(both)]);
       try {
         await sequencer.run(both);
       } finally {
         end.abort();
-        await reporting;
+        await watching;
       }
     },
   };

@@ -3,6 +3,7 @@ import { MAX_FORCED } from "./batches/batchLimits";
 import type { Change } from "./execution/draft";
 import { parentOf, type Parent } from "./batches/nextHeader";
 import { Progress } from "./execution/receipts";
+import { sizeOf } from "./quotas/postingFunds";
 import type { RecoveredState, RecoveryDeps, RecoveryOptions } from "./recovery/recovery";
 import { encodeState } from "./storage/stateFile";
 
@@ -92,14 +93,13 @@ export class Sealer {
       return this.opened.notify();
     }
     const sealed = assembler.seal();
-    const { header, segments, transactions } = sealed;
+    const { header, transactions } = sealed;
     recovered.time = header.time;
     recovered.isUnannounced = false;
     await log.durable();
     this.progress.sealed = header.number;
     batcher.add(sealed);
-    const bytes = segments.reduce((sum, { body }) => sum + body.length, 0);
-    const sizes = { transactions, segments: segments.length, entries: header.entries.length, bytes };
+    const sizes = { transactions, entries: header.entries.length, ...sizeOf(sealed) };
     this.deps.emit({ kind: "sealed", batch: header.number, ...sizes });
     const changes = recovered.unpublished.splice(0);
     this.publish(changes);

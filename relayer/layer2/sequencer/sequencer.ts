@@ -22,7 +22,8 @@ import { Mempool, type MempoolLimits } from "./intake/mempool";
 import type { OwnerIndex } from "./execution/ownerIndex";
 import { leafOf, nonceOf, receiptOf } from "./batches/pendingState";
 import type { SignatureRecovery } from "../signatures/signatureBatch";
-import type { StakeSource } from "./sequencerPorts";
+import type { FundsSource, StakeSource } from "./sequencerPorts";
+import { BUSY_READ_MS, PostingFunds, sizeOf, type Commitments } from "./quotas/postingFunds";
 import { Quotas, type QuotaTerms } from "./quotas/quotas";
 import { Progress, Receipts, type Receipt } from "./execution/receipts";
 import { Recovery, type RecoveredState, type RecoveryDeps } from "./recovery/recovery";
@@ -57,6 +58,7 @@ export interface SequencerDeps extends RecoveryDeps {
   readonly logs: LogStore;
   readonly recovery: SignatureRecovery;
   readonly stakes: StakeSource;
+  readonly funds: FundsSource;
   /** Loads games' rules for the table policy. Execution calls them through `rules`. */
   readonly codes: RulesSource;
   /** Whether to post batches to L1. If false, batches are only sealed. */
@@ -123,6 +125,8 @@ export class Sequencer {
   private readonly searches: SourceLimit;
   private readonly checks: DutyChecks;
   private readonly deps: SequencerDeps;
+  private readonly quotas: Quotas;
+  private readonly funds: PostingFunds;
   private posting: PostingWatch | undefined;
   /** Wakes the execution loop when there may be work to do. */
   private readonly notifier = new Notifier();
@@ -135,16 +139,20 @@ export class Sequencer {
     private readonly options: SequencerOptions,
     given: SequencerDeps,
   ) {
-    const quotas = new Quotas(options.quotas, given.clock);
+    const funds = new PostingFunds({ ...given, commitments: () => this.commitments() });
+    const quotas = new Quotas(options.quotas, given.clock, funds);
     const checks = new DutyChecks(options, given.clock, () => this.recovered?.timeouts.suspend());
     const emit: SequencerDeps["emit"] = (event) => {
       if (event.kind === "posted") quotas.posted(event.gasUsed);
+      if (event.kind === "sealed") funds.batchSealed(event);
       checks.observe(event);
       given.emit(event);
     };
     const deps = { ...given, emit };
     this.deps = deps;
     this.checks = checks;
+    this.funds = funds;
+    this.quotas = quotas;
     this.receipts = new Receipts(options.receipts);
     this.mempool = new Mempool<Candidate>(options.mempool);
     this.shares = new Shares(deps.stakes, deps.clock);
@@ -330,11 +338,12 @@ export class Sequencer {
     const recovered = await this.recovery.recover(session, failover, signal);
     try {
       const { loans } = session;
-      await this.shares.load({
+      const loading = this.shares.load({
         all: () => loans.all(),
         put: (loan) => this.inFlight.track(loans.put(loan)),
         remove: (loan) => this.inFlight.track(loans.remove(loan)),
       });
+      await Promise.all([loading, this.readFunds(recovered, signal)]);
       this.recovered = recovered;
       this.progress.posted = recovered.batcher.posted;
       this.leadership.report();
@@ -342,6 +351,7 @@ export class Sequencer {
     } finally {
       this.recovered = undefined;
       this.posting = undefined;
+      this.funds.forget();
       await recovered.log.close().catch((error: unknown) => {
         if (!(error instanceof SessionEnded)) this.deps.emit({ kind: "failed", part: "log", error, retryInMs: 0 });
       });
@@ -360,6 +370,7 @@ export class Sequencer {
       this.execute(recovered, until),
       this.readAhead(recovered, until),
       this.timeOut(recovered, until),
+      this.watchFunds(recovered, until),
       ...posting,
     ];
     for (const part of parts) part.catch(() => undefined).finally(() => end.abort());
@@ -398,6 +409,27 @@ export class Sequencer {
       if (header !== undefined && header.entries.length > 0) this.notifier.notify();
       await opened.wait(this.options.pollMs, signal);
     }
+  }
+
+  private async watchFunds(recovered: RecoveredState, signal: AbortSignal): Promise<void> {
+    while (!signal.aborted) {
+      if (this.funds.isStale) await this.readFunds(recovered, signal);
+      await this.deps.clock.sleep(this.options.pollMs, signal).catch(() => undefined);
+    }
+  }
+
+  /** A failed read is reported, but stops nothing, because exits and reserved moves do not depend on it. */
+  private async readFunds({ batcher }: RecoveredState, signal: AbortSignal): Promise<void> {
+    await this.funds.read(batcher.unpostedBatches.map(sizeOf), signal).catch((error: unknown) => {
+      if (!signal.aborted) this.deps.emit({ kind: "failed", part: "funds", error, retryInMs: BUSY_READ_MS });
+    });
+  }
+
+  private commitments(): Commitments {
+    const open = this.recovered?.engine.open;
+    // The engine does not count the segment that is still open.
+    const size = open && { segments: open.segments + 1, bytes: open.bytes };
+    return { open: size, moves: this.recovered?.reservations.comingMoves ?? 0 };
   }
 
   private timeOut(recovered: RecoveredState, signal: AbortSignal): Promise<void> {
@@ -518,7 +550,7 @@ export class Sequencer {
     const busy: SubmissionResult = { hash, rejected: rejected("BUSY") };
     if (recovered.engine.open === undefined) return busy;
     const priority = candidate.confirm();
-    if (priority === undefined) return { hash, rejected: rejected("RATE_LIMITED") };
+    if (priority === undefined) return { hash, rejected: this.quotas.rejection() };
     try {
       return (await this.attempt("execution", () => this.executeOne(recovered, candidate, priority, signal))) ?? busy;
     } catch (error) {

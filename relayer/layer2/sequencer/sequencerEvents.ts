@@ -57,6 +57,10 @@ export type SequencerEvent =
   | { readonly kind: "blobs_proven"; readonly batch: bigint; readonly blobs: number; readonly milliseconds: number }
   | { readonly kind: "posting_rejected"; readonly batch: bigint; readonly error: string; readonly message: string }
   | { readonly kind: "rolled_back"; readonly to: bigint; readonly from: bigint }
+  /** The balance has fallen to the reserve, or exceeds it. `neededWei` includes what is accepted but not posted. */
+  | { readonly kind: "funds"; readonly isOnReserve: boolean; readonly balanceWei: bigint; readonly neededWei: bigint }
+  /** An unknown fork keeps the sequencer from posting gas limits. The time is undefined once there is none. */
+  | { readonly kind: "unknown_fork"; readonly activatesAt: number | undefined }
   | { readonly kind: "checkpointed"; readonly batch: bigint; readonly milliseconds: number }
   /** Emitted when the role changes, and about once a second if the log is shared. */
   | { readonly kind: "role"; readonly report: RoleReport }

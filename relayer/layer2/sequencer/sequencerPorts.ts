@@ -87,6 +87,20 @@ export interface PostingChain {
   post(batch: SealedBatch, parent: ChainHead, signal: AbortSignal): Promise<PostingOutcome>;
 }
 
+/** The posting account's balance and the prices that it pays, in wei. */
+export interface Funds {
+  readonly balance: bigint;
+  /** The part of the balance that free, sponsored and staked traffic must leave. */
+  readonly reserve: bigint;
+  readonly gasPrice: bigint;
+  /** It is undefined unless all batches are posted in blobs. */
+  readonly blobGasPrice?: bigint | undefined;
+}
+
+export interface FundsSource {
+  read(signal: AbortSignal): Promise<Funds>;
+}
+
 /** State after the latest batch. */
 export interface ChainState {
   readonly number: bigint;

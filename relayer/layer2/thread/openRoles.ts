@@ -1,5 +1,6 @@
 import { tokensFrom } from "../../../runtime/http/tokens";
 import { systemClock as clock } from "../../../runtime/systemClock";
+import { RESERVE_GAS } from "../../../runtime/txManager/fees/gasLimit";
 import type { PeerList } from "../../role/peerList";
 import { KnownSigners } from "../signatures/knownSigners";
 import { KzgThreads } from "../kzg/kzgThreads";
@@ -75,7 +76,18 @@ export async function openRoles(
   if (config.sequencer !== undefined && txManager !== undefined) {
     // Imported lazily, because only a sequencer needs this module.
     const { serveSequencer } = await import("./serveSequencer");
-    const own = { ...rollup, pollMs: chain.pollMs, config: config.sequencer, emit: ports.emitSequencer };
+    const account = {
+      reserve: RESERVE_GAS * chain.maxGasPrice,
+      balance: (until: AbortSignal) => ports.balanceOf(txManager.address, until),
+    };
+    const own = {
+      ...rollup,
+      chain,
+      account,
+      pollMs: chain.pollMs,
+      config: config.sequencer,
+      emit: ports.emitSequencer,
+    };
     const shared = { reader, store, txManager, clock, runner, blobProver, recovery: ofSequencer };
     const tokens = tokensFrom(settings.api.tokenSecretFile);
     sequencer = await serveSequencer({ ...own, ...shared, tokens, probeKey: settings.probeKey }, ports, signal);

@@ -3,7 +3,9 @@ import { packError, type PackedError } from "../../../runtime/threads/packedErro
 import type { GasMarket, TxManager } from "../../../runtime/ports";
 import type { ThreadLink } from "../../../runtime/threads/threadLink";
 import { BlockData } from "../../../runtime/chain/blocks/blockData";
-import { EndpointPool } from "../../../runtime/chain/endpoints/endpointPool";
+import { EndpointPool, type Endpoint } from "../../../runtime/chain/endpoints/endpointPool";
+import { median } from "../../../runtime/chain/endpoints/median";
+import { quantity } from "../../../runtime/chain/endpoints/quantity";
 import type { CertifierKey } from "../certifier/certifier";
 import type { EmitRollup } from "../follower/followerEvents";
 import { ROLLUP_PRUNING, ROLLUP_RECORDS, type Layer2Store } from "../layer2Store";
@@ -21,6 +23,8 @@ export interface ThreadPorts {
   readonly store: Layer2Store;
   readonly signers: readonly CertifierKey[];
   readonly txManager: (TxManager & GasMarket) | undefined;
+  /** Returns the median of the balances that the RPC endpoints report, so that no single one decides. */
+  readonly balanceOf: (account: string, signal: AbortSignal) => Promise<bigint>;
   readonly emitRollup: EmitRollup;
   readonly emitSequencer: EmitSequencer;
   readonly log: ErrorLog;
@@ -28,7 +32,7 @@ export interface ThreadPorts {
 }
 
 /**
- * Creates ports that forward their calls to the main thread. Only transaction data and blobs, which can be large, are
+ * Creates ports that forward their calls to the main thread. Only balances, transaction data and blobs are
  * fetched directly in the L2 thread.
  */
 export function threadPorts(link: Link, { chain, signers, sender }: Layer2Settings): ThreadPorts {
@@ -52,6 +56,11 @@ export function threadPorts(link: Link, { chain, signers, sender }: Layer2Settin
       sign: (it, signal) => link.ask("signCertificate", address, it, signal),
     })),
     txManager: sender === undefined ? undefined : new RemoteTxManager(sender, link),
+    balanceOf: async (account, signal) => {
+      const ask = async (endpoint: Endpoint): Promise<bigint> =>
+        quantity(await endpoint.ask("eth_getBalance", [account, "latest"], signal), "balance");
+      return median(await pool.survey(ask, signal));
+    },
     emitRollup: (event) => link.tell("rollupEvent", ...apart(event)),
     emitSequencer: (event) =>
       event.kind === "accepted" ? link.tell("acceptedEvent", event) : link.tell("sequencerEvent", ...apart(event)),

@@ -13,6 +13,11 @@ export interface ScheduledCall {
   readonly target: string;
   /** True if the call admits a validator by recovery, or lets an account do so with less notice. */
   readonly isAdmission: boolean;
+  /**
+   * The calldata if the call may restore a remote gateway's signer set, and otherwise false. It is absent from calls
+   * that version 3.0.0 stored, until their logs have been read again.
+   */
+  readonly restoration?: string | false;
 }
 
 /** How far the logs of an `AccessManager` have been searched, and what was found. */

@@ -1,5 +1,8 @@
 import { MAX_TRANSACTION_GAS } from "../../../protocol/chains";
 
+/** Gas that the sender's balance should cover at the highest configured price. */
+export const RESERVE_GAS = 5_000_000n;
+
 /**
  * Returns a gas limit 25% above the estimate, capped at `MAX_TRANSACTION_GAS` unless the estimate itself exceeds that
  * cap.

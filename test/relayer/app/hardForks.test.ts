@@ -2,12 +2,13 @@ import { expect } from "chai";
 import { id } from "ethers";
 import { stringify } from "yaml";
 import { freePort } from "../../../devnet/nodes/nodes";
-import { fallbackWarnings, forkWarnings, upcomingForks, watchForks } from "../../../relayer/app/hardForks";
+import { fallbackWarnings, forkWarnings, watchForks } from "../../../relayer/app/hardForks";
 import { parseConfig } from "../../../relayer/app/loadConfig";
 import { startRelayer } from "../../../relayer/app/startRelayer";
 import { describeStatus } from "../../../relayer/app/status/relayerStatus";
 import type { ChainConfig, RelayerConfig } from "../../../relayer/config/config";
 import { Store } from "../../../relayer/store/store";
+import { UnknownForks } from "../../../runtime/chain/unknownForks";
 import type { RelayerError } from "../../../runtime/errors";
 import { createLog } from "../../../runtime/log/log";
 import { Metrics } from "../../../runtime/metrics/metrics";
@@ -23,6 +24,7 @@ const { signal } = new AbortController();
 const CONTRACT = `0x${"cc".repeat(20)}`;
 const HOME = { ValidatorRegistry: CONTRACT, Rollup: CONTRACT, RollupVault: CONTRACT, StateChannels: CONTRACT };
 const FORK_TIME = geth.config.next.activationTime;
+const reportOf = (chain: ChainConfig) => new UnknownForks(chain, systemClock).ask(signal);
 const votes = { trustedBlock: id("block") };
 const key = { keystore: "key.json" };
 
@@ -93,7 +95,7 @@ describe("Relayer: hard fork settings and quorumFallback (trusting an RPC quorum
       { name: "pasteur", time: 1_800_000_000 },
     ];
     const merged = chainOf({ forks }).forks;
-    expect(merged.map(({ name }) => name)).to.deep.equal(["Fermi", "Mendel", "pasteur", "Later"]);
+    expect(merged.map(({ name }) => name)).to.deep.equal(["Fermi", "Mendel", "Jenner", "pasteur", "Later"]);
     const site = await siteWith({ forks });
     for (const config of [site.sequencer, site.sponsor.relayer]) expect(config?.chains[0]?.forks).to.deep.equal(merged);
   });
@@ -120,7 +122,7 @@ describe("Relayer: hard fork settings and quorumFallback (trusting an RPC quorum
 
   it("warns about an upcoming fork in one node's eth_config response until the configuration lists that fork", async () => {
     results = [{ ...geth.config, next: null, last: null }, geth.config];
-    expect(await upcomingForks(chainOf(), signal)).to.deep.equal({ responses: 2, unknownAt: FORK_TIME });
+    expect(await reportOf(chainOf())).to.deep.equal({ responses: 2, unknownAt: FORK_TIME });
     expect((await forkWarnings([chainOf()], signal)).join()).to.include(`${FORK_TIME}`);
     expect(await forkWarnings([chainOf({ forks: [{ name: "Amsterdam", time: FORK_TIME }] })], signal)).to.be.empty;
   });
@@ -128,7 +130,26 @@ describe("Relayer: hard fork settings and quorumFallback (trusting an RPC quorum
   it("finds an unknown fork that follows a known one, and ignores a malformed eth_config response", async () => {
     const pasteur = { activationTime: chainOf().forks.at(-1)?.time };
     results = [{ next: pasteur, last: geth.config.last }, { next: { activationTime: 1e15 } }];
-    expect(await upcomingForks(chainOf(), signal)).to.deep.equal({ responses: 1, unknownAt: FORK_TIME });
+    expect(await reportOf(chainOf())).to.deep.equal({ responses: 1, unknownAt: FORK_TIME });
+  });
+
+  it("knows Jenner on BSC and Hooke only on its testnet, and reports an active fork that it does not know", async () => {
+    const unknownAt = async (chainId: number, activationTime: number) => {
+      results = [{ current: { activationTime } }];
+      return (await reportOf(chainOf({ chainId }))).unknownAt;
+    };
+    const hooke = 1_797_834_600;
+    expect(await unknownAt(56, 1_796_697_000)).to.equal(undefined);
+    expect(await unknownAt(97, 1_793_241_000)).to.equal(undefined);
+    expect(await unknownAt(97, hooke)).to.equal(undefined);
+    expect(await unknownAt(56, hooke)).to.equal(hooke);
+  });
+
+  it("reports the active fork of a chain without listed forks only while it is recent", async () => {
+    const chain = chainOf({ chainId: 9_700, votes: undefined });
+    const yesterday = Math.floor(Date.now() / 1_000) - 86_400;
+    results = [{ current: { activationTime: yesterday - 30 * 86_400 } }, { current: { activationTime: yesterday } }];
+    expect(await reportOf(chain)).to.deep.equal({ responses: 2, unknownAt: yesterday });
   });
 
   it("warns that it cannot detect upcoming forks if no RPC endpoint supports eth_config", async () => {
@@ -139,6 +160,11 @@ describe("Relayer: hard fork settings and quorumFallback (trusting an RPC quorum
     const series = 'relayer_unknown_fork_timestamp_seconds{chain="56"}';
     expect((await watch(chainOf(), [[geth.config], []])).metrics).to.include(`${series} ${FORK_TIME}\n`);
     expect((await watch(chainOf(), [[geth.config], [{ next: null }]])).metrics).to.include(`${series} 0\n`);
+    const partialOutage = [
+      [geth.config, {}],
+      [undefined, {}],
+    ];
+    expect((await watch(chainOf(), partialOutage)).metrics).to.include(`${series} ${FORK_TIME}\n`);
   });
 
   it("requires two RPC providers or the operator's own node for quorumFallback, also in a site's configuration", async () => {

@@ -126,6 +126,20 @@ describe("Keeper: scheduled Safe transactions", () => {
     expect(await nativeBalance(KEY.address)).to.be.greaterThan(ONE);
   });
 
+  it("leaves the gas for its own duties, although it could afford a scheduled payment", async () => {
+    const safe = await scene.save(scene.ada, scene.bob);
+    const keeper = await start();
+    await scheduleTx(scene.ada, safe, FRIEND, ONE);
+    await passDay(1);
+    const { gasPrice } = await ethers.provider.getFeeData();
+    await setBalance(KEY.address, 2_000_000n * gasPrice!);
+    await keeper.round(signal).catch(() => undefined);
+    expect(await sent()).to.equal(0);
+    await setBalance(KEY.address, ONE);
+    await (await start()).round(signal);
+    expect(await nativeBalance(FRIEND)).to.equal(ONE);
+  });
+
   it("skips transactions that revert, use all gas or tip too little, and still executes another Safe's valid one [KEEPER-2]", async () => {
     const honest = await scene.save(scene.ada);
     const hostile = await scene.save(scene.eve);

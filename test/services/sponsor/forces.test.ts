@@ -25,6 +25,7 @@ describe("Sponsor: forced transactions (sent through the L1 queue to bypass the 
     const forces = new Forces({
       db,
       clock: { now: () => now },
+      config: { stake: GWEI },
       runner: { between: async () => ({ value: 1n, client: "a" }) },
       log: { warn() {} },
       account: { send, view: async () => 5n, costOf: async () => 2n },

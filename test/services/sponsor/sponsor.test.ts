@@ -11,7 +11,7 @@ import { nameConsent } from "../../../protocol/apps/people/nameClaims";
 import { nodeOf } from "../../../protocol/names";
 import { withGasMargin } from "../../../protocol/gasMargin";
 import { PRICE_MARGIN } from "../../../protocol/layer2/l1QueueFee";
-import { RESERVE_GAS } from "../../../relayer/app/checks/balanceCheck";
+import { RESERVE_GAS } from "../../../runtime/txManager/fees/gasLimit";
 import { Tokens, loadTokenSecret } from "../../../runtime/http/tokens";
 import { createLog } from "../../../runtime/log/log";
 import type { ReadinessReport } from "../../../runtime/metrics/readiness";

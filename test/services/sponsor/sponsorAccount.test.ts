@@ -8,7 +8,8 @@ import type { VerifiedBlock } from "../../../runtime/ports";
 import { VisitorRpc } from "../../../runtime/chain/endpoints/visitorRpc";
 import { SimpleTxManager } from "../../../runtime/txManager/simpleTxManager";
 import { systemClock as clock } from "../../../runtime/systemClock";
-import { SponsorAccount } from "../../../services/sponsor/sponsorAccount";
+import { reservePercentFor } from "../../../services/sponsor/budget";
+import { SponsorAccount, UNAFFORDABLE, succeeded } from "../../../services/sponsor/sponsorAccount";
 import { startInProcessEndpoint, type InProcessEndpoint } from "../../support/endpoints/inProcessEndpoint";
 
 describe("SponsorAccount", () => {
@@ -21,10 +22,10 @@ describe("SponsorAccount", () => {
   });
   after(() => Promise.all([endpoint.stop(), store.close()]));
 
-  it("resends a transaction after each reorg that drops it, pays only once, and stops polling when it is final", async () => {
+  /** Returns a sponsor's account with this balance. Its reserve is 5 BNB. */
+  async function accountWith(balance: bigint) {
     const signer = Wallet.createRandom();
-    const { address: to } = Wallet.createRandom();
-    await setBalance(signer.address, parseEther("100"));
+    await setBalance(signer.address, balance);
     const endpoints: ChainConfig["endpoints"] = [{ url: endpoint.url, operator: "one", own: true }];
     const chain = { chainId: 31_337n, endpoints, maxGasPrice: 10n ** 12n, requestTimeoutMs: 30_000, pollMs: 10 };
     let polls = 0;
@@ -40,6 +41,28 @@ describe("SponsorAccount", () => {
       reader: { estimateGas: async () => 21_000n, finalized },
       visitors: VisitorRpc.of("sponsor", { urls: [], totalCallsPerSecond: 0 }, clock),
     });
+    return { account, polls: () => polls };
+  }
+
+  it("keeps the reserve from calls that only cost gas, and gives part of it to a call that protects a wager", async () => {
+    const { account } = await accountWith(parseEther("3"));
+    const call = { to: Wallet.createRandom().address, data: "0x" };
+    expect(await account.send("quest", call, signal)).to.equal(UNAFFORDABLE);
+    expect(await account.send("free table", call, signal, reservePercentFor(0n, 1n))).to.equal(UNAFFORDABLE);
+    expect(succeeded(await account.send("wager", call, signal, reservePercentFor(1n, 1n)))).to.equal(true);
+  });
+
+  it("counts the gas of pending calls, so that concurrent ones cannot use the reserve", async () => {
+    const { account } = await accountWith(0n);
+    const call = { to: Wallet.createRandom().address, data: "0x", maxGas: 100_000n };
+    await setBalance(account.address, account.reserve + (await account.costOf(call.maxGas, signal)));
+    const sent = await Promise.all(["one", "two"].map((key) => account.send(key, call, signal)));
+    expect(sent.map(succeeded)).to.deep.equal([true, false]);
+  });
+
+  it("resends a transaction after each reorg that drops it, pays only once, and stops polling when it is final", async () => {
+    const { account, polls } = await accountWith(parseEther("100"));
+    const { address: to } = Wallet.createRandom();
     const fork = await takeSnapshot();
     await account.send("advance", { to, data: "0x", value: 7n }, signal);
     for (const blocks of [1, 2]) {
@@ -51,6 +74,6 @@ describe("SponsorAccount", () => {
     }
     await account.step(signal);
     await account.step(signal);
-    expect([await ethers.provider.getBalance(to), polls]).to.deep.equal([7n, 3]);
+    expect([await ethers.provider.getBalance(to), polls()]).to.deep.equal([7n, 3]);
   });
 });

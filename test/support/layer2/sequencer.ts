@@ -16,11 +16,14 @@ import type { GasMeter } from "../../../sdk/rules/rules";
 import { RulesBookExecutor, type RulesSource } from "../../../sdk/rules/rulesExecutor";
 import { KnownSigners } from "../../../relayer/layer2/signatures/knownSigners";
 import type { SealedBatch } from "../../../relayer/layer2/sequencer/execution/engine";
+import type { RepricingRisk } from "../../../relayer/layer2/sequencer/execution/gasLimit";
 import type { SequencerEvent } from "../../../relayer/layer2/sequencer/sequencerEvents";
 import { hardLimits, workLimits } from "../../../relayer/layer2/sequencer/batches/batchLimits";
 import type {
   ChainHead,
   ChainState,
+  Funds,
+  FundsSource,
   PostingChain,
   PostingOutcome,
   QueueSource,
@@ -235,6 +238,8 @@ export const OPTIONS: SequencerOptions = {
   pollMs: 20,
 };
 
+const AMPLE_FUNDS: Funds = { balance: 10n ** 18n, reserve: 0n, gasPrice: 1n };
+
 export const newDirectory = (): string => temporaryFolder("sequencer-");
 
 export interface Running {
@@ -254,6 +259,8 @@ export interface StartOptions extends Partial<SequencerOptions> {
   readonly send?: boolean;
   readonly follower?: { readonly isFailing: boolean };
   readonly stakes?: StakeSource;
+  readonly funds?: FundsSource;
+  readonly repricing?: RepricingRisk;
   readonly callRules?: (call: RulesCall, meter: GasMeter) => RulesResult | Promise<RulesResult>;
   /** Provides real bytecode for the rules, which then runs instead of `callRules`. */
   readonly codes?: RulesSource;
@@ -320,6 +327,8 @@ export async function launch(chain: MemoryChain, directory: string, options: Sta
       rules: codes ? new RulesBookExecutor(codes) : { execute: async (call, meter) => callRules(call, meter) },
       codes: codes ?? { rulesAt: () => Promise.reject(new SdkError("RULES_MISSING")) },
       stakes,
+      funds: options.funds ?? { read: async () => AMPLE_FUNDS },
+      repricing: options.repricing ?? { isPossible: false },
       queue: chain,
       chain,
       states: states ?? statesOf(chain),

@@ -3,6 +3,7 @@ import { join } from "node:path";
 import { time } from "@nomicfoundation/hardhat-network-helpers";
 import type { Deployment } from "../../../deploy/deployment";
 import type { FastifyInstance } from "fastify";
+import { ethers } from "hardhat";
 import { buildApi } from "../../../relayer/app/api";
 import { EndpointQuorum, type EndpointQuorumOptions } from "../../../runtime/chain/endpointQuorum";
 import { SimpleTxManager } from "../../../runtime/txManager/simpleTxManager";
@@ -95,8 +96,10 @@ export async function startLayer2(
     gateway: (await gateway.getAddress()).toLowerCase(),
   });
   const config = { ...configOf(data.log), takeOver, staking: (await cosStaking?.getAddress())?.toLowerCase() };
+  const posting = { reserve: 0n, balance: () => ethers.provider.getBalance(txManager.address) };
+  const forked = { endpoints: [], requestTimeoutMs: 1_000, forks: [] };
   const sequencer = await assembleSequencer(
-    { ...shared, chainId: CHAIN_ID, rollup, config, txManager, runner, recovery },
+    { ...shared, chainId: CHAIN_ID, chain: forked, account: posting, rollup, config, txManager, runner, recovery },
     end.signal,
   );
   const log = createLog({ operator: "layer 2", level: "silent" }, process.stdout);

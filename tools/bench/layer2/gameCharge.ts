@@ -122,7 +122,9 @@ function assemblerOf({ ledger, digests, crypto }: Accounts, rules: RulesBookExec
     ageBehindMs: Infinity,
     emptyAgeMs: Infinity,
   };
-  return new Assembler(new Engine(ledger, 0n, { digests, crypto, rules }), limits, () => undefined);
+  return new Assembler(new Engine(ledger, 0n, { digests, crypto, rules }), limits, () => undefined, {
+    isPossible: false,
+  });
 }
 
 function prepared({ ledger, digests, secrets, sign }: Accounts, transaction: Transaction, { session }: Table) {

@@ -1,5 +1,6 @@
 import { LIMIT_BYTES, type PostedTransaction } from "../../../../protocol/layer2/transactions/transactions";
 import type { BatchHeader, Engine, Execution, SealedBatch } from "../execution/engine";
+import type { RepricingRisk } from "../execution/gasLimit";
 import type { LogRecord } from "../storage/logRecord";
 import { entryFits, fitOf, type BatchLimits } from "./batchLimits";
 
@@ -22,6 +23,7 @@ export class Assembler {
     readonly engine: Engine,
     private readonly limits: BatchLimits,
     private readonly record: (record: LogRecord) => void,
+    private readonly repricing: RepricingRisk,
   ) {}
 
   /** Opens a batch and consumes its L1 queue entries. If this fails, the batch is abandoned. */
@@ -54,7 +56,8 @@ export class Assembler {
       engine.cut();
       this.record({ kind: "cut" });
     }
-    const execution = await engine.execute(signed, { maxLeaves, gasMargin: limits.gasMargin });
+    const gasMargin = this.repricing.isPossible ? false : limits.gasMargin;
+    const execution = await engine.execute(signed, { maxLeaves, gasMargin });
     if (execution.result === 0) this.record({ kind: "transaction", bytes: execution.bytes });
     return execution;
   }

@@ -33,7 +33,7 @@ export interface BatchLimits {
 }
 
 /** The bytes that a segment needs in addition to its body, for its length prefix and state hash. */
-const SEGMENT_OVERHEAD = 34;
+export const SEGMENT_OVERHEAD = 34;
 /**
  * The maximum batch data in one calldata transaction. It is the transaction size limit of 131,072 bytes, minus room for
  * the envelope and the call's other arguments.

@@ -71,6 +71,11 @@ export class Batcher {
     return count;
   }
 
+  /** The sealed batches that are not on chain. */
+  get unpostedBatches(): readonly SealedBatch[] {
+    return [...this.sealed.values()].filter(({ header }) => header.number > this.latest);
+  }
+
   /** Latest batch that is on chain as it was sealed. */
   get posted(): bigint {
     return this.latest;

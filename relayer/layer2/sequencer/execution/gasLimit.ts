@@ -11,6 +11,11 @@ export interface MeteredCall {
 /** The gas that a posted limit leaves beyond what the calls have used, in percent, or false to post no limits. */
 export type GasMargin = number | false;
 
+/** Whether layer 1 may charge more gas for a call than the sequencer's EVM does. No limits are posted while it may. */
+export interface RepricingRisk {
+  readonly isPossible: boolean;
+}
+
 /**
  * Returns the gas limit with which to post a transaction whose calls were executed with their game's full `callGas`.
  * Returns undefined if a limit would save nothing, or would make the batch invalid because a call had no result.

@@ -3,6 +3,9 @@ import type { Priority } from "../batches/workBudget";
 import { isSeat } from "./source";
 import { WHOLE_CLOCK } from "./costs";
 import { growingCache } from "../../../../runtime/growingCache";
+import type { PostingFunds } from "./postingFunds";
+import { Rations, type Need } from "./rations";
+import { ON_RESERVE, rejected, type RejectedTransaction } from "../rejections";
 
 /** Quota settings. Quotas are measured in microseconds of the L1 batch rate limit. */
 export interface QuotaTerms {
@@ -57,15 +60,18 @@ export interface Payer {
   readonly game?: { readonly id: bigint; readonly quotas: readonly Quota[] } | undefined;
   /** The player's seat, if the transaction is a move at a table with reserved capacity. */
   readonly seat?: { readonly key: string; readonly everyMs: number } | undefined;
+  readonly need?: Need | undefined;
 }
 
 /** Quotas that a transaction is charged to. */
 export interface Payment {
-  readonly by: "seat" | "stake" | "game" | "free";
+  readonly by: "seat" | "stake" | "game" | "free" | "exit";
   /** The quotas of the transaction's signer and sender. Only these are charged if the transaction is rejected. */
   readonly personal: readonly Quota[];
   /** A quota shared with other users. It is charged only if the transaction succeeds. */
   readonly shared?: Quota;
+  /** The payer whose ration is charged if the transaction succeeds. It is absent if no ration is needed. */
+  readonly rationed?: Payer | undefined;
 }
 
 export const priorityOf = ({ by }: Payment): Priority => (by === "seat" || by === "free" ? by : "paid");
@@ -79,26 +85,34 @@ export class Quotas {
   private readonly seats = growingCache<string, number>(MAX_BUCKETS);
   /** The time up to which posting has spent the daily gas budget. At most one day of unused budget can accumulate. */
   private postedUntil = -Infinity;
+  private readonly rations: Rations;
 
   constructor(
     private readonly terms: QuotaTerms,
     private readonly clock: Pick<Clock, "monotonic">,
-  ) {}
+    private readonly funds: Pick<PostingFunds, "isOnReserve">,
+  ) {
+    this.rations = new Rations(clock);
+  }
 
   /**
    * Selects the first source that can pay for a transaction, in this order: the seat's reservation, the owner's stake,
-   * the game's stake or sponsor, and the free half of the batch rate limit. Returns undefined if none can pay.
+   * the game's stake or sponsor, the free half of the batch rate limit, and the ration for exits. Returns undefined
+   * if none can pay. While the posting account is down to its reserve, all but the first also need a ration.
    * @param micros The part of the cost that is known before execution.
    */
-  take({ source, client, signer, own = [], game, seat }: Payer, micros: number): Payment | undefined {
+  take(payer: Payer, micros: number): Payment | undefined {
+    const { source, client, signer, own = [], seat } = payer;
     const { signerPercent } = this.terms;
     const personal = this.ofSender(source, client);
     if (signer !== undefined) personal.push([`signer ${signer}`, (signerPercent * WHOLE_CLOCK) / 100]);
     if (seat !== undefined && this.takeSeatMove(seat)) return { by: "seat", personal };
     if (personal.some((quota) => this.owes(quota))) return undefined;
     const stake = own.find((quota) => this.has(quota));
-    if (stake !== undefined) return { by: "stake", personal, shared: stake };
-    const payment = personal.every((quota) => this.has(quota)) ? this.unstaked(game, personal) : undefined;
+    if (stake !== undefined) return this.funded(payer, { by: "stake", personal, shared: stake });
+    const payment = personal.every((quota) => this.has(quota))
+      ? this.funded(payer, this.unstaked(payer, personal))
+      : undefined;
     if (payment !== undefined) for (const quota of personal) this.draw(quota, micros);
     return payment;
   }
@@ -111,7 +125,12 @@ export class Quotas {
     const { by, personal } = payment;
     if (by === "seat") return payment;
     if (by === "stake") return this.take({ ...payer, seat: undefined }, micros);
-    return personal.some((quota) => this.owes(quota)) ? undefined : this.unstaked(payer.game, personal);
+    return personal.some((quota) => this.owes(quota)) ? undefined : this.funded(payer, this.unstaked(payer, personal));
+  }
+
+  /** Returns the reason why `take` or `confirm` has found no payment. */
+  rejection(): RejectedTransaction {
+    return this.funds.isOnReserve() ? ON_RESERVE : rejected("RATE_LIMITED");
   }
 
   /** Restores a seat's reserved move. Call this when the move was not executed. */
@@ -124,10 +143,11 @@ export class Quotas {
    * @param taken The cost that was passed to `take`.
    * @param more The additional cost of the transaction's changed leaves and its calls to game rules.
    */
-  settle({ by, personal, shared }: Payment, taken: number, more: number, isApplied: boolean): void {
-    const isTaken = by === "game" || by === "free";
+  settle({ by, personal, shared, rationed }: Payment, taken: number, more: number, isApplied: boolean): void {
+    const isTaken = by !== "seat" && by !== "stake";
     if (isTaken || !isApplied) for (const quota of personal) this.draw(quota, isTaken ? more : taken + more);
     if (!isApplied) return;
+    if (rationed !== undefined) this.rations.draw(rationed);
     if (shared !== undefined) for (const bucket of bucketsOf(shared)) this.draw(bucket, taken + more);
     // Cap the free bucket's debt, so that paid work above half of the rate limit cannot block free play for long.
     if (!this.owes(FREE)) this.draw(FREE, taken + more);
@@ -153,16 +173,23 @@ export class Quotas {
   }
 
   /**
-   * Selects a payment from the game's stake or sponsor, falling back to the free quota. Returns undefined if none has
-   * capacity.
+   * Selects a payment from the game's stake or sponsor, falling back to the free quota and then to the ration for
+   * exits. Returns undefined if none has capacity.
    */
-  private unstaked(game: Payer["game"], personal: readonly Quota[]): Payment | undefined {
+  private unstaked({ game, need }: Payer, personal: readonly Quota[]): Payment | undefined {
     const { sponsored } = this.terms;
     const sponsor: Quota[] =
       game !== undefined && sponsored.has(game.id) ? [[`game ${game.id}`, SPONSORED_CLOCK / sponsored.size]] : [];
     const shared = [...(game?.quotas ?? []), ...sponsor].find((quota) => this.has(quota));
     if (shared !== undefined) return { by: "game", personal, shared };
-    return this.has(FREE) && this.postedUntil <= this.clock.monotonic() ? { by: "free", personal } : undefined;
+    if (this.has(FREE) && this.postedUntil <= this.clock.monotonic()) return { by: "free", personal };
+    return need === "exit" ? { by: "exit", personal } : undefined;
+  }
+
+  /** Adds the ration that a payment needs. Returns undefined if the payer has none. */
+  private funded(payer: Payer, payment: Payment | undefined): Payment | undefined {
+    if (payment === undefined || (payment.by !== "exit" && !this.funds.isOnReserve())) return payment;
+    return this.rations.has(payer) ? { ...payment, rationed: payer } : undefined;
   }
 
   private takeSeatMove({ key, everyMs }: NonNullable<Payer["seat"]>): boolean {

@@ -24,6 +24,8 @@ const ADDRESS_SHARE = 1 / 4;
  * `WorkBudget` sets aside for them.
  */
 const SLOWEST_MS = 120_000;
+/** The time for which the sequencer sets gas aside for the reserved moves of each running table. */
+const FUNDED_SECONDS = 3_600;
 /**
  * Maximum time that a table may wait for players while holding its reservation: one day, plus one hour for clock skew.
  */
@@ -66,13 +68,21 @@ export class Reservations {
   private readonly parties = new Map<string, number>();
   /** The number of tables that each client token has reserved. */
   private readonly clients = new Map<string, number>();
+  /** The number of moves for which gas is set aside, by running table. */
+  private readonly running = new Map<number, number>();
   private total = 0;
+  private moves = 0;
 
   /** @param leaf Reads the pending state. */
   constructor(
     private readonly leaf: (index: number) => Leaf | undefined,
     private readonly rates: WorkRates,
   ) {}
+
+  /** The number of reserved moves that the running tables can make within `FUNDED_SECONDS`. */
+  get comingMoves(): number {
+    return this.moves;
+  }
 
   has(session: number): boolean {
     return this.tables.has(session);
@@ -103,13 +113,16 @@ export class Reservations {
   book(session: number, reservation: Reservation): void {
     this.tables.set(session, reservation);
     this.count(reservation, 1);
+    this.countMoves(session, this.leaf(session));
   }
 
-  /** Releases the reservations of sessions that have ended. */
+  /** Notes which reserved tables have started, and releases the reservations of those that have ended. */
   update(changes: readonly Pick<Change, "index" | "after">[]): void {
     for (const { index, after } of changes) {
-      const reservation = after?.kind === "Session" ? undefined : this.tables.get(index);
+      const reservation = this.tables.get(index);
       if (reservation === undefined) continue;
+      this.countMoves(index, after);
+      if (after?.kind === "Session") continue;
       this.tables.delete(index);
       this.count(reservation, -1);
     }
@@ -143,6 +156,13 @@ export class Reservations {
     return Math.ceil((settings.players * move * 1_000) / Math.min(reservedEveryMs(settings), SLOWEST_MS));
   }
 
+  private countMoves(index: number, leaf: Leaf | undefined): void {
+    const moves = leaf?.kind === "Session" && leaf.phase === RUNNING ? fundedMovesOf(leaf) : 0;
+    const change = moves - (this.running.get(index) ?? 0);
+    add(this.running, index, change);
+    this.moves += change;
+  }
+
   private count({ load, parties, client }: Reservation, sign: 1 | -1): void {
     for (const party of parties) add(this.parties, party, sign * load);
     if (client !== undefined) add(this.clients, client, sign);
@@ -150,7 +170,12 @@ export class Reservations {
   }
 }
 
-function add(sums: Map<string, number>, key: string, amount: number): void {
+function fundedMovesOf(session: SessionLeaf): number {
+  const seconds = Math.min(session.lifeSeconds, FUNDED_SECONDS);
+  return session.players * Math.ceil((1_000 * seconds) / reservedEveryMs(session));
+}
+
+function add<Key>(sums: Map<Key, number>, key: Key, amount: number): void {
   const sum = (sums.get(key) ?? 0) + amount;
   if (sum === 0) sums.delete(key);
   else sums.set(key, sum);

@@ -29,6 +29,7 @@ import type { RateLimitParams } from "../../../../protocol/layer2/batches/batchR
 import { lastingBatch, type Failover } from "./failover";
 import { Indexes, type PendingIndexes } from "./indexes";
 import { postedElsewhere, takeOverRequired } from "./takeOverErrors";
+import type { RepricingRisk } from "../execution/gasLimit";
 
 /**
  * Maximum number of batches sealed to catch up with the L1 queue, so that acknowledged transactions become valid again.
@@ -75,6 +76,7 @@ export interface RecoveryDeps {
   readonly digests: TransactionDigests;
   readonly signers: KnownSigners;
   readonly rules: RulesPort;
+  readonly repricing: RepricingRisk;
   readonly queue: QueueSource;
   readonly chain: PostingChain;
   readonly states: StateSource;
@@ -258,7 +260,12 @@ export class Recovery {
     let written: SequencerLog;
     if ("transactions" in log) {
       const records: Uint8Array[] = [];
-      const assembler = new Assembler(engine, options.limits, (record) => records.push(encodeRecord(record)));
+      const assembler = new Assembler(
+        engine,
+        options.limits,
+        (record) => records.push(encodeRecord(record)),
+        deps.repricing,
+      );
       const from = engine.sealed;
       const counts = await this.executeAgain(
         assembler,
@@ -280,7 +287,12 @@ export class Recovery {
       ...(await indexes.promote(signal)),
       log: written,
       engine,
-      assembler: new Assembler(engine, options.limits, (record) => written.append(encodeRecord(record))),
+      assembler: new Assembler(
+        engine,
+        options.limits,
+        (record) => written.append(encodeRecord(record)),
+        deps.repricing,
+      ),
       batcher,
       nextHeader: new NextHeader(deps.queue, deps.clock),
       isUnannounced: isTakeOver,

@@ -5,7 +5,7 @@ import type { IndexedScheduledTx } from "../../../../protocol/apps/people/saving
 import type { TransactionOutcome } from "../../../../runtime/ports";
 import { gasLimitFor } from "../../../../runtime/txManager/fees/gasLimit";
 import { ownersOf, type SafeReader } from "../../../../sdk/chain/safeOwners";
-import { requireGasBalance, type KeeperDeps, type KeeperJob } from "../../job";
+import { dutyReserve, requireGasBalance, type KeeperDeps, type KeeperJob } from "../../job";
 import { BARRED_SAFES_SCHEMA, openBarredSafes, type BarredSafes } from "./barredSafes";
 
 /**
@@ -95,11 +95,12 @@ export class Keeper {
     if (typeof gas === "string") return gas;
     if (gas > MAX_GAS) return "it needs too much gas";
     const gasLimit = gasLimitFor(gas);
-    const cost = gasLimit * (await txManager.prices(signal)).gas;
+    const { gas: gasPrice } = await txManager.prices(signal);
+    const cost = gasLimit * gasPrice;
     if (BigInt(call.tip) < cost) return "the tip does not cover the gas";
     const dueAt = await this.dueAt(scheduledTx, signal);
     if (dueAt === 0n) return "it is not an open scheduled transaction of a Safe";
-    await requireGasBalance(this.deps, cost, signal);
+    await requireGasBalance(this.deps, cost, signal, dutyReserve(gasPrice));
     const outcome = await txManager.submit({ key: `run ${safe} ${txId} ${dueAt}`, to, data, gasLimit }, signal);
     log.info({ safe, txId, hash: outcome.hash, succeeded: outcome.succeeded }, "scheduled transaction sent");
     if (await this.hasCheated(scheduledTx, dueAt, outcome, signal)) {

@@ -11,7 +11,7 @@ import { anonymousClient } from "../../../../runtime/http/client";
 import { HttpError, parseRequest, rateLimited } from "../../../../runtime/http/httpError";
 import { RateLimit } from "../../../../runtime/http/rateLimit";
 import type { TransactionCall } from "../../../../runtime/ports";
-import type { KeeperDeps, KeeperJob } from "../../job";
+import { dutyReserve, type KeeperDeps, type KeeperJob } from "../../job";
 
 /**
  * Limits per IP address: requests per second, burst size, and concurrently waiting requests. `lossSeconds` is how long
@@ -152,10 +152,11 @@ function requireProfit({ txManager, log }: BallotDeps, call: TransactionCall, pa
   if (paid < cost) {
     throw new HttpError(422, "PAY_TOO_LOW", "The poll's payment does not cover the current gas cost. Try again later.");
   }
+  const reserve = dutyReserve(funds.gasPrice);
   // A transaction that the keeper cannot pay for would block all later nonces.
-  if (funds.balance < 2n * cost) {
+  if (funds.balance < reserve + 2n * cost) {
     log.warn(
-      { remedy: `send ${txManager.address} ${formatEther(10n * cost)} BNB` },
+      { remedy: `send ${txManager.address} ${formatEther(reserve + 10n * cost)} BNB` },
       "keeper balance too low to pay for gas",
     );
     throw new HttpError(

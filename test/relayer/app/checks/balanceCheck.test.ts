@@ -1,9 +1,10 @@
 import { expect } from "chai";
 import { parseEther } from "ethers";
 import type { ChainAccess } from "../../../../relayer/app/chainAccess";
-import { RESERVE_GAS, balanceCheck, timeLeftMs } from "../../../../relayer/app/checks/balanceCheck";
+import { balanceCheck, timeLeftMs } from "../../../../relayer/app/checks/balanceCheck";
 import { Store } from "../../../../relayer/store/store";
 import { CheckMetrics } from "../../../../runtime/metrics/checkMetrics";
+import { RESERVE_GAS } from "../../../../runtime/txManager/fees/gasLimit";
 
 const ACCOUNT = `0x${"5e".repeat(20)}`;
 const HOUR_MS = 3_600_000;

@@ -232,6 +232,18 @@ describe("Sequencer: the gas limit that it posts to L1 with each transaction tha
     expect(postedTransactions().map(({ gasLimit }) => gasLimit)).to.deep.equal(Array(4).fill(undefined));
   });
 
+  it("is omitted while a repricing is possible, even with an explicit gasMarginPercent, and returns afterwards", async () => {
+    const repricing = { isPossible: true };
+    await begin({ ...withMargin(100), repricing });
+    const session = await scene.table(0, 1);
+    await play(session, Uint8Array.of(NOTHING));
+    repricing.isPossible = false;
+    await play(session, Uint8Array.of(NOTHING));
+    const limit = roundedUp(2 * lastGasUsed());
+    await expectValidBatches();
+    expect(limitsOf("SessionMove")).to.deep.equal([undefined, limit]);
+  });
+
   it("stays the same for accepted transactions, as do their receipts, after a restart with a changed gasMarginPercent [WORK-4]", async () => {
     await begin();
     const session = await scene.table(0, 1);

@@ -26,7 +26,7 @@ function intakeOf(account: () => LeafOf<"Account">, recover: IntakeDeps["recover
     recoveries: allows,
     signers: new KnownSigners(crypto),
     recovery: { recover },
-    quotas: new Quotas(OPTIONS.quotas, { monotonic: () => 0 }),
+    quotas: new Quotas(OPTIONS.quotas, { monotonic: () => 0 }, { isOnReserve: () => false }),
     shares: { ofOwner: () => [], ofGame: () => [] },
     sponsored: new Set(),
     pending: () => state,

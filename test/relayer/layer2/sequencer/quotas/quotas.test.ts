@@ -13,11 +13,17 @@ describe("Sequencer Quotas: allowances that pay for players' transactions", () =
   let time: number;
   let quotas: Quotas;
   let strangers: number;
+  let isOnReserve: boolean;
 
   beforeEach(() => {
     time = 0;
     strangers = 0;
-    quotas = new Quotas({ ...DEFAULTS.quotas, sponsored: new Set([7n, 8n]) }, { monotonic: () => time });
+    isOnReserve = false;
+    quotas = new Quotas(
+      { ...DEFAULTS.quotas, sponsored: new Set([7n, 8n]) },
+      { monotonic: () => time },
+      { isOnReserve: () => isOnReserve },
+    );
   });
 
   /** A new signer at a new address. */
@@ -38,6 +44,39 @@ describe("Sequencer Quotas: allowances that pay for players' transactions", () =
 
   const paidBy = (count: number, payer: () => Payer, isApplied = true): Record<string, number> =>
     tally(Array.from({ length: count }, () => pay(payer(), isApplied)));
+
+  it("on reserve, pays for reserved moves, but not for free, sponsored or staked transactions", () => {
+    isOnReserve = true;
+    const payers = [{}, { game: SPONSORED }, { own: [stake(50)] }, { seat: SEAT }];
+    expect(payers.map((payer) => pay(stranger(payer)))).to.deep.equal(["nobody", "nobody", "nobody", "seat"]);
+  });
+
+  it("rejects a transaction that was waiting when the balance fell to the reserve", () => {
+    const payers = [stranger(), stranger({ own: [stake(50)] })];
+    const taken = payers.map((payer) => quotas.take(payer, COST)!);
+    isOnReserve = true;
+    expect(payers.map((payer, at) => quotas.confirm(payer, taken[at]!, COST))).to.deep.equal([undefined, undefined]);
+  });
+
+  it("on reserve, rations exits by address and in total, and keeps a separate ration for games", () => {
+    isOnReserve = true;
+    const exit = { need: "exit" } as const;
+    expect(paidBy(50, () => stranger({ ...exit, source: "flood" }))).to.deep.equal({ free: 40, nobody: 10 });
+    expect(paidBy(200, () => stranger(exit))).to.deep.equal({ free: 160, nobody: 40 });
+    expect(pay(stranger({ need: "play" }))).to.equal("free");
+    time += 1_000;
+    expect(paidBy(3, () => stranger(exit))).to.deep.equal({ free: 2, nobody: 1 });
+  });
+
+  it("does not charge failed transactions to the ration for exits", () => {
+    isOnReserve = true;
+    expect(paidBy(300, () => stranger({ need: "exit" }), false)).to.deep.equal({ free: 300 });
+  });
+
+  it("pays for an exit after free traffic has used up the daily gas", () => {
+    quotas.posted(2n * BigInt(DEFAULTS.quotas.dailyGas));
+    expect([pay(stranger()), pay(stranger({ need: "exit" }))]).to.deep.equal(["nobody", "exit"]);
+  });
 
   it("limits free transactions to 2% of capacity per signer, 25% per IP address and 50% in total", () => {
     const one = stranger();

@@ -110,7 +110,7 @@ describe("Sequencer Shares: delegating a staker's transaction quota", () => {
   });
 
   it("gives the recipient no more than the staker's own quota if the staker makes a new delegation every second", async () => {
-    const quotas = new Quotas(DEFAULTS.quotas, { monotonic: () => 1_000 * seconds });
+    const quotas = new Quotas(DEFAULTS.quotas, { monotonic: () => 1_000 * seconds }, { isOnReserve: () => false });
     let used = 0;
     for (; seconds <= 20; seconds++) {
       await lend({ shareBps: 10_000, until: BigInt(seconds + 1) });
