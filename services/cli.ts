@@ -12,6 +12,7 @@ import type { SiteInitOptions } from "./supervisor/initSite";
 import { SERVICES } from "./supervisor/services";
 import { loadSiteConfig, type SiteConfig } from "./supervisor/siteConfig";
 import { originWarnings } from "./supervisor/siteOrigins";
+import { sharedEndpointWarnings } from "./supervisor/visitorProviders";
 import { announceWait } from "../sdk/announceWait";
 import { print } from "../sdk/terminal";
 
@@ -49,7 +50,10 @@ function add(
 }
 
 withInitOptions(withConfig("init"), 7_480)
-  .option("--domain <host>", "domain at which players reach the site, such as play.example")
+  .option(
+    "--domain <host>",
+    "domain at which players reach the site, such as play.example (required after the deployment)",
+  )
   .option("--files-domain <host>", "second domain, which serves game boards and uploaded files")
   .option("--email <address>", "contact for the certificate authority (default: hostmaster at the domain)")
   .action(async (options: SiteInitOptions) => {
@@ -57,6 +61,11 @@ withInitOptions(withConfig("init"), 7_480)
     const setup = initSite(options, signal);
     (await announceWait("the checks of the RPC endpoints and the encryption of the keys", setup)).forEach(print);
   });
+
+add("add-keeper", "create the keeper's key and add it to a configuration file that has none", async (site) => {
+  (await (await import("./supervisor/addKeeper")).addKeeper(site)).forEach(print);
+  return 0;
+});
 
 withConfig("proxy")
   .description("run the reverse proxy (HAProxy), and obtain and renew its TLS certificates (lego)")
@@ -97,10 +106,11 @@ add("run", "run the preflight checks, then start and supervise all services", as
 }).option("--yes", "pay the sequencer bond and register the sample games without asking for confirmation");
 
 add("doctor", "check the site's ports, RPC endpoints, contracts, keys, balances and databases", async (site) => {
-  const warnings = [...originWarnings(site)];
+  const { keeperWarnings } = await import("./supervisor/addKeeper");
+  const warnings = [...originWarnings(site), ...keeperWarnings(site)];
   const warn = (message: string, { path }: Readonly<Record<string, unknown>>): void =>
     void warnings.push(`! ${String(path)}: ${message}`);
-  const { databaseWarnings, doctorFindings, sharedEndpointWarnings } = await import("./supervisor/siteFindings");
+  const { databaseWarnings, doctorFindings } = await import("./supervisor/siteFindings");
   const check = async () => {
     const findings = await doctorFindings(site, { prompt: undefined, warn }, signal);
     warnings.push(...sharedEndpointWarnings(site), ...(await databaseWarnings(site)));

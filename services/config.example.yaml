@@ -19,7 +19,8 @@
 # Name of the site in the web app. Defaults to the name of the home chain.
 # e.g. name: My arcade
 
-# The origin at which players reach the site. The sequencer probes it, and suspends timeouts while it is unreachable.
+# The origin at which players reach the site, which is required on a live chain. The sequencer probes it, and suspends
+# timeouts while it is unreachable.
 # e.g. origin: https://play.example
 # The origin that serves game boards and uploaded files. It must have its own registrable domain, so a subdomain of
 # `origin` is not enough. Without it, the site serves only its sample games.
@@ -44,10 +45,9 @@
 # the footer links to short sections of the help page.
 # e.g. links: { terms: "https://example.com/terms", contact: help@example.com }
 
-# The optional keeper, which executes scheduled savings payments and passed governance proposals, and submits ballots
-# in secret polls. Payments and polls refund its gas, but proposals do not. Without a keeper, users send these
-# transactions from the web app. Fund its account with 0.01 BNB, and do not use the key for anything else, including
-# another site's keeper. Its `port` defaults to 7487.
+# The keeper, which forwards game revenue, executes scheduled savings payments and passed governance proposals, and
+# submits ballots in secret polls. `site init` creates it, and `site add-keeper` adds it to an existing site. Do not use
+# its key for anything else, including another site's keeper. Its `port` defaults to 7487.
 # e.g. keeper: { sender: { keystore: keys/keeper.json, passwordFile: keys/keeper.password } }
 
 # Relayers from which snapshots and signatures are fetched. With `fromRegistry`, this machine sends requests to URLs
@@ -66,8 +66,8 @@ chains:
     # document both. None of them has been tried on the public testnet.
     rpcUrls: [https://rpc.one.example, https://rpc.two.example]
     votes: { trustedBlock: "0xcccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccc" }
-    # RPC endpoint for the calls that visitors cause, through any service. A separate endpoint prevents them from using
-    # up the RPC plan that the sequencer depends on. Without it, `rpcUrls` are used, and `doctor` warns.
+    # RPC endpoint for the calls that visitors cause. Defaults to the last provider in `rpcUrls` that the sequencer can
+    # do without. See docs/guides/operate/host-site.md#choose-the-visitors-rpc-provider.
     # e.g. visitorRpcUrl: https://rpc.visitors.example
     # The chain's name, the symbol of its native token and a public RPC URL, which are passed to users' wallets. BSC and
     # its testnet do not need them.
@@ -270,9 +270,9 @@ web:
   # Maximum number of calls to /rpc per second from one client. Bursts can be 60 times as large. All clients at one IP
   # address can make six times as many calls.
   # callsPerSecond: 20
-  # Maximum number of RPC calls per second that all services together make for visitors. Each service has a fixed share,
-  # of which one IP address gets at most a quarter. See docs/specification/services/web.md#the-visitors-rpc-budget.
-  # totalCallsPerSecond: 200
+  # Maximum number of RPC calls per second that all services together make for visitors. It defaults to 200, and is at
+  # most 20 without a spare RPC provider. See docs/specification/services/web.md#the-visitors-rpc-budget.
+  # e.g. totalCallsPerSecond: 200
   # Average number of attempts that a client needs for the proof of work that buys its client token. Each attempt is
   # 1,000 iterations of PBKDF2.
   # tokenDifficulty: 5000
@@ -373,8 +373,7 @@ nostr:
   # Maximum total size of the stored messages, in megabytes. Any excess is deleted from the IP networks that have stored
   # the most.
   # messageMegabytes: 2000
-  # Host names at which visitors reach the site. Defaults to each request's Host header, which is safe only if your
-  # reverse proxy forwards that header and serves only its own host names. Otherwise, list the names here.
+  # Host names at which visitors reach the site. Defaults to the host of `origin`.
   # names: []
   # Other sites, such as https://play.example, on whose relays the key server also responds to requests.
   # joins: []

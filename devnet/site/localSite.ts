@@ -4,6 +4,7 @@ import type { Wallet } from "ethers";
 import { stringify } from "yaml";
 import type { ListedToken } from "../../protocol/api/onchainConfig";
 import { writeAirdropFile } from "../../protocol/token/airdropList";
+import { TOTAL_CALLS_PER_SECOND } from "../../runtime/chain/endpoints/visitorRpc";
 import { FINISH_MS } from "../../runtime/lifecycle";
 import { ask, type SiteReport } from "../../services/supervisor/supervise";
 import { LOCAL } from "../differences";
@@ -16,9 +17,9 @@ import type { LocalTokens } from "../tokens";
 import { NAME } from "./front";
 import { until } from "./passTime";
 
-/** The settings that `site init` writes in place of those in `LOCAL`. */
+/** The settings in place of those in `LOCAL`, which are those of `site init` with a spare RPC provider. */
 const BEHIND_PROXY = {
-  web: { proxies: ["127.0.0.1"] },
+  web: { proxies: ["127.0.0.1"], totalCallsPerSecond: TOTAL_CALLS_PER_SECOND },
   stake: undefined,
   indexer: {},
   files: {},

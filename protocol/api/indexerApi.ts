@@ -266,6 +266,16 @@ export const unforwardedRevenueSchema = z
   .describe("Revenue that a contract holds for a game until someone calls `creditRevenue`.");
 export type UnforwardedRevenue = z.infer<typeof unforwardedRevenueSchema>;
 
+export const layer2RevenueSchema = z
+  .object({
+    index: count,
+    asset: count,
+    fees: amount,
+    isCollected: z.boolean().describe("True for a withdrawal, and false for the leaf of a game or a market."),
+  })
+  .describe("A layer 2 leaf with fees that have not been paid out on layer 1.");
+export type Layer2Revenue = z.infer<typeof layer2RevenueSchema>;
+
 const token = z.object({
   chainId,
   address,

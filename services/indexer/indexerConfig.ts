@@ -4,6 +4,7 @@ import { BSC_RULES, commonEpochLength, scheduleOf } from "../../protocol/bsc/for
 import { isBsc } from "../../protocol/chains";
 import type { ChainConfig, RelayerConfig } from "../../relayer/config/config";
 import type { Deployed } from "../../relayer/config/deploymentFile";
+import type { VisitorRpcConfig } from "../../runtime/chain/endpoints/visitorRpc";
 import type { Listening } from "../../runtime/http/listen";
 import type { StoreLocation } from "../../runtime/sql/sqlEngine";
 
@@ -19,13 +20,13 @@ export const indexerSettings = z.strictObject({
 /**
  * Builds the indexer's configuration for one chain.
  * @param more Addresses of lockboxes to index in addition to those in the deployment file.
- * @param visitorRpcUrl The RPC endpoint for the calls that requests cause. Defaults to the chain's own endpoints.
+ * @param visitorRpc The RPC endpoint and the limit for the calls that requests cause.
  */
 export function indexerChainOf(
   chain: ChainConfig & { readonly deploymentFile: Deployed },
   position: number,
-  more: readonly string[] = [],
-  visitorRpcUrl?: string,
+  more: readonly string[],
+  visitorRpc: VisitorRpcConfig,
 ) {
   const { name, endpoints, quorum, finality, logRange, requestTimeoutMs, finalWithinSeconds, votes } = chain;
   const { chainId, contracts, external, lockboxes } = chain.deploymentFile;
@@ -42,7 +43,7 @@ export function indexerChainOf(
     requestTimeoutMs,
     finalWithinSeconds,
     external,
-    visitorUrls: visitorRpcUrl === undefined ? endpoints.map(({ url }) => url) : [visitorRpcUrl],
+    visitorRpc,
     lockboxes: [...new Set([...lockboxes.map(({ address }) => address), ...more.map((each) => each.toLowerCase())])],
     /** Number of blocks between validator set changes. Undefined on a chain without BSC-style finality votes. */
     epochLength: isVoted ? (votes?.epochLength ?? BSC_RULES.epochLength) : undefined,
@@ -60,8 +61,6 @@ export interface IndexerConfig
   readonly proxies: readonly string[];
   /** The file with the secret that signs the site's tokens. Without it, every client counts as anonymous. */
   readonly tokenSecretFile?: string | undefined;
-  /** The site's limit on the RPC calls that visitors cause, of which the indexer gets a share. */
-  readonly totalCallsPerSecond: number;
   /** The site's bots, whose games earn no ratings and no tournament points. */
   readonly bots?: BotRoster;
   readonly chains: readonly IndexerChainConfig[];

@@ -1,4 +1,4 @@
-import { RpcBudget, VisitorRpc, type Caller } from "../../runtime/chain/endpoints/visitorRpc";
+import { VisitorRpc, rpcBudgets, type Caller } from "../../runtime/chain/endpoints/visitorRpc";
 import type { Clock } from "../../runtime/ports";
 import type { ChainSource } from "./chainSource";
 import type { IndexerChainConfig } from "./indexerConfig";
@@ -25,11 +25,10 @@ export interface VisitorChain {
 /** Returns a function that gives each client a view of the chains, whose calls count against that client's limits. */
 export function visitorChains(
   sources: readonly ChainSource[],
-  totalCallsPerSecond: number,
   clock: Pick<Clock, "monotonic">,
   closing: AbortSignal,
 ): (caller: Caller) => readonly VisitorChain[] {
-  const budget = new RpcBudget("indexer", totalCallsPerSecond, clock);
+  const budgetFor = rpcBudgets("indexer", clock);
   const chains = sources.map(({ config, gateway, reader }) => {
     let last: { readonly number: number; readonly hash: Promise<string>; until: number } | undefined;
     const epochHash = (number: number): Promise<string> => {
@@ -41,7 +40,8 @@ export function visitorChains(
       last = read;
       return read.hash;
     };
-    return { config, gateway, epochHash, rpc: new VisitorRpc(config.visitorUrls, budget) };
+    const { url, totalCallsPerSecond } = config.visitorRpc;
+    return { config, gateway, epochHash, rpc: new VisitorRpc(url, budgetFor(totalCallsPerSecond)) };
   });
   return (caller) => chains.map(({ rpc, ...chain }) => ({ ...chain, ask: (...call) => rpc.request(caller, ...call) }));
 }

@@ -7,6 +7,7 @@ import type { Log } from "../../runtime/log/log";
 import type { Clock, GasMarket, TxManager } from "../../runtime/ports";
 import type { StoreSchema } from "../../runtime/sql/migrate";
 import { RESERVE_GAS } from "../../runtime/txManager/fees/gasLimit";
+import type { SequencerApi } from "../../sdk/layer2/sequencerApi";
 import type { Worker } from "./runRounds";
 
 /** What the keeper provides to all of its jobs. */
@@ -18,6 +19,7 @@ export interface KeeperDeps {
   readonly request: (method: string, params: readonly unknown[], signal: AbortSignal) => Promise<unknown>;
   /** Makes the RPC calls that a request can cause without paying the keeper. */
   readonly visitors: Pick<VisitorRpc, "request">;
+  readonly sequencer: Pick<SequencerApi, "leaf" | "proof" | "submit">;
   readonly txManager: TxManager & GasMarket;
   readonly store: Store;
   readonly clock: Clock;
@@ -34,6 +36,16 @@ export interface KeeperJob {
   readonly addRoutes?: (api: FastifyInstance, deps: KeeperDeps, address: string, closing: AbortSignal) => void;
   /** Prepares the work that the job does in each of its rounds. */
   readonly open?: (deps: KeeperDeps, address: string) => Promise<Worker>;
+}
+
+/** Calls a view function that returns one number. */
+export async function readNumber(
+  deps: Pick<KeeperDeps, "request">,
+  to: string,
+  data: string,
+  signal: AbortSignal,
+): Promise<bigint> {
+  return BigInt(`${await deps.request("eth_call", [{ to, data }, "latest"], signal)}`);
 }
 
 /**

@@ -14,4 +14,6 @@ export interface KeeperConfig extends Listening {
   readonly sqlite: string;
   /** URL of the indexer. */
   readonly indexer: string;
+  /** URL of the sequencer. */
+  readonly sequencer: string;
 }

@@ -1,6 +1,7 @@
 import { STUDIO_REVENUE } from "../../protocol/abi/studioRevenue";
 import type { UnforwardedRevenue } from "../../protocol/api/indexerApi";
-import type { KeeperJob } from "./job";
+import { readNumber, type KeeperJob } from "./job";
+import { LAYER2_REVENUE_JOB } from "./layer2Revenue";
 import { RevenueKeeper, type Holding } from "./revenueKeeper";
 
 /** @param view The contract's function that returns the revenue of a game in a token. */
@@ -8,11 +9,14 @@ function revenueJob(contract: UnforwardedRevenue["contract"], view: "rakeDue" | 
   return {
     contract,
     async open(deps, address) {
-      const holdingOf = ({ gameId, token }: UnforwardedRevenue): Holding => ({
-        token,
-        amountCall: { to: address, data: STUDIO_REVENUE.encodeFunctionData(view, [BigInt(gameId), token]) },
-        data: STUDIO_REVENUE.encodeFunctionData("creditRevenue", [BigInt(gameId), token]),
-      });
+      const holdingOf = ({ gameId, token }: UnforwardedRevenue): Holding => {
+        const args = [BigInt(gameId), token] as const;
+        return {
+          token,
+          amountOf: (signal) => readNumber(deps, address, STUDIO_REVENUE.encodeFunctionData(view, args), signal),
+          dataOf: async () => STUDIO_REVENUE.encodeFunctionData("creditRevenue", args),
+        };
+      };
       return new RevenueKeeper(deps, address, async (signal) => {
         const rows = await deps.ask<readonly UnforwardedRevenue[]>("/revenue/unforwarded", signal);
         return rows.filter((row) => row.contract === contract).map(holdingOf);
@@ -25,4 +29,5 @@ function revenueJob(contract: UnforwardedRevenue["contract"], view: "rakeDue" | 
 export const REVENUE_JOBS: readonly KeeperJob[] = [
   revenueJob("GameEngine", "rakeDue"),
   revenueJob("Marketplace", "feesOf"),
+  LAYER2_REVENUE_JOB,
 ];

@@ -6,6 +6,7 @@ import { lockStore } from "../../relayer/store/storeLock";
 import { within } from "../../runtime/async/abort";
 import { FairQueue } from "../../runtime/async/fairQueue";
 import { VisitorRpc } from "../../runtime/chain/endpoints/visitorRpc";
+import { serviceFetch } from "../../runtime/http/fetchFor";
 import { createHttpApi } from "../../runtime/http/httpApi";
 import { CheckMetrics } from "../../runtime/metrics/checkMetrics";
 import { serveMetrics } from "../../runtime/metrics/httpMetrics";
@@ -18,6 +19,7 @@ import type { Clock, TransactionCall } from "../../runtime/ports";
 import { SignerMonitor } from "../../runtime/signers/signerMonitor";
 import { SimpleTxManager } from "../../runtime/txManager/simpleTxManager";
 import { systemClock as clock } from "../../runtime/systemClock";
+import { SequencerApi } from "../../sdk/layer2/sequencerApi";
 import { JOBS } from "./apps/jobs";
 import type { KeeperConfig } from "./keeperConfig";
 import { pruneTransactions } from "./pruneTransactions";
@@ -124,6 +126,7 @@ export async function openKeeper(config: KeeperConfig, log: Log, clock: Clock, c
     ask,
     request: access.request.bind(access),
     visitors,
+    sequencer: new SequencerApi(config.sequencer, serviceFetch),
     txManager,
     store,
     clock,

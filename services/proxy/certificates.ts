@@ -8,6 +8,7 @@ import { promisify } from "node:util";
 import { configError } from "../../runtime/config/settings";
 import { describeError } from "../../runtime/errors";
 import { programPath, requireProgram } from "../../runtime/programs";
+import { withOrderBackoff } from "./orderBackoff";
 import type { AcmeConfig, OwnCertificate, ProxyConfig } from "./proxyConfig";
 
 const LEGO_MS = 300_000;
@@ -30,7 +31,7 @@ export interface CertificateSource {
    */
   read(): Certificate | undefined;
   /**
-   * Obtains a new certificate if one is due. It is absent if the operator supplies the certificate.
+   * Obtains a new certificate if one is due, backing off after failures. It is absent if the operator supplies the certificate.
    * @param now Unix milliseconds.
    * @throws The errors of `requireProgram`, or an error with lego's output.
    */
@@ -96,6 +97,10 @@ class AcmeSource implements CertificateSource {
     // This runs at every check, so that an unsuitable lego is reported long before it is needed.
     requireProgram("lego");
     if (!this.isDue(now)) return;
+    await withOrderBackoff(join(this.folder, `${this.domain}.failures`), now, () => this.order(signal));
+  }
+
+  private async order(signal: AbortSignal): Promise<void> {
     const { server, email, listen } = this.acme;
     const account = ["--path", this.folder, "--server", server, "--email", email, "--accept-tos"];
     const order = ["--pem", "--http", "--http.port", listen, "--domains", this.domain, "run"];

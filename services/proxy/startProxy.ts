@@ -9,11 +9,12 @@ import type { Clock } from "../../runtime/ports";
 import { requireProgram } from "../../runtime/programs";
 import { certificateSources, type Certificate, type CertificateSource } from "./certificates";
 import { Haproxy } from "./haproxy";
+import { FIRST_PAUSE_MS } from "./orderBackoff";
 import type { ProxyConfig } from "./proxyConfig";
 import { ProxyMetrics } from "./proxyMetrics";
 
-/** Interval between checks of the certificates. Let's Encrypt allows five failed validations per hour. */
-const CHECK_MS = 15 * 60_000;
+/** Interval between checks of the certificates. */
+const CHECK_MS = FIRST_PAUSE_MS;
 
 /**
  * Starts HAProxy, keeps each domain's certificate current, and serves `/health` and `/metrics`. Until a domain has a
@@ -108,7 +109,7 @@ class ReverseProxy {
         const report = (message: string) => (error: unknown) => {
           if (!signal.aborted) this.log.error({ domain: source.domain, error }, message);
         };
-        await source.renew?.(this.clock.now(), signal).catch(report("certificate not renewed, retrying in 15 minutes"));
+        await source.renew?.(this.clock.now(), signal).catch(report("certificate not renewed"));
         if (signal.aborted) return;
         await this.install(source).catch(report("certificate not installed, retrying in 15 minutes"));
       }

@@ -106,7 +106,8 @@ export class Withdrawals {
     const cost = await account.costOf(CLAIM_GAS, signal);
     await budget.demandFor("exits", cost, exit.amount);
     // Each class of amounts has its own share of the reads, so that tiny withdrawals cannot use up those of large ones.
-    const chain = account.forVisitor(callerNamed(`claims ${percentFor(exit.amount, config.stake)}`));
+    const caller = callerNamed(`claims ${percentFor(exit.amount, config.stake)}`);
+    const chain = account.forVisitor({ ...caller, isEssential: true });
     // This result is not verified, but `claim` reads it again before the sponsor pays anything.
     const [payer, isClaimed] = await this.fills.get(row.bytes, () =>
       chain.view(ROLLUP_VAULT, config.vault, "fillOf", [keccak256(row.bytes)], signal),

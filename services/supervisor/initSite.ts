@@ -17,7 +17,7 @@ const TOKEN_SECRET_FILE = "keys/token-secret";
 const PROXY_DIRECTORY = "data/site/proxy";
 
 export interface SiteInitOptions extends InitOptions {
-  /** The host of `origin`, with a port unless that is 443. */
+  /** The host of `origin`, with a port unless that is 443. It is required once the contracts are deployed. */
   readonly domain?: string;
   /** The host of `filesOrigin`. */
   readonly filesDomain?: string;
@@ -29,12 +29,19 @@ export interface SiteInitOptions extends InitOptions {
 export function initSite(options: SiteInitOptions, signal: AbortSignal): Promise<readonly string[]> {
   const edge = edgeSettings(options);
   const prepare: Initializer["prepare"] = async ({ access, contracts, keyOf }) => {
+    if (options.domain === undefined) {
+      throw configError([
+        "--domain: a site needs the domain at which players reach it. Run this command again with an option such as " +
+          "--domain play.example.",
+      ]);
+    }
     const view = access.views(ROLLUP, contracts.Rollup?.address as string, signal);
     const bond = await view("BOND");
     const sequencer = await keyOf("sequencer");
     const codeProblem = await access.posterCodeProblem(sequencer.address, signal);
     if (codeProblem !== undefined) throw configError([`sequencer key: ${codeProblem}`]);
     const sponsor = await keyOf("sponsor");
+    const keeper = await keyOf("keeper");
     const isAdmitted = (await view("posterOf", sequencer.address)).sequencer;
     const { dailyGifts, maxFastWithdrawal } = sponsorSettings.parse({});
     const gifts = isTestChain(access.config.chainId) ? dailyGifts : 0n;
@@ -48,6 +55,7 @@ export function initSite(options: SiteInitOptions, signal: AbortSignal): Promise
         web: { port: options.port, proxies: ["127.0.0.1"] },
         sequencer: { sender: sequencer.source },
         sponsor: { sender: sponsor.source },
+        keeper: { sender: keeper.source },
       },
       funds: [
         { key: sequencer, wei: bond + gasMoney(access), use: `its bond of ${formatEther(bond)}, and gas` },
@@ -56,6 +64,7 @@ export function initSite(options: SiteInitOptions, signal: AbortSignal): Promise
           wei: gifts + maxFastWithdrawal + gasMoney(access),
           use: "new players, fast withdrawals and gas",
         },
+        { key: keeper, wei: gasMoney(access), use: "the gas of forwarding game revenue" },
       ],
       steps: [
         ...(isAdmitted
@@ -64,8 +73,7 @@ export function initSite(options: SiteInitOptions, signal: AbortSignal): Promise
               `${sequencer.address} is not a sequencer yet. Ask a member of ROLLUP_ADMIN to admit it with ` +
                 "setSequencer.",
             ]),
-        `${options.domain === undefined ? "Set origin in the configuration file. Then start" : "Start"} the reverse ` +
-          "proxy, which accepts the terms of Let's Encrypt on your behalf to obtain a certificate:\n" +
+        "Start the reverse proxy, which accepts the terms of Let's Encrypt on your behalf to obtain a certificate:\n" +
           `${programCommand("site", "proxy")} --config ${options.config}`,
         `Start the site within four days (${documentLink("docs/guides/operate/host-site.md")}):\n` +
           `${programCommand("site", "run")} --config ${options.config}`,

@@ -40,7 +40,7 @@ export async function startMirror(options: object, log: Log): Promise<Started> {
   const { site, ...config } = parseSettings(optionsSchema, JSON.stringify(options));
   keepOutOfGit(config.directory);
   const { chainId, onchain } = await networkOf(site, config.directory);
-  const visitorRpc = { urls: [`${site}/rpc`], totalCallsPerSecond: TOTAL_CALLS_PER_SECOND };
+  const visitorRpc = { url: `${site}/rpc`, totalCallsPerSecond: TOTAL_CALLS_PER_SECOND };
   const nostr = {
     ...nostrSettings.parse({ joins: [site] }),
     keyFile: join(config.directory, "key-server.key"),

@@ -1,4 +1,5 @@
 import type { RelayerConfig } from "../../relayer/config/config";
+import { programCommand } from "../../runtime/hints";
 import type { Listening } from "../../runtime/http/listen";
 import type { Started } from "../../runtime/lifecycle";
 import type { Log } from "../../runtime/log/log";
@@ -54,11 +55,13 @@ export const SERVICES: Readonly<Record<string, Service>> = {
     },
   },
   keeper: {
-    description: "execute due savings payments and passed proposals, and submit votes in secret polls",
+    description: "forward game revenue, execute due savings payments and passed proposals, and submit secret votes",
     server: ({ keeper }) => keeper,
     ready: "/health",
     async start({ keeper }, log) {
-      if (keeper === undefined) throw configError(["keeper: set keeper.sender to run the keeper."]);
+      if (keeper === undefined) {
+        throw configError([`keeper: this machine has none. Add one with \`${programCommand("site", "add-keeper")}\`.`]);
+      }
       return (await import("../keeper/startKeeper")).startKeeper(keeper, log);
     },
   },

@@ -33,10 +33,12 @@ import { nostrSettings, type StorageConfig, type NostrConfig } from "../nostr/no
 import { proxySettings } from "../proxy/proxyConfig";
 import { pushHosts } from "../push/pushEndpoint";
 import type { PushConfig } from "../push/startPush";
+import { ESSENTIAL_CONTRACTS } from "../web/essentialCalls";
 import { WEB_APP_DIRECTORY, webSettings, type WebConfig } from "../web/webConfig";
 import { sponsorSettings, type SponsorConfig } from "../sponsor/sponsorConfig";
 import { hostOn, layoutOf, machinesSchema, type Layout } from "./machines";
 import { requireSeparateOrigins } from "./siteOrigins";
+import { visitorProviders, type VisitorProvider } from "./visitorProviders";
 
 /** The entries of a site's directory that belong to no service. `siteData.ts` lists everything that a site stores. */
 export const SITE_FILES = { facts: "facts.json", launch: "launch.sqlite", proxy: "proxy" } as const;
@@ -129,7 +131,13 @@ export const siteSchema = z.strictObject({
   shopkeeper: address.optional(),
   tokens: z.array(token).default([]),
   // The other services use the 14 ports after this one by default.
-  web: webSettings.extend({ ...listening, port: port.max(65_521).default(7_480) }).prefault({}),
+  web: webSettings
+    .extend({
+      ...listening,
+      port: port.max(65_521).default(7_480),
+      totalCallsPerSecond: webSettings.shape.totalCallsPerSecond.unwrap().optional(),
+    })
+    .prefault({}),
   proxy: proxySettings.prefault({}),
   monitor: z.strictObject(listening).prefault({}),
   sequencer: z.union(
@@ -189,6 +197,8 @@ export interface SiteConfig extends Pick<
   readonly chains: readonly [SiteChain, ...SiteChain[]];
   /** How the home chain is read for visitors, with the limit for all machines together. */
   readonly visitorRpc: VisitorRpcConfig;
+  /** The same for each of `chains`. */
+  readonly visitorProviders: readonly VisitorProvider[];
   readonly rollup: Pick<RollupConfig, "address" | "startBlock">;
   readonly monitor: Listening;
   /** Undefined if this machine runs no sequencer. */
@@ -236,20 +246,26 @@ export function loadSiteConfig(path: string, env: NodeJS.ProcessEnv = {}): SiteC
   });
   const tokenSecretFile = resolve(folder, file.tokenSecretFile ?? join(directory, "token-secret"));
   const behindWeb = { proxies: [LOOPBACK], tokenSecretFile };
-  const visitorRpc = visitorRpcOf(chains[0], file);
+  const providers = visitorProviders(chains, file.web.totalCallsPerSecond);
+  const visitorRpc = providers[0] as VisitorProvider;
   const relayerOf = relayerConfigs(file, folder, directory, tokenSecretFile);
   const own = typeof file.sequencer === "string" ? undefined : file.sequencer;
   const sequencer = own && layout.sequencer && relayerOf("sequencer", own, layout.sequencer);
   const sequencerUrl = sequencerUrlOf(file, layout);
   // The services that run on all web machines at once share the limit. The others are active on only one machine.
-  const sharedRpc = { ...visitorRpc, totalCallsPerSecond: visitorRpc.totalCallsPerSecond / layout.webServers.length };
+  const perMachine = providers.map(({ url, totalCallsPerSecond }) => ({
+    url,
+    totalCallsPerSecond: totalCallsPerSecond / layout.webServers.length,
+  }));
+  const sharedRpc = perMachine[0] as VisitorRpcConfig;
   const indexer: IndexerConfig = {
     ...file.indexer,
     ...place(3, file.indexer),
     ...behindWeb,
     peers: file.peers,
-    chains: chains.map((chain, at) => indexerChainOf(chain, at, file.chains[at]?.lockboxes, chain.visitorRpcUrl)),
-    totalCallsPerSecond: sharedRpc.totalCallsPerSecond,
+    chains: chains.map((chain, at) =>
+      indexerChainOf(chain, at, file.chains[at]?.lockboxes ?? [], perMachine[at] as VisitorRpcConfig),
+    ),
     store: storeOf("indexer"),
     directory: join(directory, "indexer"),
   };
@@ -309,8 +325,7 @@ export function loadSiteConfig(path: string, env: NodeJS.ProcessEnv = {}): SiteC
     bots: urlOf(place(10, file.bots)),
     store: push.invitations,
     fallback: { peers: files.peers, denylist: files.denylist },
-    ...webOf(file, chains, folder),
-    totalCallsPerSecond: sharedRpc.totalCallsPerSecond,
+    ...webOf(file, chains, perMachine, folder),
     sequencer: sequencerUrl,
     indexer: urlOf(indexer),
     sponsor: urlOf(sponsor.relayer.api),
@@ -332,12 +347,13 @@ export function loadSiteConfig(path: string, env: NodeJS.ProcessEnv = {}): SiteC
     identity,
     web,
     visitorRpc,
+    visitorProviders: providers,
     layout,
     push,
     live,
     bots: botsOf({ ...file.bots, ...place(10, file.bots), ...behindWeb }, web, nostr, directory, storeOf("bots")),
     keeper:
-      file.keeper && keeperOf(relayerOf("keeper", file.keeper, place(7, file.keeper)), chains[0], indexer, visitorRpc),
+      file.keeper && keeperOf(relayerOf("keeper", file.keeper, place(7, file.keeper)), chains[0], web, visitorRpc),
   };
 }
 
@@ -387,15 +403,18 @@ function sequencerUrlOf({ sequencer }: SiteFile, { leader, sequencers }: Layout)
 }
 
 /** Resolves the web server's settings that do not depend on the other services. */
-function webOf(file: SiteFile, chains: SiteConfig["chains"], folder: string) {
+function webOf(file: SiteFile, chains: SiteConfig["chains"], rpcs: readonly VisitorRpcConfig[], folder: string) {
   const { web, origin, filesOrigin } = file;
-  const [home, ...others] = chains.map((chain) => [`${chain.chainId}`, visitorRpcOf(chain, file).urls[0] as string]);
+  const [home, ...others] = rpcs as [VisitorRpcConfig, ...VisitorRpcConfig[]];
+  const { contracts } = chains[0].deploymentFile;
   return {
     ...web,
     origin,
     filesOrigin,
-    rpcUrl: home?.[1] as string,
-    otherChains: Object.fromEntries(others),
+    rpcUrl: home.url,
+    totalCallsPerSecond: home.totalCallsPerSecond,
+    essentialContracts: ESSENTIAL_CONTRACTS.flatMap((name) => contracts[name]?.address.toLowerCase() ?? []),
+    otherChains: Object.fromEntries(others.map((rpc, at) => [`${chains[at + 1]?.chainId}`, rpc])),
     appDirectory: web.appDirectory === undefined ? WEB_APP_DIRECTORY : resolve(folder, web.appDirectory),
     airdrops: web.airdrops && resolve(folder, web.airdrops),
   };
@@ -408,9 +427,10 @@ function filesOf({ files }: SiteFile, folder: string, directory: string) {
 }
 
 /** Resolves the chat relay's settings that do not depend on the other services. */
-function nostrOf({ nostr }: SiteFile, home: SiteChain, folder: string, directory: string) {
+function nostrOf({ nostr, origin }: SiteFile, home: SiteChain, folder: string, directory: string) {
   return {
     ...nostr,
+    names: nostr.names.length > 0 || origin === undefined ? nostr.names : [new URL(origin).hostname],
     chainId: Number(home.chainId),
     assets: home.deploymentFile.contracts.GameAssets?.address as string,
     keyFile: resolve(folder, nostr.keyFile ?? join(directory, "nostr/key-server.key")),
@@ -452,15 +472,10 @@ const sponsorContracts = ({ contracts }: Deployed) => ({
   quests: contracts.GameQuests?.address as string,
 });
 
-const visitorRpcOf = ({ visitorRpcUrl, endpoints }: SiteChain, { web }: SiteFile): VisitorRpcConfig => ({
-  urls: visitorRpcUrl === undefined ? endpoints.map(({ url }) => url) : [visitorRpcUrl],
-  totalCallsPerSecond: web.totalCallsPerSecond,
-});
-
 function keeperOf(
   { sender, store, api }: RelayerConfig,
   chain: SiteChain,
-  indexer: Listening,
+  { indexer, sequencer }: Pick<KeeperConfig, "indexer" | "sequencer">,
   visitorRpc: VisitorRpcConfig,
 ): KeeperConfig {
   return {
@@ -468,7 +483,8 @@ function keeperOf(
     port: api.port,
     chain,
     sender: sender as KeySource,
-    indexer: urlOf(indexer),
+    indexer,
+    sequencer,
     ...(store as { readonly sqlite: string }),
     contracts: chain.deploymentFile.contracts,
     visitorRpc,

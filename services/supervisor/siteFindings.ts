@@ -17,7 +17,7 @@ import { fallbackWarnings } from "../../relayer/app/hardForks";
 import { endpointOf } from "../../runtime/config/endpointRules";
 import type { KeyOptions } from "../../runtime/config/keystore";
 import { requireMoved } from "../../runtime/files/movedData";
-import { documentLink, programCommand, webAppRemedy } from "../../runtime/hints";
+import { programCommand, webAppRemedy } from "../../runtime/hints";
 import type { Listening } from "../../runtime/http/listen";
 import { listedChains } from "./describeNetwork";
 import { launchFindings } from "./launchFindings";
@@ -28,6 +28,7 @@ import { servicesOf } from "./services";
 import { checkFindings } from "./siteChecks";
 import { urlOf, type SiteChain, type SiteConfig } from "./siteConfig";
 import { siteMoves } from "./siteMoves";
+import { requireOrigin } from "./siteOrigins";
 import { ask, type SiteReport } from "./supervise";
 import { probeFinding, readTimeoutStatus, timeoutsFinding } from "./timeoutFindings";
 import { checkableContracts } from "../../protocol/releases/codeMismatch";
@@ -80,20 +81,6 @@ export function databaseWarnings({ sequencer, indexer, sponsor }: SiteConfig): P
     ...(shared && { postgres: shared }),
     ...(sponsors && sponsors !== shared && { "sponsor.postgres": sponsors }),
   });
-}
-
-/** Returns a warning for each chain whose visitors use the same RPC endpoint as the site's own work. */
-export function sharedEndpointWarnings({ chains }: SiteConfig): readonly string[] {
-  return chains
-    .filter(
-      ({ visitorRpcUrl, endpoints }) =>
-        visitorRpcUrl === undefined || endpoints.some(({ url }) => url === visitorRpcUrl),
-    )
-    .map(
-      ({ name }) =>
-        `! ${name}: visitors can use up the RPC plan that the site depends on. Set visitorRpcUrl to a separate ` +
-        `endpoint. See ${documentLink("docs/guides/operate/host-site.md#visitors-use-up-the-rpc-plan")}`,
-    );
 }
 
 async function tryPort({ host, port }: Listening): Promise<string> {
@@ -239,6 +226,7 @@ export async function doctorFindings(site: SiteConfig, keys: KeyOptions, signal:
     ...(await peerFindings(site)),
     ...(await limitFindings(site)),
     ...(await proxyFindings(site)),
+    ...(await originFindings(site)),
     ...(site.sequencer ? [await probeFinding(site.origin, await readTimeoutStatus(site.sequencer.api))] : []),
     ...(await chainFindings(site, keys, signal)),
     ...(await Promise.all(site.chains.map((chain) => codeReleaseFinding(chain, signal)))),
@@ -246,6 +234,15 @@ export async function doctorFindings(site: SiteConfig, keys: KeyOptions, signal:
     ...(await launchFindings(site, signal)),
     await quorumFinding(site, signal),
   ];
+}
+
+/** Returns a failed check if the site would not start because it has no origin. */
+async function originFindings(site: SiteConfig): Promise<readonly Finding[]> {
+  const finding = await find("site", "has an origin", "set origin in the configuration file", async () => {
+    requireOrigin(site, site.chains[0].chainId);
+    return "yes";
+  });
+  return finding.ok ? [] : [finding];
 }
 
 const codeReleaseFinding = (chain: SiteChain, signal: AbortSignal): Promise<Finding> =>

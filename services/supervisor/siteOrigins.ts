@@ -1,4 +1,5 @@
 import { getDomain } from "tldts";
+import { isLocalChain } from "../../protocol/chains";
 import { configError } from "../../runtime/config/settings";
 import { documentLink } from "../../runtime/hints";
 
@@ -31,11 +32,23 @@ export function requireSeparateOrigins({ origin, filesOrigin }: SiteOrigins): vo
   }
 }
 
+/**
+ * Throws CONFIG_INVALID if a site on a live chain has no `origin`. Its sequencer could not notice that players are cut
+ * off, and its logins and chat would trust the `Host` header.
+ */
+export function requireOrigin({ origin }: SiteOrigins, homeChainId: bigint): void {
+  if (origin !== undefined || isLocalChain(homeChainId)) return;
+  throw configError([
+    "origin: a site on a live chain needs the address at which players reach it. Add a line such as " +
+      "`origin: https://play.example` to the configuration file.",
+  ]);
+}
+
 /** Returns the lines with which `doctor` warns about a site's origins. They never prevent the site from starting. */
 export function originWarnings({ filesOrigin }: SiteOrigins): readonly string[] {
   if (filesOrigin !== undefined) return [];
   return [
-    "! filesOrigin: not set, so this site serves only its sample games, and uploaded files are downloaded from its " +
-      `own domain. See ${documentLink("docs/guides/operate/host-site.md#serve-user-content-from-a-second-domain")}.`,
+    "! filesOrigin: not set, so this site serves only its sample games. " +
+      `See ${documentLink("docs/guides/operate/host-site.md#serve-user-content-from-a-second-domain")}.`,
   ];
 }

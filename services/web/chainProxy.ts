@@ -7,6 +7,7 @@ import { HttpError, parseRequest } from "../../runtime/http/httpError";
 import type { Log } from "../../runtime/log/log";
 import type { Clock } from "../../runtime/ports";
 import type { CallLimits } from "./callLimits";
+import { isEssential } from "./essentialCalls";
 import { ResponseCache, type Outcome } from "./responseCache";
 
 const TIMEOUT_MS = 10_000;
@@ -51,6 +52,14 @@ type Call = z.output<typeof call>;
 const outcome = z.object({ result: z.unknown().optional(), error: z.unknown().optional() });
 const outcomes = z.array(outcome.extend({ id: z.unknown() }));
 
+interface ProxyDeps {
+  readonly limits: CallLimits;
+  /** The chain's contracts whose calls may use the reserve, in lower case. */
+  readonly essentialContracts?: readonly string[] | undefined;
+  readonly clock: Clock;
+  readonly log: Log;
+}
+
 /**
  * Serves a few JSON-RPC methods of a chain at `path`, singly or in batches. The endpoint's URL, which may contain an API
  * key, is never exposed.
@@ -59,7 +68,7 @@ export function addChainProxy(
   app: FastifyInstance,
   path: string,
   rpcUrl: string,
-  { limits, clock, log }: { readonly limits: CallLimits; readonly clock: Clock; readonly log: Log },
+  { limits, essentialContracts = [], clock, log }: ProxyDeps,
 ): void {
   const redactor = new EndpointRedactor(rpcUrl);
   const cache = new ResponseCache(clock);
@@ -90,7 +99,7 @@ export function addChainProxy(
     const responses = new Map(calls.map((each) => [each, cache.get(each)]));
     const missing = calls.filter((each) => responses.get(each) === undefined);
     if (missing.length > 0) {
-      limits.countForwarded(client, missing.length);
+      limits.countForwarded({ ...client, isEssential: isEssential(missing, essentialContracts) }, missing.length);
       const fresh = await cache.keep(missing, ask(missing));
       for (const [at, each] of missing.entries()) responses.set(each, fresh[at]);
     }

@@ -17,7 +17,7 @@ import { Bans } from "../files/pinning/bans";
 import { gridAt } from "../files/pinning/sources";
 import { BOARD_LOADER } from "./boardLoader";
 import { acceptsGzip } from "./forward";
-import { CONTENT_ROUTES, isForFiles, redirectTo } from "./origins";
+import { CONTENT_ROUTES, isForFiles, isOpenedByBrowser, redirectTo } from "./origins";
 import type { WebConfig } from "./webConfig";
 
 const IDLE_TIMEOUT_MS = 30_000;
@@ -35,6 +35,11 @@ const JSON_RESPONSE = { ...CHANGING, "content-type": "application/json" } as con
 const VARY = { vary: "accept-encoding, sec-fetch-dest" } as const;
 /** Clients may remember a redirect to the files origin, and the board loader, for an hour. */
 const FOR_AN_HOUR = { "cache-control": "max-age=3600", ...VARY } as const;
+/** Caches must not answer a link with a file that they stored for a program. Some CDNs ignore `Vary`. */
+const NOT_FOR_LINKS = {
+  "cache-control": "private, max-age=31536000, immutable",
+  vary: `${VARY.vary}, sec-fetch-mode, accept`,
+} as const;
 
 type FileSettings = Pick<WebConfig, "appDirectory" | "files" | "fallback" | "origin" | "filesOrigin">;
 
@@ -74,7 +79,7 @@ function sendSample(request: FastifyRequest, reply: FastifyReply, path: string, 
 /**
  * Returns the hook that decides whether a request for a file's content is served on the origin that it was sent to.
  * The site's origin serves the sample games, and redirects everything else to the files origin. Without a files origin,
- * it serves other files as downloads, but never as boards.
+ * it serves other files only to programs and as pictures, so that no link leads to an upload.
  */
 const admitContent =
   ({ appDirectory, filesOrigin }: FileSettings) =>
@@ -86,7 +91,19 @@ const admitContent =
     if (isForFiles(request, filesOrigin) || sampleFile(request, appDirectory) !== undefined) return undefined;
     if (filesOrigin !== undefined) return redirectTo(filesOrigin, request, reply.headers(FOR_AN_HOUR));
     if (isBoard) throw samplesOnly();
+    if (isOpenedByBrowser(request.headers)) {
+      throw new HttpError(403, "NO_DOWNLOADS", "This site offers no links to uploaded files. Use its web app instead.");
+    }
     return undefined;
+  };
+
+/** Returns the hook that sets the cache headers of the uploads that a site without a files origin serves. */
+const keepFromLinks =
+  ({ appDirectory, filesOrigin }: FileSettings) =>
+  async (request: FastifyRequest, reply: FastifyReply): Promise<void> => {
+    const isCacheable = reply.getHeader("cache-control") === FILE_HEADERS["cache-control"];
+    if (filesOrigin !== undefined || !isCacheable || sampleFile(request, appDirectory) !== undefined) return;
+    reply.headers(NOT_FOR_LINKS);
   };
 
 /**
@@ -142,7 +159,7 @@ export async function addFileRoutes(outer: FastifyInstance, settings: FileSettin
     app.removeAllContentTypeParsers();
     app.addContentTypeParser("*", (_request, _body, done) => done(null));
     const { file, board, block, torrent } = CONTENT_ROUTES;
-    const content = { onRequest: admitContent(settings) };
+    const content = { onRequest: admitContent(settings), onSend: keepFromLinks(settings) };
     for (const path of [file, block]) app.options(path, (_request, reply) => reply.status(204).send());
     app.get(file, content, (request, reply) => serve(request, reply));
     app.get(board, content, serveBoard);
@@ -159,7 +176,7 @@ export async function addFileRoutes(outer: FastifyInstance, settings: FileSettin
 async function pass(request: FastifyRequest, reply: FastifyReply, settings: Upstream, own: object) {
   const { method, url, raw } = request;
   // The service puts this origin into torrents and magnet links.
-  const [protocol, host] = settings.filesOrigin?.split("://") ?? [request.protocol, request.host];
+  const [protocol, host] = (settings.filesOrigin ?? settings.origin)?.split("://") ?? [request.protocol, request.host];
   const { range, "content-length": length } = request.headers;
   const headers = {
     ...headersFor(clientOf(request)),

@@ -29,6 +29,17 @@ export function isForFiles({ headers }: Pick<IncomingMessage, "headers">, filesO
   return URL.parse(`${protocol}//${headers.host?.replace(/\.(?=:|$)/, "")}`)?.host === host;
 }
 
+/**
+ * Returns true if a browser would show or save the response to a request, instead of handing it to a script or drawing it
+ * as a picture. Pages cannot set `Sec-Fetch` headers. A browser that sends none still asks for HTML when it follows a link.
+ */
+export function isOpenedByBrowser(headers: IncomingMessage["headers"]): boolean {
+  const { accept = "", "sec-fetch-mode": mode, "sec-fetch-dest": destination = "empty" } = headers;
+  if (/text\/html/i.test(accept) || "upgrade-insecure-requests" in headers || mode === "navigate") return true;
+  if (destination === "image") return false;
+  return destination !== "empty" || (mode !== undefined && mode !== "cors");
+}
+
 /** Redirects a request to the same path and query on another origin. */
 export function redirectTo(origin: string, { url }: FastifyRequest, reply: FastifyReply): FastifyReply {
   const { pathname = "/", search = "" } = URL.parse(url, origin) ?? {};

@@ -1,7 +1,7 @@
 import { resolve } from "node:path";
 import * as z from "zod";
 import type { Network } from "../../protocol/api/siteNetwork";
-import { TOTAL_CALLS_PER_SECOND } from "../../runtime/chain/endpoints/visitorRpc";
+import { TOTAL_CALLS_PER_SECOND, type VisitorRpcConfig } from "../../runtime/chain/endpoints/visitorRpc";
 import { trustedProxies } from "../../runtime/config/trustedProxies";
 import type { Listening } from "../../runtime/http/listen";
 import type { StoreLocation } from "../../runtime/sql/sqlEngine";
@@ -74,6 +74,8 @@ export interface WebConfig extends Readonly<z.output<typeof webSettings>>, Liste
   readonly keeper?: string;
   /** URL of an RPC endpoint of layer 1. */
   readonly rpcUrl: string;
-  /** URLs of the other chains' endpoints, by chain id. */
-  readonly otherChains: Readonly<Record<string, string>>;
+  /** The addresses of the home chain's contracts that players need to withdraw and to finish games, in lower case. */
+  readonly essentialContracts?: readonly string[];
+  /** The other chains' endpoints and limits, by chain id. */
+  readonly otherChains: Readonly<Record<string, VisitorRpcConfig>>;
 }

@@ -23,7 +23,7 @@ import { RelayerError } from "../../runtime/errors";
 import type { Log } from "../../runtime/log/log";
 import type { Clock } from "../../runtime/ports";
 import { WITHOUT_SCHEMAS } from "../../runtime/http/withoutSchemas";
-import { CallLimits } from "./callLimits";
+import { callLimits } from "./callLimits";
 import { addAirdropRoute } from "./airdropLists";
 import { addChangeStream } from "./changeStream";
 import { addChainProxy } from "./chainProxy";
@@ -99,7 +99,7 @@ function requireWebApp(folder: string): void {
  * origin, in a process that holds no private keys.
  */
 export async function buildWeb(config: WebConfig, clock: Clock, log: Log): Promise<FastifyInstance> {
-  const { appDirectory, rpcUrl, network, proxies } = config;
+  const { appDirectory, network, proxies } = config;
   requireWebApp(appDirectory);
   const app = fastify({
     bodyLimit: MAX_BODY_BYTES,
@@ -167,12 +167,20 @@ export async function buildWeb(config: WebConfig, clock: Clock, log: Log): Promi
   );
   addDailyRoutes(app, config, clock, log);
   await addGameRoutes(app, config);
-  const chains = { limits: new CallLimits(config, clock), clock, log };
-  addChainProxy(app, "/rpc", rpcUrl, chains);
-  for (const [chainId, url] of Object.entries(config.otherChains)) addChainProxy(app, `/rpc/${chainId}`, url, chains);
+  addChainProxies(app, config, clock, log);
   addAirdropRoute(app, config.airdrops);
   await addUpstreams(app, config, clock, log);
   return app;
+}
+
+/** Serves the home chain at `/rpc`, and each other chain under its ID. */
+function addChainProxies(app: FastifyInstance, config: WebConfig, clock: Clock, log: Log): void {
+  const { rpcUrl, essentialContracts } = config;
+  const limitsFor = callLimits(config.callsPerSecond, clock);
+  addChainProxy(app, "/rpc", rpcUrl, { limits: limitsFor(config.totalCallsPerSecond), essentialContracts, clock, log });
+  for (const [chainId, { url, totalCallsPerSecond }] of Object.entries(config.otherChains)) {
+    addChainProxy(app, `/rpc/${chainId}`, url, { limits: limitsFor(totalCallsPerSecond), clock, log });
+  }
 }
 
 /** Lets pages of any origin call the routes in `OPEN_PATHS`. */

@@ -5,7 +5,7 @@ import { WebSocket } from "ws";
 import { RPC_PERCENT } from "../../runtime/chain/endpoints/visitorRpc";
 import type { Closable } from "../../runtime/lifecycle";
 import { ROUTES } from "../../services/indexer/api/routes/routes";
-import { sharedEndpointWarnings } from "../../services/supervisor/siteFindings";
+import { sharedEndpointWarnings } from "../../services/supervisor/visitorProviders";
 import { CONTRACT, FLOODS, call, startSite, times } from "../support/scenes/publicSite";
 
 describe("Site services: limits on public traffic", () => {
@@ -53,6 +53,14 @@ describe("Site services: limits on public traffic", () => {
     await FLOODS.indexer?.(started)(started.from(1), 0);
     expect(started.calls.own).to.be.above(0);
     expect(sharedEndpointWarnings(started.site)).to.have.length(1);
+  });
+
+  it("never fails over to the site's own provider when the visitors' provider is down [WEB-4]", async () => {
+    const started = await startSite(closables);
+    const at = closables.findIndex(({ name }) => name === "visitors");
+    await closables.splice(at, 1)[0]?.close();
+    for (const floodOf of Object.values(FLOODS)) await floodOf(started)(started.from(1, 1), 0).catch(() => undefined);
+    expect(started.calls).to.deep.equal({ own: 0, visitors: 0 });
   });
 
   it("serves 30 players behind one IP address with the default limits, while another client there floods the site [WEB-6]", async () => {

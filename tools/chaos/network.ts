@@ -10,6 +10,7 @@ import { startRelayerProcess, type RelayerProcess } from "../../devnet/relayerPr
 import { placeSafeContracts } from "../../devnet/safeContracts";
 import { until } from "../../devnet/site/passTime";
 import { createLinkedToken, type LinkedToken } from "../../devnet/tokens";
+import { TOTAL_CALLS_PER_SECOND } from "../../runtime/chain/endpoints/visitorRpc";
 import { mined } from "../../sdk/chain/mined";
 import { SequencerApi } from "../../sdk/layer2/sequencerApi";
 import { launch } from "../../services/supervisor/launch";
@@ -91,11 +92,13 @@ export async function startChaosNetwork(
 
 /**
  * Starts each service of the site in its own process. The configuration sets only chains, keys, ports, a proxy and
- * an easy proof of work, so all limits and timings are the defaults for a public site.
+ * an easy proof of work, so all limits and timings are the defaults for a public site with a spare RPC provider.
  */
 async function startSite(deployed: LocalChains, options: Options, shared: SharedLog | undefined, signal: AbortSignal) {
   const { directory, preload, onProgress } = options;
-  const parts: Record<string, object> = { web: { proxies: ["127.0.0.1"], tokenDifficulty: 1 } };
+  const parts: Record<string, object> = {
+    web: { proxies: ["127.0.0.1"], tokenDifficulty: 1, totalCallsPerSecond: TOTAL_CALLS_PER_SECOND },
+  };
   for (const name of ["sequencer", "sponsor", "keeper"] as const) {
     parts[name] = { sender: { privateKey: (deployed.home.account(ACCOUNTS[name]).signer as Wallet).privateKey } };
   }

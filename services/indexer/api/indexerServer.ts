@@ -139,7 +139,7 @@ class RouteDispatcher {
     private readonly closing: AbortSignal,
     private readonly log: Log,
   ) {
-    this.chainsFor = visitorChains(indexer.chains, indexer.config.totalCallsPerSecond, indexer.clock, closing);
+    this.chainsFor = visitorChains(indexer.chains, indexer.clock, closing);
   }
 
   /** Returns the dependencies of a request's handler, whose RPC calls count against the request's client. */

@@ -30,7 +30,13 @@ describe("Web app: file storage page", () => {
       const [torrent] = await Promise.all([page.waitForEvent("download"), link(page, "Torrent file").click()]);
       expect(readFileSync(await torrent.path(), "latin1")).to.include(`${webApp.filesOrigin}/files/`);
       await audit(page, "files");
+      // Without a files origin, the page fetches the file and saves it itself.
+      const network = (await (await fetch(`${webApp.url}/network`)).json()) as object;
+      await page.route("**/network", (route) => route.fulfill({ json: { ...network, filesOrigin: undefined } }));
       await page.reload();
+      const [saved] = await Promise.all([page.waitForEvent("download"), link(page, "Download").click()]);
+      expect(saved.url()).to.match(/^blob:/);
+      expect(buffer.equals(readFileSync(await saved.path()))).to.equal(true);
       await act(button(page, "Remove file"));
       await see(page, "Storage used: 0 B");
       await leave();

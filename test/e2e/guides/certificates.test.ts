@@ -16,6 +16,7 @@ import { createLog } from "../../../runtime/log/log";
 import type { Clock } from "../../../runtime/ports";
 import { Haproxy } from "../../../services/proxy/haproxy";
 import { HAPROXY_CONFIG } from "../../../services/proxy/proxyConfig";
+import { FIRST_PAUSE_MS } from "../../../services/proxy/orderBackoff";
 import { startProxy } from "../../../services/proxy/startProxy";
 import { edgeSettings } from "../../../services/supervisor/initSite";
 import { loadProxyConfig } from "../../../services/supervisor/loadProxyConfig";
@@ -141,6 +142,7 @@ describe("The reverse proxy's certificates, from the Pebble test authority", () 
 
     const metrics = async () => (await fetch(`${address}/metrics`)).text();
     const nextCheck = async (): Promise<void> => {
+      now += FIRST_PAUSE_MS;
       timer.emit("wake");
       await once(timer, "asleep");
     };
@@ -265,6 +267,16 @@ describe("The reverse proxy's certificates, from the Pebble test authority", () 
       expect(await serialOf(dead)).to.equal(ofDead);
     });
   }
+
+  it("are not ordered again by a proxy that restarts after a failure", async () => {
+    const restore = await breakDomain(FILES);
+    await (await start()).stop();
+    await restore();
+    const proxy = await start();
+    expect(await proxy.verdicts()).to.deep.equal([true, false]);
+    await proxy.nextCheck();
+    expect(await proxy.verdicts()).to.deep.equal([true, true]);
+  });
 
   it("come only from the new authority after proxy.acme.server has changed", async () => {
     const before = await start();

@@ -10,6 +10,7 @@ import { selfSignedCertificate } from "../../../devnet/site/haproxy";
 import { TIMEOUT_STATUS_PATH, type TimeoutStatus } from "../../../relayer/layer2/probe/outageMonitor";
 import { writeKeystore } from "../../../runtime/config/keystore";
 import type { SiteReport } from "../../../services/supervisor/supervise";
+import { TcpProxy } from "../../support/failover/tcpProxy";
 import { Terminal } from "../../support/processes/terminal";
 import { holdLesson } from "../../support/scenes/classroom";
 import { temporaryFolder } from "../../support/temporaryFolder";
@@ -55,6 +56,8 @@ describe("The commands in docs/guides/deploy/launch-testnet.md, on a local BSC-l
   let proxy: object;
   let first: number;
   let provider: JsonRpcProvider;
+  /** Another port of the same endpoint, which stands in for a second RPC provider. */
+  let secondRpc: TcpProxy;
   let browser: Browser;
   let people: [Person, Person];
 
@@ -110,6 +113,7 @@ describe("The commands in docs/guides/deploy/launch-testnet.md, on a local BSC-l
     terminals.set("chain", chain);
     await chain.says("Ctrl-C ends it");
     const [rpc = "", node = ""] = chain.output.match(/http:\/\/\S+/g) ?? [];
+    secondRpc = await TcpProxy.start(() => Number(new URL(rpc).port));
     provider = new JsonRpcProvider(node, 97, { staticNetwork: true, cacheTimeout: -1 });
     await provider.send("anvil_setBalance", [wallet.address, toQuantity(parseEther("2"))]);
     writeFileSync(join(folder, "password"), "secret", { mode: 0o600 });
@@ -121,10 +125,8 @@ describe("The commands in docs/guides/deploy/launch-testnet.md, on a local BSC-l
     // Nothing listens beyond this machine, and no certificate authority is asked.
     proxy = { host: "127.0.0.1", httpPort: await freePort(), certificate };
     Object.assign(variables, {
-      // The endpoint ignores the path, so a second URL can stand in for a second provider.
-
       BSC_TESTNET_RPC: rpc,
-      SECOND_RPC: `${rpc}/second`,
+      SECOND_RPC: `http://127.0.0.1:${secondRpc.port}`,
       KEYSTORE: "wallet.json",
       KEYSTORE_PASSWORD_FILE: "password",
       DOMAIN: `localhost:${port}`,
@@ -145,6 +147,7 @@ describe("The commands in docs/guides/deploy/launch-testnet.md, on a local BSC-l
     await browser?.close();
     provider?.destroy();
     for (const each of [...terminals.values()].reverse()) await each.interrupt();
+    await secondRpc?.close();
   });
 
   it("launch a site with four validators from a fresh clone and 2 tBNB, without copying any address by hand", async () => {
@@ -183,6 +186,7 @@ describe("The commands in docs/guides/deploy/launch-testnet.md, on a local BSC-l
       } else for (const more of all) await run(command, more);
     }
     expect(await metrics(first)).to.contain('site_service_ready{service="sponsor"} 1');
+    expect(await metrics(first)).to.contain('site_service_ready{service="keeper"} 1');
     expect(await (await fetch(`http://127.0.0.1:${first + 9}/metrics`)).text()).to.contain("haproxy_frontend_status");
   });
 

@@ -60,6 +60,7 @@ describe("Keeper: anonymous polls", () => {
     const contracts = Object.entries(scene.home.deploymentFile.contracts).map(([name, each]) => [name, each?.address]);
     const site = siteOf({
       chains: [hardhatChain(writeDeploymentFile(31_337, Object.fromEntries(contracts)), scene.endpoint.url)],
+      web: { totalCallsPerSecond: 200 },
       sequencer: "http://127.0.0.1:1",
       sponsor: { sender: { privateKey: id("sponsor") } },
       keeper: { sender: { privateKey: KEY.privateKey } },

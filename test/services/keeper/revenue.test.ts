@@ -75,7 +75,7 @@ describe("Keeper: revenue forwarding", () => {
       keeper: { sender: { privateKey: KEY.privateKey } },
     });
     const sqlite = join(temporaryFolder("keeper-"), "store.sqlite");
-    config = { ...(site.keeper as KeeperConfig), indexer: indexer.url, sqlite };
+    config = { ...(site.keeper as KeeperConfig), contracts, indexer: indexer.url, sqlite };
   }
 
   /**

@@ -208,7 +208,7 @@ describe("Visit (virtual world client)", () => {
       return { leaves: [{ index: next, kind: "Item", account: 5, id: `${next}`, amount: `${next % 2}` }], next };
     });
     const sequencer = await app.listen({ host: "127.0.0.1", port: 0 });
-    const visitorRpc = { urls: [`${sequencer}/rpc`], totalCallsPerSecond: 200 };
+    const visitorRpc = { url: `${sequencer}/rpc`, totalCallsPerSecond: 200 };
     const { holds } = holdingsAt({ ...REALM, sequencer, visitorRpc }, { monotonic: () => 0 });
     const responses = [1n, 2n, 3n, 99n, 9n].map((item) => holds(holder.address, item, undefined).catch(() => "silent"));
     expect(await Promise.all(responses)).to.deep.equal([true, false, true, false, "silent"]);

@@ -39,7 +39,7 @@ describe("SponsorAccount", () => {
       rollup: { chainId: chain.chainId, rollup: ZeroAddress },
       txManager: new SimpleTxManager({ ...chain, signer, clock, store: store.transactions, fees: chain }),
       reader: { estimateGas: async () => 21_000n, finalized },
-      visitors: VisitorRpc.of("sponsor", { urls: [], totalCallsPerSecond: 0 }, clock),
+      visitors: VisitorRpc.of("sponsor", { url: "http://127.0.0.1:1", totalCallsPerSecond: 0 }, clock),
     });
     return { account, polls: () => polls };
   }

@@ -92,8 +92,9 @@ describe("Site configuration: multiple machines", () => {
   });
 
   it("splits a service's RPC rate limit among the web machines if it runs on all of them at once, and not otherwise", () => {
-    const { web, indexer, sponsor, nostr, keeper } = load("10.0.0.1", { web: { totalCallsPerSecond: 300 } });
-    const totals = [web, indexer, sponsor.visitorRpc, nostr.visitorRpc, keeper?.visitorRpc];
+    const chains = [{ ...file.chains[0], visitorRpcUrl: "https://rpc.two.net" }];
+    const { web, indexer, sponsor, nostr, keeper } = load("10.0.0.1", { chains, web: { totalCallsPerSecond: 300 } });
+    const totals = [web, indexer.chains[0]?.visitorRpc, sponsor.visitorRpc, nostr.visitorRpc, keeper?.visitorRpc];
     expect(totals.map((each) => each?.totalCallsPerSecond)).to.deep.equal([100, 100, 100, 300, 300]);
   });
 

@@ -4,7 +4,7 @@ import fastify, { type FastifyInstance } from "fastify";
 import { RPC_BURST_SECONDS, RPC_PERCENT } from "../../../runtime/chain/endpoints/visitorRpc";
 import { registerErrorHandlers } from "../../../runtime/http/httpError";
 import { createLog } from "../../../runtime/log/log";
-import { CallLimits } from "../../../services/web/callLimits";
+import { callLimits } from "../../../services/web/callLimits";
 import { addChainProxy } from "../../../services/web/chainProxy";
 
 interface Call {
@@ -12,6 +12,8 @@ interface Call {
   readonly method: string;
   readonly params: readonly unknown[];
 }
+
+const VAULT = `0x${"ab".repeat(20)}`;
 
 describe("Web server: JSON-RPC proxy", () => {
   let web: FastifyInstance | undefined;
@@ -37,10 +39,11 @@ describe("Web server: JSON-RPC proxy", () => {
     await node.listen({ host: "127.0.0.1", port: 0 });
     const clock = { now: () => now, monotonic: () => now, sleep: async () => undefined };
     const log = createLog({ operator: "test", level: "silent" }, process.stdout);
-    const limits = new CallLimits({ callsPerSecond: 5, totalCallsPerSecond: 20 }, clock);
+    const limits = callLimits(5, clock)(20);
     registerErrorHandlers(web, log);
     addChainProxy(web, "/rpc", `http://127.0.0.1:${(node.server.address() as AddressInfo).port}`, {
       limits,
+      essentialContracts: [VAULT],
       clock,
       log,
     });
@@ -110,6 +113,22 @@ describe("Web server: JSON-RPC proxy", () => {
     const statuses = new Set<number>();
     for (let at = 0; at < 200; at++) statuses.add((await post(some, at % 25)).statusCode);
     expect([[...statuses], (await post(some, 99)).statusCode]).to.deep.equal([[200, 429], 200]);
+    expect(asked).to.be.at.most((20 * RPC_BURST_SECONDS * RPC_PERCENT.web) / 100);
+  });
+
+  it("serves the calls of a withdrawal when other calls have used up their share [WEB-4]", async () => {
+    const other: Asked = ["eth_estimateGas", { to: `0x${"cd".repeat(20)}`, result: "0x" }];
+    for (const size of [20, 5, 1]) {
+      for (let at = 0; at < 100; at++) await post(Array<Asked>(size).fill(other), 10 + at);
+    }
+    const many = Array<Asked>(3).fill(other);
+    expect((await post(many, 200)).statusCode).to.equal(429);
+    const withdrawal: readonly (readonly Asked[])[] = [
+      [["eth_call", { to: VAULT.replaceAll("a", "A"), result: "0x" }], ...many],
+      [["eth_getTransactionCount"], ["eth_gasPrice"], ["eth_getBlockByNumber"]],
+      [["eth_sendRawTransaction"], ["eth_getTransactionReceipt"]],
+    ];
+    for (const calls of withdrawal) expect((await post(calls, 200)).statusCode).to.equal(200);
     expect(asked).to.be.at.most((20 * RPC_BURST_SECONDS * RPC_PERCENT.web) / 100);
   });
 });

@@ -143,15 +143,46 @@ describe("Web server: separate origin for uploaded files", () => {
     }
   });
 
-  it("serves only the sample games if no files origin is configured, and other files only as downloads [WEB-10]", async () => {
+  it("serves only the sample games if no files origin is configured [WEB-10]", async () => {
     const read = (url: string) => ask(single.origin, url, FRAME, single);
     expect([(await read("/games")).json(), (await ask(site.origin, "/games")).json().length]).to.deep.equal([[], 1]);
     for (const url of ["/games/7", `/boards/${uploaded}`, `/boards/${uploaded}?loader`]) {
       expect((await read(url)).json(), url).to.include({ error: "SAMPLES_ONLY" });
     }
     expect((await read(`/boards/${sample}`)).body).to.equal(`${SAMPLE}`);
+  });
+
+  const fetching = (mode: string, destination: string) => ({ "sec-fetch-mode": mode, "sec-fetch-dest": destination });
+
+  it("refuses every link to an upload if no files origin is configured [WEB-10]", async () => {
+    const links = [
+      ...["document", "iframe", "embed", "object", "empty"].map((each) => fetching("navigate", each)),
+      { ...fetching("navigate", "document"), "sec-fetch-site": "same-origin" },
+      // These are "Save link as", a service worker that repeats a navigation, and a browser without these headers.
+      fetching("no-cors", "empty"),
+      fetching("same-origin", "empty"),
+      { accept: "text/html,*/*;q=0.8" },
+      fetching("cors", "script"),
+    ];
+    for (const route of ["files", "ipfs", "torrents", "%66iles"]) {
+      for (const headers of links) {
+        const response = await ask(single.origin, `/${route}/${uploaded}?format=raw`, headers, single);
+        expect(response.json(), JSON.stringify(headers)).to.include({ error: "NO_DOWNLOADS" });
+        expect(response.headers["cache-control"]).to.equal("no-store");
+      }
+    }
+    expect((await ask(single.origin, `/files/${sample}`, links[0], single)).statusCode).to.equal(200);
+  });
+
+  it("serves uploads to programs and as pictures if no files origin is configured, and no cache reuses them for a link [WEB-10]", async () => {
+    expect(UPLOADED.equals(await fetchFile({ origins: [single.origin] }, fileIdOf(UPLOADED)))).to.equal(true);
     for (const route of ["files", "ipfs"]) {
-      expect((await read(`/${route}/${uploaded}`)).headers).to.include({ "content-disposition": "attachment" });
+      for (const sent of [{}, fetching("cors", "empty"), fetching("no-cors", "image")]) {
+        const { body, headers } = await ask(single.origin, `/${route}/${uploaded}`, sent, single);
+        expect([body, headers["content-disposition"]]).to.deep.equal([`${UPLOADED}`, "attachment"]);
+        expect(headers["cache-control"]).to.match(/^private/);
+        expect(`${headers.vary}`.split(", ")).to.include.members(["sec-fetch-mode", "sec-fetch-dest", "accept"]);
+      }
     }
   });
 

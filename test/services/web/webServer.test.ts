@@ -61,7 +61,7 @@ describe("Web server", () => {
       files: url,
       proxies: [],
 
-      otherChains: { 5611: url },
+      otherChains: { 5611: { url, totalCallsPerSecond: 100 } },
       callsPerSecond: 1,
       totalCallsPerSecond: 100,
       tokenDifficulty: 1,

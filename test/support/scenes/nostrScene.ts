@@ -14,7 +14,7 @@ import { buildWeb } from "../../../services/web/webServer";
 
 export const REALM = { chainId: 97, assets: `0x${"a5".repeat(20)}` } as const;
 const NOWHERE = "http://127.0.0.1:9";
-export const NO_RPC = { urls: [NOWHERE], totalCallsPerSecond: 200 };
+export const NO_RPC = { url: NOWHERE, totalCallsPerSecond: 200 };
 const LOOPBACK = { host: "127.0.0.1", port: 0 };
 const log = createLog({ operator: "test", level: "silent" }, process.stdout);
 

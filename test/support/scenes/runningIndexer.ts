@@ -31,11 +31,12 @@ export async function runIndexer(chains: readonly ChainSettings[], settings: obj
     writeFileSync(join(folder, `${chain.name}.json`), JSON.stringify(deploymentFile));
     const votes = epochLength === undefined ? undefined : { epochLength, trustedBlock: ZeroHash };
     const parsed = siteChainSchema.parse({ ...chain, votes, deployment: `${chain.name}.json` });
-    return indexerChainOf(siteChainOf(parsed, at, folder), at, parsed.lockboxes);
+    const resolved = siteChainOf(parsed, at, folder);
+    const visitorRpc = { url: parsed.visitorRpcUrl ?? `${resolved.endpoints[0]?.url}`, totalCallsPerSecond: 1_000_000 };
+    return indexerChainOf(resolved, at, parsed.lockboxes, visitorRpc);
   });
   const config: IndexerConfig = {
     ...indexerSettings.parse({ pollMs: POLL_MS, requestsPerSecond: 10_000 }),
-    totalCallsPerSecond: 1_000_000,
     host: "127.0.0.1",
     port: 0,
     proxies: [],

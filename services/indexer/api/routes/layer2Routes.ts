@@ -4,6 +4,7 @@ import { findReplay } from "../../layer2/history";
 import { batchesOf, findBatch, leavesWhere } from "../queries/batches";
 import { eventsNamed } from "../queries/events";
 import { anchorOf } from "../queries/evidence";
+import { layer2RevenueOf } from "../queries/revenue";
 import { BY_NUMBER, PAGING, PARAMETER, known, paged, route, type Indexer, type Route } from "../../route";
 import { certifiersOf } from "../queries/signatures";
 
@@ -66,6 +67,14 @@ export const LAYER2_ROUTES: readonly Route[] = [
     input: { leaf: whole },
     output: api.leafSchema,
     handler: async ({ store }, { leaf }) => known((await leavesWhere(store, "leaf = ?", [leaf]))[0], `leaf ${leaf}`),
+  }),
+  route({
+    path: "/revenue/layer2",
+    summary: "List the layer 2 leaves with unpaid fees, newest first. A page can be empty although more follow",
+    cost: "stored",
+    input: { before: BY_NUMBER.before },
+    output: api.pageOf(api.layer2RevenueSchema),
+    handler: ({ store }, { before }) => layer2RevenueOf(store, before),
   }),
   route({
     path: "/addresses/:address/leaves",

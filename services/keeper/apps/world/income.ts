@@ -1,8 +1,8 @@
 import { COS_TOKEN } from "../../../../protocol/abi/cosToken";
 import { WORLD } from "../../../../protocol/abi/world";
 import { decodeCallResult } from "../../../../runtime/chain/callResult";
-import type { KeeperJob } from "../../job";
-import { RevenueKeeper } from "../../revenueKeeper";
+import { readNumber, type KeeperJob } from "../../job";
+import { RevenueKeeper, type Holding } from "../../revenueKeeper";
 
 /** Forwards the world's income from land and creations, which is its balance of COS. */
 export const WORLD_INCOME_JOB: KeeperJob = {
@@ -11,7 +11,11 @@ export const WORLD_INCOME_JOB: KeeperJob = {
     new RevenueKeeper(deps, world, async (signal) => {
       const call = { to: world, data: WORLD.encodeFunctionData("COS") };
       const token = decodeCallResult(WORLD, "COS", `${await deps.request("eth_call", [call, "latest"], signal)}`);
-      const amountCall = { to: token, data: COS_TOKEN.encodeFunctionData("balanceOf", [world]) };
-      return [{ token, amountCall, data: WORLD.encodeFunctionData("creditRevenue") }];
+      const holding: Holding = {
+        token,
+        amountOf: (own) => readNumber(deps, token, COS_TOKEN.encodeFunctionData("balanceOf", [world]), own),
+        dataOf: async () => WORLD.encodeFunctionData("creditRevenue"),
+      };
+      return [holding];
     }),
 };

@@ -1,7 +1,7 @@
 import { expect } from "chai";
 import { RPC_BURST_SECONDS, RPC_PERCENT } from "../../../../runtime/chain/endpoints/visitorRpc";
 import type { Closable } from "../../../../runtime/lifecycle";
-import { sharedEndpointWarnings } from "../../../../services/supervisor/siteFindings";
+import { sharedEndpointWarnings } from "../../../../services/supervisor/visitorProviders";
 import { FLOODS, startSite, times } from "../../../support/scenes/publicSite";
 
 describe("Site: RPC limits under load", () => {
@@ -27,9 +27,9 @@ describe("Site: RPC limits under load", () => {
     expect(sharedEndpointWarnings(site)).to.deep.equal([]);
   });
 
-  it("still limits RPC calls caused by visitors if they have no separate RPC URL, and the doctor command warns about that setup [WEB-4]", async () => {
+  it("limits visitors to the small rate if the site has a single RPC provider, and the doctor command warns about that setup [WEB-4]", async () => {
     const began = performance.now();
-    const started = await startSite(closables, { hasVisitorUrl: false, web: { totalCallsPerSecond: 20 } });
+    const started = await startSite(closables, { hasVisitorUrl: false });
     await Promise.all(times(200, (n) => FLOODS.indexer?.(started)(started.from(n % 40), n)));
     const seconds = RPC_BURST_SECONDS + (performance.now() - began) / 1_000;
     expect(started.calls.own).to.be.within(1, (20 * RPC_PERCENT.indexer * seconds) / 100);

@@ -180,7 +180,7 @@ describe("A site on two machines behind a load balancer, with one site.yaml", fu
       tokenSecretFile: "token-secret",
       nostr: { keyFile: "key-server.key" },
       peers: { fromRegistry: false },
-      web: { tokenDifficulty: 1 },
+      web: { tokenDifficulty: 1, totalCallsPerSecond: 200 },
       proxy: { host: "127.0.0.1", httpPort: await freePort(), certificate },
       sequencer: { ...LOCAL.sequencer, sender: keyOf(ACCOUNTS.sequencer), threads: 1 },
       sponsor: { ...LOCAL.sponsor, sender: keyOf(ACCOUNTS.sponsor) },

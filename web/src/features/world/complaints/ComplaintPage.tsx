@@ -12,6 +12,7 @@ import { ListState, NextPage, usePageQuery } from "../../../ui/lists";
 import { Age, Empty, Pending, Section } from "../../../ui/parts";
 import { amountText, momentText } from "../../../ui/text";
 import { ActionForm } from "../../../chain/useAction";
+import { FileLink } from "../files/FileLink";
 import { blockText, filesOf, stageOf, statementOf, subjectName, useFiles, type Stage } from "./arbitration";
 import { ComplaintsFrame, StageBadge, type Arbitration } from "./parts";
 import { RulingForm } from "./RulingForm";
@@ -82,9 +83,9 @@ function Subject({ complaint, rules }: Props) {
   const [small, large] = [1, BLOCK_BYTES + 1].map((size) => {
     const { cid } = fileAt(subject, size);
     return (
-      <a href={`/files/${cid}`} download={cid}>
+      <FileLink href={`/files/${cid}`} name={cid}>
         <code>{cid}</code>
-      </a>
+      </FileLink>
     );
   });
   return (

@@ -11,6 +11,7 @@ import { CheckField, FileField } from "../../../ui/fields";
 import { t } from "../../../ui/language";
 import { Age, Empty, Pending, Section } from "../../../ui/parts";
 import { ActionForm } from "../../../chain/useAction";
+import { FileLink } from "./FileLink";
 import { unpinFile, pinFile, readStorage, sizeText, type Storage } from "./listedFiles";
 import "./files.css";
 
@@ -153,13 +154,13 @@ function FileServers({ user, file }: FileProps) {
       {isHere && <Private user={user} file={file} />}
       {isHere && (
         <p class="links">
-          <a href={`/files/${cid}`} download>
+          <FileLink href={`/files/${cid}`} name={cid}>
             {t("Download")}
-          </a>
+          </FileLink>
           {magnet?.startsWith("magnet:?") && <a href={magnet}>{t("Magnet link")}</a>}
-          <a href={`/torrents/${cid}`} download={`${cid}.torrent`}>
+          <FileLink href={`/torrents/${cid}`} name={`${cid}.torrent`}>
             {t("Torrent file")}
-          </a>
+          </FileLink>
         </p>
       )}
     </>
