@@ -1,5 +1,5 @@
 import { task } from "hardhat/config";
-import { openSession } from "../session";
+import { openSession, type Session } from "../session";
 import { TaskError } from "../taskError";
 import { withCommonParams } from "../taskParams";
 import { MAX_KEYS, SCOPE } from "../../protocol/layer2/transactions/transactions";
@@ -16,6 +16,7 @@ import {
   type AccountArgs,
   type SpendingArgs,
 } from "./layer2";
+import { KeyOffers } from "./keyOffers";
 import { onLayer2 } from "./onLayer2";
 import { registeredGame } from "../game/knownIds";
 
@@ -64,6 +65,10 @@ withSpending(
       `Let ${key} act for account ${account.index} (${args.scope}${gameId === 0n ? "" : `; game ${gameId} only`}) ` +
         `with up to ${asset.show(budget)}${hasItems ? " and all its items" : ""}, until ${formatTime(expiry)}`,
     );
+    const held = (await onLayer2(() => layer2.sequencer.account(account.index)))?.keys ?? [];
+    const hadItems = held.some((each) => each.address === key.toLowerCase() && (each.scope & SCOPE.Items) !== 0);
+    // Offers from an earlier grant of this key would become valid again.
+    if (hasItems && !hadItems) await new KeyOffers(session, layer2.sequencer, account, key).cancel();
     const grant = { key, expiry, scope, gameId, budget, asset: asset.number, ...(slot !== undefined && { slot }) };
     const receipt = await onLayer2(() => account.grantKey(grant));
     session.say(`  granted, in batch ${receipt.batch}. The key signs with --account ${account.index}`);
@@ -82,16 +87,34 @@ withAccount(
     const key = parseAccount("key", args.key);
     const account = await openAccount(session, layer2, undefined, args.account);
     const { keys = [] } = (await onLayer2(() => layer2.sequencer.account(account.index))) ?? {};
-    if (!keys.some(({ address }) => address === key.toLowerCase())) {
-      throw new TaskError(
-        `--key ${key}: account ${account.index} has no such key. Run layer2:accounts to list its keys.`,
-      );
-    }
-    await session.confirm(`Revoke the key ${key} of account ${account.index}`);
+    const granted = keys.find(({ address }) => address === key.toLowerCase());
+    const offers = new KeyOffers(session, layer2.sequencer, account, key);
+    if (granted === undefined) return cancelLeftOffers(session, offers, key, account.index);
+    await session.confirm(`Revoke the key ${key} of account ${account.index}, and cancel its offers`);
+    // The owner revokes first, so that a stolen key cannot add offers. The key itself can cancel only until then.
+    const isOwn = (await session.signer()).address === key;
+    const canCancel = (granted.scope & SCOPE.Items) !== 0 && granted.expiry > (await session.time());
+    if (isOwn && canCancel) await offers.cancel();
     const receipt = await onLayer2(() => account.revokeKey(key));
     session.say(`  revoked, in batch ${receipt.batch}: ${receipt.hash}`);
+    if (!isOwn) await offers.cancel();
+    else if ((await offers.list()).length > 0) {
+      await session.record.discard();
+      throw new TaskError(
+        "The key is revoked, but it could not cancel its offers, which return if it is granted again. Run this " +
+          "command as the account's owner to cancel them.",
+      );
+    }
     return receipt;
   });
+
+/** Cancels the offers of a key that has been revoked or overwritten without them. Throws if there are none. */
+async function cancelLeftOffers(session: Session, offers: KeyOffers, key: string, account: number): Promise<Receipt> {
+  if ((await offers.list()).length > 0) await session.confirm(`Cancel the offers of the revoked key ${key}`);
+  const receipt = await offers.cancel();
+  if (receipt !== undefined) return receipt;
+  throw new TaskError(`--key ${key}: account ${account} has no such key. Run layer2:accounts to list its keys.`);
+}
 
 function parseScope(text: string): number {
   return text.split(",").reduce((scope, name) => {

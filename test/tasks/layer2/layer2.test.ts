@@ -407,6 +407,44 @@ describe("layer2:* tasks", () => {
       expect((await api.session(session))?.items).to.deep.equal([BigInt(item)]);
     });
 
+    it("cancels a key's offers however it is revoked, so that they do not return when it is granted again", async () => {
+      const key = await address(DAVE);
+      const { index } = await holderOf(CAROL);
+      const account = `${index}`;
+      const offerOf = async () => (await api.offersOf(BigInt(item))).leaves.find((leaf) => leaf.kind === "Item")?.offer;
+      const grant = (changes: Args = {}) =>
+        ask("layer2:grant-key", CAROL, { key, scope: "items", slot: "1", ...changes });
+      const offerAsKey = async (): Promise<void> => {
+        await grant();
+        await ask("layer2:offer", DAVE, { account, item, price: "0.125" });
+        expect(await offerOf()).to.include({ signer: key.toLowerCase() });
+      };
+      const overwrite = async () => grant({ key: await address(ERIN) });
+      const ways: readonly (() => Promise<unknown>)[] = [
+        () => ask("layer2:revoke-key", CAROL, { key }),
+        () => ask("layer2:revoke-key", DAVE, { account, key }),
+        () => overwrite().then(() => ask("layer2:revoke-key", CAROL, { key })),
+        () => overwrite().then(() => grant()),
+        async () => {
+          await grant({ scope: "games" });
+          expect(await rejected("layer2:revoke-key", DAVE, { account, key })).to.contain("owner");
+          await ask("layer2:revoke-key", CAROL, { key });
+        },
+      ];
+      for (const revoke of ways) {
+        await offerAsKey();
+        await revoke();
+        expect(await offerOf()).to.equal(undefined);
+      }
+
+      await offerAsKey();
+      await grant({ budget: "1" });
+      expect(await offerOf()).to.include({ signer: key.toLowerCase() });
+      await ask("layer2:offer", CAROL, { item, price: "0.125" });
+      await ask("layer2:revoke-key", CAROL, { key });
+      expect(await offerOf()).to.include({ signer: (await address(CAROL)).toLowerCase() });
+    });
+
     it("renews an item's market listing, and sells a private offer only to its designated buyer", async () => {
       const [market] = await api.marketsOf(BigInt(item));
       expect(await ask("layer2:list-item", DAVE, { item })).to.deep.equal(market);

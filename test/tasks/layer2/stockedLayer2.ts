@@ -14,7 +14,7 @@ export const CAROL = accountOf(12).address;
 export const TIC_TAC_TOE = "1";
 
 /** The leaf index of the second account that deposits open. */
-const BOBS_ACCOUNT = 3;
+export const BOBS_ACCOUNT = 3;
 
 /**
  * Fills an empty L1 queue. Alice and Bob get 2 BNB each on layer 2, Bob gets four items whose ID is returned, and

@@ -1,4 +1,4 @@
-import { BOB, CAROL } from "../../../tasks/layer2/stockedLayer2";
+import { BOB, BOBS_ACCOUNT, CAROL } from "../../../tasks/layer2/stockedLayer2";
 import type { Scenario } from "../../harness/scenario";
 import { AS_BOB, onSequencer, type Layer2Stage } from "./onSequencer";
 
@@ -17,9 +17,10 @@ export const LAYER2_ACCOUNT_TASKS: readonly Scenario[] = [
   onSequencer("layer2:withdraw", "to start a fast withdrawal", () => ({ amount: "0.5", fee: "0.01" })),
   onSequencer("layer2:change-owner", undefined, () => ({ to: CAROL })),
   onSequencer("layer2:grant-key", undefined, () => ({ key: CAROL, budget: "0.5" })),
-  onSequencer("layer2:revoke-key", undefined, async ({ run }) => {
-    await run("layer2:grant-key", { key: CAROL });
-    return { key: CAROL };
+  onSequencer("layer2:revoke-key", "of a key that has made an offer", async ({ run, item }) => {
+    await run("layer2:grant-key", { key: CAROL, scope: "items", ...AS_BOB });
+    await run("layer2:offer", { item, ...PRICE, from: CAROL, account: `${BOBS_ACCOUNT}` });
+    return { key: CAROL, ...AS_BOB };
   }),
   onSequencer("layer2:lend", undefined, () => ({ percent: "10", to: BOB })),
   onSequencer("layer2:list-item", undefined, ({ item }) => ({ item })),
