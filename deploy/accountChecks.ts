@@ -3,7 +3,8 @@ import { SAFE_CONTROL } from "../protocol/abi/safeControl";
 import { posterCodeProblem } from "../protocol/layer2/posterCode";
 import { SENTINEL } from "../protocol/safe";
 import type { DeploymentParameters } from "./parameters";
-import type { AccountRules } from "./parameters/accounts";
+import { isDevAccount, type AccountRules } from "./parameters/accounts";
+import { REHEARSAL_GROUPS, isRehearsal, rehearsalOwners } from "./rehearsal";
 import { BSC_CHAIN_ID } from "../protocol/chains";
 import type { Report } from "./parameters/problems";
 import { VESTING_GROUPS } from "./parameters/token";
@@ -105,7 +106,7 @@ export async function checkAccounts(
   const checked: Checked[] = [];
   for (const setting of settings) {
     const account = await locate(setting.address);
-    for (const signer of keysOf(account)) rules.requireSecret(setting.key, signer);
+    await requireSecretKeys(setting, account, provider, rules);
     const objection = await objectionTo(setting, account, provider, parameters, rules);
     if (objection !== undefined) rules.report(setting.key, objection.message, objection.dependsOn);
     checked.push({ ...setting, account, caution: cautionAbout(setting, account) });
@@ -129,6 +130,20 @@ export function checkCouncil(
 ): Promise<AccountReport> {
   const setting = { key: "SECURITY_COUNCIL", address: council, need: "multisig" } as const;
   return checkAccounts(provider, { ...parameters, council }, rules, [setting]);
+}
+
+/** Reports each publicly known key that signs for an account. Only a rehearsal's chain may have the rehearsal's Safes. */
+async function requireSecretKeys(
+  { key }: Setting,
+  account: Located,
+  provider: Provider,
+  rules: AccountRules,
+): Promise<void> {
+  if (!rules.live) return;
+  for (const signer of keysOf(account).filter(isDevAccount)) {
+    const isRehearsalOwner = REHEARSAL_GROUPS.flatMap(rehearsalOwners).some(({ address }) => address === signer);
+    if (!isRehearsalOwner || !(await isRehearsal(provider))) rules.requireSecret(key, signer);
+  }
 }
 
 /** Lists the settings that name an account, without placeholders. Those with the strictest needs come first. */

@@ -74,6 +74,13 @@ export interface NetworkSettings {
   readonly overridden: readonly Override[];
 }
 
+/** Returns true if a variable replaces a value of the file with another, and not just with another spelling of it. */
+export function contradicts({ value, inFile }: Override): boolean {
+  const normalized = (text: string): string =>
+    text.replaceAll(/\s*([,:])\s*/g, "$1").replaceAll(/\b0x[\da-f]{40}\b/gi, (address) => address.toLowerCase());
+  return inFile !== "" && normalized(value) !== normalized(inFile);
+}
+
 /** The folder of the product's network files, each of which is named after its Hardhat network. */
 const NETWORKS_FOLDER = "deploy/networks";
 

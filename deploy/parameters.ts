@@ -157,6 +157,13 @@ export function readLiveParameters(network: string, chainId: bigint, read: Envir
   };
 }
 
+/** Returns the settings that have no default on a public chain. Of `settings`, only `HOME_CHAIN` matters. */
+export function requiredSettings(network: string, chainId: bigint, { HOME_CHAIN }: Environment): readonly string[] {
+  const missing = new Problems();
+  readLiveParameters(network, chainId, new EnvironmentReader({ HOME_CHAIN }, missing.unreadable));
+  return missing.keys;
+}
+
 /** A sequencer's bond is the price of a core node, unless `SEQUENCER_BOND` is set. */
 function withUsualBond(
   rollup: RollupParameters,

@@ -21,7 +21,7 @@ import { AccountRules } from "./parameters/accounts";
 import { withoutInherited } from "./parameters/inheritedValues";
 import { Problems } from "./parameters/problems";
 import { ADMIN_ROLE } from "./roles/roles";
-import { applyRules } from "./validateParameters";
+import { applyLaunchRules, applyRules } from "./validateParameters";
 
 export interface PreflightOptions {
   readonly deployer: string;
@@ -109,6 +109,8 @@ export async function preflight(options: PreflightOptions): Promise<Preflight> {
     gas += max;
     expectedGas += expected;
   }
+  if (present.length === 0) applyLaunchRules(parameters, problems.invalid);
+  problems.throwIfAny();
   if (missing.length > 0) await requireProxy(provider, parameters.live);
   if (missing.includes("Gateway")) await requireValidGenesis(provider, parameters, throwInvalid);
   const manager = missing.includes("AccessManager") ? undefined : addresses.AccessManager;

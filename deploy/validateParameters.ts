@@ -115,7 +115,7 @@ function validateLanes({ chainId: own, lanes }: DeploymentParameters, report: Re
  * Returns the accounts that are meant to check each other but are the same, each as the setting to change and the
  * consequence.
  */
-function sharedPowers({ multisig, guardian, council }: DeploymentParameters): readonly (readonly [string, string])[] {
+function sharedPowers({ multisig, guardian, council }: DeploymentParameters): readonly Risk[] {
   const sameAs = (key: string, account: string, consequence: string): string =>
     `is the same account as ${key}, ${account}, so ${consequence}. Use a separate account.`;
   const pairs = [
@@ -143,23 +143,45 @@ function requireSeparatePowers(parameters: DeploymentParameters, report: Report)
   for (const [key, problem] of sharedPowers(parameters)) report(key, problem);
 }
 
-/** Returns warnings for a live deployment, about settings that may be intentional but are risky. */
+/** A setting that weakens a live deployment, and the consequence. */
+type Risk = readonly [key: string, problem: string];
+
+/**
+ * Applies the rules for a deployment that has no contracts yet. An existing one can no longer change these settings, so
+ * it only gets {@link cautionsOf}.
+ */
+export function applyLaunchRules(parameters: DeploymentParameters, report: Report): void {
+  const { live, chainId, allowEoaMultisig } = parameters;
+  if (!live) return;
+  // Any other chain may hold real funds, unless `ALLOW_EOA_MULTISIG` declares it a test network.
+  const isForTests = isTestChain(chainId) || (allowEoaMultisig && chainId !== BSC_CHAIN_ID);
+  const risks = isForTests ? admissionRisks(parameters) : risksOf(parameters);
+  for (const [key, problem] of risks) report(key, problem, [key]);
+}
+
+/** Returns warnings about the risky settings of a test network, or of a live deployment that exists already. */
 export function cautionsOf(parameters: DeploymentParameters): readonly string[] {
-  const { live, registry, minSigners } = parameters;
-  if (!live) return [];
-  const cautions = sharedPowers(parameters).map(([key, problem]) => `${key} ${problem}`);
-  const count = registry?.genesisOperators.length ?? 0;
-  if (registry !== undefined && BigInt(count) === minSigners) cautions.push(noSpareOperator(count));
-  if (registry !== undefined && registry.admissionBps < SAFE_ADMISSION_BPS) {
-    cautions.push(lowAdmissionThreshold(registry.admissionBps));
-  }
-  return cautions;
+  return parameters.live ? risksOf(parameters).map(([key, problem]) => `${key} ${problem}`) : [];
+}
+
+function risksOf(parameters: DeploymentParameters): readonly Risk[] {
+  return [...sharedPowers(parameters), ...operatorRisks(parameters), ...admissionRisks(parameters)];
+}
+
+function operatorRisks({ registry, minSigners }: DeploymentParameters): readonly Risk[] {
+  if (registry === undefined || BigInt(registry.genesisOperators.length) !== minSigners) return [];
+  return [["GENESIS_OPERATORS", noSpareOperator(registry.genesisOperators.length)]];
+}
+
+function admissionRisks({ registry }: DeploymentParameters): readonly Risk[] {
+  if (registry === undefined || registry.admissionBps >= SAFE_ADMISSION_BPS) return [];
+  return [["ADMISSION_BPS", lowAdmissionThreshold(registry.admissionBps)]];
 }
 
 function lowAdmissionThreshold(bps: bigint): string {
   const share = bps === 5_000n ? "one half" : `${Number(bps) / 100}%`;
   return (
-    `ADMISSION_BPS is ${bps}, which lowers the bridge's security from two thirds of the validators to ${share}. ` +
+    `is ${bps}, which lowers the bridge's security from two thirds of the validators to ${share}. ` +
     "Any larger group can admit its own accounts until it has a quorum, and then forge messages. The value cannot " +
     `be changed later. Use ${SAFE_ADMISSION_BPS} or more.`
   );
@@ -167,7 +189,7 @@ function lowAdmissionThreshold(bps: bigint): string {
 
 function noSpareOperator(count: number): string {
   return (
-    `GENESIS_OPERATORS lists only ${counted(count, "account")}, the minimum size of the signer set. If one leaves, or is jailed ` +
+    `lists only ${counted(count, "account")}, the minimum size of the signer set. If one leaves, or is jailed ` +
     "or slashed, no new epoch can be published, and all lanes stop 7 days after the last one. Nobody can " +
     "replace it until core nodes open to everyone (CORE_OPENS_AT). Add spare accounts, which the others can admit later."
   );

@@ -1,6 +1,6 @@
-import { folderOfNetwork, networkSettings, type Override } from "../deploy/networkFile";
+import { folderOfNetwork, networkSettings, type NetworkSettings, type Override } from "../deploy/networkFile";
 import { parametersOf, type DeploymentParameters } from "../deploy/parameters";
-import { EnvironmentReader, type Environment } from "../deploy/parameters/environment";
+import { EnvironmentReader } from "../deploy/parameters/environment";
 import { Problems } from "../deploy/parameters/problems";
 import { loadTrialAccounts } from "../deploy/trial/trialAccounts";
 import { TRIAL_NETWORK, trialPaths } from "../deploy/trial/trialNetwork";
@@ -9,9 +9,8 @@ import { loadDeploymentFile } from "./openDeployment";
 import { withExplainedErrors, type Session } from "./session";
 
 /** A network's parameters as they were read. They contain placeholders if there are problems. */
-export interface ParameterDraft {
+export interface ParameterDraft extends NetworkSettings {
   readonly parameters: DeploymentParameters;
-  readonly settings: Environment;
   /** The unknown keys, and the values that are missing or malformed. */
   readonly problems: Problems;
 }
@@ -50,7 +49,7 @@ export async function draftParameters({ hre, live, network, chainId, say }: Sess
   if (file !== undefined) say(`Using the deployment parameters in ${file}`);
   for (const caution of describeOverrides(overridden)) say(`  caution: ${caution}`);
   const parameters = parametersOf(network, chainId, new EnvironmentReader(settings, problems.unreadable), accounts);
-  return { parameters, settings, problems };
+  return { parameters, settings, file, overridden, problems };
 }
 
 /** Returns a line for each value that the environment replaces, and one line for all values that it only fills in. */

@@ -1,7 +1,7 @@
 # Deployment parameters for BSC testnet (chain 97). Review and commit this file before you deploy, and do not change
 # it afterwards.
-# Environment variables override these values, and the deploy task reports each override. Never put private keys, RPC
-# URLs or passwords here.
+# An environment variable can set a value that is empty here, but the deploy task rejects one that contradicts the
+# filled-in file. Never put private keys, RPC URLs or passwords here.
 # An empty value counts as unset. If a required value is unset, the task stops before it sends any transaction.
 # Paths that start with docs/ are in the folder of COS GameNet, which is node_modules/cos-gamenet if you use its npm
 # package.
@@ -49,7 +49,7 @@ CORE_CAP: 1000
 # Total number of cellular nodes that must have been staked before anyone can open a core node.
 CORE_OPENS_AT: 100
 # A new validator is admitted when more than this share of the validators votes for it, in basis points. 6667 is
-# more than two thirds. The minimum of 5000 is a simple majority, which lowers the bridge's security to one half.
+# more than two thirds. It is also the minimum, because a smaller group could admit its own accounts.
 ADMISSION_BPS: 6667
 # Account that receives slashed funds. Defaults to MULTISIG.
 TREASURY: ""

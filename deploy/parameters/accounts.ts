@@ -1,5 +1,6 @@
 import { HDNodeWallet, Mnemonic, ZeroAddress } from "ethers";
 import { throwInvalid } from "../deploymentError";
+import { REHEARSAL_GROUPS, rehearsalOwners } from "../rehearsal";
 import type { EnvironmentReader } from "./environment";
 import type { Report } from "./problems";
 
@@ -10,7 +11,7 @@ const DEV_ACCOUNTS = 20;
 /** Addresses of the development accounts. They are derived only once, because that is slow. */
 let devAccounts: ReadonlySet<string> | undefined;
 
-/** Returns true if everyone knows the private key of a checksummed address, because development nodes use it. */
+/** Returns true if everyone knows the private key of a checksummed address, because a local chain uses it. */
 export function isDevAccount(address: string): boolean {
   devAccounts ??= deriveDevAccounts();
   return devAccounts.has(address);
@@ -28,7 +29,7 @@ export class AccountRules {
    */
   constructor(
     readonly deployer: string | undefined,
-    private readonly live: boolean,
+    readonly live: boolean,
     readonly report: Report = throwInvalid,
   ) {}
 
@@ -67,5 +68,6 @@ export function readAccount(read: EnvironmentReader, key: string, fallback: stri
 
 function deriveDevAccounts(): ReadonlySet<string> {
   const root = HDNodeWallet.fromMnemonic(Mnemonic.fromPhrase(DEV_MNEMONIC), "m/44'/60'/0'/0");
-  return new Set(Array.from({ length: DEV_ACCOUNTS }, (_, index) => root.deriveChild(index).address));
+  const ofNodes = Array.from({ length: DEV_ACCOUNTS }, (_, index) => root.deriveChild(index));
+  return new Set([...ofNodes, ...REHEARSAL_GROUPS.flatMap(rehearsalOwners)].map(({ address }) => address));
 }

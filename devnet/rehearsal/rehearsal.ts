@@ -3,6 +3,7 @@ import { join, resolve } from "node:path";
 import { Command, InvalidArgumentError } from "commander";
 import { JsonRpcProvider, Wallet, getAddress, isAddress, parseEther, toQuantity } from "ethers";
 import { networkSettings } from "../../deploy/networkFile";
+import { REHEARSAL_SETTING, markAsRehearsal } from "../../deploy/rehearsal";
 import { programUsage } from "../../runtime/hints";
 import { untilAborted } from "../../runtime/lifecycle";
 import { startBscNode } from "../bsc/bscNode";
@@ -55,6 +56,7 @@ async function runChain(accounts: readonly string[], options: ChainOptions, sign
     await node.rpc("anvil_setBalance", [getAddress(account), toQuantity(INITIAL_BALANCE)]);
   }
   await placeSafeContracts((method, params) => node.rpc(method, params));
+  await markAsRehearsal((method, params) => node.rpc(method, params));
   const provider = new JsonRpcProvider(node.url, chainId, { staticNetwork: true });
   const safe = await createSafe(await provider.getSigner(0));
   const council = await createSafe(await provider.getSigner(0), "council");
@@ -70,7 +72,7 @@ async function runChain(accounts: readonly string[], options: ChainOptions, sign
     [`${prefix}_DEPLOYMENT`]: join(directory, `${network}.json`),
     // A rehearsed trial must not replace the files of one on the public testnet.
     ...(isTestnet ? { TRIAL_ROOT: directory } : { CUSTOM_CHAIN_ID: `${chainId}` }),
-    REHEARSAL_NODE: node.url,
+    [REHEARSAL_SETTING]: node.url,
     DEPLOYER_KEY: deployer.privateKey,
     GUARDIAN_KEY: guardian.privateKey,
     ...missingSettings(network, guardian.address),

@@ -1,5 +1,6 @@
 import { readFile, rm } from "node:fs/promises";
-import { Wallet, ZeroAddress, concat, id, solidityPacked, type TransactionResponse, type Signer } from "ethers";
+import { ZeroAddress, concat, solidityPacked, type TransactionResponse, type Signer } from "ethers";
+import { REHEARSAL_GROUPS, rehearsalOwners, type RehearsalGroup } from "../../deploy/rehearsal";
 import { SAFE, type SafeAbi } from "../../protocol/abi/safe";
 import { SAFE_CONTROL } from "../../protocol/abi/safeControl";
 import type { Args, FunctionName, Integer } from "../../protocol/contractAbi";
@@ -12,20 +13,11 @@ const DELEGATE_CALL = 1;
 /** A test Safe needs signatures from two of its three owners. Their keys are public, so use it only on local chains. */
 const THRESHOLD = 2;
 
-/** The groups of people that own the test Safes. They share no key. */
-const GROUPS = ["multisig", "council"] as const;
-
-function ownersOf(group: (typeof GROUPS)[number]): readonly Wallet[] {
-  const owners = ["one", "two", "three"].map((name) => new Wallet(id(`${group} owner ${name}`)));
-  // Safe requires signatures to be sorted by owner address.
-  return owners.sort((one, other) => (BigInt(one.address) < BigInt(other.address) ? -1 : 1));
-}
-
 /** Deploys a Safe from the official contracts, and returns its address. */
-export async function createSafe(sender: Signer, group: (typeof GROUPS)[number] = "multisig"): Promise<string> {
+export async function createSafe(sender: Signer, group: RehearsalGroup = "multisig"): Promise<string> {
   const singleton = await createExternal(sender, "SafeL2");
   const factory = await createExternal(sender, "SafeProxyFactory");
-  const owners = ownersOf(group).map(({ address }) => address);
+  const owners = rehearsalOwners(group).map(({ address }) => address);
   const nothingElse = [ZeroAddress, "0x", ZeroAddress, ZeroAddress, 0, ZeroAddress] as const;
   const setup = SAFE.encodeFunctionData("setup", [owners, THRESHOLD, ...nothingElse]);
   const creation = { to: factory, data: SAFE.encodeFunctionData("createProxyWithNonce", [singleton, setup, 0]) };
@@ -65,7 +57,7 @@ export async function signBySafe(
   const hash = await read("getTransactionHash", [...call, await read("nonce", [])]);
   const listed = await sender.call({ to: address, data: SAFE_CONTROL.encodeFunctionData("getOwners") });
   const owners = SAFE_CONTROL.decodeReturned("getOwners", listed);
-  const signers = GROUPS.flatMap(ownersOf).filter((wallet) => owners.includes(wallet.address));
+  const signers = REHEARSAL_GROUPS.flatMap(rehearsalOwners).filter((wallet) => owners.includes(wallet.address));
   const signatures = concat(signers.slice(0, THRESHOLD).map(({ signingKey }) => signingKey.sign(hash).serialized));
   const data = SAFE.encodeFunctionData("execTransaction", [...call, signatures]);
   return { hash, execute: () => sender.sendTransaction({ to: address, data }) };

@@ -4,13 +4,13 @@ import type { HardhatRuntimeEnvironment } from "hardhat/types";
 import { checkOnChain, requireValidGenesis } from "../../deploy/chainChecks";
 import { DeploymentError } from "../../deploy/deploymentError";
 import { folderOfNetwork, networkSettings } from "../../deploy/networkFile";
-import { readLiveParameters, type DeploymentParameters } from "../../deploy/parameters";
+import { readLiveParameters, requiredSettings, type DeploymentParameters } from "../../deploy/parameters";
 import { AccountRules } from "../../deploy/parameters/accounts";
 import { EnvironmentReader } from "../../deploy/parameters/environment";
 import { checkExposure } from "../../deploy/parameters/exposure";
 import { withoutInherited } from "../../deploy/parameters/inheritedValues";
 import { Problems } from "../../deploy/parameters/problems";
-import { applyRules } from "../../deploy/validateParameters";
+import { applyLaunchRules, applyRules } from "../../deploy/validateParameters";
 import { isLocalChain, isTestChain } from "../../protocol/chains";
 import { counted } from "../../protocol/counted";
 import { documentLink, taskCommand } from "../../runtime/hints";
@@ -20,6 +20,7 @@ import { openSession, withExplainedErrors, type Session } from "../session";
 import type { TaskSigner } from "../signers/accounts";
 import { TaskError } from "../taskError";
 import type { CommonArgs } from "../taskParams";
+import { checkEnvironment } from "./checkEnvironment";
 
 /** A deployment from a network's own settings, whose parameters have passed every check that needs no build. */
 export interface Launch {
@@ -40,16 +41,19 @@ export async function openLaunch(hre: HardhatRuntimeEnvironment, args: CommonArg
   const session = await attempt(openSession(hre, { ...args, noCompile: true }));
   if (session instanceof TaskError) throw rejection(offline, [session]);
 
-  const { parameters, settings, problems } = await withExplainedErrors(session, () => draftParameters(session));
+  const draft = await withExplainedErrors(session, () => draftParameters(session));
+  const { parameters, settings, problems } = draft;
   const account = await attempt(session.signer());
   const deployer = account instanceof TaskError ? session.from : account.address;
   const rules = new AccountRules(deployer, parameters.live, withoutInherited(problems.invalid, parameters, settings));
   applyRules(parameters, rules);
   const checking = withExplainedErrors(session, async () => {
     await checkOnChain(session.provider, parameters, rules);
-    // Times that have passed matter only while there is something left to deploy, which the preflight finds out
-    // exactly. They are listed here only to spare a new deployment a second rejection.
+    await checkEnvironment(session, draft, problems.invalid);
+    // The remaining rules depend on what is left to deploy, which the preflight finds out exactly. They are applied
+    // here only to spare a new deployment a second rejection.
     if (problems.keys.length === 0 || existsSync(session.deploymentPath)) return;
+    applyLaunchRules(parameters, rules.report);
     await requireValidGenesis(session.provider, parameters, rules.report);
     checkExposure(parameters, await session.time(), rules.report);
   });
@@ -76,9 +80,8 @@ function checkOffline({ name, config }: HardhatRuntimeEnvironment["network"]): P
   const parameters = readLiveParameters(name, chainId, read);
   applyRules(parameters, new AccountRules(undefined, true, withoutInherited(problems.invalid, parameters, settings)));
 
-  const required = new Problems();
-  readLiveParameters(name, chainId, new EnvironmentReader({ HOME_CHAIN: settings.HOME_CHAIN }, required.unreadable));
-  if (file === undefined || required.keys.some((key) => read.optional(key) !== undefined)) return problems;
+  const required = requiredSettings(name, chainId, settings);
+  if (file === undefined || required.some((key) => read.optional(key) !== undefined)) return problems;
   const trial = `To try the network with one key and no settings, run:\n  ${taskCommand("deploy")} --network trial\n\n`;
   const own = deployPath("networks", basename(file));
   // The package's own file would be lost with `node_modules`.

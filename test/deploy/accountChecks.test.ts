@@ -5,6 +5,8 @@ import { ethers } from "hardhat";
 import { checkAccounts, type AccountReport } from "../../deploy/accountChecks";
 import type { DeploymentParameters } from "../../deploy/parameters";
 import { AccountRules } from "../../deploy/parameters/accounts";
+import { Problems } from "../../deploy/parameters/problems";
+import { REHEARSAL_MARK, markAsRehearsal } from "../../deploy/rehearsal";
 import { createSafe, signBySafe } from "../../devnet/rehearsal/safe";
 import { SAFE } from "../../protocol/abi/safe";
 import { rejection } from "../support/expectError";
@@ -16,6 +18,7 @@ const UNUSED = namedWallet("an account on another chain").address;
 
 /** Parameters in which every account is what it should be, and some accounts that are not. */
 async function fixture() {
+  await markAsRehearsal((method, params) => ethers.provider.send(method, params));
   const { deployer } = await parts();
   const multisig = await createSafe(deployer);
   const council = await createSafe(deployer, "council");
@@ -55,6 +58,17 @@ async function changeSafe(safe: string, data: string): Promise<void> {
 }
 
 describe("checkAccounts", () => {
+  const unmark = (): Promise<void> => setCode(REHEARSAL_MARK, "0x");
+  after(unmark);
+
+  it("rejects the rehearsal's public keys as owners of a Safe on any other chain", async () => {
+    const { parameters } = await loadFixture(fixture);
+    await unmark();
+    const problems = new Problems();
+    await checkAccounts(ethers.provider, parameters, new AccountRules(undefined, true, problems.invalid));
+    expect(problems.keys).to.include.members(["MULTISIG", "SECURITY_COUNCIL", "INVESTORS"]);
+  });
+
   it("prints a Safe's threshold and owners, and gives no warning if all accounts are set up correctly", async () => {
     const { parameters, multisig } = await loadFixture(fixture);
     const { descriptions, cautions } = await check(parameters);

@@ -1,8 +1,10 @@
 import { expect } from "chai";
 import { Wallet, ZeroAddress, id } from "ethers";
 import { LIVE_DELAYS, liveParameters, type DeploymentParameters } from "../../deploy/parameters";
+import { Problems } from "../../deploy/parameters/problems";
+import { rehearsalOwners } from "../../deploy/rehearsal";
 import { NETWORK_KEYS } from "../../deploy/networkFile";
-import { cautionsOf, validateParameters } from "../../deploy/validateParameters";
+import { applyLaunchRules, cautionsOf, validateParameters } from "../../deploy/validateParameters";
 import { thrownBy } from "../support/expectError";
 import { WORK_RATES } from "../../protocol/layer2/batches/batchRateLimiter";
 import { allowsFasterRates, derivedRates, requireFollowable } from "../../deploy/parameters/followerShare";
@@ -60,6 +62,29 @@ describe("liveParameters: deployment parameters for a live network", () => {
     expect(cautions("5000").join()).to.contain("ADMISSION_BPS").and.contain("one half");
     expect(cautions("6666")).to.have.lengthOf(1);
     expect(cautions("6667")).to.deep.equal([]);
+  });
+
+  it("rejects the risky settings for a new deployment, except those that a test network may have", () => {
+    const rejected = (chainId: bigint, change: Readonly<Record<string, string>> = {}): readonly string[] => {
+      const problems = new Problems();
+      applyLaunchRules(liveParameters("bsc", chainId, { ...HOME, ...change }), problems.invalid);
+      return problems.keys;
+    };
+    const five = { GENESIS_OPERATORS: [...OPERATORS, account("e")].join() };
+    expect(rejected(56n)).to.deep.equal(["GENESIS_OPERATORS"]);
+    expect(rejected(56n, five)).to.deep.equal([]);
+    expect(rejected(56n, { ...five, MIN_SIGNERS: "5" })).to.deep.equal(["GENESIS_OPERATORS"]);
+    expect(rejected(56n, { ...five, ADMISSION_BPS: "6666" })).to.deep.equal(["ADMISSION_BPS"]);
+    expect(rejected(56n, { ...five, ADMISSION_BPS: "7500" })).to.deep.equal([]);
+    const shared = { GUARDIAN: HOME.MULTISIG };
+    expect(rejected(204n, shared)).to.deep.equal(["GUARDIAN", "GENESIS_OPERATORS"]);
+    expect(rejected(5_611n, { ...shared, ALLOW_EOA_MULTISIG: "true" })).to.deep.equal([]);
+    expect(rejected(97n, { ...shared, ADMISSION_BPS: "5000" })).to.deep.equal(["ADMISSION_BPS"]);
+  });
+
+  it("rejects an owner of the rehearsal's Safes as the guardian", () => {
+    const GUARDIAN = rehearsalOwners("council")[0]!.address;
+    expect(thrownBy(() => parameters({ GUARDIAN })).key).to.equal("GUARDIAN");
   });
 
   it("warns if the guardian and the multisig are the same account", () => {

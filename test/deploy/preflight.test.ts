@@ -2,14 +2,16 @@ import { expect } from "chai";
 import { ethers } from "hardhat";
 import { setBalance, setCode, time } from "@nomicfoundation/hardhat-network-helpers";
 import { Wallet, id, type Provider, type Signer } from "ethers";
-import type { ArtifactSource } from "../../deploy/contracts";
+import { interfaceOf, type ArtifactSource } from "../../deploy/contracts";
 import { CREATE2_PROXY } from "../../protocol/chains";
 import { deploy, deployChain } from "../../deploy/deployment";
-import type { DeploymentParameters } from "../../deploy/parameters";
+import { liveParameters, type DeploymentParameters } from "../../deploy/parameters";
+import { create2Call, joinHex, saltOf } from "../../deploy/transactions/create2";
 import { preflight, type Preflight } from "../../deploy/preflight";
 import { createSafe } from "../../devnet/rehearsal/safe";
 import { rejection } from "../support/expectError";
 import { businessParameters, homeParameters, optionsFor, parts, testArtifacts } from "../support/scenes/deployment";
+import { fundedAccount } from "../support/scenes/mainnet";
 
 async function check(
   parameters: DeploymentParameters,
@@ -143,6 +145,26 @@ describe("preflight: checks before a deployment", () => {
     );
     const initCode = await errorMessageOf(check(parameters, { artifacts: grown("bytecode", 49_152) }));
     expect(initCode).to.contain("the creation code of QSCFactory");
+  });
+
+  it("applies the rules for a new live deployment only until its first contract exists", async () => {
+    const deployer = await fundedAccount("a launching deployer");
+    const account = (name: string): string => new Wallet(id(name)).address;
+    const keys = ["MULTISIG", "GUARDIAN", "SECURITY_COUNCIL", "CONTRIBUTORS", "ADVISORS", "INVESTORS"];
+    const live = liveParameters("bscTestnet", 97n, {
+      ...Object.fromEntries(keys.map((key) => [key, account(key)])),
+      ALLOW_EOA_MULTISIG: "true",
+      GENESIS_OPERATORS: ["a", "b", "c", "d"].map(account).join(),
+      COS_START: `${await time.latest()}`,
+      ADMISSION_BPS: "5000",
+      APPS: "none",
+    });
+    const parameters = { ...live, chainId: 31_337n };
+    expect(await errorMessageOf(check(parameters, { deployer }))).to.match(/^ADMISSION_BPS: /);
+    const { abi, bytecode } = await testArtifacts("AccessManager");
+    const initCode = joinHex(bytecode, interfaceOf(abi).encodeDeploy([deployer.address]));
+    await deployer.sendTransaction(create2Call(saltOf(parameters.salt, deployer.address, "AccessManager"), initCode));
+    expect((await check(parameters, { deployer })).present).to.deep.equal(["AccessManager"]);
   });
 
   it("rejects a live chain that lacks the CREATE2 deployment proxy", async () => {

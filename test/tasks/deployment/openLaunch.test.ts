@@ -107,6 +107,7 @@ describe("openLaunch", () => {
     { CELLULAR_PRICE: "0" },
     { CELLULAR_CAP: "0" },
     { RELEASE_BUDGET: "500000001" },
+    { REHEARSAL_NODE: "http://127.0.0.1:1" },
     { APPS: "swop" },
     { APPS: "swap" },
   ];
