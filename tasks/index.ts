@@ -27,6 +27,8 @@ const CORE_MODULES = [
   "qsc/lockbox",
   "qsc/link",
   "qsc/show",
+  "qsc/grant",
+  "qsc/handOver",
   "qsc/renounce",
   "qsc/limit",
   "qsc/issue",

@@ -1,4 +1,4 @@
-import { formatUnits, type Provider } from "ethers";
+import { ZeroAddress, formatUnits, type Provider } from "ethers";
 import { connect, type ArtifactSource } from "../contracts";
 import { finding, shown, type Finding } from "../finding";
 import { lockboxName } from "../deploymentFile/lockboxes";
@@ -46,7 +46,13 @@ async function verifyLockbox(
     finding(`${name} GATEWAY`, contracts.Gateway?.address, await contract.GATEWAY()),
     finding(`${name} paused`, false, await contract.paused(at)),
     finding(`${name} has what it locked`, amount(locked), amount(balance < locked ? balance : locked)),
-    shown(`${name} admin`, await contract.defaultAdmin(at)),
+    shown(`${name} admin`, describeAdmin(await contract.defaultAdmin(at), contracts.AccessManager?.address)),
     ...(await Promise.all(limits)),
   ];
+}
+
+function describeAdmin(admin: string, manager: string | undefined): string {
+  if (admin === ZeroAddress) return "nobody";
+  if (admin === manager) return `${admin}, the AccessManager`;
+  return `${admin}, which can close it without a delay until it runs qsc:hand-over`;
 }

@@ -50,7 +50,7 @@ withCommonParams(
   .addOptionalParam("allocations", "YAML file with a fixed supply and its distribution")
   .addOptionalParam("admin", "Account that grants and revokes the other roles (default: the sender)")
   .addOptionalParam("adminDelay", "Delay before a change of admin takes effect, in seconds", "172800")
-  .addOptionalParam("freezer", "Account that can freeze and unfreeze balances (default: the admin)")
+  .addOptionalParam("freezer", "Account that can freeze and unfreeze balances (default: nobody)")
   .addOptionalParam("pauser", "Account that can pause and unpause the token (default: the admin)")
   .addOptionalParam("banker", "Account that can issue tokens, on the origin chain only (default: the admin)")
   .addOptionalParam("linker", "Account that can link counterparts on other chains (default: the admin)")
@@ -100,7 +100,7 @@ withCommonParams(
       roles: {
         admin,
         adminDelay: parseWhole("admin-delay", args.adminDelay),
-        freezer: await role("freezer", args.freezer, admin),
+        freezer: await role("freezer", args.freezer, ZeroAddress),
         pauser: await role("pauser", args.pauser, admin),
         banker: atHome && distribution === undefined ? await role("banker", args.banker, admin) : ZeroAddress,
         linker: await role("linker", args.linker, admin),

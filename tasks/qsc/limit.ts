@@ -2,14 +2,14 @@ import { task } from "hardhat/config";
 import { unitOf } from "../currency";
 import { formatTime } from "../explain";
 import { TaskError } from "../taskError";
-import { withSafeParam, type SafeArgs } from "../role/print";
+import { withRoleParams, type RoleArgs } from "../role/act";
 import { openSession } from "../session";
 import { parseChainId } from "../parseValues";
-import { formatInboundLimit, parseInbound } from "./inbound";
-import { openBridgedToken } from "./openBridge";
-import { actForTokenRole } from "./tokenRole";
+import { formatInboundLimit, parseInbound, type InboundLimit } from "./inbound";
+import { openBridgedToken, type Bridge } from "./openBridge";
+import { actForTokenRole, asNeeded, type TokenRoleContext } from "./actForTokenRole";
 
-interface LimitArgs extends SafeArgs {
+interface LimitArgs extends RoleArgs {
   readonly token: string;
   readonly chain: string;
   readonly limit?: string;
@@ -25,7 +25,7 @@ export interface LimitStatus {
   readonly nextFrom: bigint;
 }
 
-withSafeParam(
+withRoleParams(
   task(
     "qsc:limit",
     "Shows how much of a token can be bridged in from another chain, or changes that limit with --limit",
@@ -45,10 +45,8 @@ withSafeParam(
     const unit = await unitOf(token);
     if (args.limit !== undefined) {
       const inbound = parseInbound(unit, { limit: args.limit, window: args.window });
-      const data = bridge.interface.encodeFunctionData("setInboundLimit", [chainId, inbound]);
       const what = `Set the inbound limit from chain ${chainId} to ${formatInboundLimit(unit, inbound)}`;
-      // A pauser can lower the limit. The token reverts if a pauser tries to raise it.
-      await actForTokenRole({ session, args }, bridge, ["LINKER_ROLE", "PAUSER_ROLE"], what, data);
+      await changeLimit({ session, args }, bridge, chainId, inbound, what);
     }
     const { inbound, available, next, from } = await bridge.inboundLimit(chainId);
     if (inbound.window === 0n && from === 0n) {
@@ -63,3 +61,19 @@ withSafeParam(
     }
     return { capacity: inbound.capacity, window: inbound.window, available, nextFrom: from };
   });
+
+async function changeLimit(
+  context: TokenRoleContext,
+  bridge: Bridge,
+  chainId: bigint,
+  wanted: InboundLimit,
+  what: string,
+): Promise<void> {
+  const { inbound, next, from } = await bridge.inboundLimit(chainId);
+  const final = from === 0n ? inbound : next;
+  const isSet = final.capacity === wanted.capacity && final.window === wanted.window;
+  if (isSet && context.args.cancel !== true && context.args.again !== true) return;
+  const data = bridge.interface.encodeFunctionData("setInboundLimit", [chainId, wanted]);
+  const isLower = wanted.capacity <= inbound.capacity && wanted.window >= inbound.window;
+  await actForTokenRole(asNeeded(context), bridge, isLower ? ["pauser", "linker"] : ["linker"], what, data);
+}

@@ -2,22 +2,22 @@ import { task } from "hardhat/config";
 import { symbolOf, unitOf } from "../currency";
 import { formatTime } from "../explain";
 import { TaskError } from "../taskError";
-import { withSafeParam, type SafeArgs } from "../role/print";
+import { withRoleParams, type RoleArgs } from "../role/act";
 import { openSession } from "../session";
 import { openToken } from "../openDeployment";
 import { parseChainId } from "../parseValues";
 import { findCounterpart } from "./counterpart";
 import { formatInboundLimit, parseInbound, withInboundParams, type InboundArgs } from "./inbound";
-import { actForTokenRole } from "./tokenRole";
+import { actForTokenRole } from "./actForTokenRole";
 
-interface LinkArgs extends SafeArgs, InboundArgs {
+interface LinkArgs extends RoleArgs, InboundArgs {
   readonly token: string;
   readonly chain: string;
   readonly counterpart?: string;
 }
 
 withInboundParams(
-  withSafeParam(
+  withRoleParams(
     task("qsc:link", "Permanently links a token to its counterpart on another chain. Run this on both chains"),
   ),
 )
@@ -52,8 +52,8 @@ withInboundParams(
     const data = token.interface.encodeFunctionData("link", [chainId, counterpart, inbound]);
     const limit = formatInboundLimit(unit, inbound);
     const what = `Permanently link ${symbol} to ${counterpart} on chain ${chainId}, with an inbound limit of ${limit}`;
-    const receipt = await actForTokenRole({ session, args }, token, ["LINKER_ROLE"], what, data);
+    const result = await actForTokenRole({ session, args }, token, ["linker"], what, data);
     const { from } = await token.inboundLimit(chainId);
     if (from !== 0n) session.say(`  incoming transfers are accepted from ${formatTime(from)} onward`);
-    return { transaction: receipt?.hash };
+    return { transaction: result.outcome === "executed" ? result.receipt.hash : undefined };
   });

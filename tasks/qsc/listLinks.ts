@@ -6,13 +6,13 @@ import { formatTime } from "../explain";
 import { acceptWithoutLogs, type Session } from "../session";
 import type { LogArgs } from "../taskParams";
 import { formatInboundLimit } from "./inbound";
-import type { BridgedToken } from "./openBridge";
+import type { Bridge, BridgedToken } from "./openBridge";
 
 /** Finds all events of one kind of a token or lockbox. `subject` tells a waiting user what is being searched for. */
 export async function searchBridgeLogs(
   session: Session,
-  bridge: BridgedToken["bridge"],
-  event: "LinkRegistered" | "RoleGranted",
+  bridge: Bridge,
+  event: "Frozen" | "LinkRegistered" | "RoleGranted",
   subject: string,
 ) {
   const gateway = (await fileDeploymentStore(session.deploymentPath).load())?.contracts.Gateway;

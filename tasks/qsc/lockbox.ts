@@ -16,7 +16,7 @@ import { symbolOf, unitOf } from "../currency";
 import { loadDeploymentFile, openDeployment, openToken } from "../openDeployment";
 import { networkOf } from "../otherChain";
 import { parseAccount, parseChainId, parseWhole } from "../parseValues";
-import { ADMIN_ROLE, GUARDIAN_ROLE, roleName } from "../../deploy/roles/roles";
+import { GUARDIAN_ROLE } from "../../deploy/roles/roles";
 import { TaskError } from "../taskError";
 import { withExplainedErrors, openBuildSession, type Session } from "../session";
 import { submit } from "../transactions/submit";
@@ -53,7 +53,10 @@ withInboundParams(
     "Address of the counterpart, created on the other chain with qsc:create --home (default: your token there with " +
       "the same symbol)",
   )
-  .addOptionalParam("admin", "Account that grants and revokes the other roles (default: the deployment's multisig)")
+  .addOptionalParam(
+    "admin",
+    "Account that grants and revokes the other roles (default: the AccessManager, with ADMIN's delay)",
+  )
   .addOptionalParam("adminDelay", "Delay before a change of admin or a higher limit takes effect, in seconds", "172800")
   .addOptionalParam("pauser", "Account that can pause and unpause the lockbox (default: the deployment's guardian)")
   .addOptionalParam("linker", "Account that can change the inbound limit (default: the admin)")
@@ -87,13 +90,7 @@ withInboundParams(
     }
     const inbound = parseInbound(unit, args);
     const link = { chainId, counterpart, inbound };
-    const terms: LockboxTerms = {
-      token: address,
-      gateway: await deployment.gateway.getAddress(),
-      roles: await rolesOf(session, deployment, args),
-      links: [link],
-    };
-    const plan = await planLockbox(terms, session.artifacts);
+    const { plan, admin } = await planOf(session, deployment, args, { token: address, links: [link] });
     const isKnown = address === deployment.token?.cos.target || (await session.provider.getCode(plan.address)) !== "0x";
     if (args.untried !== true && !isKnown) {
       const holder = await session.accountOrSender("holder", args.holder);
@@ -101,7 +98,7 @@ withInboundParams(
     }
     const what =
       `Create the lockbox of ${symbol} (${address}), permanently linked to ${counterpart} on chain ${chainId}, ` +
-      `with an inbound limit of ${formatInboundLimit(unit, inbound)} and admin ${terms.roles.admin}`;
+      `with an inbound limit of ${formatInboundLimit(unit, inbound)} and admin ${admin}`;
     const lockbox = await withDeploymentLock(session.deploymentPath, () => createLockbox(session, plan, symbol, what));
     session.say(`  the lockbox of ${symbol} is ${plan.address}`);
     const there = networkOf(session, chainId) ?? "…";
@@ -144,30 +141,49 @@ async function laneEnd({ gateway }: DeployedContracts, chainId: bigint): Promise
   throw new TaskError(`There is no lane to chain ${chainId}. Check --chain, or open a lane with qcp:add-lane.`);
 }
 
-async function rolesOf(
+/**
+ * Plans the lockbox that the arguments describe. The default admin of 3.0.0 was the multisig, so if the same command
+ * has created that lockbox, its plan is returned instead of a second one's.
+ */
+async function planOf(
   session: Session,
-  { accessManager, deploymentFile: { roleMembers } }: DeployedContracts,
+  deployment: DeployedContracts,
   args: LockboxArgs,
-): Promise<LockboxTerms["roles"]> {
-  const role = async (key: "admin" | "pauser", fallback: string | undefined, held: bigint): Promise<string> => {
-    const value = args[key];
-    if (value !== undefined) return session.account(key, value);
-    if (fallback !== undefined) {
-      if ((await accessManager.hasRole(held, fallback)).isMember) return fallback;
-      throw new TaskError(`--${key} is missing. Its default, ${fallback}, has lost the ${roleName(held)} role.`);
-    }
-    throw new TaskError(
-      `--${key} is missing. It has no default because the deployment has not been handed over to a multisig and a ` +
-        "guardian yet.",
-    );
+  { token, links }: Pick<LockboxTerms, "token" | "links">,
+): Promise<{ readonly plan: LockboxPlan; readonly admin: string }> {
+  const gateway = await deployment.gateway.getAddress();
+  const adminDelay = parseWhole("admin-delay", args.adminDelay);
+  const pauser = await pauserOf(session, deployment, args);
+  const linker = args.linker === undefined ? undefined : await session.account("linker", args.linker);
+  const planFor = async (admin: string): Promise<{ readonly plan: LockboxPlan; readonly admin: string }> => {
+    const roles = { admin, adminDelay, pauser, linker: linker ?? admin };
+    return { plan: await planLockbox({ token, gateway, roles, links }, session.artifacts), admin };
   };
-  const admin = await role("admin", roleMembers?.multisig, ADMIN_ROLE);
-  return {
-    admin,
-    adminDelay: parseWhole("admin-delay", args.adminDelay),
-    pauser: await role("pauser", roleMembers?.guardian, GUARDIAN_ROLE),
-    linker: args.linker === undefined ? admin : await session.account("linker", args.linker),
-  };
+  if (args.admin !== undefined) return planFor(await session.account("admin", args.admin));
+  const multisig = deployment.deploymentFile.roleMembers?.multisig;
+  if (multisig === undefined) throw notHandedOver("admin");
+  const earlier = await planFor(multisig);
+  if ((await session.provider.getCode(earlier.plan.address)) !== "0x") return earlier;
+  return planFor(await deployment.accessManager.getAddress());
+}
+
+async function pauserOf(
+  session: Session,
+  { accessManager, deploymentFile }: DeployedContracts,
+  { pauser }: LockboxArgs,
+): Promise<string> {
+  if (pauser !== undefined) return session.account("pauser", pauser);
+  const guardian = deploymentFile.roleMembers?.guardian;
+  if (guardian === undefined) throw notHandedOver("pauser");
+  if ((await accessManager.hasRole(GUARDIAN_ROLE, guardian)).isMember) return guardian;
+  throw new TaskError(`--pauser is missing. Its default, ${guardian}, has lost the GUARDIAN role.`);
+}
+
+function notHandedOver(key: string): TaskError {
+  return new TaskError(
+    `--${key} is missing. It has no default because the deployment has not been handed over to a multisig and a ` +
+      "guardian yet.",
+  );
 }
 
 /** Deploys the lockbox unless it already exists, and saves it to the deployment file. */

@@ -8,14 +8,16 @@ import { TaskError } from "../taskError";
 import type { Session } from "../session";
 import { lostEndpoint } from "../../sdk/chain/rpcErrors";
 
+/**
+ * A contract that bridges a token. A lockbox has the same bridging, limit, pause and role functions as a QSC, so the
+ * QSC type is used for both.
+ */
+export type Bridge = ContractTypes["QSC"];
+
 /** A token and the contract that bridges it. A QSC bridges itself, and any other token uses a lockbox. */
 export interface BridgedToken {
   readonly token: ContractTypes["QSC"];
-  /**
-   * The contract that bridges the token. A lockbox has the same bridging, limit, pause and role functions as a QSC, so
-   * the QSC type is used for both.
-   */
-  readonly bridge: ContractTypes["QSC"];
+  readonly bridge: Bridge;
 }
 
 /**

@@ -1,16 +1,18 @@
+import { ZeroAddress } from "ethers";
 import { task } from "hardhat/config";
 import { symbolOf } from "../currency";
-import { withSafeParam, type SafeArgs } from "../role/print";
+import { withRoleParams, type RoleArgs } from "../role/act";
 import { openSession } from "../session";
+import { submit } from "../transactions/submit";
 import { openBridgedToken } from "./openBridge";
-import { actForTokenRole } from "./tokenRole";
+import { actForTokenRole, asNeeded } from "./actForTokenRole";
 
-interface PauseArgs extends SafeArgs {
+interface PauseArgs extends RoleArgs {
   readonly token: string;
   readonly unpause: boolean;
 }
 
-withSafeParam(
+withRoleParams(
   task("qsc:pause", "Pauses a token's transfers, issuance and bridging, or pauses a lockbox. Refunds are never paused"),
 )
   .addParam("token", "Address or symbol of the token, or the address of a lockbox")
@@ -23,7 +25,9 @@ withSafeParam(
       ? bridge.interface.encodeFunctionData("unpause")
       : bridge.interface.encodeFunctionData("pause");
     const what = `${args.unpause ? "Unpause" : "Pause"} ${name}`;
-    await actForTokenRole({ session, args }, bridge, ["PAUSER_ROLE"], what, data);
+    const needsNoRole = args.unpause && args.safe === undefined && (await bridge.defaultAdmin()) === ZeroAddress;
+    if (needsNoRole) await submit(session, what, { to: await bridge.getAddress(), data });
+    else await actForTokenRole(asNeeded({ session, args }), bridge, ["pauser"], what, data);
     const paused = await bridge.paused();
     session.say(`  ${name} is ${paused ? "paused" : "running"}`);
     return { paused };

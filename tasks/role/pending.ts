@@ -12,6 +12,7 @@ import { withCommonParams, type HistoryArgs } from "../taskParams";
 import { formatTime } from "../explain";
 import type { Call } from "../transactions/submit";
 import { argsOf, formatCall, restrictedFunctions, callOf, type RestrictedFunction } from "./functions";
+import { formatLockboxCall } from "./lockboxCall";
 import { longestDelay } from "./longestDelay";
 import { loadSchedule, saveSchedule, type ScheduledCall } from "./scheduleFile";
 import { shellQuoted } from "../../runtime/shellWord";
@@ -119,7 +120,8 @@ async function print(
   const called = functions.find(({ address, fragment }) => address === target && data.startsWith(fragment.selector));
   const known = called !== undefined && isCanonical(called, call) ? called : undefined;
   const odd = called === undefined ? "" : ` (${called.contract}.${called.fragment.name}, ODDLY ENCODED)`;
-  const what = known === undefined ? `a call to ${target}${odd} with ${data}` : formatCall(known, call);
+  const other = formatLockboxCall(deploymentFile, call) ?? `a call to ${target}${odd} with ${data}`;
+  const what = known === undefined ? other : formatCall(known, call);
   const by = names.find(([, account]) => account === caller)?.[0] ?? "an account";
   const expiresAt = readyAt + (await manager.expiration());
   session.say(what);

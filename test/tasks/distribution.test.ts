@@ -100,7 +100,7 @@ describe("qsc:create --allocations and qsc:release tasks (token vesting)", () =>
     const { deployment, account, create, release, write } = await loadFixture(certified);
     await buyName(deployment, "miner", account(5));
     const row = `{ label: ${"x".repeat(34)}, share: 100%, to: miner, vestDays: 1, phases: 16 }`;
-    const { token } = await create(write(`{ supply: 100, allocations: [${row}] }`));
+    const { token } = await create(write(`{ supply: 100, allocations: [${row}] }`), { freezer: account(0) });
     const last = await ethers.provider.getBlockNumber();
     for (const number of [last - 1, last]) {
       expect((await (await ethers.provider.getBlock(number))!.getTransaction(0)).gasLimit).to.be.below(2 ** 24);

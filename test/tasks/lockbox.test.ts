@@ -1,6 +1,8 @@
+import { readFile } from "node:fs/promises";
+import { dirname, join } from "node:path";
 import { expect } from "chai";
 import { ethers } from "hardhat";
-import { loadFixture, time } from "@nomicfoundation/hardhat-network-helpers";
+import { time } from "@nomicfoundation/hardhat-network-helpers";
 import { MaxUint256, concat, dataSlice, parseEther, toBeHex } from "ethers";
 import type { Deployment } from "../../deploy/deployment";
 import { fileDeploymentStore, type LockboxDeployment } from "../../deploy/deploymentFile/deploymentFile";
@@ -8,6 +10,9 @@ import { encodeDelivery } from "../../protocol/crosschain/delivery";
 import { interoperableAddress } from "../../protocol/crosschain/message";
 import { mined } from "../../sdk/chain/mined";
 import { findCounterpart } from "../../tasks/qsc/counterpart";
+import type { LimitStatus } from "../../tasks/qsc/limit";
+import type { PendingCall } from "../../tasks/role/pending";
+import type { SafeBatch } from "../../tasks/role/safeBatch";
 import type { Session } from "../../tasks/session";
 import { waitForOf } from "../../tasks/waitFor";
 import { startInProcessEndpoint } from "../support/endpoints/inProcessEndpoint";
@@ -57,9 +62,9 @@ describe("qsc:* tasks: lockbox for an existing ERC-20", () => {
     const [token, gateway, roles, links] = created.args;
     expect([token, gateway]).to.deep.equal([contracts.COSToken?.address, contracts.Gateway?.address]);
     expect(roles).to.include({
-      admin: roleMembers?.multisig,
+      admin: contracts.AccessManager?.address,
       pauser: roleMembers?.guardian,
-      linker: roleMembers?.multisig,
+      linker: contracts.AccessManager?.address,
     });
     const inbound = { capacity: parseEther("500").toString(), window: "86400" };
     expect(links).to.deep.equal([{ chainId: CHAIN, counterpart, inbound }]);
@@ -205,7 +210,7 @@ describe("qsc:* tasks: lockbox for an existing ERC-20", () => {
   });
 
   it("lock tokens when they are bridged out, and unlock them when they are bridged back", async () => {
-    const { file, deployment, lockbox } = await loadFixture(locking);
+    const { file, deployment, lockbox } = await afresh(locking);
     const remote = await remoteOf(deployment);
     const cos = deployment.token?.cos;
     if (cos === undefined) throw new Error("no COS");
@@ -228,7 +233,7 @@ describe("qsc:* tasks: lockbox for an existing ERC-20", () => {
   });
 
   it("reclaim a transfer that failed on the target chain, and suggest qcp:reclaim to a sender who used --wait", async () => {
-    const { file, deployment, lockbox } = await loadFixture(locking);
+    const { file, deployment, lockbox } = await afresh(locking);
     const remote = await remoteOf(deployment);
     const holder = await (await parts()).multisig.getAddress();
     const exchange = { token: "COS", chain: CHAIN, to: holder, amount: "100", from: "1", unchecked: true };
@@ -246,7 +251,7 @@ describe("qsc:* tasks: lockbox for an existing ERC-20", () => {
   });
 
   it("reject a bridge transfer with readable errors if funds, the lockbox or the link are missing, or the lockbox is paused", async () => {
-    const { file, deployment, lockbox } = await loadFixture(locking);
+    const { file, deployment, lockbox } = await afresh(locking);
     const { multisig, guardian } = await parts();
     const holder = await multisig.getAddress();
     const exchange = { token: "COS", chain: CHAIN, to: holder, amount: "1", from: "1", unchecked: true };
@@ -266,82 +271,111 @@ describe("qsc:* tasks: lockbox for an existing ERC-20", () => {
     expect(await differences({ file, deployment })).to.have.lengthOf(1);
   });
 
-  it("show who has a lockbox's roles", async () => {
-    const { file, deployment } = await loadFixture(locking);
+  it("show who has a lockbox's roles, and who acts through the AccessManager", async () => {
+    const { file, deployment } = await afresh(locking);
     const { multisig, guardian } = deployment.deploymentFile.roleMembers!;
-    const members = { admin: [multisig], banker: [], freezer: [], linker: [multisig], pauser: [guardian] };
-    expect(await run(file, "qsc:show", { token: "COS" })).to.deep.equal(members);
+    const manager = await deployment.accessManager.getAddress();
+    const { lines, ...members } = await recordingSay(() =>
+      run<object>(file, "qsc:show", { token: "COS", quiet: false }),
+    );
+    expect(members).to.deep.equal({ admin: [manager], banker: [], freezer: [], linker: [manager], pauser: [guardian] });
+    expect(lines.join("\n")).to.contain(`ADMIN: ${multisig}`);
   });
 
   it("show a lockbox's inbound limit, and lower it without a delay", async () => {
-    const { file } = await loadFixture(locking);
+    const { file } = await afresh(locking);
     const limit = { token: "COS", chain: CHAIN };
     expect(await run(file, "qsc:limit", limit)).to.include({ capacity: parseEther("500"), nextFrom: 0n });
     expect(await run(file, "qsc:limit", { ...limit, limit: "5", from: "2" })).to.include({ capacity: parseEther("5") });
   });
-});
 
-describe("qsc:renounce (giving up control of a bridgeable token)", () => {
-  it("renounces the role that links other chains first, and the admin role on a later run after the admin transfer delay", async () => {
-    const { file, deployment } = await afresh(running);
-    const issuer = await (await parts()).deployer.getAddress();
-    await run(file, "qsc:certify", { from: "1", issuer });
-    await run(file, "qsc:create", { name: "Game", symbol: "GAME", adminDelay: "60" });
-    const qsc = await ethers.getContractAt("QSC", await deployment.qscFactory.tokenOf("GAME"));
-    const renounce = (): Promise<{ readonly step: string }> => run(file, "qsc:renounce", { token: "GAME" });
+  it("give the multisig no way to close a lockbox before ADMIN's delay, and schedule its calls", async () => {
+    const { file, deployment, lockbox: address } = await afresh(locking);
+    const { multisig } = await parts();
+    const lockbox = await ethers.getContractAt("Lockbox", address, multisig);
+    const closing = lockbox.setInboundLimit(CHAIN, { capacity: 0n, window: 86_400n });
+    await expect(closing).to.be.revertedWithCustomError(lockbox, "AccessControlUnauthorizedAccount");
+    const granting = lockbox.grantRole(await lockbox.PAUSER_ROLE(), multisig);
+    await expect(granting).to.be.revertedWithCustomError(lockbox, "AccessControlUnauthorizedAccount");
 
+    const grant = { token: "COS", role: "pauser", account: await multisig.getAddress(), from: "1" };
+    const limit = { token: "COS", chain: CHAIN, limit: "0", from: "1" };
+    expect(await run(file, "qsc:grant", grant)).to.deep.equal({ isMember: false });
+    expect(await run(file, "qsc:limit", limit)).to.include({ capacity: parseEther("500") });
+    const pending = await run<readonly PendingCall[]>(file, "role:pending");
+    expect(pending.map(({ what }) => what.split("(")[0])).to.deep.equal([
+      "Lockbox.setInboundLimit",
+      "Lockbox.grantRole",
+    ]);
+    await run(file, "qsc:grant", { ...grant, cancel: true });
+    await time.increase(deployment.parameters.delays.admin);
+    expect(await run(file, "qsc:limit", limit)).to.include({ capacity: 0n });
+    await run(file, "qsc:limit", limit);
+    expect(await run(file, "role:pending")).to.deep.equal([]);
+    expect(await differences({ file, deployment })).to.deep.equal([]);
+  });
+
+  it("restore a limit through the AccessManager each time that the guardian has lowered it", async () => {
+    const { file, deployment } = await afresh(locking);
+    const limit = (amount: string, from: string) =>
+      run<LimitStatus>(file, "qsc:limit", { token: "COS", chain: CHAIN, limit: amount, from });
+    for (let round = 0; round < 2; round++) {
+      expect(await limit("0", "2")).to.include({ capacity: 0n, nextFrom: 0n });
+      expect(await limit("500", "1")).to.include({ nextFrom: 0n });
+      await time.increase(deployment.parameters.delays.admin);
+      expect((await limit("500", "1")).nextFrom).to.be.above(0n);
+    }
+  });
+
+  it("renounce the AccessManager's roles only after ADMIN's delay", async () => {
+    const { file, deployment } = await afresh(locking);
+    const renounce = () => run(file, "qsc:renounce", { token: "COS", from: "1" });
+    expect(await renounce()).to.deep.equal({ step: "waiting" });
+    await time.increase(deployment.parameters.delays.admin);
     expect(await renounce()).to.deep.equal({ step: "linker" });
-    expect(await qsc.hasRole(await qsc.LINKER_ROLE(), issuer)).to.equal(false);
-    expect(await renounce()).to.deep.equal({ step: "begun" });
-    expect(await renounce()).to.deep.equal({ step: "waiting" });
-    expect(await qsc.defaultAdmin()).to.equal(issuer);
-    await time.increase(61);
-    expect(await renounce()).to.deep.equal({ step: "admin" });
-    expect(await qsc.defaultAdmin()).to.equal(ethers.ZeroAddress);
-    expect(await renounce()).to.deep.equal({ step: "done" });
   });
 
-  it("renounces a single role with --role, after which qsc:show lists only the remaining members and the links", async () => {
+  it("keep a lockbox whose admin is the multisig, as in 3.0.0, and hand its roles to the AccessManager", async () => {
     const { file, deployment } = await afresh(running);
-    const issuer = await (await parts()).deployer.getAddress();
-    await run(file, "qsc:certify", { from: "1", issuer });
-    await run(file, "qsc:create", { name: "Game", symbol: "GAME", adminDelay: "60" });
-    const qsc = await ethers.getContractAt("QSC", await deployment.qscFactory.tokenOf("GAME"));
-    const stranger = toBeHex(0x1234, 20);
-    await qsc.grantRole(await qsc.LINKER_ROLE(), stranger);
-    const counterpart = toBeHex(0x5678, 20);
-    await qsc.link(999, counterpart, UNLIMITED);
-    await qsc.pause();
-    const renounce = (role: string) => run(file, "qsc:renounce", { token: "GAME", role });
+    const { multisig, guardian } = deployment.deploymentFile.roleMembers!;
+    const manager = await deployment.accessManager.getAddress();
+    const earlier = await create(file, { admin: multisig });
+    expect(await create(file)).to.deep.equal(earlier);
+    const args = { token: "COS", from: "1" };
+    expect(await run(file, "qsc:limit", { ...args, chain: CHAIN, limit: "5" })).to.include({
+      capacity: parseEther("5"),
+    });
+    expect(await differences({ file, deployment })).to.deep.equal([]);
 
-    await renounce("freezer");
-    expect(await errorMessageOf(renounce("freezer"))).to.contain("qsc:show");
-    expect(await errorMessageOf(renounce("pauser"))).to.contain("--unpause");
-    expect(await errorMessageOf(renounce("admin"))).to.contain("--role");
-    const members = { admin: [issuer], freezer: [], linker: [issuer, stranger], pauser: [issuer] };
-    expect(await run(file, "qsc:show", { token: "GAME" })).to.deep.include(members);
-    const { lines } = await recordingSay(() => run<object>(file, "qsc:show", { token: "GAME", quiet: false }));
-    expect(lines.join("\n")).to.contain(counterpart);
+    const pauser = { ...args, role: "pauser", account: multisig };
+    await run(file, "qsc:grant", pauser);
+    expect(await errorMessageOf(run(file, "qsc:hand-over", args))).to.contain("qsc:revoke");
+    await run(file, "qsc:revoke", pauser);
+    expect(await run(file, "qsc:hand-over", args)).to.deep.equal({ isDone: false });
+    await time.increase(deployment.parameters.delays.admin);
+    expect(await run(file, "qsc:hand-over", args)).to.deep.equal({ isDone: false });
+    await time.increase(172_800);
+    expect(await run(file, "qsc:hand-over", args)).to.deep.equal({ isDone: true });
+    expect(await run(file, "qsc:show", args)).to.deep.include({
+      admin: [manager],
+      linker: [manager],
+      pauser: [guardian],
+    });
+    expect(await differences({ file, deployment })).to.deep.equal([]);
   });
 
-  it("lists the token's linked chains, waits while an inbound limit change is pending, and stops renouncing with --cancel", async () => {
+  it("write the whole first step of a handover to one file for the Safe", async () => {
     const { file, deployment } = await afresh(running);
-    const issuer = await (await parts()).deployer.getAddress();
-    await run(file, "qsc:certify", { from: "1", issuer });
-    await run(file, "qsc:create", { name: "Game", symbol: "GAME", adminDelay: "86400" });
-    const qsc = await ethers.getContractAt("QSC", await deployment.qscFactory.tokenOf("GAME"));
-    const stranger = toBeHex(0x1234, 20);
-    await qsc.link(999, stranger, { capacity: parseEther("77"), window: 5 });
-    const renounce = (args = {}) => run<{ readonly step: string }>(file, "qsc:renounce", { token: "GAME", ...args });
-
-    const { lines } = await recordingSay(() => renounce({ quiet: false }));
-    expect(lines.join("\n")).to.contain(stranger).and.contain("77.0 GAME");
-    expect(await renounce()).to.deep.equal({ step: "waiting" });
-    await time.increase(86_400);
-    expect(await renounce()).to.deep.equal({ step: "begun" });
-    expect(await renounce({ cancel: true })).to.deep.equal({ step: "cancelled" });
-    expect((await qsc.pendingDefaultAdmin()).schedule).to.equal(0n);
-    await qsc.beginDefaultAdminTransfer(stranger);
-    expect(await errorMessageOf(renounce({ cancel: true }))).to.contain("--cancel");
+    const { multisig } = await parts();
+    await create(file, { admin: await multisig.getAddress(), adminDelay: "0" });
+    for (const name of ["schedule.json", "execute.json"]) {
+      const safe = join(dirname(file), name);
+      await run(file, "qsc:hand-over", { token: "COS", safe });
+      const { transactions } = JSON.parse(await readFile(safe, "utf8")) as SafeBatch;
+      for (const { to, data } of transactions) await multisig.sendTransaction({ to, data });
+      await time.increase(deployment.parameters.delays.admin);
+    }
+    const manager = await deployment.accessManager.getAddress();
+    expect(await run(file, "qsc:show", { token: "COS" })).to.deep.include({ admin: [manager], linker: [manager] });
   });
 });

@@ -28,7 +28,7 @@ const NEVER_RECEIVERS = "from nonce safe token asset validator candidate by rule
 const NOT_RECEIVERS = {
   "has or loses a role": `council:suspend.account council:lift-suspension.account council:revoke-guardian.account
     qsc:certify.issuer qsc:create.admin qsc:create.freezer qsc:create.pauser qsc:create.banker qsc:create.linker
-    qsc:lockbox.admin qsc:lockbox.pauser qsc:lockbox.linker`,
+    qsc:lockbox.admin qsc:lockbox.pauser qsc:lockbox.linker qsc:grant.account qsc:revoke.account`,
   "is sent a message or an attestation": `qcp:send.to qcp:send.recipient eas:trace.next eas:credit.subject
     eas:identity.subject`,
   "gets a permission that only its own signature can use": `game:play.invite layer2:play.guests layer2:play.giveSeat

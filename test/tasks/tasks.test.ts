@@ -57,6 +57,7 @@ async function withToken(): Promise<TasksFixture & { readonly token: string; rea
     symbol: "GAME",
     cap: "1000",
     holders: `${holder}:100.5`,
+    freezer: holder,
   });
   await run(file, "qsc:link", { token: "GAME", chain: "56", counterpart: REMOTE_GATEWAY, limit: "1000" });
   return { deployment, file, token: created.token, holder };

@@ -6,7 +6,7 @@ import type { TransferSent } from "../../../tasks/qsc/exchange";
 import { startCounterpartChain } from "../../support/scenes/counterparts";
 import { REMOTE_CHAIN, REMOTE_GATEWAY, attesters } from "../../support/scenes/deployment";
 import type { Scenario } from "../harness/scenario";
-import { AS_MULTISIG, DAY, OTHER, SENDER, onHome, type HomeStage } from "./home";
+import { AS_MULTISIG, DAY, OTHER, SENDER, onHome, scheduled, type HomeStage } from "./home";
 import { remoteOf } from "./messages";
 
 const token = "GAME";
@@ -19,7 +19,7 @@ const FREEZE = { token, account: SENDER, amount: "40" };
 
 async function createToken({ run }: HomeStage): Promise<void> {
   await run("qsc:certify", CERTIFICATE);
-  await run("qsc:create", CREATION);
+  await run("qsc:create", { ...CREATION, freezer: SENDER });
 }
 
 async function linkToken(stage: HomeStage): Promise<void> {
@@ -44,6 +44,7 @@ function renouncing(variant: string, earlierRuns: number): Scenario {
     variant,
     async args(stage) {
       await linkToken(stage);
+      for (const role of ["banker", "freezer", "pauser"]) await stage.run("qsc:renounce", { token, role });
       for (let count = 0; count < earlierRuns; count++) await stage.run("qsc:renounce", { token });
       await time.increase(DAY);
       return { token };
@@ -57,6 +58,13 @@ async function plainTokenLockbox(): Promise<{ readonly token: string }> {
   await plain.mint(SENDER, parseEther("100"));
   const args = { ...LINK, token: await plain.getAddress(), noCompile: true };
   return args;
+}
+
+/** Creates a lockbox, and returns the argument that names it. */
+async function createLockbox({ run }: HomeStage, changes: object = {}): Promise<{ readonly token: string }> {
+  const lockbox = await plainTokenLockbox();
+  await run("qsc:lockbox", { ...lockbox, unchecked: true, ...changes });
+  return { token: lockbox.token };
 }
 
 export const TOKEN_TASKS: readonly Scenario[] = [
@@ -84,16 +92,25 @@ export const TOKEN_TASKS: readonly Scenario[] = [
     },
   }),
   withToken("qsc:pause", { token }),
+  withToken("qsc:revoke", { token, role: "pauser", account: SENDER }),
+  onHome("qsc:grant", {
+    variant: "through the AccessManager",
+    async args(stage) {
+      return scheduled(stage, "qsc:grant", { ...(await createLockbox(stage)), role: "pauser", account: OTHER });
+    },
+  }),
+  onHome("qsc:hand-over", {
+    async args(stage) {
+      const admin = stage.deployment.parameters.multisig;
+      return { ...(await createLockbox(stage, { admin })), ...AS_MULTISIG };
+    },
+  }),
   renouncing("for the linker role", 0),
   renouncing("for the admin role", 2),
   withToken("qsc:exchange", TRANSFER),
   onHome("qsc:exchange", {
     variant: "through a lockbox, with an approval",
-    async args({ run }) {
-      const lockbox = await plainTokenLockbox();
-      await run("qsc:lockbox", { ...lockbox, unchecked: true });
-      return { ...TRANSFER, token: lockbox.token };
-    },
+    args: async (stage) => ({ ...TRANSFER, ...(await createLockbox(stage)) }),
   }),
   onHome("qsc:lockbox", {
     async args({ onClose }) {
