@@ -37,13 +37,14 @@ export async function readDistribution(session: Session, file: string, decimals:
   try {
     const content: unknown = parse(await readFile(file, "utf8"), { schema: "failsafe" });
     const { supply, allocations } = parseDistribution(content, Number(decimals), now);
-    const resolved = allocations.map(async (row) => {
+    const resolved: Allocation[] = [];
+    for (const row of allocations) {
       const key = `allocations ${file}: ${row.label}: to`;
       const beneficiary = await receiverOf(session, key, row.beneficiary, { payment: "token" });
       rules.require(row.label, beneficiary);
-      return { ...row, beneficiary };
-    });
-    return { supply, allocations: await Promise.all(resolved) };
+      resolved.push({ ...row, beneficiary });
+    }
+    return { supply, allocations: resolved };
   } catch (cause) {
     throw cause instanceof TaskError
       ? cause
