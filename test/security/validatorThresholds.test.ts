@@ -21,6 +21,7 @@ import {
   type Call,
 } from "../support/scenes/mainnet";
 import { run } from "../tasks/support";
+import { signerAs } from "../support/scenes/accountScene";
 
 // The numbers in this file are those of docs/security/threat-model.md and of the pages that it links to. They are
 // written out on purpose, so that a change to a contract or to the mainnet values fails a test.
@@ -350,7 +351,7 @@ describe("Validator and bridge security thresholds with mainnet parameters", () 
 
     it("applies a higher rate limit only after two days, even if its admin first sets the admin delay to zero", async () => {
       const scene = await loadFixture(withLockbox);
-      const lockbox = scene.lockbox.connect(scene.multisig);
+      const lockbox = scene.lockbox.connect(await signerAs(scene.deployment.accessManager));
       const remote = new RemoteChain(scene.target);
       const amount = parseEther("5000");
       await lockbox.changeDefaultAdminDelay(0);
