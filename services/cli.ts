@@ -29,6 +29,7 @@ const withConfig = (name: string): Command =>
 interface SiteOptions {
   readonly config: string;
   readonly yes?: true;
+  readonly layer2?: true;
   /** Set by the supervisor, which has already checked the contracts and stores. */
   readonly supervised?: true;
 }
@@ -127,6 +128,14 @@ add("status", "show the health of the services, balances, disks, the rollup and 
   const findings = await announceWait("the services and RPC endpoints", statusFindings(site, signal));
   return (await import("../relayer/app/doctor/doctor")).reportFindings(findings);
 });
+
+add("rebuild-indexer", "make the indexer read the chains again, and keep its signed orders", async (site, options) => {
+  const { rebuildIndexer } = await import("./indexer/database/rebuildIndexer");
+  const hasDeletedLayer2 = await rebuildIndexer(site.indexer, options.layer2 === true);
+  const read = hasDeletedLayer2 ? "the chains and layer 2" : "the chains";
+  print(`The indexer reads ${read} again when the site starts. Its signed orders were kept.`);
+  return 0;
+}).option("--layer2", "also execute layer 2 again, which needs the data of all batches");
 
 addBackupCommands(program, {
   name: "site",

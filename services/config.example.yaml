@@ -55,8 +55,7 @@
 # peers: { static: [], fromRegistry: true }
 
 # The home chain, followed by any remote chains that the wallet's bridge supports. Each entry accepts the chain settings
-# of relayer/config.example.yaml and the additional ones below. If you change the chains, their order or their
-# lockboxes, you must rebuild the indexer's database (docs/guides/operate/host-site.md#rebuild-the-indexer).
+# of relayer/config.example.yaml and the additional ones below. You can add chains and lockboxes at any time.
 chains:
   - name: bsc
     deployment: deploy/deployments/bscTestnet.json

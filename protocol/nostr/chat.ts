@@ -103,3 +103,7 @@ export const secretData = (realm: ChatRealm) => ({
   types: { ChatSecret: [{ name: "warning", type: "string" }] },
   message: { warning: "This signature opens all your messages. Give it only to the site on which you chat." },
 });
+
+/** The reason with which a relay rejects stored events while its disk is down to its reserve. */
+export const NO_SPACE =
+  "error: the relay's disk is almost full, so it stores nothing until its operator frees up space";

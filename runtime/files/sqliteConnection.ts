@@ -28,7 +28,8 @@ export function connectSqlite(location: string, options: DatabaseSyncOptions = {
   const database = new DatabaseSync(location, options);
   try {
     // Temporary files would go to the system's temporary folder, which may be small or read-only.
-    database.exec(`pragma temp_store = memory; ${setUp}`);
+    // On macOS, only a full fsync makes the drive write its cache.
+    database.exec(`pragma temp_store = memory; pragma fullfsync = on; ${setUp}`);
     return database;
   } catch (error) {
     database.close();

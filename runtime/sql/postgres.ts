@@ -7,13 +7,15 @@ import {
   type PostgresPool,
   type PostgresPoolClient,
 } from "kysely";
-import { types, type PoolClient } from "pg";
+import { types, type PoolClient, type QueryResult } from "pg";
 import { RelayerError, describeError } from "../errors";
+import { limitedQuery, serverTimeoutMs } from "./limitedQuery";
 import type { SqlEngine } from "./sqlEngine";
 import { PostgresConnections } from "./postgresConnections";
 import { PostgresNotifier } from "./postgresNotifier";
 
-const CONNECTIONS = 10;
+/** The default size of a pool. */
+export const CONNECTIONS = 10;
 /**
  * Time after which the server ends an idle transaction, so that a paused process does not hold its locks. Hashing
  * between two statements may take seconds on a busy machine; other processes wait longer than this for a lock.
@@ -25,9 +27,13 @@ const RESPONSE_TIMEOUT_MS = 30_000;
 /**
  * Matches the codes of errors that do not depend on the statement. They are those of the network, and PostgreSQL's for
  * a broken connection (08), a lack of resources (53), a shutdown (57P), a failing disk (58), an idle transaction that was
- * ended (25P03), and a server that has become read-only (25006).
+ * ended (25P03), a timeout (57014), and a server that has become read-only (25006).
  */
-const OUTAGE_CODES = /^(E[A-Z_]+$|08|53|57P|58|25P03|25006)/;
+const OUTAGE_CODES = /^(E[A-Z_]+$|08|53|57P|57014|58|25P03|25006)/;
+/** Matches the statements that change no data. */
+const READ_ONLY = /^\s*(select|show|notify)\b/i;
+/** Matches the statements that begin a transaction. */
+const BEGINS = /^\s*(begin|start transaction)\b/i;
 
 /** Parses `int8` as bigint; leaves other types to pg. */
 const bigintTypes: typeof types = Object.assign(Object.create(types) as typeof types, {
@@ -45,22 +51,27 @@ export function openPostgres<Tables>(
   url: string,
   onError: (error: Error) => void,
   limits: {
+    readonly connections?: number;
     readonly queryTimeoutMs?: number;
     readonly idleTransactionMs?: number;
     readonly lifetimeMs?: number | undefined;
   } = {},
 ): SqlEngine<Tables> {
+  const timeoutMs = limits.queryTimeoutMs ?? RESPONSE_TIMEOUT_MS;
   const connections = new PostgresConnections(url, {
-    max: CONNECTIONS,
+    max: limits.connections ?? CONNECTIONS,
     connectionTimeoutMillis: 10_000,
-    query_timeout: limits.queryTimeoutMs ?? RESPONSE_TIMEOUT_MS,
+    query_timeout: timeoutMs,
     types: bigintTypes,
     applicationName: "relayer",
     lifetimeMs: limits.lifetimeMs,
     onError,
     onOutage: () => notifier.reconnect(),
   });
-  const dialect = new BoundedDialect(kyselyPool(connections), limits.idleTransactionMs ?? IDLE_TRANSACTION_MS);
+  const dialect = new BoundedDialect(
+    kyselyPool(connections, timeoutMs),
+    limits.idleTransactionMs ?? IDLE_TRANSACTION_MS,
+  );
   const db = new Kysely<Tables>({ dialect });
   const sender = { query: (text: string) => db.executeQuery(CompiledQuery.raw(text)) };
   const notifier = new PostgresNotifier(url, sender, onError, limits.lifetimeMs);
@@ -111,9 +122,9 @@ class BoundedDriver extends PostgresDriver {
 }
 
 /** Adapts the connections to Kysely. */
-function kyselyPool(connections: PostgresConnections): PostgresPool {
+function kyselyPool(connections: PostgresConnections, timeoutMs: number): PostgresPool {
   return {
-    connect: async () => bounded(await connections.connect().catch(rethrow), connections),
+    connect: async () => bounded(await connections.connect().catch(rethrow), connections, timeoutMs),
     end: () => connections.close(),
   } as PostgresPool;
 }
@@ -132,16 +143,39 @@ function rethrow(error: unknown): never {
 }
 
 /**
+ * Runs a statement under the server's timeout. A write outside a transaction gets one of its own, so that it is never
+ * committed after its caller has stopped waiting, for example because it was queued in a pooler.
+ */
+async function run(
+  client: PoolClient,
+  text: string,
+  values: readonly unknown[],
+  timeoutMs: number,
+): Promise<QueryResult> {
+  if (timeoutMs === 0 || client.getTransactionStatus() !== "I") return client.query(text, [...values]);
+  const limit = `set local statement_timeout = ${serverTimeoutMs(timeoutMs)}`;
+  if (BEGINS.test(text)) return client.query(`${text}; ${limit}`);
+  if (READ_ONLY.test(text)) return limitedQuery(client, text, values, timeoutMs);
+  await client.query(`begin; ${limit}`);
+  const result = await client.query(text, [...values]).catch(async (error: unknown): Promise<never> => {
+    if (!isOutage(error)) await client.query("rollback");
+    throw error;
+  });
+  await client.query("commit");
+  return result;
+}
+
+/**
  * Wraps a connection so that it runs no statement after an outage, not even the rollback of its transaction. The server
  * rolls back when the connection closes, and a late response could be mistaken for the result of the next statement.
  */
-function bounded(client: PoolClient, connections: PostgresConnections): PostgresPoolClient {
+function bounded(client: PoolClient, connections: PostgresConnections, timeoutMs: number): PostgresPoolClient {
   let outage: unknown;
   return {
     query: async (text: string, parameters: readonly unknown[]) => {
       if (outage !== undefined) rethrow(outage);
       try {
-        return await client.query(text, [...parameters]);
+        return await run(client, text, parameters, timeoutMs);
       } catch (error) {
         if (isOutage(error)) outage = error;
         return rethrow(error);

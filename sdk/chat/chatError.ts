@@ -1,5 +1,6 @@
 const MESSAGES = {
   UNAVAILABLE: "the Nostr relay is not responding: try again",
+  NO_SPACE: "the Nostr relay is out of disk space: ask its operator to free some",
   LIMITED: "too many requests: wait a minute",
   FULL: "this player's inbox for non-friends is full: ask them to add you",
   NO_CHAT: "this account has not enabled chat: ask its owner to enable it",

@@ -1,13 +1,19 @@
 import type { Filter } from "nostr-tools/filter";
 import * as z from "zod/mini";
-import { CHAT_KINDS, type FriendState } from "../../protocol/nostr/chat";
+import { NO_SPACE, CHAT_KINDS, type FriendState } from "../../protocol/nostr/chat";
 import { eventSchema, hex32, parseJson, type NostrEvent } from "../../protocol/nostr/nostr";
 import { RESPONSE_TIMEOUT_MS, RelayLink, type LinkHandlers } from "../nostr/relayLink";
 import { ChatError } from "./chatError";
 
 /** The maximum number of events to accept in response to one query. */
 const MAX_FOUND = 200;
-const CODES = { "rate-limited": "LIMITED", blocked: "FULL", mute: "NO_CHAT", error: "UNAVAILABLE" } as const;
+const CODES = {
+  [NO_SPACE]: "NO_SPACE",
+  "rate-limited": "LIMITED",
+  blocked: "FULL",
+  mute: "NO_CHAT",
+  error: "UNAVAILABLE",
+} as const;
 
 const frameSchema = z.union([
   z.tuple([z.literal("EVENT"), z.string(), eventSchema], z.int()),

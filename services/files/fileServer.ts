@@ -3,6 +3,7 @@ import type { FileServerStatus, NamedBy } from "../../protocol/api/fileServerApi
 import type { FileId } from "../../protocol/files/cid";
 import { Notifier } from "../../runtime/async/notifier";
 import { repeat } from "../../runtime/async/loop";
+import type { DiskReserve } from "../../runtime/files/diskReserve";
 import { HttpError } from "../../runtime/http/httpError";
 import { RateLimit } from "../../runtime/http/rateLimit";
 import type { Work } from "../../runtime/lifecycle";
@@ -49,6 +50,8 @@ export type FileServerSettings = Omit<FilesConfig, "host" | "port" | "directory"
 
 export interface FileServerPorts {
   readonly bucket: Bucket;
+  /** The reserve of the disk that holds the bucket. Undefined if the bucket is on another server. */
+  readonly disk?: Pick<DiskReserve, "allows"> | undefined;
   readonly indexer: IndexerPort;
   readonly chain: ChainPort;
   readonly clock: Clock;
@@ -99,7 +102,7 @@ export class FileServer {
     this.catalog = new Catalog(ports, this.bans, clock, changed);
     this.world = new WorldFiles(this.catalog, this.store, this.bans, settings.owner);
     this.games = new GameFiles(this.store, settings, chain, changed);
-    this.space = new Space(this.store, settings.maxBytes, this.bans, named, clock);
+    this.space = new Space(this.store, settings.maxBytes, this.bans, named, clock, ports.disk);
     this.peers = new Peers({ peers: settings.peers, blockMs }, this.space, this.store, clock, log);
     this.torrents = new Torrents(this.store, this.bans);
     this.allowance = new Allowance(settings.requestsPerSecond, clock);

@@ -1,6 +1,7 @@
 import * as z from "zod";
 import { CID } from "../../protocol/files/cid";
 import { publicHttpUrl } from "../../relayer/config/configSchema";
+import type { SharesDisk } from "../../runtime/files/diskReserve";
 import type { Listening } from "../../runtime/http/listen";
 import { address } from "../../runtime/json";
 
@@ -47,7 +48,7 @@ export const filesSettings = z.strictObject({
     .optional(),
 });
 
-export interface FilesConfig extends Readonly<z.output<typeof filesSettings>>, Listening {
+export interface FilesConfig extends Readonly<z.output<typeof filesSettings>>, Listening, SharesDisk {
   readonly directory: string;
   /** Trusted reverse proxies. */
   readonly proxies: readonly string[];

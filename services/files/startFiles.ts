@@ -2,6 +2,7 @@ import { AsyncLocalStorage } from "node:async_hooks";
 import { once } from "node:events";
 import type { FastifyInstance } from "fastify";
 import { VisitorRpc, type VisitorRpcConfig } from "../../runtime/chain/endpoints/visitorRpc";
+import { DiskReserve } from "../../runtime/files/diskReserve";
 import { clientOf, type Client } from "../../runtime/http/client";
 import { listen } from "../../runtime/http/listen";
 import type { Closable, Started } from "../../runtime/lifecycle";
@@ -34,6 +35,7 @@ export async function startFiles(config: FilesConfig, sources: FilesSources, log
   const chain = chainAt({ request, addressOf: sources.addressOf }, log);
   const fileServer = await FileServer.open(config, {
     bucket: await openBucket(config, log),
+    disk: config.s3 === undefined ? new DiskReserve(config.directory, config) : undefined,
     indexer,
     chain,
     clock,

@@ -25,6 +25,11 @@ export interface IndexedContract {
    * contract's other events do not count as activity on the chain.
    */
   readonly topics?: LogFilter["topics"];
+  /**
+   * The core contracts whose logs complete this contract's data, by name, each with handlers that run after the core's.
+   * A backfill of this contract reads those logs again, and runs only these handlers on them.
+   */
+  readonly observes?: Readonly<Record<string, AnyHandlers>>;
 }
 
 /** The range of blocks that the indexer is reading. */
@@ -55,7 +60,10 @@ interface IndexerLoop {
 export interface IndexerApp extends TableOwner {
   /** The application's own contracts, by their names in a deployment file. */
   readonly contracts: Readonly<Record<string, IndexedContract>>;
-  /** Handlers for the events of core contracts, by contract name. They run after the core's handlers. */
+  /**
+   * Handlers for the events of core contracts, by contract name. They run after the core's handlers, even before the
+   * application is deployed. Handlers that depend on the application's own events belong in `observes`.
+   */
   readonly coreHandlers?: Readonly<Record<string, AnyHandlers>>;
   /** Returns the application's deriver for a chain, or undefined if the chain lacks the contracts that it needs. */
   readonly deriver?: (chain: ChainSource) => LogDeriver | undefined;

@@ -30,6 +30,16 @@ export interface Cursor {
   readonly at: number;
 }
 
+/** The contracts of a chain that a database indexes. */
+export interface Sources {
+  /** The chain's number in event keys. Chains are numbered in the order in which they were added. */
+  readonly position: number;
+  /** The address of each contract by its name, and of each lockbox by its address. */
+  readonly addresses: Readonly<Record<string, string>>;
+  /** The next block to read for each address whose logs are not indexed up to the cursor. */
+  readonly behind: Readonly<Record<string, number>>;
+}
+
 /** A gateway's state for one remote chain. */
 export interface LaneEnd {
   readonly chainId: number;
@@ -92,6 +102,8 @@ export interface RollupState {
 export interface Entities {
   /** Indexing progress, keyed by chain ID. */
   cursor: Cursor;
+  /** The indexed contracts, keyed by chain ID. */
+  sources: Sources;
   /** A gateway's lane state, keyed by {@link laneId}. */
   lane: LaneEnd;
   /** Number of messages sent, keyed by lane and hour. */
@@ -237,7 +249,7 @@ export const collectionId = (gameId: number, leaf: number): string => `${gameId}
 
 export const replayId = (postedAt: number, hash: string): string => `${sortable(postedAt, 9)}:${hash}`;
 
-/** Returns an event's unique key, which sorts by time. `chain` is the chain's position in the configuration. */
+/** Returns an event's unique key, which sorts by time. `chain` is the chain's position in {@link Sources}. */
 export const eventKey = (time: number, chain: number, block: number, index: number): string =>
   sortable(time, 9) + sortable(chain, 2) + sortable(block, 10) + sortable(index, 6);
 

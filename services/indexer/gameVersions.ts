@@ -43,5 +43,8 @@ export async function knowsGames(
 ): Promise<boolean> {
   const ids = [...new Set(gameIds)].map(String);
   if ((await store.entities("game", ids)).size === ids.length) return true;
-  return ((await store.entity("cursor", chainId))?.block ?? -1) >= block;
+  const cursor = await store.entity("cursor", chainId);
+  const sources = await store.entity("sources", chainId);
+  const behind = sources?.behind[sources.addresses.GameRegistry ?? ""];
+  return (behind === undefined ? (cursor?.block ?? -1) : behind - 1) >= block;
 }

@@ -5,6 +5,7 @@ import { isBsc } from "../../protocol/chains";
 import type { ChainConfig, RelayerConfig } from "../../relayer/config/config";
 import type { Deployed } from "../../relayer/config/deploymentFile";
 import type { VisitorRpcConfig } from "../../runtime/chain/endpoints/visitorRpc";
+import type { SharesDisk } from "../../runtime/files/diskReserve";
 import type { Listening } from "../../runtime/http/listen";
 import type { StoreLocation } from "../../runtime/sql/sqlEngine";
 
@@ -24,7 +25,6 @@ export const indexerSettings = z.strictObject({
  */
 export function indexerChainOf(
   chain: ChainConfig & { readonly deploymentFile: Deployed },
-  position: number,
   more: readonly string[],
   visitorRpc: VisitorRpcConfig,
 ) {
@@ -33,7 +33,6 @@ export function indexerChainOf(
   const isVoted = votes !== undefined || isBsc(chain.chainId);
   return {
     name,
-    position,
     chainId,
     contracts,
     endpoints,
@@ -45,6 +44,8 @@ export function indexerChainOf(
     external,
     visitorRpc,
     lockboxes: [...new Set([...lockboxes.map(({ address }) => address), ...more.map((each) => each.toLowerCase())])],
+    /** The deployment blocks of the lockboxes in the deployment file, by address. */
+    lockboxBlocks: Object.fromEntries(lockboxes.map(({ address, block }) => [address, block])),
     /** Number of blocks between validator set changes. Undefined on a chain without BSC-style finality votes. */
     epochLength: isVoted ? (votes?.epochLength ?? BSC_RULES.epochLength) : undefined,
     /** Multiples of this block number are epoch headers both before and after every fork. */
@@ -56,7 +57,7 @@ export type IndexerChainConfig = Readonly<ReturnType<typeof indexerChainOf>>;
 
 /** Configuration of the indexer. It contains no private keys. */
 export interface IndexerConfig
-  extends Readonly<z.output<typeof indexerSettings>>, Listening, Pick<RelayerConfig, "peers"> {
+  extends Readonly<z.output<typeof indexerSettings>>, Listening, SharesDisk, Pick<RelayerConfig, "peers"> {
   /** Reverse proxies whose `X-Forwarded-For` is trusted. */
   readonly proxies: readonly string[];
   /** The file with the secret that signs the site's tokens. Without it, every client counts as anonymous. */
@@ -71,3 +72,6 @@ export interface IndexerConfig
 
 /** Name of the database in `directory` that stores the L1 queue entries for the replica. */
 export const QUEUE_FILE = "queue.sqlite";
+
+/** The size of the indexer's pool. Each loop can hold a connection while it waits to write, and requests need more. */
+export const INDEXER_CONNECTIONS = 10;

@@ -18,7 +18,7 @@ export function indexerData({ directory, store }: IndexerConfig): readonly DataI
     // The replica is copied first, because the indexer discards a replica that is ahead of its database.
     ...database({ sqlite: replica }, withSchemas(replicaSchema(replica))),
     ...database({ sqlite: join(directory, QUEUE_FILE) }, withSchemas(STORE_SCHEMA)),
-    // The indexer checks its own identity, because a new token or chain must not keep the other services from starting.
+    // The indexer checks its own identity, because a changed contract must not keep the other services from starting.
     ...database(store, { schemas: (kind) => indexerSchemas(kind, APPS) }),
     ...[REPLICA_FILES.lock, `${REPLICA_FILES.lock}-journal`].map((name) => rebuildable(join(directory, name))),
   ];

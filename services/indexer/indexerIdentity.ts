@@ -1,31 +1,25 @@
-import { id } from "ethers";
 import { sql, type Kysely } from "kysely";
 import { RelayerError } from "../../runtime/errors";
-import type { IndexerConfig } from "./indexerConfig";
+import { rebuildRemedy, type ChainContracts } from "./sources";
 
-/** Returns a hash of the chains and contracts that the indexer follows, which its database stores. */
-export function identityOf({ chains }: IndexerConfig): string {
-  const followed = chains.map(({ chainId, contracts, external, lockboxes }) => [
-    chainId,
-    contracts,
-    external,
-    lockboxes,
-  ]);
-  return id(JSON.stringify(followed));
+/** Identifies the network that a database belongs to, by the gateway of the first chain. */
+export const identityOf = ([home]: readonly ChainContracts[]): string =>
+  `${home?.chainId}:${home?.contracts.Gateway.address}`;
+
+/** Returns the identity that the indexer's database has recorded. In a database of 3.0.0, it is a hash. */
+export async function storedIdentity(db: Kysely<unknown>): Promise<string | undefined> {
+  const { rows } = await sql<{ body: string }>`select body from indexer_identity`.execute(db);
+  return rows[0]?.body;
 }
 
-/**
- * Returns true if the indexer's database has this identity, and false if it has none yet.
- * @throws STORE_INCOMPATIBLE if it has another one.
- */
-export async function hasIdentity(db: Kysely<unknown>, identity: string): Promise<boolean> {
-  const { rows } = await sql<{ body: string }>`select body from indexer_identity`.execute(db);
-  const [known] = rows;
-  if (known === undefined) return false;
-  if (known.body === identity) return true;
-  throw new RelayerError(
-    "STORE_INCOMPATIBLE",
-    "The indexer's database was created for other chains or other contracts. " +
-      "Configure an empty database, and the indexer will rebuild it from the chains.",
-  );
+export const isHash = (identity: string): boolean => identity.startsWith("0x");
+
+/** Returns the error for a database whose identity is not that of the configuration. */
+export function otherIdentity(stored: string): RelayerError {
+  const problem = isHash(stored)
+    ? "Release 3.0.0 created the indexer's database for other chains or contracts. Start the indexer once with the " +
+      "configuration that it last had, and then make your changes, unless a contract was replaced."
+    : "The indexer's database belongs to a network with another first chain or gateway. Restore the configuration, " +
+      "unless the network was replaced.";
+  return new RelayerError("STORE_INCOMPATIBLE", `${problem} ${rebuildRemedy()}`);
 }

@@ -43,6 +43,8 @@ const HISTORY_TABLES = `
 const CORE_MIGRATIONS: readonly IndexerMigration[] = [
   { name: "1.0", sql: TABLES },
   { name: "compact layer 2 history", sql: HISTORY_TABLES },
+  // Only the configuration can tell which contracts the earlier hash stands for, so `openIndexed` converts it.
+  { name: "sources instead of a hash", sql: "" },
 ];
 
 /** Range queries on IDs need byte order, regardless of the server's locale. */
@@ -51,7 +53,13 @@ const forPostgres = (sql: string): string =>
 
 function statementsOf(sql: string, kind: SqlEngine["kind"]): string[] {
   const inDialect = kind === "postgres" ? forPostgres(sql) : sql;
-  return inDialect.split(";");
+  return inDialect.split(";").filter((statement) => statement !== "");
+}
+
+/** Returns the names of the tables that the core's and the applications' migrations create. */
+export function indexerTables(apps: readonly TableOwner[]): readonly string[] {
+  const migrations = [...CORE_MIGRATIONS, ...apps.flatMap((app) => app.migrations ?? [])];
+  return migrations.flatMap(({ sql }) => sql.match(/(?<=create table )\w+/g) ?? []);
 }
 
 /** Returns the schemas of the indexer's database: first the core's, and then one for each application with tables. */

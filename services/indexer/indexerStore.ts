@@ -2,13 +2,14 @@ import { CompiledQuery, type Kysely } from "kysely";
 import { Notifier } from "../../runtime/async/notifier";
 import { RelayerError } from "../../runtime/errors";
 import { unusableFile } from "../../runtime/files/unusableFile";
-import { checkContent } from "../../runtime/sql/checkDatabase";
+import { checkContent, type DatabaseContent } from "../../runtime/sql/checkDatabase";
 import { migrate } from "../../runtime/sql/migrate";
 import { openEngine } from "../../runtime/sql/openEngine";
 import { sqliteFiles } from "../../runtime/sql/sqlite";
 import type { SqlEngine, StoreLocation } from "../../runtime/sql/sqlEngine";
 import type { Entities } from "./entities";
-import { hasIdentity } from "./indexerIdentity";
+import { INDEXER_CONNECTIONS } from "./indexerConfig";
+import { otherIdentity, storedIdentity } from "./indexerIdentity";
 import { indexerSchemas, type TableOwner } from "./indexerSchema";
 
 /** ID of the PostgreSQL advisory lock that serializes writers. The value is arbitrary. */
@@ -34,6 +35,11 @@ const REPLACES: Partial<Record<keyof Rows, string>> = {
 
 type Parameter = string | number | bigint | Buffer;
 
+/** Changes a database, in the transaction in which it receives another identity. */
+type Conversion = (store: IndexerStore) => Promise<void>;
+/** Returns how to take over a database with another identity, or undefined to refuse it. */
+export type Adoption = (stored: string) => Conversion | undefined;
+
 export function chunksOf<Item>(items: readonly Item[], size: number): Item[][] {
   return Array.from({ length: Math.ceil(items.length / size) }, (_, at) => items.slice(at * size, (at + 1) * size));
 }
@@ -54,8 +60,8 @@ export class IndexerStore {
   ) {}
 
   /**
-   * Opens or creates the database, and migrates it. Throws STORE_INCOMPATIBLE if it was created for a different
-   * `identity`, and DATA_TOO_NEW if a newer program has migrated it.
+   * Opens or creates the database, and migrates it. Throws STORE_INCOMPATIBLE if it has another `identity` that `adopt`
+   * does not accept, and DATA_TOO_NEW if a newer program has migrated it.
    * @param apps The applications whose tables the database holds, in addition to the core's.
    */
   static async open(
@@ -63,20 +69,52 @@ export class IndexerStore {
     identity: string,
     onIdleError: (error: Error) => void,
     apps: readonly TableOwner[] = [],
+    adopt: Adoption = () => undefined,
   ): Promise<IndexerStore> {
+    const conversionIn = async (db: Kysely<unknown>): Promise<Conversion | undefined> => {
+      const stored = await storedIdentity(db);
+      if (stored === undefined || stored === identity) return undefined;
+      const convert = adopt(stored);
+      if (convert === undefined) throw otherIdentity(stored);
+      return convert;
+    };
     let store: IndexerStore | undefined;
     try {
-      store = new IndexerStore(openEngine(location, onIdleError));
-      const schemas = indexerSchemas(store.engine.kind, apps);
-      await checkContent(store.engine, { schemas: () => schemas, requireOwner: ({ db }) => hasIdentity(db, identity) });
-      for (const schema of schemas) await migrate(store.engine, schema);
-      await store.write((inner) => inner.claim(identity));
+      store = new IndexerStore(openEngine(location, onIdleError, INDEXER_CONNECTIONS));
+      await store.migrate(apps, ({ db }) => conversionIn(db));
+      await store.write(async (inner) => {
+        const convert = await conversionIn(inner.db);
+        await convert?.(inner);
+        await inner.setIdentity(identity);
+      });
       return store;
     } catch (error) {
       await store?.close();
       throw error instanceof RelayerError || "postgres" in location
         ? error
         : unusableFile(sqliteFiles(location.sqlite), error);
+    }
+  }
+
+  /** Gives a database of any identity a new one, and runs `step` in the same transaction, which has no timeout. */
+  static async replace<Result>(
+    location: StoreLocation,
+    identity: string,
+    apps: readonly TableOwner[],
+    step: (store: IndexerStore) => Promise<Result>,
+  ): Promise<Result> {
+    const engine = openEngine(location, () => undefined);
+    const unlimited = engine.withoutTimeout?.();
+    try {
+      const store = new IndexerStore(unlimited ?? engine);
+      await store.migrate(apps);
+      return await store.write(async (inner) => {
+        await inner.setIdentity(identity);
+        return step(inner);
+      });
+    } finally {
+      await unlimited?.close();
+      await engine.close();
     }
   }
 
@@ -167,6 +205,14 @@ export class IndexerStore {
     return (await this.query<{ key: string }>(text, [subject]))[0]?.key ?? "";
   }
 
+  /** Returns the size of the unused pages in a SQLite file, which new rows fill first, or undefined for PostgreSQL. */
+  async reusableBytes(): Promise<number | undefined> {
+    if (this.engine.kind !== "sqlite") return undefined;
+    const text = "select freelist_count * page_size as bytes from pragma_freelist_count, pragma_page_size";
+    const [row] = await this.query<{ bytes: bigint }>(text);
+    return Number(row?.bytes);
+  }
+
   close(): Promise<void> {
     return this.engine.close();
   }
@@ -181,9 +227,14 @@ export class IndexerStore {
     return rows.map(({ id, body }) => [id, JSON.parse(body) as Entities[Kind]] as const);
   }
 
-  /** Records which chains and contracts the database indexes, or throws if it already indexes others. */
-  private async claim(identity: string): Promise<void> {
-    if (await hasIdentity(this.db, identity)) return;
+  private async migrate(apps: readonly TableOwner[], requireOwner?: DatabaseContent["requireOwner"]): Promise<void> {
+    const schemas = indexerSchemas(this.engine.kind, apps);
+    await checkContent(this.engine, { schemas: () => schemas, ...(requireOwner && { requireOwner }) });
+    for (const schema of schemas) await migrate(this.engine, schema);
+  }
+
+  private async setIdentity(identity: string): Promise<void> {
+    await this.query("delete from indexer_identity");
     await this.query("insert into indexer_identity values (?)", [identity]);
   }
 }

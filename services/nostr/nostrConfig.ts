@@ -2,6 +2,7 @@ import * as z from "zod";
 import type { ChatRealm } from "../../protocol/nostr/chat";
 import { httpUrl } from "../../relayer/config/configSchema";
 import type { VisitorRpcConfig } from "../../runtime/chain/endpoints/visitorRpc";
+import type { SharesDisk } from "../../runtime/files/diskReserve";
 import type { StoreLocation } from "../../runtime/sql/sqlEngine";
 
 const count = z.int("expected a whole number").min(1).max(1_000);
@@ -36,6 +37,8 @@ export interface NostrConfig extends Readonly<z.output<typeof nostrSettings>> {
 }
 
 /** Configuration of a Nostr relay that also stores events, as a site's relay does. */
-export interface StorageConfig extends ChatRealm, Pick<NostrConfig, "messageMegabytes"> {
+export interface StorageConfig extends ChatRealm, SharesDisk, Pick<NostrConfig, "messageMegabytes"> {
   readonly store: StoreLocation;
+  /** A folder on the disk whose reserve stored events must not use. */
+  readonly directory: string;
 }

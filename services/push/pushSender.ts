@@ -1,6 +1,6 @@
 import { hash } from "node:crypto";
 import { generateRequestDetails } from "web-push";
-import type { PushMessage, PushTarget } from "../../protocol/api/push";
+import { NO_ACCOUNT, type PushMessage, type PushTarget } from "../../protocol/api/push";
 import { within } from "../../runtime/async/abort";
 import { EndpointRedactor } from "../../runtime/chain/endpoints/endpointRedactor";
 import { describeError } from "../../runtime/errors";
@@ -17,6 +17,10 @@ const TIMEOUT_MS = 10_000;
 const GONE = [404, 410];
 /** Time for which a sent notification is remembered. It exceeds the life of a turn and of an invitation. */
 const REMEMBER_SECONDS = 2 * 86_400;
+/** The same for a deadline. It exceeds the time for which the indexer lists one. */
+const REMEMBER_DEADLINE_SECONDS = 60 * 86_400;
+/** The longest time for which push services keep a message. */
+const MAX_TTL_SECONDS = 28 * 86_400;
 /** Maximum length of a topic (RFC 8030, section 5.4). */
 const TOPIC_LENGTH = 32;
 /** Number of characters after which the body of a rejection is no longer read. */
@@ -33,6 +37,8 @@ export interface Notification {
   readonly message: PushMessage;
   /** Time for which a push service should keep the message while the device is offline. */
   readonly seconds: number;
+  /** Set if money depends on the message. If no device's push service takes it, it can be reported and sent again. */
+  readonly isDeadline?: true;
 }
 
 /** The parts of a layer 2 account that authorize a subscription. */
@@ -57,7 +63,7 @@ export interface SenderDeps {
 
 /**
  * Encrypts a message (RFC 8291) and sends it to each of an owner's devices. Delivery is not guaranteed. A failure is
- * logged, counted and not retried, because nothing in a game depends on a notification.
+ * logged and counted. It is retried only for a deadline, because nothing in a game depends on a notification.
  */
 export async function sendNotification(
   deps: SenderDeps,
@@ -68,7 +74,8 @@ export async function sendNotification(
   const subscriptions = await store.subscriptionsOf(notification.owner, notification.account);
   if (subscriptions.length === 0) return;
   await claimDelay.wait(signal);
-  const forgetAt = Math.floor(clock.now() / 1_000) + REMEMBER_SECONDS;
+  const rememberSeconds = notification.isDeadline ? REMEMBER_DEADLINE_SECONDS : REMEMBER_SECONDS;
+  const forgetAt = Math.floor(clock.now() / 1_000) + rememberSeconds;
   if (signal.aborted || !(await store.claim(notification.occasion, forgetAt))) return;
   const holders = new Map<number, Promise<Holder | undefined>>();
   const sending = subscriptions.map(async (subscription) => {
@@ -76,16 +83,20 @@ export async function sendNotification(
     // An endpoint is a secret, so only its host is logged.
     const host = URL.parse(target.endpoint)?.host;
     try {
-      if (!holders.has(account)) holders.set(account, api.account(account));
-      // The subscription is not deleted, because the browser may just have renewed it with a new key.
-      if (!isStillAuthorized(subscription, await holders.get(account))) return;
-      await deliver(deps, target, notification, signal);
+      if (account !== NO_ACCOUNT) {
+        const holder = await holders.getOrInsertComputed(account, () => api.account(account));
+        // The subscription is not deleted, because the browser may just have renewed it with a new key.
+        if (!isStillAuthorized(subscription, holder)) return false;
+      }
+      return await deliver(deps, target, notification, signal);
     } catch (error) {
       claimDelay.record(false);
       log.warn({ host, reason: describeError(error) }, "failed to send a notification");
+      return false;
     }
   });
-  await Promise.all(sending);
+  const outcomes = await Promise.all(sending);
+  if (notification.isDeadline && !outcomes.includes(true)) await store.release(notification.occasion);
 }
 
 /** Returns true if the account still has the subscriber's owner and key. An expired key stays in its slot, so it counts. */
@@ -94,30 +105,34 @@ function isStillAuthorized({ owner, signer }: Subscriber, holder: Holder | undef
   return holder.keys.some(({ address, gameId }) => address === signer && gameId === 0n);
 }
 
+/** Returns true if the push service has taken the message. */
 async function deliver(
   deps: SenderDeps,
   target: PushTarget,
   notification: Notification,
   signal: AbortSignal,
-): Promise<void> {
+): Promise<boolean> {
   const { store, hosts, metrics, claimDelay, log } = deps;
   const entry = findPushHost(hosts, target.endpoint);
   if (entry === undefined) {
     metrics.reportUnlisted(target.endpoint, log);
-    return store.unsubscribe(target.endpoint);
+    await store.unsubscribe(target.endpoint);
+    return false;
   }
   const { status, reason } = await post(deps, target, notification, signal).catch((error: unknown) => {
     metrics.count(entry, "failed");
     throw error;
   });
   claimDelay.record(true);
-  if (status < 300) return metrics.count(entry, "sent");
-  if (GONE.includes(status)) {
+  if (status < 300) metrics.count(entry, "sent");
+  else if (GONE.includes(status)) {
     metrics.count(entry, "gone");
-    return store.unsubscribe(target.endpoint);
+    await store.unsubscribe(target.endpoint);
+  } else {
+    metrics.count(entry, "failed");
+    log.warn({ host: new URL(target.endpoint).host, status, reason }, "a push service rejected a notification");
   }
-  metrics.count(entry, "failed");
-  log.warn({ host: new URL(target.endpoint).host, status, reason }, "a push service rejected a notification");
+  return status < 300;
 }
 
 async function post(
@@ -129,7 +144,8 @@ async function post(
   const payload = JSON.stringify(message);
   // A later message with the same topic replaces one that is still waiting for the device. The topic is not encrypted.
   const topic = hash("sha256", target.keys.auth + payload, "base64url").slice(0, TOPIC_LENGTH);
-  const options = { TTL: seconds, urgency: "high", topic, vapidDetails: { subject, ...store.keys } } as const;
+  const lifetime = Math.min(seconds, MAX_TTL_SECONDS);
+  const options = { TTL: lifetime, urgency: "high", topic, vapidDetails: { subject, ...store.keys } } as const;
   // The library's own sender is not used, because it connects to any address and buffers responses of any size.
   const upload = generateRequestDetails(target, payload, options);
   return within(TIMEOUT_MS, signal, async (timed) => {

@@ -1,5 +1,5 @@
 import { sql, type Kysely } from "kysely";
-import type { PushTarget } from "../../protocol/api/push";
+import { NO_ACCOUNT, type PushTarget } from "../../protocol/api/push";
 import { migrate, type StoreSchema } from "../../runtime/sql/migrate";
 import type { SqlEngine } from "../../runtime/sql/sqlEngine";
 import { encryptColumn, nameOf, type SecretColumn } from "../secrets/encryptColumn";
@@ -74,9 +74,9 @@ export interface VapidKeys {
 /** The player who authorized a subscription. */
 export interface Subscriber {
   readonly owner: string;
-  /** Leaf index of the layer 2 account that the request named. */
+  /** Leaf index of the layer 2 account that the request named, or `NO_ACCOUNT`. */
   readonly account: number;
-  /** Address of the session key that signed the request. */
+  /** Address of the key that signed the request. */
   readonly signer: string;
 }
 
@@ -138,7 +138,8 @@ export class PushStore {
       .onConflict((conflict) => conflict.column("endpoint").doUpdateSet(row))
       .execute();
     const rest = this.db.selectFrom("push_subscriptions").select("endpoint").where("endpoint", "!=", endpoint);
-    for (const others of [rest.where("account", "=", row.account), rest.where("owner", "=", owner)]) {
+    const ofAccount = account === NO_ACCOUNT ? [] : [rest.where("account", "=", row.account)];
+    for (const others of [...ofAccount, rest.where("owner", "=", owner)]) {
       const newest = others.orderBy("expires_at", "desc").limit(PUSH_LIMITS.perSubscriber - 1);
       await this.db
         .deleteFrom("push_subscriptions")
@@ -229,6 +230,26 @@ export class PushStore {
       .returning("id")
       .execute();
     return claimed.length > 0;
+  }
+
+  /** Makes the next sweep forget that a notification was sent, so that it can be claimed again. */
+  async release(id: string): Promise<void> {
+    await this.db.updateTable("push_sent").set({ expires_at: 0n }).where("id", "=", id).execute();
+  }
+
+  /** Returns one of the owners who have an expired subscription. */
+  async expiredOwner(now: number): Promise<string | undefined> {
+    const expired = this.db.selectFrom("push_subscriptions").where("expires_at", "<=", BigInt(now));
+    const row = await expired.select("owner").limit(1).executeTakeFirst();
+    return row?.owner;
+  }
+
+  /** Renews an owner's subscriptions that expire by `now`, or deletes them. */
+  async settleExpired(owner: string, now: number, isRenewed: boolean): Promise<void> {
+    const isExpired = sql<boolean>`owner = ${owner} and expires_at <= ${BigInt(now)}`;
+    const renewed = { expires_at: BigInt(now + PUSH_LIMITS.subscriptionSeconds) };
+    if (isRenewed) await this.db.updateTable("push_subscriptions").set(renewed).where(isExpired).execute();
+    else await this.db.deleteFrom("push_subscriptions").where(isExpired).execute();
   }
 
   /**

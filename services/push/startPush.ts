@@ -17,10 +17,11 @@ import { systemClock } from "../../runtime/systemClock";
 import { SequencerApi } from "../../sdk/layer2/sequencerApi";
 import { rulesOfCode } from "../../sdk/rules/ruleBook";
 import type { Rules } from "../../sdk/rules/rules";
-import { ask, type ServerError } from "../../sdk/site/server";
+import { ServerError, ask } from "../../sdk/site/server";
 import { INVITATIONS_SCHEMA, type InvitationTables } from "../web/invitations/invitationStore";
 import { SequencerFeed } from "../web/sequencerFeed";
 import { ClaimDelay } from "./claimDelay";
+import { DeadlineWatcher } from "./deadlineWatcher";
 import { invitationCalls } from "./invitationCalls";
 import { PushMetrics } from "./pushMetrics";
 import { addPushRoutes } from "./pushRoutes";
@@ -34,6 +35,8 @@ const INVITATIONS_MS = 2_000;
 /** How far back each search for invitations reaches beyond the previous one. It covers slow commits and clock skew. */
 const OVERLAP_MS = 10_000;
 const RELOAD_MS = 5_000;
+/** The interval at which the newest deadlines are read. All of them are read before each sweep. */
+const DEADLINES_MS = 15_000;
 const SWEEP_MS = 600_000;
 /** Each game's rules have an EVM instance of their own. */
 const CACHED_RULES = 32;
@@ -49,9 +52,10 @@ export interface PushConfig extends Listening {
   readonly hosts: readonly string[];
   /** The origin at which players reach the web app. */
   readonly origin: string | undefined;
-  /** URLs of the sequencer and of the site's web server. */
+  /** URLs of the sequencer, and of the site's web server and indexer. */
   readonly sequencer: string;
   readonly web: string;
+  readonly indexer: string;
   /** Reverse proxies whose `X-Forwarded-For` is trusted. */
   readonly proxies: readonly string[];
   readonly tokenSecretFile?: string | undefined;
@@ -64,6 +68,11 @@ export async function startPush(
   { clock = systemClock, request }: Pick<SenderDeps, "request"> & { readonly clock?: Clock } = {},
 ): Promise<Started> {
   const onError = (error: unknown): void => log.warn({ error }, "failed to process notifications");
+  // A site's indexer may start later than this service, and its own readiness check reports an outage.
+  const onIndexerError = (error: unknown): void =>
+    error instanceof ServerError && error.code === "SERVER_UNAVAILABLE"
+      ? log.info({ error }, "waiting for the indexer")
+      : onError(error);
   const engine = openEngine<PushTables>(config.store, onError);
   const invitations = openEngine<InvitationTables>(config.invitations, onError);
   const app = createHttpApi(config.proxies, log, config.tokenSecretFile);
@@ -84,8 +93,10 @@ export async function startPush(
     const metrics = new PushMetrics(hosts);
     const claimDelay = new ClaimDelay(clock);
     const sender = { store, api, subject, hosts, metrics, claimDelay, clock, log, request };
-    const notify = (notification: Notification): void =>
-      void sendNotification(sender, notification, closing.signal).catch(onError);
+    const send = (notification: Notification): Promise<void> => sendNotification(sender, notification, closing.signal);
+    const notify = (notification: Notification): void => void send(notification).catch(onError);
+    const indexer = { origin: config.indexer, fetcher: fetch };
+    const deadlines = new DeadlineWatcher({ indexer, store, clock, notify: send });
     const turns = new TurnWatcher({ store, api, clock, log, notify, rulesOf: rulesAt(config.web) });
     const feed = new SequencerFeed(config.sequencer, turns.topics, (...change) => turns.changed(...change));
     closables.unshift({ name: "feed", close: async () => feed.close() });
@@ -93,16 +104,17 @@ export async function startPush(
     const apiFor = ({ ip }: Client) => new SequencerApi(config.sequencer, fetchFor(anonymousClient(ip)));
     serveMetrics(app, metrics.registry);
     app.get("/health", async () => ({ alive: true }));
-    addPushRoutes(app, { store, hosts, metrics, log, turns, clock, apiFor });
+    addPushRoutes(app, { store, hosts, metrics, log, turns, deadlines, clock, apiFor });
     const every =
-      (milliseconds: number, step: () => Promise<void>): Work =>
+      (milliseconds: number, step: (signal: AbortSignal) => Promise<void>, report = onError): Work =>
       (signal) =>
         repeat(
-          () => step().then(() => clock.sleep(milliseconds, signal)),
-          { clock, maxBackoffMs: 10_000, onError },
+          () => step(signal).then(() => clock.sleep(milliseconds, signal)),
+          { clock, maxBackoffMs: 10_000, onError: report },
           signal,
         );
     let searchedAt = clock.now();
+    let sweptAt = -Infinity;
     const parts = [
       every(INVITATIONS_MS, async () => {
         const now = clock.now();
@@ -110,7 +122,19 @@ export async function startPush(
         searchedAt = now;
       }),
       every(RELOAD_MS, () => turns.reload()),
-      every(SWEEP_MS, () => store.sweep(Math.floor(clock.now() / 1_000))),
+      every(
+        DEADLINES_MS,
+        async (signal) => {
+          const isDue = clock.monotonic() >= sweptAt + SWEEP_MS;
+          await deadlines.scan(isDue ? Infinity : 1, signal);
+          if (!isDue) return;
+          const now = Math.floor(clock.now() / 1_000);
+          await deadlines.renewSubscriptions(now, signal);
+          await store.sweep(now);
+          sweptAt = clock.monotonic();
+        },
+        onIndexerError,
+      ),
       every(STEP_MS, () => {
         if (turns.topics.size > 0) feed.connect();
         feed.subscribe();

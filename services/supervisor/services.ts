@@ -101,7 +101,7 @@ export const SERVICES: Readonly<Record<string, Service>> = {
     start: async (site, log) => (await import("../identity/startIdentity")).startIdentity(site.identity, log),
   },
   push: {
-    description: "send Web Push notifications about turns and accepted invitations",
+    description: "send Web Push notifications about turns, invitations, savings accounts and cover claims",
     server: ({ push }) => push,
     ready: "/health",
     start: async (site, log) => (await import("../push/startPush")).startPush(site.push, log),

@@ -1,7 +1,7 @@
 import { join } from "node:path";
 import { ChainAccess } from "../../relayer/app/chainAccess";
 import { balanceCheck, type BalanceDeps } from "../../relayer/app/checks/balanceCheck";
-import { MIN_FREE_BYTES, dataDirectories, diskChecks } from "../../relayer/app/checks/diskChecks";
+import { dataDirectories, diskChecks } from "../../relayer/app/checks/diskChecks";
 import { failoverChecks } from "../../relayer/app/checks/failoverCheck";
 import { rollupCheck, sequencerCheck } from "../../relayer/app/checks/rollupChecks";
 import { quorumCheck, signerSetCheck } from "../../relayer/app/checks/signerSetChecks";
@@ -9,6 +9,7 @@ import { runCheck, type StateCheck } from "../../relayer/app/checks/stateCheck";
 import type { Finding } from "../../relayer/app/doctor/finding";
 import { Store } from "../../relayer/store/store";
 import { addressOf, type KeySource } from "../../runtime/config/keystore";
+import { fullReserve } from "../../runtime/files/diskReserve";
 import type { StoreLocation } from "../../runtime/sql/sqlEngine";
 import { systemClock as clock } from "../../runtime/systemClock";
 import { servicesOf } from "./services";
@@ -23,10 +24,12 @@ export function supervisorChecks(site: SiteConfig): readonly StateCheck[] {
   const [home] = chains;
   // Each service has a folder of its own name, and any of them can be mounted from another disk.
   const folders = ["", "proxy", ...servicesOf(site).map(({ name }) => name)];
+  // The alert fires when the services start to refuse work.
+  const minFreeBytes = fullReserve(site.indexer);
   return [
     quorumCheck(sponsor.relayer, new ChainAccess(home), home.registry as string, []),
     ...diskChecks([
-      ...folders.map((name) => ({ name: name || "site", path: join(directory, name), minFreeBytes: MIN_FREE_BYTES })),
+      ...folders.map((name) => ({ name: name || "site", path: join(directory, name), minFreeBytes })),
       ...dataDirectories(sponsor.relayer),
       ...(sequencer === undefined ? [] : dataDirectories(sequencer)),
     ]),

@@ -26,6 +26,7 @@ import { address } from "../../runtime/json";
 import { botsSettings, type BotsConfig } from "../bots/botsConfig";
 import { filesSettings, type FilesConfig } from "../files/filesConfig";
 import { identitySettings, type IdentityConfig } from "../identity/identityConfig";
+import { sequencerBytesOf } from "../../relayer/app/checks/diskChecks";
 import { indexerChainOf, indexerSettings, type IndexerConfig } from "../indexer/indexerConfig";
 import type { KeeperConfig } from "../keeper/keeperConfig";
 import { liveSettings, type LiveConfig } from "../live/liveConfig";
@@ -258,13 +259,15 @@ export function loadSiteConfig(path: string, env: NodeJS.ProcessEnv = {}): SiteC
     totalCallsPerSecond: totalCallsPerSecond / layout.webServers.length,
   }));
   const sharedRpc = perMachine[0] as VisitorRpcConfig;
+  const sequencerBytes = sequencerBytesOf(sequencer);
   const indexer: IndexerConfig = {
     ...file.indexer,
+    sequencerBytes,
     ...place(3, file.indexer),
     ...behindWeb,
     peers: file.peers,
     chains: chains.map((chain, at) =>
-      indexerChainOf(chain, at, file.chains[at]?.lockboxes ?? [], perMachine[at] as VisitorRpcConfig),
+      indexerChainOf(chain, file.chains[at]?.lockboxes ?? [], perMachine[at] as VisitorRpcConfig),
     ),
     store: storeOf("indexer"),
     directory: join(directory, "indexer"),
@@ -283,7 +286,7 @@ export function loadSiteConfig(path: string, env: NodeJS.ProcessEnv = {}): SiteC
     restoreMarker: join(directory, "sponsor", RESTORE_MARKER),
     ...sponsorContracts(chains[0].deploymentFile),
   };
-  const files = { ...filesOf(file, folder, directory), ...place(5, file.files), ...behindWeb };
+  const files = { ...filesOf(file, folder, directory), ...place(5, file.files), ...behindWeb, sequencerBytes };
   const nostr = {
     ...nostrOf(file, chains[0], folder, directory),
     ...place(6, file.nostr),
@@ -292,6 +295,8 @@ export function loadSiteConfig(path: string, env: NodeJS.ProcessEnv = {}): SiteC
     sequencer: sequencerUrl,
     rollup: (sponsor.relayer.rollup as RollupConfig).address,
     store: storeOf("nostr"),
+    directory,
+    sequencerBytes,
   };
   const identity = {
     ...identityOf(file, folder),
@@ -308,6 +313,7 @@ export function loadSiteConfig(path: string, env: NodeJS.ProcessEnv = {}): SiteC
     origin: file.origin,
     sequencer: sequencerUrl,
     web: urlOf(file.web),
+    indexer: urlOf(indexer),
     hosts: file.push.hosts,
     store: storeOf("push"),
     secretsKeyFile: nostr.keyFile,

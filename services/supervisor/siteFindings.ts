@@ -4,6 +4,7 @@ import { createServer } from "node:net";
 import { join } from "node:path";
 import { PAGE_PATHS_FILE } from "../../protocol/api/siteNetwork";
 import { ChainAccess } from "../../relayer/app/chainAccess";
+import { connectionFindings } from "../../relayer/app/doctor/connectionFindings";
 import { codeFinding, releaseFinding } from "../../relayer/app/doctor/contractFindings";
 import { databaseFindings, databaseUrlsOf } from "../../relayer/app/doctor/databaseFindings";
 import { diagnose, reserveFinding } from "../../relayer/app/doctor/doctor";
@@ -27,6 +28,7 @@ import { proxyFindings } from "./proxyFindings";
 import { servicesOf } from "./services";
 import { checkFindings } from "./siteChecks";
 import { urlOf, type SiteChain, type SiteConfig } from "./siteConfig";
+import { siteDemands } from "./siteConnections";
 import { siteMoves } from "./siteMoves";
 import { requireOrigin } from "./siteOrigins";
 import { ask, type SiteReport } from "./supervise";
@@ -231,6 +233,7 @@ export async function doctorFindings(site: SiteConfig, keys: KeyOptions, signal:
     ...(await chainFindings(site, keys, signal)),
     ...(await Promise.all(site.chains.map((chain) => codeReleaseFinding(chain, signal)))),
     await storesFinding(site),
+    ...(await connectionFindings(siteDemands(site))),
     ...(await launchFindings(site, signal)),
     await quorumFinding(site, signal),
   ];

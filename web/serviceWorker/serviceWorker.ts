@@ -17,7 +17,16 @@ declare const PAGE_SEGMENTS: readonly string[];
 /** A service worker cannot read the app's settings, so the app puts the language in the script's URL. */
 const language = location.search === "?zh-Hans" ? "zh-Hans" : "en";
 
-const pathOf = ({ kind, id }: PushMessage): string => `/${kind === "move" ? "table" : "i"}/${encodeURIComponent(id)}`;
+const PAGES: Readonly<Record<PushMessage["kind"], string>> = {
+  move: "/table",
+  invitation: "/i",
+  recovery: "/wallet/savings",
+  payment: "/wallet/savings",
+  claim: "/cover",
+  settlement: "/cover",
+};
+
+const pathOf = ({ kind, id }: PushMessage): string => `${PAGES[kind]}/${encodeURIComponent(id)}`;
 
 async function windowAt(path: string): Promise<WindowClient | undefined> {
   const windows = await self.clients.matchAll({ type: "window", includeUncontrolled: true });

@@ -1,13 +1,13 @@
 import { statSync } from "node:fs";
-import { statfs } from "node:fs/promises";
 import { dirname, join } from "node:path";
+import { measureDisk } from "../../../runtime/files/diskReserve";
 import { existingFolder } from "../../../runtime/files/unusableFile";
 import { followsRollup, type RelayerConfig } from "../../config/config";
 import { problemIf, type StateCheck } from "./stateCheck";
 
 const GIGABYTE = 1_000_000_000;
 /** The free space that every data directory needs. */
-export const MIN_FREE_BYTES = GIGABYTE;
+const MIN_FREE_BYTES = GIGABYTE;
 /**
  * The additional space that a sequencer needs, as a multiple of the checkpoint size. It covers two checkpoints and the
  * log written between them.
@@ -23,6 +23,10 @@ export interface DataDirectory {
   readonly minFreeBytes: number;
 }
 
+/** Returns the additional space that a relayer needs if it is a sequencer. */
+export const sequencerBytesOf = (config: RelayerConfig | undefined): number =>
+  CHECKPOINTS * (config?.rollup?.sequencer?.checkpointBytes ?? 0);
+
 /** Returns all directories that a relayer with this configuration writes to. */
 export function dataDirectories(config: RelayerConfig): readonly DataDirectory[] {
   const { store, rollup } = config;
@@ -31,7 +35,7 @@ export function dataDirectories(config: RelayerConfig): readonly DataDirectory[]
   return [
     ...entry("store", "sqlite" in store ? dirname(store.sqlite) : undefined),
     ...entry("layer 2", followsRollup(config) ? rollup?.directory : undefined),
-    ...entry("sequencer", rollup?.sequencer?.directory, CHECKPOINTS * (rollup?.sequencer?.checkpointBytes ?? 0)),
+    ...entry("sequencer", rollup?.sequencer?.directory, sequencerBytesOf(config)),
     ...entry("snapshots", followsRollup(config) ? rollup?.snapshots : undefined),
   ];
 }
@@ -39,13 +43,12 @@ export function dataDirectories(config: RelayerConfig): readonly DataDirectory[]
 const nearestExisting = (directory: string): string => existingFolder(join(directory, "file"));
 const gigabytes = (bytes: number): string => `${(bytes / GIGABYTE).toFixed(1)} GB`;
 
-/** Measures the disk that holds a directory. The free space excludes blocks that are reserved for the root user. */
+/** Measures the disk that holds a directory. */
 export async function diskSpace({ path, minFreeBytes }: DataDirectory) {
-  const { bavail, blocks, bsize } = await statfs(nearestExisting(path));
-  const free = bavail * bsize;
+  const { free, size } = await measureDisk(path);
   const isLow = free < minFreeBytes;
   const summary = `${gigabytes(free)} are free in ${path}${isLow ? `, less than ${gigabytes(minFreeBytes)}` : ""}`;
-  return { free, size: blocks * bsize, isLow, summary };
+  return { free, size, isLow, summary };
 }
 
 /** Returns one check for each disk that holds any of the directories. It is named after the most demanding of them. */

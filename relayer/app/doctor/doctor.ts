@@ -2,6 +2,7 @@ import type { ChainConfig, RelayerConfig } from "../../config/config";
 import { inspectStore } from "../../store/inspectStore";
 import { ChainAccess } from "../chainAccess";
 import { contractFindings, laneFinding, releaseFinding } from "./contractFindings";
+import { connectionFindings, relayerDemands } from "./connectionFindings";
 import { databaseFindings, databaseUrlsOf } from "./databaseFindings";
 import { diskSpaceFindings } from "./diskSpaceFindings";
 import { clockFindings, endpointFindings, withChains, type ChainUser } from "./endpointFindings";
@@ -131,6 +132,8 @@ export async function diagnose(
     ...(await operatorFindings(config, signal)),
     await storeFinding(config),
     ...(await databaseFindings(databaseUrlsOf(config))),
+    // A site counts the connections of all its services at once.
+    ...(user === "relayer" ? await connectionFindings(relayerDemands(config)) : []),
     ...(await Promise.all(diskSpaceFindings(config))),
     ...(publicUrl === undefined ? [] : [await publicUrlFinding(publicUrl, signal)]),
   ];

@@ -1,5 +1,6 @@
 import { spaceOf } from "../../../protocol/api/fileServerApi";
 import { blocksOf } from "../../../protocol/files/blocks";
+import type { DiskReserve } from "../../../runtime/files/diskReserve";
 import { HttpError } from "../../../runtime/http/httpError";
 import type { Clock } from "../../../runtime/ports";
 import { Mutex } from "../../../sdk/mutex";
@@ -12,6 +13,7 @@ import { PRIORITY, hasSize, keyOf, wrongBytes, type Want } from "./want";
 export const GRACE_MS = 7 * 86_400_000;
 const UNWANTED = "state/unwanted";
 const NO_ROOM = "Stake more COS and list the file, or ask the operator to list your game.";
+const LOW_DISK = "Its disk is almost full, so it takes no files until its operator frees up space.";
 
 /**
  * All files that are referenced on chain. `wants` lists the files to store, and `banned` lists the CIDs that banned
@@ -50,6 +52,7 @@ export class Space {
     private readonly bans: Bans,
     private readonly named: () => Promise<Named>,
     private readonly clock: Pick<Clock, "now">,
+    private readonly disk?: Pick<DiskReserve, "allows">,
   ) {}
 
   /** Discards the cached storage plan. Call this when the set of referenced files has changed. */
@@ -61,9 +64,12 @@ export class Space {
     return this.mutex.runExclusive(() => this.current());
   }
 
-  /** Throws FULL unless the file fits, either in free space or after evicting less important files. */
+  /** Throws FULL unless the file fits, if need be after evicting less important files, and spares the disk's reserve. */
   async requireRoom({ cid, priority }: Want, size: number): Promise<void> {
     await this.mutex.runExclusive(async () => {
+      if (!(await this.fitsDisk(spaceOf(size))) && (await this.store.find(cid)).size === undefined) {
+        throw full(LOW_DISK);
+      }
       const excess = (await this.store.used()) + spaceOf(size) - this.maxBytes;
       if (excess <= 0 || (await this.store.find(cid)).size !== undefined) return;
       if (!(await this.worse(priority, excess)).isEnough) throw full(NO_ROOM);
@@ -95,6 +101,7 @@ export class Space {
     };
     await this.mutex.runExclusive(async () => {
       const excess = (await this.store.used()) + lacking() - this.maxBytes;
+      if (lacking() > 0 && !(await this.fitsDisk(lacking()))) throw full(LOW_DISK);
       if (lacking() > 0 && excess > 0) await evict(excess, full(NO_ROOM));
       await write().catch(async (error: unknown) => {
         // The disk may be full before `maxBytes` is reached.
@@ -137,6 +144,10 @@ export class Space {
     const lines = unwanted.flatMap((cid) => (this.store.sizes.has(cid) ? [`${cid} ${since(cid)}`] : [])).join("\n");
     if (lines !== text) await this.store.bucket.put(UNWANTED, Buffer.from(lines));
     return ended.length;
+  }
+
+  private async fitsDisk(bytes: number): Promise<boolean> {
+    return this.disk === undefined || this.disk.allows(bytes);
   }
 
   private async markOwn(cid: string): Promise<void> {

@@ -1,3 +1,4 @@
+import { crc32 } from "node:zlib";
 import fastify, { type FastifyInstance, type FastifyReply, type FastifyRequest } from "fastify";
 import * as z from "zod";
 import type { Page } from "../../../protocol/api/indexerApi";
@@ -22,6 +23,9 @@ import { serializePipelinedRequests } from "../../../runtime/http/pipelining";
 import type { Log } from "../../../runtime/log/log";
 import { WITHOUT_SCHEMAS } from "../../../runtime/http/withoutSchemas";
 import type { ChainSource } from "../chainSource";
+import type { Cursor } from "../entities";
+import type { DiskGuard } from "../layer2/diskGuard";
+import { backfillsOf } from "../sources";
 import { chainReadSchema } from "./chainReads";
 import { csvOf } from "./csv";
 import { addEventStream } from "./eventStream";
@@ -48,6 +52,7 @@ const CHARACTERS_PER_REQUEST = 50_000;
 export interface IndexerSources extends Omit<Indexer, "chains" | "home"> {
   readonly chains: readonly ChainSource[];
   readonly home: ChainSource | undefined;
+  readonly disk: Pick<DiskGuard, "paused">;
 }
 
 /** Builds the indexer's HTTP server without starting to listen. */
@@ -109,10 +114,34 @@ export function buildIndexerApi(indexer: IndexerSources, log: Log): FastifyInsta
   });
   app.get("/health", async () => ({ alive: true }));
   app.get("/ready", async (_request, reply) => {
-    const reasons = await lagsOf(indexer);
+    const reasons = [...(await lagsOf(indexer)), ...(await backfillsIn(indexer))];
+    const { paused = "nothing" } = indexer.disk;
+    if (paused !== "nothing") reasons.push(`the disk is almost full, so the indexing of ${paused} is paused`);
     return reply.status(reasons.length === 0 ? 200 : 503).send({ ready: reasons.length === 0, reasons });
   });
   return app;
+}
+
+/** Returns a message for each contract whose older blocks are still being read. */
+async function backfillsIn({ config, store }: IndexerSources): Promise<readonly string[]> {
+  const all = await store.entitiesUnder("sources");
+  return config.chains.flatMap((chain) =>
+    backfillsOf(chain, all.get(`${chain.chainId}`)).map(
+      ({ id, block }) => `${id} on ${chain.name} is being backfilled from block ${block}`,
+    ),
+  );
+}
+
+/** Returns an ETag that changes whenever more blocks or batches have been indexed. */
+async function progressTag({ store }: IndexerSources): Promise<string> {
+  const text = "select kind, id, body from indexer_entities where kind in ('cursor', 'sources') order by kind, id";
+  const rows = await store.query<Record<"kind" | "id" | "body", string>>(text);
+  const parts = rows.map(({ kind, id, body }) => {
+    if (kind === "sources") return crc32(body);
+    const { block, time } = JSON.parse(body) as Cursor;
+    return `${id}-${block}-${time}`;
+  });
+  return `"${parts.join(".")}"`;
 }
 
 /** Returns a message for each chain that is not indexed up to a recent block. */
@@ -155,8 +184,7 @@ class RouteDispatcher {
     if (route.cost === "live") return handler();
     if (route.cost === "remote") return this.remote(request, handler);
     if (route.cost === "shared") return Object.keys(given).length === 0 ? this.share(route.path, handler) : handler();
-    const cursors = await this.indexer.store.entitiesUnder("cursor");
-    const tag = `"${[...cursors].map(([chain, { block, time }]) => `${chain}-${block}-${time}`).join(".")}"`;
+    const tag = await progressTag(this.indexer);
     if (request.headers["if-none-match"] === tag) return reply.header("etag", tag).status(304).send();
     const body = await handler();
     return reply.header("etag", tag).send(body);

@@ -1,27 +1,26 @@
-import type { FunctionTaking } from "../../../protocol/contractAbi";
+import { isDeepStrictEqual } from "node:util";
 import { GATEWAY } from "../../../protocol/abi/gateway";
-import { QSC, type QSCAbi } from "../../../protocol/abi/qsc";
-import { QSC_FACTORY } from "../../../protocol/abi/qscFactory";
 import type { WholeMessage } from "../../../protocol/api/indexerApi";
-import { shorten } from "../../../protocol/shorten";
-import type { ChainLog, Clock, LogFilter, LogPage, VerifiedBlock } from "../../../runtime/ports";
-import { sortLogs } from "../../../runtime/chain/logs/logQuery";
-import type { LogDeriver } from "../app";
-import { APPS } from "../apps/apps";
-import { logsUpTo, type ChainSource } from "../chainSource";
+import { RelayerError } from "../../../runtime/errors";
+import type { Clock } from "../../../runtime/ports";
+import { Mutex } from "../../../sdk/mutex";
+import type { ChainSource } from "../chainSource";
 import { Changes } from "../changes";
-import { CONTRACTS, handlersOf, subjectsOf } from "./contracts";
-import { decodeLog, decodeAnyLog } from "./decodeLog";
-import { eventKey } from "../entities";
-import { type Occurrence, dispatch } from "../handlers/handler";
-import { chunksOf, type IndexerStore } from "../indexerStore";
-import { messageOf } from "../handlers/laneHandlers";
+import { decodeLog } from "./decodeLog";
+import type { Cursor, Sources } from "../entities";
+import type { IndexerStore } from "../indexerStore";
+import { attachTransfers, messageOf } from "../handlers/laneHandlers";
+import { backfillsOf, configuredSources, firstBlockOf, gatewaysOf, requireSameAddresses } from "../sources";
+import { RangeReader, type Range, type RangeResult } from "./rangeReader";
 
-const HEADERS_AT_ONCE = 16;
 const MAX_SEEN = 100;
-const NAME_CHARACTERS = 64;
-const TOKENS = ["COSToken", "QSC", "Lockbox"];
 const MESSAGE_SENT = GATEWAY.getEvent("MessageSent").topicHash;
+
+/** The state of the database on which a step builds. */
+interface Progress extends Pick<Range, "gateways"> {
+  readonly cursor: Cursor | undefined;
+  readonly sources: Sources;
+}
 
 /** Indexes the finalized blocks of one chain into the database. */
 export class ChainFollower {
@@ -31,38 +30,72 @@ export class ChainFollower {
    */
   seen: readonly WholeMessage[] = [];
   private isCurrent = false;
-  private readonly derivers: readonly LogDeriver[];
+  private readonly ranges: RangeReader;
+  /** Makes the two kinds of steps take turns, so that a backfill can reach the cursor before that moves on. */
+  private readonly turns = new Mutex();
 
   constructor(
     private readonly chain: ChainSource,
-    private readonly deps: {
-      readonly store: IndexerStore;
-      readonly gateways: Occurrence["gateways"];
-      readonly clock: Pick<Clock, "now">;
-    },
+    private readonly deps: { readonly store: IndexerStore; readonly clock: Pick<Clock, "now"> },
   ) {
-    this.derivers = APPS.flatMap((app) => app.deriver?.(chain) ?? []);
+    this.ranges = new RangeReader(chain, deps.store);
   }
 
   /** Indexes the next range of blocks atomically. Returns true if more finalized blocks are waiting. */
-  async step(signal: AbortSignal): Promise<boolean> {
-    const { store } = this.deps;
-    const { chainId, contracts } = this.chain.config;
-    const final = await this.chain.reader.finalized(signal);
-    const cursor = await store.entity("cursor", chainId);
-    const from = BigInt(
-      cursor === undefined ? Math.min(...Object.values(contracts).map(({ block }) => block)) : cursor.block + 1,
-    );
-    const changes = new Changes();
-    const reached = from > final.number ? cursor : await this.read(from, final, changes, signal);
-    if (reached === undefined) return false;
-    changes.set("cursor", chainId, { ...reached, at: this.now() });
-    await store.write(async (inner) => {
-      // Another process may have stored these blocks meanwhile.
-      if ((await inner.entity("cursor", chainId))?.block === cursor?.block) await changes.write(inner);
+  step(signal: AbortSignal): Promise<boolean> {
+    return this.turns.runExclusive(async () => {
+      const { config, reader } = this.chain;
+      const final = await reader.finalized(signal);
+      const progress = await this.progressIn(this.deps.store);
+      const { cursor, sources } = progress;
+      const from = cursor === undefined ? firstBlockOf(config) : cursor.block + 1;
+      const configured = configuredSources(config).map(({ address }) => address);
+      const selected = new Set(configured.filter((address) => sources.behind[address] === undefined));
+      const range = { from: BigInt(from), to: final.number, final, selected };
+      const read = from > final.number ? undefined : await this.read(range, progress, signal);
+      const reached = read ?? cursor;
+      if (reached === undefined) return false;
+      const changes = read?.changes ?? new Changes();
+      changes.set("cursor", config.chainId, { block: reached.block, time: reached.time, at: this.now() });
+      if (read !== undefined) changes.update("sources", config.chainId, (now) => now && skipping(now, selected, from));
+      await this.deps.store.write(async (store) => {
+        // Another process may have stored these blocks, added a contract or finished a backfill meanwhile.
+        if (isDeepStrictEqual(basisOf(await this.progressIn(store)), basisOf(progress))) await changes.write(store);
+      });
+      this.isCurrent = reached.block >= final.number;
+      return !this.isCurrent;
     });
-    this.isCurrent = reached.block >= final.number;
-    return !this.isCurrent;
+  }
+
+  /**
+   * Indexes the next range of blocks atomically for the contracts that are furthest behind the cursor. Once they reach
+   * it, `step` takes them over. Returns true if there was such a range.
+   */
+  backfill(signal: AbortSignal): Promise<boolean> {
+    return this.turns.runExclusive(async () => {
+      const { config, reader } = this.chain;
+      const progress = await this.progressIn(this.deps.store);
+      const { cursor, sources } = progress;
+      const waiting = backfillsOf(config, sources);
+      if (cursor === undefined || waiting.length === 0) return false;
+      const final = await reader.finalized(signal);
+      // Another process may have stored later blocks.
+      if (final.number < cursor.block) return false;
+      const from = Math.min(...waiting.map(({ block }) => block));
+      const selected = new Set(waiting.flatMap(({ address, block }) => (block === from ? [address] : [])));
+      const to = Math.min(cursor.block, ...waiting.flatMap(({ block }) => (block > from ? [block - 1] : [])));
+      const range = { from: BigInt(from), to: BigInt(to), final, selected };
+      const { changes, transfers, block } = await this.read(range, progress, signal);
+      await this.deps.store.write(async (store) => {
+        const now = await this.progressIn(store);
+        // Another process may have stored this range, or added a contract or a chain, meanwhile.
+        if (!isDeepStrictEqual([now.sources, now.gateways], [sources, progress.gateways])) return;
+        changes.set("sources", config.chainId, advanced(sources, selected, block + 1, now.cursor ?? cursor));
+        await changes.write(store);
+        await attachTransfers(store, transfers);
+      });
+      return true;
+    });
   }
 
   /** Refreshes `seen`. The whole list is replaced, so messages that a reorg removed disappear from it. */
@@ -94,120 +127,46 @@ export class ChainFollower {
     return Math.floor(this.deps.clock.now() / 1_000);
   }
 
-  private async read(from: bigint, final: VerifiedBlock, changes: Changes, signal: AbortSignal) {
-    const { chainId, contracts, external, lockboxes } = this.chain.config;
-    const tokens = await this.deps.store.entitiesUnder("token", `${chainId}:`);
-    const names = new Map([
-      ...Object.entries(contracts)
-        .filter(([name]) => name in CONTRACTS)
-        .map(([name, { address }]) => [address, name] as const),
-      ...lockboxes.map((address) => [address, "Lockbox"] as const),
-      ...[...tokens].map(([address, { contract }]) => [address, contract] as const),
-    ]);
-    const addLogs = (page: LogPage, addresses: readonly string[], topics?: LogFilter["topics"]): Promise<LogPage> =>
-      this.addLogs(page, addresses, from, signal, topics);
-    const filtered = Object.entries(external).filter(([name]) => CONTRACTS[name]?.topics !== undefined);
-    let page: LogPage = { logs: [], to: final.number };
-    for (const [name, { address }] of filtered) page = await addLogs(page, [address], CONTRACTS[name]?.topics);
-    page = await addLogs(page, [...names.keys()]);
-    const created = page.logs
-      .flatMap((log) => (names.get(log.address) === "QSCFactory" ? (decodeLog(QSC_FACTORY, log) ?? []) : []))
-      .flatMap(({ name, args }) => (name === "QSCCreated" ? [args.token] : []));
-    page = await addLogs(page, created);
-    for (const address of created) names.set(address, "QSC");
-    this.chain.watched = [...names.keys()];
-    // These contracts are not watched, because other projects' events would appear in most blocks.
-    for (const [name, { address }] of filtered) names.set(address, name);
-    for (const derive of this.derivers) page = await derive(page, { final, names, addLogs }, signal);
-    const { logs, to } = page;
-    for (const address of new Set(logs.map((log) => log.address))) {
-      const contract = names.get(address) as string;
-      if (!TOKENS.includes(contract) || tokens.has(address)) continue;
-      const totals = { links: [], backing: "0", supply: "0", onTheWay: "0" };
-      changes.set("token", `${chainId}:${address}`, {
-        chainId,
-        address,
-        contract,
-        ...totals,
-        ...(await this.describe(contract, address, final, signal)),
-      });
-    }
-    const times = await this.timesOf([...logs.map(({ blockNumber }) => blockNumber), to], signal);
-    const shared = {
-      changes,
-      transfers: new Map(),
-      gateways: this.deps.gateways,
-      now: this.now(),
-    };
-    for (const log of logs) {
-      this.handle(log, names.get(log.address) as string, times.get(log.blockNumber) as number, shared);
-    }
-    return { block: Number(to), time: times.get(to) as number };
-  }
-
-  private handle(
-    log: ChainLog,
-    contract: string,
-    time: number,
-    shared: Pick<Occurrence, "changes" | "transfers" | "gateways" | "now">,
-  ): void {
-    const { chainId, position } = this.chain.config;
-    const known = CONTRACTS[contract];
-    const decoded = known && decodeAnyLog(known.abi, log);
-    if (decoded === undefined) return;
-    const { name, args } = decoded;
-    const place = { block: Number(log.blockNumber), time, transaction: log.transactionHash };
-    const event = {
-      key: eventKey(time, position, place.block, log.logIndex),
-      chainId,
-      contract,
-      emitter: log.address,
-      name,
-      args,
-      ...place,
-    };
-    const subjects = subjectsOf(contract, decoded);
-    const text = (arg: string) => args[arg] as string;
-    const number = (arg: string) => Number(args[arg]);
-    for (const handlers of handlersOf(contract)) {
-      dispatch(handlers, { place, data: log.data, subjects, text, number, ...event, ...shared });
-    }
-    shared.changes.add(event, subjects);
-  }
-
-  /** See `BlockRange.addLogs`. */
-  private async addLogs(
-    page: LogPage,
-    addresses: readonly string[],
-    from: bigint,
+  private read(
+    range: Pick<Range, "from" | "to" | "final" | "selected">,
+    { sources: { position }, gateways }: Progress,
     signal: AbortSignal,
-    topics?: LogFilter["topics"],
-  ): Promise<LogPage> {
-    // A filter without addresses would match all logs.
-    if (addresses.length === 0) return page;
-    const { logs, to } = await this.chain.logs(addresses, from, page.to, signal, topics);
-    return { logs: sortLogs([...logsUpTo(page.logs, to), ...logs]), to };
+  ): Promise<RangeResult> {
+    return this.ranges.read({ ...range, position, gateways, now: this.now() }, signal);
   }
 
-  private async timesOf(blocks: readonly bigint[], signal: AbortSignal): Promise<ReadonlyMap<bigint, number>> {
-    const times = new Map<bigint, number>();
-    for (const some of chunksOf([...new Set(blocks)], HEADERS_AT_ONCE)) {
-      await Promise.all(
-        some.map(async (block) => times.set(block, Number(await this.chain.reader.timestampOf(block, signal)))),
-      );
+  private async progressIn(store: IndexerStore): Promise<Progress> {
+    const { config } = this.chain;
+    const all = await store.entitiesUnder("sources");
+    const sources = all.get(`${config.chainId}`);
+    if (sources === undefined) {
+      throw new RelayerError("STORE_INCOMPATIBLE", "The indexer's database has been rebuilt. Restart the indexer.");
     }
-    return times;
+    requireSameAddresses(config, sources);
+    return { cursor: await store.entity("cursor", config.chainId), sources, gateways: gatewaysOf(all) };
   }
+}
 
-  private async describe(contract: string, address: string, block: VerifiedBlock, signal: AbortSignal) {
-    // The locked token can be any contract, so the name comes from the lockbox's counterparts instead.
-    if (contract === "Lockbox") return { symbol: "units", name: "Lockbox", decimals: 0 };
-    const call = (name: FunctionTaking<QSCAbi, []>): Promise<string> =>
-      this.chain.reader.callAt(address, QSC.encodeFunctionData(name), block, signal);
-    // Decode leniently, because the issuer chooses these bytes and they may not be valid UTF-8.
-    const text = (response: string): string =>
-      shorten(Buffer.from(response.slice(130), "hex").toString("utf8").replaceAll("\0", ""), NAME_CHARACTERS);
-    const [symbol, name, decimals] = await Promise.all([call("symbol"), call("name"), call("decimals")]);
-    return { symbol: text(symbol), name: text(name), decimals: Number(decimals) };
-  }
+/** Returns the parts of the progress that decide which blocks and contracts `step` reads, and what their logs mean. */
+function basisOf({ cursor, sources, gateways }: Progress): unknown {
+  return [cursor?.block, sources.addresses, Object.keys(sources.behind), gateways];
+}
+
+/** Marks the contracts that a step has left out. One that the configuration lacks is backfilled if it returns. */
+function skipping(sources: Sources, selected: ReadonlySet<string>, from: number): Sources {
+  const isSkipped = (address: string): boolean => !selected.has(address) && sources.behind[address] === undefined;
+  const skipped = Object.values(sources.addresses).filter(isSkipped);
+  if (skipped.length === 0) return sources;
+  return {
+    ...sources,
+    behind: { ...sources.behind, ...Object.fromEntries(skipped.map((address) => [address, from])) },
+  };
+}
+
+/** Records the next block of the backfilled contracts, or that they have reached the cursor. */
+function advanced(sources: Sources, selected: ReadonlySet<string>, next: number, cursor: Cursor): Sources {
+  const blocks = Object.entries(sources.behind).map(
+    ([address, block]) => [address, selected.has(address) ? next : block] as const,
+  );
+  return { ...sources, behind: Object.fromEntries(blocks.filter(([, block]) => block <= cursor.block)) };
 }

@@ -3,13 +3,15 @@ import type { GatewayAbi } from "../../../protocol/abi/gateway";
 import type { IndexedFields } from "../../../protocol/api/indexedEvents";
 import { extend, messageSeed, resultLeaf, resultSeed } from "../../../protocol/crosschain/hashChain";
 import { hexToBytes } from "../../../protocol/hex";
-import type { IndexedDelivery, Place, WholeMessage } from "../../../protocol/api/indexerApi";
+import type { IndexedDelivery, IndexedMessage, Place, WholeMessage } from "../../../protocol/api/indexerApi";
 import { DEFAULT_GAS_LIMIT } from "../../../protocol/crosschain/message";
 import { ATTRIBUTES } from "../../../protocol/abi/attributes";
 import { packMessage, partsOfId, recordOf } from "../../../protocol/api/indexedMessage";
 import { RelayerError } from "../../../runtime/errors";
 import { opposite } from "../../../relayer/cassini/lane";
 import { laneId, plus, type LaneEnd } from "../entities";
+import type { IndexerStore } from "../indexerStore";
+import { rebuildRemedy } from "../sources";
 import type { Handlers, Occurrence } from "./handler";
 
 /** Number of wei in one unit of a lane's fee parameters. */
@@ -44,7 +46,7 @@ export function messageOf(args: IndexedFields<GatewayAbi, "MessageSent">, sent: 
 function missing({ chainId, block }: Occurrence, what: string): RelayerError {
   const message =
     `The RPC endpoints of chain ${chainId} omitted ${what} before block ${block}. ` +
-    "If this persists, rebuild the indexer's database with other endpoints.";
+    `If this persists, configure other endpoints and rebuild the indexer's database. ${rebuildRemedy()}`;
   return new RelayerError("LOGS_INCOMPLETE", message, { retriable: true, alert: true });
 }
 
@@ -59,16 +61,44 @@ function deliveryOf({ place, number, text }: Occurrence<"first" | "last" | "fail
   return { ...place, first: number("first"), last: number("last"), failures: text("failures"), payout: text("payout") };
 }
 
+/** Throws CONFIG_INVALID if a lane leads to an indexed chain, but not to its indexed gateway. */
+export function requireGateway(
+  gateways: Occurrence["gateways"],
+  source: number,
+  target: number,
+  gateway: string,
+): void {
+  if ((gateways.get(target) ?? gateway) === gateway) return;
+  const message =
+    `The lane from chain ${source} points to the gateway ${gateway}. ` +
+    `Configure the deployment of chain ${target} that contains this gateway.`;
+  throw new RelayerError("CONFIG_INVALID", message, { alert: true });
+}
+
+/** Adds token transfers, by message ID, to messages that were stored before their token or lockbox was indexed. */
+export async function attachTransfers(store: IndexerStore, transfers: Occurrence["transfers"]): Promise<void> {
+  for (const [id, transfer] of transfers) {
+    const { source, target, seq } = partsOfId(id);
+    const text = "select key, body from indexer_messages where lane = ? and seq = ?";
+    const [row] = await store.query<Record<"key" | "body", string>>(text, [laneId(source, target), seq]);
+    if (row === undefined) continue;
+    const { finalAt, ...message } = JSON.parse(row.body) as IndexedMessage;
+    // A lockbox that uses another gateway has sent a different message.
+    if (message.id !== id) continue;
+    const body = JSON.stringify({ ...message, transfer, finalAt });
+    await store.query("update indexer_messages set body = ? where key = ?", [body, row.key]);
+    for (const address of [transfer.from, transfer.to]) {
+      const insert = "insert into indexer_subjects values (?, 'MessageSent', ?) on conflict do nothing";
+      await store.query(insert, [address, row.key]);
+    }
+  }
+}
+
 export const LANE_HANDLERS: Handlers<GatewayAbi> = {
   LaneAdded({ changes, chainId, emitter, gateways, number, text }) {
     const remote = number("chainId");
     const targetGateway = text("gateway");
-    if ((gateways.get(remote) ?? targetGateway) !== targetGateway) {
-      const message =
-        `The lane from chain ${chainId} points to the gateway ${targetGateway}. ` +
-        `Configure the deployment of chain ${remote} that contains this gateway.`;
-      throw new RelayerError("CONFIG_INVALID", message, { alert: true });
-    }
+    requireGateway(gateways, chainId, remote, targetGateway);
     const ends = {
       sourceChainId: BigInt(chainId),
       sourceGateway: emitter,

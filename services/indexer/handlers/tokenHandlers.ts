@@ -41,6 +41,13 @@ function arrive(event: Occurrence<"amount">, id: string): void {
   });
 }
 
+/** Returns the entry in a token's `links` for the interoperable address of a counterpart. */
+export function linkOf(counterpart: string, gateways: Occurrence["gateways"]): string {
+  const { chainId, account } = parseInteroperableAddress(counterpart);
+  // An issuer can link to any number of chains, so all chains that are not indexed share one entry.
+  return gateways.has(Number(chainId)) ? `${chainId}:${account.toLowerCase()}` : "elsewhere";
+}
+
 /** Event handlers for COS, for tokens created by `QSCFactory`, and for lockboxes. */
 export const TOKEN_HANDLERS: Handlers<COSTokenAbi | QSCAbi | LockboxAbi> = {
   Transfer(event) {
@@ -69,9 +76,7 @@ export const TOKEN_HANDLERS: Handlers<COSTokenAbi | QSCAbi | LockboxAbi> = {
   Paused: (event) => change(event, () => ({ pausedSince: event.time })),
   Unpaused: (event) => change(event, () => ({ pausedSince: undefined })),
   LinkRegistered(event) {
-    const { chainId, account } = parseInteroperableAddress(event.text("counterpart"));
-    // An issuer can link to any number of chains, so all chains that are not indexed share one entry.
-    const link = event.gateways.has(Number(chainId)) ? `${chainId}:${account.toLowerCase()}` : "elsewhere";
+    const link = linkOf(event.text("counterpart"), event.gateways);
     change(event, ({ links }) => ({ links: [...new Set([...links, link])] }));
   },
   Exchanged(event) {

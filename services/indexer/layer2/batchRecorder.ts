@@ -21,6 +21,7 @@ import { Changes } from "../changes";
 import { LAYER2, LAYER2_POSITION, ONLY, eventKey, replayId } from "../entities";
 import type { IndexerConfig } from "../indexerConfig";
 import type { IndexerStore } from "../indexerStore";
+import { rebuildRemedy } from "../sources";
 import { countSale, recordCollection } from "./gameStats";
 import { HistoryWriter, deleteHistory, encodeReplay } from "./history";
 import { describeStep, fieldsOf, ownerOf, resultOf, saleOf } from "./layer2Events";
@@ -101,7 +102,7 @@ export async function recordBatch(
       if (invalidSegment !== undefined) return;
       const message =
         `Batch ${batch.number} does not follow the last indexed batch. ` +
-        "Restart the indexer. If this persists, rebuild its database.";
+        `Restart the indexer. If this persists, rebuild its database. ${rebuildRemedy(" --layer2")}`;
       throw new RelayerError("STORE_INCOMPATIBLE", message, { alert: true });
     }
     await changes.write(inner);

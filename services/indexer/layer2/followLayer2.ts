@@ -10,12 +10,21 @@ import type { ReplicaStorage } from "../../../relayer/layer2/replica/replicaStor
 import { RollupRunner } from "../../../relayer/layer2/runFollower";
 import { Store } from "../../../relayer/store/store";
 import { recordBatch } from "./batchRecorder";
+import type { DiskGuard } from "./diskGuard";
 import type { ChainSource } from "../chainSource";
 import { knowsGames } from "../gameVersions";
 import { QUEUE_FILE, type IndexerConfig } from "../indexerConfig";
 import type { IndexerStore } from "../indexerStore";
 
 const CACHE_BYTES = 256_000_000;
+
+interface Layer2Deps {
+  readonly config: IndexerConfig;
+  readonly store: IndexerStore;
+  readonly disk: Pick<DiskGuard, "paused">;
+  readonly clock: Clock;
+  readonly log: Log;
+}
 
 /**
  * Sets up the task that follows a chain's rollup from its first batch and indexes each batch. Returns an empty list if
@@ -24,12 +33,7 @@ const CACHE_BYTES = 256_000_000;
  */
 export async function followLayer2(
   { config: { chainId, contracts }, reader, gateway }: ChainSource,
-  {
-    config,
-    store,
-    clock,
-    log,
-  }: { readonly config: IndexerConfig; readonly store: IndexerStore; readonly clock: Clock; readonly log: Log },
+  { config, store, disk, clock, log }: Layer2Deps,
   closables: Closable[],
 ): Promise<Work[]> {
   if (contracts.Rollup === undefined) return [];
@@ -63,8 +67,14 @@ export async function followLayer2(
     peers: () => [],
     emit: (event) =>
       event.kind === "failed" && log.warn({ part: event.part, error: event.error }, "failed to read layer 2"),
-    beforeBatch: (...batch) =>
-      recordBatch({ store, blobProver, clock, config, awaitGames, readers: runner.readers }, ...batch),
+    async beforeBatch(batch, replica, signal) {
+      while (disk.paused !== "nothing") {
+        signal.throwIfAborted();
+        await clock.sleep(pollMs, signal);
+      }
+      const deps = { store, blobProver, clock, config, awaitGames, readers: runner.readers };
+      return recordBatch(deps, batch, replica, signal);
+    },
   });
   return [(signal) => runner.run(signal)];
 }

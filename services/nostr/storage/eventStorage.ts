@@ -1,7 +1,8 @@
 import { verifyEvent } from "nostr-tools/pure";
-import { CHAT_KINDS, CHAT_LIMITS, FRIENDS, friendMark, isTeam, valuesOf } from "../../../protocol/nostr/chat";
+import { CHAT_KINDS, CHAT_LIMITS, FRIENDS, NO_SPACE, friendMark, isTeam, valuesOf } from "../../../protocol/nostr/chat";
 import type { ChatRealm, FriendState } from "../../../protocol/nostr/chat";
 import { hex32, tagOf, type NostrEvent } from "../../../protocol/nostr/nostr";
+import type { DiskReserve } from "../../../runtime/files/diskReserve";
 import type { Client } from "../../../runtime/http/client";
 import { ClientRateLimit } from "../../../runtime/http/clientLimits";
 import { RateLimit } from "../../../runtime/http/rateLimit";
@@ -48,6 +49,7 @@ export interface Reader {
 
 export interface EventStorageDeps {
   readonly store: EventStore;
+  readonly disk: Pick<DiskReserve, "allows">;
   readonly realm: ChatRealm;
   readonly clock: Pick<Clock, "monotonic" | "now">;
   readonly notifier?: SqlNotifier | undefined;
@@ -112,6 +114,7 @@ export class EventStorage {
     if (!written.allows(writer.source, Math.max(bytes, MIN_BYTES))) return LIMITED;
     if (!verifyEvent(event)) return "invalid: the signature is wrong";
     try {
+      if (!(await this.deps.disk.allows(bytes))) return NO_SPACE;
       const rejection = await (event.kind === profile ? this.checkProfile(event) : this.checkKeys(writer, event));
       if (rejection !== undefined) return rejection;
       const outcome = await store.write(writer, event);

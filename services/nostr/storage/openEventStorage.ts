@@ -1,3 +1,4 @@
+import { DiskReserve } from "../../../runtime/files/diskReserve";
 import type { Log } from "../../../runtime/log/log";
 import type { Clock } from "../../../runtime/ports";
 import { openEngine } from "../../../runtime/sql/openEngine";
@@ -17,7 +18,8 @@ export async function openEventStorage(
   const engine = openEngine<EventTables>(config.store, onError);
   try {
     const store = await EventStore.open(engine, clock);
-    const deps = { store, clock, hasAccount, onError, realm: config, notifier: engine.notifier };
+    const disk = new DiskReserve(config.directory, config);
+    const deps = { store, disk, clock, hasAccount, onError, realm: config, notifier: engine.notifier };
     const storage = new EventStorage(deps, await store.lastNumber());
     const sweep = (): Promise<void> => store.sweep(config.messageMegabytes * 1_000_000).catch(onError);
     let swept = sweep();

@@ -445,6 +445,14 @@ describe("Indexer: end to end", () => {
     expect(rejected).to.have.property("code", "STORE_INCOMPATIBLE");
   });
 
+  it("keeps its data when a chain is added, and then equals a fresh index [INDEXER-10]", async () => {
+    const first = await kept(runIndexer([scene.chains[0]]));
+    await first.reached((await home.provider.getBlockNumber()) - 1);
+    await first.stop();
+    const { store, directory } = first.config;
+    await expectSame(await kept(runIndexer(scene.chains, { store, directory })));
+  });
+
   it("stores each event once when several processes share a PostgreSQL database [INDEXER-2]", async () => {
     const store = { postgres: await (await kept(startPostgres())).createDatabase("shared") };
     const all = await Promise.all(

@@ -9,6 +9,11 @@ const newPath = (): string => join(temporaryFolder("connection-"), "store.sqlite
 const withCode = (errcode: number): Error => Object.assign(new Error(), { code: "ERR_SQLITE_ERROR", errcode });
 
 describe("connectSqlite", () => {
+  it("asks for the full fsync that macOS needs to survive a power failure", () => {
+    using database = connectSqlite(newPath());
+    expect(database.prepare("pragma fullfsync").get()?.fullfsync).to.equal(1);
+  });
+
   it("releases the locks that it has taken if the setup fails", () => {
     const path = newPath();
     expect(() => connectSqlite(path, {}, "begin exclusive; select * from missing")).to.throw();

@@ -132,6 +132,18 @@ describe("File server: storing the files of a virtual world's land parcels, crea
     expect([...holds(TWO, THREE), await put([TWO], { account: BOB })]).to.deep.equal([false, false, "FULL"]);
   });
 
+  it("refuses new files while the disk is down to its reserve, and evicts nothing for them", async () => {
+    let hasRoom = true;
+    const { put, holds, statuses } = await town.start({}, { disk: { allows: async () => hasRoom } });
+    for (const file of [ONE, TWO]) town.list(BOB, file);
+    await put([ONE], { account: BOB });
+    hasRoom = false;
+    expect([await put([TWO], { account: BOB }), await put([ONE], { account: BOB })]).to.deep.equal(["FULL", "OK"]);
+    expect([holds(ONE, TWO), await statuses(ONE)]).to.deep.equal([[true, false], [200]]);
+    hasRoom = true;
+    expect(await put([TWO], { account: BOB })).to.equal("OK");
+  });
+
   it("allows 1 MiB per staked COS, and deletes the files seven days after the stake is withdrawn, even across a restart", async () => {
     const bucket = diskBucket(temporaryFolder("host-"));
     const first = await town.start({}, { bucket });

@@ -31,6 +31,7 @@ describe("Indexer: event stream", () => {
       clock,
       crypto,
       seen: () => [],
+      disk: { paused: undefined },
     };
     const app = buildIndexerApi(indexer, createLog({ operator: "indexer", level: "warn" }, process.stderr));
     const url = await app.listen({ host: "127.0.0.1", port: 0 });

@@ -8,7 +8,8 @@ import {
   sql,
   type KyselyPlugin,
 } from "kysely";
-import { CHAT_KINDS, FRIENDS, TEAM_SLOTS } from "../../../protocol/nostr/chat";
+import { finalizeEvent, generateSecretKey } from "nostr-tools/pure";
+import { CHAT_KINDS, FRIENDS, NO_SPACE, TEAM_SLOTS } from "../../../protocol/nostr/chat";
 import { anonymousClient } from "../../../runtime/http/client";
 import { openEngine } from "../../../runtime/sql/openEngine";
 import type { SqlEngine } from "../../../runtime/sql/sqlEngine";
@@ -154,9 +155,10 @@ for (const database of ["sqlite", "postgres"] as const) {
       }
     });
 
-    const newStorage = (): EventStorage => {
+    const newStorage = (hasRoom = true): EventStorage => {
       const clock = { now: () => NOW_MS, monotonic: () => 0 };
-      const deps = { store, clock, realm: { chainId: 1, rollup: "" } };
+      const disk = { allows: async () => hasRoom };
+      const deps = { store, disk, clock, realm: { chainId: 1, rollup: "" } };
       return new EventStorage({ ...deps, hasAccount: async () => true, onError: () => undefined }, 0);
     };
     const names = (count: number): string[] => Array.from({ length: count }, (_, at) => `nobody${at}`);
@@ -180,6 +182,16 @@ for (const database of ["sqlite", "postgres"] as const) {
         expect(await lastRejection(240)).to.match(/^rate-limited/);
       });
     }
+
+    it("rejects events while the disk is down to its reserve, and still serves the stored ones", async () => {
+      const template = { kind: CHAT_KINDS.blocked, created_at: NOW_MS / 1_000, tags: [], content: "" };
+      const event = finalizeEvent(template, generateSecretKey());
+      const source = anonymousClient("192.0.2.1");
+      const writer = { key: event.pubkey, source, subscriptions: new Map(), send: () => undefined };
+      const storage = newStorage(false);
+      expect(await storage.write(writer, event)).to.equal(NO_SPACE);
+      expect(await storage.read(writer, "a", [{ kinds: [CHAT_KINDS.profile], authors: [READER] }])).to.equal(undefined);
+    });
 
     it("stops looking up friends for a client that has used up its read limit", async () => {
       const storage = newStorage();

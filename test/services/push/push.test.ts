@@ -4,7 +4,7 @@ import { Readable } from "node:stream";
 import { expect } from "chai";
 import { Signature, Wallet, ZeroAddress, hexlify, type BaseWallet } from "ethers";
 import { generateVAPIDKeys } from "web-push";
-import { subscriptionMessage, type PushTarget } from "../../../protocol/api/push";
+import { NO_ACCOUNT, subscriptionMessage, type PushTarget } from "../../../protocol/api/push";
 import { SAMPLE_RULES } from "../../../protocol/game/sampleRules";
 import { createHttpApi } from "../../../runtime/http/httpApi";
 import type { HttpResponse, Upload } from "../../../runtime/http/httpRequest";
@@ -171,6 +171,7 @@ for (const kind of ["SQLite", "PostgreSQL"]) {
           clock,
           apiFor: () => api,
           turns: { watch: async () => undefined },
+          deadlines: { concerns: async (owner) => owner === key.address.toLowerCase() },
         });
         return (await app.inject({ method: "POST", url: `/push/${path}`, payload })).json().error ?? "OK";
       }
@@ -208,6 +209,16 @@ for (const kind of ["SQLite", "PostgreSQL"]) {
         ]);
         expect(await post("unsubscribe", { endpoint: target.endpoint })).to.equal("OK");
         expect(await targetsOf(ADA)).to.deep.equal([]);
+      });
+
+      it("accepts an owner's own signature only if deadlines concern that owner [PUSH-2]", async () => {
+        const { target } = new PushDevice();
+        expect(await post("subscribe", signed(target, oldKey, { account: NO_ACCOUNT }))).to.equal("FORGED");
+        expect(await post("subscribe", signed(target, key, { account: NO_ACCOUNT }))).to.equal("OK");
+        for (let other = 0; other < PUSH_LIMITS.perSubscriber; other++) {
+          await store.subscribe({ ...AS_BOB, account: NO_ACCOUNT }, new PushDevice().target, NOW + 1);
+        }
+        expect(await targetsOf(key.address.toLowerCase())).to.deep.equal([target]);
       });
 
       it("rejects an unlisted host and logs the setting to change, and accepts that host once it is listed [PUSH-1]", async () => {
@@ -272,6 +283,17 @@ for (const kind of ["SQLite", "PostgreSQL"]) {
         const deps = { store, api, subject: "https://play.example", hosts, metrics, claimDelay, clock, log, request };
         return sendNotification(deps, { ...notification, occasion, ...changes }, signal);
       }
+
+      it("repeats a deadline after each sweep until a push service takes it, and needs no sequencer for it [PUSH-4]", async () => {
+        await store.subscribe({ ...AS_ADA, account: NO_ACCOUNT }, new PushDevice().target, NOW);
+        holder = new Error("the sequencer is down");
+        const deadline = { isDeadline: true, seconds: 44 * 86_400 } as const;
+        for (const [day, status] of [500, 201, 201].entries()) {
+          await send(status, "payment", deadline);
+          await store.sweep(NOW + 20 * day * 86_400);
+        }
+        expect(sent.map(({ upload }) => upload?.headers.TTL)).to.deep.equal([28 * 86_400, 28 * 86_400]);
+      });
 
       it("encrypts the message for the device, signs it with the site's VAPID key, and sends it once despite concurrent calls [PUSH-3]", async () => {
         const device = new PushDevice();

@@ -29,6 +29,7 @@ export async function startChatRelay(folder: string, store: StoreLocation = { sq
     ...CHAT_REALM,
     assets: CHAT_REALM.rollup,
     store,
+    directory: folder,
     keyFile: join(folder, "key-server.key"),
     proxies: [],
     visitorRpc: NO_RPC,

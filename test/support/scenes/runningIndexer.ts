@@ -33,7 +33,7 @@ export async function runIndexer(chains: readonly ChainSettings[], settings: obj
     const parsed = siteChainSchema.parse({ ...chain, votes, deployment: `${chain.name}.json` });
     const resolved = siteChainOf(parsed, at, folder);
     const visitorRpc = { url: parsed.visitorRpcUrl ?? `${resolved.endpoints[0]?.url}`, totalCallsPerSecond: 1_000_000 };
-    return indexerChainOf(resolved, at, parsed.lockboxes, visitorRpc);
+    return indexerChainOf(resolved, parsed.lockboxes, visitorRpc);
   });
   const config: IndexerConfig = {
     ...indexerSettings.parse({ pollMs: POLL_MS, requestsPerSecond: 10_000 }),
@@ -97,6 +97,7 @@ export async function runIndexer(chains: readonly ChainSettings[], settings: obj
   }
   return {
     url,
+    config,
     warnings,
     request,
     get,

@@ -24,9 +24,9 @@ export async function startSavingsScene() {
   const { site: plain, user, reviews } = accountScene(home);
   const endpoint = await startInProcessEndpoint();
   // The deployment's blocks and layer 2 would only take time.
-  const { Gateway, ValidatorRegistry, SavingsModule, Polls } = home.deploymentFile.contracts;
+  const { Gateway, ValidatorRegistry, SavingsModule, Polls, Mutual } = home.deploymentFile.contracts;
   const block = await ethers.provider.getBlockNumber();
-  const from = Object.entries({ Gateway, ValidatorRegistry, SavingsModule, Polls });
+  const from = Object.entries({ Gateway, ValidatorRegistry, SavingsModule, Polls, Mutual });
   const contracts = Object.fromEntries(from.map(([name, each]) => [name, { ...each, block }]));
   const deploymentFile = { ...home.deploymentFile, contracts };
   const indexer = await runIndexer([{ name: "home", deploymentFile, rpcUrls: [endpoint.url], finality: "latest" }]);

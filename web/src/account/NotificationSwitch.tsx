@@ -8,6 +8,7 @@ import {
   isSubscribed,
   turnOffNotifications,
   turnOnNotifications,
+  type Subscriber,
 } from "./notifications";
 import { useAccountSummary } from "./accountSummary";
 
@@ -21,11 +22,15 @@ async function requirePlayer() {
   );
 }
 
-/**
- * A button that turns this browser's push notifications on or off.
- * @param label The button's text while they are off.
- */
-export function NotificationSwitch({ label = t("Notify me on my turn") }: { readonly label?: string | undefined }) {
+interface SwitchProps {
+  /** The button's text while notifications are off. */
+  readonly label?: string | undefined;
+  /** Returns who subscribes. It defaults to this browser's player. */
+  readonly subscriber?: () => Promise<Subscriber>;
+}
+
+/** A button that turns this browser's push notifications on or off. */
+export function NotificationSwitch({ label = t("Notify me on my turn"), subscriber = requirePlayer }: SwitchProps) {
   const { isBusy, problem, run } = useAction();
   const tables = useAccountSummary().value?.tables ?? [];
   useEffect(() => void currentSubscription(), []);
@@ -33,12 +38,12 @@ export function NotificationSwitch({ label = t("Notify me on my turn") }: { read
     return (
       <p class="muted">
         {t(
-          "This browser cannot notify you of your turn. On an iPhone or iPad, select Share, then Add to Home Screen, and open the app from there.",
+          "This browser cannot notify you. On an iPhone or iPad, select Share, then Add to Home Screen, and open the app from there.",
         )}
       </p>
     );
   }
-  const toggle = () => (isSubscribed.value ? turnOffNotifications() : turnOnNotifications(requirePlayer, tables));
+  const toggle = () => (isSubscribed.value ? turnOffNotifications() : turnOnNotifications(subscriber, tables));
   return (
     <div class="actions">
       <button aria-disabled={isBusy} onClick={() => run(toggle)}>

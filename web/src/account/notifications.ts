@@ -25,8 +25,14 @@ const base64url = (bytes: ArrayBuffer | null): string =>
     .replaceAll("/", "_")
     .replaceAll("=", "");
 
+/** Whoever signs a subscription: a player with a session key, or the owner with `NO_ACCOUNT`. */
+export interface Subscriber {
+  readonly account: { readonly index: number };
+  signText(text: string): Promise<string>;
+}
+
 /** Subscribes this browser, or renews its subscription. The browser must already have the permission. */
-async function subscribe(player: PlayerAccount): Promise<void> {
+async function subscribe(player: Subscriber): Promise<void> {
   const { publicKey, expiresAt } = await ask<PushInfo>(server, PUSH_PATH);
   const earlier = await currentSubscription();
   // The site's key changes if its database is replaced, and a browser has only one subscription per site.
@@ -42,14 +48,11 @@ async function subscribe(player: PlayerAccount): Promise<void> {
 }
 
 /**
- * Asks for the browser's permission, and subscribes to the player's turns and accepted invitations. Call it directly from
+ * Asks for the browser's permission, and subscribes to the player's turns, invitations and deadlines. Call it directly from
  * a click, because browsers show the prompt only then.
  * @param tables Leaf indexes of the tables at which the player already sits.
  */
-export async function turnOnNotifications(
-  player: () => Promise<PlayerAccount>,
-  tables: readonly number[],
-): Promise<void> {
+export async function turnOnNotifications(player: () => Promise<Subscriber>, tables: readonly number[]): Promise<void> {
   if ((await Notification.requestPermission()) !== "granted") {
     const advice = t("Notifications are blocked. Allow them in your browser’s settings for this site, and try again.");
     throw new UserFacingError("NOTIFICATIONS_BLOCKED", advice);

@@ -21,7 +21,7 @@ const sum = (amounts: readonly string[]): bigint => amounts.reduce((total, amoun
 export async function suppliesOf(store: IndexerStore): Promise<Supply[]> {
   // Use a single statement, so that all values come from the same snapshot.
   const rows = await store.query<Record<"kind" | "id" | "body", string>>(
-    `select * from indexer_entities where kind in ('token', 'cursor', 'lane')
+    `select * from indexer_entities where kind in ('token', 'cursor', 'lane', 'sources')
      union all select * from (select * from indexer_entities where kind = 'arrival' limit ${MAX_ARRIVALS}) arrivals`,
   );
   const entitiesOf = <Kind extends keyof Entities>(wanted: Kind) =>
@@ -30,6 +30,11 @@ export async function suppliesOf(store: IndexerStore): Promise<Supply[]> {
   const cursors = entitiesOf("cursor");
   const lanes = entitiesOf("lane");
   const arrivals = entitiesOf("arrival");
+  const sources = entitiesOf("sources");
+  const isBehind = ({ chainId, address, contract }: Token): boolean => {
+    const { addresses, behind } = sources.get(`${chainId}`) ?? {};
+    return behind?.[contract === "QSC" ? (addresses?.QSCFactory ?? "") : address] !== undefined;
+  };
   const unread = [...arrivals].filter(([id, { time }]) => {
     const { source, target, seq } = partsOfId(id);
     return (
@@ -46,6 +51,7 @@ export async function suppliesOf(store: IndexerStore): Promise<Supply[]> {
     const early = sum(unread.flatMap(([, { token, amount }]) => (ids.includes(token) ? [amount] : [])));
     const excess = total("supply") + total("onTheWay") - early - total("backing");
     const isWhole =
+      !family.some(isBehind) &&
       family.every(({ links }) => links.every((link) => tokens.has(link))) &&
       (excess === 0n || arrivals.size < MAX_ARRIVALS);
     const forgedAt = unmatched.flatMap(({ token, time }) => (ids.includes(token) ? [time] : []));

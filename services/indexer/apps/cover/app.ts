@@ -1,5 +1,6 @@
 import { MUTUAL, type MutualAbi } from "../../../../protocol/abi/mutual";
 import type { IndexerApp, Naming } from "../../app";
+import { CLAIM_DEADLINE_ROUTE } from "./claimDeadlines";
 import { COVER_HANDLERS } from "./coverHandlers";
 
 export const COVER_APP: IndexerApp = {
@@ -8,4 +9,5 @@ export const COVER_APP: IndexerApp = {
     Mutual: { abi: MUTUAL, handlers: COVER_HANDLERS, naming: { clubId: "club" } satisfies Naming<MutualAbi> },
   },
   subjectKinds: ["club", "clubmoney"],
+  routes: [CLAIM_DEADLINE_ROUTE],
 };

@@ -6,7 +6,12 @@ import { DISTRIBUTION_ROUTES } from "./distributionRoutes";
 
 export const DISTRIBUTION_APP: IndexerApp = {
   name: "distribution",
-  contracts: { Distributions: { abi: DISTRIBUTIONS, handlers: DISTRIBUTION_HANDLERS } },
-  coreHandlers: { QSCFactory: CREATION_HANDLERS, QSC: ISSUE_HANDLERS },
+  contracts: {
+    Distributions: {
+      abi: DISTRIBUTIONS,
+      handlers: DISTRIBUTION_HANDLERS,
+      observes: { QSCFactory: CREATION_HANDLERS, QSC: ISSUE_HANDLERS },
+    },
+  },
   routes: DISTRIBUTION_ROUTES,
 };

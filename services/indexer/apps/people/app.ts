@@ -7,6 +7,7 @@ import { NAME_HANDLERS } from "./nameHandlers";
 import { findName } from "./nameQueries";
 import { NAME_ROUTES } from "./nameRoutes";
 import { readSafeOwners } from "./safeOwners";
+import { SAVINGS_DEADLINE_ROUTES } from "./savingsDeadlines";
 import { SAVINGS_HANDLERS } from "./savingsHandlers";
 import { SAVINGS_ROUTES } from "./savingsRoutes";
 import { PEOPLE_MIGRATIONS } from "./tables";
@@ -18,7 +19,7 @@ export const PEOPLE_APP: IndexerApp = {
     SavingsModule: { abi: SAVINGS_MODULE, handlers: SAVINGS_HANDLERS },
   },
   migrations: PEOPLE_MIGRATIONS,
-  routes: [...SAVINGS_ROUTES, ...NAME_ROUTES],
+  routes: [...SAVINGS_ROUTES, ...SAVINGS_DEADLINE_ROUTES, ...NAME_ROUTES],
   loops: [
     { failure: "failed to read Safe owners", step: (home, { store }, signal) => readSafeOwners(home, store, signal) },
   ],

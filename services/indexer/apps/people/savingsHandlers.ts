@@ -3,7 +3,7 @@ import type { IndexedScheduledTx } from "../../../../protocol/apps/people/saving
 import type { Handlers, Occurrence } from "../../handlers/handler";
 
 /** Mirrors `WINDOW_SECONDS` in `SavingsModule`. */
-const WINDOW_SECONDS = 14 * 86_400;
+export const WINDOW_SECONDS = 14 * 86_400;
 /** Maximum length of calldata that is stored, in hex characters. */
 const MAX_DATA_CHARACTERS = 2_050;
 

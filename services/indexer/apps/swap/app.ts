@@ -4,6 +4,7 @@ import { swapDeriver } from "./swaps";
 
 export const SWAP_APP: IndexerApp = {
   name: "swap",
-  contracts: { SwapRouter: { abi: SWAPPED } },
+  // The deriver finds the pools in the transfers of these tokens.
+  contracts: { SwapRouter: { abi: SWAPPED, observes: { COSToken: {}, QSCFactory: {}, QSC: {} } } },
   deriver: swapDeriver,
 };

@@ -7,9 +7,13 @@ import { WORLD_ROUTES } from "./worldRoutes";
 export const WORLD_APP: IndexerApp = {
   name: "world",
   contracts: {
-    World: { abi: WORLD, handlers: WORLD_HANDLERS, naming: { id: "item", itemId: "item" } satisfies Naming<WorldAbi> },
+    World: {
+      abi: WORLD,
+      handlers: WORLD_HANDLERS,
+      naming: { id: "item", itemId: "item" } satisfies Naming<WorldAbi>,
+      observes: { GameAssets: ASSET_HANDLERS },
+    },
     Files: { abi: FILES, handlers: FILES_HANDLERS },
   },
-  coreHandlers: { GameAssets: ASSET_HANDLERS },
   routes: WORLD_ROUTES,
 };

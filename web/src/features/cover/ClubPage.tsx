@@ -3,6 +3,7 @@ import type { IndexedEvent, Page } from "../../../../protocol/api/indexerApi";
 import { msUntilFirst } from "../../chain/deadlines";
 import { askLists } from "../../chain/events";
 import { connectedAccount } from "../../account/connectedAccount";
+import { DeadlineSwitch } from "../../account/DeadlineSwitch";
 import { SignInButton, SiteFrame } from "../../account/AccountFrame";
 import { currentSite } from "../../chain/currentSite";
 import type { Site } from "../../chain/site";
@@ -67,6 +68,7 @@ function Shown({ site, id }: { readonly site: Site; readonly id: bigint }) {
           <SignInButton />
         )}
       </div>
+      {me && club.now < me.leavesAt && <DeadlineSwitch user={me.user} />}
       <Risk {...props} />
       <Members {...props} />
       <History {...props} />

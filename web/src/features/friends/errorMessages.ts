@@ -4,6 +4,7 @@ import { t } from "../../ui/language";
 
 const SENTENCES: Readonly<Record<ChatError["code"], string>> = {
   UNAVAILABLE: t("The chat server is not responding. Try again in a moment."),
+  NO_SPACE: t("The chat server is out of storage space. Contact this site’s operator."),
   LIMITED: t("Too many requests. Wait a minute and try again."),
   FULL: t("This player has too many pending requests. Ask them to add you."),
   NO_CHAT: t("This player has not enabled chat. Ask them to open the Friends page."),

@@ -1,12 +1,13 @@
-import type { PoolClient, QueryResultRow } from "pg";
+import { DatabaseError, type PoolClient, type QueryResultRow } from "pg";
 import { TimedOut, orAborted, within } from "../../../../../runtime/async/abort";
 import { insist, type RetryOptions } from "../../../../../runtime/async/loop";
 import { RelayerError, describeError } from "../../../../../runtime/errors";
 import { systemClock } from "../../../../../runtime/systemClock";
+import { QUERY_CANCELED, limitedQuery } from "../../../../../runtime/sql/limitedQuery";
 import { PostgresConnections } from "../../../../../runtime/sql/postgresConnections";
 
 /** One connection each for frames, the lease, checkpoints and loans, so that none of them waits for another. */
-const CONNECTIONS = 4;
+export const LOG_CONNECTIONS = 4;
 /** Time for a connection or a response. For responses, it doubles with each repetition, to allow for large rows. */
 const TIMEOUT_MS = 3_000;
 /** The limit at which the time for a response stops doubling. */
@@ -23,7 +24,7 @@ export class LogDatabase {
 
   constructor(url: string) {
     this.pool = new PostgresConnections(url, {
-      max: CONNECTIONS,
+      max: LOG_CONNECTIONS,
       connectionTimeoutMillis: TIMEOUT_MS,
       applicationName: "sequencer log",
       // A broken connection is discarded, and the statement that it was running reports the error.
@@ -49,7 +50,9 @@ export class LogDatabase {
         return await this.once<Row>(text, values, timeoutMs, signal);
       } catch (cause) {
         signal.throwIfAborted();
-        if (cause instanceof TimedOut) timeoutMs = Math.min(2 * timeoutMs, MAX_TIMEOUT_MS);
+        const isTimeout =
+          cause instanceof TimedOut || (cause instanceof DatabaseError && cause.code === QUERY_CANCELED);
+        if (isTimeout) timeoutMs = Math.min(2 * timeoutMs, MAX_TIMEOUT_MS);
         const message = `The database of the sequencer's log has not confirmed a statement: ${describeError(cause)}`;
         throw new RelayerError("STORE_UNAVAILABLE", message, { retriable: true, cause });
       }
@@ -87,7 +90,7 @@ export class LogDatabase {
     client.on("notice", onNotice);
     try {
       const { rows } = await within(timeoutMs, signal, (until) =>
-        orAborted(client.query<Row>(text, [...values]), until),
+        orAborted(limitedQuery<Row>(client, text, values, timeoutMs), until),
       );
       isBroken = false;
       if (warning !== undefined) throw new Error(warning);

@@ -3,6 +3,7 @@ import { isAddress } from "ethers";
 import { useMemo } from "preact/hooks";
 import { useLocation } from "preact-iso/router";
 import { AccountFrame, type AccountProps } from "../../../account/AccountFrame";
+import { DeadlineSwitch } from "../../../account/DeadlineSwitch";
 import { Send } from "../../../account/Positions";
 import { UserFacingError } from "../../../ui/userFacingError";
 import type { ConnectedAccount } from "../../../chain/transact";
@@ -69,6 +70,7 @@ function Safe({ user, safe }: AccountProps & { readonly safe: string }) {
         </p>
       )}
       <WaitingList {...props} />
+      {isOwner && isAccepted && <DeadlineSwitch user={user} />}
       <Holdings savings={savings} />
       <Owners {...props} />
       {isOwner && <Forms {...props} isAccepted={isAccepted} />}
