@@ -30,10 +30,14 @@ async function run(path: string): Promise<number> {
   const { keepDataOutOfGit } = await import("../runtime/backup/dataItems");
   const { keepSecretsOutOfGit } = await import("../runtime/backup/configuredSecrets");
   keepSecretsOutOfGit(path);
+  const { recordRemoteStores, requireRemoteStores } = await import("../runtime/files/storeChoice");
+  const choices = [(await import("./app/storeChoice")).relayerStoreChoice(path, config)];
+  requireRemoteStores(choices);
   keepDataOutOfGit(relayerData(config));
   await useFastKeccak();
   return serve({ operator: config.operator, level: config.logLevel }, async (log, output) => {
     const relayer = await startRelayer(config, log, terminalPrompt());
+    await recordRemoteStores(choices, log);
     output.onDrop(() => relayer.metrics.logDropped.inc());
     log.info({ address: relayer.address, ...config.roles, send: config.send }, "started");
     return relayer;

@@ -3,6 +3,7 @@ import { withInitOptions } from "../relayer/app/init/initOptions";
 import { addBackupCommands } from "../runtime/backup/backupCommands";
 import { runCommand, serve } from "../runtime/command";
 import { useFastKeccak } from "../runtime/fastKeccak";
+import { recordRemoteStores, requireRemoteStores } from "../runtime/files/storeChoice";
 import { programUsage } from "../runtime/hints";
 import { lowerPriority, raisePriority } from "../runtime/priority";
 import { addMoveCommand } from "../runtime/move/moveCommand";
@@ -13,6 +14,7 @@ import { SERVICES } from "./supervisor/services";
 import { loadSiteConfig, type SiteConfig } from "./supervisor/siteConfig";
 import { originWarnings } from "./supervisor/siteOrigins";
 import { sharedEndpointWarnings } from "./supervisor/visitorProviders";
+import { siteStoreChoices } from "./supervisor/storeChoices";
 import { announceWait } from "../sdk/announceWait";
 import { print } from "../sdk/terminal";
 
@@ -93,6 +95,7 @@ add("run", "run the preflight checks, then start and supervise all services", as
   const { keepDataOutOfGit } = await import("../runtime/backup/dataItems");
   const { keepSecretsOutOfGit } = await import("../runtime/backup/configuredSecrets");
   keepSecretsOutOfGit(site.path);
+  requireRemoteStores(siteStoreChoices(site));
   keepDataOutOfGit(siteData(site));
   const { machineReport, withMachineReport } = await import("./supervisor/machineReport");
   const report = site.layout.machine && (await machineReport(site));
@@ -172,12 +175,15 @@ for (const [name, { description, isBackground, isUrgent, start }] of Object.entr
     const stop = (): void => void process.kill(process.pid, "SIGINT");
     if (process.send !== undefined && !process.connected) stop();
     process.once("disconnect", stop).channel?.unref();
+    const choices = siteStoreChoices(site, name);
+    requireRemoteStores(choices);
     if (supervised !== true) await (await import("./supervisor/requireServable")).requireServable(site, signal);
     if (isBackground) lowerPriority();
     if (isUrgent) raisePriority();
     await useFastKeccak();
     return serve({ operator: name, level: site.logLevel }, async (log) => {
       const started = await start(site, log, signal);
+      await recordRemoteStores(choices, log);
       log.info({ address: started.address }, `${name} started`);
       return started;
     });

@@ -207,7 +207,9 @@ files:
   # and `denylist` are published at /file-server.
   # peers: []
   # Stores files in an S3-compatible bucket instead of on disk. Several sites can share the bucket. Keep it private,
-  # because files must be served with the security headers that this service sets.
+  # because files must be served with the security headers that this service sets. The URL has the form
+  # https://bucket.host, https://host/bucket or https://host/bucket/folder. A bucket that keeps old versions needs a
+  # lifecycle rule that deletes them.
   # e.g. s3: { url: https://s3.example/bucket, region: us-east-1, accessKeyId: site, secretFile: keys/s3.secret }
   # Enables seeding over BitTorrent. `address` is this machine's public IPv4 address.
   # e.g. seeding: { address: 203.0.113.7, port: 6881, host: 0.0.0.0 }

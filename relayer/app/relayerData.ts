@@ -1,13 +1,6 @@
 import { join } from "node:path";
 import type { BackupPlan } from "../../runtime/backup/createBackup";
-import {
-  absentDatabase,
-  database,
-  plainFiles,
-  rebuildable,
-  type DataItem,
-  type LocalData,
-} from "../../runtime/backup/dataItems";
+import { database, plainFiles, rebuildable, type DataItem, type LocalData } from "../../runtime/backup/dataItems";
 import { checkDatabase, withSchemas, type DatabaseContent } from "../../runtime/sql/checkDatabase";
 import { followsRollup, type RelayerConfig, type RollupConfig, type SequencerConfig } from "../config/config";
 import { snapshotFilesOf } from "../layer2/follower/snapshots/snapshotFiles";
@@ -19,6 +12,7 @@ import { LOG_SCHEMA } from "../layer2/sequencer/storage/postgres/logSchema";
 import type { Schema } from "../store/schema";
 import { STORE_SCHEMA } from "../store/storeSchema";
 import { loadConfig, type ConfigEnvironment } from "./loadConfig";
+import { relayerStoreChoice } from "./storeChoice";
 
 /**
  * Lists everything that a relayer with this configuration stores.
@@ -71,18 +65,19 @@ function newestSnapshot(rollup: RollupConfig): readonly DataItem[] {
 
 /** Plans the backup of the relayer that has this configuration file. Throws CONFIG_INVALID if the file is invalid. */
 export function relayerBackupPlan(path: string, environment: ConfigEnvironment): BackupPlan {
-  // A password file that only the environment names is kept apart on purpose, so it stays out of the backup.
+  // A password file that only the environment names is kept apart on purpose, so the backup does not look for it.
   const config = loadConfig(path, environment.DATABASE_URL ? { DATABASE_URL: environment.DATABASE_URL } : {});
   const { signer, nextSigner, sender } = config;
   const notes = Object.entries({ signer, nextSigner, sender }).flatMap(([name, key]) =>
     key !== undefined && "keystore" in key && key.passwordFile === undefined
-      ? [`The password of the ${name} key is not in the backup, because ${name}.passwordFile is not set.`]
+      ? [`${name}.passwordFile is not set, so keep the password of that key yourself.`]
       : [],
   );
   return {
     program: "relayer",
     config: path,
     items: relayerData(config),
-    notes: [...absentDatabase(config.store), ...notes],
+    choices: [relayerStoreChoice(path, config)],
+    notes,
   };
 }

@@ -1,13 +1,12 @@
-import { dirname, resolve } from "node:path";
-import { parseSettings, readSettings } from "../../runtime/config/settings";
+import { resolve } from "node:path";
 import { databaseMove } from "../../runtime/move/databaseMove";
 import type { Move } from "../../runtime/move/moveToPostgres";
 import type { StoreSchema } from "../../runtime/sql/migrate";
 import type { RelayerConfig } from "../config/config";
-import { DEFAULT_SQLITE, documentSchema } from "../config/configSchema";
 import { logMove } from "../layer2/sequencer/storage/logMove";
 import { STORE_SCHEMA } from "../store/storeSchema";
 import { loadConfig, type ConfigEnvironment } from "./loadConfig";
+import { configuredSqlite } from "./storeChoice";
 
 /**
  * Lists the local data that PostgreSQL replaces in a relayer's configuration. The sequencer's log comes last, because a
@@ -34,7 +33,5 @@ export function relayerMoves(
  */
 export function planRelayerMove(path: string, environment: ConfigEnvironment, sqlite?: string): readonly Move[] {
   const config = loadConfig(path, environment);
-  const { store } = parseSettings(documentSchema, readSettings(path, "relayer"));
-  const configured = resolve(dirname(path), "sqlite" in store ? store.sqlite : DEFAULT_SQLITE);
-  return relayerMoves(config, sqlite === undefined ? configured : resolve(sqlite));
+  return relayerMoves(config, sqlite === undefined ? configuredSqlite(path) : resolve(sqlite));
 }

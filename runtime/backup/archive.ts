@@ -13,8 +13,8 @@ import { decrypt, encrypt } from "./encryption";
 
 /*
  * Before encryption, a backup is a gzip stream of records. Each record is a u32 length followed by JSON. The first one is
- * the manifest. Each further one gives a file's name and size, and is followed by the file's bytes. The record `null`
- * ends the backup. The format can hold only regular files, so it cannot describe a link, a device or a file mode.
+ * the manifest. Each further one gives the name and size of a file or of a remote store's part, and is followed by its
+ * bytes. The record `null` ends the backup. The format cannot describe a link, a device or a file mode.
  */
 
 const MAX_RECORD_BYTES = 65_536;
@@ -23,21 +23,29 @@ const PIECE_BYTES = 1_048_576;
 const RESERVED_BYTES = 256_000_000;
 
 const versioned = z.object({ version: z.string().regex(/^\d+\.\d+\.\d+/) });
+const storeCodec = z.object({ title: z.string(), holds: z.array(z.string()) });
 const manifestCodec = versioned.extend({
   program: z.enum(["relayer", "site"]),
   commit: z.string(),
   createdAt: z.iso.datetime(),
   /** Name of the configuration file in the backup. */
   config: z.string(),
+  /** The databases and buckets in the backup. Format 1 has none. */
+  stores: z.array(storeCodec).optional(),
   /** What the operator must know when restoring, such as data that is not in the backup. */
   notes: z.array(z.string()),
 });
-const entryCodec = z.strictObject({ name: z.string(), size: z.int().nonnegative() }).nullable();
+const entryCodec = z
+  .strictObject({ store: z.int().nonnegative().optional(), name: z.string(), size: z.int().nonnegative() })
+  .nullable();
 
 export type Manifest = z.output<typeof manifestCodec>;
+export type StoreEntry = z.output<typeof storeCodec>;
 
 export interface ArchivedFile {
-  /** The path relative to the configuration file's folder, with forward slashes. */
+  /** For a part of a remote store, the position of that store in the manifest. */
+  readonly store?: number | undefined;
+  /** The name of a part, or a file's path relative to the configuration file's folder, with forward slashes. */
   readonly name: string;
   readonly size: number;
   readonly bytes: AsyncIterable<Uint8Array> | Iterable<Uint8Array>;
@@ -50,7 +58,11 @@ function isSafeName(name: string): boolean {
   return !name.split("/").some((part) => unsafe.test(part));
 }
 
-export const backupFailed = (message: string): RelayerError => new RelayerError("BACKUP_FAILED", message);
+export const backupFailed = (message: string, cause?: unknown): RelayerError =>
+  new RelayerError("BACKUP_FAILED", message, { cause });
+
+export const restoreRefused = (message: string, cause?: unknown): RelayerError =>
+  new RelayerError("RESTORE_REFUSED", message, { cause });
 
 /** Throws BACKUP_FAILED unless `bytes` fit into a folder without using the last of its disk's space. */
 export function requireRoom(folder: string, bytes: number): void {
@@ -78,10 +90,10 @@ async function* records(
   folder: string,
 ): AsyncGenerator<Uint8Array> {
   yield record(manifest);
-  for await (const { name, size, bytes } of files) {
+  for await (const { store, name, size, bytes } of files) {
     if (!isSafeName(name)) throw backupFailed(`Cannot back up ${JSON.stringify(name)} because of its name. Rename it.`);
     requireRoom(folder, size);
-    yield record({ name, size });
+    yield record({ store, name, size });
     let read = 0;
     for await (const piece of bytes) {
       read += piece.length;
@@ -148,11 +160,12 @@ export async function readArchive(
     const manifest = await readManifest(input);
     const names = new Set<string>();
     for (;;) {
-      const entry = parse(entryCodec, await readRecord(input));
+      const entry = parseRecord(entryCodec, await readRecord(input));
       if (entry === null) break;
-      const { name } = entry;
-      if (!isSafeName(name) || names.has(name)) throw damagedBackup(`it has the invalid path ${JSON.stringify(name)}`);
-      names.add(name);
+      const { store, name } = entry;
+      const hasPlace = store === undefined ? !names.has(name) : manifest.stores?.[store] !== undefined;
+      if (!isSafeName(name) || !hasPlace) throw damagedBackup(`it has the invalid path ${JSON.stringify(name)}`);
+      if (store === undefined) names.add(name);
       let left = entry.size;
       const pieces = async function* (): AsyncGenerator<Uint8Array> {
         while (left > 0) {
@@ -181,23 +194,24 @@ export async function readArchive(
 /** Reads the manifest. A backup from a newer release is rejected, because its data and settings may be newer too. */
 async function readManifest(input: ByteReader): Promise<Manifest> {
   const json = await readRecord(input);
-  const { version } = parse(versioned, json);
+  const { version } = parseRecord(versioned, json);
   const release = (text: string): string => text.replace(/[-+].*/, "");
   if (release(version).localeCompare(release(BUILD.version), "en", { numeric: true }) > 0) {
     throw dataTooNew("The backup", version, BUILD.version);
   }
-  return parse(manifestCodec, json);
+  return parseRecord(manifestCodec, json);
 }
 
-async function readRecord(input: ByteReader): Promise<string> {
+async function readRecord(input: ByteReader): Promise<Buffer> {
   const length = (await input.exactly(4)).readUInt32BE();
   if (length > MAX_RECORD_BYTES) throw damagedBackup("one of its records is too long");
-  return (await input.exactly(length)).toString("utf8");
+  return input.exactly(length);
 }
 
-function parse<Codec extends z.ZodType>(codec: Codec, json: string): z.output<Codec> {
+/** Decodes JSON from a backup. Throws BACKUP_DAMAGED if it does not match the codec. */
+export function parseRecord<Codec extends z.ZodType>(codec: Codec, json: Uint8Array): z.output<Codec> {
   try {
-    return codec.parse(JSON.parse(json));
+    return codec.parse(JSON.parse(new TextDecoder().decode(json)));
   } catch (error) {
     throw damagedBackup("one of its records is malformed", error);
   }

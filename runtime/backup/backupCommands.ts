@@ -19,6 +19,7 @@ interface Options {
   readonly config: string;
   readonly passwordFile?: string;
   readonly localOnly?: true;
+  readonly keepExisting?: true;
   readonly check?: true;
 }
 
@@ -33,7 +34,7 @@ export function addBackupCommands(program: Command, { name, plan, restored }: Ba
   add("backup", "path of the configuration file")
     .description("write an encrypted backup of the configuration, keys and data, even while the program runs")
     .argument("<file>", "path of the new backup (an existing file is never overwritten)")
-    .option("--local-only", "leave out PostgreSQL and S3, which you back up with their own tools")
+    .option("--local-only", "leave out PostgreSQL and S3")
     .action(async (file: string, { config, passwordFile, localOnly }: Options) => {
       const planned = await plan(config);
       const password = await passwordOf(passwordFile, true);
@@ -42,11 +43,15 @@ export function addBackupCommands(program: Command, { name, plan, restored }: Ba
     });
 
   add("restore", "path at which to restore the configuration file, with everything else in its folder")
-    .description("verify a backup and restore it, without overwriting any file")
+    .description("verify a backup and restore it, without overwriting any data")
     .argument("<file>", "path of the backup")
     .option("--check", "only verify the backup")
-    .action(async (file: string, { config, passwordFile, check }: Options) => {
-      const options = { program: name, config, password: await passwordOf(passwordFile, false) };
+    .option("--local-only", "restore only the files, without connecting to PostgreSQL or S3")
+    .option("--keep-existing", "keep a configuration file, database or bucket that differs, and restore the rest")
+    .action(async (file: string, { config, passwordFile, check, localOnly, keepExisting }: Options) => {
+      const password = await passwordOf(passwordFile, false);
+      const itemsOf = async (path: string) => (await plan(path)).items;
+      const options = { program: name, config, password, itemsOf, localOnly, keepExisting };
       const { checkBackup, restoreBackup } = await import("./restoreBackup");
       await report("FILE_UNUSABLE", async (signal) => {
         if (check) return checkBackup(file, { ...options, signal });

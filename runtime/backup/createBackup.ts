@@ -1,75 +1,76 @@
 import { existsSync } from "node:fs";
-import { basename, resolve } from "node:path";
-import { RelayerError } from "../errors";
+import { basename, dirname, resolve } from "node:path";
+import { RelayerError, describeError } from "../errors";
+import { unseenStore, type StoreChoice } from "../files/storeChoice";
+import { parsePostgresUrl } from "../sql/postgresUrl";
 import { BUILD } from "../version";
 import { backupFailed, writeArchive, type ArchivedFile, type Manifest, type WriteOptions } from "./archive";
-import { plainFiles, undeclaredFiles, type DataItem, type LocalData, type RemoteData } from "./dataItems";
-import { portableConfig } from "./portableConfig";
+import { plainFiles, undeclaredFiles, type DataItem, type LocalData } from "./dataItems";
+import { findKeys } from "./keyFiles";
+import { portableConfig, type PortableConfig } from "./portableConfig";
+import type { RemoteStore } from "./remote/remoteStore";
+import { remoteStores } from "./remote/remoteStores";
 
 const MIN_PASSWORD_LENGTH = 16;
-/** Maximum number of undeclared files that are listed by name. */
+/** Maximum number of omitted files that are listed by name. */
 const MAX_LISTED = 20;
 
-/** Everything that one installation of a program stores, apart from the files that its configuration refers to. */
+/** Everything that one installation of a program stores, apart from its keys and the files that its settings name. */
 export interface BackupPlan {
   readonly program: Manifest["program"];
   /** Path of the configuration file. */
   readonly config: string;
   readonly items: readonly DataItem[];
+  /** The data whose place depends on settings that may differ between the program and this command. */
+  readonly choices?: readonly StoreChoice[];
   /** A folder that belongs to the program alone. Files in it that no item covers are reported. */
   readonly directory?: string;
+  /** Returns true for the setting of a keystore that only another machine needs. */
+  readonly isOfOtherMachine?: (setting: string) => boolean;
   /** Sentences about anything else that a restore needs and the backup cannot contain. */
   readonly notes: readonly string[];
 }
 
 export interface BackupOptions extends WriteOptions {
-  /** Confirms that the operator backs up PostgreSQL and S3 separately. */
+  /** Leaves out PostgreSQL and S3. */
   readonly localOnly?: boolean | undefined;
 }
 
 /**
- * Writes an encrypted backup of the configuration file, the files that it refers to, and the plan's items. The program
- * may be running.
+ * Writes an encrypted backup of the configuration file, the files that it refers to, all keys in its folder, and the
+ * plan's items. The program may be running.
  * @returns Lines to print, which name everything that is missing from the backup.
- * @throws BACKUP_FAILED if a keystore is missing, or if some data is on another server and `localOnly` is not set.
+ * @throws BACKUP_FAILED if a keystore is missing, or if a store that the program uses cannot be read.
  */
 export async function createBackup(plan: BackupPlan, path: string, options: BackupOptions): Promise<readonly string[]> {
-  if (options.password.length < MIN_PASSWORD_LENGTH) {
-    throw new RelayerError(
-      "BACKUP_PASSWORD_INVALID",
-      `The password protects your keys, so it must have at least ${MIN_PASSWORD_LENGTH} characters. ` +
-        "Generate one with: openssl rand -hex 24",
-    );
-  }
-  const remote = [...new Map(plan.items.flatMap((item) => ("title" in item ? [[item.title, item]] : []))).values()];
-  if (remote.length > 0 && options.localOnly !== true) throw needsOtherTools(remote);
+  const { password, localOnly = false } = options;
+  requireStrong(password);
+  const unseen = unseenStores(plan, localOnly);
   const config = portableConfig(plan.config);
-  const missing = config.inputs.filter((input) => !existsSync(input.path));
-  const keystore = missing.find(({ setting }) => setting.endsWith("keystore"));
-  if (keystore !== undefined) throw backupFailed(`${keystore.setting}: ${keystore.path} does not exist. Put it back.`);
-
-  const local = [...config.inputs.map((input) => plainFiles(input.path)), ...plan.items.filter(isLocal)];
-  const configPath = resolve(plan.config);
-  const configName = basename(plan.config);
-  const known = [...local, plainFiles(configPath)];
-  const undeclared = plan.directory === undefined ? [] : undeclaredFiles(plan.directory, known);
-  const ofEnvironment = new Set(plan.items.flatMap((item) => (isLocal(item) ? [] : (item.files ?? []))));
-  for (const input of config.inputs) ofEnvironment.delete(input.path);
+  const absent = absentInputs(plan, config);
+  const { items, omissions } = inventoryOf(plan, config);
+  const remote = remoteStores(items);
+  const stores = localOnly ? [] : [...remote.values()];
+  const skipped = new Set(localOnly ? [...unseen, ...remote.values().map(({ title }) => title)] : []);
   const notes = [
     ...plan.notes,
     ...config.omissions,
-    ...[...ofEnvironment].map((file) => `${file} is not in the backup, because only an environment variable names it.`),
-    ...missing.map(({ setting, path }) => `${setting}: ${path} is not in the backup, because it did not exist.`),
-    ...undeclared.slice(0, MAX_LISTED).map((file) => `${file} is not in the backup, because no service uses it.`),
-    ...(undeclared.length > MAX_LISTED ? [`The same applies to ${undeclared.length - MAX_LISTED} more files.`] : []),
+    ...certificatesOfEnvironment(plan, config),
+    ...absent,
+    ...omissions,
+    ...[...skipped].map((title) => `The backup does not contain ${title}, because of --local-only.`),
   ];
+  const configName = basename(plan.config);
   const names = new Set([configName]);
   async function* files(): AsyncGenerator<ArchivedFile> {
     const text = Buffer.from(config.text);
-    const declared = new Set(known.map((item) => item.path));
+    const declared = pathsOf(items);
     yield { name: configName, size: text.length, bytes: [text] };
-    for (const { copy } of local) {
-      for await (const file of copy?.(declared) ?? []) {
+    for (const item of items) {
+      const store = remote.get(item);
+      if (store !== undefined && !localOnly) yield* partsOf(store, stores.indexOf(store));
+      if (!isLocal(item)) continue;
+      for await (const file of item.copy?.(declared) ?? []) {
         const name = config.nameOf(file.path);
         if (names.has(name)) continue;
         names.add(name);
@@ -77,33 +78,89 @@ export async function createBackup(plan: BackupPlan, path: string, options: Back
       }
     }
   }
-  const remoteNotes = (advice: (data: RemoteData) => string): string[] =>
-    remote.map((data) => `The backup does not contain ${data.title}. ${advice(data)}`);
   const manifest: Manifest = {
     ...BUILD,
     program: plan.program,
     createdAt: new Date().toISOString(),
     config: configName,
-    notes: [
-      ...notes,
-      ...config.moves,
-      ...remoteNotes((data) => `If it is lost, restore it before you start: ${data.restoreCommand}`),
-    ],
+    stores: stores.map(({ title, holds }) => ({ title, holds: [...holds] })),
+    notes: [...notes, ...config.moves],
   };
   await writeArchive(path, manifest, files(), options);
+  const contents = [`${names.size} files`, ...stores.map(({ title }) => title)].join(" and ");
   return [
-    `Wrote ${path} with ${names.size} files. It contains your keys, so store it apart from its password.`,
-    ...[...notes, ...remoteNotes((data) => `Copy it now: ${data.backupCommand}`)].map((note) => `! ${note}`),
+    `Wrote ${path} with ${contents}. It contains your keys, so store it apart from its password.`,
+    ...notes.map((note) => `! ${note}`),
   ];
 }
 
 const isLocal = (item: DataItem): item is LocalData => "path" in item;
 
-const needsOtherTools = (remote: readonly RemoteData[]): RelayerError =>
-  backupFailed(
-    [
-      `This command cannot copy ${remote.map(({ title }) => title).join(" or ")}, so nothing was written.`,
-      "Run it again with --local-only to back up everything else, and then run:",
-      ...remote.map(({ backupCommand }) => `  ${backupCommand}`),
-    ].join("\n"),
+const isKeystore = ({ setting }: { readonly setting: string }): boolean => setting.endsWith("keystore");
+
+const pathsOf = (items: readonly DataItem[]): ReadonlySet<string> =>
+  new Set(items.filter(isLocal).map(({ path }) => path));
+
+function requireStrong(password: string): void {
+  if (password.length >= MIN_PASSWORD_LENGTH) return;
+  throw new RelayerError(
+    "BACKUP_PASSWORD_INVALID",
+    `The password protects your keys, so it must have at least ${MIN_PASSWORD_LENGTH} characters. ` +
+      "Generate one with: openssl rand -hex 24",
   );
+}
+
+/** Names the stores that the program last used and this command cannot see. Throws if the backup needs one of them. */
+function unseenStores({ program, choices = [] }: BackupPlan, localOnly: boolean): readonly string[] {
+  const unseen = choices.flatMap((choice) => unseenStore(choice) ?? []);
+  const needed = new Set(unseen.filter(({ isRemote }) => !(isRemote && localOnly)).map(({ title }) => title));
+  if (needed.size === 0) return unseen.map(({ title }) => title);
+  throw backupFailed(
+    `The ${program} last kept its data in ${[...needed].join(" and ")}, but this command is configured to look ` +
+      `elsewhere, so nothing was written. Give it the same DATABASE_URL and other database variables as the ` +
+      `${program}. If you have changed a store on purpose, start the ${program} first.`,
+  );
+}
+
+/** Returns a note for each file that a setting names and that does not exist. Throws if it is a needed keystore. */
+function absentInputs({ isOfOtherMachine }: BackupPlan, { inputs }: PortableConfig): readonly string[] {
+  const missing = inputs.filter(({ path }) => !existsSync(path));
+  const keystore = missing.filter(isKeystore).find(({ setting }) => isOfOtherMachine?.(setting) !== true);
+  if (keystore !== undefined) throw backupFailed(`${keystore.setting}: ${keystore.path} does not exist. Put it back.`);
+  return missing.map(({ setting, path }) => `${setting}: ${path} is not in the backup, because it did not exist.`);
+}
+
+/** Lists everything that a backup copies, in order, and returns notes about the other files. */
+function inventoryOf(plan: BackupPlan, { inputs }: PortableConfig) {
+  const configPath = resolve(plan.config);
+  const records = (plan.choices ?? []).map(({ record }) => record);
+  const named = [configPath, ...inputs.map(({ path }) => path), ...records].map(plainFiles);
+  const keystores = inputs.filter(isKeystore).map(({ path }) => path);
+  const places = { folder: dirname(configPath), data: plan.directory, keystores };
+  const keys = findKeys(places, pathsOf([...named, ...plan.items]));
+  const items: readonly DataItem[] = [...named, ...keys.files.map(plainFiles), ...plan.items];
+  const undeclared = plan.directory === undefined ? [] : undeclaredFiles(plan.directory, items);
+  const all = [
+    ...keys.unreadable.map((path) => `${path} was not searched for keys, because this user may not read it.`),
+    ...undeclared.map((path) => `${path} is not in the backup, because no service uses it.`),
+  ];
+  const rest = all.length > MAX_LISTED ? [`${all.length - MAX_LISTED} more files are not in the backup.`] : [];
+  return { items, omissions: [...all.slice(0, MAX_LISTED), ...rest] };
+}
+
+/** Returns a note for each certificate of a database that the configuration file does not name. */
+function certificatesOfEnvironment({ items }: BackupPlan, { inputs }: PortableConfig): readonly string[] {
+  const urls = items.flatMap((item) => ("postgres" in item ? [item.postgres] : []));
+  const files = new Set(urls.flatMap((url) => Object.values(parsePostgresUrl(url).files)));
+  for (const { path } of inputs) files.delete(path);
+  return [...files].map((file) => `Only an environment variable names ${file}, so keep a copy of it yourself.`);
+}
+
+async function* partsOf(remote: RemoteStore, store: number): AsyncGenerator<ArchivedFile> {
+  try {
+    for await (const { name, bytes } of remote.copy()) yield { store, name, size: bytes.length, bytes: [bytes] };
+  } catch (cause) {
+    if (cause instanceof RelayerError && !cause.retriable) throw cause;
+    throw backupFailed(`Nothing was written, because ${remote.title} cannot be read: ${describeError(cause)}`, cause);
+  }
+}

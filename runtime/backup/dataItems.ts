@@ -6,19 +6,20 @@ import { connectSqlite } from "../files/sqliteConnection";
 import { unlessMissing } from "../files/unlessMissing";
 import { unusableFile } from "../files/unusableFile";
 import { checkDatabase, type DatabaseContent } from "../sql/checkDatabase";
-import { parsePostgresUrl, type PostgresAddress } from "../sql/postgresUrl";
+import type { StoreSchema } from "../sql/migrate";
 import type { StoreLocation } from "../sql/sqlEngine";
 import { sqliteFiles } from "../sql/sqlite";
 import { backupFailed, requireRoom, type ArchivedFile } from "./archive";
+import type { RemoteStore } from "./remote/remoteStore";
 
 /** Time for which a copy waits if SQLite is recovering the database or its last user is closing it. */
 const BUSY_TIMEOUT_MS = 10_000;
 
 /** False for Git's rules, and for the folder that a file system has at its mount point, which only root can read. */
-const isData = (name: string): boolean => name !== "lost+found" && name !== IGNORE_FILE;
+export const isData = (name: string): boolean => name !== "lost+found" && name !== IGNORE_FILE;
 
 /** A consistent copy of one file. Its bytes must be read before the next copy is requested. */
-export interface FileCopy extends Omit<ArchivedFile, "name"> {
+export interface FileCopy extends Pick<ArchivedFile, "size" | "bytes"> {
   /** The absolute path at which the program expects the file. */
   readonly path: string;
 }
@@ -36,17 +37,19 @@ export interface LocalData extends CheckedData {
   readonly copy: ((others: ReadonlySet<string>) => AsyncIterable<FileCopy> | Iterable<FileCopy>) | undefined;
 }
 
-/** Data on another server, which has its own backup tools. */
+/** Tables in a PostgreSQL database, which other items may share. */
+export interface DatabaseData extends CheckedData {
+  readonly postgres: string;
+  readonly schemas: readonly StoreSchema[];
+}
+
+/** Any other data on another server. */
 export interface RemoteData extends CheckedData {
-  readonly title: string;
-  readonly backupCommand: string;
-  readonly restoreCommand: string;
-  /** The absolute paths of the files that a connection to the server needs, such as certificates. */
-  readonly files?: readonly string[];
+  readonly store: RemoteStore;
 }
 
 /** An entry in the list of everything that a program stores. A backup copies the entries in their order. */
-export type DataItem = LocalData | RemoteData;
+export type DataItem = LocalData | DatabaseData | RemoteData;
 
 /** Makes Git ignore everything that a program stores on this machine. Call it before the program opens its data. */
 export function keepDataOutOfGit(items: readonly DataItem[]): void {
@@ -73,42 +76,8 @@ export function database<Tables>(location: StoreLocation, content: DatabaseConte
     const locks = [`${path}.lock`, `${path}.lock-journal`];
     return [{ path, copy: () => copySqlite(path), check }, ...[...companions, ...locks].map(rebuildable)];
   }
-  const address = parsePostgresUrl(location.postgres);
-  const target = `--dbname='${address.name}'`;
-  const dump = `${address.database.replace(/\W/g, "_")}.dump`;
-  const tls = tlsVariables(address);
-  return [
-    {
-      title: `the PostgreSQL database ${address.name}`,
-      backupCommand: `${tls}pg_dump --format=custom --file=${dump} ${target}`,
-      restoreCommand: `${tls}pg_restore --single-transaction --no-owner ${target} ${dump}`,
-      files: Object.values(address.files),
-      check,
-    },
-  ];
+  return [{ postgres: location.postgres, schemas: content.schemas("postgres"), check }];
 }
-
-/** Returns the variables that make PostgreSQL's tools verify the server as this program does. By default, they do not. */
-function tlsVariables({ sslMode, files }: PostgresAddress): string {
-  if (sslMode === "disable") return "";
-  const values =
-    sslMode === "no-verify" ? { sslmode: "require", ...files } : { sslmode: sslMode, sslrootcert: "system", ...files };
-  return Object.entries(values)
-    .map(([name, value]) => `PG${name.toUpperCase()}='${value.replaceAll("'", "'\\''")}' `)
-    .join("");
-}
-
-/**
- * Returns a note if a store that `DATABASE_URL` can select has no SQLite file. The running program may have that variable
- * although the backup command does not, and the backup would then lack the database without any sign of it.
- */
-export const absentDatabase = (location: StoreLocation): readonly string[] =>
-  "sqlite" in location && !existsSync(location.sqlite)
-    ? [
-        `The database ${location.sqlite} is not in the backup, because it did not exist. ` +
-          "If the program runs with DATABASE_URL or a similar variable, set it for the backup command too.",
-      ]
-    : [];
 
 /** Copies the bytes that an open file has now. They stay readable if the file is appended to, replaced or deleted. */
 export async function copyOpenFile(path: string, handle: FileHandle): Promise<FileCopy> {

@@ -16,13 +16,17 @@ import { ByteReader, damagedBackup } from "./byteReader";
  */
 
 const MAGIC = Buffer.from("COSBACK\n", "latin1");
-const FORMAT = 1;
+/** Format 2 adds remote stores. A release that knows only format 1 refuses it, instead of restoring only the files. */
+const FORMAT = 2;
 const AT = { format: 8, cost: 12, salt: 16, confirmation: 32, hash: 48, end: 64 } as const;
 const CHUNK_BYTES = 65_536;
 const TAG_BYTES = 16;
 const KEY_BYTES = 32;
 /** The same cost as that of keystores. The maximum keeps a hostile header from demanding more than 1 GiB of memory. */
 const COST = { usual: 17, max: 20 } as const;
+
+/** True if a file that starts with these bytes is a backup. */
+export const isBackup = (start: Buffer): boolean => start.subarray(0, MAGIC.length).equals(MAGIC);
 
 const hashOf = (header: Buffer): Buffer =>
   createHash("sha256")
@@ -83,7 +87,7 @@ export async function* encrypt(
 export async function* decrypt(encrypted: AsyncIterable<Uint8Array>, password: string): AsyncGenerator<Uint8Array> {
   const input = new ByteReader(encrypted);
   const header = await input.exactly(AT.end);
-  if (!header.subarray(0, MAGIC.length).equals(MAGIC)) throw damagedBackup("it is not a backup file");
+  if (!isBackup(header)) throw damagedBackup("it is not a backup file");
   if (!hashOf(header).equals(header.subarray(AT.hash))) throw damagedBackup("its header has changed");
   requireKnownFormat("The backup", header.readUInt32BE(AT.format), FORMAT);
   const cost = header.readUInt32BE(AT.cost);

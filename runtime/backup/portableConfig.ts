@@ -124,6 +124,11 @@ export function portableConfig(configPath: string): PortableConfig {
         const rest = inside(root, path);
         if (rest !== undefined) return join(name, rest).replaceAll(sep, "/");
       }
+      // A file outside the configuration's folder can have neighbors that belong into a backup too.
+      const neighbors = longestFirst.filter(([root]) => root !== folder && dirname(root) === dirname(path));
+      const [owner, ownerName] = neighbors.find(([root]) => path.startsWith(`${root}.`)) ?? [];
+      if (owner !== undefined) return ownerName + path.slice(owner.length);
+      if (neighbors[0] !== undefined) return `${neighbors[0][1]}.neighbors/${basename(path)}`;
       throw new RangeError(`Cannot back up ${path}, because no setting in ${configPath} leads to it.`);
     },
   };

@@ -1,13 +1,17 @@
 import { createHash } from "node:crypto";
 import { createReadStream, existsSync, lstatSync, statSync } from "node:fs";
 import { dirname, join, resolve } from "node:path";
+import { buffer } from "node:stream/consumers";
+import { Readable } from "node:stream";
 import { createFolder, nodeFileSystem, syncFolder, type FileSystem } from "../../sdk/store/fileSystem";
 import { keepOutOfGit } from "../../sdk/store/gitIgnore";
-import { RelayerError } from "../errors";
 import { requireUsable } from "../files/unusableFile";
 import { programCommand } from "../hints";
-import { readArchive, type ArchivedFile, type Manifest } from "./archive";
+import { readArchive, restoreRefused, type ArchivedFile, type Manifest } from "./archive";
 import { damagedBackup } from "./byteReader";
+import type { DataItem } from "./dataItems";
+import { remoteStores } from "./remote/remoteStores";
+import { restoreStores, type PartReader } from "./remote/restoreStores";
 
 /** Maximum number of conflicting files that an error lists. */
 const MAX_LISTED = 10;
@@ -18,25 +22,30 @@ export interface RestoreOptions {
   readonly program: Manifest["program"];
   /** Path at which the configuration file is restored. All other files are restored in and below its folder. */
   readonly config: string;
+  /** Lists the data of a configuration file, which selects the databases and buckets to restore into. */
+  readonly itemsOf?: (config: string) => Promise<readonly DataItem[]>;
+  /** Restores only the files. */
+  readonly localOnly?: boolean | undefined;
+  /** Keeps a configuration file, database or bucket that differs from the backup, instead of failing. */
+  readonly keepExisting?: boolean | undefined;
   readonly password: string;
   readonly signal: AbortSignal;
   readonly fs?: FileSystem;
 }
-
-const rejected = (message: string): RelayerError => new RelayerError("RESTORE_REFUSED", message);
 
 const describe = ({ program, createdAt, version }: Manifest): string =>
   `the backup of a ${program} that version ${version} made at ${createdAt}`;
 
 /** Reads a backup of the expected program, and passes each file to `take` with the path at which it belongs. */
 function read(path: string, options: RestoreOptions, take: (file: ArchivedFile, target: string) => Promise<void>) {
-  if (!existsSync(path)) throw rejected(`${path} does not exist. Pass the file that the backup command wrote.`);
+  if (!existsSync(path)) throw restoreRefused(`${path} does not exist. Pass the file that the backup command wrote.`);
   const config = resolve(options.config);
   return readArchive(path, options, async (file, { program, config: configName }) => {
     if (program !== options.program) {
-      throw rejected(`${path} is the backup of a ${program}. Use \`${program} restore\`.`);
+      throw restoreRefused(`${path} is the backup of a ${program}. Use \`${program} restore\`.`);
     }
-    await take(file, file.name === configName ? config : join(dirname(config), file.name));
+    if (file.store === undefined)
+      await take(file, file.name === configName ? config : join(dirname(config), file.name));
   });
 }
 
@@ -48,16 +57,18 @@ function read(path: string, options: RestoreOptions, take: (file: ArchivedFile, 
 export async function checkBackup(path: string, options: RestoreOptions): Promise<readonly string[]> {
   let count = 0;
   const manifest = await read(path, options, async () => void count++);
-  return [`Verified all ${count} files in ${describe(manifest)}.`, ...manifest.notes.map((note) => `! ${note}`)];
+  const contents = [`all ${count} files`, ...(manifest.stores ?? []).map(({ title }) => title)].join(" and ");
+  return [`Verified ${contents} in ${describe(manifest)}.`, ...manifest.notes.map((note) => `! ${note}`)];
 }
 
 /**
  * Restores a backup, with files and folders that only their owner can access.
  *
- * It verifies the whole backup before it writes. It never replaces a file, but accepts one that is identical to the
+ * It verifies the whole backup before it writes. It never replaces data, but accepts data that is identical to the
  * backup's, so an interrupted restore can be repeated.
  * @returns Lines to print.
- * @throws RESTORE_REFUSED if a different file is in the way, or the errors of {@link checkBackup}.
+ * @throws RESTORE_REFUSED if different data is in the way or a remote store fails, or the errors of
+ * {@link checkBackup}.
  */
 export async function restoreBackup(path: string, options: RestoreOptions): Promise<readonly string[]> {
   const { fs = nodeFileSystem } = options;
@@ -82,10 +93,18 @@ export async function restoreBackup(path: string, options: RestoreOptions): Prom
       for (const folder of folders) await syncFolder(fs, folder);
     };
     // The configuration comes last, so that the program cannot start on a part of its data.
-    await publish(drafted.filter((target) => target !== config));
+    const others = drafted.filter((target) => target !== config);
+    await publish(others);
+    // The remote stores are known only now, because loading the configuration needs the files that it names.
+    const loadable = missing.has(config) ? draftOf(config) : config;
+    const ofStores = await restoreRemote(path, manifest, loadable, options).catch(async (error: unknown) => {
+      for (const target of others) await fs.rm(target);
+      throw error;
+    });
     await publish(drafted.filter((target) => target === config));
     return [
       `Restored ${describe(manifest)} into ${dirname(config)}.`,
+      ...ofStores,
       ...manifest.notes.map((note) => `! ${note}`),
       `Make sure that the old ${options.program} can never start again. Then run:`,
       programCommand(options.program, `run --config ${options.config}`),
@@ -95,19 +114,39 @@ export async function restoreBackup(path: string, options: RestoreOptions): Prom
   }
 }
 
+/** Restores a backup's databases and buckets into those that the configuration file at `config` selects. */
+async function restoreRemote(
+  path: string,
+  { stores = [] }: Manifest,
+  config: string,
+  options: RestoreOptions,
+): Promise<readonly string[]> {
+  if (stores.length === 0) return [];
+  if (options.localOnly) return stores.map(({ title }) => `! Did not restore ${title}, because of --local-only.`);
+  const items = (await options.itemsOf?.(config)) ?? [];
+  const configured = [...remoteStores(items).values()];
+  const readParts: PartReader = (take) =>
+    readArchive(path, options, async ({ store, name, bytes }) => {
+      if (store !== undefined) await take(store, { name, bytes: await buffer(Readable.from(bytes)) });
+    });
+  return restoreStores(stores, configured, readParts, options.keepExisting === true);
+}
+
 /** Verifies a backup, and returns the paths that a restore must create. */
 async function missingFiles(path: string, options: RestoreOptions): Promise<ReadonlySet<string>> {
   const missing = new Set<string>();
   const conflicts = [] as string[];
+  // An edited configuration can give a database or bucket a new address.
+  const kept = options.keepExisting ? resolve(options.config) : undefined;
   await read(path, options, async (file, target) => {
     requireUsable("read", target);
     conflicts.push(...JOURNAL_SUFFIXES.map((suffix) => target + suffix).filter(existsSync));
     // `lstat` also finds a link that leads nowhere.
     if (lstatSync(target, { throwIfNoEntry: false }) === undefined) missing.add(target);
-    else if (!(await isIdentical(file, target))) conflicts.push(target);
+    else if (target !== kept && !(await isIdentical(file, target))) conflicts.push(target);
   });
   if (conflicts.length > 0) {
-    throw rejected(
+    throw restoreRefused(
       [
         "Nothing was restored, because these files exist and may be newer than the backup:",
         ...conflicts.slice(0, MAX_LISTED).map((file) => `  ${file}`),

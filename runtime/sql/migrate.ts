@@ -37,6 +37,13 @@ export interface StoreSchema {
    * be served, and migrating it would only keep its own release from opening it.
    */
   readonly oldestServed?: number;
+  /** How a restore of PostgreSQL differs from an exact copy. */
+  readonly restore?: {
+    /** The tables whose rows a backup leaves out. */
+    readonly transient: readonly string[];
+    /** A repeatable statement that marks the store as restored. It may write only to transient tables. */
+    readonly mark: string;
+  };
 }
 
 /** Key of the PostgreSQL advisory lock that is held during migrations. The value is arbitrary. */
@@ -118,16 +125,23 @@ export async function migrate<Tables>(
   await requireServer(engine);
   const own = engine.withoutTimeout?.();
   try {
-    return await (own ?? engine).db.transaction().execute(async (tx) => {
-      if (engine.kind === "postgres") await sql`select pg_advisory_xact_lock(${ADVISORY_LOCK})`.execute(tx);
-      await sql.raw(createVersionTable(schema)).execute(tx);
-      const applied = await appliedIn(tx, schema);
-      for (const statement of pendingStatements(schema, applied, engine.kind)) await sql.raw(statement).execute(tx);
-      return { from: applied.length, to: schema.migrations.length };
-    });
+    return await (own ?? engine).db.transaction().execute((tx) => migrateIn(tx, schema, engine.kind));
   } finally {
     await own?.close();
   }
+}
+
+/** Like {@link migrate}, in a transaction that the caller has begun. */
+export async function migrateIn<Tables>(
+  tx: Kysely<Tables>,
+  schema: StoreSchema,
+  kind: SqlEngine["kind"],
+): Promise<{ readonly from: number; readonly to: number }> {
+  if (kind === "postgres") await sql`select pg_advisory_xact_lock(${ADVISORY_LOCK})`.execute(tx);
+  await sql.raw(createVersionTable(schema)).execute(tx);
+  const applied = await appliedIn(tx, schema);
+  for (const statement of pendingStatements(schema, applied, kind)) await sql.raw(statement).execute(tx);
+  return { from: applied.length, to: schema.migrations.length };
 }
 
 /** Like {@link migrate}, for a synchronous SQLite connection on which the caller has begun a write transaction. */

@@ -4,14 +4,28 @@ import type { ErrorLog } from "../../runtime/http/httpError";
 import type { FilesConfig } from "./filesConfig";
 import type { Bucket } from "./store/bucket";
 import { diskBucket } from "./store/diskBucket";
+import { probeBucket } from "./store/probeBucket";
 import { s3Bucket } from "./store/s3Bucket";
+import { S3Store, type S3Settings } from "./store/s3Store";
 
-/** Opens the file server's bucket, which is either in S3 or in its directory. */
+export type S3Config = NonNullable<FilesConfig["s3"]>;
+
+/**
+ * Opens the file server's bucket, which is either in S3 or in its directory.
+ * @throws STORE_UNAVAILABLE if an S3 bucket fails `probeBucket`.
+ */
 export async function openBucket({ directory, s3 }: FilesConfig, log: ErrorLog): Promise<Bucket> {
   if (s3 === undefined) return diskBucket(directory);
-  const { secretFile, ...settings } = s3;
+  await probeBucket(await openS3(s3));
+  return s3Bucket(await withSecret(s3), log);
+}
+
+/** Opens an S3 bucket for a command, whose errors the operator reads. */
+export const openS3 = async (s3: S3Config): Promise<Bucket> => new S3Store(await withSecret(s3));
+
+async function withSecret({ secretFile, ...settings }: S3Config): Promise<S3Settings> {
   const secret = await readFile(secretFile, "utf8").catch((): never => {
     throw configError([`files.s3.secretFile: ${secretFile} cannot be read. It must contain the S3 secret access key.`]);
   });
-  return s3Bucket({ ...settings, secretAccessKey: secret.trim() }, log);
+  return { ...settings, secretAccessKey: secret.trim() };
 }

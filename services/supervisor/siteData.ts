@@ -3,7 +3,7 @@ import { dirname, join, resolve } from "node:path";
 import { relayerData } from "../../relayer/app/relayerData";
 import { STORE_SCHEMA } from "../../relayer/store/storeSchema";
 import type { BackupPlan } from "../../runtime/backup/createBackup";
-import { absentDatabase, database, plainFiles, rebuildable, type DataItem } from "../../runtime/backup/dataItems";
+import { database, plainFiles, rebuildable, type DataItem } from "../../runtime/backup/dataItems";
 import { parseSettings, readSettings } from "../../runtime/config/settings";
 import { movedMarker } from "../../runtime/files/movedData";
 import { withSchemas } from "../../runtime/sql/checkDatabase";
@@ -18,15 +18,15 @@ import { sponsorData } from "../sponsor/sponsorData";
 import { RUNS_SCHEMA } from "../web/daily/runStore";
 import { INVITATIONS_SCHEMA } from "../web/invitations/invitationStore";
 import { SITE_FILES, siteSchema, type SiteConfig } from "./siteConfig";
-import { sharedStores, siteMoves } from "./siteMoves";
+import { siteMoves } from "./siteMoves";
+import { siteStoreChoices } from "./storeChoices";
 
-/** Lists everything that a site stores. The paths come from the configuration that its services start with. */
+/** Lists everything that this machine of a site stores. The paths come from its services' configuration. */
 export function siteData(site: SiteConfig): readonly DataItem[] {
   const { directory, nostr } = site;
   return [
     ...[site.tokenSecretFile, nostr.keyFile, join(directory, SITE_FILES.facts)].map(plainFiles),
-    ...sequencerRoleData(site),
-    ...webRoleData(site),
+    ...machineData(site),
     ...siteMoves(site).map(({ path }) => plainFiles(movedMarker(path))),
     // The reverse proxy obtains new certificates.
     rebuildable(join(directory, SITE_FILES.proxy)),
@@ -57,9 +57,10 @@ function webRoleData({
 }: SiteConfig): readonly DataItem[] {
   const ofJobs = JOBS.flatMap(({ schema }) => schema ?? []);
   return [
+    // A shared database is copied at its first entry, which must follow the indexer's replica.
+    ...indexerData(indexer),
     ...sponsorData(sponsor),
     ...(keeper === undefined ? [] : database({ sqlite: keeper.sqlite }, withSchemas(STORE_SCHEMA, ...ofJobs))),
-    ...indexerData(indexer),
     ...database(nostr.store, withSchemas(NOSTR_SCHEMA)),
     ...database(identity.store, withSchemas(IDENTITY_SCHEMA)),
     ...database(push.store, withSchemas(PUSH_SCHEMA)),
@@ -72,12 +73,22 @@ function webRoleData({
 
 const settingsOf = (path: string) => parseSettings(siteSchema, readSettings(path, "site"));
 
-/** Plans the backup of a site. */
+/** Plans the backup of a site. On one of several machines, it covers the roles of that machine. */
 export function siteBackupPlan(site: SiteConfig): BackupPlan {
-  const notes = [site.sequencer, site.sponsor.relayer, ...sharedStores(site)].flatMap((each) =>
-    each === undefined ? [] : absentDatabase(each.store),
+  const { machines, roles } = site.layout;
+  const absentRoles = (["web", "sequencer"] as const).filter(
+    (role) => !roles.includes(role) && machines.some((machine) => machine.roles.includes(role)),
   );
-  return { program: "site", config: site.path, items: siteData(site), directory: site.directory, notes };
+  const roleOf = (setting: string) => (setting.startsWith("sequencer.") ? "sequencer" : "web");
+  return {
+    program: "site",
+    config: site.path,
+    items: siteData(site),
+    choices: siteStoreChoices(site),
+    directory: site.directory,
+    isOfOtherMachine: (setting) => absentRoles.includes(roleOf(setting)),
+    notes: absentRoles.map((role) => `This machine does not have the role ${role}, so also back up one that has it.`),
+  };
 }
 
 /** Creates the folder that the reverse proxy's systemd unit and container mount, as `site init` does. */

@@ -20,6 +20,8 @@ import type { KeyOptions } from "../../runtime/config/keystore";
 import { requireMoved } from "../../runtime/files/movedData";
 import { programCommand, webAppRemedy } from "../../runtime/hints";
 import type { Listening } from "../../runtime/http/listen";
+import { openS3 } from "../files/openBucket";
+import { probeBucket } from "../files/store/probeBucket";
 import { listedChains } from "./describeNetwork";
 import { launchFindings } from "./launchFindings";
 import { limitFindings } from "./limitFindings";
@@ -234,6 +236,7 @@ export async function doctorFindings(site: SiteConfig, keys: KeyOptions, signal:
     ...(await Promise.all(site.chains.map((chain) => codeReleaseFinding(chain, signal)))),
     await storesFinding(site),
     ...(await connectionFindings(siteDemands(site))),
+    ...(await s3Findings(site)),
     ...(await launchFindings(site, signal)),
     await quorumFinding(site, signal),
   ];
@@ -250,6 +253,17 @@ async function originFindings(site: SiteConfig): Promise<readonly Finding[]> {
 
 const codeReleaseFinding = (chain: SiteChain, signal: AbortSignal): Promise<Finding> =>
   releaseFinding(chain, checkContracts(chain, checkableContracts(chain.deploymentFile), signal));
+
+/** Tries the file server's S3 bucket, if this machine uses one. */
+export async function s3Findings({ files: { s3 }, layout }: SiteConfig): Promise<readonly Finding[]> {
+  if (s3 === undefined || !layout.roles.includes("web")) return [];
+  const remedy = "Correct files.s3, and allow its key to write, list, read and delete objects.";
+  const finding = await find("files", "have a working bucket", remedy, async () => {
+    await probeBucket(await openS3(s3));
+    return "wrote, listed, read and deleted one object";
+  });
+  return [finding];
+}
 
 function storesFinding(site: SiteConfig): Promise<Finding> {
   const remedy = "Run the release that wrote the store, or check `directory` and the database settings.";

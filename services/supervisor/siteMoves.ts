@@ -22,7 +22,7 @@ interface SharedStore extends Pick<MovedDatabase, "schemas"> {
 }
 
 /** Lists the services' stores that the setting `postgres` puts into one database, except for the sponsor's. */
-export const sharedStores = ({ indexer, nostr, identity, bots, push }: SiteConfig): readonly SharedStore[] => [
+const sharedStores = ({ indexer, nostr, identity, bots, push }: SiteConfig): readonly SharedStore[] => [
   { store: indexer.store, file: SQLITE_FILES.indexer, schemas: (kind) => indexerSchemas(kind, APPS) },
   { store: nostr.store, file: SQLITE_FILES.nostr, schemas: () => [NOSTR_SCHEMA] },
   { store: identity.store, file: SQLITE_FILES.identity, schemas: () => [IDENTITY_SCHEMA] },

@@ -1,4 +1,4 @@
-import { createHash, randomBytes } from "node:crypto";
+import { createHash, generateKeyPairSync, randomBytes } from "node:crypto";
 import { existsSync, mkdirSync, readFileSync, readdirSync, rmSync, statSync, writeFileSync } from "node:fs";
 import { writeFile } from "node:fs/promises";
 import { dirname, join } from "node:path";
@@ -21,6 +21,7 @@ import { withSchemas } from "../../../runtime/sql/checkDatabase";
 
 const HEADER_BYTES = 64;
 const SEALED_CHUNK_BYTES = 65_536 + 16;
+const KEYSTORE = JSON.stringify({ version: 3, Crypto: { ciphertext: "00" } });
 const CONFIG = "# A comment.\nsigner:\n  keystore: keys/a.json\n  passwordFile: keys/a.password\n";
 
 function write(folder: string, files: Readonly<Record<string, string | Uint8Array>>): string {
@@ -163,15 +164,42 @@ describe("createBackup", () => {
     expect(filesIn(backups)).to.deep.equal({});
   });
 
-  it("skips a PostgreSQL database only on request, and prints pg_dump and pg_restore commands without the password", async () => {
+  it("leaves out a PostgreSQL database with --local-only, and names it without its password", async () => {
     const { plan } = installation(() =>
-      database({ postgres: "postgres://ada:hunter2@db/games?password=hunter2" }, withSchemas()),
+      database({ postgres: "postgres://ada:hunter2@127.0.0.1:1/games?password=hunter2" }, withSchemas()),
     );
-    const { code, message } = await failure(backUp(plan));
-    expect(code).to.equal("BACKUP_FAILED");
-    expect(message).to.contain("pg_dump --format=custom --file=games.dump --dbname='postgres://ada@db/games'");
     const lines = await restoreInto(temporaryFolder("target-"), await backUp(plan, { localOnly: true }));
-    expect(lines.join()).to.contain("pg_restore").and.not.to.contain("hunter2");
+    expect(lines.join()).to.contain("postgres://ada@127.0.0.1:1/games").and.not.to.contain("hunter2");
+  });
+
+  it("contains the keys that the configuration does not name, and no other files of its folder", async () => {
+    const { folder, plan } = installation();
+    const keys = {
+      "keys/owner.json": KEYSTORE,
+      "keys/owner.password": "the owner's password",
+      "keys/retired/words.txt": "twelve words",
+      "old/next.json": KEYSTORE,
+      "old/next.password": "the next password",
+      deployer: `0x${"ab".repeat(32)}\n`,
+      "data/tls.pem": generateKeyPairSync("ed25519").privateKey.export({ type: "pkcs8", format: "pem" }).toString(),
+    };
+    const earlier = readFileSync(await backUp(plan));
+    const others = { "notes.json": "{}", "node_modules/a/key.json": KEYSTORE, "keys/earlier.backup": earlier };
+    write(folder, { ...keys, ...others });
+    const restored = filesIn(dirname(await restoreElsewhere(await backUp(plan))));
+    expect(restored).to.include(keys).and.not.to.have.any.keys(Object.keys(others));
+  });
+
+  it("contains the keys next to a keystore outside the configuration's folder", async () => {
+    const outside = write(temporaryFolder("outside-"), { "a.json": "signer", "owner.json": KEYSTORE, notes: "notes" });
+    const { plan } = installation();
+    writeFileSync(plan.config, JSON.stringify({ signer: { keystore: join(outside, "a.json") } }));
+    const restored = filesIn(dirname(await restoreElsewhere(await backUp(plan))));
+    expect(Object.values(restored)).to.include(KEYSTORE).and.not.to.include("notes");
+  });
+
+  it("has a newer format than release 3.0.0 reads, which would restore only the files", async () => {
+    expect(readFileSync(await backUp(installation().plan)).readUInt32BE(8)).to.be.above(1);
   });
 
   it("leaves no partial file if it fails, and never overwrites an existing backup", async () => {
@@ -232,7 +260,7 @@ describe("restoreBackup", () => {
     const names = ["../a", "a/../../b", "/tmp/a", "..\\a", "a//b", "./c", "", "a\0b", "c", "c/d"];
     const hostile = [
       ...names.map((name) => forged([{ name }])),
-      ...[{ link: "/etc/passwd" }, { mode: 0o4755 }, { size: 2 ** 40 }, { size: -1 }].map((more) =>
+      ...[{ link: "/etc/passwd" }, { mode: 0o4755 }, { size: 2 ** 40 }, { size: -1 }, { store: 0 }].map((more) =>
         forged([{ name: "a", ...more }]),
       ),
       forged([], {}, []),
@@ -254,7 +282,7 @@ describe("restoreBackup", () => {
 
   it("throws DATA_TOO_NEW for a newer format or release, and RESTORE_REFUSED for another program's backup", async () => {
     const newer = Buffer.from(bytes);
-    newer.writeUInt32BE(2, 8);
+    newer.writeUInt32BE(bytes.readUInt32BE(8) + 1, 8);
     createHash("sha256").update(newer.subarray(0, 48)).digest().copy(newer, 48, 0, 16);
     expect(await rejectionOf(newer)).to.equal("DATA_TOO_NEW");
     expect(await rejectionOf(await forged([], { version: "100.0.0", program: "future" }))).to.equal("DATA_TOO_NEW");

@@ -71,10 +71,9 @@ describe("The files that a configuration refers to", () => {
     }
   });
 
-  it("are named, and passed to pg_dump, if only DATABASE_URL refers to them", async () => {
+  it("are named if only DATABASE_URL refers to them", async () => {
     const lines = await linesOf(planOf("operator: ada", "postgres://ada:hunter2@db/games?sslrootcert=/etc/ca.pem"));
-    expect(lines).to.contain("/etc/ca.pem is not in the backup").and.not.to.contain("hunter2");
-    expect(lines).to.contain("PGSSLMODE='verify-full' PGSSLROOTCERT='/etc/ca.pem' pg_dump");
+    expect(lines).to.contain("/etc/ca.pem").and.not.to.contain("hunter2");
   });
 
   it("are named if their setting is not classified", async () => {

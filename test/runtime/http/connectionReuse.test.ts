@@ -15,6 +15,7 @@ import { isReusable, limitConnectionReuse } from "../../../sdk/transport/connect
 import { s3Bucket } from "../../../services/files/store/s3Bucket";
 import { forward } from "../../../services/web/forward";
 import { listen, type Listening } from "../../support/endpoints/loopback";
+import { etagOf } from "../../support/store/s3";
 
 const { signal } = new AbortController();
 const log = pino({ level: "silent" });
@@ -81,7 +82,9 @@ describe("HTTP connections", () => {
   }
 
   it("to an object store are replaced between the attempts of one request", async () => {
-    const url = await serve((_, response) => response.writeHead(connections.length < 4 ? 503 : 200).end("found"));
+    const url = await serve((_, response) =>
+      response.writeHead(connections.length < 4 ? 503 : 200, { etag: etagOf("found") }).end("found"),
+    );
     const bucket = s3Bucket({ url, region: "here", accessKeyId: "id", secretAccessKey: "key" }, log);
     expect(`${await bucket.get("object")}`).to.equal("found");
     expect(new Set(connections).size).to.equal(4);

@@ -1,61 +1,26 @@
 import { randomUUID } from "node:crypto";
-import { once } from "node:events";
-import { createServer, type Server } from "node:http";
-import type { AddressInfo } from "node:net";
-import { buffer } from "node:stream/consumers";
 import { expect } from "chai";
 import { blocksOf } from "../../../protocol/files/blocks";
 import type { Bucket } from "../../../services/files/store/bucket";
 import { diskBucket } from "../../../services/files/store/diskBucket";
 import { FileStore } from "../../../services/files/store/fileStore";
 import { s3Bucket } from "../../../services/files/store/s3Bucket";
+import type { S3Settings } from "../../../services/files/store/s3Store";
+import { PAGE_OBJECTS, withBuckets } from "../../support/store/s3";
 import { temporaryFolder } from "../../support/temporaryFolder";
 
-/** With `S3_URL`, `S3_KEY` and `S3_SECRET` a real store takes the place of the stand-in. */
-const { S3_URL, S3_KEY = "site", S3_SECRET = "secret" } = process.env;
 /** One more than a page of a list. */
-const MANY = S3_URL === undefined ? 3 : 1_001;
+const MANY = PAGE_OBJECTS + 1;
 const LOG = { error: () => undefined };
 
-/** Serves the bucket `bucket`, with lists in pages of two. */
-function standIn(): Server {
-  const objects = new Map<string, Buffer>();
-  return createServer(async (request, response) => {
-    const { pathname, searchParams } = new URL(`${request.url}`, "http://store");
-    const key = pathname.slice("/bucket/".length);
-    if (!request.headers.authorization?.includes(`Credential=${S3_KEY}/`)) return response.writeHead(403).end();
-    if (!pathname.startsWith("/bucket/")) {
-      return response.writeHead(404).end("<Error><Code>NoSuchBucket</Code></Error>");
-    }
-    if (key === "") {
-      const from = Number(searchParams.get("continuation-token"));
-      const found = [...objects].filter(([name]) => name.startsWith(`${searchParams.get("prefix")}`)).slice(from);
-      const time = `<LastModified>${new Date().toISOString()}</LastModified>`;
-      const page = found
-        .slice(0, 2)
-        .map(([name, { length }]) => `<Contents><Key>${name}</Key>${time}<Size>${length}</Size></Contents>`);
-      const next = `<NextContinuationToken>${from + 2}</NextContinuationToken>`;
-      return response.end(`<IsTruncated>${found.length > 2}</IsTruncated>${next}${page.join("")}`);
-    }
-    if (request.method === "PUT") objects.set(key, await buffer(request));
-    if (request.method === "DELETE") objects.delete(key);
-    if (request.method === "PUT" || request.method === "DELETE") return response.end();
-    const bytes = objects.get(key);
-    return response.writeHead(bytes ? 200 : 404, { "content-length": bytes?.length ?? 0 }).end(bytes);
-  });
-}
-
 describe("Bucket and FileStore: disk and S3 storage", () => {
-  const server = standIn();
-  let url = "";
-  const s3 = (changed = {}): Bucket =>
-    s3Bucket({ url, region: "us-east-1", accessKeyId: S3_KEY, secretAccessKey: S3_SECRET, ...changed }, LOG);
+  const newBucket = withBuckets();
+  let settings: S3Settings;
+  const s3 = (changed = {}): Bucket => s3Bucket({ ...settings, ...changed }, LOG);
 
-  before(async () => {
-    await once(server.listen(0, "127.0.0.1"), "listening");
-    url = S3_URL ?? `http://127.0.0.1:${(server.address() as AddressInfo).port}/bucket`;
+  beforeEach(() => {
+    settings = newBucket();
   });
-  after(() => server.close().closeAllConnections());
 
   for (const [name, open] of Object.entries({ disk: () => diskBucket(temporaryFolder("bucket-")), S3: s3 })) {
     it(`writes, reads, lists and deletes objects in ${name} storage`, async () => {
@@ -78,7 +43,11 @@ describe("Bucket and FileStore: disk and S3 storage", () => {
   }
 
   it("throws STORE_UNAVAILABLE for wrong S3 credentials or a missing bucket, instead of listing it as empty", async () => {
-    for (const changed of [{ accessKeyId: "stranger" }, { url: `${url}-missing` }]) {
+    for (const changed of [
+      { accessKeyId: "stranger" },
+      { secretAccessKey: "wrong" },
+      { url: new URL("/missing", settings.url).href },
+    ]) {
       const error = await s3(changed)
         .list("blocks")
         .catch((thrown: unknown) => thrown);

@@ -1,4 +1,4 @@
-import { existsSync, renameSync, writeFileSync } from "node:fs";
+import { existsSync, readdirSync, renameSync, writeFileSync } from "node:fs";
 import { dirname, join, sep } from "node:path";
 import { setBalance } from "@nomicfoundation/hardhat-network-helpers";
 import { expect } from "chai";
@@ -9,6 +9,7 @@ import { fileIdOf } from "../../../protocol/files/blocks";
 import { BLOCK_BYTES } from "../../../protocol/files/cid";
 import { undeclaredFiles } from "../../../runtime/backup/dataItems";
 import { writeKeystore } from "../../../runtime/config/keystore";
+import { recordRemoteStores } from "../../../runtime/files/storeChoice";
 import { Tokens, loadTokenSecret } from "../../../runtime/http/tokens";
 import type { Started } from "../../../runtime/lifecycle";
 import { createLog } from "../../../runtime/log/log";
@@ -17,7 +18,9 @@ import { L2Account } from "../../../sdk/layer2/l2Account";
 import { walletSigner } from "../../../sdk/layer2/l2Signer";
 import { SequencerApi } from "../../../sdk/layer2/sequencerApi";
 import { startBots } from "../../../services/bots/startBots";
+import { BUCKET_FOLDERS } from "../../../services/files/bucketBackup";
 import { startFiles } from "../../../services/files/startFiles";
+import { PARTIALS } from "../../../services/files/store/diskBucket";
 import { startIdentity } from "../../../services/identity/startIdentity";
 import { startIndexer } from "../../../services/indexer/startIndexer";
 import { startLive } from "../../../services/live/startLive";
@@ -27,7 +30,9 @@ import { startSponsor } from "../../../services/sponsor/startSponsor";
 import { SERVICES } from "../../../services/supervisor/services";
 import { loadSiteConfig, urlOf, type SiteConfig } from "../../../services/supervisor/siteConfig";
 import { finishSiteRestore, siteBackupPlan, siteData } from "../../../services/supervisor/siteData";
+import { s3Findings } from "../../../services/supervisor/siteFindings";
 import { siteMoves } from "../../../services/supervisor/siteMoves";
+import { siteStoreChoices } from "../../../services/supervisor/storeChoices";
 import { backUp, restoreElsewhere } from "../../support/backups";
 import { startInProcessEndpoint, type InProcessEndpoint } from "../../support/endpoints/inProcessEndpoint";
 import { failure } from "../../support/expectError";
@@ -35,6 +40,7 @@ import { accountOf } from "../../support/localAccounts";
 import { openChat, startChatRelay } from "../../support/scenes/chatScene";
 import { startLayer2 } from "../../support/scenes/layer2";
 import { hardhatChain, siteOf } from "../../support/scenes/siteFile";
+import { s3ConfigIn, startStandIn } from "../../support/store/s3";
 import { temporaryFolder } from "../../support/temporaryFolder";
 import { until } from "../../support/until";
 import { running, type TasksFixture } from "../../tasks/support";
@@ -194,6 +200,7 @@ describe("Site backup and restore", () => {
     );
     await stopAll();
     expect(undeclaredFiles(lost.directory, siteData(lost))).to.deep.equal([]);
+    expect([...BUCKET_FOLDERS, PARTIALS]).to.include.members(readdirSync(lost.files.directory));
     renameSync(lost.directory, `${lost.directory}-lost`);
 
     const config = await restoreElsewhere(backup, "site");
@@ -227,28 +234,56 @@ describe("Site backup and restore", () => {
     expect([...new Set(undeclared)]).to.deep.equal([site.indexer.directory]);
   });
 
-  it("adds a hint about DATABASE_URL for each SQLite database that is missing", async () => {
-    const site = await newSite("http://127.0.0.1:1");
-    const hints = (config: SiteConfig) => siteBackupPlan(config).notes.filter((note) => note.includes("DATABASE_URL"));
-    const env = { DATABASE_URL: "postgres://site@db/site", SEQUENCER_DATABASE_URL: "postgres://sequencer@db/log" };
-    const onPostgres = loadSiteConfig(site.path, env);
-    const replaced = siteMoves(onPostgres).filter(({ path }) => path.endsWith(".sqlite"));
-    expect(hints(site)).to.have.lengthOf(replaced.length);
-    expect(hints(onPostgres)).to.deep.equal([]);
+  it("fails unless it has each database and the bucket that the services last used", async () => {
+    const s3 = { url: "http://127.0.0.1:1/games", accessKeyId: "id", secretFile: "sponsor.password" };
+    const { path } = await newSite("http://127.0.0.1:1", { files: { s3 } });
+    const env = {
+      DATABASE_URL: "postgres://site@127.0.0.1:1/site",
+      SPONSOR_DATABASE_URL: "postgres://site@127.0.0.1:1/sponsor",
+      SEQUENCER_DATABASE_URL: "postgres://sequencer@127.0.0.1:1/log",
+    };
+    const site = loadSiteConfig(path, env);
+    const choices = Object.keys(SERVICES).flatMap((name) => siteStoreChoices(site, name));
+    const moved = siteMoves(site).filter((move) => move.path.endsWith(".sqlite"));
+    expect(choices.map((choice) => choice.path)).to.have.members([
+      ...moved.map((move) => move.path),
+      site.files.directory,
+    ]);
+    await recordRemoteStores(choices, { warn: () => expect.fail("a store was not recorded") });
+    const messageOf = async (other: SiteConfig) => (await failure(backUp(siteBackupPlan(other)))).message;
+    for (const [name, url] of Object.entries(env)) {
+      expect(await messageOf(loadSiteConfig(path, { ...env, [name]: "" }))).to.contain(url.replace(/\w+@/, ""));
+    }
+    expect(await messageOf({ ...site, files: { ...site.files, s3: undefined } })).to.contain(s3.url);
   });
 
-  it("fails with BACKUP_FAILED for PostgreSQL and S3 storage, and prints the command that backs up each", async () => {
-    const urls = { "https://games.s3.example": "https://s3.example", "http://minio:9000/games/": "http://minio:9000" };
-    for (const [url, endpoint] of Object.entries(urls)) {
-      const s3 = { url, accessKeyId: "id", secretFile: "sponsor.password" };
-      const site = await newSite("http://127.0.0.1:1", { postgres: "postgres://site@db/site", files: { s3 } });
-      const { code, message } = await failure(backUp(siteBackupPlan(site)));
-      expect([code, ...message.split("\n  ").slice(1)]).to.deep.equal([
-        "BACKUP_FAILED",
-        "PGSSLMODE='verify-full' PGSSLROOTCERT='system' " +
-          "pg_dump --format=custom --file=site.dump --dbname='postgres://site@db/site'",
-        `aws s3 sync --endpoint-url ${endpoint} --region us-east-1 s3://games bucket-backup`,
-      ]);
-    }
+  it("backs up a web machine that lacks the sequencer's key, and says that another machine needs a backup too", async () => {
+    const folder = temporaryFolder("site-");
+    const machines = [
+      { address: "127.0.0.1", roles: ["proxy", "web"] },
+      { address: "127.0.0.2", roles: ["sequencer"] },
+    ];
+    const settings = {
+      machines,
+      origin: "http://localhost:7480",
+      chains: [hardhatChain(fixture.file, "http://127.0.0.1:1")],
+      sequencer: { sender: { keystore: "keys/sequencer.json" } },
+      sponsor: { sender: { privateKey: sponsor.privateKey } },
+    };
+    const plan = siteBackupPlan(siteOf(settings, folder, { SITE_MACHINE: "127.0.0.1" }));
+    expect(existsSync(await backUp(plan))).to.equal(true);
+    expect(plan.notes).to.have.lengthOf(1);
+    const ofSequencer = siteBackupPlan(siteOf(settings, folder, { SITE_MACHINE: "127.0.0.2" }));
+    expect((await failure(backUp(ofSequencer))).message).to.contain("sequencer.sender.keystore");
+  });
+
+  it("has a check in doctor that fails if the bucket does not work", async () => {
+    const standIn = await startStandIn();
+    stops.push(standIn.stop);
+    const s3 = s3ConfigIn(temporaryFolder("s3-"), standIn.settings);
+    const site = await newSite("http://127.0.0.1:1", { files: { s3 } });
+    expect((await s3Findings(site))[0]?.ok).to.equal(true);
+    standIn.proxy = ({ method }, response) => method === "DELETE" && Boolean(response.writeHead(403).end());
+    expect((await s3Findings(site))[0]?.ok).to.equal(false);
   });
 });

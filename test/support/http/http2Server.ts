@@ -7,6 +7,7 @@ import { text } from "node:stream/consumers";
 import { WebSocketServer } from "ws";
 import { PING_PATH, pingResponse } from "../../../relayer/layer2/probe/ping";
 import { selfSignedCertificate } from "./certificate";
+import { etagOf } from "../store/s3";
 
 export const PROBE_KEY = "key";
 
@@ -48,7 +49,7 @@ export async function startHttp2Server(): Promise<Http2Server> {
     const connection = connections.get(request.socket.remotePort) as Socket;
     const body = JSON.stringify(await bodyFor(request));
     const respond = (status: number): void =>
-      void response.writeHead(status, { "content-type": "application/json" }).end(body);
+      void response.writeHead(status, { "content-type": "application/json", etag: etagOf(body) }).end(body);
     used.push(connection);
     const holder = holders.shift();
     if (holder === undefined) respond(200);

@@ -17,7 +17,8 @@ import { SPONSOR_SCHEMA } from "../../../services/sponsor/sponsorTables";
 import { RUNS_SCHEMA } from "../../../services/web/daily/runStore";
 import { INVITATIONS_SCHEMA } from "../../../services/web/invitations/invitationStore";
 
-const schemasOn = (kind: SqlEngine["kind"]): readonly StoreSchema[] => [
+/** Lists the schemas of all stores. */
+export const schemasOn = (kind: SqlEngine["kind"]): readonly StoreSchema[] => [
   STORE_SCHEMA,
   LOG_SCHEMA,
   replicaSchema("a fixture"),

@@ -41,7 +41,7 @@ export async function importFileLog(
     const log = await source.open();
     if (log === undefined) throw new RelayerError("CONFIG_INVALID", `There is no sequencer log in ${directory}.`);
     cleanups.unshift(() => log.close());
-    // A log in PostgreSQL never counts as a copy, so this is the last point at which the operator can be asked.
+    // An imported log does not count as a copy, so this is the last point at which the operator can be asked.
     if (!takeOver && (await isCopiedDirectory(directory))) throw unconfirmedCopy(directory);
     const target = await database.begin(givingUp(), signal);
     cleanups.unshift(() => target.close());

@@ -1,4 +1,5 @@
 import type { StoreSchema } from "../../../../../runtime/sql/migrate";
+import { MARK_RESTORED } from "./statements";
 
 /**
  * The tables of the sequencer's log. One database can hold the logs of several rollups, each under its own `scope`.
@@ -10,6 +11,7 @@ export const LOG_SCHEMA: StoreSchema = {
   title: "The sequencer's log in PostgreSQL",
   versionTable: "sequencer_log_version",
   oldestServed: 3,
+  restore: { transient: ["sequencer_standbys"], mark: MARK_RESTORED },
   migrations: [
     {
       name: "leases, frames, checkpoints and loans",

@@ -32,7 +32,8 @@ export class PostgresLogStore implements LogStore {
     if (last !== undefined && (await lease.query(READ.lost, last.position, last.term)).length > 0) {
       listener.framesLost(last);
     }
-    this.previous = new PostgresSession(lease);
+    const isRestored = (await lease.query(READ.restoreMark)).length > 0;
+    this.previous = new PostgresSession(lease, isRestored);
     return this.previous;
   }
 
@@ -49,7 +50,6 @@ export class PostgresLogStore implements LogStore {
 }
 
 class PostgresSession implements LogSession {
-  readonly isCopy = false;
   readonly log: PostgresLog;
   readonly loans: LogSession["loans"] = {
     all: async () => (await this.lease.query<{ loan: Lent }>(READ.loans)).map(({ loan }) => loan),
@@ -57,7 +57,10 @@ class PostgresSession implements LogSession {
     remove: ({ name }) => this.lease.write(WRITE.removeLoan, name),
   };
 
-  constructor(private readonly lease: Lease) {
+  constructor(
+    private readonly lease: Lease,
+    readonly isCopy: boolean,
+  ) {
     this.log = new PostgresLog(lease);
   }
 
@@ -97,7 +100,9 @@ class PostgresSession implements LogSession {
     this.lease.handOver(holder, count);
   }
 
-  async adopt(): Promise<void> {}
+  async adopt(): Promise<void> {
+    if (this.isCopy) await this.lease.write(WRITE.adopt);
+  }
 
   close(): Promise<void> {
     return this.lease.release();

@@ -47,6 +47,17 @@ const OLDEST_CHECKPOINT = "(select min(position) from sequencer_checkpoints wher
 /** Selects the ready standbys other than $2. */
 const STANDBYS = "from sequencer_standbys where scope = $1 and holder <> $2 and expires_at > clock_timestamp()";
 
+/**
+ * A restored log is marked by a row in the table of standbys, under this prefix and its scope. A table of its own would
+ * need a migration, after which a leader of the previous release could not restart.
+ */
+const RESTORED = "'restored:'";
+const RESTORE_MARK = `sequencer_standbys where scope = ${RESTORED} || $1`;
+
+/** Marks all logs in the database as restored. It has no parameters. */
+export const MARK_RESTORED = `insert into sequencer_standbys (scope, holder, expires_at)
+  select distinct ${RESTORED} || scope, '', now() from sequencer_checkpoints on conflict do nothing`;
+
 /** Statements about the lease. $2 is the holder, and $3 the term unless a comment says otherwise. */
 export const LEASE = {
   add: "insert into sequencer_leases (scope) values ($1) on conflict do nothing",
@@ -114,6 +125,7 @@ export const WRITE = {
     on conflict (scope, name) do update set loan = excluded.loan) ${FENCED}`,
   removeLoan: `with ${FENCE}, removed as (delete from sequencer_loans using fence where scope = $1 and name = $4)
     ${FENCED}`,
+  adopt: `with ${FENCE}, removed as (delete from ${RESTORE_MARK} and exists (select from fence)) ${FENCED}`,
 } as const;
 
 /**
@@ -141,6 +153,7 @@ export const READ = {
   checkpoints: "select position, term, batch from sequencer_checkpoints where scope = $1 order by position",
   part: "select bytes from sequencer_checkpoint_parts where scope = $1 and term = $2 and position = $3 and part = $4",
   end: "select coalesce(max(position), 0) as position from sequencer_frames where scope = $1",
+  restoreMark: `select from ${RESTORE_MARK}`,
   loans: "select loan from sequencer_loans where scope = $1",
   // Returns the frames from position $2 on, in the same snapshot as the check that what precedes them is unchanged.
   // That is a checkpoint if $4 is true, and otherwise a frame. $3 is its term.

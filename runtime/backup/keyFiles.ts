@@ -1,0 +1,90 @@
+import { closeSync, existsSync, openSync, readSync, readdirSync, statSync, type Dirent } from "node:fs";
+import { dirname, join } from "node:path";
+import { isData } from "./dataItems";
+import { isBackup } from "./encryption";
+
+/** The folder next to a configuration file in which everything counts as a key. */
+const KEYS_FOLDER = "keys";
+const MAX_KEY_BYTES = 16_384;
+/** The folders of other tools, which can be huge. */
+const SKIPPED_FOLDERS = ["node_modules", ".git"];
+/** The contents of a keystore, of a file with a raw key or secret, and of a PEM file with a private key. */
+const KEY_FORMATS = [/^\s*\{.*"ciphertext"\s*:/s, /^\s*(0x)?[\da-f]{64}\s*$/i, /^-----BEGIN [A-Z ]*PRIVATE KEY-----/m];
+
+export interface KeyPlaces {
+  /** The folder of the configuration file. It is searched with its subfolders, as is `data`. */
+  readonly folder: string;
+  readonly data: string | undefined;
+  /** The keystores that the configuration names. The files next to them are searched too. */
+  readonly keystores: readonly string[];
+}
+
+export interface FoundKeys {
+  readonly files: readonly string[];
+  /** The files and folders outside `keys` that this user may not read. */
+  readonly unreadable: readonly string[];
+}
+
+/**
+ * Finds the keys of an installation, whether or not its configuration names them. These are all files in the folder
+ * `keys`, and any other file that has the format of a key, together with its `.password` file.
+ * @param declared The paths that are not searched, because a backup already knows what to do with them.
+ */
+export function findKeys({ folder, data, keystores }: KeyPlaces, declared: ReadonlySet<string>): FoundKeys {
+  const keys = join(folder, KEYS_FOLDER);
+  const files = new Set(allFiles(keys, declared));
+  const unreadable = new Set<string>();
+  const visited = new Set([...declared, keys]);
+  const attempt = (path: string, read: () => void): void => {
+    try {
+      read();
+    } catch (error) {
+      const { code } = error as NodeJS.ErrnoException;
+      if (code === "EACCES" || code === "EPERM") unreadable.add(path);
+      else if (code !== "ENOENT" && code !== "ELOOP") throw error;
+    }
+  };
+  const search = (parent: string, isDeep: boolean): void =>
+    attempt(parent, () => {
+      for (const entry of entriesOf(parent)) {
+        const path = join(parent, entry.name);
+        if (visited.has(path)) continue;
+        visited.add(path);
+        if (!entry.isDirectory()) attempt(path, () => keyFilesAt(path).forEach((file) => files.add(file)));
+        else if (isDeep) search(path, true);
+      }
+    });
+  // A search follows no link to a folder, so each place is searched even if it is below the first.
+  for (const place of data === undefined ? [folder] : [folder, data]) search(place, true);
+  for (const keystore of keystores) search(dirname(keystore), false);
+  return { files: [...files], unreadable: [...unreadable] };
+}
+
+const entriesOf = (folder: string): readonly Dirent[] =>
+  readdirSync(folder, { withFileTypes: true }).filter(({ name }) => isData(name) && !SKIPPED_FOLDERS.includes(name));
+
+/** Lists the files in and below a path. It leaves out backups, so that none contains the earlier ones. */
+function allFiles(path: string, declared: ReadonlySet<string>): readonly string[] {
+  const found = declared.has(path) ? undefined : statSync(path, { throwIfNoEntry: false });
+  if (found?.isDirectory()) return entriesOf(path).flatMap(({ name }) => allFiles(join(path, name), declared));
+  return found?.isFile() && !isBackup(startOf(path)) ? [path] : [];
+}
+
+/** Returns a file and its password file if it has the format of a key, and otherwise nothing. */
+function keyFilesAt(path: string): readonly string[] {
+  const found = statSync(path);
+  if (!found.isFile() || found.size > MAX_KEY_BYTES) return [];
+  const text = startOf(path).toString();
+  if (!KEY_FORMATS.some((format) => format.test(text))) return [];
+  return [path, `${path.replace(/\.json$/, "")}.password`].filter(existsSync);
+}
+
+function startOf(path: string): Buffer {
+  const bytes = Buffer.allocUnsafe(MAX_KEY_BYTES);
+  const file = openSync(path, "r");
+  try {
+    return bytes.subarray(0, readSync(file, bytes));
+  } finally {
+    closeSync(file);
+  }
+}
