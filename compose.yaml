@@ -42,6 +42,7 @@ x-with-keys: &with-keys
 
 services:
   # Refreshes the relayers' copy of the keys, and exits. The relayers face the internet, so they never see the owner's key.
+  # The file `.incomplete` makes `backup` refuse a copy that lacks a key.
   keys:
     <<: *relayer
     restart: "no"
@@ -53,7 +54,10 @@ services:
       - -euo
       - pipefail
       - -c
-      - find /config/keys -mindepth 1 -delete; tar -C /original --exclude='owner*' -cf - . | tar -C /config/keys -xf -
+      - |
+        find /config/keys -mindepth 1 -delete
+        tar -C /original --exclude='owner*' -cf - . | tar -C /config/keys -xf -
+        if find /original -mindepth 1 -name 'owner*' | grep . > /dev/null; then touch /config/keys/.incomplete; fi
     command: []
     volumes:
       - ./keys:/original:ro

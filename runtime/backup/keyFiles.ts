@@ -1,10 +1,16 @@
 import { closeSync, existsSync, openSync, readSync, readdirSync, statSync, type Dirent } from "node:fs";
 import { dirname, join } from "node:path";
+import { documentLink } from "../hints";
+import { backupFailed } from "./archive";
 import { isData } from "./dataItems";
 import { isBackup } from "./encryption";
 
 /** The folder next to a configuration file in which everything counts as a key. */
 const KEYS_FOLDER = "keys";
+/** The file with which `compose.yaml` marks a copy of that folder from which it has withheld a key. */
+export const INCOMPLETE_MARKER = ".incomplete";
+/** The extension of the record of a key's network, which is in the data folder if `keys` is read-only. */
+const NETWORK_MARK = ".network";
 const MAX_KEY_BYTES = 16_384;
 /** The folders of other tools, which can be huge. */
 const SKIPPED_FOLDERS = ["node_modules", ".git"];
@@ -29,9 +35,11 @@ export interface FoundKeys {
  * Finds the keys of an installation, whether or not its configuration names them. These are all files in the folder
  * `keys`, and any other file that has the format of a key, together with its `.password` file.
  * @param declared The paths that are not searched, because a backup already knows what to do with them.
+ * @throws BACKUP_FAILED if the folder `keys` is an incomplete copy.
  */
 export function findKeys({ folder, data, keystores }: KeyPlaces, declared: ReadonlySet<string>): FoundKeys {
   const keys = join(folder, KEYS_FOLDER);
+  requireComplete(keys);
   const files = new Set(allFiles(keys, declared));
   const unreadable = new Set<string>();
   const visited = new Set([...declared, keys]);
@@ -60,6 +68,14 @@ export function findKeys({ folder, data, keystores }: KeyPlaces, declared: Reado
   return { files: [...files], unreadable: [...unreadable] };
 }
 
+function requireComplete(keys: string): void {
+  if (!existsSync(join(keys, INCOMPLETE_MARKER))) return;
+  throw backupFailed(
+    `${keys} is a copy without the owner's key, so nothing was written. Mount the original folder instead, as in ` +
+      documentLink("docs/guides/operate/backup.md#use-the-containers"),
+  );
+}
+
 const entriesOf = (folder: string): readonly Dirent[] =>
   readdirSync(folder, { withFileTypes: true }).filter(({ name }) => isData(name) && !SKIPPED_FOLDERS.includes(name));
 
@@ -70,10 +86,11 @@ function allFiles(path: string, declared: ReadonlySet<string>): readonly string[
   return found?.isFile() && !isBackup(startOf(path)) ? [path] : [];
 }
 
-/** Returns a file and its password file if it has the format of a key, and otherwise nothing. */
+/** Returns a file and its password file if it is a key or the record of one, and otherwise nothing. */
 function keyFilesAt(path: string): readonly string[] {
   const found = statSync(path);
   if (!found.isFile() || found.size > MAX_KEY_BYTES) return [];
+  if (path.endsWith(NETWORK_MARK)) return [path];
   const text = startOf(path).toString();
   if (!KEY_FORMATS.some((format) => format.test(text))) return [];
   return [path, `${path.replace(/\.json$/, "")}.password`].filter(existsSync);

@@ -4,6 +4,7 @@ import { join } from "node:path";
 import { readFile } from "node:fs/promises";
 import { expect } from "chai";
 import { parse } from "yaml";
+import { INCOMPLETE_MARKER } from "../../runtime/backup/keyFiles";
 import { TARGETS } from "../../tools/build/targets.cjs";
 import { temporaryFolder } from "../support/temporaryFolder";
 
@@ -116,7 +117,7 @@ describe("compose.yaml: keys", () => {
       word.replaceAll("/config/keys", `"$COPY"`).replaceAll("/original", `"$ORIGINAL"`),
     );
     execFileSync(shell, args, { env: { ...process.env, COPY: copy, ORIGINAL: original } });
-    expect(readdirSync(copy, { recursive: true })).to.have.members(kept);
+    expect(readdirSync(copy, { recursive: true })).to.have.members([...kept, INCOMPLETE_MARKER]);
     expect(statSync(join(copy, "signer-2.password")).mode).to.equal(statSync(join(original, "signer-2.password")).mode);
   });
 });

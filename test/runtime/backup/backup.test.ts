@@ -11,6 +11,7 @@ import { parse } from "yaml";
 import { createBackup, type BackupPlan } from "../../../runtime/backup/createBackup";
 import { database, plainFiles, rebuildable, type DataItem } from "../../../runtime/backup/dataItems";
 import { decrypt, encrypt } from "../../../runtime/backup/encryption";
+import { INCOMPLETE_MARKER } from "../../../runtime/backup/keyFiles";
 import { checkBackup, restoreBackup } from "../../../runtime/backup/restoreBackup";
 import { BUILD } from "../../../runtime/version";
 import { BACKUP, backUp, filesIn, restoreElsewhere } from "../../support/backups";
@@ -178,6 +179,7 @@ describe("createBackup", () => {
       "keys/owner.json": KEYSTORE,
       "keys/owner.password": "the owner's password",
       "keys/retired/words.txt": "twelve words",
+      "data/signer.network": "{}",
       "old/next.json": KEYSTORE,
       "old/next.password": "the next password",
       deployer: `0x${"ab".repeat(32)}\n`,
@@ -196,6 +198,12 @@ describe("createBackup", () => {
     writeFileSync(plan.config, JSON.stringify({ signer: { keystore: join(outside, "a.json") } }));
     const restored = filesIn(dirname(await restoreElsewhere(await backUp(plan))));
     expect(Object.values(restored)).to.include(KEYSTORE).and.not.to.include("notes");
+  });
+
+  it("throws BACKUP_FAILED in a container whose copy of the keys lacks one", async () => {
+    const { folder, plan } = installation();
+    write(folder, { [`keys/${INCOMPLETE_MARKER}`]: "" });
+    expect(await codeOf(backUp(plan))).to.equal("BACKUP_FAILED");
   });
 
   it("has a newer format than release 3.0.0 reads, which would restore only the files", async () => {
