@@ -30,7 +30,7 @@ async function run(path: string): Promise<number> {
   const { keepDataOutOfGit } = await import("../runtime/backup/dataItems");
   const { keepSecretsOutOfGit } = await import("../runtime/backup/configuredSecrets");
   keepSecretsOutOfGit(path);
-  const { recordRemoteStores, requireRemoteStores } = await import("../runtime/files/storeChoice");
+  const { recordRemoteStores, requireRemoteStores } = await import("../runtime/backup/storeChoice");
   const choices = [(await import("./app/storeChoice")).relayerStoreChoice(path, config)];
   requireRemoteStores(choices);
   keepDataOutOfGit(relayerData(config));

@@ -3,7 +3,7 @@ import { withInitOptions } from "../relayer/app/init/initOptions";
 import { addBackupCommands } from "../runtime/backup/backupCommands";
 import { runCommand, serve } from "../runtime/command";
 import { useFastKeccak } from "../runtime/fastKeccak";
-import { recordRemoteStores, requireRemoteStores } from "../runtime/files/storeChoice";
+import { recordRemoteStores, requireRemoteStores } from "../runtime/backup/storeChoice";
 import { programUsage } from "../runtime/hints";
 import { lowerPriority, raisePriority } from "../runtime/priority";
 import { addMoveCommand } from "../runtime/move/moveCommand";

@@ -1,6 +1,6 @@
 import { basename, dirname, join, resolve } from "node:path";
 import { parseSettings, readSettings } from "../../runtime/config/settings";
-import { databaseChoice, recordNextTo, type StoreChoice } from "../../runtime/files/storeChoice";
+import { databaseChoice, recordNextTo, type StoreChoice } from "../../runtime/backup/storeChoice";
 import { followsRollup, type RelayerConfig } from "../config/config";
 import { DEFAULT_SQLITE, documentSchema } from "../config/configSchema";
 import { REPLICA_FILES } from "../layer2/replica/replicaDatabase";

@@ -1,7 +1,7 @@
 import { existsSync } from "node:fs";
 import { basename, dirname, resolve } from "node:path";
 import { RelayerError, describeError } from "../errors";
-import { unseenStore, type StoreChoice } from "../files/storeChoice";
+import { unseenStore, type StoreChoice } from "./storeChoice";
 import { parsePostgresUrl } from "../sql/postgresUrl";
 import { BUILD } from "../version";
 import { backupFailed, writeArchive, type ArchivedFile, type Manifest, type WriteOptions } from "./archive";
@@ -9,7 +9,7 @@ import { plainFiles, undeclaredFiles, type DataItem, type LocalData } from "./da
 import { findKeys } from "./keyFiles";
 import { portableConfig, type PortableConfig } from "./portableConfig";
 import type { RemoteStore } from "./remote/remoteStore";
-import { remoteStores } from "./remote/remoteStores";
+import { remoteStores } from "./remoteStores";
 
 const MIN_PASSWORD_LENGTH = 16;
 /** Maximum number of omitted files that are listed by name. */

@@ -10,7 +10,7 @@ import { programCommand } from "../hints";
 import { readArchive, restoreRefused, type ArchivedFile, type Manifest } from "./archive";
 import { damagedBackup } from "./byteReader";
 import type { DataItem } from "./dataItems";
-import { remoteStores } from "./remote/remoteStores";
+import { remoteStores } from "./remoteStores";
 import { restoreStores, type PartReader } from "./remote/restoreStores";
 
 /** Maximum number of conflicting files that an error lists. */
@@ -44,8 +44,9 @@ function read(path: string, options: RestoreOptions, take: (file: ArchivedFile, 
     if (program !== options.program) {
       throw restoreRefused(`${path} is the backup of a ${program}. Use \`${program} restore\`.`);
     }
-    if (file.store === undefined)
+    if (file.store === undefined) {
       await take(file, file.name === configName ? config : join(dirname(config), file.name));
+    }
   });
 }
 

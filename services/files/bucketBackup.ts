@@ -42,8 +42,9 @@ async function* copyFolder(bucket: Bucket, folder: string): AsyncGenerator<Part>
   if (absent.size === 0) return;
   // The running file server may have deleted an object since it was listed.
   const unread = (await pathsIn(bucket, folder)).find((path) => absent.has(path));
-  if (unread !== undefined)
+  if (unread !== undefined) {
     throw backupFailed(`files.s3 lists ${unread}, but did not return it. Run the backup again.`);
+  }
 }
 
 /** Adds the objects that a bucket lacks. */

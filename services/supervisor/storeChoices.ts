@@ -1,5 +1,5 @@
 import { join } from "node:path";
-import { databaseChoice, recordNextTo, type StoreChoice } from "../../runtime/files/storeChoice";
+import { databaseChoice, recordNextTo, type StoreChoice } from "../../runtime/backup/storeChoice";
 import type { StoreLocation } from "../../runtime/sql/sqlEngine";
 import { SQLITE_FILES, type SiteConfig } from "./siteConfig";
 

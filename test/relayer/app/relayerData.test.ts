@@ -7,7 +7,7 @@ import { relayerBackupPlan } from "../../../relayer/app/relayerData";
 import { configuredSqlite, relayerStoreChoice } from "../../../relayer/app/storeChoice";
 import type { RollupConfig } from "../../../relayer/config/config";
 import { movedMarker } from "../../../runtime/files/movedData";
-import { recordRemoteStores, requireRemoteStores } from "../../../runtime/files/storeChoice";
+import { recordRemoteStores, requireRemoteStores } from "../../../runtime/backup/storeChoice";
 import { openSqlite } from "../../../runtime/sql/sqlite";
 import { backUp, restoreElsewhere } from "../../support/backups";
 import { writeDeploymentFile } from "../../support/deploymentFile";

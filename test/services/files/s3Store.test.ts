@@ -51,8 +51,9 @@ describe("S3Store", () => {
   it("does not confirm a write that was acknowledged and not stored, even if an older version exists", async () => {
     await store.put("state/a", Buffer.alloc(BYTES.length));
     answer(/PUT/, 200, "");
-    for (const path of ["state/a", "state/b"])
+    for (const path of ["state/a", "state/b"]) {
       expect(await codeOf(store.put(path, BYTES))).to.equal("STORE_UNAVAILABLE");
+    }
   });
 
   it("rejects a listing that is cut off, lacks its continuation, or has a malformed or foreign entry", async () => {

@@ -9,7 +9,7 @@ import { fileIdOf } from "../../../protocol/files/blocks";
 import { BLOCK_BYTES } from "../../../protocol/files/cid";
 import { undeclaredFiles } from "../../../runtime/backup/dataItems";
 import { writeKeystore } from "../../../runtime/config/keystore";
-import { recordRemoteStores } from "../../../runtime/files/storeChoice";
+import { recordRemoteStores } from "../../../runtime/backup/storeChoice";
 import { Tokens, loadTokenSecret } from "../../../runtime/http/tokens";
 import type { Started } from "../../../runtime/lifecycle";
 import { createLog } from "../../../runtime/log/log";

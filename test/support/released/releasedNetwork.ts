@@ -21,6 +21,8 @@ type Listeners = Readonly<Partial<Record<string, { readonly port?: number }>>>;
 export interface ReopenOptions {
   /** The directories of the relayers to start. Three of the four are a quorum, so each of them is then needed. */
   readonly relayers: readonly string[];
+  /** The URL of an HTTP server that `prepare` adds to a configuration, and whose port must therefore stay. */
+  readonly addedServer?: string;
   /** Changes the unpacked fixture before any program starts. */
   readonly prepare?: (directory: string) => Promise<void> | void;
 }
@@ -49,7 +51,7 @@ export class ReleasedNetwork {
   constructor(readonly fixture: FixtureManifest) {}
 
   /** Resolves when the site is ready. Call `stop` even if this throws. */
-  async start({ relayers, prepare }: ReopenOptions): Promise<void> {
+  async start({ relayers, addedServer, prepare }: ReopenOptions): Promise<void> {
     const { fixture } = this;
     this.directory = unpack(fixture);
     this.programs = ["site", ...relayers];
@@ -60,6 +62,10 @@ export class ReleasedNetwork {
     const recorded = JSON.parse(readFileSync(join(this.directory, ARCHIVED.chains), "utf8")) as RecordedChains;
     const replacements = await this.replayChains(recorded);
     replacements.set(Number(new URL(fixture.origin).port), Number(new URL(this.front.url).port));
+    if (addedServer !== undefined) {
+      const port = Number(new URL(addedServer).port);
+      replacements.set(port, port);
+    }
 
     const shiftMs = endOf(fixture, recorded) - Date.now();
     this.stops.push(shiftClock(shiftMs));

@@ -92,10 +92,10 @@ for (const fixture of releasedFixtures()) {
   describe(`A network of ${fixture.version} on PostgreSQL and S3, restored after the loss of all three`, () => {
     const network = new ReleasedNetwork(fixture);
     const newBucket = withBuckets();
+    let bucket: S3Settings;
     let server: LocalPostgres;
 
     async function loseAndRestore(directory: string): Promise<void> {
-      const bucket = newBucket();
       await loadDumps(directory, await createDatabases(server));
       const paths = await moveFiles(directory, bucket);
       for (const name of PROGRAMS) await runProgram(directory, name, ["backup", ...backupArguments(directory, name)]);
@@ -111,7 +111,8 @@ for (const fixture of releasedFixtures()) {
 
     before(async () => {
       server = await startPostgres();
-      await network.start({ relayers: RELAYERS, prepare: loseAndRestore });
+      bucket = newBucket();
+      await network.start({ relayers: RELAYERS, addedServer: bucket.url, prepare: loseAndRestore });
     });
     after(async () => {
       await network.stop();

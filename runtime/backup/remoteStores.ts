@@ -1,6 +1,6 @@
-import type { DataItem, DatabaseData } from "../dataItems";
-import { postgresStore } from "./postgresStore";
-import type { RemoteStore } from "./remoteStore";
+import type { DataItem, DatabaseData } from "./dataItems";
+import { postgresStore } from "./remote/postgresStore";
+import type { RemoteStore } from "./remote/remoteStore";
 
 const isDatabase = (item: DataItem): item is DatabaseData => "postgres" in item;
 

@@ -7,7 +7,7 @@ import { RelayerError } from "../errors";
 import type { Log } from "../log/log";
 import { databaseIdOf } from "../sql/postgresUrl";
 import type { StoreLocation } from "../sql/sqlEngine";
-import { whereMoved } from "./movedData";
+import { whereMoved } from "../files/movedData";
 
 /*
  * An environment variable can select where a program keeps its data, and a timer, a shell and a service each have their
