@@ -15,7 +15,7 @@ import { itContinues } from "../../../support/released/pendingWork";
 import { ReleasedNetwork } from "../../../support/released/releasedNetwork";
 import { expectSchemaOfNew } from "../../../support/released/schemas";
 import { startPostgres, type LocalPostgres } from "../../../support/store/postgres";
-import { s3ConfigIn, withBuckets } from "../../../support/store/s3";
+import { s3ConfigIn, startStandIn, type StandIn } from "../../../support/store/s3";
 
 const RELAYERS = [FIRST_RELAYER, "operator-2", "operator-3"];
 
@@ -91,18 +91,18 @@ for (const fixture of releasedFixtures()) {
 
   describe(`A network of ${fixture.version} on PostgreSQL and S3, restored after the loss of all three`, () => {
     const network = new ReleasedNetwork(fixture);
-    const newBucket = withBuckets();
-    let bucket: S3Settings;
+    // A real store would reject the signatures of programs that run at the fixture's time.
+    let s3: StandIn;
     let server: LocalPostgres;
 
     async function loseAndRestore(directory: string): Promise<void> {
       await loadDumps(directory, await createDatabases(server));
-      const paths = await moveFiles(directory, bucket);
+      const paths = await moveFiles(directory, s3.settings);
       for (const name of PROGRAMS) await runProgram(directory, name, ["backup", ...backupArguments(directory, name)]);
 
       for (const name of PROGRAMS) rmSync(join(directory, name), { recursive: true });
       for (const name of DATABASES) await sql(server.url, `drop database ${name}`);
-      for (const path of paths) await new S3Store(bucket).delete(path);
+      for (const path of paths) await new S3Store(s3.settings).delete(path);
 
       await createDatabases(server);
       for (const name of PROGRAMS) await runProgram(directory, name, ["restore", ...backupArguments(directory, name)]);
@@ -111,11 +111,12 @@ for (const fixture of releasedFixtures()) {
 
     before(async () => {
       server = await startPostgres();
-      bucket = newBucket();
-      await network.start({ relayers: RELAYERS, addedServer: bucket.url, prepare: loseAndRestore });
+      s3 = await startStandIn();
+      await network.start({ relayers: RELAYERS, addedServer: s3.settings.url, prepare: loseAndRestore });
     });
     after(async () => {
       await network.stop();
+      await s3.stop();
       await server.stop();
     });
 
