@@ -49,8 +49,9 @@ export class SecretBox {
       const guide = documentLink("docs/guides/operate/maintenance.md#if-the-key-servers-key-is-lost");
       throw configError(
         [
-          `nostr.keyFile: ${this.keyFile} does not decrypt ${column} in the database. Copy that file from another ` +
-            `machine of the site or from a backup, and restart the site. If it is lost, see ${guide}.`,
+          `nostr.keyFile: ${this.keyFile} does not decrypt ${column} in the database. Keep this file under another ` +
+            "name, because it may unlock private files. Then copy the one from another machine of the site or from a " +
+            `backup, and restart the site. If it is lost, see ${guide}.`,
         ],
         error,
       );

@@ -47,7 +47,9 @@ export function checkFindings(site: SiteConfig, signal: AbortSignal): Promise<re
     read: async (own: AbortSignal) => make(await addressOf(key as KeySource)).read(own),
   });
   const balanceOf = (service: string, key: KeySource | undefined, store: StoreLocation): StateCheck =>
-    ofKey(service, "balance", key, (account) => balanceCheck(access, account, { balances: readOnly(store), clock }));
+    ofKey(service, "balance", key, (account) =>
+      balanceCheck(access, account, { balances: readOnly(store), clock }, service === "sequencer"),
+    );
   const checks = [
     signerSetCheck(access, [], clock),
     rollupCheck(access, rollup.address),

@@ -137,7 +137,10 @@ async function renounceAdmin(renouncing: Renouncing): Promise<Renounced> {
 
 async function takeLastStep(renouncing: Renouncing): Promise<Renounced> {
   const { session, args, bridge, symbol, admin } = renouncing;
-  requireNoRoles(renouncing, admin, await rolesOf(bridge, admin));
+  const caller = session.from ?? (args.safe === undefined ? (await session.signerAtHand())?.address : undefined);
+  // The AccessManager is only the instrument of the account that calls it.
+  const members = admin === (await managerOf(session)) && caller !== undefined ? [admin, caller] : [admin];
+  for (const member of members) requireNoRoles(renouncing, member, await rolesOf(bridge, member));
   session.say(`the roles of ${symbol}, of which all but the admin's become permanent:`);
   const { freezer = [] } = await listPowers(session, args, bridge);
   const frozen = freezer.length === 0 ? await findFrozen(session, bridge) : undefined;
@@ -145,6 +148,12 @@ async function takeLastStep(renouncing: Renouncing): Promise<Renounced> {
     throw new TaskError(
       `Balances of ${symbol} are frozen, and without an admin or a freezer they would stay so forever. Appoint a ` +
         `freezer with qsc:grant, which can then unfreeze them:\n${listOf(frozen)}`,
+    );
+  }
+  if (frozen?.isComplete === false && args.withoutLogs !== true) {
+    throw new TaskError(
+      `${symbol} has no freezer, and the RPC endpoint of ${session.network} does not serve the logs that show whether ` +
+        "balances are frozen. Use an endpoint that serves logs back to the deployment.",
     );
   }
   const data = bridge.interface.encodeFunctionData("renounceRole", [roleIdOf("admin"), admin]);

@@ -25,8 +25,9 @@ export interface BalanceDeps {
  * `Infinity` if nothing was spent, and undefined if the samples cover less than an hour. Only decreases count as
  * spending, so that a deposit does not hide the rate.
  * @param samples The balances, oldest first.
+ * @param reserve The balance at which the account stops its usual work.
  */
-export function timeLeftMs(samples: readonly BalanceSample[]): number | undefined {
+export function timeLeftMs(samples: readonly BalanceSample[], reserve = 0n): number | undefined {
   const first = samples[0];
   const last = samples.at(-1);
   if (first === undefined || last === undefined || last.at - first.at < MIN_OBSERVED_MS) return undefined;
@@ -36,7 +37,8 @@ export function timeLeftMs(samples: readonly BalanceSample[]): number | undefine
     if (balance < previous) spent += previous - balance;
     previous = balance;
   }
-  return spent === 0n ? Infinity : Number((last.balance * BigInt(last.at - first.at)) / spent);
+  const spare = last.balance > reserve ? last.balance - reserve : 0n;
+  return spent === 0n ? Infinity : Number((spare * BigInt(last.at - first.at)) / spent);
 }
 
 function describeTimeLeft(ms: number | undefined): string {
@@ -46,8 +48,16 @@ function describeTimeLeft(ms: number | undefined): string {
   return `it lasts ${time} at the recent rate of spending`;
 }
 
-/** Checks that an account that sends transactions can pay for gas, now and for the next three days. */
-export function balanceCheck(access: ChainAccess, account: string, { balances, clock }: BalanceDeps): StateCheck {
+/**
+ * Checks that an account that sends transactions can pay for gas, now and for the next three days.
+ * @param keepsReserve True for an account that accepts no new work once it is down to its minimum balance.
+ */
+export function balanceCheck(
+  access: ChainAccess,
+  account: string,
+  { balances, clock }: BalanceDeps,
+  keepsReserve = false,
+): StateCheck {
   const { chainId, maxGasPrice } = access.config;
   const { subject, labels } = onChain(access.config);
   const min = maxGasPrice * RESERVE_GAS;
@@ -60,7 +70,7 @@ export function balanceCheck(access: ChainAccess, account: string, { balances, c
       const stored = await balances.since({ chainId, account }, now.at - WINDOW_MS);
       // Samples from the future exist if the system clock was set back.
       const earlier = stored.filter(({ at }) => at <= now.at);
-      const leftMs = timeLeftMs([...earlier, now]);
+      const leftMs = timeLeftMs([...earlier, now], keepsReserve ? min : 0n);
       const state = `has ${formatEther(now.balance)}, and ${describeTimeLeft(leftMs)}`;
       const message = `the sender on ${subject} ${state}. Send ${nativeSymbolOf(chainId)} to ${account} to pay for gas.`;
       const isLow = now.balance < min;

@@ -27,7 +27,8 @@ export function relayerChecks(config: RelayerConfig, deps: RelayerCheckDeps): re
       checks.push(quorumCheck(config, access, registry, signers), validatorCheck(access, registry, signers));
       if (liveness !== undefined) checks.push(livenessCheck(access, { registry, liveness }, signers));
     }
-    if (sender !== undefined && config.send) checks.push(balanceCheck(access, sender, deps));
+    const isSequencer = config.roles.sequencer && config.rollup?.chainId === chainId;
+    if (sender !== undefined && config.send) checks.push(balanceCheck(access, sender, deps, isSequencer));
     if (config.rollup?.chainId !== chainId || onlyDelivers(config)) continue;
     checks.push(rollupCheck(access, config.rollup.address));
     if (sender !== undefined && config.roles.sequencer) {

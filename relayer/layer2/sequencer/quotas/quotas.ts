@@ -65,7 +65,7 @@ export interface Payer {
 
 /** Quotas that a transaction is charged to. */
 export interface Payment {
-  readonly by: "seat" | "stake" | "game" | "free" | "exit";
+  readonly by: "seat" | "stake" | "game" | "free" | "ration";
   /** The quotas of the transaction's signer and sender. Only these are charged if the transaction is rejected. */
   readonly personal: readonly Quota[];
   /** A quota shared with other users. It is charged only if the transaction succeeds. */
@@ -97,7 +97,7 @@ export class Quotas {
 
   /**
    * Selects the first source that can pay for a transaction, in this order: the seat's reservation, the owner's stake,
-   * the game's stake or sponsor, the free half of the batch rate limit, and the ration for exits. Returns undefined
+   * the game's stake or sponsor, the free half of the batch rate limit, and a ration. Returns undefined
    * if none can pay. While the posting account is down to its reserve, all but the first also need a ration.
    * @param micros The part of the cost that is known before execution.
    */
@@ -173,8 +173,8 @@ export class Quotas {
   }
 
   /**
-   * Selects a payment from the game's stake or sponsor, falling back to the free quota and then to the ration for
-   * exits. Returns undefined if none has capacity.
+   * Selects a payment from the game's stake or sponsor, falling back to the free quota and then to a
+   * ration. Returns undefined if none has capacity.
    */
   private unstaked({ game, need }: Payer, personal: readonly Quota[]): Payment | undefined {
     const { sponsored } = this.terms;
@@ -183,12 +183,12 @@ export class Quotas {
     const shared = [...(game?.quotas ?? []), ...sponsor].find((quota) => this.has(quota));
     if (shared !== undefined) return { by: "game", personal, shared };
     if (this.has(FREE) && this.postedUntil <= this.clock.monotonic()) return { by: "free", personal };
-    return need === "exit" ? { by: "exit", personal } : undefined;
+    return need === undefined ? undefined : { by: "ration", personal };
   }
 
   /** Adds the ration that a payment needs. Returns undefined if the payer has none. */
   private funded(payer: Payer, payment: Payment | undefined): Payment | undefined {
-    if (payment === undefined || (payment.by !== "exit" && !this.funds.isOnReserve())) return payment;
+    if (payment === undefined || (payment.by !== "ration" && !this.funds.isOnReserve())) return payment;
     return this.rations.has(payer) ? { ...payment, rationed: payer } : undefined;
   }
 

@@ -1,16 +1,16 @@
-import type { TransactionKind } from "../../../../protocol/layer2/transactions/transactions";
+import type { Transaction, TransactionKind } from "../../../../protocol/layer2/transactions/transactions";
 import { growingCache } from "../../../../runtime/growingCache";
 import { subscriberOf } from "../../../../runtime/http/clientIp";
 import type { Clock } from "../../../../runtime/ports";
 
 /**
  * A reason to accept a transaction when there is no gas for free traffic. An `exit` releases or protects its sender's
- * funds, and `play` continues a game in progress.
+ * funds, a `payout` is an exit that is too valuable to send in floods, and `play` continues a game in progress.
  */
-export type Need = "exit" | "play";
+export type Need = "exit" | "payout" | "play";
 
 /** The need that each kind of transaction serves. The others can wait. */
-export const NEEDS: Readonly<Partial<Record<TransactionKind, Need>>> = {
+const NEEDS: Readonly<Partial<Record<TransactionKind, Need>>> = {
   Withdraw: "exit",
   ItemWithdraw: "exit",
   SessionLeave: "exit",
@@ -22,6 +22,17 @@ export const NEEDS: Readonly<Partial<Record<TransactionKind, Need>>> = {
   GrantKey: "play",
   GiveSeat: "play",
 };
+
+/** A withdrawal is locked for seven days, so a flood that fills the ration with these ties up more than 1,200 BNB. */
+const MIN_PAYOUT_WEI = 10n ** 15n;
+const BNB = 0;
+
+/** @param assetOf Returns the asset of a balance. */
+export function needOf(transaction: Transaction, assetOf: (balance: number) => number | undefined): Need | undefined {
+  const isPayout =
+    transaction.kind === "Withdraw" && transaction.amount >= MIN_PAYOUT_WEI && assetOf(transaction.from) === BNB;
+  return isPayout ? "payout" : NEEDS[transaction.kind];
+}
 
 interface Ration {
   readonly everyMs: number;

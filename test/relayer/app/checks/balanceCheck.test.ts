@@ -39,6 +39,11 @@ describe("Relayer health check: gas account balance", () => {
     expect([hourly(), hourly(100n)]).to.deep.equal([undefined, undefined]);
   });
 
+  it("counts the time until the reserve for an account that stops its work there", () => {
+    const samples = [100n, 90n].map((balance, at) => ({ balance, at: at * HOUR_MS }));
+    expect([timeLeftMs(samples, 70n), timeLeftMs(samples, 95n)]).to.deep.equal([2 * HOUR_MS, 0]);
+  });
+
   it("reports SenderBalanceLow as soon as the balance is below the minimum", async () => {
     expect((await readAt(0, MIN)).problems).to.deep.equal([]);
     const { problems, metrics } = await readAt(0, MIN - 1n);

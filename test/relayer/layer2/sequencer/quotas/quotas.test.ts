@@ -3,6 +3,7 @@ import { unitsOf, unitsOfGas } from "../../../../../relayer/layer2/sequencer/quo
 import { Quotas, STAKED_CLOCK, type Payer, type Quota } from "../../../../../relayer/layer2/sequencer/quotas/quotas";
 import { DEFAULTS, tally } from "../../../../support/layer2/sequencerScene";
 import { Random } from "../../../../support/random";
+import { needOf } from "../../../../../relayer/layer2/sequencer/quotas/rations";
 
 /** Cost of each transaction, in microseconds: a signer may send 20 at once, an address 200, and 500 are free. */
 const COST = 10_000;
@@ -73,9 +74,20 @@ describe("Sequencer Quotas: allowances that pay for players' transactions", () =
     expect(paidBy(300, () => stranger({ need: "exit" }), false)).to.deep.equal({ free: 300 });
   });
 
-  it("pays for an exit after free traffic has used up the daily gas", () => {
+  it("pays for an exit and for a game in progress after free traffic has used up the daily gas", () => {
     quotas.posted(2n * BigInt(DEFAULTS.quotas.dailyGas));
-    expect([pay(stranger()), pay(stranger({ need: "exit" }))]).to.deep.equal(["nobody", "exit"]);
+    expect([pay(stranger()), pay(stranger({ need: "exit" }))]).to.deep.equal(["nobody", "ration"]);
+    expect(pay(stranger({ need: "play" }))).to.equal("ration");
+  });
+
+  it("pays for a withdrawal of 0.001 BNB while a flood of tiny exits has used up their ration", () => {
+    quotas.posted(2n * BigInt(DEFAULTS.quotas.dailyGas));
+    const withdrawing = (amount: bigint, asset: number) => {
+      const fields = { from: 1, amount, receiver: new Uint8Array(20), fee: 0n, fillDeadline: 0n };
+      return stranger({ need: needOf({ kind: "Withdraw", ...fields }, () => asset) });
+    };
+    expect(paidBy(300, () => withdrawing(1n, 0))).to.deep.equal({ ration: 200, nobody: 100 });
+    expect([pay(withdrawing(10n ** 15n, 1)), pay(withdrawing(10n ** 15n, 0))]).to.deep.equal(["nobody", "ration"]);
   });
 
   it("limits free transactions to 2% of capacity per signer, 25% per IP address and 50% in total", () => {
