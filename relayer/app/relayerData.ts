@@ -1,3 +1,4 @@
+import { existsSync } from "node:fs";
 import { join } from "node:path";
 import type { BackupPlan } from "../../runtime/backup/createBackup";
 import { database, plainFiles, rebuildable, type DataItem, type LocalData } from "../../runtime/backup/dataItems";
@@ -73,6 +74,12 @@ export function relayerBackupPlan(path: string, environment: ConfigEnvironment):
       ? [`${name}.passwordFile is not set, so keep the password of that key yourself.`]
       : [],
   );
+  if ("sqlite" in config.store && !existsSync(config.store.sqlite)) {
+    notes.push(
+      `The backup has no database, because ${config.store.sqlite} does not exist. If the relayer has run with ` +
+        "DATABASE_URL, give this command that variable too.",
+    );
+  }
   return {
     program: "relayer",
     config: path,

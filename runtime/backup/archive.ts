@@ -65,9 +65,9 @@ export const restoreRefused = (message: string, cause?: unknown): RelayerError =
   new RelayerError("RESTORE_REFUSED", message, { cause });
 
 /** Throws BACKUP_FAILED unless `bytes` fit into a folder without using the last of its disk's space. */
-export function requireRoom(folder: string, bytes: number): void {
+export function requireRoom(folder: string, bytes: number, reservedBytes = 0): void {
   const { blocks, bavail, bsize } = statfsSync(folder);
-  const missing = bytes + RESERVED_BYTES - bavail * bsize;
+  const missing = bytes + Math.max(reservedBytes, RESERVED_BYTES) - bavail * bsize;
   // Some network file systems report no size.
   if (blocks === 0 || missing <= 0) return;
   throw backupFailed(
@@ -88,11 +88,12 @@ async function* records(
   manifest: Manifest,
   files: AsyncIterable<ArchivedFile>,
   folder: string,
+  reservedBytes: number | undefined,
 ): AsyncGenerator<Uint8Array> {
   yield record(manifest);
   for await (const { store, name, size, bytes } of files) {
     if (!isSafeName(name)) throw backupFailed(`Cannot back up ${JSON.stringify(name)} because of its name. Rename it.`);
-    requireRoom(folder, size);
+    requireRoom(folder, size, reservedBytes);
     yield record({ store, name, size });
     let read = 0;
     for await (const piece of bytes) {
@@ -105,6 +106,8 @@ async function* records(
 }
 
 export interface WriteOptions {
+  /** The disk space to leave free, if that is more than every backup leaves. */
+  readonly reservedBytes?: number;
   readonly password: string;
   readonly signal: AbortSignal;
   /** The base-2 logarithm of scrypt's N. Only tests lower it. */
@@ -121,7 +124,7 @@ export async function writeArchive(
   path: string,
   manifest: Manifest,
   files: AsyncIterable<ArchivedFile>,
-  { password, signal, cost, fs = nodeFileSystem }: WriteOptions,
+  { password, signal, cost, reservedBytes, fs = nodeFileSystem }: WriteOptions,
 ): Promise<void> {
   if (existsSync(path)) throw backupFailed(`${path} already exists, and is never overwritten. Choose another name.`);
   keepOutOfGit(path, 0o700);
@@ -129,7 +132,7 @@ export async function writeArchive(
   const partial = `${path}.${crypto.randomUUID()}.partial`;
   try {
     await pipeline(
-      records(manifest, files, dirname(path)),
+      records(manifest, files, dirname(path), reservedBytes),
       createGzip({ level: constants.Z_BEST_SPEED, chunkSize: PIECE_BYTES }),
       (plain: AsyncIterable<Uint8Array>) => encrypt(plain, password, cost),
       (encrypted: AsyncIterable<Uint8Array>) =>

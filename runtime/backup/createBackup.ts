@@ -1,5 +1,5 @@
-import { existsSync } from "node:fs";
-import { basename, dirname, resolve } from "node:path";
+import { existsSync, statSync } from "node:fs";
+import { basename, dirname, resolve, sep } from "node:path";
 import { RelayerError, describeError } from "../errors";
 import { unseenStore, type StoreChoice } from "./storeChoice";
 import { parsePostgresUrl } from "../sql/postgresUrl";
@@ -10,6 +10,8 @@ import { findKeys } from "./keyFiles";
 import { portableConfig, type PortableConfig } from "./portableConfig";
 import type { RemoteStore } from "./remote/remoteStore";
 import { remoteStores } from "./remoteStores";
+import { measureDisk, reserveOf, type SharesDisk } from "../files/diskReserve";
+import { existingFolder } from "../files/unusableFile";
 
 const MIN_PASSWORD_LENGTH = 16;
 /** Maximum number of omitted files that are listed by name. */
@@ -27,6 +29,10 @@ export interface BackupPlan {
   readonly directory?: string;
   /** Returns true for the setting of a keystore that only another machine needs. */
   readonly isOfOtherMachine?: (setting: string) => boolean;
+  /** Secret files that the program has created, and without which its data cannot be read. */
+  readonly requiredFiles?: readonly string[];
+  /** The reserve that a backup must leave free if it is written to the disk of `directory`. */
+  readonly disk?: SharesDisk;
   /** Sentences about anything else that a restore needs and the backup cannot contain. */
   readonly notes: readonly string[];
 }
@@ -40,7 +46,7 @@ export interface BackupOptions extends WriteOptions {
  * Writes an encrypted backup of the configuration file, the files that it refers to, all keys in its folder, and the
  * plan's items. The program may be running.
  * @returns Lines to print, which name everything that is missing from the backup.
- * @throws BACKUP_FAILED if a keystore is missing, or if a store that the program uses cannot be read.
+ * @throws BACKUP_FAILED if a key or its password is missing, or if a store that the program uses cannot be read.
  */
 export async function createBackup(plan: BackupPlan, path: string, options: BackupOptions): Promise<readonly string[]> {
   const { password, localOnly = false } = options;
@@ -86,12 +92,21 @@ export async function createBackup(plan: BackupPlan, path: string, options: Back
     stores: stores.map(({ title, holds }) => ({ title, holds: [...holds] })),
     notes: [...notes, ...config.moves],
   };
-  await writeArchive(path, manifest, files(), options);
+  await writeArchive(path, manifest, files(), { ...options, reservedBytes: await reservedFor(plan, resolve(path)) });
   const contents = [`${names.size} files`, ...stores.map(({ title }) => title)].join(" and ");
   return [
     `Wrote ${path} with ${contents}. It contains your keys, so store it apart from its password.`,
     ...notes.map((note) => `! ${note}`),
   ];
+}
+
+type Input = PortableConfig["inputs"][number];
+
+/** Returns the space that a backup in this folder must leave to the program, whose data may be on the same disk. */
+async function reservedFor({ directory, disk }: BackupPlan, path: string): Promise<number> {
+  if (directory === undefined || disk === undefined || !existsSync(directory)) return 0;
+  const isShared = statSync(existingFolder(path)).dev === statSync(directory).dev;
+  return isShared ? reserveOf(disk, await measureDisk(directory)) : 0;
 }
 
 const isLocal = (item: DataItem): item is LocalData => "path" in item;
@@ -122,11 +137,19 @@ function unseenStores({ program, choices = [] }: BackupPlan, localOnly: boolean)
   );
 }
 
-/** Returns a note for each file that a setting names and that does not exist. Throws if it is a needed keystore. */
-function absentInputs({ isOfOtherMachine }: BackupPlan, { inputs }: PortableConfig): readonly string[] {
+/** Returns a note for each file that a setting names and that does not exist. Throws if a restore would need it. */
+function absentInputs(plan: BackupPlan, { inputs }: PortableConfig): readonly string[] {
+  const folder = dirname(resolve(plan.config)) + sep;
+  // A password outside the folder, such as a credential of systemd, is kept apart on purpose.
+  const isPassword = ({ setting, path }: Input): boolean => setting.endsWith("passwordFile") && path.startsWith(folder);
   const missing = inputs.filter(({ path }) => !existsSync(path));
-  const keystore = missing.filter(isKeystore).find(({ setting }) => isOfOtherMachine?.(setting) !== true);
-  if (keystore !== undefined) throw backupFailed(`${keystore.setting}: ${keystore.path} does not exist. Put it back.`);
+  const needed = missing
+    .filter((input) => isKeystore(input) || isPassword(input))
+    .find(({ setting }) => plan.isOfOtherMachine?.(setting) !== true);
+  if (needed !== undefined) throw backupFailed(`${needed.setting}: ${needed.path} does not exist. Put it back.`);
+  const lost = plan.requiredFiles?.find((path) => !existsSync(path));
+  if (lost !== undefined)
+    throw backupFailed(`${lost} does not exist, but the data cannot be read without it. Put it back.`);
   return missing.map(({ setting, path }) => `${setting}: ${path} is not in the backup, because it did not exist.`);
 }
 
@@ -142,6 +165,7 @@ function inventoryOf(plan: BackupPlan, { inputs }: PortableConfig) {
   const undeclared = plan.directory === undefined ? [] : undeclaredFiles(plan.directory, items);
   const all = [
     ...keys.unreadable.map((path) => `${path} was not searched for keys, because this user may not read it.`),
+    ...keys.installations.map((path) => `${path} has its own configuration, so back it up separately.`),
     ...undeclared.map((path) => `${path} is not in the backup, because no service uses it.`),
   ];
   const rest = all.length > MAX_LISTED ? [`${all.length - MAX_LISTED} more files are not in the backup.`] : [];

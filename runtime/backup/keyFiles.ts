@@ -14,8 +14,18 @@ const NETWORK_MARK = ".network";
 const MAX_KEY_BYTES = 16_384;
 /** The folders of other tools, which can be huge. */
 const SKIPPED_FOLDERS = ["node_modules", ".git"];
-/** The contents of a keystore, of a file with a raw key or secret, and of a PEM file with a private key. */
-const KEY_FORMATS = [/^\s*\{.*"ciphertext"\s*:/s, /^\s*(0x)?[\da-f]{64}\s*$/i, /^-----BEGIN [A-Z ]*PRIVATE KEY-----/m];
+/**
+ * The contents of a keystore, of a file with a raw key or secret, of a PEM file with a private key, and of an
+ * environment file with one.
+ */
+const KEY_FORMATS = [
+  /^\s*\{.*"ciphertext"\s*:/s,
+  /^\s*(0x)?[\da-f]{64}\s*$/i,
+  /^-----BEGIN [A-Z ]*PRIVATE KEY-----/m,
+  /^(export )?\w*KEY=["']?(0x)?[\da-fA-F]{64}\b/m,
+];
+/** A subfolder with one of these files is another installation, which may serve another network. */
+const CONFIGURATIONS = ["relayer.yaml", "site.yaml"];
 
 export interface KeyPlaces {
   /** The folder of the configuration file. It is searched with its subfolders, as is `data`. */
@@ -29,6 +39,8 @@ export interface FoundKeys {
   readonly files: readonly string[];
   /** The files and folders outside `keys` that this user may not read. */
   readonly unreadable: readonly string[];
+  /** The subfolders that were not searched, because they have their own configuration. */
+  readonly installations: readonly string[];
 }
 
 /**
@@ -42,6 +54,7 @@ export function findKeys({ folder, data, keystores }: KeyPlaces, declared: Reado
   requireComplete(keys);
   const files = new Set(allFiles(keys, declared));
   const unreadable = new Set<string>();
+  const installations: string[] = [];
   const visited = new Set([...declared, keys]);
   const attempt = (path: string, read: () => void): void => {
     try {
@@ -59,13 +72,14 @@ export function findKeys({ folder, data, keystores }: KeyPlaces, declared: Reado
         if (visited.has(path)) continue;
         visited.add(path);
         if (!entry.isDirectory()) attempt(path, () => keyFilesAt(path).forEach((file) => files.add(file)));
+        else if (isDeep && CONFIGURATIONS.some((name) => existsSync(join(path, name)))) installations.push(path);
         else if (isDeep) search(path, true);
       }
     });
   // A search follows no link to a folder, so each place is searched even if it is below the first.
   for (const place of data === undefined ? [folder] : [folder, data]) search(place, true);
   for (const keystore of keystores) search(dirname(keystore), false);
-  return { files: [...files], unreadable: [...unreadable] };
+  return { files: [...files], unreadable: [...unreadable], installations };
 }
 
 function requireComplete(keys: string): void {

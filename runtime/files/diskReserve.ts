@@ -28,6 +28,10 @@ export async function measureDisk(directory: string): Promise<DiskSpace> {
 /** Returns the reserve of a disk that is large enough for all of it. */
 export const fullReserve = ({ sequencerBytes = 0 }: SharesDisk): number => BASE_BYTES + sequencerBytes;
 
+/** Returns the reserve of a disk. It is 0 for a network file system that reports no size. */
+export const reserveOf = (config: SharesDisk, { size }: DiskSpace): number =>
+  Math.min(fullReserve(config), MAX_SHARE * size);
+
 /** The part of a disk that is kept for a site's own duties: sequencing, withdrawals and games in progress. */
 export class DiskReserve {
   constructor(
@@ -38,10 +42,9 @@ export class DiskReserve {
 
   /** Returns the free space as a multiple of the reserve, once `bytes` more have been written. */
   async level(bytes = 0): Promise<number> {
-    const { free, size } = await this.measure(this.directory);
-    const reserve = Math.min(fullReserve(this.config), MAX_SHARE * size);
-    // Some network file systems report no size.
-    return reserve === 0 ? Infinity : (free - bytes) / reserve;
+    const space = await this.measure(this.directory);
+    const reserve = reserveOf(this.config, space);
+    return reserve === 0 ? Infinity : (space.free - bytes) / reserve;
   }
 
   /** Returns true if writing `bytes` leaves the reserve untouched. */

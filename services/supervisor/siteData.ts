@@ -1,4 +1,4 @@
-import { mkdirSync } from "node:fs";
+import { existsSync, mkdirSync } from "node:fs";
 import { dirname, join, resolve } from "node:path";
 import { relayerData } from "../../relayer/app/relayerData";
 import { STORE_SCHEMA } from "../../relayer/store/storeSchema";
@@ -79,6 +79,7 @@ export function siteBackupPlan(site: SiteConfig): BackupPlan {
   const absentRoles = (["web", "sequencer"] as const).filter(
     (role) => !roles.includes(role) && machines.some((machine) => machine.roles.includes(role)),
   );
+  const hasRun = existsSync(join(site.directory, SITE_FILES.facts));
   const roleOf = (setting: string) => (setting.startsWith("sequencer.") ? "sequencer" : "web");
   return {
     program: "site",
@@ -86,6 +87,8 @@ export function siteBackupPlan(site: SiteConfig): BackupPlan {
     items: siteData(site),
     choices: siteStoreChoices(site),
     directory: site.directory,
+    disk: site.indexer,
+    requiredFiles: hasRun && roles.includes("web") ? [site.nostr.keyFile] : [],
     isOfOtherMachine: (setting) => absentRoles.includes(roleOf(setting)),
     notes: absentRoles.map((role) => `This machine does not have the role ${role}, so also back up one that has it.`),
   };

@@ -19,6 +19,7 @@ import { codeOf, failure } from "../../support/expectError";
 import { privateFileMode } from "../../support/privateFileMode";
 import { temporaryFolder } from "../../support/temporaryFolder";
 import { withSchemas } from "../../../runtime/sql/checkDatabase";
+import { writeArchive } from "../../../runtime/backup/archive";
 
 const HEADER_BYTES = 64;
 const SEALED_CHUNK_BYTES = 65_536 + 16;
@@ -301,5 +302,40 @@ describe("restoreBackup", () => {
     const config = join(temporaryFolder("target-"), "relayer.yaml");
     expect((await checkBackup(file, { ...BACKUP, program: "relayer", config }))[0]).to.contain("5 files");
     expect(existsSync(config)).to.equal(false);
+  });
+});
+
+describe("Backup: secrets that a restore needs", () => {
+  it("fails if a key's password or a secret that the program has created is missing", async () => {
+    const { folder, plan } = installation();
+    expect(await codeOf(backUp({ ...plan, requiredFiles: [join(folder, "data/lost.key")] }))).to.equal("BACKUP_FAILED");
+    rmSync(join(folder, "keys/a.password"));
+    expect((await failure(backUp(plan))).message).to.contain("signer.passwordFile");
+  });
+
+  it("holds a key in .env, but not the keys of another network's installation in a subfolder", async () => {
+    const { folder, plan } = installation();
+    const nested = { "mainnet/relayer.yaml": CONFIG, "mainnet/keys/a.json": KEYSTORE };
+    write(folder, { ...nested, ".env": `GAS_PRICE=1\nDEPLOYER_KEY=0x${"ab".repeat(32)}\n` });
+    const target = temporaryFolder("target-");
+    const file = join(temporaryFolder("backup-"), "backup");
+    const lines = await createBackup(plan, file, BACKUP);
+    await restoreInto(target, file);
+    expect([existsSync(join(target, ".env")), existsSync(join(target, "mainnet"))]).to.deep.equal([true, false]);
+    expect(lines.join("\n")).to.contain("back it up separately");
+  });
+
+  it("fails instead of using the space that is reserved for the program", async () => {
+    const file = join(temporaryFolder("backup-"), "backup");
+    const manifest = {
+      ...BUILD,
+      program: "site" as const,
+      createdAt: new Date().toISOString(),
+      config: "a",
+      notes: [],
+    };
+    const files = Readable.from([{ name: "a", size: 0, bytes: [] }]);
+    const writing = writeArchive(file, manifest, files, { ...BACKUP, reservedBytes: Number.MAX_SAFE_INTEGER });
+    expect([await codeOf(writing), existsSync(file)]).to.deep.equal(["BACKUP_FAILED", false]);
   });
 });
