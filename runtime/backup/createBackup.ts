@@ -148,8 +148,9 @@ function absentInputs(plan: BackupPlan, { inputs }: PortableConfig): readonly st
     .find(({ setting }) => plan.isOfOtherMachine?.(setting) !== true);
   if (needed !== undefined) throw backupFailed(`${needed.setting}: ${needed.path} does not exist. Put it back.`);
   const lost = plan.requiredFiles?.find((path) => !existsSync(path));
-  if (lost !== undefined)
+  if (lost !== undefined) {
     throw backupFailed(`${lost} does not exist, but the data cannot be read without it. Put it back.`);
+  }
   return missing.map(({ setting, path }) => `${setting}: ${path} is not in the backup, because it did not exist.`);
 }
 
