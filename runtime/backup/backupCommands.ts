@@ -4,7 +4,7 @@ import { terminalPrompt } from "../config/keystore";
 import { RelayerError, describeError } from "../errors";
 import type { BackupPlan } from "./createBackup";
 import { announceWait } from "../../sdk/announceWait";
-import { print } from "../../sdk/terminal";
+import { print, printError } from "../../sdk/terminal";
 
 /** The parts of `backup` and `restore` that differ between the relayer and the site. */
 export interface BackedUpProgram {
@@ -50,12 +50,22 @@ export function addBackupCommands(program: Command, { name, plan, restored }: Ba
     .option("--keep-existing", "keep a configuration file, database or bucket that differs, and restore the rest")
     .action(async (file: string, { config, passwordFile, check, localOnly, keepExisting }: Options) => {
       const password = await passwordOf(passwordFile, false);
-      const itemsOf = async (path: string) => (await plan(path)).items;
+      let choices: BackupPlan["choices"];
+      const itemsOf = async (path: string): Promise<BackupPlan["items"]> => {
+        const target = await plan(path);
+        ({ choices } = target);
+        return target.items;
+      };
       const options = { program: name, config, password, itemsOf, localOnly, keepExisting };
       const { checkBackup, restoreBackup } = await import("./restoreBackup");
+      const { recordRemoteStores } = await import("./storeChoice");
       await report("FILE_UNUSABLE", async (signal) => {
         if (check) return checkBackup(file, { ...options, signal });
         const lines = await restoreBackup(file, { ...options, signal });
+        // The restored records name the stores that the backup was made from.
+        await recordRemoteStores(choices ?? [], {
+          warn: (_context: unknown, message?: string) => printError(`! ${message}`),
+        });
         await restored?.(config);
         return lines;
       });

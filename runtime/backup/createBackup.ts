@@ -6,7 +6,7 @@ import { parsePostgresUrl } from "../sql/postgresUrl";
 import { BUILD } from "../version";
 import { backupFailed, writeArchive, type ArchivedFile, type Manifest, type WriteOptions } from "./archive";
 import { plainFiles, undeclaredFiles, type DataItem, type LocalData } from "./dataItems";
-import { findKeys } from "./keyFiles";
+import { findKeys, withoutPassword } from "./keyFiles";
 import { portableConfig, type PortableConfig } from "./portableConfig";
 import type { RemoteStore } from "./remote/remoteStore";
 import { remoteStores } from "./remoteStores";
@@ -166,6 +166,7 @@ function inventoryOf(plan: BackupPlan, { inputs }: PortableConfig) {
   const undeclared = plan.directory === undefined ? [] : undeclaredFiles(plan.directory, items);
   const all = [
     ...keys.unreadable.map((path) => `${path} was not searched for keys, because this user may not read it.`),
+    ...withoutPassword(keys.files).map((path) => `${path} has no password file, so keep its password yourself.`),
     ...keys.installations.map((path) => `${path} has its own configuration, so back it up separately.`),
     ...undeclared.map((path) => `${path} is not in the backup, because no service uses it.`),
   ];

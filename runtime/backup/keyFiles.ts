@@ -14,12 +14,13 @@ const NETWORK_MARK = ".network";
 const MAX_KEY_BYTES = 16_384;
 /** The folders of other tools, which can be huge. */
 const SKIPPED_FOLDERS = ["node_modules", ".git"];
+const KEYSTORE_FORMAT = /^\s*\{.*"ciphertext"\s*:/s;
 /**
  * The contents of a keystore, of a file with a raw key or secret, of a PEM file with a private key, and of an
  * environment file with one.
  */
 const KEY_FORMATS = [
-  /^\s*\{.*"ciphertext"\s*:/s,
+  KEYSTORE_FORMAT,
   /^\s*(0x)?[\da-f]{64}\s*$/i,
   /^-----BEGIN [A-Z ]*PRIVATE KEY-----/m,
   /^(export )?\w*KEY=["']?(0x)?[\da-fA-F]{64}\b/m,
@@ -90,6 +91,8 @@ function requireComplete(keys: string): void {
   );
 }
 
+const passwordFileOf = (keystore: string): string => `${keystore.replace(/\.json$/, "")}.password`;
+
 const entriesOf = (folder: string): readonly Dirent[] =>
   readdirSync(folder, { withFileTypes: true }).filter(({ name }) => isData(name) && !SKIPPED_FOLDERS.includes(name));
 
@@ -107,7 +110,7 @@ function keyFilesAt(path: string): readonly string[] {
   if (path.endsWith(NETWORK_MARK)) return [path];
   const text = startOf(path).toString();
   if (!KEY_FORMATS.some((format) => format.test(text))) return [];
-  return [path, `${path.replace(/\.json$/, "")}.password`].filter(existsSync);
+  return [path, passwordFileOf(path)].filter(existsSync);
 }
 
 function startOf(path: string): Buffer {
@@ -118,4 +121,10 @@ function startOf(path: string): Buffer {
   } finally {
     closeSync(file);
   }
+}
+
+/** Returns the keystores among `files` that have no `.password` file next to them. */
+export function withoutPassword(files: readonly string[]): readonly string[] {
+  const isKeystore = (path: string): boolean => KEYSTORE_FORMAT.test(startOf(path).toString());
+  return files.filter((path) => !existsSync(passwordFileOf(path)) && isKeystore(path));
 }

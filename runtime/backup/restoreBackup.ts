@@ -1,6 +1,6 @@
 import { createHash } from "node:crypto";
 import { createReadStream, existsSync, lstatSync, statSync } from "node:fs";
-import { dirname, join, resolve } from "node:path";
+import { basename, dirname, join, resolve } from "node:path";
 import { buffer } from "node:stream/consumers";
 import { Readable } from "node:stream";
 import { createFolder, nodeFileSystem, syncFolder, type FileSystem } from "../../sdk/store/fileSystem";
@@ -81,7 +81,8 @@ export async function restoreBackup(path: string, options: RestoreOptions): Prom
   const folders = new Set<string>();
   try {
     const manifest = await read(path, options, async ({ bytes }, target) => {
-      keepOutOfGit(target, 0o700);
+      // Deployment files are public, and their folder belongs in Git.
+      if (basename(dirname(target)) !== "deployments") keepOutOfGit(target, 0o700);
       if (!folders.has(dirname(target))) await createFolder(fs, dirname(target), 0o700);
       folders.add(dirname(target));
       if (!missing.has(target)) return;

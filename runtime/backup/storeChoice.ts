@@ -66,7 +66,8 @@ export function requireRemoteStores(choices: readonly StoreChoice[]): void {
   throw new RelayerError(
     "DATA_MOVED",
     `This program last kept its data in ${[...stores].join(" and ")}, which is no longer configured. Set DATABASE_URL ` +
-      `or the other setting that selected it. To start without that data, delete ${abandoned.map(({ record }) => record).join(", ")}.`,
+      `or the other setting that selected it. To start without that data, which includes a validator's protection against ` +
+      `slashing, delete ${abandoned.map(({ record }) => record).join(", ")}.`,
   );
 }
 

@@ -101,10 +101,11 @@ withInboundParams(
       `with an inbound limit of ${formatInboundLimit(unit, inbound)} and admin ${admin}`;
     const lockbox = await withDeploymentLock(session.deploymentPath, () => createLockbox(session, plan, symbol, what));
     session.say(`  the lockbox of ${symbol} is ${plan.address}`);
+    const limit = args.limit === undefined ? "" : ` --limit ${args.limit}`;
     const there = networkOf(session, chainId) ?? "…";
     session.say(
       `  now link the counterpart to it: ${taskCommand("qsc:link")} --network ${there} --token ${counterpart} ` +
-        `--chain ${session.chainId} --counterpart ${plan.address}`,
+        `--chain ${session.chainId} --counterpart ${plan.address}${limit} --window ${args.window}`,
     );
     return lockbox;
   });

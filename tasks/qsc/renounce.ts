@@ -25,6 +25,11 @@ export interface Renounced {
   readonly step: "role" | "linker" | "begun" | "waiting" | "admin" | "done" | "cancelled";
 }
 
+const NEXT_STEPS: Partial<Record<Renounced["step"], string>> = {
+  linker: "the admin role remains; after this step, run this command again to start renouncing it",
+  begun: "the admin role remains during its delay; after this step, run this command again to see when that ends",
+};
+
 interface Renouncing {
   readonly session: Session;
   readonly args: RenounceArgs;
@@ -82,6 +87,8 @@ async function takeStep(
   // This task's `--cancel` makes a call of its own, instead of cancelling a scheduled one.
   const context = asNeeded({ session, args: { ...args, cancel: false } });
   const { outcome } = await actForTokenRole(context, bridge, [role], what, data);
+  const next = NEXT_STEPS[step];
+  if (outcome !== "scheduled" && next !== undefined) session.say(`  ${next}`);
   return { step: outcome === "scheduled" ? "waiting" : step };
 }
 

@@ -325,6 +325,16 @@ describe("Backup: secrets that a restore needs", () => {
     expect(lines.join("\n")).to.contain("back it up separately");
   });
 
+  it("names a keystore whose password it lacks, and leaves the restored deployment files to Git", async () => {
+    const { folder, plan } = installation((root) => [plainFiles(join(root, "deploy/deployments/bsc.json"))]);
+    write(folder, { "keys/owner.json": KEYSTORE, "deploy/deployments/bsc.json": "{}" });
+    const file = join(temporaryFolder("backup-"), "backup");
+    expect((await createBackup(plan, file, BACKUP)).join("\n")).to.contain("owner.json has no password file");
+    const target = temporaryFolder("target-");
+    await restoreInto(target, file);
+    expect(readdirSync(join(target, "deploy"), { recursive: true })).to.have.lengthOf(2);
+  });
+
   it("fails instead of using the space that is reserved for the program", async () => {
     const file = join(temporaryFolder("backup-"), "backup");
     const manifest = {

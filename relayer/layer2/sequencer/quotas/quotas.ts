@@ -183,9 +183,8 @@ export class Quotas {
     const shared = [...(game?.quotas ?? []), ...sponsor].find((quota) => this.has(quota));
     if (shared !== undefined) return { by: "game", personal, shared };
     if (this.has(FREE) && this.postedUntil <= this.clock.monotonic()) return { by: "free", personal };
-    // While capacity is short, games run on their reservations, because calls to their rules are expensive.
-    const isNeeded = need === "play" ? this.has(FREE) : need !== undefined;
-    return isNeeded ? { by: "ration", personal } : undefined;
+    // Games go on with their reserved moves.
+    return need === undefined || need === "play" ? undefined : { by: "ration", personal };
   }
 
   /** Adds the ration that a payment needs. Returns undefined if the payer has none. */

@@ -74,10 +74,9 @@ describe("Sequencer Quotas: allowances that pay for players' transactions", () =
     expect(paidBy(300, () => stranger({ need: "exit" }), false)).to.deep.equal({ free: 300 });
   });
 
-  it("pays for an exit and for a game in progress after free traffic has used up the daily gas", () => {
+  it("pays for an exit after free traffic has used up the daily gas", () => {
     quotas.posted(2n * BigInt(DEFAULTS.quotas.dailyGas));
     expect([pay(stranger()), pay(stranger({ need: "exit" }))]).to.deep.equal(["nobody", "ration"]);
-    expect(pay(stranger({ need: "play" }))).to.equal("ration");
   });
 
   it("pays for a withdrawal of 0.001 BNB while a flood of tiny exits has used up their ration", () => {
