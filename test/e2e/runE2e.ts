@@ -1,7 +1,7 @@
 import { spawn } from "node:child_process";
 import { once } from "node:events";
 import { availableParallelism } from "node:os";
-import { dirname, relative, sep } from "node:path";
+import { basename, dirname, relative, sep } from "node:path";
 import { Command } from "commander";
 import { ensureBuilt } from "../../tools/build/targets.cjs";
 import { testFilesIn } from "../../tools/testFiles";
@@ -62,13 +62,16 @@ function startJob(name: string, args: readonly string[]): Job {
 
 const isBrowserFolder = (folder: string): boolean => folder.split(sep).includes("browser");
 
-/** Groups browser tests by their own folder, and other tests by the subfolder of `test/e2e` that contains them. */
+/** A folder with this name has a test that starts the whole local network, which needs all of a small machine. */
+const ALONE = "alone";
+
+/** Groups browser tests and lone ones by their own folder, and other tests by their subfolder of `test/e2e`. */
 function groupByFolder(files: readonly string[]): Map<string, string[]> {
   const groups = new Map<string, string[]>();
   for (const file of files) {
     const folder = relative(__dirname, dirname(file));
     const [topFolder = ""] = folder.split(sep);
-    const name = isBrowserFolder(folder) ? folder : topFolder;
+    const name = isBrowserFolder(folder) || basename(folder) === ALONE ? folder : topFolder;
     groups.set(name, [...(groups.get(name) ?? []), file]);
   }
   return groups;

@@ -1,8 +1,8 @@
 import { lstatSync, readdirSync, statSync } from "node:fs";
 import { join } from "node:path";
 import { expect } from "chai";
-import { tarball } from "../../support/processes/installedPackage";
-import { UserProject } from "../../support/processes/userProject";
+import { tarball } from "../../../support/processes/installedPackage";
+import { UserProject } from "../../../support/processes/userProject";
 
 const MAX_TARBALL_BYTES = 15_000_000;
 const MAX_INSTALLED_BYTES = 480_000_000;
