@@ -316,13 +316,20 @@ describe("Relayer high availability: two instances and an API-only process on on
         { ...LONG_WAIT, details: () => `${inspect(open)}; ${lastOutput(two)}` },
       );
       const rows = await engine.db.selectFrom("transactions").selectAll().execute();
+      // A no-op takes the nonce of a delayed delivery that another operator has made in the meantime.
+      const noops = await engine.db
+        .selectFrom("transaction_attempts")
+        .select("hash")
+        .where("kind", "=", "noop")
+        .execute();
       for (const target of both()) {
         const chainId = BigInt(target.node.chainId);
         const own = rows.filter((row) => row.chain_id === chainId);
         const sent = await sentBy(getAddress(own[0]?.sender ?? ""), target);
         expect(sent.map(({ nonce }) => nonce)).to.deep.equal(sent.map((_, index) => index));
         const hashes = own.flatMap((row) => row.mined_hash ?? []);
-        expect(sent.map(({ hash }) => hash)).to.have.members(hashes);
+        const calls = sent.filter(({ hash }) => !noops.some((noop) => noop.hash === hash));
+        expect(calls.map(({ hash }) => hash)).to.have.members(hashes);
 
         const deliveries = await engine.db
           .selectFrom("deliveries")
