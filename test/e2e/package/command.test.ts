@@ -10,6 +10,7 @@ import { tarball } from "../../support/processes/installedPackage";
 import { expectRefusal } from "../../support/processes/oldNode";
 import { UserProject } from "../../support/processes/userProject";
 import { PRODUCT_FOLDER } from "../../../runtime/installation";
+import { namedWallet } from "../../support/namedWallet";
 
 /** Nothing listens here. */
 const NOWHERE = "http://127.0.0.1:9";
@@ -101,11 +102,11 @@ describe("The cos-gamenet command", () => {
     expect(await project.run("npx cos-gamenet deploy --network bscTestnet", 1)).to.match(/MULTISIG.*mine/);
   });
 
-  it("lists a new validator's key in the project's own copy of the network file", async () => {
-    const output = await project.run(
-      `npx cos-gamenet relayer init --network bsc --rpc ${NOWHERE} --public-url https://one.example`,
+  it("lists a new validator's owner in the project's own copy of the network file", async () => {
+    const { address } = namedWallet("the owner of a new validator");
+    await project.run(
+      `npx cos-gamenet relayer init --network bsc --rpc ${NOWHERE} --public-url https://one.example --owner ${address}`,
     );
-    const [address = "none"] = /0x\w{40}/.exec(output) ?? [];
     expect(readFileSync(join(project.folder, "deploy/networks/bsc.yaml"), "utf8")).to.contain(address);
   });
 
