@@ -11,7 +11,7 @@ const KEYS_FOLDER = "keys";
 export const INCOMPLETE_MARKER = ".incomplete";
 /** The extension of the record of a key's network, which is in the data folder if `keys` is read-only. */
 const NETWORK_MARK = ".network";
-const MAX_KEY_BYTES = 16_384;
+const MAX_KEY_BYTES = 65_536;
 /** The folders of other tools, which can be huge. */
 const SKIPPED_FOLDERS = ["node_modules", ".git"];
 const KEYSTORE_FORMAT = /^\s*\{.*"ciphertext"\s*:/s;
@@ -23,7 +23,7 @@ const KEY_FORMATS = [
   KEYSTORE_FORMAT,
   /^\s*(0x)?[\da-f]{64}\s*$/i,
   /^-----BEGIN [A-Z ]*PRIVATE KEY-----/m,
-  /^(export )?\w*KEY=["']?(0x)?[\da-fA-F]{64}\b/m,
+  /^[ \t\ufeff]*(export +)?\w*KEY *= *["']?(0x)?[\da-fA-F]{64}\b/m,
 ];
 /** A subfolder with one of these files is another installation, which may serve another network. */
 const CONFIGURATIONS = ["relayer.yaml", "site.yaml"];

@@ -11,7 +11,7 @@ import { parse } from "yaml";
 import { createBackup, type BackupPlan } from "../../../runtime/backup/createBackup";
 import { database, plainFiles, rebuildable, type DataItem } from "../../../runtime/backup/dataItems";
 import { decrypt, encrypt } from "../../../runtime/backup/encryption";
-import { INCOMPLETE_MARKER } from "../../../runtime/backup/keyFiles";
+import { INCOMPLETE_MARKER, findKeys } from "../../../runtime/backup/keyFiles";
 import { checkBackup, restoreBackup } from "../../../runtime/backup/restoreBackup";
 import { BUILD } from "../../../runtime/version";
 import { BACKUP, backUp, filesIn, restoreElsewhere } from "../../support/backups";
@@ -323,6 +323,20 @@ describe("Backup: secrets that a restore needs", () => {
     await restoreInto(target, file);
     expect([existsSync(join(target, ".env")), existsSync(join(target, "mainnet"))]).to.deep.equal([true, false]);
     expect(lines.join("\n")).to.contain("back it up separately");
+  });
+
+  it("finds a key in an environment file however its line is written, and however long the file is", () => {
+    const key = "ab".repeat(32);
+    const texts = [
+      `  DEPLOYER_KEY = "0x${key}"`,
+      `\ufeffexport STUDIO_KEY=${key}\r\n`,
+      `${"#\n".repeat(12_000)}A_KEY=${key}`,
+    ];
+    for (const text of texts) {
+      const folder = write(temporaryFolder("installed-"), { ".env": text });
+      const { files } = findKeys({ folder, data: undefined, keystores: [] }, new Set());
+      expect(files).to.deep.equal([join(folder, ".env")]);
+    }
   });
 
   it("names a keystore whose password it lacks, and leaves the restored deployment files to Git", async () => {
