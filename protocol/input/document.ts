@@ -1,0 +1,147 @@
+import { LineCounter, isMap, isNode, isScalar, isSeq, parseDocument as parseYaml, visit, type Document } from "yaml";
+import type * as z from "zod";
+import { InputError, tryParse } from "./inputError";
+import { schemaProblems, type KeyPath } from "./schemaProblems";
+import { cleanText, requireDecoded } from "./text";
+
+/** In `yaml-text`, every value stays text, so that only the schema's parsers interpret it. */
+export type DocumentFormat = "yaml" | "yaml-text" | "json";
+
+const SCHEMAS = { yaml: "core", "yaml-text": "failsafe", json: "json" } as const;
+
+const SYNTAX_ADVICE = {
+  YAML: "Check the indentation, and put quotes around values with special characters.",
+  JSON: "Check its commas, brackets and double quotes. JSON has no comments.",
+} as const;
+
+export interface DocumentProblem {
+  /** Starts at 1. For a key that is missing, it is the line of the nearest parent. */
+  readonly line: number;
+  /** The keys that lead to the value, joined with points. It is empty for a problem of the whole document. */
+  readonly path: string;
+  readonly message: string;
+}
+
+/** Formats a problem as `line 3: key: message`. */
+export const describeProblem = ({ line, path, message }: DocumentProblem): string =>
+  `line ${line}: ${path === "" ? "" : `${path}: `}${message}`;
+
+/** Lists all problems of a document. It quotes no value, because a document may contain secrets. */
+export class DocumentError extends Error {
+  override readonly name = "DocumentError";
+
+  constructor(readonly problems: readonly DocumentProblem[]) {
+    super(problems.map(describeProblem).join("\n"));
+  }
+}
+
+/** Hides a key that is not a plain name. A missing space or a comma can turn a URL, or a part of it, into a key. */
+function printableKey(key: PropertyKey): string {
+  const name = cleanText(String(key));
+  return /^[\p{L}\p{N}_$ .-]*$/u.test(name) ? name : "(hidden)";
+}
+
+function decodingProblem(text: string, line: number): readonly DocumentProblem[] {
+  const result = tryParse(() => requireDecoded(text));
+  return result instanceof InputError ? [{ line, path: "", message: result.message }] : [];
+}
+
+/** A parsed document that knows the line of each value. */
+class Source {
+  private readonly lines = new LineCounter();
+  private readonly text: string;
+  private readonly document: Document;
+
+  constructor(
+    text: string,
+    private readonly format: DocumentFormat,
+  ) {
+    // Text that is pasted from a web page is often indented with no-break spaces.
+    this.text = text.replace(/\r\n?/g, "\n").replace(/^[ \u00a0]+/gm, (indent) => " ".repeat(indent.length));
+    this.document = parseYaml(this.text, { schema: SCHEMAS[format], lineCounter: this.lines, logLevel: "error" });
+  }
+
+  /** Returns the document's value, which is an empty object for an empty file. */
+  value(): unknown {
+    this.requireSyntax();
+    const problems: DocumentProblem[] = [];
+    visit(this.document, {
+      Scalar: (_key, node) => {
+        const source = node.source ?? "";
+        problems.push(...decodingProblem(source, this.lineAt(node.range?.[0])));
+        if (typeof node.value === "number" && isChangedAsNumber(source)) node.value = source;
+      },
+    });
+    if (problems.length > 0) throw new DocumentError(problems);
+    try {
+      return this.document.toJS() || {};
+    } catch {
+      const message = `not YAML: an alias, which starts with *, cannot be resolved. ${SYNTAX_ADVICE.YAML}`;
+      throw new DocumentError([{ line: this.lineAt(this.text.search(/[:-] +\*/)), path: "", message }]);
+    }
+  }
+
+  /** Returns the line of the last key of `path` that the document has. */
+  lineOf(path: KeyPath): number {
+    let node: unknown = this.document.contents;
+    let offset = this.document.contents?.range?.[0];
+    for (const key of path) {
+      const pairs = isMap(node) ? node.items : [];
+      const pair = pairs.find((each) => isScalar(each.key) && String(each.key.value) === String(key));
+      const start: unknown = isSeq(node) ? node.items[Number(key)] : pair?.key;
+      if (!isNode(start)) break;
+      offset = start.range?.[0];
+      node = pair === undefined ? start : pair.value;
+    }
+    return this.lineAt(offset);
+  }
+
+  /** The parser's own messages quote the text, so an error gives only the kind of fault and its position. */
+  private requireSyntax(): void {
+    const [error] = this.document.errors;
+    if (error === undefined) return;
+    const { line, col } = this.lines.linePos(error.pos[0]);
+    // In another encoding, a part of a character can look like a quote or a backslash.
+    const earlier = this.text.split("\n", line).map((text) => text.replace(/(^|\s)#.*/, ""));
+    const undecoded = earlier.flatMap((text, at) => decodingProblem(text, at + 1)).slice(0, 1);
+    if (undecoded.length > 0) throw new DocumentError(undecoded);
+    const language = this.format === "json" ? "JSON" : "YAML";
+    const fault =
+      error.code === "TAG_RESOLVE_FAILED" ? "unexpected text" : error.code.toLowerCase().replaceAll("_", " ");
+    const message =
+      error.code === "DUPLICATE_KEY"
+        ? "duplicate key. Remove one of its two values."
+        : `not ${language}: ${fault} at column ${col}. ${SYNTAX_ADVICE[language]}`;
+    throw new DocumentError([{ line, path: "", message }]);
+  }
+
+  private lineAt(offset = 0): number {
+    return this.lines.linePos(Math.max(0, offset)).line;
+  }
+}
+
+/** Returns true for an address or a hash, and for a number with more digits than a JavaScript number keeps. */
+function isChangedAsNumber(source: string): boolean {
+  const significant = source.replace(/\D/g, "").replace(/^0+/, "");
+  return /^0[xo]/.test(source) || (significant.length > 15 && String(Number(source)) !== source);
+}
+
+/**
+ * Parses a YAML or JSON document that people write. Use `strictObject` at every level of its schema.
+ * @throws DocumentError
+ */
+export function parseDocument<Schema extends z.ZodType>(
+  text: string,
+  schema: Schema,
+  format: DocumentFormat,
+): z.output<Schema> {
+  const source = new Source(text, format);
+  const result = schemaProblems(schema, source.value());
+  if ("value" in result) return result.value;
+  const problems = result.problems.map(({ path, message }) => ({
+    line: source.lineOf(path),
+    path: path.map(printableKey).join("."),
+    message,
+  }));
+  throw new DocumentError(problems);
+}

@@ -1,0 +1,77 @@
+import { expect } from "chai";
+import * as z from "zod";
+import { parseAddress } from "../../../protocol/input/address";
+import { parseAmount } from "../../../protocol/input/amount";
+import { decodeText } from "../../../protocol/input/decodeText";
+import { DocumentError, describeProblem, parseDocument, type DocumentFormat } from "../../../protocol/input/document";
+import { fromText } from "../../../protocol/input/fromText";
+import { savedForms } from "../../support/savedForms";
+
+const OWNER = `0x${"12".repeat(20)}`;
+
+const item = z.strictObject({ name: z.string(), price: fromText((text) => parseAmount(text, { decimals: 18 })) });
+const schema = z.strictObject({
+  owner: fromText(parseAddress).optional(),
+  rakeBps: z.number().optional(),
+  items: z.array(item).optional(),
+  key: z.union([z.string(), z.strictObject({ keystore: z.string() }), z.strictObject({ rpc: z.string() })]).optional(),
+  caps: z.partialRecord(z.enum(["bnb", "cos"]), z.number()).optional(),
+});
+
+function problemsOf(text: string, format: DocumentFormat = "yaml"): readonly string[] {
+  try {
+    parseDocument(text, schema, format);
+  } catch (error) {
+    if (error instanceof DocumentError) return error.problems.map(describeProblem);
+    throw error;
+  }
+  return [];
+}
+
+describe("parseDocument", () => {
+  const expected = { owner: OWNER, items: [{ name: "剑", price: 10n ** 11n }] };
+  const yaml = `owner: ${OWNER}\nitems:\n  - name: 剑\n    price: 0.0000001\n`;
+  const json = JSON.stringify({ owner: OWNER, items: [{ name: "剑", price: 1e-7 }] }, null, "\t");
+
+  it("gives the same result for each way of saving a file", () => {
+    const documents = { yaml, "yaml-text": yaml.replaceAll("  ", "\u00a0 "), json } as const;
+    for (const [format, text] of Object.entries(documents) as [DocumentFormat, string][]) {
+      for (const [form, bytes] of Object.entries(savedForms(text))) {
+        expect(parseDocument(decodeText(bytes), schema, format), `${format}, ${form}`).to.deep.equal(expected);
+      }
+    }
+  });
+
+  it("keeps every digit of a long number", () => {
+    const { items } = parseDocument('{"items": [{"name": "a", "price": 1234567.123456789012345678}]}', schema, "json");
+    expect(items?.[0]?.price).to.equal(1_234_567_123_456_789_012_345_678n);
+  });
+
+  it("names the line of each unknown key, and the nearest known one", () => {
+    const text = "rakeBPS: 250\nitems:\n  - name: a\n    price: 1\n    prcie: 2\nkey:\n  rpc: a\n  zebra: b\n";
+    expect(problemsOf(`${text}caps: { BNB: 1 }`)).to.have.members([
+      "line 1: rakeBPS: no such key. Did you mean rakeBps?",
+      "line 5: items.0.prcie: no such key. Did you mean price?",
+      "line 8: key.zebra: no such key. Remove it or correct its spelling.",
+      "line 9: caps.BNB: no such key. Did you mean bnb?",
+    ]);
+  });
+
+  it("rejects a value that did not decode, and ignores a comment that did not", () => {
+    const latin1 = (text: string): string => decodeText(Buffer.from(text, "latin1"));
+    expect(problemsOf(latin1("# Käse\nkey: a"))).to.deep.equal([]);
+    const advice = "line 2: some characters cannot be decoded, so save this file as UTF-8.";
+    expect(problemsOf(latin1("\nkey: Käse"))).to.deep.equal([advice]);
+    expect(problemsOf(latin1('{\n"key": "\x95\\"\n}'), "json")).to.deep.equal([advice]);
+    expect(problemsOf(decodeText(Buffer.from("key: a\nrakeBps: 1", "utf16le"))).join()).to.include("as UTF-8");
+  });
+
+  it("rejects a duplicate key and bad syntax without quoting the text", () => {
+    expect(problemsOf('{\n"rakeBps": 1,\n"rakeBps": 0}', "json")[0]).to.match(/^line 3: duplicate key/);
+    for (const text of ["key: [secret", "key: *secret", "https://secret/a: 1", "key: a\n---\nkey: secret"]) {
+      expect(problemsOf(text).join(), text)
+        .to.match(/^line \d+: /)
+        .and.not.include("secret");
+    }
+  });
+});
