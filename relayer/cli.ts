@@ -1,6 +1,6 @@
 import { Command, InvalidArgumentError, Option } from "commander";
-import { hexlify, isAddress, isHexString, randomBytes } from "ethers";
-import { mkdirSync, readFileSync } from "node:fs";
+import { hexlify, isAddress, randomBytes } from "ethers";
+import { mkdirSync } from "node:fs";
 import { dirname } from "node:path";
 import { programUsage } from "../runtime/hints";
 import { keepOutOfGit } from "../sdk/store/gitIgnore";
@@ -11,7 +11,10 @@ import { RelayerError } from "../runtime/errors";
 import { addBackupCommands } from "../runtime/backup/backupCommands";
 import { runCommand, serve } from "../runtime/command";
 import { addMoveCommand } from "../runtime/move/moveCommand";
-import { addressOf, keystoreAddress, terminalPrompt, writeKeystore, type KeyOptions } from "../runtime/config/keystore";
+import { addressOf, keystoreAddress, writeKeystore, type KeyOptions } from "../runtime/config/keystore";
+import { readNewPassword } from "../runtime/secrets/passwordFile";
+import { askNewPassword, terminalPrompt } from "../runtime/secrets/passwordPrompt";
+import { readImportedKey } from "./app/importedKey";
 import { announceWait } from "../sdk/announceWait";
 import { Mutex } from "../sdk/mutex";
 import { print, printError } from "../sdk/terminal";
@@ -82,10 +85,11 @@ async function status(config: RelayerConfig): Promise<number> {
   try {
     const { attestor, certifier } = config.roles;
     const signing = attestor || certifier ? config.signer : undefined;
+    const prompt = terminalPrompt();
     const accounts = {
-      signer: signing && (await addressOf(signing)),
-      nextSigner: signing && config.nextSigner && (await addressOf(config.nextSigner)),
-      sender: config.sender && (await addressOf(config.sender)),
+      signer: signing && (await addressOf(signing, prompt)),
+      nextSigner: signing && config.nextSigner && (await addressOf(config.nextSigner, prompt)),
+      sender: config.sender && (await addressOf(config.sender, prompt)),
     };
     const reading = describeStatus(config, store, accounts, new AbortController().signal);
     const lines = await announceWait("the RPC endpoints and peers", reading);
@@ -132,37 +136,32 @@ async function evidence(config: RelayerConfig, own: boolean): Promise<void> {
   }
 }
 
-async function newPassword(passwordFile: string | undefined): Promise<string> {
-  if (passwordFile !== undefined) return readFileSync(passwordFile, "utf8").replace(/\r?\n$/, "");
+async function newPassword(passwordFile: string | undefined, option: string, question: string): Promise<string> {
+  if (passwordFile !== undefined) return readNewPassword(passwordFile, "KEYSTORE_INVALID");
   const prompt = terminalPrompt();
   if (prompt === undefined) {
     throw new RelayerError(
       "KEYSTORE_INVALID",
-      "Cannot prompt for a password because there is no terminal. Pass --password-file instead.",
+      `Cannot prompt for a password because there is no terminal. Pass ${option} instead.`,
     );
   }
-  const password = await prompt("Password: ");
-  if (password !== (await prompt("Repeat password: "))) {
-    throw new RelayerError("KEYSTORE_INVALID", "The passwords do not match. Run the command again.");
-  }
-  return password;
+  return askNewPassword(prompt, question, "KEYSTORE_INVALID");
 }
 
-async function importedKey(keyFile: string | undefined): Promise<string> {
-  const prompt = terminalPrompt();
-  const given = keyFile !== undefined ? readFileSync(keyFile, "utf8") : await prompt?.("Private key: ");
-  const key = given?.trim();
-  if (key === undefined || !isHexString(key, 32)) {
-    throw new RelayerError(
-      "KEYSTORE_INVALID",
-      "The private key is missing or invalid. Enter 32 bytes of 0x-prefixed hex at the prompt, or pass --key-file.",
-    );
-  }
-  return key;
+async function changeKeyPassword(keystore: string, options: KeyCommandOptions): Promise<void> {
+  const { changePassword } = await import("../runtime/config/changePassword");
+  const { address, copy } = await changePassword(
+    { keystore, passwordFile: options.passwordFile },
+    () => newPassword(options.newPasswordFile, "--new-password-file", "New password: "),
+    { prompt: terminalPrompt(), warn: () => undefined },
+  );
+  print(`Changed the password of ${oneLine(keystore)}, which holds the key of ${address}.`);
+  print(`The old password still opens the copy ${oneLine(copy)}. Delete it once you have made a new backup.`);
 }
 
 interface KeyCommandOptions {
   readonly passwordFile?: string;
+  readonly newPasswordFile?: string;
   readonly keyFile?: string;
   readonly light?: boolean;
 }
@@ -187,7 +186,7 @@ function keysCommand(): Command {
       .option("--password-file <path>", "file that contains the keystore password (default: prompt for it)")
       .option("--light", "use fast but weak encryption (for local chains only)")
       .action(async (path: string, options: KeyCommandOptions) => {
-        const password = await newPassword(options.passwordFile);
+        const password = await newPassword(options.passwordFile, "--password-file", "Password: ");
         const privateKey = await keyOf(options);
         keepOutOfGit(path, 0o700);
         mkdirSync(dirname(path), { recursive: true, mode: 0o700 });
@@ -204,16 +203,25 @@ function keysCommand(): Command {
       new Command("import")
         .description("save an existing private key in a keystore and print its address")
         .option("--key-file <path>", "file that contains the private key (default: prompt for it)"),
-      (options) => importedKey(options.keyFile),
+      (options) => readImportedKey(options.keyFile, terminalPrompt()),
     ),
   );
   keys.addCommand(
     new Command("address")
       .description("print the address of a keystore")
       .argument("<path>")
-      .action(async (path: string) => {
-        print(await keystoreAddress(path));
+      .option("--password-file <path>", "file with the password, if the keystore omits its address (default: prompt)")
+      .action(async (path: string, options: KeyCommandOptions) => {
+        print(await keystoreAddress(path, options.passwordFile, terminalPrompt()));
       }),
+  );
+  keys.addCommand(
+    new Command("change-password")
+      .description("encrypt a keystore with another password, and keep a copy of the old file")
+      .argument("<path>", "path of the keystore", keyPath)
+      .option("--password-file <path>", "file that contains the current password (default: prompt for it)")
+      .option("--new-password-file <path>", "file that contains the new password (default: prompt for it)")
+      .action(changeKeyPassword),
   );
   withConfig(keys.command("consent"))
     .description("sign the signing key's consent, and print the options for validator:register or validator:rotate-key")

@@ -62,3 +62,14 @@ export function deployFolderOf(project: string, isPackage = IS_PACKAGE): string 
 /** Returns the absolute path of a network file or a deployment file in the user's project, or of their folder. */
 export const deployPath = (kind: "networks" | "deployments", file = ""): string =>
   projectPath(deployFolderOf(projectPath()), kind, file);
+
+type Variables = Readonly<Record<string, string | undefined>>;
+
+/** Returns the absolute path of the folder with a trial's files, which is the user's project unless `TRIAL_ROOT` is set. */
+export const trialRoot = (environment: Variables): string => resolve(environment.TRIAL_ROOT || projectPath());
+
+/** Returns the absolute path of a trial's deployment file. */
+export function trialDeploymentPath(environment: Variables): string {
+  const root = trialRoot(environment);
+  return join(root, deployFolderOf(root), "deployments/trial.json");
+}

@@ -1,6 +1,7 @@
 import { existsSync } from "node:fs";
 import { Wallet, computeHmac, toUtf8Bytes, type Provider } from "ethers";
-import { loadPrivateKey, terminalPrompt } from "../../runtime/config/keystore";
+import { loadPrivateKey } from "../../runtime/config/keystore";
+import { terminalPrompt } from "../../runtime/secrets/passwordPrompt";
 import { RelayerError } from "../../runtime/errors";
 import { DeploymentError } from "../deploymentError";
 import { deployTrialCommand, TRIAL_CHAIN_ID, type TrialPaths } from "./trialNetwork";

@@ -1,7 +1,7 @@
-import { join, resolve } from "node:path";
+import { join } from "node:path";
 import { taskCommand } from "../../runtime/hints";
 import type { Environment } from "../parameters/environment";
-import { deployFolderOf, projectPath } from "../../runtime/installation";
+import { trialDeploymentPath, trialRoot } from "../../runtime/installation";
 
 // Hardhat's configuration loads this file for every command, so it imports only small modules.
 
@@ -43,13 +43,13 @@ export interface TrialPaths {
 
 /** Returns the paths of the trial in the user's project, or in the folder that `TRIAL_ROOT` names. */
 export function trialPaths(environment: Environment): TrialPaths {
-  const root = resolve(environment.TRIAL_ROOT || projectPath());
+  const root = trialRoot(environment);
   return {
     root,
     keystore: join(root, "keys/trial.json"),
     passwordFile: join(root, "keys/trial.password"),
     lock: join(root, "keys/trial.lock"),
-    deployment: join(root, deployFolderOf(root), "deployments/trial.json"),
+    deployment: trialDeploymentPath(environment),
     data: join(root, ".data/trial"),
     running: join(root, ".data/trial/running.json"),
   };

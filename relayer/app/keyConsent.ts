@@ -28,7 +28,7 @@ export async function signConsent(config: RelayerConfig, operator: string, optio
   if (home?.registry === undefined) {
     throw configError(["chains: Add the home chain, which has the validator registry."]);
   }
-  await checkSignerNetworks(config);
+  await checkSignerNetworks(config, options.prompt);
   return consentOf(source, { chainId: home.chainId, registry: home.registry }, operator, options);
 }
 

@@ -43,7 +43,7 @@ export async function openContext(
   const metrics = new Metrics();
   const signerMonitor = new SignerMonitor({ log, metrics: metrics.remoteSigners, clock: systemClock });
   const keyOptions: KeyOptions = { prompt, warn: (message, context) => log.warn(context, message) };
-  const checkedSigners = await checkSignerNetworks(config);
+  const checkedSigners = await checkSignerNetworks(config, prompt);
   const { signers, senderKey } = await openKeys(config, signerMonitor, keyOptions);
   requireTrustedBlocks(config);
   const followed = followsRollup(config) ? config.rollup : undefined;

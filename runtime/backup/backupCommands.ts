@@ -1,10 +1,14 @@
-import { readFileSync } from "node:fs";
 import type { Command } from "commander";
-import { terminalPrompt } from "../config/keystore";
 import { RelayerError, describeError } from "../errors";
+import { readNewPassword, readPasswordFile, type PasswordFile } from "../secrets/passwordFile";
+import { askNewPassword, terminalPrompt, type Prompt } from "../secrets/passwordPrompt";
+import { withBackupPassword } from "./backupPassword";
 import type { BackupPlan } from "./createBackup";
 import { announceWait } from "../../sdk/announceWait";
 import { print, printError } from "../../sdk/terminal";
+
+const INVALID = "BACKUP_PASSWORD_INVALID";
+const QUESTION = "Backup password: ";
 
 /** The parts of `backup` and `restore` that differ between the relayer and the site. */
 export interface BackedUpProgram {
@@ -37,7 +41,7 @@ export function addBackupCommands(program: Command, { name, plan, restored }: Ba
     .option("--local-only", "leave out PostgreSQL and S3")
     .action(async (file: string, { config, passwordFile, localOnly }: Options) => {
       const planned = await plan(config);
-      const password = await passwordOf(passwordFile, true);
+      const password = await newPassword(passwordFile);
       const { createBackup } = await import("./createBackup");
       await report("BACKUP_FAILED", (signal) => createBackup(planned, file, { password, localOnly, signal }));
     });
@@ -49,19 +53,23 @@ export function addBackupCommands(program: Command, { name, plan, restored }: Ba
     .option("--local-only", "restore only the files, without connecting to PostgreSQL or S3")
     .option("--keep-existing", "keep a configuration file, database or bucket that differs, and restore the rest")
     .action(async (file: string, { config, passwordFile, check, localOnly, keepExisting }: Options) => {
-      const password = await passwordOf(passwordFile, false);
+      const given = await givenPassword(passwordFile);
       let choices: BackupPlan["choices"];
       const itemsOf = async (path: string): Promise<BackupPlan["items"]> => {
         const target = await plan(path);
         ({ choices } = target);
         return target.items;
       };
-      const options = { program: name, config, password, itemsOf, localOnly, keepExisting };
+      const options = { program: name, config, itemsOf, localOnly, keepExisting };
       const { checkBackup, restoreBackup } = await import("./restoreBackup");
       const { recordRemoteStores } = await import("./storeChoice");
       await report("FILE_UNUSABLE", async (signal) => {
-        if (check) return checkBackup(file, { ...options, signal });
-        const lines = await restoreBackup(file, { ...options, signal });
+        const warn = (message: string): void => printError(`! ${message}`);
+        const open = check ? checkBackup : restoreBackup;
+        const lines = await withBackupPassword(given, name, warn, (password) =>
+          open(file, { ...options, password, signal }),
+        );
+        if (check) return lines;
         // The restored records name the stores that the backup was made from.
         await recordRemoteStores(choices ?? [], {
           warn: (_context: unknown, message?: string) => printError(`! ${message}`),
@@ -96,20 +104,16 @@ async function report(
   }
 }
 
-async function passwordOf(file: string | undefined, isNew: boolean): Promise<string> {
-  const invalid = (message: string, cause?: unknown) => new RelayerError("BACKUP_PASSWORD_INVALID", message, { cause });
-  if (file !== undefined) {
-    try {
-      return readFileSync(file, "utf8").replace(/\r?\n$/, "");
-    } catch (error) {
-      throw invalid(`The password file ${file} cannot be read. Check the path in --password-file.`, error);
-    }
-  }
+function requirePrompt(): Prompt {
   const prompt = terminalPrompt();
-  if (prompt === undefined) throw invalid("Cannot prompt for the password without a terminal. Pass --password-file.");
-  const password = await prompt("Backup password: ");
-  if (isNew && password !== (await prompt("Repeat password: "))) {
-    throw invalid("The passwords do not match. Run the command again.");
-  }
-  return password;
+  if (prompt !== undefined) return prompt;
+  throw new RelayerError(INVALID, "Cannot prompt for the password without a terminal. Pass --password-file.");
+}
+
+async function newPassword(file: string | undefined): Promise<string> {
+  return file === undefined ? askNewPassword(requirePrompt(), QUESTION, INVALID) : readNewPassword(file, INVALID);
+}
+
+async function givenPassword(file: string | undefined): Promise<string | PasswordFile> {
+  return file === undefined ? requirePrompt()(QUESTION) : readPasswordFile(file, INVALID);
 }

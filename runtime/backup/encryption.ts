@@ -96,7 +96,7 @@ export async function* decrypt(encrypted: AsyncIterable<Uint8Array>, password: s
   if (!confirmation.equals(header.subarray(AT.confirmation, AT.hash))) {
     throw new RelayerError(
       "BACKUP_PASSWORD_INVALID",
-      "The password does not open this backup. Use the password that was given to the backup command.",
+      "The password does not open this backup. Use the password or the password file that made it.",
     );
   }
   for (let index = 0n, isLast = false; !isLast; index++) {

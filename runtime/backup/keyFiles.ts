@@ -1,6 +1,9 @@
 import { closeSync, existsSync, openSync, readSync, readdirSync, statSync, type Dirent } from "node:fs";
 import { dirname, join } from "node:path";
+import { decodeText } from "../../protocol/input/decodeText";
+import { cleanText } from "../../protocol/input/text";
 import { documentLink } from "../hints";
+import { passwordFileOf } from "../secrets/passwordFile";
 import { backupFailed } from "./archive";
 import { isData } from "./dataItems";
 import { isBackup } from "./encryption";
@@ -91,8 +94,6 @@ function requireComplete(keys: string): void {
   );
 }
 
-const passwordFileOf = (keystore: string): string => `${keystore.replace(/\.json$/, "")}.password`;
-
 const entriesOf = (folder: string): readonly Dirent[] =>
   readdirSync(folder, { withFileTypes: true }).filter(({ name }) => isData(name) && !SKIPPED_FOLDERS.includes(name));
 
@@ -108,10 +109,12 @@ function keyFilesAt(path: string): readonly string[] {
   const found = statSync(path);
   if (!found.isFile() || found.size > MAX_KEY_BYTES) return [];
   if (path.endsWith(NETWORK_MARK)) return [path];
-  const text = startOf(path).toString();
+  const text = textOf(path);
   if (!KEY_FORMATS.some((format) => format.test(text))) return [];
   return [path, passwordFileOf(path)].filter(existsSync);
 }
+
+const textOf = (path: string): string => cleanText(decodeText(startOf(path)));
 
 function startOf(path: string): Buffer {
   const bytes = Buffer.allocUnsafe(MAX_KEY_BYTES);
@@ -125,6 +128,6 @@ function startOf(path: string): Buffer {
 
 /** Returns the keystores among `files` that have no `.password` file next to them. */
 export function withoutPassword(files: readonly string[]): readonly string[] {
-  const isKeystore = (path: string): boolean => KEYSTORE_FORMAT.test(startOf(path).toString());
+  const isKeystore = (path: string): boolean => KEYSTORE_FORMAT.test(textOf(path));
   return files.filter((path) => !existsSync(passwordFileOf(path)) && isKeystore(path));
 }

@@ -1,8 +1,5 @@
-import { SigningKey, Wallet, computeAddress, encryptKeystoreJson, getAddress, hexlify, scrypt } from "ethers";
-import { scrypt as nativeScrypt } from "node:crypto";
-import { readFile, stat, writeFile } from "node:fs/promises";
-import { createInterface } from "node:readline";
-import { Writable } from "node:stream";
+import { SigningKey, computeAddress, encryptKeystoreJson, getAddress, type HDNodeWallet, type Wallet } from "ethers";
+import { stat, writeFile } from "node:fs/promises";
 import { certificateDigest, type Certificate, type RollupTarget } from "../../protocol/layer2/batches/certificate";
 import {
   headerDigest,
@@ -11,14 +8,20 @@ import {
   type Rotation,
   type Target,
 } from "../../protocol/crosschain/header";
-import { RelayerError } from "../errors";
 import type { AttestationSigner, CertificateSigner } from "../ports";
-import { printError, printQuestion } from "../../sdk/terminal";
+import { misreadKeystoreWarning, openWithPasswordFile } from "../secrets/misreadPassword";
+import { passwordIn, readPasswordFile } from "../secrets/passwordFile";
+import type { Prompt } from "../secrets/passwordPrompt";
+import { decryptKeystore, keystoreError, readKeystore, useNativeScrypt, type KeystoreFile } from "./keystoreFile";
+
+/** An encrypted keystore file. Without a password file, the user is prompted. */
+export interface KeystoreSource {
+  readonly keystore: string;
+  readonly passwordFile: string | undefined;
+}
 
 /** Where a private key comes from: an encrypted keystore file, or plain text on local chains. */
-export type LocalKeySource =
-  | { readonly keystore: string; readonly passwordFile: string | undefined }
-  | { readonly privateKey: string };
+export type LocalKeySource = KeystoreSource | { readonly privateKey: string };
 
 /** Paths of the PEM files with which a remote signer and its client authenticate each other. */
 export interface SignerTlsFiles {
@@ -47,32 +50,14 @@ const LIGHT_SCRYPT_N = 2;
 
 export interface KeyOptions {
   /** Prompts for a keystore's password. Undefined if there is no terminal. */
-  readonly prompt: ((question: string) => Promise<string>) | undefined;
+  readonly prompt: Prompt | undefined;
   readonly warn: (message: string, context: Readonly<Record<string, unknown>>) => void;
 }
 
-/** Replaces ethers' scrypt with the native one, which takes a tenth of the time. */
-function useNativeScrypt(): void {
-  scrypt.register(
-    (password, salt, N, r, p, length) =>
-      new Promise((resolve, reject) => {
-        nativeScrypt(password, salt, length, { N, r, p, maxmem: 2 ** 20 + 256 * N * r }, (error, key) =>
-          error === null ? resolve(hexlify(key)) : reject(error),
-        );
-      }),
-  );
-}
-
-const configError = (message: string, path: string, cause?: unknown): RelayerError =>
-  new RelayerError("KEYSTORE_INVALID", message, { context: { path }, cause });
-
-async function readText(path: string, what: string): Promise<string> {
-  try {
-    return await readFile(path, "utf8");
-  } catch (error) {
-    throw configError(`${what} cannot be read: ${path}`, path, error);
-  }
-}
+/** The addresses of the keystores that state none and have been decrypted, by the keystore's content. */
+const decryptedAddresses = new Map<string, string>();
+/** The keys that were decrypted at a prompt to learn their address. Each spares the next load a second prompt. */
+const promptedKeys = new Map<string, string>();
 
 /** Warns if users other than the owner may read a file. */
 async function warnIfShared(path: string, options: KeyOptions): Promise<void> {
@@ -85,32 +70,46 @@ async function warnIfShared(path: string, options: KeyOptions): Promise<void> {
 /** Loads a private key; decrypting a keystore takes about a second. */
 export async function loadPrivateKey(source: LocalKeySource, options: KeyOptions): Promise<string> {
   if ("privateKey" in source) return source.privateKey;
-  const json = await readText(source.keystore, "the keystore");
-  await warnIfShared(source.keystore, options);
-  let password: string;
-  if (source.passwordFile !== undefined) {
-    password = (await readText(source.passwordFile, "the password file")).replace(/\r?\n$/, "");
-    await warnIfShared(source.passwordFile, options);
-  } else if (options.prompt !== undefined) {
-    password = await options.prompt(`Password for ${source.keystore}: `);
-  } else {
-    throw configError(
-      "Cannot ask for the keystore password because there is no terminal. " +
+  const file = await readKeystore(source.keystore);
+  await warnIfShared(file.path, options);
+  const prompted = source.passwordFile === undefined ? promptedKeys.get(file.json) : undefined;
+  if (prompted === undefined) return (await openKeystore(file, source.passwordFile, options)).privateKey;
+  promptedKeys.delete(file.json);
+  return prompted;
+}
+
+/** Decrypts a keystore with its password file, or else with a password that the user types. */
+export async function openKeystore(
+  file: KeystoreFile,
+  passwordFile: string | undefined,
+  options: KeyOptions,
+): Promise<Wallet | HDNodeWallet> {
+  if (passwordFile === undefined) return openAtPrompt(file, options.prompt);
+  const { path } = file;
+  const given = readPasswordFile(passwordFile, "KEYSTORE_INVALID");
+  await warnIfShared(passwordFile, options);
+  const opened = await openWithPasswordFile(given, (password) => decryptKeystore(file, password));
+  if (opened === undefined) {
+    const { doubt } = passwordIn(given);
+    const wrong = `the password in ${passwordFile} does not open the keystore ${path}`;
+    throw keystoreError(doubt === undefined ? wrong : `${wrong}. ${doubt}`, path);
+  }
+  if (opened.isMisread) options.warn(misreadKeystoreWarning(path, given), { path });
+  return opened.content;
+}
+
+async function openAtPrompt(file: KeystoreFile, prompt: Prompt | undefined): Promise<Wallet | HDNodeWallet> {
+  const { path } = file;
+  if (prompt === undefined) {
+    throw keystoreError(
+      `Cannot ask for the password of ${path} because there is no terminal. ` +
         "Provide a password file with passwordFile, --password-file or KEYSTORE_PASSWORD_FILE.",
-      source.keystore,
+      path,
     );
   }
-  useNativeScrypt();
-  try {
-    return (await Wallet.fromEncryptedJson(json, password)).privateKey;
-  } catch (error) {
-    const wrongPassword = error instanceof Error && error.message.includes("incorrect password");
-    throw configError(
-      wrongPassword ? "the password does not open the keystore" : "the file is not an encrypted JSON keystore",
-      source.keystore,
-      error,
-    );
-  }
+  const wallet = await decryptKeystore(file, await prompt(`Password for ${path}: `));
+  if (wallet !== undefined) return wallet;
+  throw keystoreError("the password does not open the keystore. If a password file created it, use that file", path);
 }
 
 /** Writes a keystore readable by its owner only, never over an existing file. Returns its address. */
@@ -120,7 +119,7 @@ export async function writeKeystore(
   password: string,
   options: { readonly light: boolean },
 ): Promise<string> {
-  if (password.length === 0) throw configError("The keystore password must not be empty.", path);
+  if (password.length === 0) throw keystoreError("The keystore password must not be empty.", path);
   useNativeScrypt();
   const address = computeAddress(privateKey);
   const json = await encryptKeystoreJson({ address, privateKey }, password, {
@@ -129,21 +128,24 @@ export async function writeKeystore(
   try {
     await writeFile(path, `${json}\n`, { flag: "wx", mode: 0o600 });
   } catch (error) {
-    throw configError(`the keystore cannot be written: ${path}`, path, error);
+    throw keystoreError(`the keystore cannot be written: ${path}`, path, error);
   }
   return address;
 }
 
-/** Reads a keystore's address; needs no password. */
-export async function keystoreAddress(path: string): Promise<string> {
-  const json = await readText(path, "the keystore");
-  try {
-    const { address } = JSON.parse(json) as { readonly address?: unknown };
-    if (typeof address === "string") return getAddress(address.startsWith("0x") ? address : `0x${address}`);
-  } catch (error) {
-    throw configError("the file is not an encrypted JSON keystore", path, error);
-  }
-  throw configError("the keystore does not contain an address", path);
+/**
+ * Returns a keystore's address. Only a keystore that does not state it, as Foundry's do not, is decrypted, with the
+ * password file or else the prompt.
+ */
+export async function keystoreAddress(path: string, passwordFile?: string, prompt?: Prompt): Promise<string> {
+  const file = await readKeystore(path);
+  const known = file.address ?? decryptedAddresses.get(file.json);
+  if (known !== undefined) return known;
+  // Loading the key gives the warnings.
+  const { address, privateKey } = await openKeystore(file, passwordFile, { prompt, warn: () => undefined });
+  decryptedAddresses.set(file.json, address);
+  if (passwordFile === undefined) promptedKeys.set(file.json, privateKey);
+  return address;
 }
 
 /** Signs headers, rotations and certificates with a local key, which is never exposed. */
@@ -168,24 +170,9 @@ export class KeySigner implements AttestationSigner, CertificateSigner {
   }
 }
 
-/** Prompts on the terminal without echo; undefined without a terminal. */
-export function terminalPrompt(): KeyOptions["prompt"] {
-  if (!process.stdin.isTTY) return undefined;
-  return (question) =>
-    new Promise((resolve) => {
-      const silent = new Writable({ write: (_chunk, _encoding, done) => done() });
-      const lines = createInterface({ input: process.stdin, output: silent, terminal: true });
-      printQuestion(question);
-      lines.question("", (response) => {
-        lines.close();
-        printError("");
-        resolve(response);
-      });
-    });
-}
-
-/** Address of a key; needs no password. */
-export async function addressOf(source: KeySource): Promise<string> {
+/** Returns the address of a key. See {@link keystoreAddress} for when that needs a password. */
+export async function addressOf(source: KeySource, prompt?: Prompt): Promise<string> {
   if ("rpc" in source) return getAddress(source.address);
-  return "privateKey" in source ? computeAddress(source.privateKey) : keystoreAddress(source.keystore);
+  if ("privateKey" in source) return computeAddress(source.privateKey);
+  return keystoreAddress(source.keystore, source.passwordFile, prompt);
 }

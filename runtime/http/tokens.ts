@@ -1,5 +1,5 @@
 import { randomBytes } from "node:crypto";
-import { existsSync, linkSync, mkdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { existsSync, linkSync, mkdirSync, rmSync, writeFileSync } from "node:fs";
 import { dirname } from "node:path";
 import { createSigner, createVerifier } from "fast-jwt";
 import { LRUCache } from "lru-cache";
@@ -7,8 +7,8 @@ import { keepOutOfGit } from "../../sdk/store/gitIgnore";
 import { configError } from "../config/settings";
 import type { Clock } from "../ports";
 import { systemClock } from "../systemClock";
+import { readHexSecret, secretFileProblem } from "../secrets/secretFile";
 
-const SECRET = /^[0-9a-f]{64}$/;
 /** The total size of the verified tokens to remember. A seat token is checked again for every message on its WebSocket. */
 const CACHED_TOKEN_BYTES = 1_000_000;
 
@@ -71,11 +71,12 @@ export const loadTokenSecret = (path: string): string => loadSecret("tokenSecret
 /** Does the same as `loadTokenSecret` for any secret. `setting` names it in errors, and `create` makes a new one. */
 export function loadSecret(setting: string, path: string, create = () => randomBytes(32).toString("hex")): string {
   if (!existsSync(path)) createSecret(path, create());
-  const secret = readFileSync(path, "utf8").trim();
-  if (SECRET.test(secret)) return secret;
-  throw configError([
-    `${setting}: ${path} must contain 64 lowercase hexadecimal digits. Generate them with: openssl rand -hex 32`,
-  ]);
+  try {
+    return readHexSecret(path);
+  } catch (cause) {
+    const remedy = "Restore it from a backup, or generate the secret of a new site with: openssl rand -hex 32";
+    throw configError([`${setting}: ${path}: ${secretFileProblem(cause)} ${remedy}`], cause);
+  }
 }
 
 /** Returns the tokens that are signed with the secret in a file, or undefined if no file is configured. */

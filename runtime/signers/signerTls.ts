@@ -1,9 +1,9 @@
 import { X509Certificate, createPrivateKey } from "node:crypto";
-import { readFileSync } from "node:fs";
 import type { SignerTlsFiles } from "../config/keystore";
 import { RelayerError } from "../errors";
 import { documentLink } from "../hints";
 import type { TlsCredentials } from "../http/httpRequest";
+import { readPemFile, secretFileProblem } from "../secrets/secretFile";
 
 /** What the user calls each file, for error messages. */
 export type SignerTlsNames = Readonly<Record<keyof SignerTlsFiles, string>>;
@@ -116,9 +116,9 @@ function readPem<Parsed>(name: string, path: string | undefined, wanted: string,
   if (path === undefined) return undefined;
   let pem: string;
   try {
-    pem = readFileSync(path, "utf8");
-  } catch {
-    throw invalid(`${name}: ${path} cannot be read. Check the path and the file's permissions.`);
+    pem = readPemFile(path);
+  } catch (error) {
+    throw invalid(`${name}: ${path}: ${secretFileProblem(error)}`);
   }
   try {
     return { pem, parsed: parse(pem) };

@@ -1,9 +1,9 @@
-import { readFileSync } from "node:fs";
 import type { ConnectionOptions } from "node:tls";
 import { Pool, type Client, type ClientConfig, type PoolClient, type PoolConfig } from "pg";
 import { CONNECTION_LIFETIME_MS } from "../../sdk/transport/connectionLifetime";
 import { RelayerError, describeError } from "../errors";
 import { parsePostgresUrl, type PostgresAddress } from "./postgresUrl";
+import { readPemFile, secretFileProblem } from "../secrets/secretFile";
 
 /** Advice for a failed TLS handshake. The first entry whose pattern matches the error's code and message applies. */
 const TLS_ADVICE = [
@@ -29,12 +29,12 @@ const TLS_ADVICE = [
   { pattern: /pg_hba.*no encryption/, advice: "If the server requires TLS, add sslmode=verify-full to the URL." },
 ];
 
-function readTlsFile({ name, files }: PostgresAddress, parameter: keyof PostgresAddress["files"]): Buffer | undefined {
+function readTlsFile({ name, files }: PostgresAddress, parameter: keyof PostgresAddress["files"]): string | undefined {
   const path = files[parameter];
   try {
-    return path === undefined ? undefined : readFileSync(path);
+    return path === undefined ? undefined : readPemFile(path);
   } catch (cause) {
-    const message = `Cannot read ${path}, which is the ${parameter} of ${name}. Check its path and permissions.`;
+    const message = `Cannot use ${path}, which is the ${parameter} of ${name}: ${secretFileProblem(cause)}`;
     throw new RelayerError("CONFIG_INVALID", message, { cause });
   }
 }

@@ -1,12 +1,15 @@
 import { existsSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { isDeepStrictEqual } from "node:util";
-import { JsonRpcProvider, MaxUint256, Wallet, isHexString, parseEther } from "ethers";
+import { JsonRpcProvider, MaxUint256, Wallet, parseEther } from "ethers";
 import { GAME_ASSETS, type GameAssetsAbi } from "../../protocol/abi/gameAssets";
 import { GAME_REGISTRY, type GameRegistryAbi } from "../../protocol/abi/gameRegistry";
 import type { OnchainConfig } from "../../protocol/api/onchainConfig";
 import type { Network, ReadyNetwork } from "../../protocol/api/siteNetwork";
 import { isLocalChain } from "../../protocol/chains";
+import { decodeText } from "../../protocol/input/decodeText";
+import { InputError, tryParse } from "../../protocol/input/inputError";
+import { parsePrivateKey } from "../../protocol/input/privateKey";
 import { ContractClient } from "../chain/contractClient";
 import { pause } from "../chain/pause";
 import { SdkError } from "../errors";
@@ -93,13 +96,9 @@ export function keyOf(folder: string, say: Studio["say"], mayCreate: boolean): s
         "never commit it.",
     );
   }
-  const key = process.env.STUDIO_KEY || readFileSync(file, "utf8").trim();
-  if (!isHexString(key, 32)) {
-    throw new CommandError(
-      `STUDIO_KEY or ${KEY_FILE} does not contain a valid private key. Expected 0x followed by 64 hex digits.`,
-    );
-  }
-  return key;
+  const key = tryParse(() => parsePrivateKey(process.env.STUDIO_KEY || decodeText(readFileSync(file))));
+  if (!(key instanceof InputError)) return key;
+  throw new CommandError(`${process.env.STUDIO_KEY ? "STUDIO_KEY" : KEY_FILE}: ${key.message}`);
 }
 
 interface StudioOptions extends Pick<WalletOptions, "say" | "command" | "gasPrice" | "nonce"> {

@@ -1,4 +1,3 @@
-import { readFile } from "node:fs/promises";
 import { configError } from "../../runtime/config/settings";
 import type { ErrorLog } from "../../runtime/http/httpError";
 import type { FilesConfig } from "./filesConfig";
@@ -7,6 +6,7 @@ import { diskBucket } from "./store/diskBucket";
 import { probeBucket } from "./store/probeBucket";
 import { s3Bucket } from "./store/s3Bucket";
 import { S3Store, type S3Settings } from "./store/s3Store";
+import { readSecretFile, secretFileProblem } from "../../runtime/secrets/secretFile";
 
 export type S3Config = NonNullable<FilesConfig["s3"]>;
 
@@ -17,15 +17,17 @@ export type S3Config = NonNullable<FilesConfig["s3"]>;
 export async function openBucket({ directory, s3 }: FilesConfig, log: ErrorLog): Promise<Bucket> {
   if (s3 === undefined) return diskBucket(directory);
   await probeBucket(await openS3(s3));
-  return s3Bucket(await withSecret(s3), log);
+  return s3Bucket(withSecret(s3), log);
 }
 
 /** Opens an S3 bucket for a command, whose errors the operator reads. */
-export const openS3 = async (s3: S3Config): Promise<Bucket> => new S3Store(await withSecret(s3));
+export const openS3 = async (s3: S3Config): Promise<Bucket> => new S3Store(withSecret(s3));
 
-async function withSecret({ secretFile, ...settings }: S3Config): Promise<S3Settings> {
-  const secret = await readFile(secretFile, "utf8").catch((): never => {
-    throw configError([`files.s3.secretFile: ${secretFile} cannot be read. It must contain the S3 secret access key.`]);
-  });
-  return { ...settings, secretAccessKey: secret.trim() };
+function withSecret({ secretFile, ...settings }: S3Config): S3Settings {
+  try {
+    return { ...settings, secretAccessKey: readSecretFile(secretFile) };
+  } catch (cause) {
+    const problem = `${secretFile}: ${secretFileProblem(cause)} It must contain the S3 secret access key.`;
+    throw configError([`files.s3.secretFile: ${problem}`], cause);
+  }
 }

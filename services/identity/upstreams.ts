@@ -1,5 +1,4 @@
 import { createHash, createPrivateKey, randomBytes, sign } from "node:crypto";
-import { readFileSync } from "node:fs";
 import type { Configuration } from "openid-client";
 import { PROVIDERS, RETURN_PATH, type ProviderResponse, type ProviderName } from "../../protocol/api/identity";
 import { configError } from "../../runtime/config/settings";
@@ -7,6 +6,7 @@ import { HttpError } from "../../runtime/http/httpError";
 import type { Log } from "../../runtime/log/log";
 import type { Clock } from "../../runtime/ports";
 import type { IdentityConfig } from "./identityConfig";
+import { readPemFile, readSecretFile } from "../../runtime/secrets/secretFile";
 
 const TIMEOUT_SECONDS = 8;
 const APPLE_SECRET_SECONDS = 300;
@@ -30,13 +30,14 @@ export class Upstreams {
   ) {
     this.names = PROVIDERS.filter((name) => config[name] !== undefined);
     for (const name of this.names) {
+      const path = config[name]?.secretFile ?? "";
       try {
-        const secret = readFileSync(config[name]?.secretFile ?? "", "utf8").trim();
+        const secret = name === "apple" ? readPemFile(path) : readSecretFile(path);
         this.secrets.set(name, name === "apple" ? this.appleSecrets(secret) : () => secret);
       } catch (error) {
         throw configError([
           `identity.${name}.secretFile: expected the path of a readable file with the provider's secret ` +
-            `(${(error as Error).message})`,
+            `(${path}: ${(error as Error).message})`,
         ]);
       }
     }

@@ -1,4 +1,4 @@
-import { linkSync, mkdirSync, readFileSync, rmSync, writeFileSync, existsSync } from "node:fs";
+import { linkSync, mkdirSync, rmSync, writeFileSync, existsSync } from "node:fs";
 import { dirname } from "node:path";
 import { LRUCache } from "lru-cache";
 import { generateSecretKey } from "nostr-tools/pure";
@@ -15,6 +15,7 @@ import { vouchesFor } from "../../sdk/nostr/voucher";
 import { keepOutOfGit } from "../../sdk/store/gitIgnore";
 import type { Holdings } from "./holdings";
 import type { NostrConfig } from "./nostrConfig";
+import { readHexSecret, secretFileProblem } from "../../runtime/secrets/secretFile";
 
 const CACHE_SIZE = 10_000;
 /**
@@ -91,21 +92,17 @@ export class KeyServer {
  * is unreadable or malformed.
  */
 export function loadKeyServerKey(path: string): Uint8Array {
-  let text: string;
   try {
     if (!existsSync(path)) makeKeyServerKey(path);
-    text = readFileSync(path, "utf8").trim();
   } catch (cause) {
-    throw configError(
-      [`nostr.keyFile: ${path} cannot be read or created. Check the permissions of its folder.`],
-      cause,
-    );
+    throw configError([`nostr.keyFile: ${path} cannot be created. Check the permissions of its folder.`], cause);
   }
-  if (/^[0-9a-f]{64}$/.test(text)) return Buffer.from(text, "hex");
-  throw configError([
-    `nostr.keyFile: ${path} must contain 64 hex digits. Restore it from a backup, because locked files ` +
-      "need this key.",
-  ]);
+  try {
+    return Buffer.from(readHexSecret(path), "hex");
+  } catch (cause) {
+    const remedy = "Locked files need this key, so restore it from a backup if it is damaged.";
+    throw configError([`nostr.keyFile: ${path}: ${secretFileProblem(cause)} ${remedy}`], cause);
+  }
 }
 
 /**

@@ -10,6 +10,7 @@ import { describeError } from "../../runtime/errors";
 import { programPath, requireProgram } from "../../runtime/programs";
 import { withOrderBackoff } from "./orderBackoff";
 import type { AcmeConfig, OwnCertificate, ProxyConfig } from "./proxyConfig";
+import { readPemFile } from "../../runtime/secrets/secretFile";
 
 const LEGO_MS = 300_000;
 /** Rejects the weak keys and signatures that HAProxy refuses to load on Debian. */
@@ -45,7 +46,7 @@ export function certificateSources({ domains, acme }: ProxyConfig): readonly Cer
 
 /** Reads a PEM file. Throws unless it holds a certificate for the domain and the matching private key. */
 function readCertificate(path: string, domain: string): Certificate {
-  const pem = readFileSync(path, "utf8");
+  const pem = readPemFile(path);
   if (!pem.includes("PRIVATE KEY-----")) throw new Error("it has no private key");
   const leaf = new X509Certificate(pem);
   if (!leaf.checkPrivateKey(createPrivateKey(pem))) throw new Error("its private key belongs to another certificate");

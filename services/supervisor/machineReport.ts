@@ -11,6 +11,7 @@ import { VERSION_TEXT } from "../../runtime/version";
 import { databaseIdOf } from "../../runtime/sql/postgresUrl";
 import type { Layout } from "./machines";
 import type { SiteConfig } from "./siteConfig";
+import { loadSecret } from "../../runtime/http/tokens";
 
 /** The route at which each of a site's machines serves its `MachineReport` to the private network. */
 export const MACHINE_REPORT_PATH = "/machine";
@@ -30,7 +31,7 @@ const hashOf = (text: string): string => createHash("sha256").update(text).diges
  * because the result would differ from the other machines' secret.
  */
 function hashOfSecret(setting: string, path: string): string {
-  if (existsSync(path)) return hashOf(readFileSync(path, "utf8").trim());
+  if (existsSync(path)) return hashOf(loadSecret(setting, path));
   throw configError([
     `${setting}: ${path} does not exist. Copy it from another of the site's machines. For a new site, generate it ` +
       "once with: openssl rand -hex 32",

@@ -108,6 +108,10 @@ export async function diagnose(
   signal: AbortSignal,
   user: ChainUser = "relayer",
 ): Promise<readonly Finding[]> {
+  // A keystore that omits its address may need a typed password, and the checks below run at the same time.
+  for (const key of [configured.signer, configured.nextSigner, configured.sender]) {
+    if (key !== undefined) await knownAddress(key, keys.prompt);
+  }
   const probed = await Promise.all(configured.chains.map((chain) => endpointFindings(chain, user, signal)));
   // Skip further checks of RPC endpoints that fail the chain ID check, because their results would be misleading.
   const reachable = probed.map((each) => each.reachable);

@@ -19,8 +19,8 @@ import { transactionFinding, typedDataFinding } from "./remoteKeyFindings";
  * Returns the address of a key, or undefined if its keystore cannot be read. A separate check reports unreadable
  * keystores.
  */
-export const knownAddress = (source: KeySource): Promise<string | undefined> =>
-  addressOf(source).catch(() => undefined);
+export const knownAddress = (source: KeySource, prompt?: KeyOptions["prompt"]): Promise<string | undefined> =>
+  addressOf(source, prompt).catch(() => undefined);
 
 /**
  * Checks that the keys can be loaded, that the signing key is in each chain's current signer set, and that the sender
@@ -118,8 +118,7 @@ async function signerFindings(
 }
 
 function openFinding(name: string, source: LocalKeySource, keys: KeyOptions): Promise<Finding> {
-  return find(name, "can be opened", `Check ${name}.keystore and ${name}.passwordFile.`, async () => {
-    const address = computeAddress(await loadPrivateKey(source, keys));
-    return address === (await addressOf(source)) ? address : fail("the address in the keystore does not match its key");
-  });
+  return find(name, "can be opened", `Check ${name}.keystore and ${name}.passwordFile.`, async () =>
+    computeAddress(await loadPrivateKey(source, keys)),
+  );
 }

@@ -2,6 +2,7 @@ import { globSync } from "node:fs";
 import { basename, dirname, join } from "node:path";
 import { BSC_CHAIN_ID } from "../../../protocol/chains";
 import { keystoreAddress, loadPrivateKey, type KeyOptions } from "../../../runtime/config/keystore";
+import { passwordFileOf } from "../../../runtime/secrets/passwordFile";
 import type { RelayerConfig } from "../../config/config";
 import { ChainAccess } from "../chainAccess";
 import { readOwnValidator } from "../ownValidator";
@@ -31,7 +32,7 @@ export async function ownerKeyFindings(config: RelayerConfig, signal: AbortSigna
   const finding = await find("owner", "keeps its key off this machine", REMEDY, async () => {
     const owner = await registeredOwner(config, signal);
     for (const keystore of filesLike("**/*.json")) {
-      if (!(await isOwnerKey(keystore, owner))) continue;
+      if (!(await isOwnerKey(keystore, owner, passwords))) continue;
       const password = await passwordOf(keystore, passwords);
       if (password !== undefined) fail(`${keystore} is here with its password, ${password}`);
     }
@@ -50,14 +51,24 @@ async function registeredOwner(config: RelayerConfig, signal: AbortSignal): Prom
   return own?.account;
 }
 
-async function isOwnerKey(keystore: string, owner: string | undefined): Promise<boolean> {
+async function isOwnerKey(
+  keystore: string,
+  owner: string | undefined,
+  passwords: ReadonlySet<string>,
+): Promise<boolean> {
   if (basename(keystore) === "owner.json") return true;
-  return owner !== undefined && owner === (await keystoreAddress(keystore).catch(() => undefined));
+  if (owner === undefined) return false;
+  // A keystore that does not state its address reveals it only to its password.
+  for (const passwordFile of passwords) {
+    const address = await keystoreAddress(keystore, passwordFile).catch(() => undefined);
+    if (address !== undefined) return address === owner;
+  }
+  return false;
 }
 
 /** Returns the password file that has a keystore's name, or otherwise the first one that opens it. */
 async function passwordOf(keystore: string, passwords: ReadonlySet<string>): Promise<string | undefined> {
-  const ofSameName = keystore.replace(/\.json$/, ".password");
+  const ofSameName = passwordFileOf(keystore);
   if (passwords.has(ofSameName)) return ofSameName;
   for (const passwordFile of passwords) {
     const key = await loadPrivateKey({ keystore, passwordFile }, SILENT).catch(() => undefined);

@@ -4,6 +4,8 @@ import { addressOf, keystoreAddress, type KeySource } from "../../../runtime/con
 import { configError } from "../../../runtime/config/settings";
 import { documentLink, programCommand } from "../../../runtime/hints";
 import type { Log } from "../../../runtime/log/log";
+import { passwordFileOf } from "../../../runtime/secrets/passwordFile";
+import type { Prompt } from "../../../runtime/secrets/passwordPrompt";
 import type { RelayerConfig } from "../../config/config";
 import { configuredUses } from "./configuredUses";
 import { describeHomeNetwork, homeNetworkOf, isOtherNetwork, type HomeNetwork, type NetworkUse } from "./homeNetwork";
@@ -23,10 +25,11 @@ export interface CheckedSigner {
 }
 
 /**
- * Checks that the signing keys serve no other network. It changes nothing, and needs no password.
+ * Checks that the signing keys serve no other network. It changes nothing.
+ * @param prompt Asks for the password of a keystore that has neither an address nor a password file.
  * @throws CONFIG_INVALID if a key is marked for another network, or has no mark and was set up for another one.
  */
-export async function checkSignerNetworks(config: RelayerConfig): Promise<readonly CheckedSigner[]> {
+export async function checkSignerNetworks(config: RelayerConfig, prompt?: Prompt): Promise<readonly CheckedSigner[]> {
   const { chains, roles } = config;
   const home = chains.find(({ registry }) => registry !== undefined) ?? chains.find(({ chainId }) => isBsc(chainId));
   if (home === undefined || !(roles.attestor || roles.certifier)) return [];
@@ -35,7 +38,8 @@ export async function checkSignerNetworks(config: RelayerConfig): Promise<readon
   for (const setting of ["signer", "nextSigner"] as const) {
     const source = config[setting];
     // A key in plain text is accepted only on local chains.
-    if (source !== undefined && !("privateKey" in source)) checked.push(await check(config, setting, source, network));
+    if (source === undefined || "privateKey" in source) continue;
+    checked.push(await check(config, setting, source, await addressOf(source, prompt), network));
   }
   return checked;
 }
@@ -44,9 +48,9 @@ async function check(
   config: RelayerConfig,
   setting: CheckedSigner["setting"],
   source: KeySource,
+  address: string,
   network: HomeNetwork,
 ): Promise<CheckedSigner> {
-  const address = await addressOf(source);
   const folders = markFolders(config, source);
   const marks = folders.flatMap((folder) => marksOf(folder, address));
   const configured = await otherConfigurations(config.directory, address, network);
@@ -76,7 +80,8 @@ function markFolders({ directory, store }: RelayerConfig, source: KeySource): re
 async function otherConfigurations(folder: string, key: string, network: HomeNetwork): Promise<readonly NetworkUse[]> {
   const found: NetworkUse[] = [];
   for (const use of configuredUses(folder).filter((each) => isOtherNetwork(each, network))) {
-    const addresses = await Promise.all(use.keystores.map((path) => keystoreAddress(path).catch(() => undefined)));
+    const reading = use.keystores.map((path) => keystoreAddress(path, passwordFileOf(path)).catch(() => undefined));
+    const addresses = await Promise.all(reading);
     if (addresses.includes(key) || use.remoteKeys.includes(key.toLowerCase())) found.push(use);
   }
   return found;

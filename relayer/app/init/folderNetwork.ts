@@ -1,6 +1,5 @@
 import { existsSync, globSync, readFileSync } from "node:fs";
 import { dirname, join } from "node:path";
-import { keystoreAddress } from "../../../runtime/config/keystore";
 import { configError } from "../../../runtime/config/settings";
 import { configuredUses } from "../homeNetwork/configuredUses";
 import {
@@ -13,6 +12,7 @@ import {
 import { marksIn } from "../homeNetwork/networkMarks";
 import { storedUses } from "../homeNetwork/storedUses";
 import { shown } from "./commandText";
+import { addressOfInitKey } from "./initKey";
 
 /** The stores that a configuration uses if it comes from `init` or has the default settings. */
 const STORES = ["*.sqlite", "data/*.sqlite", "data/site/*.sqlite", "data/site/*/*.sqlite"];
@@ -62,7 +62,9 @@ async function usesOf({ folder, parameters }: InitFolder): Promise<readonly Netw
 /** Returns the networks whose parameter file lists a key that `init` creates before the deployment. */
 async function enrolledUses(keys: string, parameters: string): Promise<readonly NetworkUse[]> {
   const keystores = globSync(["owner.json", "sequencer.json"], { cwd: keys });
-  const addresses = await Promise.all(keystores.map((name) => keystoreAddress(join(keys, name))));
+  const addresses: string[] = [];
+  // One at a time, because each may prompt for a password.
+  for (const name of keystores) addresses.push(await addressOfInitKey(join(keys, name)));
   return [...NETWORK_NAMES].flatMap(([chainId, name]) => {
     const source = join(parameters, `${name}.yaml`);
     const text = existsSync(source) ? readFileSync(source, "utf8").toLowerCase() : "";

@@ -1,9 +1,11 @@
 import { randomBytes } from "node:crypto";
 import { existsSync } from "node:fs";
-import { mkdir, readFile, writeFile } from "node:fs/promises";
+import { mkdir, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { hexlify } from "ethers";
 import { keystoreAddress, writeKeystore } from "../../../runtime/config/keystore";
+import { passwordFileOf, readNewPassword } from "../../../runtime/secrets/passwordFile";
+import { terminalPrompt } from "../../../runtime/secrets/passwordPrompt";
 import { keepOutOfGit } from "../../../sdk/store/gitIgnore";
 
 /** A key's address and files. */
@@ -24,17 +26,23 @@ export interface InitKey {
 export async function initKey(parent: string, name: string): Promise<InitKey> {
   const folder = join(parent, "keys");
   const keystore = join(folder, `${name}.json`);
-  const passwordFile = join(folder, `${name}.password`);
+  const passwordFile = passwordFileOf(keystore);
   keepOutOfGit(keystore, 0o700);
   keepOutOfGit(passwordFile, 0o700);
   if (!existsSync(keystore)) {
     await mkdir(folder, { recursive: true, mode: 0o700 });
     if (!existsSync(passwordFile)) await writeFile(passwordFile, randomBytes(24).toString("hex"), { mode: 0o600 });
-    const password = (await readFile(passwordFile, "utf8")).replace(/\r?\n$/, "");
+    const password = readNewPassword(passwordFile, "KEYSTORE_INVALID");
     await writeKeystore(keystore, hexlify(randomBytes(32)), password, { light: false });
   }
-  const address = await keystoreAddress(keystore);
+  const address = await addressOfInitKey(keystore);
   const hasPassword = existsSync(passwordFile);
   const source = { keystore: `keys/${name}.json`, ...(hasPassword && { passwordFile: `keys/${name}.password` }) };
   return { name, address, keystore, passwordFile: hasPassword ? passwordFile : undefined, source };
+}
+
+/** Returns the address of a keystore whose password, if it needs one, is in the file next to it or is typed. */
+export function addressOfInitKey(keystore: string): Promise<string> {
+  const passwordFile = passwordFileOf(keystore);
+  return keystoreAddress(keystore, existsSync(passwordFile) ? passwordFile : undefined, terminalPrompt());
 }

@@ -9,7 +9,7 @@ import type { InitKey } from "./initKey";
 import type { RelayerInitOptions } from "./initOptions";
 import { gasMoney, initialize, type Initializer } from "./initialize";
 import { shellWord } from "../../../runtime/shellWord";
-import { terminalPrompt } from "../../../runtime/config/keystore";
+import { terminalPrompt } from "../../../runtime/secrets/passwordPrompt";
 import { consentOf, type Consent } from "../keyConsent";
 
 /** Gas that covers an owner's staking and registration transactions. */

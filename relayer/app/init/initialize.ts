@@ -17,7 +17,7 @@ import { shown, taskOptions } from "./commandText";
 import { enrol } from "./enrol";
 import { initKey, type InitKey } from "./initKey";
 import type { InitOptions } from "./initOptions";
-import { IS_PACKAGE, PRODUCT_FOLDER, deployFolderOf } from "../../../runtime/installation";
+import { IS_PACKAGE, PRODUCT_FOLDER, deployFolderOf, trialDeploymentPath } from "../../../runtime/installation";
 import { chainIdOfName, homeNetworkOf, type HomeNetwork } from "../homeNetwork/homeNetwork";
 import { markKey } from "../homeNetwork/networkMarks";
 import { requireFolderOf, requireUndeployedFolder } from "./folderNetwork";
@@ -71,6 +71,11 @@ export function writeFundingList(path: string, funds: readonly { key: Account; w
   return writeFile(path, JSON.stringify(Object.fromEntries(funds.map(({ key, wei }) => [key.address, `${wei}`]))));
 }
 
+function defaultDeployment(network: string): string {
+  if (network === "trial") return relative(".", trialDeploymentPath(process.env));
+  return `${deployFolderOf(".")}/deployments/${network}.json`;
+}
+
 const keysFor =
   (folder: string, network: HomeNetwork | undefined): KeyOf =>
   async (name) => {
@@ -93,7 +98,7 @@ export async function initialize(
   signal: AbortSignal,
 ): Promise<readonly string[]> {
   const deployFolder = deployFolderOf(".");
-  const { network, rpc, config, deployment = `${deployFolder}/deployments/${network}.json` } = options;
+  const { network, rpc, config, deployment = defaultDeployment(network) } = options;
   const example = exampleConfigLink(name);
   if (existsSync(config)) {
     throw configError([

@@ -1,6 +1,6 @@
 import { expect } from "chai";
 import { AbiCoder, ZeroHash, id, parseEther } from "ethers";
-import { mkdirSync, readFileSync, readdirSync, rmSync, writeFileSync } from "node:fs";
+import { cpSync, mkdirSync, readFileSync, readdirSync, rmSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { parseDocument } from "yaml";
 import { BscEndpoint } from "../../../devnet/bsc/endpoint";
@@ -16,6 +16,8 @@ import { startInProcessNode } from "../../support/endpoints/inProcessNode";
 import { listenForRpc, type Listening } from "../../support/endpoints/loopback";
 import { exposedFiles, gitProject } from "../../support/gitProject";
 import { temporaryFolder } from "../../support/temporaryFolder";
+import { trialPaths } from "../../../deploy/trial/trialNetwork";
+import { removeAddress } from "../../support/savedSecrets";
 
 const HOME_GATEWAY = `0x${"a1".repeat(20)}`;
 const REMOTE_GATEWAY = `0x${"b2".repeat(20)}`;
@@ -180,6 +182,25 @@ describe("relayer init --role deliverer", () => {
     await init();
     rmSync(config);
     expect(await init(lanes).catch(String)).to.contain("--config:");
+  });
+
+  it("finds a trial's deployment file in the folder that TRIAL_ROOT names", async () => {
+    const variables = { TRIAL_ROOT: temporaryFolder("trial-") };
+    const { deployment } = trialPaths(variables);
+    cpSync(writeDeploymentFile(97, HOME), deployment);
+    const original = process.env;
+    process.env = { ...original, ...variables };
+    await init({ network: "trial", deployment: undefined }).finally(() => {
+      process.env = original;
+    });
+    expect(loadConfig(config, {}).chains[0]?.gateway).to.equal(HOME_GATEWAY);
+  });
+
+  it("adopts a keystore that does not state its address", async () => {
+    const sender = await existingSender();
+    removeAddress(join(folder, "keys/sender.json"));
+    writeFileSync(join(folder, "keys/sender.password"), "secret");
+    expect(await init()).to.contain(sender);
   });
 
   it("names every option that the role lacks or does not use", async () => {

@@ -1,5 +1,5 @@
 import { expect } from "chai";
-import { Wallet, dataLength, id } from "ethers";
+import { Wallet, dataLength, encryptKeystoreJson, id, toUtf8Bytes } from "ethers";
 import { readFile, stat, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { headerDigest, recoverSigner, rotationDigest } from "../../../protocol/crosschain/header";
@@ -9,6 +9,7 @@ import { LANE, headerAt } from "../../support/store/storeSamples";
 import { failure } from "../../support/expectError";
 import { temporaryFolder } from "../../support/temporaryFolder";
 import { privateFileMode } from "../../support/privateFileMode";
+import { removeAddress, savedForms } from "../../support/savedSecrets";
 
 const KEY = id("a key");
 const ADDRESS = new Wallet(KEY).address;
@@ -82,6 +83,51 @@ describe("relayer keystore", () => {
     const source = { keystore: path, passwordFile: undefined };
     expect(await loadPrivateKey(source, { ...options, prompt: async () => "typed" })).to.equal(KEY);
     await rejected(loadPrivateKey(source, options));
+  });
+
+  it("reads a keystore however an editor has saved it", async () => {
+    await writeKeystore(path, KEY, "correct horse", { light: true });
+    for (const bytes of savedForms(await readFile(path, "utf8"))) {
+      await writeFile(path, bytes);
+      expect(await keystoreAddress(path)).to.equal(ADDRESS);
+      expect(await loadPrivateKey({ keystore: path, passwordFile }, options)).to.equal(KEY);
+    }
+  });
+
+  it("decrypts a keystore that does not state its address to learn it", async () => {
+    await writeKeystore(path, KEY, "correct horse", { light: true });
+    removeAddress(path);
+    await rejected(keystoreAddress(path));
+    expect(await keystoreAddress(path, passwordFile)).to.equal(ADDRESS);
+  });
+
+  it("prompts only once for the address and the key of such a keystore", async () => {
+    await writeKeystore(path, KEY, "typed", { light: true });
+    removeAddress(path);
+    expect(await keystoreAddress(path, undefined, async () => "typed")).to.equal(ADDRESS);
+    expect(await keystoreAddress(path)).to.equal(ADDRESS);
+    expect(await loadPrivateKey({ keystore: path, passwordFile: undefined }, options)).to.equal(KEY);
+  });
+
+  it("opens a keystore whose password was not normalized, as Foundry leaves it", async () => {
+    const password = "密码！";
+    const account = { address: ADDRESS, privateKey: KEY };
+    await writeFile(path, await encryptKeystoreJson(account, toUtf8Bytes(password), { scrypt: { N: 2 } }));
+    await writeFile(passwordFile, password);
+    expect(await loadPrivateKey({ keystore: path, passwordFile }, options)).to.equal(KEY);
+  });
+
+  it("names the part of a keystore that it cannot use", async () => {
+    await writeKeystore(path, KEY, "correct horse", { light: true });
+    const json = await readFile(path, "utf8");
+    for (const [changed, cause] of [
+      [json.replace('"n":2,', '"n":262144,').replace('"r":8', '"r":1'), "scrypt parameters"],
+      [json.replace("aes-128-ctr", "aes-128-cbc"), "unsupported cipher"],
+      [json.replace(ADDRESS.slice(2).toLowerCase(), "1".repeat(40)), "does not belong to its key"],
+    ] as const) {
+      await writeFile(path, changed);
+      expect((await rejected(loadPrivateKey({ keystore: path, passwordFile }, options))).message).to.contain(cause);
+    }
   });
 
   it("signs lane headers and signer set rotations with 64-byte signatures that recover to the key's address", () => {

@@ -183,6 +183,7 @@ describe("Site configuration: multiple machines", () => {
       const first = (files: object, env?: object, more?: object) =>
         complaintAbout(machineWith("127.0.0.1", { ...SECRETS, ...files }, env, more));
       expect(await first({}, { DATABASE_URL: "postgres://another:user@db/site" })).to.equal(undefined);
+      expect(await first({ tokens: `\ufeff${SECRETS.tokens.toUpperCase()}\r\n` })).to.equal(undefined);
       expect(await first({ tokens: "c".repeat(64) })).to.match(/: token secret$/);
       expect(await first({ relay: "c".repeat(64) })).to.match(/: key server's key$/);
       expect(await first({}, { SPONSOR_DATABASE_URL: "postgres://db/other" })).to.match(/: sponsor's database$/);
@@ -193,8 +194,8 @@ describe("Site configuration: multiple machines", () => {
 
     it("reports a missing shared secret instead of generating a new one", async () => {
       for (const [setting, files] of Object.entries({
-        tokenSecretFile: { relay: "b" },
-        "nostr.keyFile": { tokens: "a" },
+        tokenSecretFile: { relay: SECRETS.relay },
+        "nostr.keyFile": { tokens: SECRETS.tokens },
       })) {
         const [finding] = await peerFindings(machineWith("127.0.0.2", files));
         expect(finding?.detail).to.contain(setting);

@@ -1,5 +1,5 @@
 import { execFileSync } from "node:child_process";
-import { readFileSync } from "node:fs";
+import { readFileSync, writeFileSync } from "node:fs";
 import { join, resolve } from "node:path";
 import { expect } from "chai";
 import { TARGETS, builtProgram, ensureBuilt, type TargetName } from "../../../tools/build/targets.cjs";
@@ -93,8 +93,10 @@ describe("Build targets", () => {
   });
 
   it("produce source maps that point stack traces to the TypeScript sources", async () => {
-    const missing = join(temporaryFolder("build-"), "missing");
-    const args = [await builtProgram("relayer"), "keys", "new", `${missing}.json`, "--password-file", missing];
+    const file = join(temporaryFolder("build-"), "password");
+    writeFileSync(file, "a password");
+    // A file cannot be the keystore's folder.
+    const args = [await builtProgram("relayer"), "keys", "new", join(file, "key.json"), "--password-file", file];
     expect(() => execFileSync(process.execPath, ["--enable-source-maps", ...args], { stdio: "pipe" })).to.throw(
       /relayer.cli\.ts:\d+:\d+/,
     );
