@@ -22,17 +22,22 @@ import {
 import "./tools/compiler/threads";
 import "./tools/coverage/coverageTask";
 import "./tasks/blockingOutput";
+import { prepareEnvironment } from "./tools/hardhat/dotenv";
 import { resolveByCode } from "./tools/hardhat/gasReport";
 import { loadTasks } from "./tools/hardhat/loadTasks";
 import "./tools/hardhat/steadyClock";
 import "./tools/hardhat/testTask";
 import "./tools/hardhat/traceRelease";
 import { TIMEOUT_MS, workerCount } from "./tools/testWorkers";
+import { parseBoolean } from "./protocol/input/boolean";
+import { tryParse } from "./protocol/input/inputError";
+import { cleanVariable } from "./protocol/input/variable";
 import { TASK_MODULES } from "./tasks";
 import { guardProvider } from "./tasks/network/guardProvider";
 import { productNetworks } from "./tasks/network/productNetworks";
 
-loadTasks(__dirname, TASK_MODULES, loadsEverything ? undefined : requestedTask);
+const isProductTask = loadTasks(__dirname, TASK_MODULES, loadsEverything ? undefined : requestedTask);
+prepareEnvironment(__dirname, isProductTask);
 extendProvider(guardProvider);
 
 subtask(TASK_COMPILE_SOLIDITY_GET_SOLC_BUILD, async (args: { solcVersion: string }) => {
@@ -75,7 +80,8 @@ const solc = (settings: CodeSettings): SolcUserConfig => ({
   settings,
 });
 
-const reportsGas = process.env.npm_lifecycle_event === "gas" || process.env.REPORT_GAS === "true";
+const reportsGas =
+  process.env.npm_lifecycle_event === "gas" || tryParse(() => parseBoolean(process.env.REPORT_GAS ?? "")) === true;
 
 const config: HardhatUserConfig = {
   solidity: {
@@ -90,7 +96,7 @@ const config: HardhatUserConfig = {
   // Types do not differ by what is measured.
   typechain: { outDir: "typechain-types", target: "ethers-v6", dontOverrideCompile: coverage },
   gasReporter: { enabled: reportsGas, offline: true, proxyResolver: resolveByCode },
-  etherscan: { apiKey: process.env.ETHERSCAN_API_KEY ?? "" },
+  etherscan: { apiKey: cleanVariable(process.env.ETHERSCAN_API_KEY) ?? "" },
   sourcify: { enabled: false },
   contractSizer: { strict: true, except: ["mocks/"] },
   mocha: { timeout: TIMEOUT_MS, jobs: workerCount() },

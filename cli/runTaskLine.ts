@@ -1,9 +1,12 @@
 import { join } from "node:path";
 import type { HardhatRuntimeEnvironment } from "hardhat/types";
+import type { Environment } from "../deploy/parameters/environment";
 import { readEnvironment } from "../devnet/environmentFile";
+import { variableValue } from "../protocol/input/variable";
 import { programCommand } from "../runtime/hints";
 import { BUILD_FOLDER, projectPath } from "../runtime/installation";
 import { withoutCredentials } from "../runtime/log/log";
+import { readDotenv } from "../tasks/dotenv/readDotenv";
 import { productNetworks } from "../tasks/network/productNetworks";
 import "../tasks/blockingOutput";
 import { NETWORK_CHOICES, type TaskLine } from "./taskCommand";
@@ -11,14 +14,26 @@ import { loadBundledTasks } from "./tasks/taskCatalog";
 import { types } from "./tasks/taskRegistry";
 import { printError } from "../sdk/terminal";
 
-/** The networks of the chains that `start` runs. */
-const LOCAL_NETWORKS: readonly string[] = ["localhost", "custom"];
+/** The networks of the chains that `start` runs, and the variables with which a user chooses other chains for them. */
+const LOCAL_NETWORKS: ReadonlyMap<string, string> = new Map([
+  ["localhost", "LOCALHOST_RPC"],
+  ["custom", "CUSTOM_RPC"],
+]);
 
-/** Takes the settings of the network that `start` is running in this folder, unless the user has chosen other chains. */
-function joinLocalNetwork(): void {
-  if (process.env.LOCALHOST_RPC || process.env.CUSTOM_RPC) return;
-  const variables = readEnvironment(projectPath(".data/local")) ?? {};
-  for (const [name, value] of Object.entries(variables)) process.env[name] ||= value;
+/** Returns the settings of the network that `start` runs in this folder, unless the user has chosen other chains. */
+function localSettings(network: string, dotenv: Environment): Environment | undefined {
+  const variable = LOCAL_NETWORKS.get(network);
+  if (variable === undefined || dotenv[variable] !== undefined) return undefined;
+  const isChosen = LOCAL_NETWORKS.values().some((name) => variableValue(process.env[name]) !== undefined);
+  return isChosen ? undefined : readEnvironment(projectPath(".data/local"));
+}
+
+/** Adds what the shell has not set. A task on the local network takes nothing from `.env`, such as a sequencer's URL. */
+function completeEnvironment(network: string): void {
+  const dotenv = readDotenv(projectPath(), process.env);
+  for (const [name, value] of Object.entries(localSettings(network, dotenv) ?? dotenv)) {
+    process.env[name] = variableValue(process.env[name]) ?? value;
+  }
 }
 
 function requireNetwork(network: string): void {
@@ -41,7 +56,7 @@ function argumentsOf({ task, values }: TaskLine): object {
 
 async function run(line: TaskLine): Promise<void> {
   const network = line.network ?? (process.env.HARDHAT_NETWORK || "hardhat");
-  if (LOCAL_NETWORKS.includes(network)) joinLocalNetwork();
+  completeEnvironment(network);
   requireNetwork(network);
   const args = argumentsOf(line);
   process.env.HARDHAT_CONFIG = join(BUILD_FOLDER, "bin/hardhatConfig.cjs");

@@ -58,7 +58,8 @@ interface ChainKind {
  * Reports an unknown name, and an application that lacks the home chain or a required setting.
  */
 export function readApplications(read: EnvironmentReader, { isHome, isLive, isMainnet }: ChainKind): AppParameters {
-  const choice = read.optional(KEY) ?? (isMainnet || (isLive && !isHome) ? "none" : "all");
+  const listed = read.list(KEY).join(",").toLowerCase();
+  const choice = listed || (isMainnet || (isLive && !isHome) ? "none" : "all");
   const named = choice === "all" ? undefined : parseNames(choice, read.report);
   validateApplications(named ?? [], isHome, read.report);
   const entries = APPLICATIONS.filter((app) => canRun(app, isHome)).flatMap((app) => {
@@ -93,7 +94,7 @@ function canRun(app: Application, isHome: boolean): boolean {
 
 function parseNames(list: string, report: Report): readonly string[] {
   const known: readonly string[] = APPLICATIONS.map(({ name }) => name);
-  const names = list === "none" ? [] : list.split(",").map((name) => name.trim());
+  const names = list === "none" ? [] : list.split(",");
   for (const unknown of names.filter((name) => !known.includes(name))) {
     report(KEY, `"${unknown}" is not an application. Use all, none, or a list of: ${known.join(", ")}.`);
   }

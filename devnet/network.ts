@@ -23,6 +23,7 @@ import { makeOperators, relayerPlaces, fundSenders, type LocalOperator, type Rel
 import { freePort } from "./nodes/nodes";
 import { startRelayerProcess, type RelayerProcess } from "./relayerProcess";
 import { sequencerFile } from "./sequencerFile";
+import { WITHOUT_DOTENV } from "../tasks/dotenv/ignoreDotenv";
 
 /** A chain of the local network with its deployment. */
 export interface LocalChain extends ChainNode {
@@ -359,6 +360,7 @@ function environmentOf(
   sequencerUrl: string | undefined,
 ): Readonly<Record<string, string>> {
   return {
+    ...WITHOUT_DOTENV,
     LOCALHOST_RPC: home.node.url,
     LOCALHOST_DEPLOYMENT: deploymentPathOf(directory, home),
     CUSTOM_RPC: remote.node.url,

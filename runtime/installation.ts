@@ -1,8 +1,9 @@
 import { existsSync } from "node:fs";
 import { join, resolve } from "node:path";
+import { variableValue } from "../protocol/input/variable";
 
 // The product runs from a checkout, a release archive or an installed npm package. This file says where its own files
-// and the user's are. Hardhat's configuration loads it for every command, so it imports nothing from the project.
+// and the user's are. Hardhat's configuration loads it for every command, so it imports only small modules.
 
 /** The bundler defines this constant in the npm package, and nowhere else. */
 declare const PACKAGED: true | undefined;
@@ -66,7 +67,8 @@ export const deployPath = (kind: "networks" | "deployments", file = ""): string 
 type Variables = Readonly<Record<string, string | undefined>>;
 
 /** Returns the absolute path of the folder with a trial's files, which is the user's project unless `TRIAL_ROOT` is set. */
-export const trialRoot = (environment: Variables): string => resolve(environment.TRIAL_ROOT || projectPath());
+export const trialRoot = (environment: Variables): string =>
+  resolve(variableValue(environment.TRIAL_ROOT) ?? projectPath());
 
 /** Returns the absolute path of a trial's deployment file. */
 export function trialDeploymentPath(environment: Variables): string {

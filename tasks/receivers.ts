@@ -18,6 +18,7 @@ import { describeLoss } from "../sdk/receivers/requireReceiver";
 import { loadOtherDeployment } from "./otherChain";
 import type { Session } from "./session";
 import { TaskError } from "./taskError";
+import { cleanVariable } from "../protocol/input/variable";
 
 export interface ReceiverOptions {
   /** Omit it unless the receiver gets only one ERC-20 token, or only the native token, on layer 1. */
@@ -106,7 +107,7 @@ async function isSender(session: Session, address: string): Promise<boolean> {
 }
 
 function configuredSequencer(): SequencerApi | undefined {
-  const url = process.env.SEQUENCER_URL;
+  const url = cleanVariable(process.env.SEQUENCER_URL);
   return url ? new SequencerApi(url.replace(/\/$/, ""), fetch) : undefined;
 }
 

@@ -5,6 +5,7 @@ import { requireUrl } from "./parseValues";
 import { TaskError } from "./taskError";
 import type { CommonArgs } from "./taskParams";
 import type { WaitFor } from "./waitFor";
+import { cleanVariable } from "../protocol/input/variable";
 
 /** Parameters of every task that talks to a sequencer. */
 export interface SequencerArgs extends CommonArgs {
@@ -14,7 +15,7 @@ export interface SequencerArgs extends CommonArgs {
 /** Returns the sequencer's URL from `--sequencer` or `SEQUENCER_URL`, or undefined if neither is set. */
 export function sequencerUrl({ sequencer }: SequencerArgs): string | undefined {
   const [key, url] =
-    sequencer === undefined ? ["SEQUENCER_URL", process.env.SEQUENCER_URL] : ["--sequencer", sequencer];
+    sequencer === undefined ? ["SEQUENCER_URL", cleanVariable(process.env.SEQUENCER_URL)] : ["--sequencer", sequencer];
   if (url === undefined || url === "") return undefined;
   return requireUrl(key, url, publicUrlProblem).replace(/\/$/, "");
 }

@@ -6,7 +6,7 @@ import { isDevAccount } from "../deploy/parameters/accounts";
 import { EnvironmentReader, type Environment } from "../deploy/parameters/environment";
 import { feesOf } from "../deploy/transactions/gasPrice";
 import type { Fees } from "../sdk/chain/fees";
-import { parseGwei } from "../sdk/chain/gasPrice";
+import { parseGasPrice } from "../sdk/chain/gasPrice";
 import { isLocalChain } from "../protocol/chains";
 import { deploymentFilePath } from "../deploy/deploymentFile/deploymentFile";
 import { RPC_SETTING, TRIAL_NETWORK, trialPaths } from "../deploy/trial/trialNetwork";
@@ -34,6 +34,7 @@ import { UsedContracts, type InvolvingCall } from "./usedContracts";
 import { waitForOf, type WaitFor } from "./waitFor";
 import { hostProject } from "../runtime/installation";
 import { flushed, print } from "../sdk/terminal";
+import { variableValue } from "../protocol/input/variable";
 
 /**
  * Handles a check that is incomplete because the RPC endpoint does not serve logs. Prints a warning if `--without-logs`
@@ -128,6 +129,7 @@ export async function openSession(hre: HardhatRuntimeEnvironment, args: BuildArg
   const connecting = reaching(hre, () => trial?.connectTrial(hre) ?? hre.ethers.provider.getNetwork());
   const { chainId } = await waitFor(`the RPC endpoint of ${hre.network.name}`, connecting);
   const live = !isLocalChain(chainId);
+  const gasPrice = live ? chosenGasPrice(process.env) : undefined;
   const say = (line: string): void => {
     if (args.quiet !== true) print(line);
   };
@@ -183,8 +185,8 @@ export async function openSession(hre: HardhatRuntimeEnvironment, args: BuildArg
       return run.sender;
     },
     remember: (key, read) => record.remember(key, async () => read()),
-    isPriceFixed: live && new EnvironmentReader(process.env).optional("GAS_PRICE") !== undefined,
-    fees: live ? () => feesOf(provider, chainId, chosenGasPrice(process.env)) : undefined,
+    isPriceFixed: gasPrice !== undefined,
+    fees: live ? () => feesOf(provider, chainId, gasPrice) : undefined,
     async time() {
       // Use raw JSON-RPC, because ethers rejects a pending block that has no number.
       const read = async (tag: string): Promise<{ readonly timestamp: string } | null> =>
@@ -224,12 +226,10 @@ export async function openBuildSession(hre: HardhatRuntimeEnvironment, args: Bui
  * not set.
  */
 function chosenGasPrice(environment: Environment): bigint | undefined {
-  const read = new EnvironmentReader(environment);
-  const value = read.optional("GAS_PRICE");
-  if (value === undefined) return undefined;
-  const price = parseGwei(value);
-  if (price === undefined) throw new TaskError(`GAS_PRICE: "${value}" is not a number of gwei, such as 0.1`);
-  return price;
+  const read = new EnvironmentReader(environment, (key, message) => {
+    throw new TaskError(`${key}: ${message}`);
+  });
+  return read.parsed("GAS_PRICE", parseGasPrice);
 }
 
 /**
@@ -243,8 +243,7 @@ export function deploymentPathOf(network: string): string {
     custom: process.env.CUSTOM_DEPLOYMENT,
     [TRIAL_NETWORK]: trialPaths(process.env).deployment,
   };
-  const file = elsewhere[network] ?? "";
-  return file === "" ? deploymentFilePath(network) : file;
+  return variableValue(elsewhere[network]) ?? deploymentFilePath(network);
 }
 
 function chooseSigner(

@@ -18,12 +18,9 @@ const KEY = "ITEM_LOCKBOX";
 
 function readItems(read: EnvironmentReader, isHome: boolean): ItemParameters {
   if (isHome) return {};
-  const [chainId, address, rest] = read.optional(KEY)?.split(":") ?? [];
-  if (chainId === undefined || address === undefined || rest !== undefined) {
-    read.report(KEY, "must be the home chain's ItemLockbox as chainId:address.");
-    return {};
-  }
-  return { lockbox: { chainId: read.parseInteger(KEY, chainId) ?? 0n, address: read.parseAddress(KEY, address) } };
+  const value = read.required(KEY, "the home chain's ItemLockbox as chainId:address");
+  const lockbox = value === "" ? undefined : read.parseChainAddress(KEY, value);
+  return lockbox === undefined ? {} : { lockbox };
 }
 
 const CONTRACTS = {

@@ -1,10 +1,26 @@
-import { ZeroAddress, getAddress, isAddress } from "ethers";
+import { ZeroAddress } from "ethers";
+import { parseAddress } from "../../protocol/input/address";
+import { parseId, parseWhole } from "../../protocol/input/amount";
+import { parseBoolean } from "../../protocol/input/boolean";
+import { InputError, tryParse } from "../../protocol/input/inputError";
+import { cleanText } from "../../protocol/input/text";
+import { variableValue } from "../../protocol/input/variable";
 import { throwInvalid } from "../deploymentError";
 import type { Report } from "./problems";
 
 export type Environment = Readonly<Record<string, string | undefined>>;
 
-/** Reads settings from environment variables. An empty value counts as not set. */
+interface ChainAddress {
+  readonly chainId: bigint;
+  readonly address: string;
+}
+
+const placeOf = (part: string | undefined): string => (part === undefined ? "" : `${part}: `);
+
+/**
+ * Reads settings from environment variables. An empty value counts as not set. No report quotes a value, which may be
+ * a secret in the wrong place.
+ */
 export class EnvironmentReader {
   /**
    * @param report Receives each missing or malformed value, and throws a `DeploymentError` by default. If it returns,
@@ -23,8 +39,19 @@ export class EnvironmentReader {
   }
 
   optional(key: string): string | undefined {
-    const value = this.environment[key]?.trim();
-    return value === undefined || value === "" ? undefined : value;
+    return variableValue(this.environment[key]);
+  }
+
+  /** Reads an optional value with a parser that throws `InputError`. Returns undefined if it is unset or malformed. */
+  parsed<Value>(key: string, parse: (text: string) => Value): Value | undefined {
+    const value = this.optional(key);
+    return value === undefined ? undefined : this.attempt(key, () => parse(value));
+  }
+
+  /** Reads the entries of an optional comma-separated list. */
+  list(key: string): readonly string[] {
+    const list = this.optional(key);
+    return list === undefined ? [] : cleanText(list).split(/\s*,\s*/);
   }
 
   /** Reads a required value. Its placeholder is the empty string. */
@@ -43,9 +70,9 @@ export class EnvironmentReader {
 
   /** Reads a required list of comma-separated addresses. The result omits malformed entries. */
   addresses(key: string, purpose: string): readonly string[] {
-    const list = this.required(key, `${purpose}, separated by commas`);
-    const entries = list === "" ? [] : list.split(",");
-    return entries.map((entry) => this.parseAddress(key, entry.trim())).filter((each) => each !== ZeroAddress);
+    this.required(key, `${purpose}, separated by commas`);
+    const addresses = this.list(key).map((entry, index) => this.parseAddress(key, entry, `entry ${index + 1}`));
+    return addresses.filter((each) => each !== ZeroAddress);
   }
 
   /**
@@ -54,7 +81,7 @@ export class EnvironmentReader {
    */
   integer(key: string, unset: bigint | string): bigint {
     const value = typeof unset === "string" ? this.required(key, unset) : this.optional(key);
-    const parsed = value ? this.parseInteger(key, value) : undefined;
+    const parsed = value ? this.attempt(key, () => parseWhole(value)) : undefined;
     return parsed ?? (typeof unset === "string" ? 0n : unset);
   }
 
@@ -62,38 +89,44 @@ export class EnvironmentReader {
   integers<Name extends string>(key: string, ...names: Name[]): Readonly<Record<Name, bigint>> | undefined {
     const value = this.optional(key);
     if (value === undefined) return undefined;
-    const parts = value.split(":");
+    const parts = cleanText(value).split(":");
     if (parts.length !== names.length) {
-      this.report(key, `"${value}" is not of the form ${names.join(":")}`);
+      this.report(key, `is not of the form ${names.join(":")}`);
       return undefined;
     }
-    const numbers = parts.map((part) => this.parseInteger(key, part.trim()));
+    const numbers = parts.map((part, index) => this.attempt(key, () => parseWhole(part), names[index]));
     if (numbers.includes(undefined)) return undefined;
     return Object.fromEntries(names.map((name, index) => [name, numbers[index]])) as Record<Name, bigint>;
   }
 
   flag(key: string, fallback: boolean): boolean {
-    const value = this.optional(key);
-    if (value === "true" || value === "false") return value === "true";
-    if (value !== undefined) this.report(key, `must be true or false, but is "${value}".`);
-    return fallback;
+    return this.parsed(key, parseBoolean) ?? fallback;
   }
 
   /** Parses an address that is part of the setting `key`. Returns the zero address if it is malformed. */
-  parseAddress(key: string, value: string): string {
-    if (!isAddress(value)) {
-      this.report(key, `"${value}" is not an address. Check that it has 40 hex digits and a valid checksum.`);
-      return ZeroAddress;
-    }
-    const address = getAddress(value);
+  parseAddress(key: string, value: string, part?: string): string {
+    const address = this.attempt(key, () => parseAddress(value), part);
     if (address === ZeroAddress) this.report(key, "must not be the zero address.");
-    return address;
+    return address ?? ZeroAddress;
   }
 
-  /** Parses a non-negative integer that is part of the setting `key`. Returns undefined if it is malformed. */
-  parseInteger(key: string, value: string): bigint | undefined {
-    if (/^\d+$/.test(value)) return BigInt(value);
-    this.report(key, `"${value}" is not a whole number`);
+  /** Parses a value of the form `chainId:address` in the setting `key`. Returns undefined if it is malformed. */
+  parseChainAddress(key: string, value: string, part?: string): ChainAddress | undefined {
+    const [chain = "", account, rest] = cleanText(value).split(":");
+    if (account === undefined || rest !== undefined) {
+      this.report(key, `${placeOf(part)}is not of the form chainId:address`);
+      return undefined;
+    }
+    const chainId = this.attempt(key, () => parseId(chain), part);
+    const address = this.parseAddress(key, account, part);
+    return chainId === undefined ? undefined : { chainId, address };
+  }
+
+  /** Runs a parser, and reports its error. `part` names the place of the value if the setting has several. */
+  private attempt<Value>(key: string, parse: () => Value, part?: string): Value | undefined {
+    const result = tryParse(parse);
+    if (!(result instanceof InputError)) return result;
+    this.report(key, placeOf(part) + result.message);
     return undefined;
   }
 }

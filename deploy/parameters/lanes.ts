@@ -62,17 +62,9 @@ export function formatLaneLimits({ headerInterval, maxGas, maxBytes }: Values<La
 /** Reads the lanes to open from a setting such as `LANES=56:0xGateway,97:0xGateway`. */
 export function readLanes(read: EnvironmentReader, limits: LaneLimits, defaults: LaneFees): readonly LaneParameters[] {
   const fees = readFees(read, defaults);
-  const list = read.optional("LANES");
-  if (list === undefined) return [];
-  return list.split(",").flatMap((entry) => {
-    const [chain, address, rest] = entry.trim().split(":");
-    if (chain === undefined || address === undefined || rest !== undefined) {
-      read.report("LANES", `"${entry}" is not of the form chainId:gateway`);
-      return [];
-    }
-    const chainId = read.parseInteger("LANES", chain);
-    const gateway = read.parseAddress("LANES", address);
-    return chainId === undefined ? [] : [{ chainId, gateway, limits, fees }];
+  return read.list("LANES").flatMap((entry, index) => {
+    const lane = read.parseChainAddress("LANES", entry, `entry ${index + 1}`);
+    return lane === undefined ? [] : [{ chainId: lane.chainId, gateway: lane.address, limits, fees }];
   });
 }
 

@@ -1,6 +1,7 @@
 import { join } from "node:path";
 import { taskCommand } from "../../runtime/hints";
 import type { Environment } from "../parameters/environment";
+import { cleanText } from "../../protocol/input/text";
 import { trialDeploymentPath, trialRoot } from "../../runtime/installation";
 
 // Hardhat's configuration loads this file for every command, so it imports only small modules.
@@ -20,7 +21,9 @@ const PUBLIC_RPC_URLS = ["https://data-seed-prebsc-1-s1.bnbchain.org:8545", "htt
 
 /** Returns the comma-separated URLs in `BSC_TESTNET_RPC`, or the public endpoints if it is not set. */
 export function testnetRpcUrls(environment: Environment): readonly string[] {
-  const given = (environment[RPC_SETTING] ?? "").split(",").map((url) => url.trim());
+  const given = cleanText(environment[RPC_SETTING] ?? "")
+    .split(",")
+    .map((url) => url.trim());
   const urls = [...new Set(given)].filter((url) => url !== "");
   return urls.length > 0 ? urls : PUBLIC_RPC_URLS;
 }

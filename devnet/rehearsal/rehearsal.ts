@@ -15,6 +15,7 @@ import { parseRehearsalChainId } from "./rehearsalChainId";
 import { rehearseSafe } from "./rehearsalSafe";
 import { createSafe } from "./safe";
 import { print, printError } from "../../sdk/terminal";
+import { WITHOUT_DOTENV } from "../../tasks/dotenv/ignoreDotenv";
 
 const TESTNET = 97;
 /** BSC's block time: 0.45 s. */
@@ -68,6 +69,7 @@ async function runChain(accounts: readonly string[], options: ChainOptions, sign
   rmSync(directory, { recursive: true, force: true });
   mkdirSync(directory, { recursive: true });
   const environment = writeEnvironment(directory, {
+    ...WITHOUT_DOTENV,
     [`${prefix}_RPC`]: endpoint.url,
     [`${prefix}_DEPLOYMENT`]: join(directory, `${network}.json`),
     // A rehearsed trial must not replace the files of one on the public testnet.

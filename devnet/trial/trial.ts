@@ -3,7 +3,7 @@ import { getAddress, isAddress, parseUnits } from "ethers";
 import { DeploymentError } from "../../deploy/deploymentError";
 import { lostEndpoint, nodeErrorOf } from "../../sdk/chain/rpcErrors";
 import { withTrialLock } from "../../deploy/trial/runningTrial";
-import { testnetRpcUrls, trialPaths } from "../../deploy/trial/trialNetwork";
+import { testnetRpcUrls, trialPaths, type TrialPaths } from "../../deploy/trial/trialNetwork";
 import { TRIAL_MAX_GAS_PRICE } from "../../deploy/trial/trialParameters";
 import { programUsage } from "../../runtime/hints";
 import { RecordError } from "../../sdk/records/recordError";
@@ -11,6 +11,8 @@ import { exitOnAbort, runAndExit } from "../runAndExit";
 import { endTrial } from "./endTrial";
 import { runTrial } from "./runTrial";
 import { printError } from "../../sdk/terminal";
+import { projectPath } from "../../runtime/installation";
+import { readDotenv } from "../../tasks/dotenv/readDotenv";
 
 // The entry point of `npm run trial`. See docs/tutorials/testnet-trial.md.
 
@@ -40,18 +42,23 @@ interface SendingFlags {
 
 const sendingOf = ({ maxGasPrice = TRIAL_MAX_GAS_PRICE, nonce = [] }: SendingFlags) => ({ maxGasPrice, nonces: nonce });
 
+/** Loads `.env`, because the trial must use the same endpoints and folder as the task that deployed it. */
+function trialSettings(): { readonly paths: TrialPaths; readonly urls: readonly string[] } {
+  Object.assign(process.env, readDotenv(projectPath(), process.env));
+  return { paths: trialPaths(process.env), urls: testnetRpcUrls(process.env) };
+}
+
 /** Prints an error without a stack trace. The full message of an ethers error has the RPC URL, so it is not printed. */
 function report(error: unknown): void {
   const reason = lostEndpoint(error) ?? nodeErrorOf(error).message;
   const isExplained = error instanceof DeploymentError || error instanceof RecordError;
   const message = isExplained ? error.message : `${reason}\nRun the command again to continue.`;
   // The sender's advice names the setting that limits the price of other commands.
-  printError(message.replace("GAS_PRICE", "--max-gas-price"));
+  printError(message.replace(/(?<!line \d+: .*)GAS_PRICE/, "--max-gas-price"));
   process.exitCode = 1;
 }
 
 runAndExit(async (signal) => {
-  const paths = trialPaths(process.env);
   // Every step can be resumed, so there is nothing to finish until the validators run.
   const onReady = exitOnAbort(signal);
 
@@ -64,16 +71,18 @@ runAndExit(async (signal) => {
       "replace a pending transaction that has this nonce and no record (repeatable)",
       parseNonce,
     )
-    .action(({ site, ...flags }: SendingFlags & { readonly site: boolean }) =>
-      withTrialLock(paths, () => runTrial({ paths, hasSite: site, ...sendingOf(flags), onReady }, signal)),
-    );
+    .action(({ site, ...flags }: SendingFlags & { readonly site: boolean }) => {
+      const { paths } = trialSettings();
+      return withTrialLock(paths, () => runTrial({ paths, hasSite: site, ...sendingOf(flags), onReady }, signal));
+    });
   program
     .command("end")
     .description("return the funds of all the trial's accounts, and delete its data")
     .requiredOption("--to <address>", "account that receives the funds", parseRecipient)
     .action(({ to }: { to: string }) => {
+      const { paths, urls } = trialSettings();
       const sending = sendingOf(program.opts<SendingFlags>());
-      return withTrialLock(paths, () => endTrial({ paths, urls: testnetRpcUrls(process.env), to, ...sending }, signal));
+      return withTrialLock(paths, () => endTrial({ paths, urls, to, ...sending }, signal));
     });
   await program.parseAsync().catch(report);
 });

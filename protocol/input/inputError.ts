@@ -1,6 +1,7 @@
 export type InputProblem =
   | "UNDECODED"
   | "EMPTY"
+  | "AMBIGUOUS_SYNTAX"
   | "NOT_AN_AMOUNT"
   | "NOT_WHOLE"
   | "AMBIGUOUS_AMOUNT"

@@ -1,6 +1,8 @@
-import { N as CURVE_ORDER } from "ethers";
 import { InputError } from "./inputError";
 import { requireText } from "./text";
+
+/** The order of secp256k1. Every Hardhat command loads this file, and importing ethers would slow them all down. */
+const CURVE_ORDER = 0xfffffffffffffffffffffffffffffffebaaedce6af48a03bbfd25e8cd0364141n;
 
 function flawOf(digits: string): string | undefined {
   if (/^\p{L}+(\s+\p{L}+){11,23}$/u.test(digits)) {

@@ -19,6 +19,7 @@ import { submitsEvidenceByDefault, validateEvidence } from "../evidence/evidence
 import { validateRollup } from "../layer2/layer2Config";
 import { validateSequencer, validateSharedLog } from "../layer2/sequencer/sequencerConfig";
 import { validateWatchtower } from "../watchtower/watchtowerConfig";
+import { variableValue } from "../../protocol/input/variable";
 
 /** Environment variables that override settings in the configuration file. */
 export type ConfigEnvironment = Readonly<
@@ -69,10 +70,10 @@ export function resolveConfig(file: ConfigFile, directory: string, environment: 
     isEvidenceDefault: given.submitEvidence === undefined,
     chains,
     lanes: given.lanes.flatMap(([one, other]) => lanesOf(chainNamed(one), chainNamed(other))),
-    signer: keyOf(given.signer, environment.RELAYER_SIGNER_PASSWORD_FILE, directory),
+    signer: keyOf(given.signer, variableValue(environment.RELAYER_SIGNER_PASSWORD_FILE), directory),
     ...(given.nextSigner && { nextSigner: keyOf(given.nextSigner, undefined, directory) }),
-    sender: keyOf(given.sender, environment.RELAYER_SENDER_PASSWORD_FILE, directory),
-    store: storeOf(given.store, environment.DATABASE_URL, rollup?.sequencer, directory),
+    sender: keyOf(given.sender, variableValue(environment.RELAYER_SENDER_PASSWORD_FILE), directory),
+    store: storeOf(given.store, variableValue(environment.DATABASE_URL), rollup?.sequencer, directory),
     api: { ...given.api, publicUrl: given.api.publicUrl },
     peers: given.peers,
     logLevel: given.logLevel,

@@ -3,7 +3,7 @@ import { dirname, resolve } from "node:path";
 import { createInterface } from "node:readline";
 import { Command, InvalidArgumentError, Option } from "commander";
 import { ZeroAddress, getAddress, isAddress } from "ethers";
-import { parseGwei } from "../chain/gasPrice";
+import { parseGasPrice } from "../chain/gasPrice";
 import { SdkError } from "../errors";
 import { ServerError } from "../site/server";
 import { limitConnectionReuse } from "../transport/connectionReuse";
@@ -21,6 +21,8 @@ import { MAX_SPEND, keyOf, withStudio, type Studio } from "./studio";
 import { inspect } from "node:util";
 import { print, printError, printQuestion } from "../terminal";
 import { oneLine } from "../printable";
+import { variableValue } from "../../protocol/input/variable";
+import { InputError, tryParse } from "../../protocol/input/inputError";
 
 /** The installed package's folder that contains this file and is next to `template`. */
 const INSTALLED = dirname(realpathSync(process.argv[1] ?? ""));
@@ -62,10 +64,10 @@ function parseRecipient(text: string): string {
 
 /** Returns the gas price that the `GAS_PRICE` environment variable sets, in wei. */
 function chosenGasPrice(): bigint | undefined {
-  const text = process.env.GAS_PRICE?.trim() ?? "";
-  const price = parseGwei(text);
-  if (price !== undefined || text === "") return price;
-  throw new CommandError(`GAS_PRICE: "${text}" is not a number of gwei, such as 0.1`);
+  const text = variableValue(process.env.GAS_PRICE);
+  const price = text === undefined ? undefined : tryParse(() => parseGasPrice(text));
+  if (price instanceof InputError) throw new CommandError(`GAS_PRICE: ${price.message}`);
+  return price;
 }
 
 /** Returns the options with which a command records and prices its transactions. */

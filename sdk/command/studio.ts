@@ -20,6 +20,7 @@ import { CommandError } from "./commandError";
 import { requireServedContracts } from "./servedContracts";
 import { StudioWallet, type WalletOptions } from "./studioWallet";
 import { announceWait } from "../announceWait";
+import { variableValue } from "../../protocol/input/variable";
 
 const KEY_FILE = "studio.key";
 export const MAX_SPEND = "0.05";
@@ -85,7 +86,8 @@ export async function poll<Value>(what: string, read: () => Promise<Value | unde
  */
 export function keyOf(folder: string, say: Studio["say"], mayCreate: boolean): string {
   const file = join(folder, KEY_FILE);
-  if (!process.env.STUDIO_KEY && !existsSync(file)) {
+  const given = variableValue(process.env.STUDIO_KEY);
+  if (given === undefined && !existsSync(file)) {
     if (!mayCreate) {
       throw new CommandError(`There is no ${KEY_FILE} here. Go to your game's folder, or set STUDIO_KEY.`);
     }
@@ -96,9 +98,9 @@ export function keyOf(folder: string, say: Studio["say"], mayCreate: boolean): s
         "never commit it.",
     );
   }
-  const key = tryParse(() => parsePrivateKey(process.env.STUDIO_KEY || decodeText(readFileSync(file))));
+  const key = tryParse(() => parsePrivateKey(given ?? decodeText(readFileSync(file))));
   if (!(key instanceof InputError)) return key;
-  throw new CommandError(`${process.env.STUDIO_KEY ? "STUDIO_KEY" : KEY_FILE}: ${key.message}`);
+  throw new CommandError(`${given === undefined ? KEY_FILE : "STUDIO_KEY"}: ${key.message}`);
 }
 
 interface StudioOptions extends Pick<WalletOptions, "say" | "command" | "gasPrice" | "nonce"> {

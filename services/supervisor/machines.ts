@@ -4,6 +4,7 @@ import { documentSchema } from "../../relayer/config/configSchema";
 import { configError } from "../../runtime/config/settings";
 import type { Listening } from "../../runtime/http/listen";
 import { isPrivateIp } from "../../runtime/http/publicIp";
+import { cleanVariable } from "../../protocol/input/variable";
 
 const LOOPBACK = "127.0.0.1";
 const ROLES = ["proxy", "web", "sequencer"] as const;
@@ -104,7 +105,7 @@ export function layoutOf(file: SharedSettings, { SITE_MACHINE }: NodeJS.ProcessE
   }
   const problems = problemsOf(file);
   if (problems.length > 0) throw configError(problems);
-  const machine = thisMachine(machines, SITE_MACHINE);
+  const machine = thisMachine(machines, cleanVariable(SITE_MACHINE));
   const { address, roles } = machine;
   const webMachines = withRole(machines, "web");
   const sequencerMachines = withRole(machines, "sequencer");

@@ -40,6 +40,7 @@ import { sponsorSettings, type SponsorConfig } from "../sponsor/sponsorConfig";
 import { hostOn, layoutOf, machinesSchema, type Layout } from "./machines";
 import { requireSeparateOrigins } from "./siteOrigins";
 import { visitorProviders, type VisitorProvider } from "./visitorProviders";
+import { variableValue } from "../../protocol/input/variable";
 
 /** The entries of a site's directory that belong to no service. `siteData.ts` lists everything that a site stores. */
 export const SITE_FILES = { facts: "facts.json", launch: "launch.sqlite", proxy: "proxy" } as const;
@@ -374,17 +375,18 @@ function readSiteFile(path: string, env: NodeJS.ProcessEnv): { readonly file: Si
     ...layout.machines.map(({ address }) => address),
     ...(layout.localHost === LOOPBACK ? [] : [LOOPBACK]),
   ];
-  const log = env.SEQUENCER_DATABASE_URL || (typeof sequencer === "string" ? undefined : sequencer.postgres);
+  const log =
+    variableValue(env.SEQUENCER_DATABASE_URL) ?? (typeof sequencer === "string" ? undefined : sequencer.postgres);
   const file: SiteFile = {
     ...given,
-    postgres: env.DATABASE_URL || given.postgres,
+    postgres: variableValue(env.DATABASE_URL) ?? given.postgres,
     keeper: layout.machine?.keeper ?? given.keeper,
     web: { ...web, host: layout.machine?.address ?? web.host, proxies: [...web.proxies, ...proxies] },
     sequencer:
       typeof sequencer === "string"
         ? sequencer
         : { ...sequencer, postgres: log, proxies: [...sequencer.proxies, ...proxies] },
-    sponsor: { ...sponsor, postgres: env.SPONSOR_DATABASE_URL || sponsor.postgres },
+    sponsor: { ...sponsor, postgres: variableValue(env.SPONSOR_DATABASE_URL) ?? sponsor.postgres },
     indexer: { ...indexer, follow: indexer.follow && layout.follows },
   };
   if (layout.roles.every((role) => role === "proxy")) {

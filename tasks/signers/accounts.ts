@@ -1,4 +1,4 @@
-import { Wallet, type Signer, type Provider } from "ethers";
+import { Wallet, type Signer } from "ethers";
 import type { HardhatRuntimeEnvironment } from "hardhat/types";
 import { EnvironmentReader, type Environment } from "../../deploy/parameters/environment";
 import { RelayerError } from "../../runtime/errors";
@@ -7,7 +7,9 @@ import { terminalPrompt } from "../../runtime/secrets/passwordPrompt";
 import { EndpointSigner } from "./endpointSigner";
 import { TaskError } from "../taskError";
 import { hostProject } from "../../runtime/installation";
-import { MALFORMED_KEY } from "../network/productNetworks";
+import { InputError, tryParse } from "../../protocol/input/inputError";
+import { parsePrivateKey } from "../../protocol/input/privateKey";
+import { cleanText } from "../../protocol/input/text";
 import { printError } from "../../sdk/terminal";
 
 /** An account that tasks send with. */
@@ -26,15 +28,6 @@ export function hasProjectAccounts({ network }: HardhatRuntimeEnvironment): bool
   const { accounts } = network.config;
   if (hostProject() === undefined || accounts === "remote") return false;
   return !Array.isArray(accounts) || accounts.length > 0;
-}
-
-function walletOf(key: string, provider: Provider): Wallet {
-  try {
-    return new Wallet(key, provider);
-  } catch {
-    // The error of ethers could quote the key.
-    throw new TaskError(MALFORMED_KEY);
-  }
 }
 
 /**
@@ -60,7 +53,9 @@ export async function accountsOf(
     );
   }
   if (second !== undefined) {
-    throw new TaskError(`${first} and ${second} are both set, and each selects an account. Set only one of them.`);
+    throw new TaskError(
+      `${first} and ${second} are both set, and each selects an account. Set only one of them, in the shell or in .env.`,
+    );
   }
   if (first === "SIGNER_RPC") {
     const tls = {
@@ -68,9 +63,13 @@ export async function accountsOf(
       certificateFile: read.optional("SIGNER_TLS_CERTIFICATE_FILE"),
       keyFile: read.optional("SIGNER_TLS_KEY_FILE"),
     };
-    return EndpointSigner.all(read.required(first, "the RPC URL of a wallet"), chainId, provider, tls);
+    return EndpointSigner.all(cleanText(read.required(first, "the RPC URL of a wallet")), chainId, provider, tls);
   }
-  if (first === "DEPLOYER_KEY") return [walletOf(read.required(first, "a key"), provider)];
+  if (first === "DEPLOYER_KEY") {
+    const key = tryParse(() => parsePrivateKey(read.required(first, "a key")));
+    if (key instanceof InputError) throw new TaskError(`${first}: ${key.message}`);
+    return [new Wallet(key, provider)];
+  }
   const passwordFile = read.optional("KEYSTORE_PASSWORD_FILE");
   const source = { keystore: read.required(first, "the path of an encrypted keystore"), passwordFile };
   try {

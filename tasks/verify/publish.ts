@@ -9,6 +9,7 @@ import { withExplainedErrors, type Session } from "../session";
 import { withCommonParams, type BuildArgs } from "../taskParams";
 import { compilationsOf } from "../artifacts";
 import { oneLine } from "../../sdk/printable";
+import { cleanText } from "../../protocol/input/text";
 
 export interface PublishArgs extends BuildArgs {
   readonly minutes: number;
@@ -49,8 +50,10 @@ export async function publish(
   }
   const read = new EnvironmentReader(process.env);
   const published = await withExplainedErrors(session, async () => {
-    const apiKey = read.required("ETHERSCAN_API_KEY", "an etherscan.io API key, which works for all of its chains");
-    const url = read.optional("ETHERSCAN_API_URL");
+    const apiKey = cleanText(
+      read.required("ETHERSCAN_API_KEY", "an etherscan.io API key, which works for all of its chains"),
+    );
+    const url = read.parsed("ETHERSCAN_API_URL", cleanText);
     const publishing = publishSources({
       provider,
       subjects: await subjects(),

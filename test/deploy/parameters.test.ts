@@ -126,7 +126,7 @@ describe("liveParameters: deployment parameters for a live network", () => {
   });
 
   it("does not ask for the home chain's values if HOME_CHAIN is malformed", () => {
-    const { message } = thrownBy(() => liveParameters("bscTestnet", 97n, { ...BUSINESS, HOME_CHAIN: "no" }));
+    const { message } = thrownBy(() => liveParameters("bscTestnet", 97n, { ...BUSINESS, HOME_CHAIN: "ture" }));
     expect(message.split("\n")).to.have.lengthOf(1);
   });
 
@@ -382,7 +382,7 @@ describe("liveParameters: deployment parameters for a live network", () => {
     ["a malformed multisig address", "MULTISIG", { MULTISIG: "0x1234" }],
     ["a multisig whose private key is publicly known", "MULTISIG", { MULTISIG: DEV }],
     ["the deployer as multisig", "MULTISIG", { MULTISIG: DEPLOYER }],
-    ["a value that is neither true nor false", "ALLOW_EOA_MULTISIG", { ALLOW_EOA_MULTISIG: "yes" }],
+    ["a value that is neither true nor false", "ALLOW_EOA_MULTISIG", { ALLOW_EOA_MULTISIG: "ture" }],
     ["a missing guardian", "GUARDIAN", { GUARDIAN: "" }],
     ["a missing security council", "SECURITY_COUNCIL", { SECURITY_COUNCIL: "" }],
     ["a security council whose private key is publicly known", "SECURITY_COUNCIL", { SECURITY_COUNCIL: DEV }],
@@ -453,7 +453,7 @@ describe("liveParameters: deployment parameters for a live network", () => {
     ["a per-gas fee that does not fit in 32 bits", "LANE_FEES", { LANES: `56:${DEV}`, LANE_FEES: "1:4294967296:3" }],
     ["two lanes to the same chain", "LANES", { LANES: `56:${DEV},56:${DEPLOYER}` }],
     ["a lane from a chain to itself", "LANES", { LANES: `97:${DEV}` }],
-    ["a value that is neither true nor false", "HOME_CHAIN", { HOME_CHAIN: "yes" }],
+    ["a value that is neither true nor false", "HOME_CHAIN", { HOME_CHAIN: "ture" }],
     ["a missing first epoch", "GENESIS_EPOCH", { GENESIS_EPOCH: "" }, "custom"],
     ["epoch 0", "GENESIS_EPOCH", { GENESIS_EPOCH: "0" }, "custom"],
     ["missing signers", "GENESIS_SIGNERS", { GENESIS_SIGNERS: "" }, "custom"],

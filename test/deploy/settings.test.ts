@@ -46,7 +46,7 @@ function keysOfParameters(): ReadonlySet<string> {
 /** Keys that sources read by name. */
 async function keysOfSources(): Promise<ReadonlySet<string>> {
   const read =
-    /(?:process\.env\.|environment\.|_SETTING = "|read\s*\.(?:optional|required|address|addresses|integer|flag)\(\s*")([A-Z][A-Z0-9_]+)/g;
+    /(?:process\.env\.|environment\.|_SETTING = "|read\s*\.(?:optional|parsed|required|address|addresses|integer|flag)\(\s*")([A-Z][A-Z0-9_]+)/g;
   const found = new Set<string>(["KEYSTORE", "SIGNER_RPC", "DEPLOYER_KEY"]);
   for (const folder of ["deploy", "tasks"]) {
     for (const file of await readdir(join(ROOT, folder), { recursive: true })) {

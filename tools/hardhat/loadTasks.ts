@@ -75,14 +75,20 @@ function writeCatalog(file: string, catalog: Catalog): void {
  * @param root The project's folder.
  * @param modules Absolute paths of the modules that define tasks.
  * @param only The only task that this process needs, or `help` to list them all. If absent, all modules are loaded.
+ * @returns True if one of the modules defines `only`.
  */
-export function loadTasks(root: string, modules: readonly string[], only?: string): void {
-  if (only === undefined) return modules.forEach((module) => load(module));
+export function loadTasks(root: string, modules: readonly string[], only?: string): boolean {
+  if (only === undefined) {
+    for (const module of modules) load(module);
+    return false;
+  }
   const file = join(root, "cache", "task-catalog.json");
-  const catalog = readCatalog(file, modules);
-  if (catalog === undefined) return writeCatalog(file, buildCatalog(root, modules));
-  for (const { name, description, module } of catalog.tasks) {
+  const cached = readCatalog(file, modules);
+  const catalog = cached ?? buildCatalog(root, modules);
+  if (cached === undefined) writeCatalog(file, catalog);
+  for (const { name, description, module } of cached?.tasks ?? []) {
     if (only === "help") task(name, description);
     else if (only === name) load(module);
   }
+  return catalog.tasks.some(({ name }) => name === only);
 }

@@ -28,6 +28,11 @@ function readRequestedTask(): string | undefined {
 
 export const requestedTask = readRequestedTask();
 
+/** True if the command line only asks about the task. */
+export const asksForHelp =
+  requestedTask !== undefined &&
+  (process.argv.includes("--help") || process.argv.slice(0, process.argv.indexOf(requestedTask)).includes("help"));
+
 /** True if this process runs code that may use any plugin or task, such as a test, a script or the console. */
 export const loadsEverything =
   requestedTask === undefined || ["test", "console", "ignition", ...GAS_REPORTER_TASKS].includes(requestedTask);

@@ -1,5 +1,5 @@
 import { once } from "node:events";
-import { existsSync, globSync, mkdirSync, readFileSync } from "node:fs";
+import { existsSync, globSync, mkdirSync, readFileSync, rmSync } from "node:fs";
 import { createServer, type AddressInfo } from "node:net";
 import { join } from "node:path";
 import { expect } from "chai";
@@ -11,6 +11,8 @@ import { expectRefusal } from "../../support/processes/oldNode";
 import { UserProject } from "../../support/processes/userProject";
 import { PRODUCT_FOLDER } from "../../../runtime/installation";
 import { namedWallet } from "../../support/namedWallet";
+import { readEnvironment } from "../../../devnet/environmentFile";
+import { WITHOUT_DOTENV } from "../../../tasks/dotenv/ignoreDotenv";
 
 /** Nothing listens here. */
 const NOWHERE = "http://127.0.0.1:9";
@@ -33,9 +35,12 @@ describe("The cos-gamenet command", () => {
     const port = await freePort();
     const network = project.open(`${start.replace(/ +#.*/, "")} --port ${port}`);
     await network.says("ready for players");
-    expect(await project.run(echo))
+    project.write(".env", `LOCALHOST_DEPLOYMENT=mainnet.json\nCUSTOM_RPC=${NOWHERE}\n`);
+    expect(await project.run(`IGNORE_DOTENV= ${echo}`))
       .to.contain('received "hello"')
       .and.contain("Acknowledged on chain 31337");
+    rmSync(join(project.folder, ".env"));
+    expect(readEnvironment(join(project.folder, ".data/local"))).to.include(WITHOUT_DOTENV);
     expect((await fetch(`http://localhost:${port}`)).status).to.equal(200);
 
     const sent = await project.run(
@@ -127,6 +132,21 @@ describe("The cos-gamenet command", () => {
   it("ignores a Hardhat project in the working directory", async () => {
     project.write("hardhat.config.js", 'throw new Error("This is a Hardhat 3 project.");');
     expect(await project.run("npx cos-gamenet deploy --no-compile")).to.contain("holds no role");
+  });
+
+  it("reads .env in the working directory for a task and for the trial, but not for the relayer", async () => {
+    project.write(".env", "KEYSTORE=~/key.json\n");
+    const reading = (command: string, code: number): Promise<string> =>
+      project.run(`IGNORE_DOTENV= npx cos-gamenet ${command}`, code);
+    try {
+      expect(await reading("qcp:status --network bscTestnet", 1)).to.contain(".env, line 1: KEYSTORE");
+      expect(await reading("trial", 1)).to.contain(".env, line 1: KEYSTORE");
+      expect(await reading("relayer status", 1)).not.to.contain("KEYSTORE");
+      project.write(".env", "\ufeffCUSTOM_RPC = nowhere\r\nCUSTOM_CHAIN_ID=31338\r\n");
+      expect(await reading("qcp:status --network custom", 1)).to.contain("custom nowhere: not a URL");
+    } finally {
+      rmSync(join(project.folder, ".env"));
+    }
   });
 
   it("refuses to run on an old version of Node.js", () => {

@@ -29,6 +29,8 @@ describe("The Hardhat plugin, cos-gamenet/hardhat", () => {
     project = await UserProject.install(await tarball());
     node = await startHardhatNode({ chainId: 31_337 });
     project.environment.LOCALHOST_RPC = node.url;
+    // The plugin must leave .env alone without being told to.
+    project.environment.IGNORE_DOTENV = "";
   });
   afterEach(() => project.expectPackageUnchanged());
   after(() => node.stop());
@@ -38,7 +40,9 @@ describe("The Hardhat plugin, cos-gamenet/hardhat", () => {
     configure(SETTINGS);
     const without = await project.run("node settings.js");
     configure(PLUGIN, SETTINGS);
-    expect(await project.run("CUSTOM_RPC=something-of-the-project node settings.js")).to.equal(without);
+    project.write(".env", "GAS_PRICE=5000000000\n");
+    const script = "CUSTOM_RPC=something-of-the-project node settings.js";
+    expect(await project.run(script)).to.equal(without);
   });
 
   for (const [order, lines] of Object.entries({ before: [OWN_DEPLOY, PLUGIN], after: [PLUGIN, OWN_DEPLOY] })) {
@@ -76,7 +80,7 @@ describe("The Hardhat plugin, cos-gamenet/hardhat", () => {
     await project.run("DEPLOYMENT_SALT=second npx hardhat deploy --network localhost");
     expect(readdirSync(join(project.folder, "deploy"))).to.deep.equal(["token.js"]);
     expect(existsSync(join(project.folder, "gamenet/deployments/localhost.json"))).to.equal(true);
-    expect(await project.run("npx cos-gamenet roles --network localhost")).to.contain("multisig");
+    expect(await project.run("IGNORE_DOTENV=true npx cos-gamenet roles --network localhost")).to.contain("multisig");
   });
 
   describe("on a live network that the project defines", () => {
