@@ -24,7 +24,7 @@ export interface Currency extends Unit {
 export const showCOS = (amount: bigint): string => `${formatEther(amount)} COS`;
 
 const unit = (symbol: string, decimals: bigint): Unit => ({
-  parse: (key, value) => parseAmount(key, value, decimals),
+  parse: (key, value) => parseAmount(key, value, decimals, symbol),
   show: (amount) => `${formatUnits(amount, decimals)} ${symbol}`,
 });
 

@@ -4,6 +4,7 @@ import { fileDeploymentStore } from "../deploy/deploymentFile/deploymentFile";
 import { ensName, meansAddress, nodeOf } from "../protocol/names";
 import { parseAccount } from "./parseValues";
 import { TaskError } from "./taskError";
+import { cleanText } from "../protocol/input/text";
 
 /** Parses a CLI parameter as a name, and returns the name in ENS form. */
 export function parseName(key: string, value: string): string {
@@ -31,7 +32,8 @@ export class NamedAccounts {
    * it as a name, prefix it with `@`.
    */
   async resolve(key: string, value: string): Promise<string> {
-    if (meansAddress(value) || /^\d*$/.test(value)) return parseAccount(key, value);
+    const typed = cleanText(value);
+    if (meansAddress(typed) || /^\d*$|:0x/.test(typed)) return parseAccount(key, value);
     const name = parseName(key, value);
     const holder = await this.holderOf(name);
     if (holder === undefined) {

@@ -1,8 +1,13 @@
 import { readFile } from "node:fs/promises";
-import { isAddress, getAddress, parseUnits, formatUnits, isHexString, dataSlice } from "ethers";
-import * as z from "zod";
+import { formatUnits, isHexString, dataSlice } from "ethers";
+import { parseAddress } from "../protocol/input/address";
+import * as amounts from "../protocol/input/amount";
+import * as durations from "../protocol/input/duration";
+import { InputError, tryParse } from "../protocol/input/inputError";
+import * as times from "../protocol/input/time";
 import { httpUrlProblem } from "../runtime/secretUrl";
 import { TaskError } from "./taskError";
+import { oneLine } from "../sdk/printable";
 
 /**
  * Checks that a parameter is an HTTP or HTTPS URL, and returns it unchanged.
@@ -19,69 +24,56 @@ export function requireUrl(source: string, url: string, problemOf = httpUrlProbl
   throw new TaskError(`${source}${quoted}: not a URL that can be used. ${problem}.`);
 }
 
-export function parseAccount(key: string, value: string): string {
-  if (!isAddress(value)) {
-    throw new TaskError(
-      `--${key} ${value}: not an address. Check that it has 40 hex digits and a valid checksum (letter case).`,
-    );
-  }
-  return getAddress(value);
+/** Applies a parser of `protocol/input` to a flag, and names the flag in its error. */
+export function parseFlag<Value>(key: string, value: string, parse: (text: string) => Value): Value {
+  const result = tryParse(() => parse(value));
+  if (!(result instanceof InputError)) return result;
+  // A private key is sometimes pasted where its address belongs.
+  const quoted = /[\da-f]{64}/i.test(value) ? "" : ` ${oneLine(value)}`;
+  throw new TaskError(`--${key}${quoted}: ${result.message}`);
 }
 
-export function parseWhole(key: string, value: string): bigint {
-  if (!/^\d+$/.test(value)) throw new TaskError(`--${key} ${value}: not a whole number`);
-  return BigInt(value);
-}
+export const parseAccount = (key: string, value: string): string => parseFlag(key, value, parseAddress);
+
+/** Parses a quantity without decimals. */
+export const parseWhole = (key: string, value: string): bigint => parseFlag(key, value, amounts.parseWhole);
+
+/** Parses an ID or an index. */
+export const parseId = (key: string, value: string): bigint => parseFlag(key, value, amounts.parseId);
 
 /** Parses a time given as Unix seconds or in ISO 8601 format with a time zone, and returns Unix seconds. */
-export function parseTime(key: string, value: string): bigint {
-  if (/^\d{1,11}$/.test(value)) return BigInt(value);
-  const [, day] = /^(\d{4}-\d{2}-\d{2})T.*(Z|[+-]\d{2}:\d{2})$/.exec(value) ?? [];
-  // `Date.parse` alone would turn February 30 into a day in March.
-  const milliseconds = z.iso.date().safeParse(day).success ? Date.parse(value) : Number.NaN;
-  if (Number.isNaN(milliseconds)) {
-    throw new TaskError(
-      `--${key} ${value}: not a valid time. Use Unix seconds or a time with a zone, such as 2027-01-31T12:00:00Z.`,
-    );
-  }
-  return BigInt(Math.floor(milliseconds / 1_000));
-}
+export const parseTime = (key: string, value: string): bigint => parseFlag(key, value, times.parseTime);
+
+/** Parses a duration such as `7d` into `unit`, which is also the unit of a bare number. */
+export const parseDuration = (key: string, value: string, unit: durations.TimeUnit = "seconds"): bigint =>
+  parseFlag(key, value, (text) => durations.parseDuration(text, unit));
 
 /** Parses a chain ID. It must be nonzero and fit in the 64 bits that the message formats allow. */
 export function parseChainId(key: string, value: string): bigint {
-  const chainId = parseWhole(key, value);
+  const chainId = parseId(key, value);
   if (chainId === 0n || chainId >= 1n << 64n) {
     throw new TaskError(`--${key} ${value}: a chain ID must be between 1 and 2^64 - 1.`);
   }
   return chainId;
 }
 
-export function parseNumber(key: string, value: string): bigint {
-  const number = parseWhole(key, value);
+/** Parses a value that must be at least 1. By default, it is an ID. */
+export function parseNumber(key: string, value: string, parse = parseId): bigint {
+  const number = parse(key, value);
   if (number === 0n) throw new TaskError(`--${key} 0: the value must be at least 1.`);
   return number;
 }
 
 /** Parses a percentage such as "2.5" into basis points. Throws if it exceeds `max` basis points. */
 export function parseBps(key: string, value: string, max = 10_000n): bigint {
-  if (!/^\d{1,3}(\.\d{1,2})?$/.test(value)) {
-    throw new TaskError(`--${key} ${value}: not a percentage. Use a number with at most two decimals, such as 2.5.`);
-  }
-  const bps = parseUnits(value, 2);
+  const bps = parseFlag(key, value, (text) => amounts.parsePercent(text, 2));
   if (bps > max) throw new TaskError(`--${key} ${value}: at most ${formatUnits(max, 2)} percent is allowed.`);
   return bps;
 }
 
-/** Parses a decimal token amount such as "12.5" into the token's base units. */
-export function parseAmount(key: string, value: string, decimals: bigint | number): bigint {
-  if (!/^\d+(\.\d+)?$/.test(value)) {
-    throw new TaskError(`--${key} ${value}: not an amount. Use a decimal number, such as 12.5.`);
-  }
-  try {
-    return parseUnits(value, decimals);
-  } catch (cause) {
-    throw new TaskError(`--${key} ${value}: too many digits. The token has ${decimals} decimals.`, cause);
-  }
+/** Parses a token amount such as "12.5" into the token's base units. The amount may end with `symbol`. */
+export function parseAmount(key: string, value: string, decimals: bigint | number, symbol?: string): bigint {
+  return parseFlag(key, value, (text) => amounts.parseAmount(text, { decimals: Number(decimals), symbol }));
 }
 
 /** Validates `--id`, and returns the source and target chain IDs, which are encoded at the start of a message ID. */

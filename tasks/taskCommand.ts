@@ -2,6 +2,10 @@ import type { TaskDefinition } from "hardhat/types";
 import type { Command } from "../sdk/records/commandRecord";
 import { shellWord } from "../runtime/shellWord";
 import { basename } from "node:path";
+import { formatUnits } from "ethers";
+import { parseAmount } from "../protocol/input/amount";
+import { InputError, tryParse } from "../protocol/input/inputError";
+import { cleanText } from "../protocol/input/text";
 
 /** The parameters that do not change what a task sends. Some are URLs with API keys, so none of them is stored. */
 const INCIDENTAL: ReadonlySet<string> = new Set(
@@ -14,13 +18,16 @@ const INCIDENTAL: ReadonlySet<string> = new Set(
 );
 /** Matches the description of a parameter that names a file. */
 const NAMES_FILE = /^(Path|(\w+ )?file)\b/i;
+const DECIMALS = 18;
 
 const flagOf = (name: string): string => `--${name.replaceAll(/[A-Z]/g, (letter) => `-${letter.toLowerCase()}`)}`;
 
 /** Gives the usual spellings of one address or amount the same form. */
 function normalized(value: string): string {
   if (/^0x[\da-f]*$/i.test(value)) return value.toLowerCase();
-  return /^\d+\.\d+$/.test(value) ? value.replace(/\.?0*$/, "") : value;
+  const symbol = /[A-Z]{2,}$/.exec(cleanText(value))?.[0];
+  const amount = tryParse(() => parseAmount(value, { decimals: DECIMALS, symbol }));
+  return amount instanceof InputError ? cleanText(value) : formatUnits(amount, DECIMALS).replace(/\.0$/, "");
 }
 
 /** Describes a run of a task, so that a later run with the same arguments finds its record. */

@@ -2,6 +2,7 @@ import { types } from "hardhat/config";
 import type { ConfigurableTaskDefinition, TaskDefinition } from "hardhat/types";
 import { trackRun } from "./taskRun";
 import { commandOf } from "./taskCommand";
+import { cleanText } from "../protocol/input/text";
 
 /** Parameters of every task. */
 export interface CommonArgs {
@@ -29,6 +30,15 @@ export interface HistoryArgs extends CommonArgs {
   readonly all?: boolean;
 }
 
+/** Strips the invisible characters that come with an address, a hash or a signature that is copied from a page. */
+function withCleanHex<Args>(args: Args): Args {
+  const entries = Object.entries(args as object).map(([name, value]: [string, unknown]) => {
+    const digits = typeof value === "string" ? /^0x([\da-f]{40,})$/i.exec(cleanText(value))?.[1] : undefined;
+    return [name, digits === undefined ? value : `0x${digits}`];
+  });
+  return Object.fromEntries(entries) as Args;
+}
+
 /** Adds the parameters of {@link CommonArgs} to a task. */
 export function withCommonParams(definition: ConfigurableTaskDefinition): ConfigurableTaskDefinition {
   return withSessionParams(definition).addOptionalParam(
@@ -45,9 +55,10 @@ export function withCommonParams(definition: ConfigurableTaskDefinition): Config
 export function withSessionParams(definition: ConfigurableTaskDefinition): ConfigurableTaskDefinition {
   const setAction = definition.setAction.bind(definition);
   definition.setAction = (action) =>
-    setAction((args, hre, runSuper) =>
-      trackRun(hre, commandOf(definition as TaskDefinition, args), () => action(args, hre, runSuper)),
-    );
+    setAction((given, hre, runSuper) => {
+      const args = withCleanHex(given);
+      return trackRun(hre, commandOf(definition as TaskDefinition, args), () => action(args, hre, runSuper));
+    });
   return definition
     .addOptionalParam(
       "deployment",

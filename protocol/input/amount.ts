@@ -1,5 +1,5 @@
 import { counted } from "../counted";
-import { InputError } from "./inputError";
+import { InputError, tryParse } from "./inputError";
 import { requireText } from "./text";
 
 export interface AmountFormat {
@@ -108,5 +108,8 @@ export function parseId(text: string): bigint {
 
 /** Parses a percentage, with or without its sign. With two decimals, the result is in basis points. */
 export function parsePercent(text: string, decimals: number): bigint {
-  return parseAmount(requireText(text).replace(/ ?%$/, ""), { decimals });
+  const share = tryParse(() => parseAmount(requireText(text).replace(/ ?%$/, ""), { decimals }));
+  if (!(share instanceof InputError)) return share;
+  if (share.code !== "NOT_AN_AMOUNT") throw share;
+  throw new InputError("NOT_AN_AMOUNT", "not a percentage. Use a decimal number, such as 2.5.");
 }

@@ -4,7 +4,7 @@ import { formatTime } from "../explain";
 import { TaskError } from "../taskError";
 import { openCOS } from "../openDeployment";
 import { openSession } from "../session";
-import { parseWhole } from "../parseValues";
+import { parseId } from "../parseValues";
 import { withCommonParams, type CommonArgs } from "../taskParams";
 import { submit } from "../transactions/submit";
 import { loadTree } from "./treeFile";
@@ -38,7 +38,7 @@ withCommonParams(task("airdrop:claim", "Claims an account's COS from an airdrop 
     const session = await openSession(hre, args);
     const sender = (await session.signer()).address;
     const account = args.account === undefined ? sender : await session.account("account", args.account);
-    const round = parseWhole("round", args.round);
+    const round = parseId("round", args.round);
     const { root, entries } = await loadTree(args.tree);
     const { cos, airdrop } = await openCOS(session);
 

@@ -5,7 +5,7 @@ import { KIND, type KindName } from "../../protocol/game/assetId";
 import { openMarket } from "../market/market";
 import { TaskError } from "../taskError";
 import { openSession } from "../session";
-import { parseWhole, parseBps } from "../parseValues";
+import { parseBps, parseId, parseWhole } from "../parseValues";
 import { withCommonParams, type CommonArgs } from "../taskParams";
 import { submit, eventIn } from "../transactions/submit";
 import { receiverOf } from "../receivers";
@@ -45,7 +45,7 @@ withCommonParams(
     }
     const kind = args.kind as KindName;
     const session = await openSession(hre, args);
-    const gameId = parseWhole("game", args.game);
+    const gameId = parseId("game", args.game);
     const { assets } = await openMarket(session);
     const royaltyBps = parseBps("royalty", args.royalty, await assets.MAX_ROYALTY_BPS());
     const receiver = await receiverOf(session, "royalty-to", args.royaltyTo);

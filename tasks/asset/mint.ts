@@ -3,7 +3,7 @@ import { GAME_ASSETS } from "../../protocol/abi/gameAssets";
 import { readAssetId } from "../../protocol/game/assetId";
 import { TaskError } from "../taskError";
 import { openSession } from "../session";
-import { parseWhole } from "../parseValues";
+import { parseId, parseWhole } from "../parseValues";
 import { withCommonParams, type CommonArgs } from "../taskParams";
 import { submit } from "../transactions/submit";
 import { openMarket } from "../market/market";
@@ -28,7 +28,7 @@ withCommonParams(task("asset:mint", "Mints an item. Requires the game's develope
   .addOptionalParam("to", "Recipient (default: the sender)")
   .setAction(async (args: MintArgs, hre): Promise<Minted> => {
     const session = await openSession(hre, args);
-    const itemId = parseWhole("item", args.item);
+    const itemId = parseId("item", args.item);
     const amount = parseWhole("amount", args.amount);
     const to = await receiverOf(session, "to", args.to);
     const parts = readAssetId(itemId);

@@ -42,7 +42,7 @@ withCommonParams(task("cos:pledge", "Stakes COS for a lock period to earn COS re
   .setAction(async (args: StakeArgs, hre): Promise<StakeResult> => {
     const session = await openSession(hre, args);
     const { pool, cos } = await openCosStaking(session);
-    const amount = parseAmount("amount", args.amount, DECIMALS);
+    const amount = parseAmount("amount", args.amount, DECIMALS, "COS");
     const period = parseTerm(await pool.lockPeriods(), args.term);
     const { seconds: length, multiplierBps: multiplier, minimum } = period;
     if (amount < minimum) {

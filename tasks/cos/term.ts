@@ -1,3 +1,6 @@
+import { parseDuration } from "../../protocol/input/duration";
+import { tryParse } from "../../protocol/input/inputError";
+import { cleanText } from "../../protocol/input/text";
 import type { LockPeriod } from "../../sdk/staking/cosStakingClient";
 import { TaskError } from "../taskError";
 
@@ -6,9 +9,8 @@ const HOUR = 3_600n;
 
 /** Finds the lock period that `--term` names: "90" or "90d" for days, "1h" for hours, or "open" for a flexible position. */
 export function parseTerm(periods: readonly LockPeriod[], value: string): LockPeriod {
-  const found = periods.find(
-    ({ seconds }) => formatLockPeriod(seconds) === value || `${seconds / DAY}` === daysOf(value),
-  );
+  const wanted = cleanText(value).toLowerCase() === "open" ? 0n : tryParse(() => secondsOf(value));
+  const found = periods.find(({ seconds }) => seconds === wanted);
   if (found !== undefined) return found;
   throw new TaskError(
     `--term ${value}: not one of ${periods.map(({ seconds }) => formatLockPeriod(seconds)).join(", ")}`,
@@ -22,9 +24,8 @@ export function formatLockPeriod(seconds: bigint): string {
   return seconds % HOUR === 0n ? `${seconds / HOUR}h` : `${seconds}s`;
 }
 
-/**
- * Returns `value` if it is a positive whole number, which is read as a number of days. Otherwise, returns undefined.
- */
-function daysOf(value: string): string | undefined {
-  return /^[1-9]\d*$/.test(value) ? value : undefined;
+/** A bare number is in days. A period of zero has no value, because a flexible position must be named. */
+function secondsOf(value: string): bigint | undefined {
+  const seconds = /[a-z]/i.test(value) ? parseDuration(value, "seconds") : DAY * parseDuration(value, "days");
+  return seconds === 0n ? undefined : seconds;
 }

@@ -1,5 +1,5 @@
 import { task } from "hardhat/config";
-import { parseWhole, parseNumber } from "../parseValues";
+import { parseId, parseNumber } from "../parseValues";
 import { openSession } from "../session";
 import { withCommonParams, type CommonArgs } from "../taskParams";
 import { submit } from "../transactions/submit";
@@ -25,7 +25,7 @@ withCommonParams(task("game:claim-quest", "Mints a quest's reward to a player wh
     const { quests } = await openGames(session);
     const quest = parseNumber("quest", args.quest);
     const account = await receiverOf(session, "account", args.account);
-    const sessions = (args.sessions?.split(",") ?? []).map((id) => parseWhole("sessions", id));
+    const sessions = (args.sessions?.split(",") ?? []).map((id) => parseId("sessions", id));
     const ascending = sessions.sort((one, other) => (one < other ? -1 : 1));
     const data = quests.interface.encodeFunctionData("claimQuest", [quest, account, ascending]);
     await submit(session, `Claim the reward of quest ${quest} for ${account}`, { to: await quests.getAddress(), data });

@@ -8,7 +8,7 @@ import { taskCommand } from "../../runtime/hints";
 import type { Step } from "../../sdk/records/recordFile";
 import { isStoredReceipt } from "../../sdk/records/storedReceipt";
 import { openCurrency, type Currency } from "../currency";
-import { parseNumber } from "../parseValues";
+import { parseDuration, parseNumber } from "../parseValues";
 import { allowPayment, type Payment } from "../transactions/allowance";
 import { TaskError } from "../taskError";
 import { withExplainedErrors, openSession, type Session } from "../session";
@@ -123,8 +123,8 @@ async function open(session: Session, games: GameContracts, gameId: bigint, args
   const { engine, registry } = games;
   const token = await openCurrency(session, args.token);
   const stake = token.parse("stake", args.stake);
-  const moveSeconds = parseNumber("move-time", args.moveTime);
-  const lifeSeconds = args.life === undefined ? moveSeconds * 1_000n : parseNumber("life", args.life);
+  const moveSeconds = parseNumber("move-time", args.moveTime, parseDuration);
+  const lifeSeconds = args.life === undefined ? moveSeconds * 1_000n : parseNumber("life", args.life, parseDuration);
   const max = await engine.MAX_LIFE_SECONDS();
   if (lifeSeconds > max) {
     throw new TaskError(`--life ${lifeSeconds}: a game can last at most ${max} seconds. Choose a shorter duration.`);

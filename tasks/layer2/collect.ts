@@ -4,7 +4,7 @@ import { openSession, type Session } from "../session";
 import { TaskError } from "../taskError";
 import { withCommonParams } from "../taskParams";
 import { encodeTransaction } from "../../protocol/layer2/transactions/transactions";
-import { parseWhole, parseNumber } from "../parseValues";
+import { parseId, parseNumber } from "../parseValues";
 import { submit } from "../transactions/submit";
 import { earningsOf } from "./earnings";
 import { assetOf, openAsset, openLayer2, parseLeaf, withAsset, withSequencer, type Layer2 } from "./layer2";
@@ -53,7 +53,7 @@ async function collect(session: Session, layer2: Layer2, args: CollectArgs): Pro
   const gameId = args.game === undefined ? undefined : parseNumber("game", args.game);
   const leaf =
     gameId === undefined
-      ? await marketOf(layer2, parseWhole("item", args.item ?? ""), asset)
+      ? await marketOf(layer2, parseId("item", args.item ?? ""), asset)
       : (await onLayer2(() => sequencer.games())).find((game) => game.gameId === gameId && game.asset === asset.number);
   if (leaf === undefined) {
     throw new TaskError(`This game or item is not listed on layer 2 in ${args.asset}. Check --asset.`);

@@ -2,7 +2,7 @@ import { ZeroAddress } from "ethers";
 import { task } from "hardhat/config";
 import { allowPayment } from "../transactions/allowance";
 import { openSession, type Session } from "../session";
-import { parseWhole } from "../parseValues";
+import { parseDuration } from "../parseValues";
 import { TaskError } from "../taskError";
 import { withCommonParams } from "../taskParams";
 import {
@@ -51,7 +51,7 @@ withAsset(
     const { contracts, sequencer } = layer2;
     const asset = await openAsset(session, contracts, args.asset);
     const amount = parsePayment(asset, args.amount);
-    const wait = parseWhole("wait", args.wait);
+    const wait = parseDuration("wait", args.wait);
     const own = (await session.signer()).address;
     const to = await receiverOf(session, "to", args.to, { sequencer });
     await requireRoom(session, layer2, asset, amount);

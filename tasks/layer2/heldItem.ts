@@ -1,6 +1,6 @@
 import type { L2Account } from "../../sdk/layer2/l2Account";
 import type { LeafNamed, LeafPage } from "../../sdk/layer2/sequencerApi";
-import { parseWhole } from "../parseValues";
+import { parseId } from "../parseValues";
 import { TaskError } from "../taskError";
 import { onLayer2 } from "./onLayer2";
 
@@ -21,7 +21,7 @@ export async function* itemsIn(read: (after: number) => Promise<LeafPage>): Asyn
  * finds a leaf that has a sale offer instead. Throws if there is none.
  */
 export async function heldItem(account: L2Account, text: string, amount: bigint): Promise<Item> {
-  const wanted = parseWhole("item", text);
+  const wanted = parseId("item", text);
   for await (const item of itemsIn((after) => account.items(after))) {
     if (item.id === wanted && (amount === 0n ? item.offer !== undefined : item.amount >= amount)) return item;
   }

@@ -7,7 +7,7 @@ import { RecordedSequencer } from "../../sdk/records/recordedSequencer";
 import { openCurrency, type Currency } from "../currency";
 import { TaskError } from "../taskError";
 import { openDeployment } from "../openDeployment";
-import { parseWhole } from "../parseValues";
+import { parseDuration, parseId } from "../parseValues";
 import { directSequencer, requireSequencerUrl, sequencerFetcher, type SequencerArgs } from "../sequencerClient";
 import { withExplainedErrors, type Session } from "../session";
 import { onLayer2 } from "./onLayer2";
@@ -214,7 +214,7 @@ async function namedAccount(session: Session, layer2: Layer2, chosen: string): P
  * Parses a CLI parameter as a number of seconds, and returns the Unix time that far ahead of layer 1's current time.
  */
 export async function timeAfter(session: Session, key: string, seconds: string): Promise<bigint> {
-  return (await session.time()) + parseWhole(key, seconds);
+  return (await session.time()) + parseDuration(key, seconds);
 }
 
 /** Returns the account's balance leaf in an asset. Throws if there is none, or if it holds less than `amount`. */
@@ -273,7 +273,7 @@ export function balancesIn(accounts: readonly L2Holder[], asset: number): readon
 }
 
 export function parseLeaf(key: string, value: string): number {
-  const leaf = parseWhole(key, value);
+  const leaf = parseId(key, value);
   if (leaf === 0n || leaf >= 1n << 32n) {
     throw new TaskError(`--${key} ${value}: a leaf index must be between 1 and 2^32 - 1.`);
   }

@@ -4,7 +4,7 @@ import { TaskError } from "../taskError";
 import { withCommonParams } from "../taskParams";
 import { itemOf } from "../../protocol/game/assetId";
 import type { LeafNamed } from "../../sdk/layer2/sequencerApi";
-import { parseWhole } from "../parseValues";
+import { parseId } from "../parseValues";
 import { openAsset, openLayer2, withAsset, withSequencer, type Asset, type Layer2 } from "./layer2";
 import type { SequencerArgs } from "../sequencerClient";
 import { onLayer2 } from "./onLayer2";
@@ -28,7 +28,7 @@ withAsset(
     return listItem(
       session,
       layer2,
-      parseWhole("item", args.item),
+      parseId("item", args.item),
       await openAsset(session, layer2.contracts, args.asset),
     );
   });

@@ -13,7 +13,7 @@ import { NO_ITEM, type GameTerms, type ItemId, type SessionId } from "../../sdk/
 import { formatTime } from "../explain";
 import { rejectLiveGame } from "../game/liveGame";
 import { adviseToContinue } from "../game/openedSessions";
-import { parseNumber } from "../parseValues";
+import { parseDuration, parseNumber } from "../parseValues";
 import type { Session } from "../session";
 import { TaskError } from "../taskError";
 import { heldItem } from "./heldItem";
@@ -96,12 +96,12 @@ export async function shownItem(account: L2Account, { item }: TableArgs): Promis
 }
 
 function parseTimes(args: TableArgs): { readonly moveSeconds: number; readonly lifeSeconds: number } {
-  const moveSeconds = Number(parseNumber("move-time", args.moveTime));
+  const moveSeconds = Number(parseNumber("move-time", args.moveTime, parseDuration));
   if (moveSeconds < MIN_MOVE_SECONDS) {
     throw new TaskError(`--move-time ${moveSeconds}: layer 2 requires at least ${MIN_MOVE_SECONDS} seconds per move.`);
   }
   const min = MIN_MOVES_IN_LIFE * moveSeconds;
-  const lifeSeconds = args.life === undefined ? min : Number(parseNumber("life", args.life));
+  const lifeSeconds = args.life === undefined ? min : Number(parseNumber("life", args.life, parseDuration));
   if (lifeSeconds < min || lifeSeconds > MAX_LIFE_SECONDS) {
     const given = args.life === undefined ? `--move-time ${moveSeconds}` : `--life ${lifeSeconds}`;
     throw new TaskError(

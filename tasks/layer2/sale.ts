@@ -4,7 +4,7 @@ import type { ConfigurableTaskDefinition, HardhatRuntimeEnvironment } from "hard
 import { isOpen } from "../../protocol/layer2/transition/items";
 import type { Receipt } from "../../sdk/layer2/sequencerApi";
 import { formatTime } from "../explain";
-import { parseWhole } from "../parseValues";
+import { parseId, parseWhole } from "../parseValues";
 import { TaskError } from "../taskError";
 import { openSession } from "../session";
 import { withCommonParams } from "../taskParams";
@@ -78,7 +78,7 @@ saleTask("layer2:buy", "Buys an item on layer 2 from the cheapest offer at or be
   .setAction(async (args: SaleArgs & { readonly validFor: string }, hre): Promise<Receipt> => {
     const sale = await openSale(hre, args);
     const { session, asset, account, amount } = sale;
-    const id = parseWhole("item", args.item);
+    const id = parseId("item", args.item);
     const max = asset.parse("price", args.price);
     if (amount === 0n) throw new TaskError("--amount 0: the quantity must be greater than 0.");
     const found = await cheapest(sale, id, max);

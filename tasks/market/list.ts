@@ -9,7 +9,7 @@ import { allowPayment } from "../transactions/allowance";
 import { formatTime } from "../explain";
 import { TaskError } from "../taskError";
 import { withExplainedErrors, openSession, type Session } from "../session";
-import { parseTime, parseWhole } from "../parseValues";
+import { parseId, parseTime, parseWhole } from "../parseValues";
 import { withCommonParams, type CommonArgs } from "../taskParams";
 import { submit } from "../transactions/submit";
 import { approveAssets, marketPayment, openMarket, formatOrder, type Market } from "./market";
@@ -55,7 +55,7 @@ withCommonParams(task("market:list", "Signs a marketplace order to sell an asset
       side: args.bid === true ? "bid" : "ask",
       maker: signer.address,
       taker: args.taker === undefined ? ZeroAddress : await session.account("taker", args.taker),
-      id: parseWhole("id", args.id),
+      id: parseId("id", args.id),
       amount: parseWhole("amount", args.amount),
       token: currency.address,
       unitPrice: currency.parse("price", args.price),

@@ -5,6 +5,7 @@ import { openSession } from "../session";
 import { withCommonParams, type CommonArgs } from "../taskParams";
 import { submit } from "../transactions/submit";
 import { openGateway } from "../openGateway";
+import { nativeSymbolOf } from "../../protocol/chains";
 
 interface TopUpArgs extends CommonArgs {
   readonly id: string;
@@ -19,7 +20,7 @@ withCommonParams(task("qcp:top-up", "Adds to the delivery fee of a pending messa
   .setAction(async (args: TopUpArgs, hre): Promise<{ readonly fee: bigint }> => {
     const session = await openSession(hre, args);
     parseMessageId(args.id);
-    const value = parseAmount("amount", args.amount, NATIVE_DECIMALS);
+    const value = parseAmount("amount", args.amount, NATIVE_DECIMALS, nativeSymbolOf(session.chainId));
     const gateway = await openGateway(session);
     const what = `Pay ${formatEther(value)} more for the delivery of ${args.id}`;
     await submit(session, what, gateway.topUp(args.id, value));

@@ -4,7 +4,7 @@ import { formatTime } from "../explain";
 import { actForRole, withRoleParams, type RoleArgs, type RoleOutcome } from "../role/act";
 import { openDeployment } from "../openDeployment";
 import { openSession } from "../session";
-import { parseWhole } from "../parseValues";
+import { parseDuration } from "../parseValues";
 
 interface CertifyArgs extends RoleArgs {
   readonly issuer: string;
@@ -21,7 +21,7 @@ withRoleParams(task("qsc:certify", "Certifies an account as an issuer, which all
   .setAction(async (args: CertifyArgs, hre): Promise<RoleOutcome> => {
     const session = await openSession(hre, args);
     const issuer = await session.account("issuer", args.issuer);
-    const days = parseWhole("days", args.days);
+    const days = parseDuration("days", args.days, "days");
     const { qscFactory, deploymentFile } = await openDeployment(session);
     const now = await session.time();
     const until = now + days * DAY;

@@ -6,7 +6,7 @@ import { formatTime } from "../explain";
 import { TaskError } from "../taskError";
 import { openDeployment } from "../openDeployment";
 import { openSession, type Session } from "../session";
-import { parseChainId, parseWhole, parseAmount } from "../parseValues";
+import { parseAmount, parseChainId, parseDuration, parseWhole } from "../parseValues";
 import { withCommonParams, type CommonArgs } from "../taskParams";
 import { discardIfReverting } from "../transactions/discardIfReverting";
 import { rehearse, submit } from "../transactions/submit";
@@ -99,7 +99,7 @@ withCommonParams(
       cap: args.cap === undefined ? (distribution?.supply ?? 0n) : parseAmount("cap", args.cap, decimals),
       roles: {
         admin,
-        adminDelay: parseWhole("admin-delay", args.adminDelay),
+        adminDelay: parseDuration("admin-delay", args.adminDelay),
         freezer: await role("freezer", args.freezer, ZeroAddress),
         pauser: await role("pauser", args.pauser, admin),
         banker: atHome && distribution === undefined ? await role("banker", args.banker, admin) : ZeroAddress,
@@ -131,7 +131,8 @@ const readSupplyPlan: SupplyPlanReader = (session, file, decimals) => {
 
 async function holdingsOf(session: Session, list: string | undefined, decimals: bigint): Promise<Holding[]> {
   if (list === undefined) return [];
-  const holdings = list.split(",").map(async (entry) => {
+  // A comma that no account follows is a part of an amount.
+  const holdings = list.split(/,(?=[^,]*:)/).map(async (entry) => {
     const [account, amount, rest] = entry.trim().split(":");
     if (account === undefined || amount === undefined || rest !== undefined) {
       throw new TaskError(`Invalid entry "${entry}" in --holders. Expected address:amount.`);

@@ -7,7 +7,7 @@ import { unitOf } from "../currency";
 import { permitPayment } from "../transactions/allowance";
 import { TaskError } from "../taskError";
 import { withExplainedErrors, openSession } from "../session";
-import { parseChainId, parseWhole } from "../parseValues";
+import { parseChainId, parseDuration, parseWhole } from "../parseValues";
 import { withCommonParams, type CommonArgs } from "../taskParams";
 import { parseDeadline, requireArrived } from "../transactions/delivery";
 import { submit, type Call } from "../transactions/submit";
@@ -61,7 +61,7 @@ withCommonParams(
     const session = await openSession(hre, args);
     const chainId = parseChainId("chain", args.chain);
     const recipient = await session.account("to", args.to);
-    const wait = parseWhole("wait", args.wait);
+    const wait = parseDuration("wait", args.wait);
     const gas = parseWhole("gas", args.gas);
     if (gas < EXCHANGE_GAS) {
       throw new TaskError(`--gas ${gas} is too low. A bridge transfer needs at least ${EXCHANGE_GAS} gas.`);

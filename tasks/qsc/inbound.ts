@@ -1,7 +1,7 @@
 import type { ConfigurableTaskDefinition } from "hardhat/types";
 import { MAX_EXCHANGE_AMOUNT } from "../../protocol/crosschain/bridgeTransfer";
 import type { Unit } from "../currency";
-import { parseWhole } from "../parseValues";
+import { parseDuration } from "../parseValues";
 import { TaskError } from "../taskError";
 
 /** CLI parameters that set the inbound rate limit when a token is linked to another chain. */
@@ -44,7 +44,7 @@ export function parseInbound(unit: Unit, { limit, window }: InboundArgs): Inboun
         "allow more per day, shorten --window.",
     );
   }
-  return { capacity, window: parseWhole("window", window) };
+  return { capacity, window: parseDuration("window", window) };
 }
 
 export function formatInboundLimit(unit: Unit, { capacity, window }: InboundLimit): string {

@@ -15,7 +15,7 @@ import { taskCommand } from "../../runtime/hints";
 import { symbolOf, unitOf } from "../currency";
 import { loadDeploymentFile, openDeployment, openToken } from "../openDeployment";
 import { networkOf } from "../otherChain";
-import { parseAccount, parseChainId, parseWhole } from "../parseValues";
+import { parseAccount, parseChainId, parseDuration } from "../parseValues";
 import { GUARDIAN_ROLE } from "../../deploy/roles/roles";
 import { TaskError } from "../taskError";
 import { withExplainedErrors, openBuildSession, type Session } from "../session";
@@ -153,7 +153,7 @@ async function planOf(
   { token, links }: Pick<LockboxTerms, "token" | "links">,
 ): Promise<{ readonly plan: LockboxPlan; readonly admin: string }> {
   const gateway = await deployment.gateway.getAddress();
-  const adminDelay = parseWhole("admin-delay", args.adminDelay);
+  const adminDelay = parseDuration("admin-delay", args.adminDelay);
   const pauser = await pauserOf(session, deployment, args);
   const linker = args.linker === undefined ? undefined : await session.account("linker", args.linker);
   const planFor = async (admin: string): Promise<{ readonly plan: LockboxPlan; readonly admin: string }> => {

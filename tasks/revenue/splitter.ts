@@ -1,7 +1,7 @@
 import type { ContractTypes } from "../../deploy/contracts";
 import { TaskError } from "../taskError";
 import { openDeployment } from "../openDeployment";
-import { parseWhole } from "../parseValues";
+import { parseId } from "../parseValues";
 import type { Session } from "../session";
 
 /** Maps each staking pool's name to its ID in the `RevenueSplitter` contract. */
@@ -27,7 +27,7 @@ export function parsePool(name: string): PoolName {
 }
 
 export function parsePosition(value: string): bigint {
-  const position = parseWhole("position", value);
+  const position = parseId("position", value);
   if (position === 0n) throw new TaskError("Invalid --position 0. Position IDs start at 1.");
   return position;
 }

@@ -6,6 +6,7 @@ import { ADMIN_ROLE, CONTRACT_ROLES, MANAGER_FUNCTIONS, ROLES, type RoleDefiniti
 import type { Call } from "../transactions/submit";
 import { TaskError } from "../taskError";
 import { oneLine } from "../../sdk/printable";
+import { ArgumentError, parseArguments } from "./parseArguments";
 
 /** A contract function that is restricted to a role. Roles that only contracts can hold are excluded. */
 export interface RestrictedFunction {
@@ -53,18 +54,13 @@ function formatParamType({ name, type, components, arrayChildren }: ParamType): 
 
 /** Encodes a call from comma-separated command-line arguments, such as `56,[4,1000000,1000]`. */
 export function callOf({ address, fragment }: Pick<RestrictedFunction, "address" | "fragment">, args: string): Call {
-  // Quote each bare value as a JSON string, so that `JSON.parse` does not round large numbers.
-  const quoted = args.replace(/"(?:[^"\\]|\\.)*"|[^\s,[\]]+/g, (word) =>
-    word.startsWith('"') || word === "true" || word === "false" ? word : JSON.stringify(word),
-  );
   try {
-    const values = JSON.parse(`[${quoted}]`) as readonly unknown[];
+    const values = parseArguments(fragment.inputs, args);
     return { to: address, data: new Interface([fragment]).encodeFunctionData(fragment, values) };
   } catch (cause) {
-    const reason = (cause as { readonly shortMessage?: string }).shortMessage ?? "not a comma-separated list";
+    if (!(cause instanceof ArgumentError)) throw cause;
     throw new TaskError(
-      `Invalid --args ${args}: ${reason}. The function's signature is ${signatureOf(fragment)}.`,
-      cause,
+      `Invalid --args ${args}: ${cause.message} The function's signature is ${signatureOf(fragment)}.`,
     );
   }
 }

@@ -3,7 +3,7 @@ import type { ContractTypes } from "../../deploy/contracts";
 import type { OpenedPosition, StakePoolClient, StakePosition } from "../../sdk/staking/stakePoolClient";
 import { formatTime } from "../explain";
 import { TaskError } from "../taskError";
-import { parseWhole } from "../parseValues";
+import { parseId } from "../parseValues";
 import type { Session } from "../session";
 import { submit } from "./submit";
 import { receiverOf } from "../receivers";
@@ -15,7 +15,7 @@ export interface PositionArgs {
 
 /** Reads the position with this ID. Throws if the position does not exist or the sender does not own it. */
 export async function ownPosition(session: Session, pool: StakePoolClient, position: string): Promise<StakePosition> {
-  const number = parseWhole("position", position);
+  const number = parseId("position", position);
   const last = await pool.lastPositionId();
   if (number === 0n || number > last) {
     throw new TaskError(`Position ${position} does not exist. The highest position ID is ${last}.`);

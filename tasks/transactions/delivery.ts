@@ -1,17 +1,17 @@
 import type { GatewayClient, MessageStatus } from "../../sdk/bridge/gatewayClient";
 import { openGateway } from "../openGateway";
-import { parseWhole } from "../parseValues";
+import { parseDuration, parseTime } from "../parseValues";
 import type { Session } from "../session";
 import { TaskError } from "../taskError";
 import { poll } from "../waitFor";
 
 /**
- * Parses `--deadline`, which is Unix seconds or `+seconds` from now. Returns 0, meaning no deadline, if it is omitted.
+ * Parses `--deadline`, which is a time, or a duration from now after a `+`. Returns 0, meaning no deadline, if it is omitted.
  */
 export async function parseDeadline(session: Session, deadline: string | undefined): Promise<bigint> {
   if (deadline === undefined) return 0n;
-  if (!deadline.startsWith("+")) return parseWhole("deadline", deadline);
-  return (await session.time()) + parseWhole("deadline", deadline.slice(1));
+  if (!deadline.startsWith("+")) return parseTime("deadline", deadline);
+  return (await session.time()) + parseDuration("deadline", deadline.slice(1));
 }
 
 /**

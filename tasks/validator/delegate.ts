@@ -21,7 +21,7 @@ withCommonParams(
     const session = await openSession(hre, args);
     const { delegation, cos } = await openBonds(session);
     const validator = await session.account("validator", args.validator);
-    const amount = parseAmount("amount", args.amount, 18n);
+    const amount = parseAmount("amount", args.amount, 18n, "COS");
     const { address: delegator } = await session.signer();
     const plain = delegation.prepareDelegate(validator, amount);
     const token = await cos.getAddress();

@@ -2,7 +2,7 @@ import { task } from "hardhat/config";
 import type { MeasureMachine } from "../../relayer/layer2/speed/judgeMachine";
 import { TaskError } from "../taskError";
 import { openSession, type Session } from "../session";
-import { parseUrl, parseWhole, parseBps } from "../parseValues";
+import { parseBps, parseId, parseUrl } from "../parseValues";
 import { withCommonParams, type CommonArgs } from "../taskParams";
 import { submit } from "../transactions/submit";
 import { formatTime } from "../explain";
@@ -67,7 +67,7 @@ export async function register(
   await requireKeyOfNetwork(session, registration.signer, args.keystore);
   await requireFastMachine(session, args, measure);
   // Do this last, so that no BNB is staked if another argument is invalid or the machine is too slow.
-  const position = args.position === undefined ? await coreNodeOf(session) : parseWhole("position", args.position);
+  const position = args.position === undefined ? await coreNodeOf(session) : parseId("position", args.position);
   const data = registry.interface.encodeFunctionData("register", [{ ...registration, position }]);
   const terms = `commission ${args.commission} %, never above ${args.maxCommission} %`;
   await submit(

@@ -24,7 +24,7 @@ withCommonParams(task("validator:undelegate", "Starts unbonding delegated COS, w
     const { address: delegator } = await session.signer();
     const position = await delegation.delegation(validator, delegator);
     if (position.shares === 0n) throw new TaskError(`${delegator} has no COS delegated to ${validator}.`);
-    const amount = args.amount === undefined ? position.bond : parseAmount("amount", args.amount, 18n);
+    const amount = args.amount === undefined ? position.bond : parseAmount("amount", args.amount, 18n, "COS");
     if (amount > position.bond) {
       throw new TaskError(`--amount ${args.amount} is too high. Your delegation is ${showCOS(position.bond)}.`);
     }

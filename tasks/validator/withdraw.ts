@@ -4,7 +4,7 @@ import { showCOS } from "../currency";
 import { formatTime } from "../explain";
 import { TaskError } from "../taskError";
 import { openSession, type Session } from "../session";
-import { parseWhole } from "../parseValues";
+import { parseId } from "../parseValues";
 import { withCommonParams, type CommonArgs } from "../taskParams";
 import { discardIfReverting } from "../transactions/discardIfReverting";
 import { submitAll, type PlannedCall } from "../transactions/submit";
@@ -28,7 +28,7 @@ withCommonParams(task("validator:withdraw", "Withdraws undelegated COS after its
     const { address: delegator } = await session.signer();
     const to = await receiverOf(session, "to", args.to, { payment: "token" });
     const held = await delegation.delegation(validator, delegator);
-    const ids = args.id === undefined ? await readyIds(session, held, delegator) : [parseWhole("id", args.id)];
+    const ids = args.id === undefined ? await readyIds(session, held, delegator) : [parseId("id", args.id)];
     let paid = 0n;
     const calls: PlannedCall[] = [];
     for (const id of ids) {

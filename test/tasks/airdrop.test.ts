@@ -219,7 +219,7 @@ describe("airdrop tasks", () => {
       const rejected = async (change: Readonly<Record<string, string>>): Promise<string> =>
         errorMessageOf(open(fixture, change));
       expect(await rejected({ end: `${fixture.start}` })).to.contain("must be later than --start");
-      expect(await rejected({ start: "1", end: "2" })).to.contain("is in the past");
+      expect(await rejected({ start: "1000000000", end: "1000000001" })).to.contain("is in the past");
       expect(await rejected({ start: "tomorrow" })).to.contain("--start tomorrow");
       expect(await rejected({ start: "2027-01-31" })).to.contain("--start 2027-01-31");
       expect(await rejected({ tree: fixture.files.csv })).to.contain("not written by airdrop:build");

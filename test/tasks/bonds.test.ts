@@ -186,7 +186,7 @@ describe("Delegation tasks", () => {
       expect(await errorMessageOf(set("20.01"))).to.contain("the commission is above the pool's maximum");
       expect(await errorMessageOf(set("11.01"))).to.contain("change it in steps");
       expect(await errorMessageOf(set("a lot"))).to.contain("--percent a lot: not a percentage");
-      expect(await errorMessageOf(set("1.234"))).to.contain("at most two decimals");
+      expect(await errorMessageOf(set("1.2345"))).to.contain("at most 2 decimals");
       expect(await set("11")).to.deep.equal({ commissionBps: 1_100n });
     });
   });

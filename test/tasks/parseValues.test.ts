@@ -1,6 +1,9 @@
 import { expect } from "chai";
-import { parseTime } from "../../tasks/parseValues";
+import * as fc from "fast-check";
+import { formatTime } from "../../tasks/explain";
+import { parseAccount, parseAmount, parseTime } from "../../tasks/parseValues";
 import { TaskError } from "../../tasks/taskError";
+import { SEEDED } from "../protocol/input/refusal";
 
 describe("parseTime", () => {
   it("returns the same Unix time for each way of writing it", () => {
@@ -14,5 +17,17 @@ describe("parseTime", () => {
     for (const time of [...times, ...days.map((day) => `${day}T12:00:00Z`)]) {
       expect(() => parseTime("end", time), time).to.throw(TaskError, "not a valid time");
     }
+  });
+});
+
+describe("parseFlag", () => {
+  it("names the flag and its value, unless the value may be a private key", () => {
+    expect(() => parseAmount("amount", "1,000", 18)).to.throw(TaskError, "--amount 1,000: ambiguous");
+    expect(() => parseAccount("to", `0x${"7".repeat(64)}`)).to.throw(TaskError, "--to: not an address");
+  });
+
+  it("reads back each time that a task prints", () => {
+    const property = fc.property(fc.bigInt(1n, 10n ** 11n), (time) => parseTime("end", formatTime(time)) === time);
+    fc.assert(property, SEEDED);
   });
 });

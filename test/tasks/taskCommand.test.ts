@@ -11,6 +11,7 @@ describe("commandOf", () => {
   it("identifies a command however it is spelled, confirmed or waited for", () => {
     const variants = [
       { amount: "10.0" },
+      { amount: "10,0 BNB\u200b" },
       { to: TO.toLowerCase() },
       { asset: "BNB" },
       { yes: true, quiet: true, nonce: 3, from: "1", wait: "5", deployment: "../elsewhere.json" },

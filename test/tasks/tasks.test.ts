@@ -284,7 +284,7 @@ describe("Hardhat tasks", () => {
       expect(await send({ to: "0x1234" })).to.contain("--to 0x1234: not an address");
       expect(await send({ payload: "0x123" })).to.contain("--payload 0x123");
       expect(await send({ gasLimit: "9000000" })).to.contain("Gas limit too high (gasLimit 9000000, maxGas 5000000)");
-      expect(await send({ deadline: "5" })).to.contain("Deadline out of range");
+      expect(await send({ deadline: "1000000000" })).to.contain("Deadline out of range");
       expect(await send({ recipient: "0x12" })).to.contain("Do not combine --recipient");
       expect(await send({ chain: undefined })).to.contain("The recipient is missing");
       expect(await send({ from: "99" })).to.contain("--from 99");

@@ -1,6 +1,6 @@
 import { sha256 } from "ethers";
 import { MUTUAL } from "../../../protocol/abi/mutual";
-import { parseWhole, fileAt } from "../../parseValues";
+import { fileAt, parseId } from "../../parseValues";
 import { openSession, type Session } from "../../session";
 import { TaskError } from "../../taskError";
 import { submit, eventIn } from "../../transactions/submit";
@@ -9,7 +9,7 @@ import { clubTask, openClub, type ClubArgs } from "./openClub";
 /** Reads the claim in `--claim`, and throws unless it belongs to the club in `--club`. */
 async function openClaim(session: Session, args: ClubArgs<"claim">) {
   const opened = await openClub(session, args.club);
-  const claimId = parseWhole("claim", args.claim);
+  const claimId = parseId("claim", args.claim);
   const claim = claimId < 2n ** 64n ? await opened.mutual.claimOf(claimId) : undefined;
   if (claim?.clubId !== opened.id) {
     throw new TaskError(`--claim ${claimId}: club ${opened.id} has no such claim. cover:show lists the open claims.`);

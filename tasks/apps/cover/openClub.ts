@@ -5,7 +5,7 @@ import type { ContractTypes } from "../../../deploy/contracts";
 import { MUTUAL, type MutualAbi } from "../../../protocol/abi/mutual";
 import { unitOf } from "../../currency";
 import { openDeployment, openToken } from "../../openDeployment";
-import { parseWhole } from "../../parseValues";
+import { parseId } from "../../parseValues";
 import type { Session } from "../../session";
 import { missingApplication } from "../../missingApplication";
 import { TaskError } from "../../taskError";
@@ -33,7 +33,7 @@ export async function openMutual(session: Session) {
 /** Reads a club by its ID. The returned `risk` is a message that states the maximum amount a member can lose. */
 export async function openClub(session: Session, given: string) {
   const { mutual, call } = await openMutual(session);
-  const id = parseWhole("club", given);
+  const id = parseId("club", given);
   if (id === 0n || id > (await mutual.clubCount())) throw new TaskError(`--club ${given}: there is no such club`);
   const { club, members } = await mutual.clubOf(id);
   const unit = await unitOf(await openToken(session, club.token));

@@ -2,7 +2,7 @@ import { task } from "hardhat/config";
 import type { ProposalCall } from "../../../protocol/apps/governance/proposal";
 import { taskCommand } from "../../../runtime/hints";
 import { formatTime } from "../../explain";
-import { parseWhole, parseAmount } from "../../parseValues";
+import { parseAmount, parseDuration } from "../../parseValues";
 import { callOf } from "../../role/functions";
 import { openSession, type Session } from "../../session";
 import { TaskError } from "../../taskError";
@@ -80,8 +80,8 @@ withCommonParams(task("govern:grant", "Proposes a grant from the governor's budg
     const session = await openSession(hre, args);
     const governed = await openGovernor(session);
     const receiver = await receiverOf(session, "to", args.to, { payment: "token" });
-    const amount = parseAmount("amount", args.amount, 18);
-    const vestingSeconds = parseWhole("vesting-days", args.vestingDays) * DAY_SECONDS;
+    const amount = parseAmount("amount", args.amount, 18, "COS");
+    const vestingSeconds = parseDuration("vesting-days", args.vestingDays, "days") * DAY_SECONDS;
     const call = governed.governance.grantCall({ receiver, amount, vestingSeconds, purpose: args.purpose });
     await rehearse(session, call.to, { to: call.to, data: call.data });
     // The timestamp makes the description unique. Identical calls and descriptions give the same proposal ID, which can

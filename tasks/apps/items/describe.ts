@@ -1,6 +1,6 @@
 import { formatEther } from "ethers";
 import { task } from "hardhat/config";
-import { parseChainId, parseWhole } from "../../parseValues";
+import { parseChainId, parseId, parseWhole } from "../../parseValues";
 import { withExplainedErrors, openSession } from "../../session";
 import { withCommonParams, type CommonArgs } from "../../taskParams";
 import { submit } from "../../transactions/submit";
@@ -18,7 +18,7 @@ withCommonParams(
   .setAction(async (args: CommonArgs & Readonly<Record<"item" | "chain" | "gas", string>>, hre): Promise<void> => {
     const session = await openSession(hre, args);
     const chainId = parseChainId("chain", args.chain);
-    const id = parseWhole("item", args.item);
+    const id = parseId("item", args.item);
     const gasLimit = parseWhole("gas", args.gas);
     const { address, end } = await openBridge(session, "at home");
     const value = await withExplainedErrors(session, () => end.describeFee(chainId, id, gasLimit));

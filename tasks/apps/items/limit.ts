@@ -1,5 +1,5 @@
 import { task } from "hardhat/config";
-import { parseChainId, parseWhole } from "../../parseValues";
+import { parseChainId, parseId } from "../../parseValues";
 import { actForRole, withRoleParams, type RoleArgs } from "../../role/act";
 import { openSession } from "../../session";
 import { openBridge, parseItemAmount } from "./openBridge";
@@ -23,7 +23,7 @@ withRoleParams(
   .setAction(async (args: LimitArgs, hre) => {
     const session = await openSession(hre, args);
     const chainId = parseChainId("chain", args.chain);
-    const id = parseWhole("item", args.item);
+    const id = parseId("item", args.item);
     const { deploymentFile, address, end } = await openBridge(session);
     await requireItem(session, "item", id);
     const { capacity, available } = await end.inboundLimit(chainId, id);

@@ -3,7 +3,7 @@ import { task } from "hardhat/config";
 import { connect } from "../../../deploy/contracts";
 import { ITEM_GAS, itemDelivery } from "../../../protocol/apps/items/itemTransfer";
 import { taskCommand } from "../../../runtime/hints";
-import { parseChainId, parseWhole } from "../../parseValues";
+import { parseChainId, parseDuration, parseId, parseWhole } from "../../parseValues";
 import { withExplainedErrors, openSession } from "../../session";
 import { TaskError } from "../../taskError";
 import { withCommonParams, type CommonArgs } from "../../taskParams";
@@ -40,10 +40,10 @@ withCommonParams(task("asset:bridge", "Bridges items from the home chain to a re
   .setAction(async (args: SendArgs, hre): Promise<{ readonly id: string; readonly transaction: string }> => {
     const session = await openSession(hre, args);
     const chainId = parseChainId("chain", args.chain);
-    const id = parseWhole("item", args.item);
+    const id = parseId("item", args.item);
     const amount = parseItemAmount("amount", args.amount);
     const gasLimit = parseWhole("gas", args.gas);
-    const wait = parseWhole("wait", args.wait);
+    const wait = parseDuration("wait", args.wait);
     const deadline = await parseDeadline(session, args.deadline);
     const { address: from } = await session.signer();
     const to = args.to === undefined ? from : await session.account("to", args.to);

@@ -36,7 +36,7 @@ withCommonParams(
     const session = await openSession(hre, args);
     const mining = await openMining(session);
     const payee = await receiverOf(session, "to", args.to, { payment: "token" });
-    const amount = parseAmount("amount", args.amount, 18);
+    const amount = parseAmount("amount", args.amount, 18, "COS");
     const { bill = STANDING_BILL } = args;
     if (!isHexString(bill, BILL_BYTES)) {
       throw new TaskError(`Invalid --bill ${args.bill}. Expected 0x followed by 32 hex digits.`);

@@ -100,7 +100,8 @@ describe("A task that is run again after it did not finish", () => {
     it("signs an expired transaction afresh with the same nonce", async () => {
       const grant = { key: CAROL, seconds: "600" };
       await interrupt("layer2:grant-key", grant, false);
-      const later = await time.increase(601);
+      // The expiry counts from the next block, and the transaction is still valid in its last second.
+      const later = await time.increase(660);
       await ask("layer2:grant-key", grant);
       const { nonce, keys } = await account();
       expect(nonce).to.equal(1n);

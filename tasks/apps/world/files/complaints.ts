@@ -1,7 +1,7 @@
 import { task } from "hardhat/config";
 import { FILES } from "../../../../protocol/abi/files";
 import { parseSubject } from "../../../../protocol/apps/world/subject";
-import { parseWhole } from "../../../parseValues";
+import { parseId } from "../../../parseValues";
 import { openSession } from "../../../session";
 import { TaskError } from "../../../taskError";
 import { withCommonParams, type CommonArgs } from "../../../taskParams";
@@ -36,7 +36,7 @@ withCommonParams(task("files:respond", "Responds to an open complaint"))
   .setAction(async (args: Args<"complaint" | "text">, hre): Promise<void> => {
     const session = await openSession(hre, args);
     const { files } = await openWorld(session);
-    const data = files.interface.encodeFunctionData("respond", [parseWhole("complaint", args.complaint), args.text]);
+    const data = files.interface.encodeFunctionData("respond", [parseId("complaint", args.complaint), args.text]);
     await submit(session, `Respond to complaint ${args.complaint}`, { to: await files.getAddress(), data });
   });
 
@@ -47,6 +47,6 @@ withCommonParams(
   .setAction(async (args: Args<"complaint">, hre): Promise<void> => {
     const session = await openSession(hre, args);
     const { files } = await openWorld(session);
-    const data = files.interface.encodeFunctionData("expireComplaint", [parseWhole("complaint", args.complaint)]);
+    const data = files.interface.encodeFunctionData("expireComplaint", [parseId("complaint", args.complaint)]);
     await submit(session, `Close expired complaint ${args.complaint}`, { to: await files.getAddress(), data });
   });
