@@ -18,6 +18,7 @@ const isInput = (target: TargetName, path: string): boolean =>
 
 /** The libraries that may run in a process that holds an operator's keys. No compiler or test tool is among them. */
 const SERVER_LIBRARIES = [
+  "@exodus/bytes",
   "@ethereumjs/common",
   "@ethereumjs/evm",
   "@ethereumjs/rlp",
