@@ -11,7 +11,7 @@ import { expectRefusal } from "../../support/processes/oldNode";
 import { UserProject } from "../../support/processes/userProject";
 import { PRODUCT_FOLDER } from "../../../runtime/installation";
 import { namedWallet } from "../../support/namedWallet";
-import { readEnvironment } from "../../../devnet/environmentFile";
+import { readEnvironment, writeEnvironment } from "../../../devnet/environmentFile";
 import { WITHOUT_DOTENV } from "../../../tasks/dotenv/ignoreDotenv";
 
 /** Nothing listens here. */
@@ -136,6 +136,10 @@ describe("The cos-gamenet command", () => {
 
   it("reads .env in the working directory for a task and for the trial, but not for the relayer", async () => {
     project.write(".env", "KEYSTORE=~/key.json\n");
+    const local = writeEnvironment(join(project.folder, ".data/local"), {
+      CUSTOM_RPC: "local",
+      CUSTOM_CHAIN_ID: "31338",
+    });
     const reading = (command: string, code: number): Promise<string> =>
       project.run(`IGNORE_DOTENV= npx cos-gamenet ${command}`, code);
     try {
@@ -144,7 +148,10 @@ describe("The cos-gamenet command", () => {
       expect(await reading("relayer status", 1)).not.to.contain("KEYSTORE");
       project.write(".env", "\ufeffCUSTOM_RPC = nowhere\r\nCUSTOM_CHAIN_ID=31338\r\n");
       expect(await reading("qcp:status --network custom", 1)).to.contain("custom nowhere: not a URL");
+      project.write(".env", "CUSTOM_CHAIN_ID=56\n");
+      expect(await reading("qcp:status --network custom", 1)).to.contain("custom local: not a URL");
     } finally {
+      rmSync(local);
       rmSync(join(project.folder, ".env"));
     }
   });
