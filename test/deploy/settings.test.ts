@@ -54,7 +54,9 @@ async function keysOfSources(): Promise<ReadonlySet<string>> {
       for (const [, key] of (await readFile(join(ROOT, folder, file), "utf8")).matchAll(read)) found.add(key ?? "");
     }
   }
-  for (const [, key] of (await readFile(join(ROOT, "hardhat.config.ts"), "utf8")).matchAll(read)) found.add(key ?? "");
+  for (const file of ["hardhat.config.ts", "runtime/installation.ts"]) {
+    for (const [, key] of (await readFile(join(ROOT, file), "utf8")).matchAll(read)) found.add(key ?? "");
+  }
   return found;
 }
 
