@@ -7,7 +7,8 @@ import { build as bundle } from "esbuild";
 import type { Plugin } from "vite" with { "resolution-mode": "import" };
 import { SAMPLES_FILE, type Sample } from "../protocol/api/hostedGames";
 import { PAGE_PATHS_FILE, WORLD_FILE, type GameName } from "../protocol/api/siteNetwork";
-import { GAME_FILE, packGame } from "../sdk/command/packGame";
+import { GAME_FILE } from "../sdk/command/gameFile";
+import { packGame } from "../sdk/command/packGame";
 import { licencesOf } from "../tools/build/licences";
 import { ROUTES } from "./src/app/routes";
 

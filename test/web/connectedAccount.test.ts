@@ -625,7 +625,7 @@ describe("Web app: a user with a connected wallet", () => {
 
   it("cannot send to a mistyped address, the zero address or a contract that would lock the funds", () => {
     const { site } = scene;
-    expect(parseReceiver(site, ` ${FRIEND.toLowerCase()} `)).to.equal(FRIEND);
+    expect(parseReceiver(site, `\u200b ${FRIEND.toLowerCase()}\u200e `)).to.equal(FRIEND);
     for (const [text, code] of [
       ["0x23618e81E3f5cdF7f54C3d65f7FBc0aBf5B21E8e", "NOT_AN_ADDRESS"],
       [FRIEND.slice(2), "NOT_AN_ADDRESS"],

@@ -155,6 +155,15 @@ describe("Web app: governance (with indexer and keeper)", () => {
     expect(await codeOf(parseFields(site, { fee: "2.555" }))).to.equal("BAD_AMOUNT");
   });
 
+  it("reads a proposal's values as people type them, and rejects a day that does not exist", async () => {
+    const { site } = scene;
+    const typed = { to: `\u200b${STRANGER}`, cos: "1,234.5 COS", vesting: "4w", fee: "2,5 %", until: "2030/1/31" };
+    const values = [STRANGER, 12_345n * 10n ** 17n, 28n * 86_400n, 250n, Date.UTC(2030, 0, 31) / 1_000];
+    expect(await parseFields(site, typed)).to.deep.equal(values);
+    expect(await codeOf(parseFields(site, { until: "2030-02-30" }))).to.equal("BAD_DAY");
+    expect(await codeOf(parseFields(site, { complaint: "1,234,567" }))).to.equal("BAD_VALUE");
+  });
+
   it("simulates a proposal's call with the governor's permissions, and returns its revert reason", async () => {
     const errorOf = async ({ to, data }: ProposalCall) => {
       const { succeeds, error } = await scene.indexer.get<Simulation>(`/governor/simulation?to=${to}&data=${data}`);

@@ -58,6 +58,12 @@ describe("Web app: account names", () => {
     expect(() => requireAddress({ ...named, to: address })).not.to.throw();
   });
 
+  it("treats a pasted address as an address, even with invisible characters or a chain's prefix", async () => {
+    const { address } = Wallet.createRandom();
+    expect(await resolveAccount(scene.site, `\u200b${address}`)).to.deep.equal({ address });
+    expect(await codeOf(resolveAccount(scene.site, `bnb:${address}`))).to.equal("NOT_AN_ADDRESS");
+  });
+
   it("accepts only addresses on a network without the name registry", async () => {
     const { server, network, chains, contracts } = scene.site;
     const coreOnly = chains.map((chain) => ({ ...chain, optional: {} }));

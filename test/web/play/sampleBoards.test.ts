@@ -2,7 +2,8 @@ import { existsSync, readdirSync } from "node:fs";
 import { join } from "node:path";
 import { gzipSync } from "node:zlib";
 import { expect } from "chai";
-import { GAME_FILE, packGame } from "../../../sdk/command/packGame";
+import { GAME_FILE } from "../../../sdk/command/gameFile";
+import { packGame } from "../../../sdk/command/packGame";
 
 const SAMPLES = join(__dirname, "../../../web/samples");
 const MAX_BOARD_BYTES = 80_000;

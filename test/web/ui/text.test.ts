@@ -1,15 +1,7 @@
 import { expect } from "chai";
 import { calendarFile } from "../../../web/src/account/calendar";
-import {
-  amountText,
-  amountTextUp,
-  balanceText,
-  exactAmount,
-  exactText,
-  formatDecimal,
-  parseAmount,
-  parseAmountOrZero,
-} from "../../../web/src/ui/text";
+import { amountText, amountTextUp, balanceText, exactAmount, exactText, formatDecimal } from "../../../web/src/ui/text";
+import { readAmount, readAmountOrZero } from "../../../web/src/ui/typedAmount";
 
 const COS = { symbol: "COS", decimals: 18 };
 
@@ -18,12 +10,26 @@ describe("Web app: parsing and formatting amounts", () => {
     for (const decimals of [0, 6, 18]) {
       const unit = { ...COS, decimals };
       for (const amount of [1n, 10n, 10n ** 18n, 10n ** 18n + 1n]) {
-        expect(parseAmount(exactAmount(amount, unit), unit)).to.equal(amount);
+        expect(readAmount(exactAmount(amount, unit), unit)).to.equal(amount);
       }
     }
     for (const half of [" .5 ", "0,5", "0,500", "０．５", "0。5"]) {
-      expect(parseAmount(half, COS), half).to.equal(5n * 10n ** 17n);
+      expect(readAmount(half, COS), half).to.equal(5n * 10n ** 17n);
     }
+  });
+
+  it("reads back the app's own formats, and accepts grouping, the field's symbol and invisible characters", () => {
+    const sword = { symbol: "Sword", decimals: 0, isItem: true };
+    expect(readAmount(exactText(1_200n, sword), sword)).to.equal(1_200n);
+    const amount = 12_345n * 10n ** 17n;
+    for (const text of [amountText(amount, COS), formatDecimal(amount, COS), "1 234,5", "\u200b1234.5 cos\u2060"]) {
+      expect(readAmount(text, COS), text).to.equal(amount);
+    }
+  });
+
+  it("offers only the readings of an ambiguous amount that the field accepts", () => {
+    expect(() => readAmount("1,500", COS)).to.throw(/comma.* 1500\b.* 1\.5 /);
+    expect(() => readAmount("1.500", { ...COS, decimals: 0 })).to.throw(/point.* 1500\b(?!.*1\.5)/);
   });
 
   it("formats a balance without the 1 wei that was deposited to open the account", () => {
@@ -62,23 +68,23 @@ describe("Web app: parsing and formatting amounts", () => {
       "1e3",
       "0x10",
       "1,000",
-      "1,000,000",
-      "1,000.5",
+      "1,00,0",
+      "5 BNB",
       "1²",
-      "1 000",
+      "1 00",
       "1.2.3",
       `0.${"1".repeat(19)}`,
       "9".repeat(21),
     ]) {
-      expect(() => parseAmount(text, COS), text)
+      expect(() => readAmount(text, COS), text)
         .to.throw()
         .with.property("code", "BAD_AMOUNT");
     }
   });
 
   it("parses empty input and every spelling of zero as 0 in fields that allow zero", () => {
-    const read = ["", " 0 ", "0.0", "0,00", "０", "0.05"].map((text) => parseAmountOrZero(text, COS));
-    expect(read).to.deep.equal([0n, 0n, 0n, 0n, 0n, 5n * 10n ** 16n]);
+    const read = ["\u200b", "", " 0 ", "0.0", "0,00", "０", "0.05"].map((text) => readAmountOrZero(text, COS));
+    expect(read).to.deep.equal([0n, 0n, 0n, 0n, 0n, 0n, 5n * 10n ** 16n]);
   });
 
   it("rounds down in formatDecimal, and never shows a nonzero amount as 0", () => {

@@ -46,6 +46,16 @@ describe("Virtual world: importModel", () => {
     });
   }
 
+  it("reads a glTF file in UTF-16, and says to save it as UTF-8 if a file's name does not decode", async () => {
+    const [json, binary] = chunksOf(embedded);
+    const text = JSON.stringify({ ...json, buffers: [{ uri: "café.bin", byteLength: binary.length }] });
+    const buffer = fileOf("café.bin", binary);
+    expect(await imported(fileOf("a.gltf", Buffer.from(`\ufeff${text}`, "utf16le")), buffer)).to.deep.equal(expected);
+    for (const encoding of ["latin1", "utf16le"] as const) {
+      expect(await failureOf(fileOf("a.gltf", Buffer.from(text, encoding)), buffer)).to.match(/^NOT_UTF8/);
+    }
+  });
+
   it("accepts a glTF file with a separate buffer file or with data URIs", async () => {
     const [json, binary] = chunksOf(embedded);
     const gltf = (uri: string) =>

@@ -6,6 +6,7 @@ import type { Site } from "../chain/site";
 import { explain } from "../chain/explain";
 import { TextField } from "../ui/fields";
 import { t } from "../ui/language";
+import { looksLikeAddress } from "../ui/typedAddress";
 
 /** How long the user must pause typing before a name is looked up. */
 export const TYPING_MS = 400;
@@ -41,7 +42,7 @@ export function useTypedAccount(site: Site, own = ""): TypedAccount {
     if (of !== "" && of === current()) found.value = { of, ...outcome };
   };
   useEffect(() => {
-    const timer = setTimeout(lookUp, of.startsWith("0x") ? 0 : TYPING_MS);
+    const timer = setTimeout(lookUp, looksLikeAddress(of) ? 0 : TYPING_MS);
     return () => clearTimeout(timer);
   }, [of]);
   const resolve = async (): Promise<Account> => {
@@ -70,7 +71,7 @@ interface FieldProps {
 export function AccountField({ label, of, placeholder = t("Name or 0x…") }: FieldProps) {
   const { text, account, problem } = of;
   // A partly typed address is always invalid, so address errors are shown only when the form is submitted.
-  const note = text.value.trim().startsWith("0x") ? undefined : (problem ?? (account?.name && account.address));
+  const note = looksLikeAddress(text.value) ? undefined : (problem ?? (account?.name && account.address));
   return (
     <>
       <TextField label={label} value={text} placeholder={placeholder} />

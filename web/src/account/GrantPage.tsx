@@ -10,7 +10,8 @@ import { NoSuchPage } from "../ui/NoSuchPage";
 import { DecimalField, Terms } from "../ui/fields";
 import { t } from "../ui/language";
 import { Skeleton } from "../ui/parts";
-import { momentText, parseAmountOrZero } from "../ui/text";
+import { momentText } from "../ui/text";
+import { readAmountOrZero } from "../ui/typedAmount";
 import { ActionForm } from "../chain/useAction";
 import { l2Signer } from "../chain/layer2";
 import { AccountFrame, type AccountProps } from "./AccountFrame";
@@ -37,7 +38,7 @@ function Grant({ user }: AccountProps) {
   if (game === undefined) return <Skeleton />;
   const { name } = localize(game.manifest);
   const action = async (): Promise<string> => {
-    const budget = parseAmountOrZero(typed.value, nativeToken());
+    const budget = readAmountOrZero(typed.value, nativeToken());
     await requireWagerAllowed(address, budget);
     const expiry = await after(site.server, DAY_SECONDS);
     await review({

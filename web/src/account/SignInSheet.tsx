@@ -13,6 +13,7 @@ import { remember, remembered, type Remembered } from "./remembered";
 import { WalletPicker } from "./wallets/WalletPicker";
 import { WordList } from "./WordList";
 import { t } from "../ui/language";
+import { cleanText } from "../../../protocol/input/text";
 
 type Step = "question" | "known words" | "new words";
 
@@ -90,7 +91,7 @@ function Question({ go }: { readonly go: (step: Step) => void }) {
 function KnownWords() {
   const words = useSignal("");
   return (
-    <ActionForm look="primary" label={t("Restore account")} action={() => restoreByWords(words.value)}>
+    <ActionForm look="primary" label={t("Restore account")} action={() => restoreByWords(cleanText(words.value))}>
       <TextArea label={t("Your recovery phrase")} value={words} />
     </ActionForm>
   );
@@ -111,7 +112,7 @@ export function NewWords({ afterwards }: { readonly afterwards?: () => void }) {
   const other = useSignal("");
   const finish = async (): Promise<void> => {
     const list = words.split(" ");
-    const typed = [one, other].map(({ value }) => value.trim().toLowerCase());
+    const typed = [one, other].map(({ value }) => cleanText(value).toLowerCase());
     if (typed[0] !== list[first] || typed[1] !== list[second]) {
       throw new UserFacingError(
         "RECOVERY_PHRASE_MISMATCH",

@@ -22,7 +22,6 @@ const SENTENCES: Readonly<Record<string, string>> = {
   NOT_DELIVERABLE: t(
     "This message cannot be delivered now. It was already delivered, or is waiting for an earlier step.",
   ),
-  NOT_A_FEE: t("Enter an amount such as 0.0001, with up to 12 decimal places."),
   NO_GAME: t("This game is not available on this network yet."),
   NOBODY_SAT: t("The other players did not join. Your wager will be refunded within a minute."),
   TOO_SLOW: t("Joining the game timed out. Check your connection and try again."),

@@ -1,4 +1,4 @@
-import { getAddress, isAddress } from "ethers";
+import { cleanText } from "../../../protocol/input/text";
 import { findLoss, knownLoss, type Loss, type Payment, type ReceiverChain } from "../../../sdk/receivers/receiverRule";
 import { siteContracts } from "../../../sdk/receivers/siteContracts";
 import { readerOf } from "./chain";
@@ -10,6 +10,7 @@ import type { ConnectedAccount } from "./transact";
 import { isSameAddress } from "../ui/text";
 import { t } from "../ui/language";
 import { nameServiceOn } from "./webApps";
+import { looksLikeAddress, readAddress } from "../ui/typedAddress";
 
 /**
  * Parses a receiver address that the user entered. It rejects the zero address, token contracts and this network's own
@@ -17,13 +18,10 @@ import { nameServiceOn } from "./webApps";
  * @param payment Set it to accept the network's treasuries that can use such a payment.
  */
 export function parseReceiver(site: Site, text: string, payment?: Payment): string {
-  const typed = text.trim();
-  if (typed === "") throw new UserFacingError("NOT_AN_ADDRESS", t("Enter a name or address."));
-  if (!typed.startsWith("0x") || !isAddress(typed)) {
-    throw new UserFacingError("NOT_AN_ADDRESS", t("Invalid address. Check it for typos, or copy it again."));
-  }
-  refuse(knownLoss(typed, { contracts: siteContracts(site, site.network.rollup), payment }));
-  return getAddress(typed);
+  if (cleanText(text) === "") throw new UserFacingError("NOT_AN_ADDRESS", t("Enter a name or address."));
+  const address = readAddress(text);
+  refuse(knownLoss(address, { contracts: siteContracts(site, site.network.rollup), payment }));
+  return address;
 }
 
 function refuse(loss: Loss | undefined): void {
@@ -74,7 +72,9 @@ export async function inspectReceiver({ server, home }: Site, address: string): 
 async function lookUp(site: Site, text: string, shown: Account | undefined): Promise<Account> {
   const names = nameServiceOn(site.home);
   // An address needs no resolver, so paying one never depends on loading more code.
-  if (names === undefined || /^(0x|$)/.test(text.trim())) return { address: parseReceiver(site, text) };
+  if (names === undefined || cleanText(text) === "" || looksLikeAddress(text)) {
+    return { address: parseReceiver(site, text) };
+  }
   const resolver = await names.loadResolver();
   const name = resolver.parse(text);
   if (name === undefined) return { address: parseReceiver(site, text) };

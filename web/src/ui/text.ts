@@ -1,5 +1,4 @@
-import { UserFacingError } from "./userFacingError";
-import { i18n, plural, t } from "./language";
+import { i18n } from "./language";
 
 export interface Unit {
   readonly symbol: string;
@@ -16,7 +15,7 @@ export interface Amount extends Unit {
 
 export const DAY_SECONDS = 86_400n;
 
-/** Formats an amount at full precision, in a form that `parseAmount` accepts. */
+/** Formats an amount at full precision, in a form that `readAmount` accepts. */
 export function exactAmount(amount: bigint, { decimals }: Unit): string {
   const unit = 10n ** BigInt(decimals);
   const fraction = `${amount % unit}`.padStart(decimals, "0").replace(/0+$/, "");
@@ -56,44 +55,6 @@ export const withoutDust = (amount: bigint, { decimals }: Unit): bigint =>
 
 /** Like `amountText`, but shows dust as 0. Use it for an account's own balances. */
 export const balanceText = (amount: bigint, unit: Unit): string => amountText(withoutDust(amount, unit), unit);
-
-/**
- * Parses a positive amount that the user entered. A comma or Chinese punctuation is accepted as the decimal separator,
- * because some keypads offer only those. A comma that could be a thousands separator is rejected, because "1,000" means
- * one in some countries and one thousand in others.
- */
-export function parseAmount(text: string, { decimals }: Unit): bigint {
-  const typed = text
-    .trim()
-    .replace(/[０-９．，]/g, (sign) => sign.normalize("NFKC"))
-    .replace("。", ".");
-  if (/^[1-9]\d{0,2}(,\d{3})+$/.test(typed)) {
-    const thousands = typed.replaceAll(",", "");
-    const fraction = `${typed}0`;
-    const remedy =
-      typed.split(",").length === 2
-        ? t("The comma is ambiguous. Enter {thousands}, or {fraction} if you meant a decimal.", {
-            thousands,
-            fraction,
-          })
-        : t("The comma is ambiguous. Enter {thousands}.", { thousands });
-    throw new UserFacingError("BAD_AMOUNT", remedy);
-  }
-  const [, whole = "", fraction = ""] = /^(\d{0,20})(?:[.,](\d*))?$/.exec(typed) ?? [];
-  if (fraction.length > decimals) {
-    throw new UserFacingError(
-      "BAD_AMOUNT",
-      plural(decimals, "Use at most {count} decimal place.", "Use at most {count} decimal places."),
-    );
-  }
-  const amount = BigInt(whole + fraction.padEnd(decimals, "0"));
-  if (amount === 0n) throw new UserFacingError("BAD_AMOUNT", t("Enter an amount above 0, such as 12.5."));
-  return amount;
-}
-
-/** Like `parseAmount`, but returns 0 for an empty input or any representation of zero. */
-export const parseAmountOrZero = (text: string, unit: Unit): bigint =>
-  /^0*([.,。]0*)?$/.test(text.normalize("NFKC").trim()) ? 0n : parseAmount(text, unit);
 
 /** A Unix timestamp or a duration, in seconds. */
 type Seconds = bigint | number;

@@ -7,8 +7,10 @@ import type { Site, Token } from "../../chain/site";
 import { spend } from "../../chain/spend";
 import { transact, type Action, type ConnectedAccount } from "../../chain/transact";
 import { t } from "../../ui/language";
-import { exactText, isSameAddress, parseAmount, parseAmountOrZero } from "../../ui/text";
+import { exactText, isSameAddress } from "../../ui/text";
+import { readAmount, readAmountOrZero } from "../../ui/typedAmount";
 import { lesser, mutualOf, type Club, type OpenClaim } from "./clubs";
+import { splitList } from "../../ui/splitList";
 
 /*
  * The transactions of mutual cover clubs. Each action shows a transaction review and returns its button's label. It
@@ -27,7 +29,7 @@ async function send<Name extends FunctionName<MutualAbi>>(
 }
 
 function upTo(max: bigint, text: string, token: Token): bigint {
-  const amount = parseAmount(text, token);
+  const amount = readAmount(text, token);
   if (amount <= max) return amount;
   throw new UserFacingError("BAD_AMOUNT", t("The maximum is {amount}.", { amount: exactText(max, token) }));
 }
@@ -60,7 +62,7 @@ export async function createClub(
 ): Promise<bigint | undefined> {
   const { site } = user;
   const cap = upTo(2n ** 96n - 1n, typed.cap, token);
-  const addresses = await resolveAddresses(site, typed.friends.split(/[\s,，]+/).filter(Boolean));
+  const addresses = await resolveAddresses(site, splitList(typed.friends));
   const friends = addresses.filter((each) => !isSameAddress(each, user.address));
   const call = mutualOf(site).call("createClub", [token.address, cap, typed.name.trim(), friends]);
   const effect = `${t("Invites {count} friends. The invitations expire in 14 days.", { count: friends.length })} ${riskOf({ cap, token })}`;
@@ -95,7 +97,7 @@ export const giveNotice = (user: ConnectedAccount, { id, cap, token }: Club) =>
 export async function deposit(user: ConnectedAccount, club: Club, text: string): Promise<string> {
   const { token } = club;
   const label = t("Deposit");
-  const amount = parseAmount(text, club.token);
+  const amount = readAmount(text, club.token);
   const locked = t("Up to {cap} stays locked until 14 days after you give notice.", {
     cap: exactText(club.cap, token),
   });
@@ -111,7 +113,7 @@ export async function deposit(user: ConnectedAccount, club: Club, text: string):
 }
 
 export async function withdraw(user: ConnectedAccount, { id, token }: Club, text: string): Promise<string> {
-  const amount = parseAmount(text, token);
+  const amount = readAmount(text, token);
   return send(user, t("Withdraw"), "withdraw", [id, amount, user.address], {
     arrives: exactText(amount, token),
   });
@@ -134,7 +136,7 @@ export async function openClaim(
 }
 
 export async function vote(user: ConnectedAccount, { token }: Club, claim: OpenClaim, text: string): Promise<string> {
-  const amount = parseAmountOrZero(text, token) === 0n ? 0n : upTo(claim.asked, text, token);
+  const amount = readAmountOrZero(text, token) === 0n ? 0n : upTo(claim.asked, text, token);
   return send(user, t("Submit vote"), "vote", [claim.id, amount], {
     effect: t(
       "You vote for each member to pay {amount} to {claimant}. You pay the amount that the majority approves, up to {asked}.",

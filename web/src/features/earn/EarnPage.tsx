@@ -12,16 +12,7 @@ import { spend } from "../../chain/spend";
 import { useApi, useCachedQuery } from "../../chain/queries";
 import { AmountField, SelectField, Terms } from "../../ui/fields";
 import { Age, Pending, Section, Tabs } from "../../ui/parts";
-import {
-  amountText,
-  dayText,
-  durationText,
-  formatDecimal,
-  ifValid,
-  isSameAddress,
-  parseAmount,
-  percentText,
-} from "../../ui/text";
+import { amountText, dayText, durationText, formatDecimal, ifValid, isSameAddress, percentText } from "../../ui/text";
 import { ActionForm } from "../../chain/useAction";
 import { delegation, type Validator } from "./delegations";
 import { readStaking, type StakingView } from "./stakingView";
@@ -30,6 +21,7 @@ import { plural, t } from "../../ui/language";
 import { AccountName } from "../../account/AccountName";
 import { appLinks } from "../../chain/deployedApps";
 import { SpendableBalance, useSpendable } from "../../account/spendable";
+import { useTypedAmount } from "./useTypedAmount";
 
 const YEAR_DAYS = 365n;
 
@@ -182,12 +174,12 @@ function Nodes({ site, view: { nodes, nodePool } }: ViewProps) {
 
 function CosForm({ site, view }: ViewProps) {
   const { terms, pool, minimum, cooldownSeconds } = view.cos;
-  const typed = useSignal("");
+  const typed = useTypedAmount(site.cos);
   const spendable = useSpendable(site.cos);
   const chosen = useSignal("0");
   const term = terms[Number(chosen.value)] as LockPeriod;
-  const prepare = () => cosStake(site, view.cos, term, parseAmount(typed.value, site.cos));
-  const valid = ifValid(prepare);
+  const prepare = (wanted: bigint) => cosStake(site, view.cos, term, wanted);
+  const valid = ifValid(() => (typed.amount === undefined ? undefined : prepare(typed.amount)));
   const amount = valid?.amount ?? minimum;
   const stakeOf = ({ multiplierBps }: LockPeriod): Stake => ({ amount, weight: (amount * multiplierBps) / BPS });
   const yearly = (each: LockPeriod): bigint => YEAR_DAYS * dailyReward(pool, stakeOf(each));
@@ -196,12 +188,12 @@ function CosForm({ site, view }: ViewProps) {
     const rate = percentText((BPS * yearly(each)) / amount);
     return [`${each.index}`, t("{length}: {rate} APR", { length, rate })] as const;
   });
-  const action = async (): Promise<string> => (await spend(await requireAccount(), prepare())).label;
+  const action = async (): Promise<string> => (await spend(await requireAccount(), prepare(await typed.read()))).label;
   const wait = durationText(cooldownSeconds);
   return (
     <section class="panel" aria-label={t("Stake COS")}>
-      <ActionForm look="primary" clears={typed} label={valid?.label ?? t("Stake COS")} action={action}>
-        <AmountField label={t("COS to stake")} value={typed} unit={site.cos} {...spendable} />
+      <ActionForm look="primary" clears={typed.text} label={valid?.label ?? t("Stake COS")} action={action}>
+        <AmountField label={t("COS to stake")} value={typed.text} unit={site.cos} {...spendable} />
         <SelectField label={t("Lock period")} value={chosen} options={options} />
         <Terms
           of={{
@@ -231,23 +223,24 @@ function CosForm({ site, view }: ViewProps) {
 function DelegationForm({ site, view }: ViewProps) {
   const open = view.delegation.validators.filter(({ closed }) => !closed);
   const indexed = useApi<Validators>("/validators").value?.validators;
-  const typed = useSignal("");
+  const typed = useTypedAmount(site.cos);
   const spendable = useSpendable(site.cos);
   const chosen = useSignal("");
-  const spending = () => {
+  const spending = (amount: bigint) => {
     if (!open.some(({ address }) => address === chosen.value)) {
       throw new UserFacingError("NO_VALIDATOR", t("Choose a validator."));
     }
-    return delegation(site, chosen.value, parseAmount(typed.value, site.cos));
+    return delegation(site, chosen.value, amount);
   };
   const action = async (): Promise<string> => {
-    const wanted = spending();
+    const wanted = spending(await typed.read());
     return (await spend(await requireAccount(), wanted)).label;
   };
+  const valid = ifValid(() => (typed.amount === undefined ? undefined : spending(typed.amount)));
   const wait = durationText(view.delegation.unbondingSeconds);
   return (
     <section class="panel" aria-label={t("Delegate COS")}>
-      <ActionForm look="primary" clears={typed} label={ifValid(spending)?.label ?? t("Delegate COS")} action={action}>
+      <ActionForm look="primary" clears={typed.text} label={valid?.label ?? t("Delegate COS")} action={action}>
         <small>
           {plural(
             open.length,
@@ -275,7 +268,7 @@ function DelegationForm({ site, view }: ViewProps) {
               </label>
             ))}
         </div>
-        <AmountField label={t("COS to delegate")} value={typed} unit={site.cos} {...spendable} />
+        <AmountField label={t("COS to delegate")} value={typed.text} unit={site.cos} {...spendable} />
         <Terms of={{ [t("Slashing risk")]: percentText(2_000) }} />
       </ActionForm>
       <p class="muted">

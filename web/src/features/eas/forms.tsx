@@ -20,16 +20,17 @@ import { ActionForm } from "../../chain/useAction";
 import { dropped } from "./FileDrop";
 import { KINDS } from "./parts";
 import { forkWarning, revoke, writeAttestation, type AttestationDetails } from "./attestations";
+import { readTime } from "../../ui/typedValues";
 
 const useFile = () => useSignal<File | undefined>(undefined);
 const documentOf = async ({ value }: Signal<File | undefined>) => value && (await hashFile(value)).hash;
 
-/**
- * Returns the Unix time of a time of day on the selected date, in this device's time zone. Returns undefined if no date
- * is selected.
- */
-const secondsOf = ({ value }: Signal<string>, time: string) =>
-  value ? Date.parse(`${value}T${time}`) / 1_000 : undefined;
+/** Returns the Unix time at which the selected date starts in this device's time zone, or undefined if there is none. */
+const startOf = ({ value }: Signal<string>): number | undefined => (value ? readTime(value, "local") : undefined);
+
+/** Like `startOf`, for the last second of the date. */
+const endOf = ({ value }: Signal<string>): number | undefined =>
+  value ? readTime(`${value}T23:59:59`, "local") : undefined;
 
 /** Returns a function that creates an EAS attestation and then opens its page. */
 function useWriting() {
@@ -111,7 +112,7 @@ function NoticeForm({ user }: AccountProps) {
       kind: "notice",
       text,
       document: await documentOf(file),
-      validFrom: secondsOf(day, "00:00"),
+      validFrom: startOf(day),
     } as const;
     await write(user, { label, content, effect: t("Publishes “{text}” and the file’s hash permanently.", { text }) });
   };
@@ -141,7 +142,7 @@ function PersonalForm({ user, kind }: AccountProps & { readonly kind: Attestatio
     await write(user, {
       label: KINDS[kind],
       subject,
-      content: { kind, document: copy?.hash, expires: secondsOf(day, "23:59:59") },
+      content: { kind, document: copy?.hash, expires: endOf(day) },
       effect: t(
         "Saves {name} to this device and publishes its hash. Send that copy to the account below, because no other file will match the attestation.",
         { name: copy?.name },
@@ -189,7 +190,7 @@ export function PersonalActions({
     await write(user, {
       label,
       effect,
-      content: { kind: "consent", refersTo: uid, document, expires: secondsOf(day, "23:59:59") },
+      content: { kind: "consent", refersTo: uid, document, expires: endOf(day) },
     });
   };
   const revocation = (words: string, effect: string, attestations: readonly EasAttestation[]) => (

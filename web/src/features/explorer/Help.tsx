@@ -1,5 +1,4 @@
 import { useSignal } from "@preact/signals";
-import { parseUnits } from "ethers";
 import { GATEWAY } from "../../../../protocol/abi/gateway";
 import { ITEM_LOCKBOX } from "../../../../protocol/abi/itemLockbox";
 import { decodeDelivery, encodeDelivery } from "../../../../protocol/crosschain/delivery";
@@ -8,7 +7,7 @@ import { packMessage } from "../../../../protocol/api/indexedMessage";
 import { bridgeOf, gatewayOf } from "../../chain/bridge";
 import { callOn, type Call } from "../../chain/chain";
 import { server } from "../../chain/networkState";
-import { ServerError, ask } from "../../../../sdk/site/server";
+import { ask } from "../../../../sdk/site/server";
 import { currentSite } from "../../chain/currentSite";
 import { nativeTokenOf, type Site } from "../../chain/site";
 import { SpendableBalance } from "../../account/spendable";
@@ -19,11 +18,9 @@ import { itemTransferOf } from "./itemTransfer";
 
 export type Remedy = "deliver" | "acknowledge" | "topUp" | "retry" | "reclaim";
 
-/**
- * Matches a valid fee amount. A lane stores fees in units of one million wei, so an amount can have at most twelve
- * decimals.
- */
-const AMOUNT = /^\d{1,7}(\.\d{1,12})?$/;
+/** A lane stores fees in units of one million wei, so a fee has at most twelve decimals. */
+const FEE_DECIMALS = 12;
+const FEE_UNIT_WEI = 1_000_000n;
 
 const MESSAGES: Readonly<Record<Remedy, readonly [button: string, explanation: string]>> = {
   deliver: [
@@ -65,9 +62,10 @@ export function Help({ remedy, message }: { readonly remedy: Remedy; readonly me
       return callOn(chain, gatewayOf(chain).retry(BigInt(source), packMessage(message)));
     }
     if (remedy === "topUp") {
-      if (!AMOUNT.test(amount.value.trim())) throw new ServerError("NOT_A_FEE");
       const chain = site.chain(source);
-      return callOn(chain, gatewayOf(chain).topUp(id, parseUnits(amount.value.trim(), 18)));
+      const { readAmount } = await import("../../ui/typedAmount");
+      const fee = readAmount(amount.value, { symbol: chain.nativeSymbol, decimals: FEE_DECIMALS });
+      return callOn(chain, gatewayOf(chain).topUp(id, fee * FEE_UNIT_WEI));
     }
     const { chainId, data } = await ask<DeliveryCall>(server, `/api/messages/${id}/delivery?payout=${account}`);
     // Re-encode the call, so that the indexer cannot make the wallet sign anything but a delivery that pays the user.

@@ -8,6 +8,7 @@ import { useApi } from "../../chain/queries";
 import { t } from "../../ui/language";
 import { limitLength } from "../../ui/longText";
 import { pathOf } from "./known";
+import { cleanText } from "../../../../protocol/input/text";
 
 const TYPING_MS = 250;
 const SUGGESTED = 6;
@@ -24,7 +25,7 @@ export const searchPath = (text: string): string => `/search?q=${encodeURICompon
 export function pagesOf(text: string, matches: readonly Match[], games: readonly HostedGame[] = []): readonly Found[] {
   const pages = games.map(({ path, manifest }) => ({ href: `/play/${path}`, label: localize(manifest).name }));
   return [
-    ...pages.filter(({ label }) => label.toLowerCase().includes(text.toLowerCase())),
+    ...pages.filter(({ label }) => cleanText(label).toLowerCase().includes(text.toLowerCase())),
     ...matches.map(({ kind, id, label }) => ({ href: pathOf(kind, id), label })),
   ];
 }
@@ -78,7 +79,7 @@ export function Search() {
   const submit = (event: Event): void => {
     event.preventDefault();
     suggest("");
-    route(`/explorer${searchPath(field.current?.value.trim() ?? "")}`);
+    route(`/explorer${searchPath(cleanText(field.current?.value ?? ""))}`);
   };
   const step = (event: KeyboardEvent): void => {
     if (event.key === "Escape") suggest("");
@@ -101,7 +102,7 @@ export function Search() {
         placeholder={t("Address, hash or name")}
         onInput={({ currentTarget }) => {
           limitLength(currentTarget, MAX_LENGTH);
-          suggest(currentTarget.validity.valid ? currentTarget.value.trim() : "", TYPING_MS);
+          suggest(currentTarget.validity.valid ? cleanText(currentTarget.value) : "", TYPING_MS);
         }}
       />
       <button onClick={(event) => isFolded && open(event)}>{t("Search")}</button>

@@ -69,11 +69,12 @@ function Add({ chat }: ChatProps) {
   const add = async (): Promise<void> => {
     const site = currentSite.value;
     const { resolveAccount } = await import("../../chain/receiver");
-    const text = typed.value.trim();
-    if (site === undefined && !/^0x[0-9a-f]{40}$/i.test(text)) {
+    const { looksLikeAddress, readAddress } = await import("../../ui/typedAddress");
+    const text = typed.value;
+    if (site === undefined && !looksLikeAddress(text)) {
       throw new UserFacingError("NO_SITE", t("This site only offers games."));
     }
-    await chat.befriend(site === undefined ? text : (await resolveAccount(site, text)).address);
+    await chat.befriend(site === undefined ? readAddress(text) : (await resolveAccount(site, text)).address);
   };
   return (
     <ActionForm look="primary" clears={typed} label={t("Add friend")} action={explained(add)}>

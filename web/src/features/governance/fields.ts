@@ -1,18 +1,13 @@
-import { getAddress, isAddress } from "ethers";
+import { getAddress } from "ethers";
 import { UserFacingError } from "../../ui/userFacingError";
 import { resolveAccount } from "../../chain/receiver";
 import type { Site } from "../../chain/site";
 import { t } from "../../ui/language";
-import {
-  DAY_SECONDS,
-  durationText,
-  exactText,
-  isSameAddress,
-  momentText,
-  parseAmount,
-  parseAmountOrZero,
-  percentText,
-} from "../../ui/text";
+import { DAY_SECONDS, durationText, exactText, isSameAddress, momentText, percentText } from "../../ui/text";
+import { cleanText } from "../../../../protocol/input/text";
+import { looksLikeAddress, readAddress } from "../../ui/typedAddress";
+import { readAnyAmount } from "../../ui/typedAmount";
+import { readDays, readId, readPercent, readTime } from "../../ui/typedValues";
 
 /** Timestamps from this value on (Unix seconds, the year 5138) are displayed as "forever". */
 const NEVER = 10n ** 11n;
@@ -30,20 +25,12 @@ interface Kind {
   readonly options?: () => readonly (readonly [value: string, text: string])[];
 }
 
-function matching(typed: string, pattern: RegExp, remedy: string): string {
-  if (pattern.test(typed)) return typed;
-  throw new UserFacingError("BAD_VALUE", remedy);
-}
-
-/** Like `parseAmount`, but also accepts 0. */
-const units = (typed: string, decimals: number): bigint =>
-  (typed === "" ? parseAmount : parseAmountOrZero)(typed, { symbol: "", decimals });
-const whole: Kind = { text: String, parse: (typed) => matching(typed, /^\d{1,9}$/, t("Enter a whole number.")) };
-const percent: Kind = {
-  text: (value) => percentText(BigInt(value)),
-  parse: (typed) => units(typed.replace(/ *%$/, ""), 2),
+const whole: Kind = { text: String, parse: readId };
+const percent: Kind = { text: (value) => percentText(BigInt(value)), parse: readPercent };
+const cos: Kind = {
+  text: (value, site) => exactText(BigInt(value), site.cos),
+  parse: (typed, site) => readAnyAmount(typed, site.cos),
 };
-const cos: Kind = { text: (value, site) => exactText(BigInt(value), site.cos), parse: (typed) => units(typed, 18) };
 const flag: Kind = {
   text: (value) => (value === "true" ? t("yes") : t("no")),
   parse: (typed) => typed === "true",
@@ -52,16 +39,11 @@ const flag: Kind = {
 const vesting: Kind = {
   text: (value) =>
     value === "0" ? t("paid immediately") : t("vesting over {time}", { time: durationText(BigInt(value)) }),
-  parse: (typed, site) => BigInt(`${whole.parse(typed || "0", site)}`) * DAY_SECONDS,
+  parse: (typed) => (cleanText(typed) === "" ? 0n : readDays(typed) * DAY_SECONDS),
 };
 const time: Kind = {
   text: (value) => (value === "0" ? "–" : BigInt(value) >= NEVER ? t("forever") : momentText(BigInt(value))),
-  parse: (typed) =>
-    typed === ""
-      ? 0
-      : Date.parse(
-          matching(typed, /^2\d{3}-(0[1-9]|1[0-2])-(0[1-9]|[12]\d|3[01])$/, t("Enter a date such as 2030-01-31.")),
-        ) / 1_000,
+  parse: (typed) => (cleanText(typed) === "" ? 0 : readTime(typed, "UTC")),
 };
 /** An account argument. The full address is always displayed, because names and truncated addresses can be spoofed. */
 const account: Kind = {
@@ -70,12 +52,15 @@ const account: Kind = {
     return name === undefined ? getAddress(value) : `${name} (${getAddress(value)})`;
   },
   parse: async (typed, site) =>
-    typed.startsWith("0x") && isAddress(typed) ? typed : (await resolveAccount(site, typed)).address,
+    looksLikeAddress(typed) ? readAddress(typed) : (await resolveAccount(site, typed)).address,
 };
 const token: Kind = { ...account, text: (value, site) => site.listedAt(value)?.symbol ?? getAddress(value) };
 const text: Kind = {
   text: (value) => `“${value.replace(/\p{C}/gu, " ")}”`,
-  parse: (typed) => matching(typed, /^.{1,200}$/, t("Enter a purpose of up to 200 characters.")),
+  parse(typed) {
+    if (/^.{1,200}$/.test(typed)) return typed;
+    throw new UserFacingError("BAD_VALUE", t("Enter a purpose of up to 200 characters."));
+  },
 };
 
 /** The form label and type of each argument in `ACTIONS`, keyed by argument name. */

@@ -10,7 +10,8 @@ import { useCachedQuery } from "../../chain/queries";
 import { AmountField, SelectField, Terms } from "../../ui/fields";
 import { t } from "../../ui/language";
 import { Age, Empty, Skeleton } from "../../ui/parts";
-import { amountTextUp, parseAmount } from "../../ui/text";
+import { amountTextUp } from "../../ui/text";
+import { readAmount } from "../../ui/typedAmount";
 import { ActionForm } from "../../chain/useAction";
 import { itemsOf, type ItemBalance } from "../wallet/assets";
 import { bridgeItem, itemFee } from "./itemBridgeTransfer";
@@ -62,7 +63,7 @@ function Choice({
   const item = items.find(({ id }) => id === chosen.value);
   const action = async (): Promise<void> => {
     if (item === undefined) throw new UserFacingError("NO_ITEM", t("Choose an item."));
-    const amount = parseAmount(typed.value, item);
+    const amount = readAmount(typed.value, item);
     const account = await receiver.resolve();
     requireBalance(item.free, amount, item, route.from.name);
     await bridgeItem(payingTo(user, account), {

@@ -16,7 +16,8 @@ import { useCachedQuery } from "../../chain/queries";
 import { AmountField, Terms } from "../../ui/fields";
 import { t } from "../../ui/language";
 import { Pending } from "../../ui/parts";
-import { durationText, exactAmount, momentText, parseAmountOrZero } from "../../ui/text";
+import { durationText, exactAmount, momentText } from "../../ui/text";
+import { readAmountOrZero } from "../../ui/typedAmount";
 import { ActionForm, Failure } from "../../chain/useAction";
 import { PROVIDER_NAMES, askIdentity, finishLogin, prove, rethrow, visitProvider, wayBack } from "./identity";
 
@@ -143,7 +144,7 @@ function ByKey({ request: { game, query, origin, key, budget: asked } }: { reado
   const logIn = async (): Promise<void> => {
     if (user === undefined) return void (await requireAccount());
     const { site, review } = user;
-    const budget = parseAmountOrZero(typed.value, nativeToken());
+    const budget = readAmountOrZero(typed.value, nativeToken());
     const expiry = key === null ? 0n : await after(site.server, GAME_KEY_SECONDS);
     if (budget > 0n) {
       await review({

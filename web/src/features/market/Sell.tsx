@@ -3,7 +3,7 @@ import { nativeToken } from "../../chain/networkState";
 import { DecimalField } from "../../ui/fields";
 import { t } from "../../ui/language";
 import { showSheet } from "../../ui/Sheet";
-import { parseAmount } from "../../ui/text";
+import { readAmount } from "../../ui/typedAmount";
 import { ActionForm } from "../../chain/useAction";
 
 /** Button that prompts for an item's price and passes it to `sell`. */
@@ -14,12 +14,12 @@ export function Sell({ name, sell }: { readonly name: string; readonly sell: (pr
       <ActionForm
         look="primary"
         label={t("Continue")}
-        action={async () => void (parseAmount(typed.value, nativeToken()) && done())}
+        action={async () => void (readAmount(typed.value, nativeToken()) && done())}
       >
         <DecimalField label={t("Price in {symbol}", nativeToken())} value={typed} />
       </ActionForm>
     ));
-    await sell(parseAmount(typed.value, nativeToken()));
+    await sell(readAmount(typed.value, nativeToken()));
     return t("{name} listed for sale", { name });
   };
   return <ActionForm label={t("Sell")} action={action} />;

@@ -5,7 +5,8 @@ import { MINUTE_MS, useCachedQuery } from "../../chain/queries";
 import { AmountField, Terms } from "../../ui/fields";
 import { t } from "../../ui/language";
 import { Age, Empty, Row, Section, Skeleton } from "../../ui/parts";
-import { DAY_SECONDS, amountText, momentText, parseAmount } from "../../ui/text";
+import { DAY_SECONDS, amountText, momentText } from "../../ui/text";
+import { readAmount } from "../../ui/typedAmount";
 import { ActionForm } from "../../chain/useAction";
 import { claim, collect, lock, maxMined, readMinings, unlock, type Mining } from "./mining";
 import { PayTabs, WashNote } from "./parts";
@@ -69,7 +70,7 @@ function Campaign({ user, mining }: AccountProps & { readonly mining: Mining }) 
       <ActionForm
         clears={typed}
         label={t("Lock {amount}", { amount: symbol })}
-        action={async () => lock(user, token, parseAmount(typed.value, token))}
+        action={async () => lock(user, token, readAmount(typed.value, token))}
       >
         <AmountField label={t("{symbol} to lock", { symbol })} value={typed} unit={token} {...spendable} />
       </ActionForm>

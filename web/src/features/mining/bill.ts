@@ -9,8 +9,10 @@ import type { Site } from "../../chain/site";
 import { spend } from "../../chain/spend";
 import type { ConnectedAccount } from "../../chain/transact";
 import { t } from "../../ui/language";
-import { amountText, exactAmount, exactText, ifValid, isSameAddress, parseAmount } from "../../ui/text";
+import { amountText, exactAmount, exactText, ifValid, isSameAddress } from "../../ui/text";
+import { readAmount } from "../../ui/typedAmount";
 import { miningOn, maxMined, readMinings, type Mining } from "./mining";
+import { cleanText } from "../../../../protocol/input/text";
 
 /** The contents of a payment link. A link has no name or free text, because anyone can create one. */
 export interface Bill {
@@ -23,7 +25,7 @@ export interface Bill {
 }
 
 export function parsePayment(site: Site, text: string): bigint {
-  const amount = parseAmount(text, site.cos);
+  const amount = readAmount(text, site.cos);
   if (amount > MAX_PAYMENT) throw new UserFacingError("BAD_AMOUNT", t("That is more than the total supply of COS."));
   return amount;
 }
@@ -33,7 +35,7 @@ export function parsePayment(site: Site, text: string): bigint {
  * the shop's reusable link, where the payer chooses the amount.
  */
 export function newBill(site: Site, typed: string, token: string): string {
-  const amount = typed.trim() && exactAmount(parsePayment(site, typed), site.cos);
+  const amount = cleanText(typed) && exactAmount(parsePayment(site, typed), site.cos);
   return `${new URLSearchParams({ ...(amount && { amount, bill: hexlify(randomBytes(BILL_BYTES)) }), ...(token && { token }) })}`;
 }
 

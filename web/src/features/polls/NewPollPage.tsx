@@ -6,6 +6,7 @@ import { t } from "../../ui/language";
 import { ActionForm } from "../../chain/useAction";
 import { Secrecy } from "./parts";
 import { createPoll } from "./polls";
+import { splitList } from "../../ui/splitList";
 
 /**
  * Page for creating a poll. The URL parameter `members` prefills the member list. If the parameter `team` is set, the
@@ -22,7 +23,7 @@ function NewPoll({ user }: AccountProps) {
     const pollId = await createPoll(user, {
       question: question.value,
       choices: choices.value.split("\n").filter((line) => line.trim() !== ""),
-      members: members.value.split(/[\s,，]+/).filter(Boolean),
+      members: splitList(members.value),
     });
     // A failure is only logged, because members also see the poll in their own lists.
     if (query.team) tellTeam(query.team, `${location.origin}/polls/${pollId}`).catch(console.warn);

@@ -13,7 +13,8 @@ import { AmountField, SelectField, Terms } from "../../ui/fields";
 import { Icon } from "../../ui/Icon";
 import { t } from "../../ui/language";
 import { Age } from "../../ui/parts";
-import { amountText, exactAmount, ifValid, parseAmount, percentText } from "../../ui/text";
+import { amountText, exactAmount, ifValid, percentText } from "../../ui/text";
+import { readAmount } from "../../ui/typedAmount";
 import { ActionForm } from "../../chain/useAction";
 import { routesOf } from "../wallet/bridge/progress";
 import { offerFor, swap, warningOf, type Offer } from "./swap";
@@ -64,7 +65,7 @@ function SwapForm({ user, from, to }: AccountProps & Pick<Offer, "from" | "to">)
   const slippage = useSignal("50");
   const place = useSignal(site.home.name);
   const spendable = useSpendable(from);
-  const amount = ifValid(() => parseAmount(typed.value, from));
+  const amount = ifValid(() => readAmount(typed.value, from));
   const read = async (): Promise<{ readonly offer?: Offer; readonly problem?: string }> => {
     try {
       return amount === undefined ? {} : { offer: await offerFor(site, from, to, amount) };
@@ -78,7 +79,7 @@ function SwapForm({ user, from, to }: AccountProps & Pick<Offer, "from" | "to">)
   const remoteChains = routesOf(site).flatMap((route) => (route.from === to ? [route.to.chain.name] : []));
   const label = t("Swap {what} for {to}", { what: amount ? amountText(amount, from) : from.symbol, to: to.symbol });
   const action = async (): Promise<string> => {
-    const shown = offer ?? (await offerFor(site, from, to, parseAmount(typed.value, from)));
+    const shown = offer ?? (await offerFor(site, from, to, readAmount(typed.value, from)));
     const before = await balanceOf(to, address);
     const target = place.value;
     const minOut = await swap(user, shown, BigInt(slippage.value));

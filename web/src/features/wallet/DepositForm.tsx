@@ -7,7 +7,8 @@ import { balanceOf } from "../../chain/spend";
 import { useCachedQuery } from "../../chain/queries";
 import { AmountField, Terms } from "../../ui/fields";
 import { Age } from "../../ui/parts";
-import { amountText, amountTextUp, ifValid, parseAmount } from "../../ui/text";
+import { amountText, amountTextUp, ifValid } from "../../ui/text";
+import { readAmount } from "../../ui/typedAmount";
 import { ActionForm } from "../../chain/useAction";
 import { checkTokenDeposit, depositLimitText } from "../../chain/depositRoom";
 import { depositFee } from "../../chain/layer2";
@@ -38,12 +39,12 @@ export function DepositForm({ user, token, receiver = user.address }: DepositPro
   const query = useCachedQuery(`deposit ${token.address} ${address}`, read, { topics: [address] });
   const [fee, held = undefined, gasPrice = "0", limit = undefined] = query.value ?? [];
   const reserved = token.asset === 0 ? (fee ?? 0n) + RESERVED_GAS * BigInt(gasPrice) : 0n;
-  const amount = ifValid(() => amountText(parseAmount(typed.value, token), token));
+  const amount = ifValid(() => amountText(readAmount(typed.value, token), token));
   const what = amount ?? token.symbol;
   const label = t("Deposit {what}", { what });
   const action = async (): Promise<string> => {
     if (fee === undefined) throw new UserFacingError("NO_QUOTE", t("The fee is still loading. Try again in a moment."));
-    const wanted = parseAmount(typed.value, token);
+    const wanted = readAmount(typed.value, token);
     if (token.asset === 0 && held !== undefined && wanted <= held && wanted + fee > held) {
       throw new UserFacingError(
         "TOO_LITTLE",

@@ -6,7 +6,8 @@ import { requireBalance } from "../../chain/transact";
 import { AccountField, useTypedAccount } from "../../account/AccountField";
 import { AmountField, SelectField } from "../../ui/fields";
 import { Age, Empty, Skeleton } from "../../ui/parts";
-import { amountText, ifValid, parseAmount, shortHex, withoutDust } from "../../ui/text";
+import { amountText, ifValid, shortHex, withoutDust } from "../../ui/text";
+import { readAmount } from "../../ui/typedAmount";
 import { ActionForm } from "../../chain/useAction";
 import type { Token } from "../../chain/site";
 import type { WalletAsset } from "./assets";
@@ -42,11 +43,11 @@ function Send({ user }: AccountProps) {
     );
   }
   const { symbol, place, free, amount: all } = asset;
-  const what = ifValid(() => amountText(parseAmount(typed.value, asset), asset)) ?? symbol;
+  const what = ifValid(() => amountText(readAmount(typed.value, asset), asset)) ?? symbol;
   const action = async (): Promise<string> => {
     const account = await receiver.resolve();
     const to = account.address;
-    const amount = parseAmount(typed.value, asset);
+    const amount = readAmount(typed.value, asset);
     if (to === user.address) throw new UserFacingError("NOT_A_RECEIVER", t("That is your own address."));
     if (asset.isItem) requireBalance(all, amount, asset, place);
     await asset.send(payingTo(user, account), to, amount === free ? "all" : amount);

@@ -8,7 +8,8 @@ import { AccountField, useTypedAccount } from "../../account/AccountField";
 import { useCachedQuery } from "../../chain/queries";
 import { AmountField, Terms } from "../../ui/fields";
 import { Age } from "../../ui/parts";
-import { amountText, ifValid, parseAmount } from "../../ui/text";
+import { amountText, ifValid } from "../../ui/text";
+import { readAmount } from "../../ui/typedAmount";
 import { ActionForm } from "../../chain/useAction";
 import { withdraw, withdrawalTerms, forceWithdrawal, maxInstantWithdrawal } from "./withdrawals";
 import { accountsOf, balancesIn, totalOf } from "../../chain/layer2";
@@ -30,14 +31,14 @@ export function WithdrawForm({ user, token }: AccountProps & { readonly token: T
   const read = () => Promise.all([accountsOf(site, address), maxInstantWithdrawal(site)]);
   const query = useCachedQuery(`withdraw ${address}`, read, { topics: [address] });
   const [accounts, max = 0n] = query.value ?? [];
-  const amount = ifValid(() => parseAmount(typed.value, token));
+  const amount = ifValid(() => readAmount(typed.value, token));
   const terms = accounts && amount !== undefined ? withdrawalTerms(site, token, [amount], max) : undefined;
   const what = amount === undefined ? token.symbol : amountText(amount, token);
   const label = t("Withdraw {what}", { what });
   const chain = site.home.name;
   const hasWallet = remembered.value?.wallet !== undefined;
   const action = async (): Promise<string> => {
-    const wanted = parseAmount(typed.value, token);
+    const wanted = readAmount(typed.value, token);
     const to = await receiver.resolve();
     await withdraw(payingTo(user, to), token, wanted, to.address);
     if (location.pathname.startsWith("/wallet")) route("/wallet");

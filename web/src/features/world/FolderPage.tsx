@@ -5,6 +5,8 @@ import { t } from "../../ui/language";
 import { keyOf, parseCell } from "./land/grid";
 import { World } from "./world";
 import { WorldView } from "./WorldView";
+import { cleanText } from "../../../../protocol/input/text";
+import { splitList } from "../../ui/splitList";
 
 /*
  * The standalone page at `world.html#servers=https://one,https://other&at=x,y`. It only lets users visit the world and
@@ -19,7 +21,7 @@ const REFRESH_MS = 61_000;
  * entry is not an HTTP or HTTPS URL.
  */
 function originsIn(text: string): readonly string[] {
-  const given = text.split(/[\s,]+/).filter(Boolean);
+  const given = splitList(cleanText(text));
   if (!given.every((each) => /^https?:\/\//.test(each))) return [];
   try {
     return given.map((each) => new URL(each).origin);

@@ -7,6 +7,7 @@ import { ActionForm } from "../../../chain/useAction";
 import { Staleness } from "../parts";
 import { rich, t } from "../../../ui/language";
 import { shorten } from "../../../../../protocol/shorten";
+import { cleanText } from "../../../../../protocol/input/text";
 
 const SHOWN_CHARACTERS = 20_000;
 
@@ -76,7 +77,7 @@ function Route({ path, summary, parameters }: Operation & { readonly path: strin
               <input
                 required={required}
                 onInput={({ currentTarget }) => {
-                  values.value = { ...values.value, [name]: currentTarget.value.trim() };
+                  values.value = { ...values.value, [name]: cleanText(currentTarget.value) };
                 }}
               />
             </label>

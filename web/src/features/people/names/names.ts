@@ -9,6 +9,7 @@ import { t } from "../../../ui/language";
 import { UserFacingError } from "../../../ui/userFacingError";
 import type { Site } from "../../../chain/site";
 import type { NameResolver } from "../../../chain/webApps";
+import { cleanText } from "../../../../../protocol/input/text";
 
 const FAULTS = {
   length: t("Names must be 3 to 32 characters long."),
@@ -79,7 +80,7 @@ function parseRecipient(text: string): string {
 }
 
 export const NAME_RESOLVER: NameResolver = {
-  parse: (text) => (meansAddress(text.trim()) ? undefined : parseRecipient(text)),
+  parse: (text) => (meansAddress(cleanText(text)) ? undefined : parseRecipient(text)),
   ownerOf: holderOfName,
   warningFor: likenessOf,
 };

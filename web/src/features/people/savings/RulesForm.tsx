@@ -3,7 +3,8 @@ import { useMemo } from "preact/hooks";
 import { nativeTokenOf, type Site } from "../../../chain/site";
 import { AccountField, useTypedAccount } from "../../../account/AccountField";
 import { SelectField, TextField } from "../../../ui/fields";
-import { exactAmount, parseAmountOrZero } from "../../../ui/text";
+import { exactAmount } from "../../../ui/text";
+import { readAmountOrZero } from "../../../ui/typedAmount";
 import { ActionForm } from "../../../chain/useAction";
 import { exactDuration, type Change } from "./joint";
 import type { Savings } from "./savings";
@@ -47,7 +48,7 @@ export function RulesForm({ site, of, label, submit }: RulesProps) {
       partners: addresses,
       delaySeconds: Number(delay.value),
       idleSeconds: Number(idle.value),
-      allowances: allowances.map(({ token, typed }) => ({ token, perDay: parseAmountOrZero(typed.value, token) })),
+      allowances: allowances.map(({ token, typed }) => ({ token, perDay: readAmountOrZero(typed.value, token) })),
     });
   };
   return (

@@ -10,7 +10,8 @@ import { balanceOf } from "../../../chain/spend";
 import { requireFunds, transact } from "../../../chain/transact";
 import { AccountField, useTypedAccount } from "../../../account/AccountField";
 import { AmountField, DayField, SelectField, TextField } from "../../../ui/fields";
-import { amountText, dayText, parseAmount } from "../../../ui/text";
+import { amountText, dayText } from "../../../ui/text";
+import { readAmount } from "../../../ui/typedAmount";
 import { ActionForm } from "../../../chain/useAction";
 import { queryOf, stepsOf, type Change } from "./joint";
 import { ONCE, callOf, goingAlone, paying, type Timing } from "./scheduledTxs";
@@ -19,6 +20,7 @@ import { moduleOf, type Holding, type Savings } from "./savings";
 import { requireKeys } from "./setUp";
 import { t } from "../../../ui/language";
 import { useSpendable } from "../../../account/spendable";
+import { readQuantity, readTime } from "../../../ui/typedValues";
 
 /**
  * How far ahead of the inactivity deadline the calendar reminder is set. After that deadline, recovery partners can
@@ -97,7 +99,7 @@ function PutIn({ user, savings }: SavingsProps) {
   const { site, address } = user;
   const { held, max: all = 0n } = useSpendable(token) ?? {};
   const action = async (): Promise<string> => {
-    const amount = parseAmount(typed.value, token);
+    const amount = readAmount(typed.value, token);
     const to = savings.safe;
     await requireFunds({ token, amount, held: await balanceOf(token, address) }, user.fund);
     const label = t("Deposit {amount}", { amount: amountText(amount, token) });
@@ -117,15 +119,16 @@ function PutIn({ user, savings }: SavingsProps) {
 }
 
 function timingOf(day: string, every: string, times: string): Timing {
-  const notBefore = day === "" ? 0 : Date.parse(`${day}T00:00`) / 1_000;
+  const notBefore = day === "" ? 0 : readTime(day, "local");
   if (!(notBefore >= 0 && notBefore < 2 ** 33)) {
     throw new UserFacingError("BAD_DAY", t("Enter a date in this century."));
   }
   if (every === "") return { ...ONCE, notBefore };
-  if (!/^[1-9]\d{0,3}$/.test(times.trim())) {
+  const runs = Number(readQuantity(times));
+  if (runs < 1 || runs > 9_999) {
     throw new UserFacingError("BAD_RUNS", t("Enter a number of payments from 1 to 9999."));
   }
-  return { notBefore, everySeconds: Number(every), runs: Number(times) };
+  return { notBefore, everySeconds: Number(every), runs };
 }
 
 function Pay(props: SavingsProps) {
@@ -139,13 +142,13 @@ function Pay(props: SavingsProps) {
   const times = useSignal("12");
   const action = async (): Promise<string> => {
     const account = await receiver.resolve();
-    const amount = parseAmount(typed.value, token);
+    const amount = readAmount(typed.value, token);
     const timing = timingOf(day.value, every.value, times.value);
     const payment = await paying(user.site, savings, { token, to: account.address, amount }, timing);
     return (await transact(payingTo(user, account), payment)).label;
   };
   const together = async (): Promise<void> =>
-    propose({ payment: { token, amount: parseAmount(typed.value, token), to: (await receiver.resolve()).address } });
+    propose({ payment: { token, amount: readAmount(typed.value, token), to: (await receiver.resolve()).address } });
   const repeats = [["", t("Never")] as const, ...durations([DAY, 7 * DAY, 30 * DAY])];
   return (
     <Folded title={t("Pay or withdraw")}>

@@ -14,7 +14,8 @@ import { useCachedQuery } from "../../../chain/queries";
 import { AmountField, SelectField, Terms } from "../../../ui/fields";
 import { Icon } from "../../../ui/Icon";
 import { Age } from "../../../ui/parts";
-import { amountText, amountTextUp, durationText, ifValid, parseAmount } from "../../../ui/text";
+import { amountText, amountTextUp, durationText, ifValid } from "../../../ui/text";
+import { readAmount } from "../../../ui/typedAmount";
 import { ActionForm } from "../../../chain/useAction";
 import { checkBridgeTransfer, bridgeToken, quote, type BridgeTransfer } from "./bridgeTransfer";
 import { routesOf, type Route } from "./progress";
@@ -135,7 +136,7 @@ function BridgeForm({ user, route, name }: AccountProps & { readonly route: Rout
     if (quoted === undefined) {
       throw new UserFacingError("NO_QUOTE", t("The fee is still loading. Try again in a moment."));
     }
-    return { ...route, receiver: target, amount: parseAmount(typed.value, from), ...quoted };
+    return { ...route, receiver: target, amount: readAmount(typed.value, from), ...quoted };
   };
   const valid = ifValid(() => receiver.account && transfer(receiver.account));
   const trial = ["trial", name, address, valid?.receiver, valid?.amount, valid?.fee].join();

@@ -17,6 +17,7 @@ import { ActionForm } from "../../../chain/useAction";
 import { blockText, filesOf, stageOf, statementOf, subjectName, useFiles } from "./arbitration";
 import { ComplaintsFrame, StageBadge, type Arbitration } from "./parts";
 import { SpendableBalance } from "../../../account/spendable";
+import { cleanText } from "../../../../../protocol/input/text";
 
 /**
  * Page with the form for filing a complaint or an appeal, and the list of all complaints. The URL parameter `subject`
@@ -44,7 +45,7 @@ export function ComplaintsPage() {
 function ComplaintForm({ site, rules, given }: Arbitration & { readonly given: string }) {
   const typed = useSignal(given);
   const reason = useSignal("");
-  const subject = parseSubject(typed.value.trim());
+  const subject = parseSubject(cleanText(typed.value));
   const { value: until = 0 } = useCachedQuery(
     `blocked ${subject}`,
     async () => (subject === undefined ? 0 : Number(await filesOf(site).read("blockedUntil", [subject]))),

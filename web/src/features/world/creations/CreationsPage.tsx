@@ -17,7 +17,8 @@ import { Icon } from "../../../ui/Icon";
 import { t } from "../../../ui/language";
 import { Age, Empty, Section, Skeleton } from "../../../ui/parts";
 import { showSheet } from "../../../ui/Sheet";
-import { amountText, isSameAddress, parseAmount } from "../../../ui/text";
+import { amountText, isSameAddress } from "../../../ui/text";
+import { readAmount } from "../../../ui/typedAmount";
 import { ActionForm } from "../../../chain/useAction";
 import { MarketTabs } from "../../market/MarketTabs";
 import { buyCreation, worldOf } from "../contracts";
@@ -221,12 +222,12 @@ function Price({ site, listed: { id, price } }: { readonly site: Site; readonly 
       <ActionForm
         look="primary"
         label={t("Continue")}
-        action={async () => void (parseAmount(typed.value, site.cos) && done())}
+        action={async () => void (readAmount(typed.value, site.cos) && done())}
       >
         <DecimalField label={t("Price in COS")} value={typed} />
       </ActionForm>
     ));
-    const wanted = parseAmount(typed.value, site.cos);
+    const wanted = readAmount(typed.value, site.cos);
     return set(t("Sell for {price}", { price: amountText(wanted, site.cos) }), wanted);
   };
   return (

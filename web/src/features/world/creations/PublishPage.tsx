@@ -7,13 +7,14 @@ import { UserFacingError } from "../../../ui/userFacingError";
 import { useCachedQuery } from "../../../chain/queries";
 import { CheckField, SelectField, TextField } from "../../../ui/fields";
 import { t } from "../../../ui/language";
-import { parseAmount } from "../../../ui/text";
+import { readAmount } from "../../../ui/typedAmount";
 import { ActionForm, Failure, useAction } from "../../../chain/useAction";
 import { MODEL_FILES, importModel, type ImportedModel } from "../models/importModel";
 import { readModels } from "../models/readModels";
 import { pictureOf } from "../view/picture";
 import { keepFiles, limitsOf, publishCreation, sendFiles, unsentOf } from "./publishCreation";
 import { KINDS } from "./CreationsPage";
+import { readQuantity } from "../../../ui/typedValues";
 
 const HINTS = {
   model: t("Buyers can place this model when they build."),
@@ -107,7 +108,8 @@ function Form({ user }: AccountProps) {
     if (title === "" || title.length > SCENE_LIMITS.name || description.value.length > SCENE_LIMITS.description) {
       reject(t("Enter a name of up to {name} characters and a description of up to {description}.", SCENE_LIMITS));
     }
-    if (!/^[1-9]\d{0,11}$/.test(cap.value.trim())) reject(t("Enter a quantity, such as 100."));
+    const supply = readQuantity(cap.value);
+    if (supply < 1n || supply >= 10n ** 12n) reject(t("Enter a quantity, such as 100."));
     if (own) readModels([{ bytes: own.bytes }], limitsOf(kind));
     await publishCreation(user, {
       kind,
@@ -116,10 +118,10 @@ function Form({ user }: AccountProps) {
       model: own?.bytes,
       picture: own?.picture,
       isLocked: kind === "model" && isLocked.value,
-      cap: BigInt(cap.value),
+      cap: supply,
       bound: bound.value,
       royaltyBps: Number(royalty.value),
-      price: parseAmount(price.value, user.site.cos),
+      price: readAmount(price.value, user.site.cos),
     });
     route("/world/creations");
   };

@@ -6,6 +6,9 @@ import { MAGIC } from "./drawGlb";
 import { MAX_JSON_BYTES } from "./glb";
 import type { Limits } from "./readModels";
 import { shorten } from "../../../../../protocol/shorten";
+import { decodeText } from "../../../../../protocol/input/decodeText";
+import { requireDecoded } from "../../../../../protocol/input/text";
+import { explainingInput } from "../../../ui/inputMessages";
 
 /*
  * Converts the files that a maker chooses into the one format that visitors download: a GLB file that contains everything
@@ -60,14 +63,26 @@ export async function importModel(files: readonly File[], { BYTES }: Pick<Limits
   }
 }
 
+const requireUtf8 = (text: string): string => explainingInput("NOT_UTF8", () => requireDecoded(text));
+
+function parseGltf(bytes: Uint8Array): GLTF.IGLTF {
+  const text = decodeText(bytes);
+  try {
+    return JSON.parse(text);
+  } catch (error) {
+    // In another encoding, a part of a character can look like a backslash.
+    if (/^[\s\0]*\{/.test(text)) requireUtf8(text);
+    throw error;
+  }
+}
+
 /** Splits a GLB or glTF file into its JSON and its binary chunk. `jsonBytes` is infinite unless the file is a GLB file. */
 function split(bytes: Uint8Array<ArrayBuffer>): JSONDocument & { readonly jsonBytes: number } {
-  const parse = (part: Uint8Array): GLTF.IGLTF => JSON.parse(new TextDecoder().decode(part));
   const header = new DataView(bytes.buffer);
-  if (header.getUint32(0, true) !== MAGIC) return { json: parse(bytes), resources: {}, jsonBytes: Infinity };
+  if (header.getUint32(0, true) !== MAGIC) return { json: parseGltf(bytes), resources: {}, jsonBytes: Infinity };
   const jsonBytes = header.getUint32(12, true);
   return {
-    json: parse(bytes.subarray(20, 20 + jsonBytes)),
+    json: JSON.parse(new TextDecoder().decode(bytes.subarray(20, 20 + jsonBytes))),
     resources: { "@glb.bin": bytes.slice(28 + jsonBytes) },
     jsonBytes,
   };
@@ -94,6 +109,7 @@ async function companionsOf(json: GLTF.IGLTF, files: readonly File[]): Promise<J
     found[uri] = file ? new Uint8Array(await file.arrayBuffer()) : new Uint8Array(1);
   }
   if (missing.length === 0) return found;
+  requireUtf8(missing.join());
   const message = t("This model also needs {names}. Select all of its files together.", { names: missing.join(", ") });
   throw new UserFacingError("MODEL_INCOMPLETE", message);
 }
