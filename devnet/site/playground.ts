@@ -4,7 +4,7 @@ import type { ApplicationName } from "../../deploy/applications";
 import type { ArtifactSource } from "../../deploy/contracts";
 import { LANE_FEES } from "../../deploy/parameters/lanes";
 import type { ProviderName } from "../../protocol/api/identity";
-import { readGameFile } from "../../sdk/command/packGame";
+import { readGameFile } from "../../sdk/command/gameFile";
 import { stockShop } from "../../sdk/command/stockShop";
 import { withStudio } from "../../sdk/command/studio";
 import { Mutex } from "../../sdk/mutex";

@@ -8,7 +8,7 @@ import { build } from "esbuild";
 import { Wallet } from "ethers";
 import { SAMPLE_CALL_GAS } from "../../protocol/game/sampleCallGas";
 import { SAMPLE_RULES } from "../../protocol/game/sampleRules";
-import { readGameFile } from "../../sdk/command/packGame";
+import { readGameFile } from "../../sdk/command/gameFile";
 import { publish } from "../../sdk/command/publish";
 import { withStudio } from "../../sdk/command/studio";
 

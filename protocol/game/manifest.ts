@@ -7,6 +7,7 @@ import { SECURE_URL, canCombine, isRedirectUri } from "./redirects";
 export const MAX_BYTES = { manifest: 16_384, board: 64_000_000, picture: 256_000, wearable: 262_144 } as const;
 /** The maximum number of items in a manifest. */
 export const MAX_ITEMS = 32;
+export const MAX_ACHIEVEMENTS = 32;
 
 /**
  * Matches text without bidirectional control characters. Such a character in a name could reverse the price or game ID
@@ -26,13 +27,24 @@ const redirectUri = z
   .max(200)
   .refine(isRedirectUri, "must have the form https://game.example/a, http://127.0.0.1/a or com.example.game:/a");
 
-const itemTexts = z.object({ name: text(40), line: text(120) });
-const texts = itemTexts.extend({ rules: z.array(text(300)).max(6).default([]) });
+export const itemTexts = z.object({ name: text(40), line: text(120) });
+export const gameTexts = itemTexts.extend({ rules: z.array(text(300)).max(6).default([]) });
 /** Returns the schema of a set of translations, keyed by BCP 47 language tags such as `zh-Hans`. */
 const translated = <Texts extends z.ZodType>(each: Texts) => z.record(z.string().max(16), each).default({});
 
-const manifestFields = texts.extend({
-  translations: translated(texts),
+export const tableSize = z.object({ seats: z.int().min(1).max(8), moves: z.int().min(1).max(100_000) });
+export const tableSizes = (each: z.ZodType<z.output<typeof tableSize>>) =>
+  z
+    .array(each)
+    .min(1)
+    .max(7)
+    .refine(
+      (tables) => tables.length === 1 || tables.every(({ seats }) => seats > 1),
+      "a single-player game cannot have other table sizes",
+    );
+
+export const manifestFields = gameTexts.extend({
+  translations: translated(gameTexts),
   /** The game's cover image, a PNG or WebP file with a 3:2 aspect ratio. */
   picture: file(MAX_BYTES.picture),
   /** The game's user interface, a single HTML file that implements the table protocol. */
@@ -41,14 +53,7 @@ const manifestFields = texts.extend({
    * The supported table sizes, each with the number of moves in its longest possible game. A table must last long
    * enough that a losing player cannot stall until it expires. A table with one seat makes this a single-player game.
    */
-  tables: z
-    .array(z.object({ seats: z.int().min(1).max(8), moves: z.int().min(1).max(100_000) }))
-    .min(1)
-    .max(7)
-    .refine(
-      (tables) => tables.length === 1 || tables.every(({ seats }) => seats > 1),
-      "a single-player game cannot have other table sizes",
-    ),
+  tables: tableSizes(tableSize),
   /**
    * True for a real-time game, whose rules inherit `LiveGame`. It has two to four seats, and no items or bots. Its only
    * move is the referee's verdict, so `moves` is 1 for each table size.
@@ -90,15 +95,16 @@ const manifestFields = texts.extend({
   /** The game's achievements, in the order of their bits in `IGameAchievements`, starting at bit 0. */
   achievements: z
     .array(itemTexts.extend({ translations: translated(itemTexts) }))
-    .max(32)
+    .max(MAX_ACHIEVEMENTS)
     .default([]),
 });
 
-/**
- * The schema of a game's manifest. This is the JSON file that the game's `uri` in `GameRegistry` refers to as
- * `ipfs://<cid>`. See `gameUri`.
- */
-export const manifestSchema = manifestFields.superRefine(({ live, tables, items, bots }, context) => {
+type LiveFields = Pick<z.output<typeof manifestFields>, "live" | "tables" | "bots"> & {
+  readonly items: readonly unknown[];
+};
+
+/** Adds an issue for each field that a real-time game cannot have. */
+export function checkLiveGame({ live, tables, items, bots }: LiveFields, context: z.RefinementCtx): void {
   if (live !== true) return;
   const reject = (key: string, message: string): void => context.addIssue({ code: "custom", path: [key], message });
   if (tables.some(({ seats }) => seats < LIVE_SEATS.min || seats > LIVE_SEATS.max)) {
@@ -106,7 +112,13 @@ export const manifestSchema = manifestFields.superRefine(({ live, tables, items,
   }
   if (items.length > 0) reject("items", "a real-time game cannot have items");
   if (bots === true) reject("bots", "a site's bots cannot play a real-time game, so set practice instead");
-});
+}
+
+/**
+ * The schema of a game's manifest. This is the JSON file that the game's `uri` in `GameRegistry` refers to as
+ * `ipfs://<cid>`. See `gameUri`.
+ */
+export const manifestSchema = manifestFields.superRefine(checkLiveGame);
 export type Manifest = z.output<typeof manifestSchema>;
 
 export const picturesOf = ({ picture, items }: Manifest): readonly FileId[] => [

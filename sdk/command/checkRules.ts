@@ -9,6 +9,9 @@ import { playTrialMatches } from "../live/trialMatches";
 import { rulesOfCode } from "../rules/ruleBook";
 import { TEST_GAME_ID, testRules } from "../rules/testRules";
 import { playTrials } from "../rules/trialGames";
+import { decodeText } from "../../protocol/input/decodeText";
+import { InputError, tryParse } from "../../protocol/input/inputError";
+import { requireText } from "../../protocol/input/text";
 
 /** A compiler artifact. Hardhat stores the bytecode as a string, and Foundry stores it in `object`. */
 interface Artifact {
@@ -129,15 +132,22 @@ export async function checkTables(path: string, { tables, items }: GameTables): 
  */
 export function readRules(path: string): Artifact & { readonly code: string } {
   const text = read(path).trim();
-  if (!text.startsWith("{")) return { code: withPrefix(text) };
+  if (!text.startsWith("{")) return { code: withPrefix(hexOf(path, text)) };
   const { deployedBytecode, ...rest } = parse(path, text);
   const code = typeof deployedBytecode === "object" ? deployedBytecode.object : deployedBytecode;
   return { ...rest, code: withPrefix(code ?? "") };
 }
 
+/** Joins the lines of a file with bytecode, which an editor or a terminal may have wrapped. */
+function hexOf(path: string, text: string): string {
+  const hex = tryParse(() => requireText(text));
+  if (hex instanceof InputError) throw new CommandError(`${path}: ${hex.message}`);
+  return hex.replace(/\s/g, "").toLowerCase();
+}
+
 function read(path: string): string {
   try {
-    return readFileSync(path, "utf8");
+    return decodeText(readFileSync(path));
   } catch (cause) {
     throw new CommandError(`Cannot read ${path}. Check the path, and compile the rules first.`, { cause });
   }

@@ -1,9 +1,9 @@
 import { existsSync, realpathSync } from "node:fs";
 import { dirname, resolve } from "node:path";
 import { createInterface } from "node:readline";
-import { Command, InvalidArgumentError, Option } from "commander";
-import { ZeroAddress, getAddress, isAddress } from "ethers";
+import { Command, Option } from "commander";
 import { parseGasPrice } from "../chain/gasPrice";
+import { cleanText } from "../../protocol/input/text";
 import { SdkError } from "../errors";
 import { ServerError } from "../site/server";
 import { limitConnectionReuse } from "../transport/connectionReuse";
@@ -13,7 +13,9 @@ import { CommandError } from "./commandError";
 import { createGame, type TemplateOptions } from "./createGame";
 import { dev } from "./dev";
 import { earnings } from "./earnings";
-import { GAME_FILE, packGame, readGameFile } from "./packGame";
+import { parseNumberFlag, parseRecipient, parseSpendLimit, parseUrl } from "./flags";
+import { GAME_FILE, readGameFile } from "./gameFile";
+import { packGame } from "./packGame";
 import { publish } from "./publish";
 import { publishedVersions } from "./published";
 import { stockShop } from "./stockShop";
@@ -42,26 +44,6 @@ interface GameOptions extends SiteOptions {
   readonly isReadOnly?: boolean;
 }
 
-function url(text: string): string {
-  if (/^https?:\/\//.test(text) && URL.canParse(text)) return text;
-  throw new InvalidArgumentError("Expected an http or https URL, such as https://play.example.");
-}
-
-function whole(text: string): number {
-  if (/^\d{1,9}$/.test(text)) return Number(text);
-  throw new InvalidArgumentError("Expected a whole number.");
-}
-
-function parseSpendLimit(text: string): string {
-  if (/^\d+(\.\d{1,18})?$/.test(text)) return text;
-  throw new InvalidArgumentError("Expected an amount, such as 0.2.");
-}
-
-function parseRecipient(text: string): string {
-  if (text.startsWith("0x") && isAddress(text) && text !== ZeroAddress) return getAddress(text);
-  throw new InvalidArgumentError("Expected an address with a valid checksum. Copy it from your wallet.");
-}
-
 /** Returns the gas price that the `GAS_PRICE` environment variable sets, in wei. */
 function chosenGasPrice(): bigint | undefined {
   const text = variableValue(process.env.GAS_PRICE);
@@ -86,7 +68,7 @@ async function confirm(question: string): Promise<boolean> {
   const lines = createInterface(process.stdin);
   const { value = "" } = await lines[Symbol.asyncIterator]().next();
   lines.close();
-  return /^y(es)?$/i.test(value.trim());
+  return /^y(es)?$/i.test(cleanText(value));
 }
 
 const program = new Command("npx cos-gamenet").description("Create, test and publish games for COS GameNet.");
@@ -94,19 +76,27 @@ const atSite = (name: string, description: string): Command =>
   program
     .command(name)
     .description(description)
-    .option("--site <url>", "URL of the COS GameNet site", url, "http://localhost:7480");
+    .option("--site <url>", "URL of the COS GameNet site", parseUrl, "http://localhost:7480");
 const onChain = (name: string, description: string): Command =>
   atSite(name, description)
-    .option("--rpc <url>", "RPC URL of the site's home chain (default: the URL that the site provides)", url)
+    .option("--rpc <url>", "RPC URL of the site's home chain (default: the URL that the site provides)", parseUrl)
     .option(
       "--spend <amount>",
       "maximum to spend in this run, including gas, in the native token (ignored on local chains)",
       parseSpendLimit,
       MAX_SPEND,
     )
-    .option("--nonce <number>", "nonce of the first transaction, to replace a pending one that has no record", whole);
+    .option(
+      "--nonce <number>",
+      "nonce of the first transaction, to replace a pending one that has no record",
+      parseNumberFlag,
+    );
 const forGame = (name: string, description: string): Command =>
-  onChain(name, description).option("--game <number>", "game ID (default: the newest ID in published.json)", whole);
+  onChain(name, description).option(
+    "--game <number>",
+    "game ID (default: the newest ID in published.json)",
+    parseNumberFlag,
+  );
 
 /** Connects to the site as the studio, and runs `work` for a game that has already been published. */
 const withGame = (
@@ -133,7 +123,7 @@ program
 program
   .command("dev")
   .description("preview the game locally with all seats side by side, reloading when a file changes")
-  .option("--port <number>", "port of the preview server, or 0 for any free port", whole, 7_460)
+  .option("--port <number>", "port of the preview server, or 0 for any free port", parseNumberFlag, 7_460)
   .action(async ({ port }: { readonly port: number }) => say(`Open ${await dev(HERE, INSTALLED, port, say)}`));
 program
   .command("check <artifact>")
@@ -174,9 +164,11 @@ atSite(
   "start a WebSocket bridge so that a local game engine can play <game>, a game ID or its path on the site",
 )
   .option("--data <folder>", "folder that stores the bridge's session key and game secrets", ".bridge")
-  .option("--port <number>", "port that the engine connects to, or 0 for any free port", whole, 0)
+  .option("--port <number>", "port that the engine connects to, or 0 for any free port", parseNumberFlag, 0)
   .action(async (game: string, options: SiteOptions & { readonly data: string; readonly port: number }) =>
-    say(`Connect your engine to ${await bridge({ ...options, game, say, signal: new AbortController().signal })}`),
+    say(
+      `Connect your engine to ${await bridge({ ...options, game: cleanText(game), say, signal: new AbortController().signal })}`,
+    ),
   );
 
 function describeFailure(error: unknown): string {

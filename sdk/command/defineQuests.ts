@@ -6,7 +6,7 @@ import { equipmentId } from "../../protocol/game/assetId";
 import { ContractClient } from "../chain/contractClient";
 import { ask } from "../site/server";
 import { CommandError } from "./commandError";
-import { GAME_FILE, type GameSource } from "./packGame";
+import { GAME_FILE, questEndOf, type GameSource } from "./gameFile";
 import { waitFor, type Studio } from "./studio";
 
 const nameOf = ({
@@ -54,7 +54,7 @@ export async function defineQuests(
       claims,
       item: equipmentId(firstId, item),
       amount: 1,
-      until: Date.parse(quest.until) / 1_000,
+      until: questEndOf(quest.until),
       achievements: quest.achievements.reduce((bits, bit) => bits | (1n << BigInt(bit)), 0n),
     };
     const isShown = async (): Promise<boolean> =>

@@ -1,15 +1,13 @@
-import { readFileSync } from "node:fs";
 import { isBuiltin } from "node:module";
-import { join, resolve } from "node:path";
+import { join, resolve, sep } from "node:path";
 import { build, type Plugin } from "esbuild";
-import * as z from "zod";
 import { fileIdOf } from "../../protocol/files/blocks";
 import { type FileId } from "../../protocol/files/cid";
-import { MAX_RAKE_BPS } from "../../protocol/game/gameCall";
 import { MAX_BYTES, isPicture, manifestSchema, type Manifest } from "../../protocol/game/manifest";
 import { CommandError } from "./commandError";
-
-export const GAME_FILE = "game.json";
+import { readBoardSource } from "./boardSource";
+import { GAME_FILE, readGameFile, type GameSource } from "./gameFile";
+import { readProjectFile } from "./projectFile";
 
 /** The extensions of the files that a board can import as `data:` URLs. The template's `assets.d.ts` declares them. */
 export const ASSET_TYPES = [
@@ -48,53 +46,18 @@ const skipNodeModules: Plugin = {
   },
 };
 
-/** The fields of `game.json` that are not in the manifest, or that hold a path where the manifest has a file ID. */
-export const sourceSchema = z.looseObject({
-  /** Path of the compiled rules. */
-  contract: z.string(),
-  /** The share of each pot that goes to the game as revenue, in basis points. It cannot be changed after `publish`. */
-  rakeBps: z.int().min(0).max(MAX_RAKE_BPS).default(0),
-  picture: z.string(),
-  /**
-   * The path of the game's user interface. It is either a complete HTML file, or a script that is bundled with its
-   * imports and styles.
-   */
-  board: z.string(),
-  items: z
-    .array(
-      z.looseObject({
-        number: z.int().min(1),
-        picture: z.string(),
-        /** Path of a GLB file that visitors of the world can wear. */
-        model: z.string().optional(),
-        /** Unit price in the shop, in the native token. */
-        price: z
-          .string()
-          .regex(/^\d+(\.\d{1,9})?$/, 'must be an amount of the native token as a string, such as "0.01"'),
-        /** Quantity to mint for the shop. */
-        stock: z.int().min(1),
-      }),
-    )
-    .default([]),
-  quests: z
-    .array(
-      z.strictObject({
-        /** Number of the reward item. Each player who completes the quest gets one. */
-        item: z.int().min(1),
-        played: z.int().min(0).default(0),
-        won: z.int().min(0).default(0),
-        /** Required achievements, as indexes into the game's list of achievements. */
-        achievements: z.array(z.int().min(0).max(255)).default([]),
-        /** Maximum number of players who can claim the reward. */
-        claims: z.int().min(1),
-        /** The quest ends at 00:00 UTC on this date. */
-        until: z.iso.date("must be a date, such as 2030-12-31"),
-      }),
-    )
-    .max(20)
-    .default([]),
+/** esbuild reads only UTF-8. This plugin decodes the studio's own sources, and collects the errors in `undecoded`. */
+const decodeSources = (undecoded: CommandError[]): Plugin => ({
+  name: "decode-sources",
+  setup(bundler) {
+    bundler.onLoad({ filter: /\.([cm]?[jt]sx?|css|json|txt)$/, namespace: "file" }, ({ path }) => {
+      if (path.split(sep).includes("node_modules")) return undefined;
+      const source = readBoardSource(path);
+      if (source.undecoded !== undefined) undecoded.push(source.undecoded);
+      return { contents: source.bytes, loader: "default" };
+    });
+  },
 });
-export type GameSource = z.output<typeof sourceSchema>;
 
 export interface PackedGame {
   readonly source: GameSource;
@@ -104,12 +67,6 @@ export interface PackedGame {
   /** The contents of all files, keyed by CID. The manifest is the first entry. */
   readonly files: ReadonlyMap<string, Uint8Array>;
 }
-
-/**
- * Reads and validates the `game.json` file in a folder.
- * @throws `CommandError` if the file is missing or invalid.
- */
-export const readGameFile = (folder: string): GameSource => checked(sourceSchema, readJson(join(folder, GAME_FILE)));
 
 /**
  * Builds a game's board and manifest from the sources in its folder. The build is deterministic, so the same sources
@@ -125,11 +82,11 @@ export async function packGame(folder: string): Promise<PackedGame> {
     return id;
   };
   const picture = (path: string): FileId => {
-    const bytes = read(join(folder, path));
+    const bytes = readProjectFile(join(folder, path));
     if (!isPicture(bytes)) throw new CommandError(`${path} must be a PNG or WebP image.`);
     return add(bytes);
   };
-  const board = source.board.endsWith(".html") ? read(join(folder, source.board)) : await bundle(folder, source.board);
+  const board = await boardOf(folder, source.board);
   if (board.length > MAX_BYTES.board) {
     throw new CommandError(
       `The board has ${board.length} bytes, but the limit is ${MAX_BYTES.board}. Imported files grow by a third, so ` +
@@ -139,9 +96,9 @@ export async function packGame(folder: string): Promise<PackedGame> {
   const items = source.items.map((item) => ({
     ...item,
     picture: picture(item.picture),
-    model: item.model === undefined ? undefined : add(read(join(folder, item.model))),
+    model: item.model === undefined ? undefined : add(readProjectFile(join(folder, item.model))),
   }));
-  const manifest = checked(manifestSchema, { ...source, picture: picture(source.picture), board: add(board), items });
+  const manifest = checkedManifest({ ...source, picture: picture(source.picture), board: add(board), items });
   const text = new TextEncoder().encode(JSON.stringify(manifest));
   if (text.length > MAX_BYTES.manifest) {
     throw new CommandError(
@@ -152,9 +109,17 @@ export async function packGame(folder: string): Promise<PackedGame> {
   return { source, manifest, cid, files: new Map([[cid, text], ...files]) };
 }
 
+async function boardOf(folder: string, path: string): Promise<Uint8Array> {
+  if (!/\.html$/i.test(path)) return await bundle(folder, path);
+  const { bytes, undecoded } = readBoardSource(join(folder, path));
+  if (undecoded !== undefined) throw undecoded;
+  return bytes;
+}
+
 /** Bundles a script and everything that it imports into a single HTML file. */
 export async function bundle(folder: string, entry: string): Promise<Uint8Array> {
   const inlined = ASSET_TYPES.map((type) => [`.${type}`, "dataurl"] as const);
+  const undecoded: CommandError[] = [];
   const { outputFiles } = await build({
     absWorkingDir: resolve(folder),
     entryPoints: [entry],
@@ -166,11 +131,14 @@ export async function bundle(folder: string, entry: string): Promise<Uint8Array>
     target: "es2022",
     logLevel: "silent",
     charset: "utf8",
-    plugins: [skipNodeModules],
+    plugins: [skipNodeModules, decodeSources(undecoded)],
     define: { "import.meta.url": "location.href" },
   }).catch((cause: Error): never => {
-    throw new CommandError(`Could not bundle ${entry}. ${cause.message}`, { cause });
+    const reasons = [cause, ...undecoded].map(({ message }) => message);
+    throw new CommandError(`Could not bundle ${entry}. ${reasons.join("\n")}`, { cause });
   });
+  // Comments have been removed by now, so their encoding does not matter.
+  if (undecoded.length > 0 && outputFiles.some(({ text }) => /\ufffd|\\u?fffd/i.test(text))) throw undecoded[0];
   const [script, style] = [".js", ".css"].map(
     (type) => outputFiles.find(({ path }) => path.endsWith(type))?.text ?? "",
   );
@@ -181,32 +149,11 @@ export async function bundle(folder: string, entry: string): Promise<Uint8Array>
   );
 }
 
-function checked<Schema extends z.ZodType>(schema: Schema, value: unknown): z.output<Schema> {
-  const { data, error } = schema.safeParse(value);
+/** Validates what `game.json` alone does not show, which is the size of each file. */
+function checkedManifest(value: unknown): Manifest {
+  const { data, error } = manifestSchema.safeParse(value);
   if (error === undefined) return data;
   throw new CommandError(
     error.issues.map(({ path, message }) => `${GAME_FILE}: ${path.join(".")}: ${message}`).join("\n"),
   );
-}
-
-function read(path: string): Buffer {
-  try {
-    return readFileSync(path);
-  } catch (cause) {
-    throw new CommandError(
-      `Cannot read ${path}. Check that it exists, and run this command in a game folder made by npx cos-gamenet create.`,
-      {
-        cause,
-      },
-    );
-  }
-}
-
-function readJson(path: string): unknown {
-  const text = read(path).toString();
-  try {
-    return JSON.parse(text);
-  } catch (cause) {
-    throw new CommandError(`${path} is not valid JSON: ${(cause as Error).message}`, { cause });
-  }
 }

@@ -1,5 +1,6 @@
 import { existsSync, readFileSync } from "node:fs";
 import { join, relative, resolve, sep } from "node:path";
+import { decodeText } from "../../protocol/input/decodeText";
 
 interface Lockfile {
   readonly packages?: Readonly<Record<string, { readonly resolved?: string }>>;
@@ -31,7 +32,7 @@ function recordedSource(folder: string): string | undefined {
   const lockfile = join(project, "node_modules/.package-lock.json");
   if (!existsSync(lockfile)) return undefined;
 
-  const { packages } = JSON.parse(readFileSync(lockfile, "utf8")) as Lockfile;
+  const { packages } = JSON.parse(decodeText(readFileSync(lockfile))) as Lockfile;
   const resolved = packages?.[relative(project, folder).replaceAll(sep, "/")]?.resolved ?? "";
   // The query of a download link is usually a signature or a token.
   if (resolved.includes("?")) return undefined;

@@ -1,4 +1,4 @@
-import { existsSync, readFileSync } from "node:fs";
+import { existsSync } from "node:fs";
 import { join } from "node:path";
 import * as z from "zod";
 import type { Versions } from "../../protocol/api/indexerApi";
@@ -9,6 +9,7 @@ import { nodeFileSystem, replaceFile } from "../store/fileSystem";
 import { requireKnownVersion } from "../store/knownVersion";
 import { CommandError } from "./commandError";
 import type { Studio } from "./studio";
+import { parseJsonFile, readProjectText } from "./projectFile";
 
 /** Maps each network's ID to the IDs of the game's versions there, oldest first. */
 const PUBLISHED_FILE = "published.json";
@@ -16,27 +17,22 @@ const PUBLISHED_FILE = "published.json";
 type Registry = Pick<Studio, "registry"> & { readonly wallet: Pick<Studio["wallet"], "address"> };
 type Place = Registry & Pick<Studio, "server"> & { readonly network: Pick<Studio["network"], "id"> };
 
-const fileSchema = z.record(z.string(), z.unknown());
-const idsSchema = z.array(z.int()).default([]);
-
 /**
  * Reads the file, and the IDs in one network. The entries of other networks are not examined.
  * @throws `CommandError` if the file is malformed, or `DATA_TOO_NEW` if a newer SDK wrote it.
  */
 function readPublished(folder: string, networkId: string): { readonly all: object; readonly ids: readonly number[] } {
   const file = join(folder, PUBLISHED_FILE);
-  const text = existsSync(file) ? readFileSync(file, "utf8") : "{}";
+  if (!existsSync(file)) return { all: {}, ids: [] };
+  const text = readProjectText(file);
   requireKnownVersion(file, versionOfJson(text));
-  try {
-    const all = fileSchema.parse(JSON.parse(text));
-    return { all, ids: idsSchema.parse(all[networkId]) };
-  } catch (cause) {
-    throw new CommandError(
-      `${file} must be JSON that lists the game's IDs by network, as in { "${networkId}": [7] }. It was not changed. ` +
-        "Correct it, or restore it from version control.",
-      { cause },
-    );
-  }
+  const advice =
+    `${file} must be JSON that lists the game's IDs by network, as in { "${networkId}": [7] }. It was not changed. ` +
+    "Correct it, or restore it from version control.";
+  // A file without an object has lost its IDs, so publishing would register a separate game.
+  if (!text.includes("{")) throw new CommandError(advice);
+  const all = parseJsonFile(file, text, z.looseObject({ [networkId]: z.array(z.int()).optional() }), advice);
+  return { all, ids: all[networkId] ?? [] };
 }
 
 /** Saves the IDs of a game's versions. Call it before a registration, whose response could be lost. */

@@ -9,7 +9,7 @@ import { ASSET } from "../layer2/rollupClient";
 import { firstItems, type LeafNamed } from "../layer2/sequencerApi";
 import { CommandError } from "./commandError";
 import { defineQuests } from "./defineQuests";
-import { GAME_FILE, type GameSource } from "./packGame";
+import { GAME_FILE, type GameSource } from "./gameFile";
 import { waitFor, type Studio } from "./studio";
 import { announceWait } from "../announceWait";
 

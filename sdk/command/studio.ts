@@ -1,7 +1,7 @@
 import { existsSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { isDeepStrictEqual } from "node:util";
 import { JsonRpcProvider, MaxUint256, Wallet, parseEther } from "ethers";
+import * as z from "zod";
 import { GAME_ASSETS, type GameAssetsAbi } from "../../protocol/abi/gameAssets";
 import { GAME_REGISTRY, type GameRegistryAbi } from "../../protocol/abi/gameRegistry";
 import type { OnchainConfig } from "../../protocol/api/onchainConfig";
@@ -10,6 +10,8 @@ import { isLocalChain } from "../../protocol/chains";
 import { decodeText } from "../../protocol/input/decodeText";
 import { InputError, tryParse } from "../../protocol/input/inputError";
 import { parsePrivateKey } from "../../protocol/input/privateKey";
+import { parseAddress } from "../../protocol/input/address";
+import { fromText } from "../../protocol/input/fromText";
 import { ContractClient } from "../chain/contractClient";
 import { pause } from "../chain/pause";
 import { SdkError } from "../errors";
@@ -17,6 +19,7 @@ import { RecordError } from "../records/recordError";
 import { ask, type Server } from "../site/server";
 import { keepOutOfGit } from "../store/gitIgnore";
 import { CommandError } from "./commandError";
+import { parseJsonFile, readProjectText } from "./projectFile";
 import { requireServedContracts } from "./servedContracts";
 import { StudioWallet, type WalletOptions } from "./studioWallet";
 import { announceWait } from "../announceWait";
@@ -118,6 +121,9 @@ interface StudioOptions extends Pick<WalletOptions, "say" | "command" | "gasPric
   readonly isReadOnly?: boolean;
 }
 
+const pinned = fromText(parseAddress);
+const pinnedSchema = z.strictObject({ rollup: pinned, GameAssets: pinned, GameQuests: pinned, RollupVault: pinned });
+
 /**
  * Saves a chain's contract addresses on first use, and throws if the site later reports different ones. These contracts
  * get permissions over the studio's game and items.
@@ -129,7 +135,9 @@ function pinContracts(folder: string, { chainId, rollup }: ReadyNetwork, contrac
   const { GameAssets, GameQuests, RollupVault } = contracts;
   const named = { rollup, GameAssets, GameQuests, RollupVault };
   if (!existsSync(file)) writeFileSync(file, `${JSON.stringify(named, null, 2)}\n`);
-  if (!isDeepStrictEqual(JSON.parse(readFileSync(file, "utf8")), named)) {
+  const saved = parseJsonFile(file, readProjectText(file), pinnedSchema, "Restore it from version control.");
+  const names = pinnedSchema.keyof().options;
+  if (names.some((name) => saved[name].toLowerCase() !== named[name].toLowerCase())) {
     throw new CommandError(
       `The site reported contract addresses that differ from those saved in ${file}. These contracts get ` +
         "permissions over your game and items, so delete that file only if you trust the site.",

@@ -8,6 +8,7 @@
 export { MAX_MOVE_BYTES, MAX_STATE_BYTES } from "../../protocol/game/gameCall";
 export { inspectCode, isAdmitted } from "../../protocol/game/purity";
 export type { Purity } from "../../protocol/game/purity";
+export { decodeSolidity } from "../rules/decodeSolidity";
 export { RuleBook, rulesOfCode } from "../rules/ruleBook";
 export type { CodeSource } from "../rules/ruleBook";
 export { ANYONE } from "../rules/rules";

@@ -1,14 +1,17 @@
 /** Compiles the rules into `build/MyGame.json`. */
-import { mkdirSync, readFileSync, writeFileSync } from "node:fs";
+import { existsSync, mkdirSync, readFileSync, writeFileSync } from "node:fs";
+import { decodeSolidity } from "cos-gamenet/rules";
 import solc from "solc";
 
 const SOURCE = "contracts/MyGame.sol";
 /** Gas that each call of the rules gets, 10,000 to 1,000,000. A call that needs more fails; layer 2 charges all of it. */
 const CALL_GAS = 25_000;
 
+const readSource = (path: string): string => decodeSolidity(path, readFileSync(path));
+
 const input = {
   language: "Solidity",
-  sources: { [SOURCE]: { content: readFileSync(SOURCE, "utf8") } },
+  sources: { [SOURCE]: { content: readSource(SOURCE) } },
   settings: {
     evmVersion: "cancun",
     optimizer: { enabled: true, runs: 1_000 },
@@ -20,11 +23,8 @@ const input = {
 
 /** Finds imported contracts: this game's own, and those of packages. */
 function findImport(path: string): { contents: string } | { error: string } {
-  try {
-    return { contents: readFileSync(path.startsWith("contracts/") ? path : `node_modules/${path}`, "utf8") };
-  } catch {
-    return { error: "there is no such file" };
-  }
+  const file = path.startsWith("contracts/") ? path : `node_modules/${path}`;
+  return existsSync(file) ? { contents: readSource(file) } : { error: "there is no such file" };
 }
 
 const { contracts, errors = [] } = JSON.parse(solc.compile(JSON.stringify(input), { import: findImport }));

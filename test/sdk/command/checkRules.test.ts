@@ -3,7 +3,7 @@ import { join } from "node:path";
 import { expect } from "chai";
 import { artifacts } from "hardhat";
 import { lastPacked } from "../../../deploy/build/packedArtifacts";
-import { checkRules, checkTables } from "../../../sdk/command/checkRules";
+import { checkRules, checkTables, readRules } from "../../../sdk/command/checkRules";
 import { CommandError } from "../../../sdk/command/commandError";
 import { rulesOfCode } from "../../../sdk/rules/ruleBook";
 import { playTrials } from "../../../sdk/rules/trialGames";
@@ -92,6 +92,13 @@ describe("cos-gamenet check", () => {
     expect(await rejection({ abi: [], deployedBytecode: code })).to.contain("start(bytes,uint256)");
     expect(await rejection({ abi, deployedBytecode: "0x73__$abc$__" })).to.contain("library");
     expect(await rejection({ abi, deployedBytecode: "0x" })).to.contain("no code");
+  });
+
+  it("reads an artifact in UTF-16, and bytecode that is wrapped over several lines", () => {
+    for (const text of [JSON.stringify({ deployedBytecode: code }), code.replace(/.{80}/g, "$&\r\n")]) {
+      writeFileSync(file, `\ufeff${text}`, "utf16le");
+      expect(readRules(file).code).to.equal(code);
+    }
   });
 
   it("rejects a file that is missing or is not valid JSON", async () => {

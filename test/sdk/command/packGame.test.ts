@@ -3,7 +3,8 @@ import { dirname, join } from "node:path";
 import { runInNewContext } from "node:vm";
 import { expect } from "chai";
 import { CommandError } from "../../../sdk/command/commandError";
-import { ASSET_TYPES, bundle, packGame, readGameFile } from "../../../sdk/command/packGame";
+import { readGameFile } from "../../../sdk/command/gameFile";
+import { ASSET_TYPES, bundle, packGame } from "../../../sdk/command/packGame";
 import { temporaryFolder } from "../../support/temporaryFolder";
 
 const TEMPLATE = join(__dirname, "../../../sdk/template");
@@ -25,15 +26,6 @@ async function resultOf(script: string, files = {}): Promise<string> {
   return context.result;
 }
 
-describe("readGameFile", () => {
-  it("rejects a game.json whose rake exceeds the registry's maximum of 10%", () => {
-    const read = (rakeBps: number) =>
-      readGameFile(folderWith({ "game.json": JSON.stringify({ ...readGameFile(TEMPLATE), rakeBps }) }));
-    expect(read(1_000).rakeBps).to.equal(1_000);
-    expect(() => read(1_001)).to.throw(CommandError);
-  });
-});
-
 describe("packGame: bundling a game's UI", () => {
   it("embeds every asset type that the project template declares as a data URL", async () => {
     const declared = readFileSync(join(TEMPLATE, "board/assets.d.ts"), "utf8").match(/(?<="\*\.)\w+(?=" \{)/g);
@@ -53,6 +45,25 @@ describe("packGame: bundling a game's UI", () => {
     expect(await resultOf('import fs from "fs"; result = fs').catch((error: unknown) => error)).to.be.instanceOf(
       CommandError,
     );
+  });
+
+  it("packs the same board from sources with a byte order mark or in UTF-16, and rejects another encoding", async () => {
+    const picture = readFileSync(join(TEMPLATE, "picture.png"));
+    for (const [board, text] of Object.entries({ "a.html": "\n<p>café</p>", "a.ts": '\nalert("café");' })) {
+      const game = JSON.stringify({ ...readGameFile(TEMPLATE), board });
+      const cidOf = async (bytes: Uint8Array): Promise<string> =>
+        (await packGame(folderWith({ "game.json": game, "picture.png": picture, [board]: bytes }))).cid;
+      const clean = await cidOf(Buffer.from(text));
+      expect(await cidOf(Buffer.from(`\ufeff${text}`))).to.equal(clean);
+      expect(await cidOf(Buffer.from(`\ufeff${text}`, "utf16le"))).to.equal(clean);
+      expect(await cidOf(Buffer.from(text, "latin1")).catch(String)).to.match(/a\.\w+, line 2: .*UTF-8/);
+    }
+  });
+
+  it("accepts a comment in another encoding, and a replacement character in a UTF-8 file", async () => {
+    const files = { "a.js": Buffer.from("// caf\xe9\nexport default 1", "latin1") };
+    expect(await resultOf('import one from "./a.js"; result = `${one}`', files)).to.equal("1");
+    expect(await resultOf('result = "\ufffd"')).to.equal("\ufffd");
   });
 
   it("accepts a UI file of 64 MB and rejects one byte more", async () => {

@@ -123,6 +123,8 @@ describe("cos-gamenet publish", () => {
     for (const [text, error] of [
       ["", CommandError],
       ["[]", CommandError],
+      ["null", CommandError],
+      [`{ "test": [${firstId}], "test": [] }`, CommandError],
       [JSON.stringify({ test: firstId }), CommandError],
       [JSON.stringify({ version: 2, networks: { test: [firstId] } }), SdkError],
     ] as const) {
@@ -131,6 +133,16 @@ describe("cos-gamenet publish", () => {
       expect(readFileSync(path, "utf8")).to.equal(text);
     }
     expect(await studio.registry.read("gameCount", [])).to.equal(BigInt(firstId));
+  });
+
+  it("reads published.json in UTF-16, and keeps its entries when it saves", async () => {
+    const { studio, folder, firstId } = await published();
+    const path = join(folder, "published.json");
+    const entries = { other: [7], test: [firstId] };
+    writeFileSync(path, `\ufeff${JSON.stringify(entries)}\r\n`, "utf16le");
+    expect(await publishedVersions(studio, folder)).to.deep.equal([firstId]);
+    await saveVersions(studio, folder, [firstId]);
+    expect(JSON.parse(readFileSync(path, "utf8"))).to.deep.equal(entries);
   });
 
   it("keeps the entries of other networks in published.json, whatever their form", async () => {

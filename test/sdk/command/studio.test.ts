@@ -1,6 +1,8 @@
 import { once } from "node:events";
+import { writeFileSync } from "node:fs";
 import { createServer, type Server } from "node:http";
 import type { AddressInfo } from "node:net";
+import { join } from "node:path";
 import { json } from "node:stream/consumers";
 import { expect } from "chai";
 import { Transaction, id, parseEther, toBeHex } from "ethers";
@@ -119,6 +121,19 @@ describe("withStudio: protecting the developer's key from a malicious site", () 
     told.balance = 0n;
     const error = await run(async () => "done");
     expect(error).to.be.instanceOf(CommandError).with.property("message").that.contains("nonce too low");
+  });
+
+  it("reads the saved contract addresses in UTF-16, and names the line of a damaged one", async () => {
+    const work = async () => "done";
+    const file = join(folder, "chain-56.json");
+    const text = JSON.stringify({ rollup: HONEST, ...CONTRACTS }, null, 2);
+    writeFileSync(file, `\ufeff${text}`, "utf16le");
+    expect(await run(work)).to.equal("done");
+    writeFileSync(file, text.replace(HONEST, "0x1"));
+    expect(await run(work))
+      .to.be.instanceOf(CommandError)
+      .with.property("message")
+      .that.contains("line 2: rollup");
   });
 
   it("rejects contract addresses that differ from those first seen on that chain, and rejects chain ID 0", async () => {

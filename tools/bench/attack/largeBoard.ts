@@ -6,7 +6,7 @@ import { blocksOf, fileIdOf } from "../../../protocol/files/blocks";
 import { MAX_BYTES } from "../../../protocol/game/manifest";
 import { SAMPLE_CALL_GAS } from "../../../protocol/game/sampleCallGas";
 import { SAMPLE_RULES } from "../../../protocol/game/sampleRules";
-import { GAME_FILE } from "../../../sdk/command/packGame";
+import { GAME_FILE } from "../../../sdk/command/gameFile";
 import { publish } from "../../../sdk/command/publish";
 import { withStudio } from "../../../sdk/command/studio";
 

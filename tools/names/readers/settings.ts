@@ -2,9 +2,8 @@ import type * as z from "zod";
 import { NETWORK_KEYS } from "../../../deploy/networkFile";
 import { readLiveParameters } from "../../../deploy/parameters";
 import { EnvironmentReader } from "../../../deploy/parameters/environment";
-import { manifestSchema } from "../../../protocol/game/manifest";
 import { documentSchema } from "../../../relayer/config/configSchema";
-import { GAME_FILE, sourceSchema } from "../../../sdk/command/packGame";
+import { GAME_FILE, sourceSchema } from "../../../sdk/command/gameFile";
 import { siteSchema } from "../../../services/supervisor/siteConfig";
 import { inputOf } from "../../reference/jsonSchema";
 import type { DeclaredName } from "../publicName";
@@ -15,18 +14,11 @@ const namesOfFile = (file: string, schema: z.ZodType): readonly DeclaredName[] =
   ...inputNames(file, inputOf(schema)),
 ];
 
-/** Reads the keys of `game.json`, which has the manifest's keys too, but a path where the manifest has a file ID. */
-function gameSettingNames(): readonly DeclaredName[] {
-  const own = namesOfFile(GAME_FILE, sourceSchema);
-  const isInFileId = ({ text }: DeclaredName): boolean => own.some((path) => text.startsWith(`${path.text}.`));
-  return [...own, ...namesOfFile(GAME_FILE, manifestSchema).filter((name) => !isInFileId(name))];
-}
-
 /** Reads the keys of the configuration files from their schemas. */
 export const settingNames = (): readonly DeclaredName[] => [
   ...namesOfFile("relayer.yaml", documentSchema),
   ...namesOfFile("site.yaml", siteSchema),
-  ...gameSettingNames(),
+  ...namesOfFile(GAME_FILE, sourceSchema),
 ];
 
 /** Reads the keys of a network file. A key is required if a home or a remote chain cannot be deployed without it. */

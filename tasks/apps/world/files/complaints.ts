@@ -1,6 +1,7 @@
 import { task } from "hardhat/config";
 import { FILES } from "../../../../protocol/abi/files";
 import { parseSubject } from "../../../../protocol/apps/world/subject";
+import { cleanText } from "../../../../protocol/input/text";
 import { parseId } from "../../../parseValues";
 import { openSession } from "../../../session";
 import { TaskError } from "../../../taskError";
@@ -18,13 +19,14 @@ withCommonParams(task("files:complain", "Asks the arbiter to block or unblock a 
   .setAction(async (args: Args<"subject" | "reason">, hre): Promise<bigint> => {
     const session = await openSession(hre, args);
     const { files, cos } = await openWorld(session);
-    const subject = parseSubject(args.subject);
+    const typed = cleanText(args.subject);
+    const subject = parseSubject(typed);
     if (subject === undefined) throw new TaskError(`--subject ${args.subject}: expected a CID or an item ID.`);
-    if (/^\d+$/.test(args.subject)) await requireItem(session, "subject", BigInt(subject));
+    if (/^\d+$/.test(typed)) await requireItem(session, "subject", BigInt(subject));
     const data = files.interface.encodeFunctionData("complain", [subject, args.reason]);
     const to = await files.getAddress();
     const fee = await files.COMPLAINT_FEE();
-    const receipt = await submitPaid(session, `Complain about ${args.subject}`, { to, data }, cos, fee);
+    const receipt = await submitPaid(session, `Complain about ${typed}`, { to, data }, cos, fee);
     const id = eventIn(receipt, files, FILES, "Complained").complaintId;
     session.say(`  Filed complaint ${id}. The fee is refunded unless the complaint is dismissed.`);
     return id;

@@ -1,6 +1,7 @@
 import { task } from "hardhat/config";
 import { fileIdOf } from "../../../../protocol/files/blocks";
 import { CID, MAX_FILE_BYTES, digestOf, type FileId } from "../../../../protocol/files/cid";
+import { cleanText } from "../../../../protocol/input/text";
 import { openSession } from "../../../session";
 import { TaskError } from "../../../taskError";
 import { withCommonParams, type CommonArgs } from "../../../taskParams";
@@ -17,10 +18,11 @@ async function fileOf({ file, unpin }: PinArgs): Promise<FileId> {
     throw new TaskError("Specify either --file to pin a file or --unpin to unpin one.");
   }
   if (file !== undefined) return fileIdOf(await readBytes("file", file, MAX_FILE_BYTES));
-  if (unpin === undefined || !CID.test(unpin)) {
+  const cid = cleanText(unpin ?? "");
+  if (!CID.test(cid)) {
     throw new TaskError(`--unpin ${unpin}: expected a CID, such as bafkrei…`);
   }
-  return { cid: unpin, size: 0 };
+  return { cid, size: 0 };
 }
 
 withCommonParams(

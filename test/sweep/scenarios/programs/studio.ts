@@ -7,7 +7,7 @@ import type { Deployment } from "../../../../deploy/deployment";
 import { equipmentId } from "../../../../protocol/game/assetId";
 import { SAMPLE_RULES } from "../../../../protocol/game/sampleRules";
 import { earnings } from "../../../../sdk/command/earnings";
-import { GAME_FILE, sourceSchema } from "../../../../sdk/command/packGame";
+import { GAME_FILE, sourceSchema } from "../../../../sdk/command/gameFile";
 import { publish } from "../../../../sdk/command/publish";
 import { stockShop } from "../../../../sdk/command/stockShop";
 import { withStudio, type Studio } from "../../../../sdk/command/studio";
