@@ -55,8 +55,9 @@ export async function prepareScene(path: string): Promise<FileId & { readonly pa
   const reject = (problem: string): never => {
     throw new TaskError(`The file ${path} is not a scene: ${problem}`);
   };
-  if (bytes.length > MAX_BYTES.json)
+  if (bytes.length > MAX_BYTES.json) {
     reject(`it has ${bytes.length} bytes in UTF-8, but the limit is ${MAX_BYTES.json}.`);
+  }
   const problems = problemsOf(text);
   if (problems.length > 0) reject(problems.join(" "));
   // The file is published as it is written, and browsers are stricter than `parseDocument`.

@@ -22,6 +22,7 @@ function explainAmbiguity({ readings }: InputError, { text = "", decimals = 0 }:
 const MESSAGES: Readonly<Record<InputProblem, (error: InputError, entry: Entry) => string>> = {
   UNDECODED: () => t("Some characters are unreadable. Save the original file as UTF-8, and try again."),
   EMPTY: () => t("Enter a value."),
+  AMBIGUOUS_SYNTAX: () => t("This value can be read in more than one way."),
   NOT_AN_AMOUNT: () => t("That is not a number. Enter one such as 12.5."),
   NOT_WHOLE: () => t("Enter a whole number."),
   AMBIGUOUS_AMOUNT: explainAmbiguity,
