@@ -62,7 +62,7 @@ const GUIDES_AND_CONCEPTS: Item[] = [
     pagesIn(
       "concepts",
       "messaging bridging games rollup withdrawals free-moves abuse-protection high-availability state-channels accounts " +
-        "receivers validators economics releases",
+        "receivers input validators economics releases",
     ),
   ),
   group("Specification", [

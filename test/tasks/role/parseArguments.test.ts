@@ -32,8 +32,9 @@ describe("parseArguments", () => {
       ["address[2] pair", `[${ACCOUNT}]`, "pair: expected 2 values, but found 1"],
       ["uint256 cap", "1 000", "not a comma-separated list"],
     ] as const;
-    for (const [params, text, message] of cases)
+    for (const [params, text, message] of cases) {
       expect(() => parse(params, text), text).to.throw(ArgumentError, message);
+    }
   });
 
   it("reads back the arguments that role:pending prints", () => {
