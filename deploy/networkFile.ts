@@ -1,10 +1,21 @@
 import { existsSync, readFileSync } from "node:fs";
 import { basename, resolve } from "node:path";
-import { parse } from "yaml";
+import { isMap } from "yaml";
+import * as z from "zod";
+import { decodeText } from "../protocol/input/decodeText";
+import {
+  DocumentError,
+  describeProblem,
+  lineOfKey,
+  parseDocument,
+  printableKey,
+  yamlTree,
+} from "../protocol/input/document";
+import { noSuchKey } from "../protocol/input/schemaProblems";
 import { APPLICATION_KEYS } from "./applications";
 import { DeploymentError, throwInvalid } from "./deploymentError";
 import type { Environment } from "./parameters/environment";
-import type { Report } from "./parameters/problems";
+import type { Problems, Report } from "./parameters/problems";
 import { PRODUCT_FOLDER, deployPath } from "../runtime/installation";
 
 /** Settings that a network's file may contain. Private keys, RPC URLs and passwords are not allowed. */
@@ -113,31 +124,52 @@ export function networkSettings(
   return { settings, file, overridden };
 }
 
-function readValues(file: string, report: Report): Readonly<Record<string, string>> {
-  const reject = (message: string, cause?: unknown): never => {
-    throw new DeploymentError(`${file}: ${message}`, { cause });
-  };
-  let content: unknown;
+/** Like {@link networkSettings}, but collects problems. Those of a value from the file then name the value's line. */
+export function collectNetworkSettings(network: string, environment: Environment, problems: Problems): NetworkSettings {
+  const loaded = networkSettings(network, environment, folderOfNetwork(network), problems.unreadable);
+  const { file, settings, overridden } = loaded;
+  const isFromFile = (key: string): boolean =>
+    NETWORK_KEYS.includes(key) && Boolean(settings[key]) && !overridden.some((each) => each.key === key);
+  if (file !== undefined) problems.placeOf = (key) => (isFromFile(key) ? placeIn(file, key) : undefined);
+  return loaded;
+}
+
+const textOf = (file: string): string => decodeText(readFileSync(file));
+
+function placeIn(file: string, key: string): string | undefined {
+  const line = lineOfKey(textOf(file), [key]);
+  return line === undefined ? undefined : `${basename(file)}, line ${line}`;
+}
+
+const NOT_PAIRS = "must consist of KEY: value pairs.";
+
+function readPairs(file: string): Readonly<Record<string, unknown>> {
+  const text = textOf(file);
   try {
-    // Read every value as a string, so that YAML does not convert 0x… or 1e3 to a number.
-    content = parse(readFileSync(file, "utf8"), { schema: "failsafe" });
+    const pairs = parseDocument(text, z.record(z.string(), z.unknown(), NOT_PAIRS), "yaml-text");
+    if (Object.keys(pairs).length > 0 || isMap(yamlTree(text).contents)) return pairs;
   } catch (cause) {
-    return reject(`is not valid YAML: ${(cause as Error).message.trim()}`, cause);
+    if (!(cause instanceof DocumentError)) throw cause;
+    const lines = cause.problems.map((problem) => `${file}, ${describeProblem(problem)}`);
+    throw new DeploymentError(lines.join("\n"), { cause });
   }
-  if (typeof content !== "object" || content === null || Array.isArray(content)) {
-    return reject("must consist of KEY: value pairs.");
-  }
+  throw new DeploymentError(`${file}: ${NOT_PAIRS}`);
+}
+
+function readValues(file: string, report: Report): Readonly<Record<string, string>> {
+  const reject = (key: string, message: string): void =>
+    report(printableKey(key), `${message} (${placeIn(file, key) ?? basename(file)})`);
   const values: Record<string, string> = {};
-  for (const [key, value] of Object.entries(content)) {
+  for (const [key, value] of Object.entries(readPairs(file))) {
     if (!NETWORK_KEYS.includes(key)) {
-      report(key, `is not a setting that ${basename(file)} can contain. Check its spelling.`);
+      reject(key, noSuchKey(key, NETWORK_KEYS));
       continue;
     }
     if (typeof value === "string") values[key] = value.trim();
     // An empty value counts as unset, and the default is to deploy all applications.
     else if (key === "APPS" && Array.isArray(value) && value.length === 0) values[key] = "none";
     else if (Array.isArray(value) && value.every((entry) => typeof entry === "string")) values[key] = value.join(",");
-    else report(key, `must be a single value or a list of values in ${basename(file)}.`);
+    else reject(key, "must be a single value or a list of values.");
   }
   return values;
 }

@@ -1,7 +1,7 @@
 import { Command, InvalidArgumentError } from "commander";
+import { anyPortFlag } from "../runtime/flagValue";
 import { programUsage } from "../runtime/hints";
 import { freePort } from "./nodes/nodes";
-import { parsePort } from "./parsePort";
 import { INTERRUPTED, exitOnAbort, runAndExit } from "./runAndExit";
 import { say } from "./say";
 import { startFront } from "./site/front";
@@ -29,7 +29,7 @@ runAndExit(async (signal) => {
     .description("Run two chains with all contracts, four relayers, the rollup and the web app, until Ctrl-C")
     .option("--once", "run one round of traffic, check its results, and exit", false)
     .option("--name <name>", "folder in .data for the network's keys, databases and logs", folderName, "local")
-    .option("--port <number>", "port of the web app, or 0 for any free port (default: 7480 if it is free)", parsePort)
+    .option("--port <number>", "port of the web app, or 0 for any free port (default: 7480 if it is free)", anyPortFlag)
     .parse();
   const { once, name, port } = program.opts<Options>();
   if (port && (await freePort(port)) !== port) program.error(`Cannot use port ${port}. Choose another with --port.`);

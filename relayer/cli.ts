@@ -1,7 +1,9 @@
 import { Command, InvalidArgumentError, Option } from "commander";
-import { hexlify, isAddress, randomBytes } from "ethers";
+import { hexlify, randomBytes } from "ethers";
 import { mkdirSync } from "node:fs";
 import { dirname } from "node:path";
+import { parseAddress } from "../protocol/input/address";
+import { flagValue } from "../runtime/flagValue";
 import { programUsage } from "../runtime/hints";
 import { keepOutOfGit } from "../sdk/store/gitIgnore";
 import { RELAYER_ROLES, withInitOptions, type RelayerInitOptions } from "./app/init/initOptions";
@@ -171,11 +173,6 @@ const keyPath = (value: string): string => {
   return value;
 };
 
-const ownerAddress = (value: string): string => {
-  if (!isAddress(value)) throw new InvalidArgumentError("Expected an address with a valid checksum.");
-  return value;
-};
-
 function keysCommand(): Command {
   const keys = new Command("keys").description(
     "create, import and inspect encrypted keystores, and sign a key's consent",
@@ -225,7 +222,7 @@ function keysCommand(): Command {
   );
   withConfig(keys.command("consent"))
     .description("sign the signing key's consent, and print the options for validator:register or validator:rotate-key")
-    .argument("<owner>", "address of the validator's owner account", ownerAddress)
+    .argument("<owner>", "address of the validator's owner account", flagValue(parseAddress))
     .action(async (owner: string, options: { readonly config: string }) => {
       const { signConsent } = await import("./app/keyConsent");
       const warn: KeyOptions["warn"] = (message, { path }) => printError(`${String(path)}: ${message}`);

@@ -1,9 +1,11 @@
 import { Command, Option } from "commander";
+import { parseWhole } from "../protocol/input/amount";
 import { withInitOptions } from "../relayer/app/init/initOptions";
 import { addBackupCommands } from "../runtime/backup/backupCommands";
 import { runCommand, serve } from "../runtime/command";
 import { useFastKeccak } from "../runtime/fastKeccak";
 import { recordRemoteStores, requireRemoteStores } from "../runtime/backup/storeChoice";
+import { flagValue, portFlag } from "../runtime/flagValue";
 import { programUsage } from "../runtime/hints";
 import { lowerPriority, raisePriority } from "../runtime/priority";
 import { addMoveCommand } from "../runtime/move/moveCommand";
@@ -157,8 +159,12 @@ program
   .option("--owner <address>", "account whose files are stored permanently")
   .option("--directory <path>", "directory for the mirror's data", "data/private")
   .option("--host <address>", "address to listen on", "127.0.0.1")
-  .option("--port <number>", "port to listen on", "7470")
-  .option("--max-bytes <number>", "maximum storage for files, in bytes (default: 2 GB)", Number)
+  .option("--port <number>", "port to listen on", portFlag, 7_470)
+  .option(
+    "--max-bytes <number>",
+    "maximum storage for files, in bytes (default: 2 GB)",
+    flagValue((text) => Number(parseWhole(text))),
+  )
   .option("--peers <origins...>", "additional file servers to copy files from")
   .option("--denylist <names...>", "content to block: CIDs, parcels as x,y, and creation IDs")
   .option("--seeding <address:port>", "seed files over BitTorrent at this public IPv4 address and port")

@@ -199,7 +199,7 @@ files:
   # Games that the site shows on its home page and sponsors. Each game ID maps to the CID of the manifest that you have
   # reviewed. Only listed games and the sample games can be played for wagers.
   # e.g. listed: { 7: bafkreidogqfzz75tpkmjzjke425xqcrmpcib2p5tg44hnbirumdbpl5adu }
-  # Content that this server deletes and rejects. Each entry is a quoted CID, creation ID or parcel, such as "3,-2".
+  # Content that this server deletes and rejects. Each entry is a CID, a creation ID or a quoted parcel, such as "3,-2".
   # denylist: []
   # Account whose parcels, creations and listed files are never evicted.
   # e.g. owner: "0x1111111111111111111111111111111111111111"

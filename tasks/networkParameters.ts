@@ -1,4 +1,4 @@
-import { folderOfNetwork, networkSettings, type NetworkSettings, type Override } from "../deploy/networkFile";
+import { collectNetworkSettings, type NetworkSettings, type Override } from "../deploy/networkFile";
 import { parametersOf, type DeploymentParameters } from "../deploy/parameters";
 import { EnvironmentReader } from "../deploy/parameters/environment";
 import { Problems } from "../deploy/parameters/problems";
@@ -44,8 +44,7 @@ export async function draftParameters({ hre, live, network, chainId, say }: Sess
   const [, multisig = "", guardian = "", ...others] = signers.map(({ address }) => address);
   const accounts = { multisig, guardian, operators: others.slice(0, 4), sequencer: others[4] ?? "" };
   const problems = new Problems();
-  const folder = folderOfNetwork(network);
-  const { settings, file, overridden } = networkSettings(network, process.env, folder, problems.unreadable);
+  const { settings, file, overridden } = collectNetworkSettings(network, process.env, problems);
   if (file !== undefined) say(`Using the deployment parameters in ${file}`);
   for (const caution of describeOverrides(overridden)) say(`  caution: ${caution}`);
   const parameters = parametersOf(network, chainId, new EnvironmentReader(settings, problems.unreadable), accounts);

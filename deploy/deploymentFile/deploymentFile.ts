@@ -1,5 +1,8 @@
 import { readFile } from "node:fs/promises";
 import { dirname } from "node:path";
+import * as z from "zod";
+import { decodeText } from "../../protocol/input/decodeText";
+import { DocumentError, parseDocument } from "../../protocol/input/document";
 import { FIRST_VERSION, versionOfJson } from "../../protocol/storedVersion";
 import { createFolder, nodeFileSystem, replaceFile } from "../../sdk/store/fileSystem";
 import type { ContractName } from "../contracts";
@@ -119,6 +122,16 @@ export function memoryDeploymentStore(): DeploymentStore {
 /** Thrown for a deployment file that is intact, but that only a newer release can read. */
 export class NewerDeploymentError extends DeploymentError {}
 
+function parseJson(path: string, text: string): unknown {
+  try {
+    return parseDocument(text, z.unknown(), "json");
+  } catch (cause) {
+    if (!(cause instanceof DocumentError)) throw cause;
+    const flaw = `The deployment file ${path} is not valid JSON (${cause.message}).`;
+    throw new DeploymentError(`${flaw} Correct it, or restore it from version control.`, { cause });
+  }
+}
+
 function parseDeploymentFile(path: string, text: string): DeploymentFile {
   const version = versionOfJson(text);
   if (version > FIRST_VERSION) {
@@ -126,14 +139,7 @@ function parseDeploymentFile(path: string, text: string): DeploymentFile {
       `The deployment file ${path} has version ${version}, so a newer release wrote it. It was not changed. Use that release.`,
     );
   }
-  let parsed: DeploymentFile | null;
-  try {
-    parsed = JSON.parse(text) as DeploymentFile | null;
-  } catch (cause) {
-    throw new DeploymentError(`The deployment file ${path} is not valid JSON. Restore it from version control.`, {
-      cause,
-    });
-  }
+  const parsed = parseJson(path, text) as DeploymentFile | null;
   if (parsed?.contracts instanceof Object) return parsed;
   throw new DeploymentError(`${path} is not a deployment file. Check the path, or restore it from version control.`);
 }
@@ -144,7 +150,7 @@ export function fileDeploymentStore(path: string, fs = nodeFileSystem): Deployme
     async load() {
       let text: string;
       try {
-        text = await readFile(path, "utf8");
+        text = decodeText(await readFile(path));
       } catch (error) {
         if ((error as NodeJS.ErrnoException).code === "ENOENT") return undefined;
         throw error;

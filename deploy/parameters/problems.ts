@@ -15,6 +15,9 @@ export class Problems {
   private readonly faulty = new Set<string>();
   private readonly withoutValue = new Set<string>();
 
+  /** Returns the file and the line that a setting's value comes from, if it comes from a file. */
+  placeOf: (key: string) => string | undefined = () => undefined;
+
   /** Reports a missing or malformed value. Later checks see only a placeholder, so their verdicts on it are dropped. */
   readonly unreadable: Report = (key, message, dependsOn) => {
     this.add(key, message, dependsOn);
@@ -34,14 +37,21 @@ export class Problems {
   /** One line of the form `KEY: message` for each problem. The lines of one setting are adjacent. */
   get lines(): readonly string[] {
     const sorted = this.keys.flatMap((wanted) => this.found.filter(({ key }) => key === wanted));
-    return sorted.map(({ key, message }) => `${key}: ${message}`);
+    return sorted.map(({ key, message }) => `${key}: ${this.withPlace(key, message)}`);
   }
 
   /** Throws a `DeploymentError` that lists all problems, if there are any. Its `key` is that of the first one. */
   throwIfAny(): void {
     const [first] = this.found;
     if (first === undefined) return;
-    throw new DeploymentError([first.message, ...this.lines.slice(1)].join("\n"), { key: first.key });
+    throw new DeploymentError([this.withPlace(first.key, first.message), ...this.lines.slice(1)].join("\n"), {
+      key: first.key,
+    });
+  }
+
+  private withPlace(key: string, message: string): string {
+    const place = this.placeOf(key);
+    return place === undefined ? message : `${message} (${place})`;
   }
 
   private add(key: string, message: string, dependsOn: readonly string[] = []): void {

@@ -1,14 +1,16 @@
 import { mkdirSync, rmSync } from "node:fs";
 import { join, resolve } from "node:path";
-import { Command, InvalidArgumentError } from "commander";
-import { JsonRpcProvider, Wallet, getAddress, isAddress, parseEther, toQuantity } from "ethers";
+import { Command } from "commander";
+import { JsonRpcProvider, Wallet, parseEther, toQuantity } from "ethers";
 import { networkSettings } from "../../deploy/networkFile";
 import { REHEARSAL_SETTING, markAsRehearsal } from "../../deploy/rehearsal";
+import { parseAddress } from "../../protocol/input/address";
+import { parseDuration } from "../../protocol/input/duration";
+import { anyPortFlag, flagValue } from "../../runtime/flagValue";
 import { programUsage } from "../../runtime/hints";
 import { untilAborted } from "../../runtime/lifecycle";
 import { startBscNode } from "../bsc/bscNode";
 import { writeEnvironment } from "../environmentFile";
-import { parsePort } from "../parsePort";
 import { exitOnAbort, runAndExit } from "../runAndExit";
 import { placeSafeContracts } from "../safeContracts";
 import { parseRehearsalChainId } from "./rehearsalChainId";
@@ -29,14 +31,10 @@ interface ChainOptions {
 }
 
 function addAccount(account: string, earlier: readonly string[] = []): readonly string[] {
-  if (!isAddress(account)) throw new InvalidArgumentError(`${account} is not an address.`);
-  return [...earlier, account];
+  return [...earlier, flagValue(parseAddress)(account)];
 }
 
-function parseDays(text: string): number {
-  if (!/^\d{1,6}$/.test(text)) throw new InvalidArgumentError("Expected a whole number of days.");
-  return Number(text);
-}
+const parseDays = flagValue((text) => Number(parseDuration(text, "days")));
 
 /**
  * Runs a local chain on which to rehearse a live deployment. It has the chain ID, gas rules and block time of BSC's
@@ -54,7 +52,7 @@ async function runChain(accounts: readonly string[], options: ChainOptions, sign
   const guardian = Wallet.createRandom();
   await node.rpc("anvil_autoImpersonateAccount", [true]);
   for (const account of [deployer.address, guardian.address, ...accounts]) {
-    await node.rpc("anvil_setBalance", [getAddress(account), toQuantity(INITIAL_BALANCE)]);
+    await node.rpc("anvil_setBalance", [account, toQuantity(INITIAL_BALANCE)]);
   }
   await placeSafeContracts((method, params) => node.rpc(method, params));
   await markAsRehearsal((method, params) => node.rpc(method, params));
@@ -120,7 +118,7 @@ const program = new Command(programUsage("rehearsal"))
   .description("Run a local chain that behaves like BSC's testnet, with two Safes and funded accounts, until Ctrl-C")
   .enablePositionalOptions()
   .argument("[accounts...]", "more accounts to fund", addAccount)
-  .option("--port <number>", "port of the public RPC URL, or 0 for any free port", parsePort, 0)
+  .option("--port <number>", "port of the public RPC URL, or 0 for any free port", anyPortFlag, 0)
   .option("--chain-id <id>", "ID of the chain", `${TESTNET}`)
   .action((accounts: readonly string[], options: ChainOptions) =>
     runAndExit((signal) => runChain(accounts, options, signal).catch(report)),

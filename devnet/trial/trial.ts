@@ -1,10 +1,13 @@
 import { Command, InvalidArgumentError } from "commander";
-import { getAddress, isAddress, parseUnits } from "ethers";
+import { ZeroAddress } from "ethers";
 import { DeploymentError } from "../../deploy/deploymentError";
 import { lostEndpoint, nodeErrorOf } from "../../sdk/chain/rpcErrors";
 import { withTrialLock } from "../../deploy/trial/runningTrial";
 import { testnetRpcUrls, trialPaths, type TrialPaths } from "../../deploy/trial/trialNetwork";
 import { TRIAL_MAX_GAS_PRICE } from "../../deploy/trial/trialParameters";
+import { parseAddress } from "../../protocol/input/address";
+import { parseAmount } from "../../protocol/input/amount";
+import { flagValue, idFlag } from "../../runtime/flagValue";
 import { programUsage } from "../../runtime/hints";
 import { RecordError } from "../../sdk/records/recordError";
 import { exitOnAbort, runAndExit } from "../runAndExit";
@@ -16,23 +19,25 @@ import { readDotenv } from "../../tasks/dotenv/readDotenv";
 
 // The entry point of `npm run trial`. See docs/tutorials/testnet-trial.md.
 
-function parseRecipient(value: string): string {
-  if (!isAddress(value) || BigInt(getAddress(value)) === 0n) {
-    throw new InvalidArgumentError("Expected the address of your own account, with a correct checksum.");
-  }
-  return getAddress(value);
-}
+/** A higher price is more likely to be in wei than to be meant. */
+const GAS_PRICE_CEILING = 1_000n * 10n ** 9n;
 
-function parseGasPrice(gwei: string): bigint {
-  if (!/^\d{1,3}(\.\d{1,9})?$/.test(gwei) || parseUnits(gwei, "gwei") < TRIAL_MAX_GAS_PRICE) {
-    throw new InvalidArgumentError("Expected a price in gwei that is at least 0.2.");
-  }
-  return parseUnits(gwei, "gwei");
-}
+const parseRecipient = flagValue((text) => {
+  const address = parseAddress(text);
+  if (address === ZeroAddress) throw new InvalidArgumentError("Expected the address of your own account.");
+  return address;
+});
 
-function parseNonce(value: string, earlier: readonly number[] = []): readonly number[] {
-  if (!/^\d{1,9}$/.test(value)) throw new InvalidArgumentError("Expected a whole number.");
-  return [...earlier, Number(value)];
+const parseGasPrice = flagValue((text) => {
+  const wei = parseAmount(text, { decimals: 9, symbol: "gwei" });
+  if (wei < TRIAL_MAX_GAS_PRICE || wei >= GAS_PRICE_CEILING) {
+    throw new InvalidArgumentError("Expected a price in gwei that is at least 0.2 and less than 1000.");
+  }
+  return wei;
+});
+
+function parseNonce(text: string, earlier: readonly number[] = []): readonly number[] {
+  return [...earlier, idFlag(0)(text)];
 }
 
 interface SendingFlags {

@@ -1,13 +1,34 @@
-import { LineCounter, isMap, isNode, isScalar, isSeq, parseDocument as parseYaml, visit, type Document } from "yaml";
+import {
+  LineCounter,
+  isMap,
+  isNode,
+  isScalar,
+  isSeq,
+  parseDocument as parseYaml,
+  visit,
+  type Document,
+  type SchemaOptions,
+} from "yaml";
 import type * as z from "zod";
 import { InputError, tryParse } from "./inputError";
 import { schemaProblems, type KeyPath } from "./schemaProblems";
 import { cleanText, requireDecoded } from "./text";
+import { typedValues } from "./typedValues";
 
-/** In `yaml-text`, every value stays text, so that only the schema's parsers interpret it. */
+/**
+ * In `yaml`, the schema decides whether a value is a number, a boolean or text. In `yaml-text`, every value stays text,
+ * even an empty one.
+ */
 export type DocumentFormat = "yaml" | "yaml-text" | "json";
 
-const SCHEMAS = { yaml: "core", "yaml-text": "failsafe", json: "json" } as const;
+const OPTIONS: Readonly<Record<DocumentFormat, SchemaOptions>> = {
+  yaml: { schema: "failsafe", customTags: ["null"] },
+  "yaml-text": { schema: "failsafe" },
+  json: { schema: "json" },
+};
+
+/** Matches a line's indentation, its list markers and its key, with the spaces after them. */
+const LINE_START = /^[ \u00a0-]*(?:[\w"']+:[ \u00a0]+)?/gm;
 
 const SYNTAX_ADVICE = {
   YAML: "Check the indentation, and put quotes around values with special characters.",
@@ -36,7 +57,7 @@ export class DocumentError extends Error {
 }
 
 /** Hides a key that is not a plain name. A missing space or a comma can turn a URL, or a part of it, into a key. */
-function printableKey(key: PropertyKey): string {
+export function printableKey(key: PropertyKey): string {
   const name = cleanText(String(key));
   return /^[\p{L}\p{N}_$ .-]*$/u.test(name) ? name : "(hidden)";
 }
@@ -50,15 +71,15 @@ function decodingProblem(text: string, line: number): readonly DocumentProblem[]
 class Source {
   private readonly lines = new LineCounter();
   private readonly text: string;
-  private readonly document: Document;
+  readonly document: Document;
 
   constructor(
     text: string,
     private readonly format: DocumentFormat,
   ) {
-    // Text that is pasted from a web page is often indented with no-break spaces.
-    this.text = text.replace(/\r\n?/g, "\n").replace(/^[ \u00a0]+/gm, (indent) => " ".repeat(indent.length));
-    this.document = parseYaml(this.text, { schema: SCHEMAS[format], lineCounter: this.lines, logLevel: "error" });
+    // Text that is pasted from a web page often has no-break spaces in its indentation and after its keys.
+    this.text = text.replace(/\r\n?/g, "\n").replace(LINE_START, (start) => start.replaceAll("\u00a0", " "));
+    this.document = parseYaml(this.text, { ...OPTIONS[format], lineCounter: this.lines, logLevel: "error" });
   }
 
   /** Returns the document's value, which is an empty object for an empty file. */
@@ -83,6 +104,18 @@ class Source {
 
   /** Returns the line of the last key of `path` that the document has. */
   lineOf(path: KeyPath): number {
+    return this.lineAt(this.find(path).offset);
+  }
+
+  /** Returns the digits that follow the unquoted number at `path` and a comma without a space. */
+  digitsAfter(path: KeyPath): string | undefined {
+    const { node } = this.find(path);
+    if (!isScalar(node) || node.type !== "PLAIN" || !/^-?\d[\d.]*$/.test(node.source ?? "")) return undefined;
+    return /^,-?(\d+)/.exec(this.text.slice(node.range?.[1]))?.[1];
+  }
+
+  /** Follows `path` as far as the document has it, and returns the value there and the start of its key. */
+  private find(path: KeyPath): { readonly node: unknown; readonly offset: number | undefined } {
     let node: unknown = this.document.contents;
     let offset = this.document.contents?.range?.[0];
     for (const key of path) {
@@ -93,7 +126,7 @@ class Source {
       offset = start.range?.[0];
       node = pair === undefined ? start : pair.value;
     }
-    return this.lineAt(offset);
+    return { node, offset };
   }
 
   /** The parser's own messages quote the text, so an error gives only the kind of fault and its position. */
@@ -127,6 +160,29 @@ function isChangedAsNumber(source: string): boolean {
 }
 
 /**
+ * Returns the value of JSON that is exactly as a program formatted it, which therefore has no duplicate key and no
+ * rounded number. This takes a hundredth of the time of the YAML parser.
+ */
+function untouchedJson(text: string): object | undefined {
+  try {
+    const value: unknown = JSON.parse(requireDecoded(text));
+    const isUntouched = [0, 2].some((indent) => JSON.stringify(value, undefined, indent) === text.trimEnd());
+    return isUntouched && value instanceof Object ? value : undefined;
+  } catch {
+    return undefined;
+  }
+}
+
+/** Returns the syntax tree of YAML that may be invalid. Its values are text, so they are written back as they were. */
+export const yamlTree = (text: string): Document => new Source(text, "yaml-text").document;
+
+/** Returns the line of the last key of `path` that a YAML document has, or undefined if it lacks even the first. */
+export function lineOfKey(text: string, path: readonly string[]): number | undefined {
+  const source = new Source(text, "yaml-text");
+  return source.document.has(path[0]) ? source.lineOf(path) : undefined;
+}
+
+/**
  * Parses a YAML or JSON document that people write. Use `strictObject` at every level of its schema.
  * @throws DocumentError
  */
@@ -135,10 +191,21 @@ export function parseDocument<Schema extends z.ZodType>(
   schema: Schema,
   format: DocumentFormat,
 ): z.output<Schema> {
+  const untouched = format === "json" ? untouchedJson(text) : undefined;
+  const quick = untouched && schema.safeParse(untouched);
+  if (quick?.success) return quick.data;
   const source = new Source(text, format);
-  const result = schemaProblems(schema, source.value());
-  if ("value" in result) return result.value;
-  const problems = result.problems.map(({ path, message }) => ({
+  const written = source.value();
+  const { value, problems: unread } =
+    format === "yaml"
+      ? typedValues(schema, written, (path) => source.digitsAfter(path))
+      : { value: written, problems: [] };
+  const result = schemaProblems(schema, value);
+  if ("value" in result && unread.length === 0) return result.value;
+  // A parser explains a text that it cannot read better than the schema, which only expects another type.
+  const isExplained = (path: KeyPath): boolean => unread.some((each) => each.path.join() === path.join());
+  const invalid = "value" in result ? [] : result.problems.filter(({ path }) => !isExplained(path));
+  const problems = [...unread, ...invalid].map(({ path, message }) => ({
     line: source.lineOf(path),
     path: path.map(printableKey).join("."),
     message,

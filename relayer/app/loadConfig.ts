@@ -1,5 +1,4 @@
 import { dirname, resolve } from "node:path";
-import { parseEther } from "ethers";
 import type { z } from "zod";
 import { isBsc, isLocalChain, defaultMinGasPrice } from "../../protocol/chains";
 import type { LaneEnds } from "../../protocol/crosschain/hashChain";
@@ -11,7 +10,7 @@ import { withDeployments, type ConfigDocument } from "../config/configDocument";
 import { documentSchema, sequencerSchema, type ConfigFile } from "../config/configSchema";
 import { forksOf } from "../config/finalityConfig";
 import { endpointOf, majorityOf } from "../../runtime/config/endpointRules";
-import { parseSettings, readSettings, configError } from "../../runtime/config/settings";
+import { configError, loadSettings, parseSettings } from "../../runtime/config/settings";
 import { describeError } from "../../runtime/errors";
 import { mapPostgresFiles } from "../../runtime/sql/postgresUrl";
 import { validateCassini } from "../cassini/cassiniConfig";
@@ -38,8 +37,7 @@ const RULES: readonly ConfigRule[] = [
 
 /** Reads and parses a configuration file. */
 export function loadConfig(path: string, environment: ConfigEnvironment): RelayerConfig {
-  const text = readSettings(path, "relayer");
-  return parseConfig(text, dirname(resolve(path)), environment);
+  return loadSettings(path, "relayer", (text) => parseConfig(text, dirname(resolve(path)), environment));
 }
 
 /**
@@ -156,7 +154,7 @@ export function sequencerOf(
     staking,
     batch: { ...batch, bytes: batch.bytes },
     quotas: { ...quotas, sponsored: new Set(quotas.sponsored.map(BigInt)) },
-    fastStakes: new Map(given.fastStakes.map(({ asset, stake }) => [asset, parseEther(stake.toFixed(9))])),
+    fastStakes: new Map(given.fastStakes.map(({ asset, stake }) => [asset, stake])),
   };
 }
 

@@ -1,5 +1,5 @@
 import { basename, dirname, join, resolve } from "node:path";
-import { parseSettings, readSettings } from "../../runtime/config/settings";
+import { loadSettings, parseSettings } from "../../runtime/config/settings";
 import { databaseChoice, recordNextTo, type StoreChoice } from "../../runtime/backup/storeChoice";
 import { followsRollup, type RelayerConfig } from "../config/config";
 import { DEFAULT_SQLITE, documentSchema } from "../config/configSchema";
@@ -7,7 +7,7 @@ import { REPLICA_FILES } from "../layer2/replica/replicaDatabase";
 
 /** Returns the SQLite file that a configuration file gives a relayer unless PostgreSQL is selected. */
 export function configuredSqlite(path: string): string {
-  const { store } = parseSettings(documentSchema, readSettings(path, "relayer"));
+  const { store } = loadSettings(path, "relayer", (text) => parseSettings(documentSchema, text));
   return resolve(dirname(path), "sqlite" in store ? store.sqlite : DEFAULT_SQLITE);
 }
 

@@ -1,7 +1,9 @@
-import { isHexString, parseUnits } from "ethers";
+import { parseUnits } from "ethers";
 import * as z from "zod";
+import { parsePrivateKey } from "../../protocol/input/privateKey";
+import { cleanText } from "../../protocol/input/text";
 import { trustedProxies } from "../../runtime/config/trustedProxies";
-import { address } from "../../runtime/json";
+import { addressSetting, amountSetting, textSetting } from "../../runtime/config/values";
 import { forksSchema } from "./finalityConfig";
 import { signerTlsProblem } from "../../runtime/signers/signerTls";
 import { signerUrlProblem } from "../../runtime/signers/signerUrl";
@@ -46,19 +48,8 @@ const milliseconds = (min: number, max: number): z.ZodInt =>
     .min(min, `Expected at least ${min} ms`)
     .max(max, `Expected at most ${max} ms`);
 
-/** Parses gwei, as a number or decimal string, into wei. */
-const gwei = z
-  .union([z.number(), z.string()], "Expected an amount in gwei, such as 0.05")
-  .transform((value, context) => {
-    try {
-      const wei = parseUnits(`${value}`, "gwei");
-      if (wei > 0n) return wei;
-    } catch {
-      // A parsing error is reported as the validation issue below.
-    }
-    context.addIssue({ code: "custom", message: "Expected more than 0 gwei with at most 9 decimals" });
-    return z.NEVER;
-  });
+/** Parses a gas price in gwei into wei. */
+const gwei = amountSetting({ decimals: 9, symbol: "gwei" }).refine((wei) => wei > 0n, "Expected more than 0 gwei");
 
 /** The store's file if the configuration does not name a store. */
 export const DEFAULT_SQLITE = "relayer.sqlite";
@@ -68,9 +59,7 @@ const keystore = z.strictObject({
   passwordFile: z.string().min(1).optional(),
 });
 
-const rawKey = z.strictObject({
-  privateKey: z.string().refine((value) => isHexString(value, 32), "Expected 32 bytes of hex, 0x-prefixed"),
-});
+const rawKey = z.strictObject({ privateKey: textSetting(parsePrivateKey, "Expected a private key") });
 
 const signerUrl = checkedUrl(signerUrlProblem);
 
@@ -87,7 +76,7 @@ const remoteKey = z
       ],
       "Expected the remote signer's URL, or one URL per chain ID, such as { 56: <URL>, 204: <URL> }",
     ),
-    address,
+    address: addressSetting,
     timeoutMs: milliseconds(100, 60_000).default(10_000),
     tls: z.strictObject({ caFile: pemFile, certificateFile: pemFile, keyFile: pemFile }).optional(),
   })
@@ -101,6 +90,12 @@ const key = z.union(
   "Expected either keystore (with an optional passwordFile), rpc and address of a remote signer, or privateKey",
 );
 
+const BLOCK_HASH = "Expected the hash of a BSC epoch block, verified with two independent sources";
+const blockHash = textSetting((text) => cleanText(text).toLowerCase(), BLOCK_HASH).refine(
+  (hash) => /^0x[0-9a-f]{64}$/.test(hash),
+  BLOCK_HASH,
+);
+
 const chain = z.strictObject({
   name: chainName,
   deployment: z.string("Expected the path of a deployment file, such as deploy/deployments/bsc.json").min(1),
@@ -112,12 +107,7 @@ const chain = z.strictObject({
   finality: z.enum(["finalized", "safe", "latest"], "Expected finalized, safe or latest").default("finalized"),
   votes: z
     .strictObject({
-      trustedBlock: z
-        .string()
-        .regex(
-          /^0x[0-9a-f]{64}$/,
-          "Expected the hash of a BSC epoch block (lowercase hex), verified with two independent sources",
-        ),
+      trustedBlock: blockHash,
       epochLength: z.int("Expected a number of blocks").min(2, "Expected at least 2 blocks").optional(),
     })
     .optional(),
@@ -129,7 +119,7 @@ const chain = z.strictObject({
   minGasPriceGwei: gwei.optional(),
   maxGasPriceGwei: gwei.default(parseUnits("5", "gwei")),
   maxBlobGasPriceGwei: gwei.default(parseUnits("5", "gwei")),
-  payout: address.optional(),
+  payout: addressSetting.optional(),
   finalWithinSeconds: z
     .int("Expected a positive whole number of seconds")
     .positive("Expected a positive whole number of seconds")
@@ -179,10 +169,10 @@ export const sequencerSchema = z.strictObject({
     .array(
       z.strictObject({
         asset: whole(0, 2 ** 32 - 1),
-        stake: z.number("Expected an amount in tokens, such as 0.01").nonnegative("Expected at least 0").max(1e15),
+        stake: amountSetting({ decimals: 18 }).refine((units) => units <= 10n ** 33n, "Expected at most 10^15 tokens"),
       }),
     )
-    .default([{ asset: 0, stake: 0.01 }]),
+    .prefault([{ asset: 0, stake: 0.01 }]),
   wagers: z.boolean("Expected true or false").default(true),
   perClient: whole(1, 1_000_000).default(500),
   seatSockets: whole(100, 1_000_000).default(4_000),
@@ -214,7 +204,7 @@ const rollup = z.strictObject({
     .max(8_760, "Expected at most 8760")
     .default(24),
   peers: z.array(httpUrl).default([]),
-  payout: address.optional(),
+  payout: addressSetting.optional(),
   freeze: z.boolean("Expected true or false").default(true),
   sequencer: sequencerSchema.optional(),
 });

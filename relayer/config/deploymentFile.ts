@@ -1,5 +1,7 @@
 import { readFileSync } from "node:fs";
 import * as z from "zod";
+import { decodeText } from "../../protocol/input/decodeText";
+import { DocumentError, parseDocument } from "../../protocol/input/document";
 import { configError } from "../../runtime/config/settings";
 import { RelayerError } from "../../runtime/errors";
 import { taskCommand } from "../../runtime/hints";
@@ -35,14 +37,15 @@ export function readDeploymentFile(path: string, key: string): Deployed {
   const rejected = (problem: string, cause?: unknown) => configError([`${key}: ${path} ${problem}`], cause);
   let deploymentFile: Deployed;
   try {
-    const text = readFileSync(path, "utf8");
+    const text = decodeText(readFileSync(path));
     requireKnownJson(`The deployment file ${path}`, text);
-    deploymentFile = deploymentFileSchema.parse(JSON.parse(text));
+    deploymentFile = parseDocument(text, deploymentFileSchema, "json");
   } catch (error) {
     if (error instanceof RelayerError) throw error;
-    const problem =
-      error instanceof z.ZodError || error instanceof SyntaxError ? "is not a valid deployment file" : "cannot be read";
-    throw rejected(`${problem}. Use the file that the deploy task wrote: deploy/deployments/<network>.json`, error);
+    const remedy = "Use the file that the deploy task wrote: deploy/deployments/<network>.json";
+    const [flaw] = error instanceof DocumentError ? error.message.split("\n") : [];
+    if (flaw === undefined) throw rejected(`cannot be read. ${remedy}`, error);
+    throw rejected(`is not a valid deployment file (${flaw}). ${remedy}`);
   }
   // An unfinished deployment may lack contracts, which would silently disable roles that are on by default.
   if (!deploymentFile.handedOver) {

@@ -1,11 +1,14 @@
 import * as z from "zod";
 import { builtInForks, type Fork } from "../../protocol/bsc/forks";
 import { isBsc, isLocalChain } from "../../protocol/chains";
+import { parseTime } from "../../protocol/input/time";
 import type { AddIssue } from "../../runtime/config/endpointRules";
+import { numberSetting } from "../../runtime/config/values";
 
-const TIME = "Expected the activation time in Unix seconds, such as 1800000000";
-/** Larger times are almost certainly in milliseconds. */
-const MAX_TIME = 99_999_999_999;
+const activationTime = numberSetting(
+  (text) => Number(parseTime(text)),
+  "Expected the activation time, such as 1800000000 or 2027-01-15T08:00:00Z",
+).refine((time) => time > 0, "Expected a time after the start of 1970");
 const blocks = (min: number, max: number): z.ZodInt =>
   z.int("Expected a number of blocks").min(min, `Expected at least ${min}`).max(max, `Expected at most ${max}`);
 
@@ -14,7 +17,7 @@ export const forksSchema = z
   .array(
     z.strictObject({
       name: z.string("Expected the name of the fork").min(1, "Expected the name of the fork"),
-      time: z.int(TIME).positive(TIME).max(MAX_TIME, TIME),
+      time: activationTime,
       epochLength: blocks(2, 100_000).optional(),
       voteInterval: blocks(1, 8).optional(),
     }),

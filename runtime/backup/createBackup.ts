@@ -69,9 +69,8 @@ export async function createBackup(plan: BackupPlan, path: string, options: Back
   const configName = basename(plan.config);
   const names = new Set([configName]);
   async function* files(): AsyncGenerator<ArchivedFile> {
-    const text = Buffer.from(config.text);
     const declared = pathsOf(items);
-    yield { name: configName, size: text.length, bytes: [text] };
+    yield { name: configName, size: config.content.length, bytes: [config.content] };
     for (const item of items) {
       const store = remote.get(item);
       if (store !== undefined && !localOnly) yield* partsOf(store, stores.indexOf(store));

@@ -1,6 +1,11 @@
 import { existsSync, readFileSync, statSync } from "node:fs";
 import { basename, dirname, isAbsolute, join, relative, resolve, sep } from "node:path";
-import { Scalar, isPair, isScalar, parseDocument, visit } from "yaml";
+import { Scalar, isPair, isScalar, visit } from "yaml";
+import { decodeText } from "../../protocol/input/decodeText";
+import { yamlTree } from "../../protocol/input/document";
+import { InputError, tryParse } from "../../protocol/input/inputError";
+import { requireDecoded } from "../../protocol/input/text";
+import { formatYaml } from "../config/editableYaml";
 import { mapPostgresFiles } from "../sql/postgresUrl";
 
 /**
@@ -26,15 +31,15 @@ export const pathKindOf = (setting: string): PathKind | undefined =>
 
 /** A configuration file, prepared so that it works in any folder on any machine. */
 export interface PortableConfig {
-  /** The file's text, in which no setting of data or inputs leads out of the file's folder. */
-  readonly text: string;
+  /** The file's content, in which no setting of data or inputs leads out of the file's folder. */
+  readonly content: Buffer;
   /** The files and folders that the operator provides, each with the name of its setting and its absolute path. */
   readonly inputs: readonly { readonly setting: string; readonly path: string }[];
   /** For each other file that a setting refers to, a sentence that says that the backup lacks it. */
   readonly omissions: readonly string[];
   /** For each setting of data outside the file's folder, a sentence that says where a restore puts that data. */
   readonly moves: readonly string[];
-  /** Returns the name in a backup of a file at an absolute path, so that it is restored where `text` expects it. */
+  /** Returns the name in a backup of a file at an absolute path, so that it is restored where `content` expects it. */
   nameOf(path: string): string;
 }
 
@@ -61,8 +66,9 @@ function mapDatabaseFiles(url: string, replace: (path: string, parameter: string
  */
 export function portableConfig(configPath: string): PortableConfig {
   const folder = dirname(resolve(configPath));
-  const original = readFileSync(configPath, "utf8");
-  const document = parseDocument(original);
+  const original = readFileSync(configPath);
+  const text = decodeText(original);
+  const document = yamlTree(text);
   const inputs: { setting: string; path: string }[] = [];
   /** The name in the backup of each folder or file that a name can start from. */
   const roots = new Map([[folder, ""]]);
@@ -113,9 +119,12 @@ export function portableConfig(configPath: string): PortableConfig {
       node.value = portable;
     },
   });
+  if (isChanged && tryParse(() => requireDecoded(text)) instanceof InputError) {
+    omissions.push(`Some comments in ${configPath} are unreadable in the backup. Save this file as UTF-8.`);
+  }
   const longestFirst = [...roots].sort(([a], [b]) => b.length - a.length);
   return {
-    text: isChanged ? document.toString({ lineWidth: 0 }) : original,
+    content: isChanged ? Buffer.from(formatYaml(document, text)) : original,
     inputs,
     omissions,
     moves,

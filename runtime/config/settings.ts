@@ -1,66 +1,80 @@
 import { readFileSync } from "node:fs";
-import { parseDocument } from "yaml";
 import type { z } from "zod";
+import { decodeText } from "../../protocol/input/decodeText";
+import { DocumentError, lineOfKey, parseDocument, type DocumentProblem } from "../../protocol/input/document";
+import { InputError, tryParse } from "../../protocol/input/inputError";
 import { RelayerError } from "../errors";
 import { exampleConfigLink, programCommand } from "../hints";
 
-/** CONFIG_INVALID error that lists every problem. */
-export function configError(problems: readonly string[], cause?: unknown): RelayerError {
-  const lines = problems.map((each) => `  ${each}`).join("\n");
-  return new RelayerError("CONFIG_INVALID", `The configuration is invalid:\n${lines}`, {
+/**
+ * CONFIG_INVALID error that lists every problem. A problem starts with its setting or option, and a colon.
+ * @param places For each problem, the file and the line that it is in, if they are known.
+ */
+export function configError(
+  problems: readonly string[],
+  cause?: unknown,
+  places: readonly (string | undefined)[] = [],
+): RelayerError {
+  const lines = problems.map((problem, at) => `  ${places[at] === undefined ? "" : `${places[at]}: `}${problem}`);
+  return new RelayerError("CONFIG_INVALID", `The configuration is invalid:\n${lines.join("\n")}`, {
     context: { problems },
     cause,
   });
 }
 
-/** Reads a settings file. Throws CONFIG_INVALID and points to the program's example if there is none. */
-export function readSettings(path: string, program: "relayer" | "site"): string {
+/** Returns the result of a parser. Throws CONFIG_INVALID with the name of the value if that cannot be read. */
+export function requireParsed<Value>(name: string, parse: () => Value): Value {
+  const value = tryParse(parse);
+  if (value instanceof InputError) throw configError([`${name}: ${value.message}`], value);
+  return value;
+}
+
+/** Matches the name of an environment variable, whose problem is not in the file. */
+const VARIABLE = /^[A-Z_]+$/;
+
+function readSettings(path: string, program: "relayer" | "site"): string {
   try {
-    return readFileSync(path, "utf8");
+    return decodeText(readFileSync(path));
   } catch (error) {
     const create = `Copy ${exampleConfigLink(program)} or run \`${programCommand(program, "init")}\``;
     throw configError([`(file): ${path} cannot be read. ${create}, or select another file with --config.`], error);
   }
 }
 
-/** Parses YAML. The parser's own messages quote the text, which may contain secrets, so an error gives only a position. */
-function parseYaml(text: string): unknown {
-  const advice = "Check the indentation, and put quotes around values with special characters.";
-  const document = parseDocument(text, { logLevel: "error" });
-  const [error] = document.errors;
-  if (error !== undefined) {
-    const fault = error.code.toLowerCase().replaceAll("_", " ");
-    const [start] = error.linePos ?? [];
-    throw configError([`(file): not YAML: ${fault} at line ${start?.line}, column ${start?.col}. ${advice}`]);
-  }
+/**
+ * Reads a settings file, and passes its text to `load`.
+ * @throws CONFIG_INVALID, which points to the program's example if there is no file. If `load` throws it, each problem
+ * with one of the file's settings is given the file's name and the line.
+ */
+export function loadSettings<Result>(
+  path: string,
+  program: "relayer" | "site",
+  load: (text: string) => Result,
+): Result {
+  const text = readSettings(path, program);
   try {
-    return document.toJS();
-  } catch {
-    throw configError([`(file): not YAML: an alias, which starts with *, cannot be resolved. ${advice}`]);
+    return load(text);
+  } catch (error) {
+    if (!(error instanceof RelayerError) || !Array.isArray(error.context.problems)) throw error;
+    const problems = error.context.problems as readonly string[];
+    const parsed = error.cause instanceof DocumentError ? error.cause.problems : [];
+    const places = problems.map((problem, at) => {
+      const [setting = ""] = problem.split(": ");
+      if (parsed.length === 0 && VARIABLE.test(setting)) return undefined;
+      const line = parsed[at]?.line ?? lineOfKey(text, setting.split("."));
+      return line === undefined ? path : `${path}, line ${line}`;
+    });
+    throw configError(problems, error.cause, places);
   }
 }
+
+const problemText = ({ path, message }: DocumentProblem): string => `${path || "(file)"}: ${message}`;
 
 /** Parses YAML with a schema. Throws CONFIG_INVALID with each problem and its key. */
 export function parseSettings<Schema extends z.ZodType>(schema: Schema, text: string): z.output<Schema> {
-  const parsed = schema.safeParse(parseYaml(text) ?? {});
-  if (!parsed.success) throw configError(parsed.error.issues.flatMap(describe));
-  return parsed.data;
-}
-
-/** Hides a key that is not a plain name. A missing space or a comma can turn a URL, or a part of it, into a key. */
-const printableKey = (key: PropertyKey): string => (/^[\w .-]*$/.test(String(key)) ? String(key) : "(hidden)");
-
-function describe(issue: z.core.$ZodIssue): readonly string[] {
-  const at = (path: readonly PropertyKey[]): string => (path.length === 0 ? "(top)" : path.map(printableKey).join("."));
-  if (issue.code === "unrecognized_keys") {
-    return issue.keys.map((name) => `${at([...issue.path, name])}: no such key. Remove it or correct its spelling.`);
+  try {
+    return parseDocument(text, schema, "yaml");
+  } catch (error) {
+    throw error instanceof DocumentError ? configError(error.problems.map(problemText), error) : error;
   }
-  // The matching branch of a union explains the problem better than the union.
-  if (issue.code === "invalid_union") {
-    const closest = issue.errors.find((branch) => branch.every((each) => each.path.length > 0));
-    if (closest !== undefined) {
-      return closest.flatMap((each) => describe({ ...each, path: [...issue.path, ...each.path] }));
-    }
-  }
-  return [`${at(issue.path)}: ${issue.message}`];
 }

@@ -1,12 +1,12 @@
 import * as z from "zod";
 import { CID } from "../../protocol/files/cid";
 import { publicHttpUrl } from "../../relayer/config/configSchema";
+import { addressSetting } from "../../runtime/config/values";
 import type { SharesDisk } from "../../runtime/files/diskReserve";
 import type { Listening } from "../../runtime/http/listen";
-import { address } from "../../runtime/json";
 
 const ORIGIN = "expected an origin without path or password, such as https://play.example";
-const DENIED = 'expected a quoted CID, creation ID or parcel such as "3,-2"';
+const DENIED = 'expected a CID, a creation ID or a quoted parcel such as "3,-2"';
 
 /** Schema of a file server's origin. Origins are published, so they must not contain a password. */
 export const serverOrigin = z
@@ -21,11 +21,12 @@ export const filesSettings = z.strictObject({
     .record(
       z.string().regex(/^[1-9]\d{0,9}$/),
       z.string().regex(CID, "expected the manifest's CID, as `cos-gamenet publish` prints it"),
+      "expected game IDs, each with its manifest's CID",
     )
     .default({}),
   listsAll: z.boolean().default(false),
   maxBytes: z.int("expected a whole number").min(0).default(2_000_000_000),
-  owner: address.transform((value) => value.toLowerCase()).optional(),
+  owner: addressSetting.transform((value) => value.toLowerCase()).optional(),
   peers: z.array(serverOrigin).max(16).default([]),
   denylist: z
     .array(z.string(DENIED).regex(new RegExp(`${CID.source}|^(0|-?[1-9]\\d*),(0|-?[1-9]\\d*)$|^[1-9]\\d*$`), DENIED))

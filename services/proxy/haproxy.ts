@@ -1,6 +1,6 @@
 import { spawn, type ChildProcess } from "node:child_process";
 import { once } from "node:events";
-import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { get, type IncomingMessage } from "node:http";
 import { connect } from "node:net";
 import { tmpdir } from "node:os";
@@ -9,7 +9,7 @@ import { text } from "node:stream/consumers";
 import { setTimeout as delay } from "node:timers/promises";
 import { configError } from "../../runtime/config/settings";
 import { programPath, requireProgram } from "../../runtime/programs";
-import { expandServers, variablesOf, type HaproxySettings } from "./haproxyConfig";
+import { expandServers, readTemplate, variablesOf, type HaproxySettings } from "./haproxyConfig";
 
 const POLL_MS = 25;
 const START_MS = 60_000;
@@ -65,7 +65,7 @@ export class Haproxy {
    * @throws CONFIG_INVALID with that output if it does not start, or the errors of `requireProgram`.
    */
   static async start(settings: HaproxySettings, say: (text: string) => void = () => undefined): Promise<Haproxy> {
-    const config = expandServers(readFileSync(settings.configFile, "utf8"), settings);
+    const config = expandServers(readTemplate(settings.configFile), settings);
     // Without this check, an outdated copy of the configuration would serve plain HTTP on the HTTPS port.
     if (settings.certificates?.length && !config.includes("$CERTIFICATES")) {
       throw configError([

@@ -1,4 +1,7 @@
-import { configError } from "../../runtime/config/settings";
+import { readFileSync } from "node:fs";
+import { decodeText } from "../../protocol/input/decodeText";
+import { requireDecoded } from "../../protocol/input/text";
+import { configError, requireParsed } from "../../runtime/config/settings";
 
 /** The default of `proxy.connections`. The shares below are given for this total. */
 export const DEFAULT_CONNECTIONS = 9_700;
@@ -47,6 +50,20 @@ export interface HaproxySettings {
   readonly connections?: number | undefined;
   /** The public address that redirects to HTTPS, and the ACME client to which it passes challenges. */
   readonly http?: { readonly bind: string; readonly acme: string } | undefined;
+}
+
+/**
+ * Reads a template, which the operator may have edited. HAProxy needs each line to end with a line feed.
+ * @throws CONFIG_INVALID if a line did not decode outside its comment.
+ */
+export function readTemplate(path: string): string {
+  const lines = decodeText(readFileSync(path))
+    .trimEnd()
+    .split(/\r\n?|\n/);
+  for (const [at, line] of lines.entries()) {
+    requireParsed(`proxy.haproxyConfig: ${path}, line ${at + 1}`, () => requireDecoded(line.replace(/(^|\s)#.*/, "")));
+  }
+  return `${lines.join("\n")}\n`;
 }
 
 /**

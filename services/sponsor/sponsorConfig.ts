@@ -3,7 +3,7 @@ import type { BotRoster } from "../../protocol/api/bots";
 import { labelFault } from "../../protocol/names";
 import type { RelayerConfig } from "../../relayer/config/config";
 import type { VisitorRpcConfig } from "../../runtime/chain/endpoints/visitorRpc";
-import { nativeAmount } from "../../runtime/config/nativeAmount";
+import { nativeAmount } from "../../runtime/config/values";
 
 const PERCENT = "must be greater than 0 and at most 100";
 

@@ -1,13 +1,13 @@
-import { readFile, writeFile } from "node:fs/promises";
+import { writeFile } from "node:fs/promises";
 import { dirname } from "node:path";
 import { formatEther } from "ethers";
-import { parseDocument } from "yaml";
 import { nativeSymbolOf } from "../../protocol/chains";
 import { ChainAccess } from "../../relayer/app/chainAccess";
 import { initKey, type InitKey } from "../../relayer/app/init/initKey";
 import { gasMoney } from "../../relayer/app/init/initialize";
 import { describeHomeNetwork, homeNetworkOf, isOtherNetwork } from "../../relayer/app/homeNetwork/homeNetwork";
 import { markKey, marksOf } from "../../relayer/app/homeNetwork/networkMarks";
+import { editableYaml } from "../../runtime/config/editableYaml";
 import { configError } from "../../runtime/config/settings";
 import { programCommand } from "../../runtime/hints";
 import { shellWord } from "../../runtime/shellWord";
@@ -47,13 +47,13 @@ export async function addKeeper(site: SiteConfig): Promise<readonly string[]> {
   const { path, chains, layout } = site;
   if (hasKeeper(site)) return [`${path} already has a keeper.`];
   const [home] = chains;
+  const { document, format } = editableYaml(path);
   const key = await keeperKey(site);
   // The first web machine receives the players' ballots.
   const at = layout.machines.findIndex(({ roles }) => roles.includes("web"));
   const machine = layout.machines[at];
-  const file = parseDocument(await readFile(path, "utf8"));
-  file.setIn(machine === undefined ? ["keeper"] : ["machines", at, "keeper"], { sender: key.source });
-  await writeFile(path, file.toString({ lineWidth: 0 }), { flush: true });
+  document.setIn(machine === undefined ? ["keeper"] : ["machines", at, "keeper"], { sender: key.source });
+  await writeFile(path, format(), { flush: true });
   const amount = `${formatEther(gasMoney(new ChainAccess(home)))} ${nativeSymbolOf(home.chainId)}`;
   return [
     `Added a keeper to ${path}. Back up its key, ${key.keystore}.`,

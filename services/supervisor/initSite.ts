@@ -11,6 +11,7 @@ import { loadTokenSecret } from "../../runtime/http/tokens";
 import { keepOutOfGit } from "../../sdk/store/gitIgnore";
 import { proxySettings } from "../proxy/proxyConfig";
 import { sponsorSettings } from "../sponsor/sponsorConfig";
+import { cleanText } from "../../protocol/input/text";
 
 /** These paths are relative to the configuration file. The proxy's systemd unit and container mount them. */
 const TOKEN_SECRET_FILE = "keys/token-secret";
@@ -99,7 +100,8 @@ export function edgeSettings({ domain, filesDomain, email }: Partial<SiteInitOpt
   };
 }
 
-function originOf(option: string, host: string): string {
+function originOf(option: string, typed: string): string {
+  const host = cleanText(typed);
   const url = /^\w[\w.-]*(:\d+)?$/.test(host) ? URL.parse(`https://${host}`) : null;
   if (url === null) throw configError([`${option}: expected a domain name such as play.example, without https://.`]);
   return url.origin;

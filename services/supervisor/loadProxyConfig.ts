@@ -1,5 +1,5 @@
 import { dirname, join, resolve } from "node:path";
-import { configError, parseSettings, readSettings } from "../../runtime/config/settings";
+import { configError } from "../../runtime/config/settings";
 import type { Listening } from "../../runtime/http/listen";
 import {
   HAPROXY_CONFIG,
@@ -9,8 +9,10 @@ import {
   type ProxyConfig,
 } from "../proxy/proxyConfig";
 import { hostOn, layoutOf, type Layout } from "./machines";
-import { SITE_FILES, siteSchema, urlOf } from "./siteConfig";
+import { SITE_FILES, urlOf, withSiteFile, type SiteFile } from "./siteConfig";
 import { requireSeparateOrigins } from "./siteOrigins";
+
+type PlacedProxy = ProxyConfig & { readonly layout: Layout };
 
 /** Returns the `host:port` at which a local process reaches a server. */
 const addressOf = (server: Listening): string => urlOf(server).replace("http://", "");
@@ -23,8 +25,11 @@ const domainOf = (origin: string): string => new URL(origin).hostname.replace(/^
  * the proxy can run without access to them.
  * @throws CONFIG_INVALID if the file is invalid, or has no HTTPS `origin`.
  */
-export function loadProxyConfig(path: string, env: NodeJS.ProcessEnv = {}): ProxyConfig & { readonly layout: Layout } {
-  const file = parseSettings(siteSchema, readSettings(path, "site"));
+export function loadProxyConfig(path: string, env: NodeJS.ProcessEnv = {}): PlacedProxy {
+  return withSiteFile(path, (file) => resolveProxy(file, path, env));
+}
+
+function resolveProxy(file: SiteFile, path: string, env: NodeJS.ProcessEnv): PlacedProxy {
   const { origin, filesOrigin, proxy, web } = file;
   if (origin?.startsWith("https:") !== true) {
     throw configError(["origin: set this to the site's public HTTPS origin, such as https://play.example."]);

@@ -1,16 +1,16 @@
 import { createHash } from "node:crypto";
-import { existsSync, readFileSync } from "node:fs";
-import { parse } from "yaml";
+import { existsSync } from "node:fs";
 import { addressOf, type KeySource } from "../../runtime/config/keystore";
 import { configError } from "../../runtime/config/settings";
 import { createHttpApi } from "../../runtime/http/httpApi";
 import { listen } from "../../runtime/http/listen";
+import { toJson } from "../../runtime/json";
 import type { Started } from "../../runtime/lifecycle";
 import type { Log } from "../../runtime/log/log";
 import { VERSION_TEXT } from "../../runtime/version";
 import { databaseIdOf } from "../../runtime/sql/postgresUrl";
 import type { Layout } from "./machines";
-import type { SiteConfig } from "./siteConfig";
+import { withSiteFile, type SiteConfig } from "./siteConfig";
 import { loadSecret } from "../../runtime/http/tokens";
 
 /** The route at which each of a site's machines serves its `MachineReport` to the private network. */
@@ -49,7 +49,7 @@ function hashOfDatabase(store: object | undefined): string | undefined {
  * @throws CONFIG_INVALID if the token secret is missing.
  */
 export function proxyReport(path: string, tokenSecretFile: string): MachineReport {
-  const settings = hashOf(JSON.stringify(parse(readFileSync(path, "utf8"))));
+  const settings = hashOf(JSON.stringify(withSiteFile(path, toJson)));
   const tokenSecret = hashOfSecret("tokenSecretFile", tokenSecretFile);
   return { shared: { version: VERSION_TEXT, "site.yaml": settings, "token secret": tokenSecret } };
 }

@@ -1,6 +1,9 @@
 import { existsSync, mkdirSync, readFileSync, renameSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import * as z from "zod";
+import { parseId } from "../../protocol/input/amount";
+import { fromText } from "../../protocol/input/fromText";
+import { cleanText } from "../../protocol/input/text";
 import { TOTAL_CALLS_PER_SECOND } from "../../runtime/chain/endpoints/visitorRpc";
 import { parseSettings, configError } from "../../runtime/config/settings";
 import { trustedProxies } from "../../runtime/config/trustedProxies";
@@ -17,17 +20,18 @@ import { addNostrRelay } from "../nostr/startNostrRelay";
 
 const READ_MS = 10_000;
 
+function parseSeeding(text: string): { address: string; port: number } {
+  const [address = "", ...port] = cleanText(text).split(":");
+  return { address, port: Number(parseId(port.join(":"))) };
+}
+
 const optionsSchema = filesSettings.extend({
   site: serverOrigin,
   directory: z.string(),
   host: z.string(),
   proxies: trustedProxies,
-  seeding: z
-    .string()
-    .transform((text) => ({ address: text.split(":")[0] ?? "", port: Number(text.split(":")[1]) }))
-    .pipe(filesSettings.shape.seeding.unwrap())
-    .optional(),
-  port: z.coerce.number().int().min(1).max(65_535),
+  seeding: fromText(parseSeeding).pipe(filesSettings.shape.seeding.unwrap()).optional(),
+  port: z.int().min(1).max(65_535),
 });
 const contracts = z.object({ World: address, Files: address, GameAssets: address, COSStaking: address });
 const networkSchema = z.object({ chainId: z.int(), onchain: z.object({ contracts }) });

@@ -12,6 +12,7 @@ import type { SiteConfig } from "./siteConfig";
 import { storedFacts, siteFacts } from "./siteFacts";
 import { chainFindings, machineFindings } from "./siteFindings";
 import { announceWait } from "../../sdk/announceWait";
+import { cleanText } from "../../protocol/input/text";
 
 /**
  * Runs a site's startup checks. On the first start, it also pays the sequencer bond and registers the games.
@@ -72,7 +73,7 @@ async function agrees(): Promise<boolean> {
   if (!process.stdin.isTTY) return false;
   const terminal = createInterface({ input: process.stdin, output: process.stderr });
   try {
-    return /^y(es)?$/i.test((await terminal.question("Go on? [y/N] ")).trim());
+    return /^y(es)?$/i.test(cleanText(await terminal.question("Go on? [y/N] ")));
   } finally {
     terminal.close();
   }

@@ -4,6 +4,7 @@ import * as z from "zod";
 import { GAMES, type GameName } from "../../protocol/api/siteNetwork";
 import { isTestChain } from "../../protocol/chains";
 import { secureUrl } from "../../protocol/game/manifest";
+import { parseTime } from "../../protocol/input/time";
 import { floorAmount } from "../../protocol/layer2/wireFormat";
 import { chainFrom, postgresUrl, resolveConfig } from "../../relayer/app/loadConfig";
 import type { ChainConfig, RelayerConfig, RollupConfig } from "../../relayer/config/config";
@@ -17,12 +18,11 @@ import {
 import { readDeploymentFile, type Deployed } from "../../relayer/config/deploymentFile";
 import { RESTORE_MARKER } from "../../runtime/backup/restoreMarker";
 import type { VisitorRpcConfig } from "../../runtime/chain/endpoints/visitorRpc";
-import { nativeAmount } from "../../runtime/config/nativeAmount";
 import type { KeySource } from "../../runtime/config/keystore";
-import { parseSettings, readSettings, configError } from "../../runtime/config/settings";
+import { configError, loadSettings, parseSettings } from "../../runtime/config/settings";
 import { trustedProxies } from "../../runtime/config/trustedProxies";
+import { addressSetting, nativeAmount, textSetting } from "../../runtime/config/values";
 import type { Listening } from "../../runtime/http/listen";
-import { address } from "../../runtime/json";
 import { botsSettings, type BotsConfig } from "../bots/botsConfig";
 import { filesSettings, type FilesConfig } from "../files/filesConfig";
 import { identitySettings, type IdentityConfig } from "../identity/identityConfig";
@@ -73,19 +73,18 @@ const token = z.strictObject({
   symbol: label,
   decimals: z.int().min(0).max(36),
   asset: z.int().positive().optional(),
-  contracts: z.array(z.strictObject({ chainId: z.int().positive(), address, exchange: address.optional() })),
+  contracts: z.array(
+    z.strictObject({ chainId: z.int().positive(), address: addressSetting, exchange: addressSetting.optional() }),
+  ),
 });
 
 const tournament = z
   .strictObject({
     game: z.union([z.int().positive(), z.enum(GAMES)], `expected a game's number, or one of ${GAMES.join(", ")}`),
-    from: z.iso.datetime({ offset: true, error: "expected a time such as 2027-01-31T18:00:00Z" }),
+    from: textSetting((text) => Number(parseTime(text)), "expected a time such as 2027-01-31T18:00:00Z"),
     minutes: z.int().min(1).max(1_440),
   })
-  .transform(({ game, from, minutes }) => {
-    const start = Math.floor(Date.parse(from) / 1_000);
-    return { gameId: game, from: start, until: start + 60 * minutes };
-  });
+  .transform(({ game, from, minutes }) => ({ gameId: game, from, until: from + 60 * minutes }));
 
 const wagers = z.strictObject({
   enabled: z.boolean("expected true or false").default(true),
@@ -107,7 +106,7 @@ export const siteChainSchema = chains.element.extend({
   nativeSymbol: label.optional(),
   walletRpc: publicHttpUrl.optional(),
   visitorRpcUrl: httpUrl.optional(),
-  lockboxes: z.array(address).default([]),
+  lockboxes: z.array(addressSetting).default([]),
 });
 
 const ownSequencer = sequencerSchema
@@ -130,7 +129,7 @@ export const siteSchema = z.strictObject({
   links: links.prefault({}),
   games: z.record(z.enum(GAMES), z.int().positive()).optional(),
   tournaments: z.array(tournament).max(20).default([]),
-  shopkeeper: address.optional(),
+  shopkeeper: addressSetting.optional(),
   tokens: z.array(token).default([]),
   // The other services use the 14 ports after this one by default.
   web: webSettings
@@ -161,7 +160,11 @@ export const siteSchema = z.strictObject({
   logLevel,
 });
 
-type SiteFile = z.output<typeof siteSchema>;
+export type SiteFile = z.output<typeof siteSchema>;
+
+/** Reads a site's configuration file, and passes its values to `use`, whose errors then name the file and the line. */
+export const withSiteFile = <Result>(path: string, use: (file: SiteFile) => Result): Result =>
+  loadSettings(path, "site", (text) => use(parseSettings(siteSchema, text)));
 
 /** A site's configuration of one chain, with the chain's deployment file. */
 export interface SiteChain
@@ -234,7 +237,11 @@ export function urlOf({ host, port }: Listening): string {
  * invalid.
  */
 export function loadSiteConfig(path: string, env: NodeJS.ProcessEnv = {}): SiteConfig {
-  const { file, layout } = readSiteFile(path, env);
+  return withSiteFile(path, (given) => resolveSite(given, path, env));
+}
+
+function resolveSite(given: SiteFile, path: string, env: NodeJS.ProcessEnv): SiteConfig {
+  const { file, layout } = completeSiteFile(given, env);
   const folder = dirname(resolve(path));
   const directory = resolve(folder, file.directory);
   const chains = chainsOf(file, folder);
@@ -364,9 +371,11 @@ export function loadSiteConfig(path: string, env: NodeJS.ProcessEnv = {}): SiteC
   };
 }
 
-/** Reads a site's configuration file, and completes it with the environment variables and this machine's entry. */
-function readSiteFile(path: string, env: NodeJS.ProcessEnv): { readonly file: SiteFile; readonly layout: Layout } {
-  const given = parseSettings(siteSchema, readSettings(path, "site"));
+/** Completes a site's configuration file with the environment variables and this machine's entry. */
+function completeSiteFile(
+  given: SiteFile,
+  env: NodeJS.ProcessEnv,
+): { readonly file: SiteFile; readonly layout: Layout } {
   requireSeparateOrigins(given);
   const layout = layoutOf(given, env);
   const { web, sequencer, sponsor, indexer } = given;

@@ -4,7 +4,6 @@ import { relayerData } from "../../relayer/app/relayerData";
 import { STORE_SCHEMA } from "../../relayer/store/storeSchema";
 import type { BackupPlan } from "../../runtime/backup/createBackup";
 import { database, plainFiles, rebuildable, type DataItem } from "../../runtime/backup/dataItems";
-import { parseSettings, readSettings } from "../../runtime/config/settings";
 import { movedMarker } from "../../runtime/files/movedData";
 import { withSchemas } from "../../runtime/sql/checkDatabase";
 import { BOTS_SCHEMA } from "../bots/botTables";
@@ -17,7 +16,7 @@ import { PUSH_SCHEMA } from "../push/pushStore";
 import { sponsorData } from "../sponsor/sponsorData";
 import { RUNS_SCHEMA } from "../web/daily/runStore";
 import { INVITATIONS_SCHEMA } from "../web/invitations/invitationStore";
-import { SITE_FILES, siteSchema, type SiteConfig } from "./siteConfig";
+import { SITE_FILES, withSiteFile, type SiteConfig } from "./siteConfig";
 import { siteMoves } from "./siteMoves";
 import { siteStoreChoices } from "./storeChoices";
 
@@ -71,7 +70,7 @@ function webRoleData({
   ];
 }
 
-const settingsOf = (path: string) => parseSettings(siteSchema, readSettings(path, "site"));
+const settingsOf = (path: string) => withSiteFile(path, (file) => file);
 
 /** Plans the backup of a site. On one of several machines, it covers the roles of that machine. */
 export function siteBackupPlan(site: SiteConfig): BackupPlan {

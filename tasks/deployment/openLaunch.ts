@@ -3,7 +3,7 @@ import { basename, relative } from "node:path";
 import type { HardhatRuntimeEnvironment } from "hardhat/types";
 import { checkOnChain, requireValidGenesis } from "../../deploy/chainChecks";
 import { DeploymentError } from "../../deploy/deploymentError";
-import { folderOfNetwork, networkSettings } from "../../deploy/networkFile";
+import { collectNetworkSettings, type NetworkSettings } from "../../deploy/networkFile";
 import { readLiveParameters, requiredSettings, type DeploymentParameters } from "../../deploy/parameters";
 import { AccountRules } from "../../deploy/parameters/accounts";
 import { EnvironmentReader } from "../../deploy/parameters/environment";
@@ -94,9 +94,9 @@ function checkOffline({ name, config }: HardhatRuntimeEnvironment["network"]): P
   );
 }
 
-function loadSettings(network: string, problems: Problems): ReturnType<typeof networkSettings> {
+function loadSettings(network: string, problems: Problems): NetworkSettings {
   try {
-    return networkSettings(network, process.env, folderOfNetwork(network), problems.unreadable);
+    return collectNetworkSettings(network, process.env, problems);
   } catch (error) {
     throw error instanceof DeploymentError ? new TaskError(error.message, error) : error;
   }

@@ -3,7 +3,7 @@ import { join, resolve } from "node:path";
 import { expect } from "chai";
 import { Wallet, id } from "ethers";
 import { EnvironmentReader, type Environment } from "../../deploy/parameters/environment";
-import { NETWORK_KEYS, networkSettings } from "../../deploy/networkFile";
+import { NETWORK_KEYS, collectNetworkSettings, networkSettings } from "../../deploy/networkFile";
 import { liveParameters, readLiveParameters } from "../../deploy/parameters";
 import { Problems } from "../../deploy/parameters/problems";
 import { thrownBy } from "../support/expectError";
@@ -128,6 +128,15 @@ describe("Deployment settings", () => {
     const { settings } = networkSettings("bsc", { ...ACCOUNTS, GUARDIAN: "" }, folder, problems.unreadable);
     readLiveParameters("bsc", 56n, new EnvironmentReader(settings, problems.unreadable));
     expect(problems.lines.map((line) => line.split(":")[0])).to.deep.equal(["MULTSIG", "GUARDIAN", "LANE"]);
+    expect(problems.lines[2]).to.contain("LANES").and.contain("bsc.yaml, line 3");
+  });
+
+  it("names the line of a value's problem, unless the value comes from the environment", () => {
+    const problems = new Problems();
+    collectNetworkSettings("bsc", { CORE_CAP: "many" }, problems);
+    for (const key of ["MIN_SIGNERS", "CORE_CAP"]) problems.invalid(key, "is wrong.");
+    expect(problems.lines[0]).to.match(/\(bsc\.yaml, line \d+\)$/);
+    expect(problems.lines[1]).to.equal("CORE_CAP: is wrong.");
   });
 
   it("rejects a network file that has an unknown key or a nested value, or is not a YAML map", async () => {

@@ -1,8 +1,11 @@
 import { globSync, readFileSync } from "node:fs";
 import { basename, join, resolve } from "node:path";
-import { isMap, parseDocument, visit } from "yaml";
+import { isMap, visit } from "yaml";
 import * as z from "zod";
 import { isBsc } from "../../../protocol/chains";
+import { decodeText } from "../../../protocol/input/decodeText";
+import { yamlTree } from "../../../protocol/input/document";
+import { cleanText } from "../../../protocol/input/text";
 import { readDeploymentFile } from "../../config/deploymentFile";
 import { chainIdOfName, homeNetworkOf, type HomeNetwork, type NetworkUse } from "./homeNetwork";
 
@@ -33,14 +36,14 @@ function readLeniently(
   path: string,
 ): Record<"deployments" | "keystores" | "remoteKeys", readonly string[]> | undefined {
   try {
-    const document = parseDocument(readFileSync(path, "utf8"), { schema: "failsafe", logLevel: "silent" });
+    const document = yamlTree(decodeText(readFileSync(path)));
     const { chains } = chainsSchema.parse(document.toJS());
     const keystores: string[] = [];
     const remoteKeys: string[] = [];
     visit(document, (_, node) => {
       if (!isMap(node)) return;
       if (node.has("keystore")) keystores.push(String(node.get("keystore")));
-      if (node.has("rpc")) remoteKeys.push(String(node.get("address")).toLowerCase());
+      if (node.has("rpc")) remoteKeys.push(cleanText(String(node.get("address"))).toLowerCase());
     });
     return { deployments: chains.map(({ deployment }) => deployment), keystores, remoteKeys };
   } catch {

@@ -1,18 +1,20 @@
-import { readFile, writeFile } from "node:fs/promises";
-import { Scalar, isSeq, parseDocument } from "yaml";
+import { writeFile } from "node:fs/promises";
+import { Scalar, isSeq } from "yaml";
+import { cleanText } from "../../../protocol/input/text";
+import { editableYaml } from "../../../runtime/config/editableYaml";
 import { configError } from "../../../runtime/config/settings";
 
 /**
  * Adds an address to the YAML settings file of a network that has not been deployed yet. If the setting `key` is a
  * list, the address is appended. If it is empty, it is set to the address. Comments in the file are preserved.
- * @throws CONFIG_INVALID if the setting already holds a different address.
+ * @throws CONFIG_INVALID if the setting already holds a different address, or if the file cannot be edited.
  */
 export async function enrol(file: string, key: string, address: string): Promise<void> {
-  const values = parseDocument(await readFile(file, "utf8"), { schema: "failsafe" });
+  const { document: values, format } = editableYaml(file);
   const present: unknown = values.get(key);
   // Quote the address, because other YAML parsers would read it as a hexadecimal number.
   const entry = Object.assign(new Scalar(address), { type: Scalar.QUOTE_DOUBLE });
-  const isOwn = (value: unknown): boolean => String(value).toLowerCase() === address.toLowerCase();
+  const isOwn = (value: unknown): boolean => cleanText(String(value)).toLowerCase() === address.toLowerCase();
   if (isSeq(present)) {
     if (present.items.some(isOwn)) return;
     present.flow = false;
@@ -25,5 +27,5 @@ export async function enrol(file: string, key: string, address: string): Promise
       `${file}: ${key} is already set to ${String(present)}. Clear the value, or use the keystore of that account.`,
     ]);
   }
-  await writeFile(file, values.toString({ lineWidth: 0 }));
+  await writeFile(file, format());
 }

@@ -1,5 +1,7 @@
 import { existsSync, globSync, readFileSync } from "node:fs";
 import { dirname, join } from "node:path";
+import { decodeText } from "../../../protocol/input/decodeText";
+import { cleanText } from "../../../protocol/input/text";
 import { configError } from "../../../runtime/config/settings";
 import { configuredUses } from "../homeNetwork/configuredUses";
 import {
@@ -67,7 +69,7 @@ async function enrolledUses(keys: string, parameters: string): Promise<readonly 
   for (const name of keystores) addresses.push(await addressOfInitKey(join(keys, name)));
   return [...NETWORK_NAMES].flatMap(([chainId, name]) => {
     const source = join(parameters, `${name}.yaml`);
-    const text = existsSync(source) ? readFileSync(source, "utf8").toLowerCase() : "";
+    const text = existsSync(source) ? cleanText(decodeText(readFileSync(source))).toLowerCase() : "";
     return addresses.some((address) => text.includes(address.toLowerCase())) ? [{ chainId, source }] : [];
   });
 }

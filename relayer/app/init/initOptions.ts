@@ -1,4 +1,5 @@
-import { InvalidArgumentError, type Command } from "commander";
+import type { Command } from "commander";
+import { portFlag } from "../../../runtime/flagValue";
 
 /** Options of `relayer init` and `site init`. Paths are relative to the working directory. */
 export interface InitOptions {
@@ -32,13 +33,6 @@ export interface RelayerInitOptions extends InitOptions {
   readonly remoteRpc?: readonly string[];
 }
 
-function parsePort(value: string): number {
-  if (!/^[1-9]\d{0,4}$/.test(value) || Number(value) > 65_535) {
-    throw new InvalidArgumentError("The port must be an integer from 1 to 65535.");
-  }
-  return Number(value);
-}
-
 export const withInitOptions = (command: Command, port: number): Command =>
   command
     .description("generate keys and a configuration file, and print the next steps")
@@ -47,5 +41,5 @@ export const withInitOptions = (command: Command, port: number): Command =>
       "--rpc <urls...>",
       "RPC URLs for BSC that support eth_getProof and eth_getLogs, preferably from two or more providers",
     )
-    .option("--port <number>", "local port to listen on", parsePort, port)
+    .option("--port <number>", "local port to listen on", portFlag, port)
     .option("--deployment <path>", "path of the deployment file (default: deploy/deployments/<network>.json)");

@@ -1,7 +1,8 @@
-import { ZeroAddress, formatEther, getAddress, isAddress } from "ethers";
+import { ZeroAddress, formatEther } from "ethers";
 import { NODE_STAKING } from "../../../protocol/abi/nodeStaking";
 import { BSC_CHAIN_ID, nativeSymbolOf } from "../../../protocol/chains";
-import { configError } from "../../../runtime/config/settings";
+import { parseAddress } from "../../../protocol/input/address";
+import { configError, requireParsed } from "../../../runtime/config/settings";
 import { documentLink, programCommand, taskCommand } from "../../../runtime/hints";
 import { publicHttpUrl } from "../../config/configSchema";
 import { keystoreVariables, shown, startStep, taskOptions } from "./commandText";
@@ -79,9 +80,9 @@ function givenOwner({ owner }: ValidatorOptions, chainId: bigint | undefined): s
         "its address, and move that file and its password off this machine.",
     ]);
   }
-  const isUsable: boolean = isAddress(owner) && getAddress(owner) !== ZeroAddress;
-  if (!isUsable) throw configError(["--owner: Expected the address of the validator's owner account."]);
-  return getAddress(owner);
+  const address = requireParsed("--owner", () => parseAddress(owner));
+  if (address === ZeroAddress) throw configError(["--owner: Expected the address of the validator's owner account."]);
+  return address;
 }
 
 function requireSeparateOwner(owner: string, keys: readonly InitKey[]): void {

@@ -6,6 +6,10 @@ import type { Store } from "../../store/store";
 import { laneName } from "./relayerStatus";
 import { EVIDENCE_SECONDS } from "../../store/retention/retentionWindows";
 import { laneSeries } from "../../store/retention/watermarks";
+import { parseId } from "../../../protocol/input/amount";
+import { InputError, tryParse } from "../../../protocol/input/inputError";
+import { cleanText } from "../../../protocol/input/text";
+import { storable } from "../../../runtime/json";
 
 /**
  * Resolves command-line arguments to a cross-chain message's lane and sequence number. The arguments are either a
@@ -15,17 +19,18 @@ export function findMessage(
   config: RelayerConfig,
   words: readonly string[],
 ): { readonly lane: LaneEnds; readonly seq: bigint } | undefined {
-  const [first, second, third] = words;
+  const [first, second, third] = words.map(cleanText);
   if (first !== undefined && second === undefined && /^0x[0-9a-fA-F]{64}$/.test(first)) {
     const seq = BigInt(`0x${first.slice(50)}`);
     const lane = config.lanes.find((each) => messageId({ ...each, seq }) === first.toLowerCase());
     return lane && { lane, seq };
   }
-  if (third === undefined || !/^[0-9]{1,18}$/.test(third)) return undefined;
+  const seq = tryParse(() => parseId(third ?? ""));
+  if (seq instanceof InputError || seq !== storable(seq)) return undefined;
   const named = (word: string | undefined, chainId: bigint): boolean =>
     word === chainId.toString() || word === chainOf(config, chainId).name;
   const lane = config.lanes.find((each) => named(first, each.sourceChainId) && named(second, each.targetChainId));
-  return lane && { lane, seq: BigInt(third) };
+  return lane && { lane, seq };
 }
 
 const PRUNED =

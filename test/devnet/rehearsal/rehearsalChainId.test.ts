@@ -13,11 +13,11 @@ describe("parseRehearsalChainId", () => {
   });
 
   it("rejects the ID of BSC's mainnet, where the rehearsal's transactions would be valid", () => {
-    expect(() => parseRehearsalChainId("56")).to.throw("mainnet");
+    for (const value of ["56", "056", " 56"]) expect(() => parseRehearsalChainId(value), value).to.throw("mainnet");
   });
 
   it("rejects anything but a positive decimal integer", () => {
-    for (const value of ["0", "-97", "0x38", "056", "5.6e1", ""]) {
+    for (const value of ["0", "-97", "0x38", "5.6e1", ""]) {
       expect(() => parseRehearsalChainId(value), value).to.throw("positive integer");
     }
   });

@@ -12,13 +12,18 @@ import { siteSchema } from "../../../services/supervisor/siteConfig";
 import { BACKUP, backUp, restoreElsewhere } from "../../support/backups";
 import { temporaryFolder } from "../../support/temporaryFolder";
 import { withSchemas } from "../../../runtime/sql/checkDatabase";
+import { formsOf } from "../../../protocol/input/typedValues";
 
 /** The settings that accept the text of a path, but are not one. */
-const NOT_PATHS =
-  /(^|\.)(operator|name|title|symbol|nativeSymbol|host|region|accessKeyId|clientId|teamId|keyId|\w+Gwei)$/;
+const NOT_PATHS = /(^|\.)(operator|name|title|symbol|nativeSymbol|host|region|accessKeyId|clientId|teamId|keyId)$/;
+
+const isScalar = (schema: z.core.$ZodType): boolean => ["string", "number"].includes(schema._zod.def.type);
 
 /** Returns the full names of the settings in a schema that accept the path of a file. */
 function textSettingsOf(schema: z.core.$ZodType, keys: readonly string[] = []): readonly string[] {
+  if (schema instanceof z.ZodPipe && !schema.safeParse("keys/a.pem").success && formsOf(schema).every(isScalar)) {
+    return [];
+  }
   if (schema instanceof z.ZodString) return schema.safeParse("keys/a.pem").success ? [keys.join(".")] : [];
   if (schema instanceof z.ZodObject) {
     return Object.entries(schema.shape).flatMap(([key, inner]) => textSettingsOf(inner, [...keys, key]));

@@ -1,0 +1,37 @@
+import { readFileSync } from "node:fs";
+import type { Document } from "yaml";
+import * as z from "zod";
+import { decodeText } from "../../protocol/input/decodeText";
+import { DocumentError, describeProblem, parseDocument, yamlTree } from "../../protocol/input/document";
+import { requireDecoded } from "../../protocol/input/text";
+import { configError, requireParsed } from "./settings";
+
+/** Formats a document that was parsed from `original`, with the same line ends. */
+export function formatYaml(document: Document, original: string): string {
+  const text = document.toString({ lineWidth: 0 });
+  return original.includes("\r\n") ? text.replaceAll("\n", "\r\n") : text;
+}
+
+/** A YAML file whose comments, and the spelling of whose values, survive a change. */
+export interface EditableYaml {
+  readonly document: Document;
+  /** Returns the file's new text. */
+  readonly format: () => string;
+}
+
+/**
+ * Reads a YAML file that a person wrote, in order to change it.
+ * @throws CONFIG_INVALID if it is malformed, or if writing it again would destroy a comment in another encoding.
+ */
+export function editableYaml(path: string): EditableYaml {
+  const text = decodeText(readFileSync(path));
+  text.split(/\r\n?|\n/).forEach((line, at) => requireParsed(`${path}, line ${at + 1}`, () => requireDecoded(line)));
+  try {
+    parseDocument(text, z.record(z.string(), z.unknown()), "yaml-text");
+  } catch (error) {
+    if (!(error instanceof DocumentError)) throw error;
+    throw configError(error.problems.map((problem) => `${path}, ${describeProblem(problem)}`));
+  }
+  const document = yamlTree(text);
+  return { document, format: () => formatYaml(document, text) };
+}
