@@ -2,7 +2,7 @@ import * as z from "zod";
 import { InputError, tryParse } from "./inputError";
 
 /** `String` would write a small or a large number with an exponent. */
-function textOf(value: string | number | boolean): string {
+export function textOf(value: string | number | boolean): string {
   if (typeof value !== "number") return String(value);
   return value.toLocaleString("en", { useGrouping: false, maximumSignificantDigits: 21 });
 }

@@ -6,6 +6,7 @@ import { parseDuration, type TimeUnit } from "./duration";
 import { InputError, tryParse } from "./inputError";
 import type { KeyPath, SchemaProblem } from "./schemaProblems";
 import { cleanText } from "./text";
+import { textOf } from "./fromText";
 
 type Schema = z.core.$ZodType;
 
@@ -55,9 +56,13 @@ function parseNumber(text: string, key: string, isWhole: boolean): number {
 const isText = (form: Schema): boolean => form._zod.def.type === "string";
 const choicesOf = (form: Schema): readonly unknown[] => [...(form._zod.values ?? [])];
 
+/** YAML's own spellings of a number, such as `5e6` and `0x38`. They are too short for an address, a hash or a key. */
+const YAML_NUMBER = /^(\d[\d.]{0,14}[eE][+-]?\d{1,2}|0x[\da-fA-F]{1,12})$/;
+
 /** Returns what a text means to the first form that can read it, or else why the only form cannot. */
-function readScalar(text: string, key: string, forms: readonly Schema[]): unknown {
+function readScalar(written: string, key: string, forms: readonly Schema[]): unknown {
   const number = forms.find((form) => form instanceof z.ZodNumber);
+  const text = number !== undefined && YAML_NUMBER.test(written) ? textOf(Number(written)) : written;
   // Such a schema has a parser of its own.
   if (number !== undefined && forms.some(isText)) return text;
   const choices = forms.flatMap(choicesOf);

@@ -74,6 +74,11 @@ tournaments: [{ game: 7, from: 2027-01-31 18:00 +08:00, minutes: 2h }]`);
     expect([file.web.port, file.files.maxBytes]).to.deep.equal([8_000, 2_000_000_000]);
   });
 
+  it("reads YAML's exponents and hex numbers where a number is expected", () => {
+    const file = site("stake: 1e-3\npollMs: 1e3\nweb: { port: 0x1F90 }");
+    expect([file.stake, file.pollMs, file.web.port]).to.deep.equal([10n ** 15n, 1_000, 8_080]);
+  });
+
   it("tells 0 from false, and keeps every digit of a wager", () => {
     const sequencerOf = (line: string) => site("", line).sequencer;
     expect(sequencerOf("gasMarginPercent: 0")).to.include({ gasMarginPercent: 0 });
@@ -90,11 +95,9 @@ tournaments: [{ game: 7, from: 2027-01-31 18:00 +08:00, minutes: 2h }]`);
   it("rejects a value that is ambiguous or that YAML would change, and names its key and the cause", () => {
     const rejected: readonly (readonly [problem: string, line: string, ofSequencer?: string])[] = [
       ["stake: ambiguous", "stake: 1,000"],
-      ["stake: not an amount", "stake: 1e-3"],
-      ["web.port: not a whole number", "web: { port: 0x1F90 }"],
+      ["web.port: not a whole number", `web: { port: ${ADDRESS} }`],
       ["web.sockets: not a whole number", "web: { sockets: 0o1750 }"],
       ["web.sockets: ambiguous", "web: { sockets: 100,5 }"],
-      ["pollMs: not a duration", "pollMs: 1e3"],
       ["files.maxBytes: ", "files: { maxBytes: 9007199254740993 }"],
       ["files.denylist.0: ambiguous", "files: { denylist: [3,2] }"],
       ["wagers.enabled: must be true or false", "wagers: { enabled: flase }"],
