@@ -1,36 +1,22 @@
-import { readFile } from "node:fs/promises";
 import { formatEther } from "ethers";
 import { task } from "hardhat/config";
-import * as z from "zod";
 import { nativeSymbolOf } from "../protocol/chains";
-import { address } from "../runtime/json";
+import { readFundingList } from "./fundingList";
 import { openSession } from "./session";
-import { TaskError } from "./taskError";
 import { withCommonParams, type CommonArgs } from "./taskParams";
 import { continueFromChain, submitAll, type PlannedCall } from "./transactions/submit";
 import { requireReceiver } from "./receivers";
 
-/** Schema of a funding list, which maps each address to its target balance in wei. */
-const listSchema = z.record(address, z.string().regex(/^\d+$/).transform(BigInt));
-
 withCommonParams(task("fund", "Funds the new keys of an operator or a site with the amounts that `init` listed"))
   .addParam("list", "Path of the funding list that `init` wrote, such as keys/site-funds.json")
   .setAction(async (args: CommonArgs & { readonly list: string }, hre): Promise<void> => {
-    const wanted = await readFile(args.list, "utf8")
-      .then((text) => listSchema.parse(JSON.parse(text)))
-      .catch((error: unknown) => {
-        throw new TaskError(
-          `--list ${args.list}: cannot read a funding list from this file. Use the file that \`init\` wrote ` +
-            "after the deployment.",
-          error,
-        );
-      });
+    const wanted = await readFundingList(args.list);
     const session = await openSession(hre, args);
     await continueFromChain(session);
     const { provider } = session;
     const symbol = nativeSymbolOf(session.chainId);
     const calls: PlannedCall[] = [];
-    for (const [to, wei] of Object.entries(wanted)) {
+    for (const [to, wei] of wanted) {
       await requireReceiver(session, "list", to, { payment: "native" });
       const value = wei - (await provider.getBalance(to));
       // Skip accounts that are in use, so that one that has already paid its stake or bond is not funded again.

@@ -37,7 +37,7 @@ const GUIDES_AND_CONCEPTS: Item[] = [
       "Deploy and administer",
       pagesIn(
         "guides/deploy",
-        "deploy-contracts launch-testnet environment signing rpc-providers safe-changes security-council governance-handover",
+        "deploy-contracts launch-testnet environment signing rpc-providers safe-changes security-council governance-handover airdrop",
       ),
     ),
     group(

@@ -43,6 +43,12 @@ export function writeAirdropFile(file: AirdropFile): string {
   return `${JSON.stringify(file, undefined, 2)}\n`;
 }
 
+/** A replacer for `JSON.stringify`, with which a file still matches after a tool has reordered its keys. */
+function withSortedKeys(_key: string, value: unknown): unknown {
+  if (typeof value !== "object" || value === null || Array.isArray(value)) return value;
+  return Object.fromEntries(Object.entries(value).sort(([one], [other]) => (one < other ? -1 : 1)));
+}
+
 /**
  * Parses a published airdrop file and verifies it by rebuilding its Merkle tree. Returns undefined if the text is not
  * an airdrop file or does not match the rebuilt tree.
@@ -52,7 +58,7 @@ export function readAirdropFile(text: string): AirdropFile | undefined {
     const file = JSON.parse(text) as AirdropFile;
     const entries = file.entries.map(({ account, amount }) => ({ account, amount: BigInt(amount) }));
     const rebuilt = airdropFile(entries);
-    return writeAirdropFile(rebuilt) === writeAirdropFile(file) ? rebuilt : undefined;
+    return JSON.stringify(rebuilt, withSortedKeys) === JSON.stringify(file, withSortedKeys) ? rebuilt : undefined;
   } catch {
     return undefined;
   }

@@ -2,6 +2,7 @@ import { readFileSync, readdirSync } from "node:fs";
 import { join } from "node:path";
 import type { FastifyInstance } from "fastify";
 import * as z from "zod";
+import { decodeText } from "../../protocol/input/decodeText";
 import { readAirdropFile, type AirdropFileEntry } from "../../protocol/token/airdropList";
 import { RelayerError } from "../../runtime/errors";
 import { parseRequest } from "../../runtime/http/httpError";
@@ -15,12 +16,12 @@ const params = z.strictObject({ account: z.string().regex(/^0x[0-9a-fA-F]{40}$/,
 export function addAirdropRoute(app: FastifyInstance, folder: string | undefined): void {
   const listed = new Map<string, (AirdropFileEntry & { readonly root: string })[]>();
   for (const path of folder === undefined ? [] : filesIn(folder)) {
-    const file = readAirdropFile(readFileSync(path, "utf8"));
+    const file = readAirdropFile(decodeText(readFileSync(path)));
     if (file === undefined) {
       throw new RelayerError(
         "CONFIG_INVALID",
         `airdrops: ${path} is not the Merkle tree file of an airdrop round. Every .json file in this folder must ` +
-          "be one, so replace or remove the file",
+          "be one, so replace or remove the file. If it is one, save this file as UTF-8",
       );
     }
     for (const entry of file.entries) {
@@ -36,7 +37,7 @@ export function addAirdropRoute(app: FastifyInstance, folder: string | undefined
 
 function filesIn(folder: string): readonly string[] {
   try {
-    return readdirSync(folder).flatMap((name) => (name.endsWith(".json") ? [join(folder, name)] : []));
+    return readdirSync(folder).flatMap((name) => (/\.json$/i.test(name) ? [join(folder, name)] : []));
   } catch (cause) {
     throw new RelayerError(
       "CONFIG_INVALID",

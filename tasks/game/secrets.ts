@@ -1,6 +1,7 @@
 import { readFile } from "node:fs/promises";
 import { dirname } from "node:path";
 import * as z from "zod";
+import { decodeText } from "../../protocol/input/decodeText";
 import { FIRST_VERSION, versionOfJson } from "../../protocol/storedVersion";
 import { unlessMissing } from "../../runtime/files/unlessMissing";
 import type { Secrets } from "../../sdk/games/gameBoard";
@@ -37,8 +38,9 @@ async function write(fs: FileSystem, file: string, saved: SavedSecrets): Promise
 
 /** @throws `TaskError` unless the file is missing or has secrets in this format, because a save would replace it. */
 async function readAll(file: string): Promise<SavedSecrets> {
-  const text = await unlessMissing(readFile(file, "utf8"));
-  if (text === undefined) return {};
+  const bytes = await unlessMissing(readFile(file));
+  if (bytes === undefined) return {};
+  const text = decodeText(bytes);
   if (versionOfJson(text) > FIRST_VERSION) {
     throw new TaskError(`A newer release wrote the game secrets in ${file}. They were not changed. Use that release.`);
   }

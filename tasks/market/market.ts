@@ -2,7 +2,7 @@ import type { ContractTypes } from "../../deploy/contracts";
 import { SIDE, readOrderFile, type MarketOrder, type SignedOrder } from "../../protocol/game/marketOrder";
 import { MarketClient } from "../../sdk/market/marketClient";
 import type { Currency } from "../currency";
-import { fileAt } from "../parseValues";
+import { textAt } from "../inputFile";
 import { requireApprovalAlone, type Payment } from "../transactions/allowance";
 import { TaskError } from "../taskError";
 import { addressesOf, loadDeploymentFile, openDeployment } from "../openDeployment";
@@ -26,9 +26,11 @@ export async function openMarket(session: Session): Promise<Market> {
 
 /** Loads an order file. Throws if the order is for a different marketplace. */
 export async function loadOrder(path: string, { market: { venue } }: Market): Promise<SignedOrder> {
-  const signed = readOrderFile(String(await fileAt("order", path)));
+  const signed = readOrderFile(await textAt("order", path));
   if (signed === undefined) {
-    throw new TaskError(`Cannot use --order ${path} because it is not an order file created by market:list.`);
+    throw new TaskError(
+      `Cannot use --order ${path} because it is not an order file created by market:list, or it was changed since.`,
+    );
   }
   const { chainId, market } = signed.venue;
   if (chainId !== venue.chainId || market !== venue.market) {

@@ -1,6 +1,12 @@
 import { readFile, writeFile } from "node:fs/promises";
 import { id as hashOf, type Provider } from "ethers";
+import * as z from "zod";
 import { SAFE } from "../../protocol/abi/safe";
+import { parseAddress } from "../../protocol/input/address";
+import { decodeText } from "../../protocol/input/decodeText";
+import { DocumentError, parseDocument } from "../../protocol/input/document";
+import { fromText } from "../../protocol/input/fromText";
+import { unlessMissing } from "../../runtime/files/unlessMissing";
 import { ContractClient } from "../../sdk/chain/contractClient";
 import { TaskError } from "../taskError";
 import type { Call } from "../transactions/submit";
@@ -54,15 +60,17 @@ export async function addToBatch(
     );
   }
   const before = present?.transactions ?? [];
-  if (before.some((each) => each.to === to && each.data === data)) {
+  if (before.some((each) => each.to === parseAddress(to) && each.data.toLowerCase() === data.toLowerCase())) {
     throw new TaskError(`The --safe file ${path} has this call already. Delete the file to start over.`);
   }
   const unsigned: SafeBatch = {
+    ...present,
     version: "1.0",
     chainId: `${chainId}`,
     createdAt: Date.now(),
     meta: {
-      name: "COS GameNet",
+      ...present?.meta,
+      name: present?.meta.name ?? "COS GameNet",
       description: [present?.meta.description, what].filter((each) => each !== undefined).join("; "),
       createdFromSafeAddress: safe,
       safeNonce,
@@ -90,21 +98,33 @@ async function nonceOf(provider: Provider, safe: string): Promise<string> {
   }
 }
 
-async function load(path: string): Promise<SafeBatch | undefined> {
-  let text: string;
-  try {
-    text = await readFile(path, "utf8");
-  } catch (error) {
-    if ((error as NodeJS.ErrnoException).code === "ENOENT") return undefined;
+/** The Transaction Builder has more keys than these, and they are kept. */
+const storedBatch = z.looseObject({
+  chainId: z.string(),
+  meta: z.looseObject({
+    name: z.string().optional(),
+    description: z.string().optional(),
+    createdFromSafeAddress: fromText(parseAddress),
+    safeNonce: z.string("missing, so it is unknown whether these calls have been executed."),
+  }),
+  transactions: z.array(z.looseObject({ to: fromText(parseAddress), value: z.string(), data: z.string() })),
+});
+
+async function load(path: string): Promise<z.output<typeof storedBatch> | undefined> {
+  const bytes = await unlessMissing(readFile(path)).catch((error: unknown) => {
     throw new TaskError(`The --safe file ${path} cannot be read. Check its path and permissions.`, error);
-  }
+  });
+  if (bytes === undefined) return undefined;
   try {
-    const batch = JSON.parse(text) as SafeBatch;
-    if (Array.isArray(batch.transactions) && typeof batch.meta.createdFromSafeAddress === "string") return batch;
-  } catch {
-    // The error below covers invalid JSON too.
+    return parseDocument(decodeText(bytes), storedBatch, "json");
+  } catch (error) {
+    if (!(error instanceof DocumentError)) throw error;
+    throw new TaskError(
+      `The --safe file ${path} is not a Safe Transaction Builder file that a task wrote. Correct it, or use ` +
+        `another file.\n${error.message}`,
+      error,
+    );
   }
-  throw new TaskError(`The --safe file ${path} is not a Safe Transaction Builder file. Use another file.`);
 }
 
 /**

@@ -1,6 +1,8 @@
 import { readFile } from "node:fs/promises";
 import { isAddress, isHexString } from "ethers";
 import type { DeploymentFile } from "../../deploy/deploymentFile/deploymentFile";
+import { decodeText } from "../../protocol/input/decodeText";
+import { requireDecoded } from "../../protocol/input/text";
 import { describeError } from "../../runtime/errors";
 import { unlessMissing } from "../../runtime/files/unlessMissing";
 import { requireKnownJson } from "../../runtime/version";
@@ -35,8 +37,9 @@ const isCall = ({ caller, target, data }: ScheduledCall): boolean =>
 
 /** Returns undefined if there is no file. Throws if there is one that cannot be read. */
 async function readSchedule(path: string): Promise<StoredSchedule | undefined> {
-  const text = await unlessMissing(readFile(path, "utf8"));
-  if (text === undefined) return undefined;
+  const bytes = await unlessMissing(readFile(path));
+  if (bytes === undefined) return undefined;
+  const text = requireDecoded(decodeText(bytes));
   requireKnownJson("The file", text);
   const { manager, from, to, calls } = JSON.parse(text) as StoredSchedule;
   if (!calls.every(isCall)) throw new Error("it contains an invalid call");

@@ -9,9 +9,11 @@ import { deploy, type Deployment } from "../../deploy/deployment";
 import { fileDeploymentStore } from "../../deploy/deploymentFile/deploymentFile";
 import type { AirdropFile } from "../../protocol/token/airdropList";
 import type { OpenResult } from "../../tasks/airdrop/open";
+import { loadTree } from "../../tasks/airdrop/treeFile";
 import { coreParameters, deployHome, optionsFor, parts } from "../support/scenes/deployment";
+import { savedForms } from "../support/savedForms";
 import { temporaryFolder } from "../support/temporaryFolder";
-import { errorMessageOf } from "./support";
+import { errorMessageOf, recordingSay } from "./support";
 
 interface Files {
   readonly deploymentFile: string;
@@ -67,7 +69,7 @@ function open({ files, start, end }: AirdropFixture, change: Readonly<Record<str
 }
 
 async function build(
-  text: string | Buffer,
+  text: string | Uint8Array,
   unit = "cos",
 ): Promise<{ readonly file: AirdropFile; readonly bytes: string }> {
   const files = await folder();
@@ -117,16 +119,41 @@ describe("airdrop tasks", () => {
         [`${ALICE},${parseEther("5")}`, "--unit wei"],
         [`${ALICE},1.5`, "whole number of wei", "wei"],
         [`${ALICE},1`, "--unit gwei", "gwei"],
-        [`${ALICE};12,5`, "no separators"],
-        [`${ALICE};1.000`, "is ambiguous"],
-        [`${ALICE},1,000`, "expected 2 columns"],
-        [`${ALICE},1E+21`, "format the column as text"],
-        [`address,balance,amount\n${ALICE},1,2`, "expected 2 columns"],
+        [`${ALICE};1.000`, "--decimal-mark"],
+        [`${ALICE},1,000`, "was split in two"],
+        [`${ALICE},1E+21`, "formatted as text"],
+        [`address,balance,amount\n${ALICE},1,2`, "--amount-column"],
         [`ox${ALICE.slice(2)},1\n${BOB},1`, "line 1: "],
         [`${ALICE},1\n"${BOB},1`, "line 2: the file is not valid CSV"],
       ] as const) {
         expect(await errorMessageOf(build(text, unit))).to.contain(advice);
       }
+    });
+
+    it("uses the columns and the decimal mark that are named, and shows them with the first rows", async () => {
+      const { csv, tree } = await folder();
+      await writeFile(csv, `Wallet;Referrer;COS;USD\n${ALICE};${BOB};25.000;12,5\n`);
+      const args = { csv, out: tree, accountColumn: "wallet", amountColumn: "3", decimalMark: "Comma" };
+      const { lines } = await recordingSay(() => hre.run("airdrop:build", args) as Promise<AirdropFile>);
+      expect(lines[0]).to.contain('1 ("Wallet")').and.contain('3 ("COS")').and.contain(`${ALICE} gets 25000.0 COS`);
+      const refused = await errorMessageOf(hre.run("airdrop:build", { ...args, decimalMark: "dash" }));
+      expect(refused).to.contain("--decimal-mark dash");
+    });
+
+    it("reads a list and its tree in every form in which editors save them", async () => {
+      const list = `account,amount\n${ALICE},5\n`;
+      const { file, bytes } = await build(list);
+      const { tree } = await folder();
+      const reordered = JSON.stringify(Object.fromEntries(Object.entries(file).reverse()));
+      for (const saved of Object.values(savedForms(list))) expect((await build(saved)).bytes).to.equal(bytes);
+      for (const saved of [reordered, ...Object.values(savedForms(bytes))]) {
+        await writeFile(tree, saved);
+        expect(await loadTree(tree)).to.deep.equal(file);
+      }
+      await writeFile(tree, Buffer.from(bytes, "utf16le"));
+      expect(await errorMessageOf(loadTree(tree)))
+        .to.contain("line 1: ")
+        .and.contain("UTF-8");
     });
 
     it("reports every invalid CSV line, and writes no output file", async () => {
@@ -141,7 +168,7 @@ describe("airdrop tasks", () => {
         "0x1234,1",
         `${swapped},1`,
         `0x${"0".repeat(40)},1`,
-        `${BOB},1.`,
+        `${BOB},1.2.3`,
         `${BOB},-1`,
         `${BOB},1e3`,
         `${BOB},0.0000000000000000001`,
@@ -152,14 +179,14 @@ describe("airdrop tasks", () => {
       const words = await errorMessageOf(run(files, "airdrop:build", { csv: files.csv, out: files.tree }));
       for (let line = 3; line <= lines.length; ++line) expect(words).to.contain(`line ${line}: `);
       expect(words).not.to.contain("line 2: ");
-      expect(words).to.contain("does not match its checksum").and.contain(`${ALICE} is already listed on line 2`);
+      expect(words).to.contain("checksum").and.contain(`${ALICE} is already listed on line 2`);
       expect(await errorMessageOf(run(files, "airdrop:claim", { tree: files.tree, round: "0" }))).to.contain(
         "cannot be read",
       );
     });
 
     it("reports at most 20 invalid lines", async () => {
-      const words = await errorMessageOf(build("x\n".repeat(25)));
+      const words = await errorMessageOf(build(`${ALICE},0\n`.repeat(25)));
       expect(words).to.contain("line 20: ").and.contain("and 5 more").and.not.contain("line 21: ");
     });
 

@@ -4,6 +4,8 @@ import { setBalance, takeSnapshot, type SnapshotRestorer } from "@nomicfoundatio
 import { expect } from "chai";
 import { parseEther, parseUnits } from "ethers";
 import hre, { ethers } from "hardhat";
+import { readFundingList } from "../../tasks/fundingList";
+import { savedForms } from "../support/savedForms";
 import { namedWallet } from "../support/namedWallet";
 import { temporaryFolder } from "../support/temporaryFolder";
 import { errorMessageOf } from "./support";
@@ -46,4 +48,35 @@ describe("fund", () => {
       expect(await balances()).to.deep.equal([AMOUNT, AMOUNT]);
     });
   }
+});
+
+describe("readFundingList", () => {
+  const [key = ""] = KEYS;
+
+  async function read(content: string | Uint8Array): Promise<unknown> {
+    const list = join(temporaryFolder("funds-"), "funds.json");
+    await writeFile(list, content);
+    return readFundingList(list);
+  }
+
+  it("reads exact amounts in every form in which editors save the list", async () => {
+    for (const saved of Object.values(savedForms(`{\n  "${key.toLowerCase()}": 150000000000000001\n}\n`))) {
+      expect(await read(saved)).to.deep.equal(new Map([[key, AMOUNT + 1n]]));
+    }
+  });
+
+  for (const [fault, entry] of [
+    ["an address that is listed again in another letter case", `"${key.toLowerCase()}": "1"`],
+    ["an address that is listed again", `"${key}": "2"`],
+    ["a mistyped address", `"${key.slice(0, -1)}": "1"`],
+    ["an amount that is not in wei", `"${KEYS[1]}": "0.5"`],
+  ]) {
+    it(`names the line of ${fault}`, async () => {
+      expect(await errorMessageOf(read(`{"${key}": "1",\n${entry}}`))).to.contain("line 2: ");
+    });
+  }
+
+  it("rejects an empty file", async () => {
+    expect(await errorMessageOf(read("\n"))).to.contain("empty");
+  });
 });

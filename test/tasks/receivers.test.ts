@@ -41,7 +41,8 @@ const NOT_RECEIVERS = {
     layer2:withdraw.account layer2:play.account layer2:change-owner.account layer2:grant-key.account
     layer2:revoke-key.account`,
   "is not an account": `qcp:send.gasLimit asset:bridge.gas layer2:withdraw.fee mining:pay.amount swap.sell swap.buy
-    airdrop:claim.signature eas:trace.after market:buy.order market:cancel.order mining:create.ceiling`,
+    airdrop:claim.signature eas:trace.after market:buy.order market:cancel.order mining:create.ceiling
+    airdrop:build.accountColumn`,
 };
 
 /** Receivers whose test needs a sequencer, a second chain or no chain, by the file that has it. */

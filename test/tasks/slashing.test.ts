@@ -51,7 +51,7 @@ describe("validator:slash", () => {
   });
 
   /** Runs the task on a file with this text, and returns all offences that the registry has punished. */
-  async function slash(text: string, args = {}): Promise<readonly bigint[]> {
+  async function slash(text: string | Buffer, args = {}): Promise<readonly bigint[]> {
     const file = join(temporaryFolder("evidence-"), "evidence");
     writeFileSync(file, text);
     await run(lane.file, "validator:slash", { file, ...args });
@@ -69,6 +69,13 @@ describe("validator:slash", () => {
     await slash(input, { chain: "56" });
     expect(await slash(input, { chain: "56" })).to.deep.equal(Array(3).fill(OFFENCE.invalidHead));
     expect((await lane.gateway.laneState(REMOTE_CHAIN)).paused).to.equal(true);
+  });
+
+  it("reads a file that PowerShell saved, and names the line that it cannot parse", async () => {
+    const saved = (text: string): Buffer => Buffer.from(`\ufeff\r\n${text} \r\n`, "utf16le");
+    const input = GATEWAY.encodeFunctionData("deliver", [forged()]);
+    expect(await errorMessageOf(slash(saved(`${input}\r\nnote`), { chain: "56" }))).to.contain("line 3: ");
+    expect(await slash(saved(input), { chain: "56" })).to.have.length(3);
   });
 
   it("parses deliver calldata without trailing ABI padding, which the gateway also accepts", async () => {

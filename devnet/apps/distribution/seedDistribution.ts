@@ -1,9 +1,9 @@
 import { readFile } from "node:fs/promises";
 import { resolve } from "node:path";
 import { ZeroAddress } from "ethers";
-import { parse } from "yaml";
 import { declaredHoldings } from "../../../protocol/apps/distribution/declaredHoldings";
 import { parseDistribution } from "../../../protocol/apps/distribution/distributionFile";
+import { decodeText } from "../../../protocol/input/decodeText";
 import { mined } from "../../../sdk/chain/mined";
 import { ACCOUNTS } from "../../network";
 import type { Seeding } from "../../seeding";
@@ -24,7 +24,7 @@ export async function seedDistribution({ network: { home, artifacts } }: Seeding
   }
   const issuer = home.account(ACCOUNTS.issuer);
   const now = (await home.provider.getBlock("latest"))?.timestamp ?? 0;
-  const table: unknown = parse(await readFile(TABLE, "utf8"), { schema: "failsafe" });
+  const table = decodeText(await readFile(TABLE));
   const { supply, allocations } = parseDistribution(table, TOKEN.decimals, now);
   const declared = await mined(distributions.connect(issuer).declare(TOKEN.symbol, [...allocations]));
   const roles = { admin: issuer, adminDelay: 0, freezer: issuer, pauser: issuer, banker: ZeroAddress, linker: issuer };

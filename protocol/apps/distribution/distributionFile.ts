@@ -1,5 +1,12 @@
 import { formatUnits, parseUnits, toUtf8Bytes } from "ethers";
 import * as z from "zod";
+import { parseAmount, parsePercent, parseWhole } from "../../input/amount";
+import { parseDocument } from "../../input/document";
+import { parseDuration } from "../../input/duration";
+import { fromText } from "../../input/fromText";
+import { InputError } from "../../input/inputError";
+import { requireText } from "../../input/text";
+import { parseTime } from "../../input/time";
 import type { Allocation } from "../../token/allocation";
 
 /** The maximum number of allocations that the `Distributions` contract accepts. */
@@ -10,38 +17,49 @@ const DAY_SECONDS = 86_400;
 const SHARE_DECIMALS = 6;
 const WHOLE = parseUnits("100", SHARE_DECIMALS);
 
-const matching = (pattern: RegExp, remedy: string) => z.string(remedy).regex(pattern, remedy);
-const tokens = matching(/^\d{1,40}(\.\d+)?$/, "must be an amount such as 12.5");
-const days = matching(/^\d{1,5}$/, "must be a whole number of days, at most 99999")
-  .transform(Number)
+const days = fromText((text) => Number(parseDuration(text, "days")))
+  .refine((count) => count <= 99_999, "must be at most 99999 days")
   .default(0);
 
-const entrySchema = z
-  .strictObject({
-    label: matching(/^\P{C}+$/u, "must be a single line of text"),
-    to: matching(/^\S+$/, "must be an address or a name"),
-    share: matching(/^\d{1,3}(\.\d{1,6})? ?%$/, "must be a percentage such as 12.5%").optional(),
-    amount: tokens.optional(),
-    lockDays: days,
-    vestDays: days,
-    cliffDays: days,
-    phases: matching(/^[1-9]\d?$/, "must be a whole number from 1 to 99")
-      .transform(Number)
-      .default(1),
-  })
-  .refine(
-    ({ share, amount }) => (share === undefined) !== (amount === undefined),
-    "set either share or amount, but not both",
-  )
-  .refine(({ cliffDays, vestDays }) => cliffDays <= vestDays, "cliffDays must be at most vestDays")
-  .refine(({ phases, vestDays }) => phases === 1 || vestDays > 0, "set vestDays to the length of one phase");
-type Entry = z.infer<typeof entrySchema>;
-
-const fileSchema = z.strictObject({
-  supply: tokens,
-  start: z.iso.datetime({ offset: true, error: "must be a time such as 2027-01-31T12:00:00Z" }).optional(),
-  allocations: z.array(entrySchema).min(1),
+const share = fromText((text) => {
+  // Without its sign, 0.25 could mean a quarter.
+  if (!requireText(text).endsWith("%")) throw new InputError("WRONG_UNIT", "must be a percentage such as 12.5%");
+  return parsePercent(text, SHARE_DECIMALS);
 });
+
+/** A plan's amounts are often copied from a spreadsheet, where `25.000` may mean 25000. */
+const tokens = (decimals: number) => fromText((text) => parseAmount(text, { decimals, decimalMark: "unknown" }));
+
+const entrySchema = (decimals: number) =>
+  z
+    .strictObject({
+      label: z.string().regex(/^\P{C}+$/u, "must be a single line of visible text"),
+      to: fromText(requireText).refine((name) => !/\s/.test(name), "must be an address or a name"),
+      share: share.optional(),
+      amount: tokens(decimals).optional(),
+      lockDays: days,
+      vestDays: days,
+      cliffDays: days,
+      phases: fromText((text) => Number(parseWhole(text)))
+        .refine((count) => count >= 1 && count <= 99, "must be a whole number from 1 to 99")
+        .default(1),
+    })
+    .refine(
+      (entry) => (entry.share === undefined) !== (entry.amount === undefined),
+      "set either share or amount, but not both",
+    )
+    .refine(({ cliffDays, vestDays }) => cliffDays <= vestDays, "cliffDays must be at most vestDays")
+    .refine(({ phases, vestDays }) => phases === 1 || vestDays > 0, "set vestDays to the length of one phase");
+type Entry = z.infer<ReturnType<typeof entrySchema>>;
+
+const fileSchema = (decimals: number) =>
+  z.strictObject({
+    supply: tokens(decimals),
+    start: fromText((text) => Number(parseTime(text)))
+      .refine((time) => time > 0, "must be a time after 1970")
+      .optional(),
+    allocations: z.array(entrySchema(decimals)).min(1),
+  });
 
 /** A token's whole supply, and the allocations that add up to it. */
 export interface Distribution {
@@ -52,17 +70,12 @@ export interface Distribution {
 /**
  * Parses a file of token allocations, in the format described in docs/guides/deploy/launch-token.md. Beneficiaries are
  * returned as written, so names are not resolved.
- * @param content The parsed YAML, with every value as a string so that no digits are lost.
  * @param now The Unix time, in seconds, from which days are counted if the file has no `start`.
- * @throws RangeError with a description of the problem if the file is invalid.
+ * @throws DocumentError if a key or a value is invalid, and RangeError if the allocations do not fit the supply.
  */
-export function parseDistribution(content: unknown, decimals: number, now: number): Distribution {
-  const { data: file, error } = fileSchema.safeParse(content);
-  if (error !== undefined) throw new RangeError(z.prettifyError(error));
-  const supply = unitsOf("supply", file.supply, decimals);
-  const start = file.start === undefined ? now : Math.floor(Date.parse(file.start) / 1_000);
-  if (start <= 0) throw new RangeError("start: must be a time after 1970");
-  const allocations = file.allocations.flatMap((entry) => phasesOf(entry, amountOf(entry, supply, decimals), start));
+export function parseDistribution(text: string, decimals: number, now: number): Distribution {
+  const { supply, start = now, allocations: entries } = parseDocument(text, fileSchema(decimals), "yaml-text");
+  const allocations = entries.flatMap((entry) => phasesOf(entry, amountOf(entry, supply), start));
   if (allocations.length > MAX_ALLOCATIONS) {
     throw new RangeError(
       `there are ${allocations.length} allocations, counting each phase, but the maximum is ${MAX_ALLOCATIONS}`,
@@ -76,25 +89,19 @@ export function parseDistribution(content: unknown, decimals: number, now: numbe
   }
   const sum = allocations.reduce((total, { amount }) => total + amount, 0n);
   if (sum !== supply) {
-    throw new RangeError(`the allocations add up to ${formatUnits(sum, decimals)}, but the supply is ${file.supply}`);
+    throw new RangeError(
+      `the allocations add up to ${formatUnits(sum, decimals)}, but the supply is ${formatUnits(supply, decimals)}`,
+    );
   }
   return { supply, allocations };
 }
 
-function unitsOf(key: string, text: string, decimals: number): bigint {
-  try {
-    return parseUnits(text, decimals);
-  } catch (cause) {
-    throw new RangeError(`${key}: must have at most ${decimals} decimals, like the token`, { cause });
-  }
-}
-
-function amountOf({ label, share = "", amount }: Entry, supply: bigint, decimals: number): bigint {
-  if (amount !== undefined) return unitsOf(label, amount, decimals);
-  const product = supply * parseUnits(share.replace(/ ?%/, ""), SHARE_DECIMALS);
+function amountOf({ label, share: percent = 0n, amount }: Entry, supply: bigint): bigint {
+  if (amount !== undefined) return amount;
+  const product = supply * percent;
   if (product % WHOLE !== 0n) {
     throw new RangeError(
-      `${label}: ${share} of the supply is not a whole number of base units, so set an amount instead`,
+      `${label}: ${Number(formatUnits(percent, SHARE_DECIMALS))}% of the supply is not a whole number of base units, so set an amount instead`,
     );
   }
   return product / WHOLE;

@@ -1,13 +1,13 @@
-import { readFile } from "node:fs/promises";
 import { ZeroAddress, formatUnits, type TransactionReceipt } from "ethers";
-import { parse } from "yaml";
 import type { ContractTypes } from "../../../deploy/contracts";
 import { AccountRules } from "../../../deploy/parameters/accounts";
 import type { Allocation, Holding } from "../../../protocol/token/allocation";
 import { declaredHoldings } from "../../../protocol/apps/distribution/declaredHoldings";
 import { parseDistribution, type Distribution } from "../../../protocol/apps/distribution/distributionFile";
+import { decodeText } from "../../../protocol/input/decodeText";
 import { formatTime } from "../../explain";
 import { openDeployment } from "../../openDeployment";
+import { fileAt } from "../../parseValues";
 import type { SupplyPlanReader } from "../../qsc/supplyPlan";
 import type { Session } from "../../session";
 import { missingApplication } from "../../missingApplication";
@@ -35,8 +35,8 @@ export async function readDistribution(session: Session, file: string, decimals:
   const now = Number(await session.time());
   const rules = new AccountRules(ZeroAddress, session.live);
   try {
-    const content: unknown = parse(await readFile(file, "utf8"), { schema: "failsafe" });
-    const { supply, allocations } = parseDistribution(content, Number(decimals), now);
+    const text = decodeText(await fileAt("allocations", file));
+    const { supply, allocations } = parseDistribution(text, Number(decimals), now);
     const resolved: Allocation[] = [];
     for (const row of allocations) {
       const key = `allocations ${file}: ${row.label}: to`;

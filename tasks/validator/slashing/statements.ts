@@ -1,9 +1,12 @@
 import { ZeroAddress, isHexString, type Provider } from "ethers";
 import type { DeployedContracts } from "../../../deploy/deploymentFile/deployedContracts";
+import { linesOf } from "../../../protocol/input/lines";
+import { cleanText } from "../../../protocol/input/text";
 import { decodeSignedCall, parseEvidence, recoverStatements } from "../../../relayer/evidence/statements";
 import type { Statement } from "../../../relayer/store/statement";
+import { textAt } from "../../inputFile";
 import { networkOf, onOtherChain } from "../../otherChain";
-import { fileAt, parseChainId } from "../../parseValues";
+import { parseChainId } from "../../parseValues";
 import type { Session } from "../../session";
 import { TaskError } from "../../taskError";
 
@@ -12,6 +15,12 @@ export interface EvidenceArgs {
   readonly file?: string;
   readonly chain?: string;
   readonly rpc?: string;
+}
+
+interface Evidence {
+  /** Where the text is from, for an error message. */
+  readonly source: string;
+  readonly text: string;
 }
 
 /** Extracts the signed statements from the calldata of `--transaction` and from each line of `--file`. */
@@ -25,21 +34,29 @@ export async function readStatements(
   const address =
     chainId === session.chainId ? await gateway.getAddress() : (await gateway.laneState(chainId)).remoteGateway;
   const target = { chainId, gateway: address, rollup: (await rollup?.rollup.getAddress()) ?? ZeroAddress };
-  const lines = args.file === undefined ? [] : ((await fileAt("file", args.file)).toString().match(/\S.*\S/g) ?? []);
-  const inputs = args.transaction === undefined ? [] : [await inputOf(session, chainId, args.transaction, args.rpc)];
-  return [...inputs, ...lines].flatMap((line) => {
+  const { transaction, rpc } = args;
+  const input = transaction === undefined ? undefined : await inputOf(session, chainId, transaction, rpc);
+  const inputs = input === undefined ? [] : [{ source: `--transaction ${transaction}`, text: input }];
+  const lines = args.file === undefined ? [] : await fileEvidence(args.file);
+  return [...inputs, ...lines].flatMap(({ source, text }) => {
     try {
-      const found = isHexString(line) ? [decodeSignedCall(line, target)] : parseEvidence(line, target);
+      const found = isHexString(text) ? [decodeSignedCall(text, target)] : parseEvidence(text, target);
       return found.flatMap(recoverStatements);
     } catch (error) {
       throw new TaskError(
-        `Cannot parse the evidence that starts with ${line.slice(0, 40)}…. Expected calldata for deliver, rotate ` +
-          "or certify, or JSON with attestations, rotations or certificates. If a contract made the call, " +
-          "copy the calldata from the transaction's trace into --file.",
+        `${source}: cannot parse the evidence. Expected one line with calldata for deliver, rotate or certify, or ` +
+          "with the JSON of attestations, rotations or certificates. If a contract made the call, copy the calldata " +
+          "from the transaction's trace into --file.",
         error,
       );
     }
   });
+}
+
+async function fileEvidence(path: string): Promise<readonly Evidence[]> {
+  return linesOf(await textAt("file", path))
+    .map((line, at) => ({ source: `--file ${path}, line ${at + 1}`, text: cleanText(line) }))
+    .filter(({ text }) => text !== "");
 }
 
 async function inputOf(session: Session, chainId: bigint, hash: string, rpc: string | undefined): Promise<string> {

@@ -1,11 +1,12 @@
 import { expect } from "chai";
+import { stringify } from "yaml";
 import { parseDistribution } from "../../../protocol/apps/distribution/distributionFile";
 
 const NOW = 1_000;
 const DAY = 86_400;
 const parse = (entry: object, file: object = {}) =>
   parseDistribution(
-    { supply: "10.1", allocations: [{ label: "Team", to: "ada", share: "100%", ...entry }], ...file },
+    stringify({ supply: "10.1", allocations: [{ label: "Team", to: "ada", share: "100%", ...entry }], ...file }),
     1,
     NOW,
   );
@@ -29,8 +30,13 @@ describe("parseDistribution: token allocation files", () => {
     ]);
   });
 
+  it("reads numbers, shares and periods as people write them", () => {
+    const typed = parse({ to: " ada\u200b", share: "100,0 %", vestDays: "2 weeks" }, { supply: "1,000,000" });
+    expect(typed).to.deep.equal(parse({ vestDays: "14" }, { supply: "1000000" }));
+  });
+
   for (const [fault, named, entry, file] of [
-    ["a misspelled lockDays key, which would leave the tokens unlocked", "lockdays", { lockdays: "730" }],
+    ["a misspelled lockDays key, which would leave the tokens unlocked", "Did you mean lockDays?", { lockdays: "730" }],
     ["allocations that add up to less than the supply", "9.9", { share: "99%" }, { supply: "10" }],
     ["allocations that add up to more than the supply", "10.1", { share: "101%" }, { supply: "10" }],
     ["a share that has no percent sign", "share", { share: "1" }],
@@ -45,8 +51,12 @@ describe("parseDistribution: token allocation files", () => {
     ["a label that is longer than 40 bytes", "40", { label: "团".repeat(14) }],
     ["a label that contains a line break", "label", { label: "Team\nSale" }],
     ["a start date that has no time zone", "start", {}, { start: "2030-01-01T00:00:00" }],
+    ["a start date that does not exist", "start", {}, { start: "2030-02-30T00:00:00Z" }],
+    ["a supply whose point may separate thousands", "line 1: supply: ambiguous", {}, { supply: "25.000" }],
+    ["a label in another encoding", "UTF-8", { label: "\ufffdquipe" }],
+    ["a misspelled start key", "Did you mean start?", {}, { Start: "2030-01-01T00:00:00Z" }],
     ["a start date before 1970", "start", {}, { start: "1030-01-01T00:00:00Z" }],
   ] as const) {
-    it(`rejects a file with ${fault}`, () => void expect(() => parse(entry, file)).to.throw(RangeError, named));
+    it(`rejects a file with ${fault}`, () => void expect(() => parse(entry, file)).to.throw(named));
   }
 });

@@ -314,11 +314,11 @@ describe("Web server", () => {
     const airdrops = temporaryFolder("airdrops-");
     const account = `0x${"ab".repeat(20)}`;
     const file = airdropFile([{ account, amount: 5n }]);
-    const build = (text: string) => {
+    const build = (text: string | Buffer) => {
       writeFileSync(join(airdrops, "round.json"), text);
       return webWith({ airdrops });
     };
-    const serving = await build(writeAirdropFile(file));
+    const serving = await build(Buffer.from(`\ufeff${writeAirdropFile(file)}`, "utf16le"));
     expect((await serving.inject({ url: `/airdrops/0x${"AB".repeat(20)}` })).json()).to.deep.equal([
       { ...file.entries[0], root: file.root },
     ]);

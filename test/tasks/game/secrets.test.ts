@@ -24,6 +24,13 @@ describe("secretsIn (file of commit-reveal game secrets)", () => {
       },
     }));
 
+  it("keeps the secrets of a file that an editor has saved in another form", async () => {
+    const file = join(temporaryFolder("secrets-"), "secrets.json");
+    writeFileSync(file, '\ufeff{"0x01":"one"}\r\n', "utf16le");
+    await secretsIn(file).keep("0x02", "two");
+    expect(JSON.parse(readFileSync(file, "utf8"))).to.deep.equal({ "0x01": "one", "0x02": "two" });
+  });
+
   it("neither reads nor replaces a file that is damaged, has another shape, or states a newer version", async () => {
     const file = join(temporaryFolder("secrets-"), "secrets.json");
     for (const text of ["", '{"0x01":"one"', "null", "7", '[["0x01","one"]]', '{"version":2,"0x01":"one"}']) {

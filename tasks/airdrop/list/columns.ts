@@ -1,0 +1,102 @@
+import { cleanText } from "../../../protocol/input/text";
+import { looksLikeAddress, looksLikeNumber, quoted } from "./cells";
+import { HEADING_WORDS, headingKey } from "./headings";
+import { ListError, listError, type BadLine } from "./listError";
+import type { Table } from "./table";
+
+type Role = "account" | "amount";
+
+/** The positions of the two columns that are used, starting at 0. */
+export type Columns = Readonly<Record<Role, number>>;
+
+export interface ColumnChoice {
+  /** The columns that the user has named, each by its heading or by its number. */
+  readonly named: Readonly<Record<Role, string | undefined>>;
+  /** The columns that the list's format gives another meaning. */
+  readonly ignored: readonly number[];
+  /** True if an unquoted amount can contain the separator. */
+  readonly maySplitAmounts: boolean;
+}
+
+const ROLES = {
+  account: { noun: "recipients", isValue: looksLikeAddress },
+  amount: { noun: "amounts", isValue: looksLikeNumber },
+} as const;
+
+/** Names a column for the user, as in `2 ("COS")`. */
+export function columnName({ headings }: Table, at: number): string {
+  const heading = headings?.cells[at];
+  return heading ? `${at + 1} (${quoted(heading)})` : `${at + 1}`;
+}
+
+const firstLine = ({ headings, rows }: Table): number => (headings ?? rows[0])?.line ?? 1;
+
+function positionsOf({ headings, rows }: Table): readonly number[] {
+  const width = rows.reduce((max, { cells }) => Math.max(max, cells.length), headings?.cells.length ?? 0);
+  return Array.from({ length: width }, (_, at) => at);
+}
+
+function listed(table: Table, positions: readonly number[]): string {
+  const describe = (at: number): string => {
+    const example = table.rows.find(({ cells }) => cells[at])?.cells[at];
+    return `\n    column ${columnName(table, at)}, ${example === undefined ? "empty" : `such as ${quoted(example)}`}`;
+  };
+  return positions.map(describe).join("");
+}
+
+function namedColumn(table: Table, role: Role, name: string): number | BadLine {
+  const key = headingKey(cleanText(name));
+  const positions = positionsOf(table);
+  const isNamed = (at: number): boolean => key === `${at + 1}` || key === headingKey(table.headings?.cells[at] ?? "");
+  const [match, ...others] = key === "" ? [] : positions.filter(isNamed);
+  if (match !== undefined && others.length === 0) return match;
+  const matches = match === undefined ? "no column" : "several columns";
+  const reason = `--${role}-column ${quoted(name)} matches ${matches}. Use the number of one of these:`;
+  return { line: firstLine(table), reason: reason + listed(table, positions) };
+}
+
+/** Returns the columns that could have a role, by their values or by their headings. */
+function candidatesFor(table: Table, role: Role, excluded: readonly number[]): readonly number[] {
+  const positions = positionsOf(table).filter((at) => !excluded.includes(at));
+  const has = (at: number, test: (cell: string) => boolean): boolean =>
+    table.rows.some(({ cells }) => test(cells[at] ?? ""));
+  const isSuggested = (at: number): boolean => HEADING_WORDS[role].test(table.headings?.cells[at] ?? "");
+  const filled = positions.filter((at) => has(at, ROLES[role].isValue));
+  // In `rank,address,amount`, the ranks must not be paid just because the amounts are missing or unreadable.
+  const isDoubtful = (at: number): boolean => isSuggested(at) && (!filled.some(isSuggested) || !has(at, Boolean));
+  const numbers = positions.filter((at) => has(at, looksLikeNumber));
+  const isOnlyNumbers = (at: number): boolean => numbers.length === 1 && numbers[0] === at;
+  return positions.filter((at) => filled.includes(at) || (isDoubtful(at) && !isOnlyNumbers(at)));
+}
+
+function onlyColumn(table: Table, role: Role, excluded: readonly number[], note: string): number | BadLine {
+  const candidates = candidatesFor(table, role, excluded);
+  const [only] = candidates;
+  if (only !== undefined && candidates.length === 1) return only;
+  const { noun } = ROLES[role];
+  const reason =
+    only === undefined
+      ? `no column has the ${noun}. The list has these:${listed(table, positionsOf(table))}`
+      : `several columns could have the ${noun}.${note} Name one with --${role}-column, by its heading or its ` +
+        `number:${listed(table, candidates)}`;
+  return { line: firstLine(table), reason };
+}
+
+/** Returns the columns of the recipients and the amounts. Throws unless each is named or is the only candidate. */
+export function columnsOf(table: Table, { named, ignored, maySplitAmounts }: ColumnChoice): Columns {
+  const choose = (role: Role, excluded: readonly number[], note = ""): number | BadLine => {
+    const name = named[role];
+    return name === undefined ? onlyColumn(table, role, excluded, note) : namedColumn(table, role, name);
+  };
+  const account = choose("account", ignored);
+  const splitNote = maySplitAmounts ? " First check that no amount, such as 1,500 or 3,25, was split in two." : "";
+  const amount = choose("amount", typeof account === "number" ? [...ignored, account] : ignored, splitNote);
+  if (typeof account !== "number" || typeof amount !== "number") {
+    throw new ListError([account, amount].filter((each) => typeof each !== "number"));
+  }
+  if (account === amount) {
+    const reason = `column ${columnName(table, amount)} cannot have both the recipients and the amounts.`;
+    throw listError(firstLine(table), reason);
+  }
+  return { account, amount };
+}
