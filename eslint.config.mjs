@@ -47,6 +47,11 @@ const RESTRICTED_SYNTAX = [
   },
 ];
 
+const LENIENT_PARSER = {
+  selector: "CallExpression[callee.name=/^parse(Ether|Units)$/]:not([arguments.0.type='Literal'])",
+  message: "Use parseAmount from protocol/input, which is the one parser of amounts.",
+};
+
 /** A counted loop that retries a step, and returns as soon as it succeeds. */
 const RETRY_LOOP = "ForStatement:has(IfStatement > ReturnStatement, TryStatement > BlockStatement > ReturnStatement)";
 const OPEN_LOOP = `:matches(WhileStatement, DoWhileStatement, ForStatement:not([test]), ${RETRY_LOOP})`;
@@ -129,6 +134,10 @@ export default tseslint.config(
     ignores: ["sdk/terminal.ts", "sdk/template/**"],
     rules: { "project/terminal-output": "error" },
   },
+  {
+    files: ["{sdk,runtime,relayer,services,deploy,tasks,cli,web/src}/**/*.{ts,tsx}"],
+    rules: { "no-restricted-syntax": ["error", ...RESTRICTED_SYNTAX, LENIENT_PARSER] },
+  },
   { files: ["test/**/*.ts"], rules: { "@typescript-eslint/no-unused-expressions": "off" } },
   {
     files: ["test/**/*.{ts,tsx}"],
@@ -159,6 +168,7 @@ export default tseslint.config(
       "no-restricted-syntax": [
         "error",
         ...RESTRICTED_SYNTAX,
+        LENIENT_PARSER,
         { selector: "AwaitExpression", message: "protocol/ is pure: no await" },
       ],
     },

@@ -1,4 +1,4 @@
-import { ZeroAddress, parseEther } from "ethers";
+import { ZeroAddress } from "ethers";
 import { ROLLUP } from "../../protocol/abi/rollup";
 import { KIND, equipmentId } from "../../protocol/game/assetId";
 import { firstIdIn } from "../../protocol/game/versions";
@@ -12,6 +12,7 @@ import { defineQuests } from "./defineQuests";
 import { GAME_FILE, type GameSource } from "./gameFile";
 import { waitFor, type Studio } from "./studio";
 import { announceWait } from "../announceWait";
+import { parseAmount } from "../../protocol/input/amount";
 
 /** The studio's royalty on resales, in basis points. */
 const ROYALTY_BPS = 500;
@@ -59,7 +60,11 @@ export async function stockShop(studio: Studio, versionId: number, { items, ques
     const stock = await stockOf(account, id);
     const receive = await account.balance(ASSET.BNB);
     if (stock !== undefined) {
-      const terms = { amount: stock.amount, price: parseEther(price), until: await layer2.after(OFFER_SECONDS) };
+      const terms = {
+        amount: stock.amount,
+        price: parseAmount(price, { decimals: 18 }),
+        until: await layer2.after(OFFER_SECONDS),
+      };
       if (!isOffered(stock, market, terms)) await account.offerItem(stock, market, receive?.index ?? 0, terms);
     }
     const status = stock === undefined ? "sold out" : `${stock.amount} offered at ${price} each, for one year`;

@@ -1,6 +1,6 @@
 import { existsSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { JsonRpcProvider, MaxUint256, Wallet, parseEther } from "ethers";
+import { JsonRpcProvider, MaxUint256, Wallet } from "ethers";
 import * as z from "zod";
 import { GAME_ASSETS, type GameAssetsAbi } from "../../protocol/abi/gameAssets";
 import { GAME_REGISTRY, type GameRegistryAbi } from "../../protocol/abi/gameRegistry";
@@ -24,6 +24,7 @@ import { requireServedContracts } from "./servedContracts";
 import { StudioWallet, type WalletOptions } from "./studioWallet";
 import { announceWait } from "../announceWait";
 import { variableValue } from "../../protocol/input/variable";
+import { parseAmount } from "../../protocol/input/amount";
 
 const KEY_FILE = "studio.key";
 export const MAX_SPEND = "0.05";
@@ -182,7 +183,7 @@ export async function withStudio<Result>(
   const provider =
     typeof rpc === "object" ? rpc : new JsonRpcProvider(rpc ?? home?.walletRpc, BigInt(network.chainId), settings);
   try {
-    const limitWei = isLocal ? MaxUint256 : parseEther(spend);
+    const limitWei = isLocal ? MaxUint256 : parseAmount(spend, { decimals: 18 });
     const wallet = new StudioWallet(key, provider, { limitWei, payee: to, command, gasPrice, nonce, say });
     const assets = new ContractClient(contracts.GameAssets, GAME_ASSETS, provider);
     const registry = new ContractClient(await assets.read("REGISTRY", []), GAME_REGISTRY, provider);
