@@ -21,6 +21,7 @@ import {
   readRegistry,
   type RegistryParameters,
 } from "./parameters/validators";
+import { parseTime } from "../protocol/input/time";
 
 /** The default value of `DEPLOYMENT_SALT`. */
 export const DEFAULT_SALT = "gamenet";
@@ -214,6 +215,7 @@ function readGenesis(read: EnvironmentReader): Rotation {
     validUntil: read.integer(
       "GENESIS_VALID_UNTIL",
       "the Unix timestamp, in seconds, at which the home chain's current epoch expires",
+      parseTime,
     ),
     signers: sortSigners(read.addresses("GENESIS_SIGNERS", "the signers of the home chain's current epoch")),
   };

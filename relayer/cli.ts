@@ -151,14 +151,17 @@ async function newPassword(passwordFile: string | undefined, option: string, que
 }
 
 async function changeKeyPassword(keystore: string, options: KeyCommandOptions): Promise<void> {
-  const { changePassword } = await import("../runtime/config/changePassword");
+  const { changePassword, stalePasswordFiles } = await import("../runtime/config/changePassword");
   const { address, copy } = await changePassword(
     { keystore, passwordFile: options.passwordFile },
     () => newPassword(options.newPasswordFile, "--new-password-file", "New password: "),
     { prompt: terminalPrompt(), warn: () => undefined },
   );
   print(`Changed the password of ${oneLine(keystore)}, which holds the key of ${address}.`);
-  print(`The old password still opens the copy ${oneLine(copy)}. Delete it once you have made a new backup.`);
+  for (const file of await stalePasswordFiles(keystore, [options.passwordFile])) {
+    print(`${oneLine(file)} no longer opens it. Write the new password in that file before you restart or back up.`);
+  }
+  print(`The old password still opens the copy ${oneLine(copy)}. Delete it once you have verified a new backup.`);
 }
 
 interface KeyCommandOptions {

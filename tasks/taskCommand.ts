@@ -18,13 +18,16 @@ const INCIDENTAL: ReadonlySet<string> = new Set(
 );
 /** Matches the description of a parameter that names a file. */
 const NAMES_FILE = /^(Path|(\w+ )?file)\b/i;
+/** The parameters that take an amount. In others, `1,5` and `1,50` may be lists. */
+const AMOUNT = /^(amount|budget|cap|ceiling|cos|daily|fee|limit|percent|price|reserve|stake)$/;
 const DECIMALS = 18;
 
 const flagOf = (name: string): string => `--${name.replaceAll(/[A-Z]/g, (letter) => `-${letter.toLowerCase()}`)}`;
 
 /** Gives the usual spellings of one address or amount the same form. */
-function normalized(value: string): string {
+function normalized(name: string, value: string): string {
   if (/^0x[\da-f]*$/i.test(value)) return value.toLowerCase();
+  if (!AMOUNT.test(name)) return value;
   const symbol = /[A-Z]{2,}$/.exec(cleanText(value))?.[0];
   const amount = tryParse(() => parseAmount(value, { decimals: DECIMALS, symbol }));
   return amount instanceof InputError ? cleanText(value) : formatUnits(amount, DECIMALS).replace(/\.0$/, "");
@@ -43,7 +46,10 @@ export function commandOf(task: TaskDefinition, args: Readonly<Record<string, un
     if (name in paramDefinitions) words.push(flagOf(name));
     if (!isFlag) words.push(...texts.map(shellWord));
     // A file's path depends on the working directory. If another file has the same name, the replay notices it.
-    identity.push([name, texts.map((text) => (NAMES_FILE.test(description) ? basename(text) : normalized(text)))]);
+    identity.push([
+      name,
+      texts.map((text) => (NAMES_FILE.test(description) ? basename(text) : normalized(name, text))),
+    ]);
   }
   return { line: words.join(" "), identity: JSON.stringify(identity) };
 }

@@ -3,7 +3,7 @@ import type { Application } from "../application";
 import { typechain, type ContractTable } from "../contractTable";
 import { CORE_CONTRACTS } from "../coreContracts";
 import { finding } from "../finding";
-import type { EnvironmentReader } from "../parameters/environment";
+import { wholeTokens, type EnvironmentReader } from "../parameters/environment";
 import { COS } from "../parameters/token";
 
 /** The price of land and the fee for filing a complaint. Both are in wei of COS, and cannot be changed later. */
@@ -22,7 +22,7 @@ const LAND_URI = `data:application/json,${encodeURIComponent(JSON.stringify({ na
 
 function readWorld(read: EnvironmentReader): WorldParameters {
   const amount = (key: string, usual: bigint): bigint => {
-    const whole = read.integer(key, usual / COS);
+    const whole = read.integer(key, usual / COS, wholeTokens("COS"));
     if (whole === 0n) read.report(key, "must be at least 1 COS, to discourage spam.");
     return whole * COS;
   };

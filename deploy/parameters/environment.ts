@@ -1,6 +1,6 @@
 import { ZeroAddress } from "ethers";
 import { parseAddress } from "../../protocol/input/address";
-import { parseId, parseWhole } from "../../protocol/input/amount";
+import { parseAmount, parseId, parseWhole } from "../../protocol/input/amount";
 import { parseBoolean } from "../../protocol/input/boolean";
 import { InputError, tryParse } from "../../protocol/input/inputError";
 import { cleanText } from "../../protocol/input/text";
@@ -14,6 +14,12 @@ interface ChainAddress {
   readonly chainId: bigint;
   readonly address: string;
 }
+
+/** Returns the parser of a setting in whole tokens. */
+export const wholeTokens =
+  (symbol: string) =>
+  (text: string): bigint =>
+    parseAmount(text, { decimals: 0, symbol });
 
 const placeOf = (part: string | undefined): string => (part === undefined ? "" : `${part}: `);
 
@@ -78,10 +84,11 @@ export class EnvironmentReader {
   /**
    * Reads a non-negative integer.
    * @param unset Either the default value, or a description of the setting, which makes it required.
+   * @param parse Set it for a time, a duration or an amount, which have more spellings than a plain number.
    */
-  integer(key: string, unset: bigint | string): bigint {
+  integer(key: string, unset: bigint | string, parse: (text: string) => bigint = parseWhole): bigint {
     const value = typeof unset === "string" ? this.required(key, unset) : this.optional(key);
-    const parsed = value ? this.attempt(key, () => parseWhole(value)) : undefined;
+    const parsed = value ? this.attempt(key, () => parse(value)) : undefined;
     return parsed ?? (typeof unset === "string" ? 0n : unset);
   }
 

@@ -1,9 +1,10 @@
 import { parseEther } from "ethers";
-import type { EnvironmentReader } from "./environment";
+import { wholeTokens, type EnvironmentReader } from "./environment";
 import { readAccount, type AccountRules } from "./accounts";
 import type { Report } from "./problems";
 import { DAY, MINUTE } from "./time";
 import { WORK_RATES, type WorkRates } from "../../protocol/layer2/batches/batchRateLimiter";
+import { parseDuration } from "../../protocol/input/duration";
 
 /** The parameters of the layer 2 rollup. It is deployed on the home chain, where its assets come from. */
 export interface RollupParameters {
@@ -93,13 +94,18 @@ export function localRollup(chainId: bigint, multisig: string, sequencer: string
 export function readRollup(read: EnvironmentReader, multisig: string): RollupParameters {
   const sequencer = read.optional("SEQUENCER") === undefined ? undefined : read.address("SEQUENCER", "an account");
   return {
-    bond: read.integer("SEQUENCER_BOND", LIVE_ROLLUP.bond / parseEther("1")) * parseEther("1"),
-    challengeSeconds: read.integer("CHALLENGE_DAYS", LIVE_ROLLUP.challengeSeconds / DAY) * DAY,
+    bond: read.integer("SEQUENCER_BOND", LIVE_ROLLUP.bond / parseEther("1"), wholeTokens("BNB")) * parseEther("1"),
+    challengeSeconds:
+      read.integer("CHALLENGE_DAYS", LIVE_ROLLUP.challengeSeconds / DAY, (text) => parseDuration(text, "days")) * DAY,
     openSeconds: LIVE_ROLLUP.openSeconds,
     rates: LIVE_ROLLUP.rates,
     l1QueueGasPrice: read.integer("L1_QUEUE_GAS_PRICE", LIVE_ROLLUP.l1QueueGasPrice),
-    bnbDepositCap: read.integer("BNB_DEPOSIT_CAP", LIVE_ROLLUP.bnbDepositCap / parseEther("1")) * parseEther("1"),
-    cosDepositCap: read.integer("COS_DEPOSIT_CAP", LIVE_ROLLUP.cosDepositCap / parseEther("1")) * parseEther("1"),
+    bnbDepositCap:
+      read.integer("BNB_DEPOSIT_CAP", LIVE_ROLLUP.bnbDepositCap / parseEther("1"), wholeTokens("BNB")) *
+      parseEther("1"),
+    cosDepositCap:
+      read.integer("COS_DEPOSIT_CAP", LIVE_ROLLUP.cosDepositCap / parseEther("1"), wholeTokens("COS")) *
+      parseEther("1"),
     sequencer,
     repaid: readAccount(read, "POSTING_RECEIVER", sequencer ?? multisig),
     repaymentBps: read.integer("POSTING_REPAYMENT_BPS", LIVE_ROLLUP.repaymentBps),

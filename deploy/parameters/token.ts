@@ -1,8 +1,9 @@
 import { parseEther } from "ethers";
-import type { EnvironmentReader } from "./environment";
+import { wholeTokens, type EnvironmentReader } from "./environment";
 import type { AccountRules } from "./accounts";
 import type { Report } from "./problems";
 import { DAY, isStart } from "./time";
+import { parseTime } from "../../protocol/input/time";
 
 /** COS that vests over time, and its beneficiary. */
 export interface VestingParameters {
@@ -173,8 +174,8 @@ export function readToken(read: EnvironmentReader): TokenParameters {
     streams: { nodes: readStream(read, "nodes"), cos: readStream(read, "cos") },
     reserves: { ecosystem: readReserve(read, "ecosystem"), airdrop: readReserve(read, "airdrop") },
     release: {
-      budget: read.integer("RELEASE_BUDGET", RELEASE_BUDGET / COS) * COS,
-      start: read.integer("RELEASE_START", readStart(read)),
+      budget: read.integer("RELEASE_BUDGET", RELEASE_BUDGET / COS, wholeTokens("COS")) * COS,
+      start: read.integer("RELEASE_START", readStart(read), parseTime),
     },
   };
 }
@@ -253,7 +254,7 @@ function readReserve(read: EnvironmentReader, name: Reserve): ReserveParameters 
 }
 
 function readStart(read: EnvironmentReader): bigint {
-  return read.integer("COS_START", "the Unix timestamp, in seconds, at which vesting starts");
+  return read.integer("COS_START", "the Unix timestamp, in seconds, at which vesting starts", parseTime);
 }
 
 /**

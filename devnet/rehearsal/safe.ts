@@ -7,6 +7,7 @@ import type { Args, FunctionName, Integer } from "../../protocol/contractAbi";
 import { mined } from "../../sdk/chain/mined";
 import type { SafeBatch } from "../../tasks/role/safeBatch";
 import { createExternal } from "../externalContracts";
+import { decodeText } from "../../protocol/input/decodeText";
 
 const DELEGATE_CALL = 1;
 
@@ -31,7 +32,7 @@ export async function createSafe(sender: Signer, group: RehearsalGroup = "multis
  * the file specifies. It then deletes the file, so that the next step starts a new one.
  */
 export async function executeBatch(sender: Signer, path: string): Promise<void> {
-  const { meta, transactions } = JSON.parse(await readFile(path, "utf8")) as SafeBatch;
+  const { meta, transactions } = JSON.parse(decodeText(await readFile(path))) as SafeBatch;
   const multiSend = await createExternal(sender, "MultiSendCallOnly");
   const packed = transactions.map(({ to, value, data }) =>
     solidityPacked(["uint8", "address", "uint256", "uint256", "bytes"], [0, to, value, (data.length - 2) / 2, data]),

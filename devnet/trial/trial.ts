@@ -6,7 +6,6 @@ import { withTrialLock } from "../../deploy/trial/runningTrial";
 import { testnetRpcUrls, trialPaths, type TrialPaths } from "../../deploy/trial/trialNetwork";
 import { TRIAL_MAX_GAS_PRICE } from "../../deploy/trial/trialParameters";
 import { parseAddress } from "../../protocol/input/address";
-import { parseAmount } from "../../protocol/input/amount";
 import { flagValue, idFlag } from "../../runtime/flagValue";
 import { programUsage } from "../../runtime/hints";
 import { RecordError } from "../../sdk/records/recordError";
@@ -16,11 +15,9 @@ import { runTrial } from "./runTrial";
 import { printError } from "../../sdk/terminal";
 import { projectPath } from "../../runtime/installation";
 import { readDotenv } from "../../tasks/dotenv/readDotenv";
+import { parseGasPrice } from "../../sdk/chain/gasPrice";
 
 // The entry point of `npm run trial`. See docs/tutorials/testnet-trial.md.
-
-/** A higher price is more likely to be in wei than to be meant. */
-const GAS_PRICE_CEILING = 1_000n * 10n ** 9n;
 
 const parseRecipient = flagValue((text) => {
   const address = parseAddress(text);
@@ -28,11 +25,9 @@ const parseRecipient = flagValue((text) => {
   return address;
 });
 
-const parseGasPrice = flagValue((text) => {
-  const wei = parseAmount(text, { decimals: 9, symbol: "gwei" });
-  if (wei < TRIAL_MAX_GAS_PRICE || wei >= GAS_PRICE_CEILING) {
-    throw new InvalidArgumentError("Expected a price in gwei that is at least 0.2 and less than 1000.");
-  }
+const parseMaxGasPrice = flagValue((text) => {
+  const wei = parseGasPrice(text);
+  if (wei < TRIAL_MAX_GAS_PRICE) throw new InvalidArgumentError("Expected a price in gwei that is at least 0.2.");
   return wei;
 });
 
@@ -70,7 +65,7 @@ runAndExit(async (signal) => {
   const program = new Command(programUsage("trial"))
     .description("Run a trial's four validators and its second chain, until Ctrl-C")
     .option("--site", "also serve the web app", false)
-    .option("--max-gas-price <gwei>", "highest gas price to pay (default: 0.2)", parseGasPrice)
+    .option("--max-gas-price <gwei>", "highest gas price to pay (default: 0.2)", parseMaxGasPrice)
     .option(
       "--nonce <number>",
       "replace a pending transaction that has this nonce and no record (repeatable)",

@@ -37,9 +37,16 @@ function readingsOf(number: string, { decimalMark }: AmountFormat): readonly Dig
   });
 }
 
+/** Returns the digits of a number whose comma may be a misplaced separator, as in `1000,000` or the Chinese `1,5000`. */
+function looselyGrouped(number: string, { decimalMark }: AmountFormat): Digits | undefined {
+  const isDoubtful = decimalMark !== "," && /^[1-9]\d*,\d?000$/.test(number);
+  return isDoubtful ? { whole: number.replace(",", ""), fraction: "" } : undefined;
+}
+
 function digitsOf(number: string, format: AmountFormat): Digits {
-  const [plain, grouped] = readingsOf(number, format);
+  const [plain, strictlyGrouped] = readingsOf(number, format);
   if (plain === undefined) throw notAnAmount(number, format);
+  const grouped = strictlyGrouped ?? (plain.fraction === "" ? undefined : looselyGrouped(number, format));
   // Nobody types three decimals for a unit that has fewer.
   const isTypedPoint = format.decimalMark === undefined && format.decimals >= 3 && number.includes(".");
   if (grouped === undefined || isTypedPoint) return plain;

@@ -14,6 +14,7 @@ import { InputError, tryParse } from "./inputError";
 import { schemaProblems, type KeyPath } from "./schemaProblems";
 import { cleanText, requireDecoded } from "./text";
 import { typedValues } from "./typedValues";
+import { linesOf } from "./lines";
 
 /**
  * In `yaml`, the schema decides whether a value is a number, a boolean or text. In `yaml-text`, every value stays text,
@@ -56,10 +57,10 @@ export class DocumentError extends Error {
   }
 }
 
-/** Hides a key that is not a plain name. A missing space or a comma can turn a URL, or a part of it, into a key. */
+/** Hides a key that is not a plain name. A missing space or colon can turn a URL or a private key into a key. */
 export function printableKey(key: PropertyKey): string {
   const name = cleanText(String(key));
-  return /^[\p{L}\p{N}_$ .-]*$/u.test(name) ? name : "(hidden)";
+  return /^[\p{L}\p{N}_$ .-]*$/u.test(name) && !/[\da-f]{41}/i.test(name) ? name : "(hidden)";
 }
 
 function decodingProblem(text: string, line: number): readonly DocumentProblem[] {
@@ -78,7 +79,9 @@ class Source {
     private readonly format: DocumentFormat,
   ) {
     // Text that is pasted from a web page often has no-break spaces in its indentation and after its keys.
-    this.text = text.replace(/\r\n?/g, "\n").replace(LINE_START, (start) => start.replaceAll("\u00a0", " "));
+    this.text = linesOf(text)
+      .join("\n")
+      .replace(LINE_START, (start) => start.replaceAll("\u00a0", " "));
     this.document = parseYaml(this.text, { ...OPTIONS[format], lineCounter: this.lines, logLevel: "error" });
   }
 

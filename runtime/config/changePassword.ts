@@ -1,10 +1,12 @@
+import { statSync } from "node:fs";
 import { chown, realpath, stat } from "node:fs/promises";
-import { dirname } from "node:path";
+import { dirname, resolve } from "node:path";
 import { nodeFileSystem, syncFolder, type FileSystem } from "../../sdk/store/fileSystem";
 import { keepOutOfGit } from "../../sdk/store/gitIgnore";
 import { describeError } from "../errors";
 import { openKeystore, type KeyOptions, type KeystoreSource } from "./keystore";
 import { decryptKeystore, keystoreError, readKeystore } from "./keystoreFile";
+import { passwordFileOf, passwordIn, readPasswordFile } from "../secrets/passwordFile";
 
 /**
  * Encrypts a keystore with another password. The file is replaced in one step, and only after its replacement has been
@@ -43,6 +45,23 @@ export async function changePassword(
   }
   await syncFolder(fs, dirname(path));
   return { address: wallet.address, copy };
+}
+
+/** Returns those password files that do not open a keystore, among `files` and the one beside the keystore. */
+export async function stalePasswordFiles(
+  keystore: string,
+  files: readonly (string | undefined)[],
+): Promise<readonly string[]> {
+  const current = await readKeystore(keystore);
+  const paths = [...files, passwordFileOf(keystore)].flatMap((file) => (file === undefined ? [] : [resolve(file)]));
+  const stale: string[] = [];
+  for (const path of new Set(paths)) {
+    // A pipe has been read already.
+    if (statSync(path, { throwIfNoEntry: false })?.isFile() !== true) continue;
+    const { password } = passwordIn(readPasswordFile(path, "KEYSTORE_INVALID"));
+    if ((await decryptKeystore(current, password)) === undefined) stale.push(path);
+  }
+  return stale;
 }
 
 /** If root changes the password, the user who runs the relayer must still be able to read the files. */

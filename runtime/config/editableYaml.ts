@@ -5,6 +5,7 @@ import { decodeText } from "../../protocol/input/decodeText";
 import { DocumentError, describeProblem, parseDocument, yamlTree } from "../../protocol/input/document";
 import { requireDecoded } from "../../protocol/input/text";
 import { configError, requireParsed } from "./settings";
+import { linesOf } from "../../protocol/input/lines";
 
 /** Formats a document that was parsed from `original`, with the same line ends. */
 export function formatYaml(document: Document, original: string): string {
@@ -25,7 +26,7 @@ export interface EditableYaml {
  */
 export function editableYaml(path: string): EditableYaml {
   const text = decodeText(readFileSync(path));
-  text.split(/\r\n?|\n/).forEach((line, at) => requireParsed(`${path}, line ${at + 1}`, () => requireDecoded(line)));
+  linesOf(text).forEach((line, at) => requireParsed(`${path}, line ${at + 1}`, () => requireDecoded(line)));
   try {
     parseDocument(text, z.record(z.string(), z.unknown()), "yaml-text");
   } catch (error) {

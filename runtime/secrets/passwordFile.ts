@@ -3,6 +3,7 @@ import { decodeText } from "../../protocol/input/decodeText";
 import { InputError, tryParse } from "../../protocol/input/inputError";
 import { requireDecoded } from "../../protocol/input/text";
 import { RelayerError, type RelayerErrorCode } from "../errors";
+import { linesOf } from "../../protocol/input/lines";
 
 /** The content of a password file. It is read only once, because its path may be that of a pipe. */
 export interface PasswordFile {
@@ -42,7 +43,7 @@ export function readPasswordFile(path: string, code: PasswordErrorCode): Passwor
 
 /** Finds the password in a file. Its encoding, its line ends and its blank lines do not matter. */
 export function passwordIn({ path, bytes }: PasswordFile): PasswordReading {
-  const lines = decodeText(bytes).split(/\r\n?|\n/);
+  const lines = linesOf(decodeText(bytes));
   const [first, second] = lines.flatMap((line, index) => (visiblePart(line) === "" ? [] : [index]));
   if (first === undefined) return { line: "", password: "", doubt: `${path} is empty. Write the password in it.` };
   const line = lines[first] ?? "";

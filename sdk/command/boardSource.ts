@@ -3,6 +3,7 @@ import { InputError, tryParse } from "../../protocol/input/inputError";
 import { requireDecoded } from "../../protocol/input/text";
 import { CommandError } from "./commandError";
 import { readProjectFile } from "./projectFile";
+import { linesOf } from "../../protocol/input/lines";
 
 export interface BoardSource {
   /** The file's content in UTF-8, without a byte order mark. */
@@ -18,7 +19,7 @@ export function readBoardSource(path: string): BoardSource {
   const bytes = new TextEncoder().encode(text);
   // An engine's output may contain any character, even the one that marks a decoding error.
   if (original.equals(bytes)) return { bytes, undecoded: undefined };
-  const results = text.split(/\r\n?|\n/).map((line) => tryParse(() => requireDecoded(line)));
+  const results = linesOf(text).map((line) => tryParse(() => requireDecoded(line)));
   const error = results.find((result) => result instanceof InputError);
   return {
     bytes,

@@ -1,6 +1,7 @@
 import { decodeText } from "../../protocol/input/decodeText";
 import { InputError, tryParse } from "../../protocol/input/inputError";
 import { requireDecoded } from "../../protocol/input/text";
+import { linesOf } from "../../protocol/input/lines";
 
 const COMMENT_OR_STRING = /\/\/.*|\/\*[^]*?\*\/|("(?:\\.|[^"\\\n])*"|'(?:\\.|[^'\\\n])*')/g;
 
@@ -13,7 +14,7 @@ const COMMENT_OR_STRING = /\/\/.*|\/\*[^]*?\*\/|("(?:\\.|[^"\\\n])*"|'(?:\\.|[^'
 export function decodeSolidity(path: string, bytes: Uint8Array): string {
   const text = decodeText(bytes);
   const code = text.replace(COMMENT_OR_STRING, (match, string?: string) => string ?? match.replace(/./g, ""));
-  for (const [at, line] of code.split(/\r\n?|\n/).entries()) {
+  for (const [at, line] of linesOf(code).entries()) {
     const result = tryParse(() => requireDecoded(line));
     if (result instanceof InputError) throw new Error(`${path}, line ${at + 1}: ${result.message}`);
   }

@@ -2,6 +2,7 @@ import { readFileSync } from "node:fs";
 import { decodeText } from "../../protocol/input/decodeText";
 import { requireDecoded } from "../../protocol/input/text";
 import { configError, requireParsed } from "../../runtime/config/settings";
+import { linesOf } from "../../protocol/input/lines";
 
 /** The default of `proxy.connections`. The shares below are given for this total. */
 export const DEFAULT_CONNECTIONS = 9_700;
@@ -57,9 +58,7 @@ export interface HaproxySettings {
  * @throws CONFIG_INVALID if a line did not decode outside its comment.
  */
 export function readTemplate(path: string): string {
-  const lines = decodeText(readFileSync(path))
-    .trimEnd()
-    .split(/\r\n?|\n/);
+  const lines = linesOf(decodeText(readFileSync(path)).trimEnd());
   for (const [at, line] of lines.entries()) {
     requireParsed(`proxy.haproxyConfig: ${path}, line ${at + 1}`, () => requireDecoded(line.replace(/(^|\s)#.*/, "")));
   }

@@ -1,5 +1,6 @@
 import { InputError, tryParse } from "../../protocol/input/inputError";
 import { cleanText, requireDecoded } from "../../protocol/input/text";
+import { linesOf } from "../../protocol/input/lines";
 
 /** A line of the form `NAME=value`. */
 export interface Assignment {
@@ -37,7 +38,7 @@ const openQuoteOf = ({ written }: Assignment): string | undefined => /^\s*(["'`]
 export function assignmentsIn(text: string, ours: readonly string[], reject: RejectLine): readonly Assignment[] {
   const assignments: Assignment[] = [];
   let open: { readonly line: number; readonly quote: string } | undefined;
-  for (const [index, content] of text.split(/\r\n|\r|\n/).entries()) {
+  for (const [index, content] of linesOf(text).entries()) {
     const line = index + 1;
     const assignment = assignmentOf(content, line);
     const isOurs = ours.includes(assignment?.name ?? "");

@@ -24,6 +24,9 @@ const FILE = ".env";
 /** The documented variables that only a shell can set. */
 const SHELL_ONLY: readonly string[] = [IGNORE_DOTENV_SETTING, "REPORT_GAS", "SOLIDITY_COVERAGE"];
 
+/** The variables that choose the signer. If the shell chooses one, the file cannot add another. */
+const SIGNERS: readonly string[] = ["SIGNER_RPC", "KEYSTORE", "DEPLOYER_KEY"];
+
 /** Other tools use these names with other meanings, so a wrong value is reported with its place in the file. */
 const PARSERS: Readonly<Record<string, (text: string) => unknown>> = {
   CUSTOM_CHAIN_ID: parseId,
@@ -88,7 +91,9 @@ export function readDotenv(folder: string, shell: Environment, warn: (line: stri
   };
 
   const ours = productVariables();
-  const wanted = ours.filter((name) => variableValue(shell[name]) === undefined);
+  const isInShell = (name: string): boolean => variableValue(shell[name]) !== undefined;
+  const overridden = SIGNERS.some(isInShell) ? SIGNERS : [];
+  const wanted = ours.filter((name) => !isInShell(name) && !overridden.includes(name));
   const assignments = assignmentsIn(text, ours, reject);
   const used = assignments.filter(({ name }) => wanted.includes(name));
   const values = valuesOf(used, reject);

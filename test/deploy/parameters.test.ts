@@ -166,6 +166,12 @@ describe("liveParameters: deployment parameters for a live network", () => {
     expect(parameters({}, "custom").token).to.equal(undefined);
   });
 
+  it("reads a time, a duration and an amount in their other spellings", () => {
+    const written = { COS_START: "2027-01-15T08:00Z", CHALLENGE_DAYS: "2w", BNB_DEPOSIT_CAP: "1 000 BNB" };
+    const plain = { COS_START: "1800000000", CHALLENGE_DAYS: "14", BNB_DEPOSIT_CAP: "1000" };
+    expect(parameters(written)).to.deep.equal(parameters(plain));
+  });
+
   it("reads the validator reward budget in whole COS, and defaults to 250 million", () => {
     const usual = { budget: 250_000_000n * 10n ** 18n, start: 1_800_000_000n };
     expect(parameters().token?.release).to.deep.equal(usual);

@@ -22,6 +22,8 @@ describe("commandOf", () => {
   it("tells apart commands that pay differently", () => {
     const variants = [{}, { amount: "1" }, { amount: "100" }, { amount: "10.01" }, { asset: "COS" }, { to: undefined }];
     expect(new Set(variants.map((args) => deposit(args).identity)).size).to.equal(variants.length);
+    const roleCall = (args: string) => commandOf(hre.tasks["role:call"] as TaskDefinition, { args }).identity;
+    expect(roleCall("1,5")).not.to.equal(roleCall("1,50"));
   });
 
   it("ignores the endpoint of another chain and the folder of a file, and stores no API key", () => {

@@ -70,7 +70,7 @@ describe("parseAmount", () => {
   it("names the cause of each refusal", () => {
     expectRefusals((text) => parseAmount(text, COS), {
       EMPTY: ["", " \u200b"],
-      AMBIGUOUS_AMOUNT: ["1,000", "12,345 COS", "１，０００"],
+      AMBIGUOUS_AMOUNT: ["1,000", "12,345 COS", "１，０００", "1,5000", "1000,000"],
       NOT_AN_AMOUNT: [".", "COS", "0x10", "1²", "1.2.3", "1,23,4", "12 34", "1,000.000,5", "$5", "5k", "\u202e12"],
       EXPONENT: ["1e3", "1,5E+21"],
       NEGATIVE: ["-1"],

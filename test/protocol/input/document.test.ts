@@ -66,6 +66,13 @@ describe("parseDocument", () => {
     expect(problemsOf(decodeText(Buffer.from("key: a\nrakeBps: 1", "utf16le"))).join()).to.include("as UTF-8");
   });
 
+  it("hides a private key that a missing colon has turned into a key", () => {
+    const secret = "4f".repeat(32);
+    expect(problemsOf(`key: { rpc: a, keystore 0x${secret} }`).join())
+      .to.include("(hidden)")
+      .and.not.include(secret);
+  });
+
   it("rejects a duplicate key and bad syntax without quoting the text", () => {
     expect(problemsOf('{\n"rakeBps": 1,\n"rakeBps": 0}', "json")[0]).to.match(/^line 3: duplicate key/);
     for (const text of ["key: [secret", "key: *secret", "https://secret/a: 1", "key: a\n---\nkey: secret"]) {

@@ -1,8 +1,8 @@
-import { readFileSync, readdirSync } from "node:fs";
+import { readFileSync, readdirSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { expect } from "chai";
 import { id } from "ethers";
-import { changePassword } from "../../../runtime/config/changePassword";
+import { changePassword, stalePasswordFiles } from "../../../runtime/config/changePassword";
 import { loadPrivateKey, writeKeystore, type KeystoreSource } from "../../../runtime/config/keystore";
 import { nodeFileSystem, type FileSystem } from "../../../sdk/store/fileSystem";
 import { codeOf } from "../../support/expectError";
@@ -27,6 +27,13 @@ describe("changePassword", () => {
     const { copy } = await changePassword(source, meant, SILENT);
     expect(await loadPrivateKey({ ...source, passwordFile: undefined }, { ...SILENT, prompt: meant })).to.equal(KEY);
     expect(readFileSync(copy, "utf8")).to.equal(original);
+  });
+
+  it("finds the password files that still have the old password", async () => {
+    const beside = join(dirname(source.keystore), "key.password");
+    writeFileSync(beside, "older");
+    await changePassword(source, meant, SILENT);
+    expect(await stalePasswordFiles(source.keystore, [source.passwordFile, undefined])).to.deep.equal([beside]);
   });
 
   it("changes nothing if the old password is wrong, the new one is empty, or the new file is cut off", async () => {

@@ -46,6 +46,11 @@ describe("readDotenv", () => {
     for (const [text, KEYSTORE] of Object.entries(values)) expect(read(text), text).to.deep.equal({ KEYSTORE });
   });
 
+  it("adds no second signer to the one that the shell has chosen", () => {
+    const text = `KEYSTORE=key.json\nBSC_RPC=${URL}`;
+    expect(read(text, { SIGNER_RPC: "http://127.0.0.1:9" })).to.deep.equal({ BSC_RPC: URL });
+  });
+
   it("rejects what needs a shell or could be misread, with the line and the cause but not the value", () => {
     const causes = {
       "only a shell": ["$SECRET", '"${SECRET}/a"', "$(SECRET)", "`SECRET`", "~/SECRET", '"~/SECRET"'],
