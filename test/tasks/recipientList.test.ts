@@ -68,12 +68,17 @@ describe("parseRecipientList", () => {
       ["a title that starts with a quote", `"Spring" airdrop\n${A},1200\n${B},3.25`],
       ["empty columns and rows", `,,,,\n,address,,amount,\n,${A},,1200,\n,,,,\n,${B},,3.25,`],
       ["a decimal comma and grouped thousands", `1.200,00;${A}\n3,25;${B}`],
-      ["quoted amounts with commas", `${A},"1,200.00"\n"${B}" , "3,25" `],
+      ["quoted amounts with commas", `${A},"1.200,00"\n"${B}" , "3,25" `],
       ["units and invisible characters", `\u200b${A}\u200e,1 200 COS\n${B}\u00a0,3.25cos`],
       ["the marks that keep a cell as text", `="${A}",'1200\n'${B},="3.25"`],
       ["notes and dates", `name,address,amount,day\n"Li,\nWei",${A},1200,2027-01-31\nbob.eth,${B},3.25,31.01.2027`],
       ["notes that some rows lack", `address,amount,note\n${A},1200\n${B},3.25,thanks`],
-      ["names under the heading Recipient", `Recipient,Address,Amount\nAda,${A},1200\nBob,${B},3.25`],
+      ["names and email addresses", `name,Email address,address,amount\nWei,w@x.io,${A},1200\nBob,,${B},3.25`],
+      ["notes beside its tokens", `address,tokens,note\n${A},1200,pending\n${B},3.25,paid in USDT before`],
+      ["an amount per wallet", `address,No. of COS per wallet\n${A},1200\n${B},3.25`],
+      ["COS as its stated unit", `address,Amount ($COS),token,chain\n${A},1200,COS,BNB\n${B},3.25,cos,BNB`],
+      ["a title that names a chain", `Airdrop (BNB Chain)\nADDRESS,AMOUNT TO SEND\n${A},1200\n${B},3.25`],
+      ["a title that a spreadsheet has padded", `Airdrop,\n${A},1200\n${B},3.25`],
       ["tabs after its commas", `1200,\t${A}\n3.25,\t${B}`],
       ["a Markdown table", `| Wallet | COS |\n| --- | --: |\n| ${A} | 1200 |\n| ${B} | 3.25 |`],
     ] as const) {
@@ -106,6 +111,11 @@ describe("parseRecipientList", () => {
       ["a first row with neither value", `address,amount\nAda,later\n${B},6`, 2, "not an address"],
       ["a recipient above the headings", `${A.slice(0, 20)},5\naddress,amount\n${B},6`, 1, "not an address"],
       ["a title that reads like a name and an amount", `Round 1 of spring\n${A} 5`, 1, "a title"],
+      ["names below the headings", `wallet,COS\nada,100\nbob,TBD\n${A},5`, 2, "not an address"],
+      ["names below unknown headings", `Wer,Betrag\nada,100\nbob,offen\n${A},5`, 2, "not an address"],
+      ["names without headings", `ada,100\nbob,later\n${A},5`, 1, "not an address"],
+      ["a name with a placeholder", `bob,TBD\n${A},5`, 1, "not an address"],
+      ["a name between repeated headings", `wallet,COS\nada,100\nwallet,COS\n${A},5`, 2, "not an address"],
       ["a totals row", `address,amount\n${A},5\n\nTotal,5`, 4, "a total"],
       ["a total without a label", `${A},5\n,,5`, 2, "a total"],
       ["quotes that swallow a recipient", `${A},5,"Ada\n${B},6,Bob"`, 1, "quote"],
@@ -135,10 +145,26 @@ describe("parseRecipientList", () => {
       expect(paid(`${A},1200,7\n${B},3.25,8`, { amountColumn: "2" })).to.deep.equal(EXPECTED);
     });
 
+    it("pays a column of ranks, IDs or scores only if it is named", () => {
+      for (const heading of ["rank", "ID", "#", "No.", "tokenId", "user_id", "Ticket number", "Score", "序号"]) {
+        const text = `${heading},address\n7,${A}`;
+        expect(problemsOf(text)[0]?.reason, heading).to.contain("--amount-column 1");
+        expect(paid(text, { amountColumn: "1" })).to.deep.equal([`${A} 7.0`]);
+      }
+    });
+
     itRefuses([
       ["a balance beside the amount", `address,balance,airdrop\n${A},120000,600`, 1, "--amount-column"],
       ["ranks beside missing amounts", `rank,address,amount\n1,${A},later`, 1, "--amount-column"],
       ["referrers beside recipients' names", `recipient,referrer,cos\nada.eth,${A},5`, 1, "--account-column"],
+      ["a balance beside broken amounts", `address,balance,amount\n${A},900,#REF!`, 1, "--amount-column"],
+      ["a balance beside unfinished amounts", `address,balance,reward\n${A},900,later`, 1, "--amount-column"],
+      ["numbers beside formulas", `${A},900,=B1*2`, 1, "--amount-column"],
+      ["ranks beside empty amounts", `rank,address,COS\n1,${A},\n2,${B},`, 1, "--amount-column"],
+      ["row numbers without headings", `1,${A}\n2,${B}`, 1, "--amount-column 1"],
+      ["a token beside a name", `token_address,recipient,amount\n${TOKEN},ada.eth,5`, 1, "--account-column"],
+      ["an address beside a name", `recipient,backup address,amount\nada.eth,${A},5`, 1, "--account-column"],
+      ["contracts as the only addresses", `contractAddress,amount\n${TOKEN},5`, 1, "--account-column 1"],
       ["two recipients on one line", `address,amount\n${A},5,${B},6`, 1, "--account-column"],
       ["an unknown heading", WIDE, 1, "no column", { accountColumn: "Owner" }],
       ["a heading that two columns have", `a,cos,COS\n${A},1,2`, 1, "several columns", { amountColumn: "cos" }],
@@ -177,12 +203,52 @@ describe("parseRecipientList", () => {
 
     itRefuses([
       ["to infer the mark from another row", `${A};3,25\n${B};25.000`, 2, "--decimal-mark"],
+      ["two decimal marks", `${A},"1,234.5"\n${B},"3,25"`, 2, 'line 1 needs a decimal point, and "3,25" on line 2'],
+      ["a point that is both marks", `${A};1.000.000\n${B};3.25`, 2, "mixes decimal marks"],
       ["an amount with the other mark", `${A};3.25`, 1, "decimal mark", { decimalMark: "," }],
       ["thousands in the next column", `${A},1,000`, 1, "one amount or two", { amountColumn: "2" }],
       ["a comma that may be a second separator", `${A}\t,5`, 1, "starts with a comma"],
       ["thousands after a space", `${A} 5\n${B} 1 500`, 2, "one amount or two"],
       ["a word after an amount and a space", `${A} 5 million`, 1, "one amount or two"],
       ["a split that shifts the amount", `a,held,cos,note\n${A},1,200,5,`, 2, "one amount", { amountColumn: "cos" }],
+    ]);
+  });
+
+  describe("units", () => {
+    it("pays a column whose heading names another unit only if it is named", () => {
+      for (const heading of ["USD", "amount_usdt", "Value ($)", "amount (k)", "CAKE", "amount in cake", "%", "gwei"]) {
+        const text = `address,${heading}\n${A},5`;
+        expect(problemsOf(text)[0]?.reason, heading).to.contain("another unit");
+        expect(paid(text, { amountColumn: "2" })).to.deep.equal([`${A} 5.0`]);
+      }
+    });
+
+    it("reads a list that states wei only with that unit, even if the column is named", () => {
+      for (const text of [
+        `address,amount (wei)\n${A},5000`,
+        `address,cosWei,token\n${A},5000,COS`,
+        `address,amount,unit\n${A},5000,wei`,
+        `Amounts in wei\n${A},5000`,
+        `address amount (wei)\n${A} 5000`,
+      ]) {
+        expect(problemsOf(text, { amountColumn: "2" })[0]?.reason, text).to.contain("--unit wei");
+        expect(read(text, { unit: "wei" }).entries[0]?.amount).to.equal(5000n);
+      }
+    });
+
+    it("reports the token that a column names, and refuses a second one", () => {
+      const text = `token,wallet,amount\n${TOKEN},${A},5`;
+      expect(read(text, { accountColumn: "2" }).token).to.equal(TOKEN);
+      expect(problemsOf(`${text}\n${A},${B},6`, { accountColumn: "2" })[0]?.reason).to.contain("mixes tokens");
+    });
+
+    itRefuses([
+      ["COS that would be read as wei", `address,COS\n${A},5`, 1, "--unit cos", { unit: "wei" }],
+      ["another currency as the only heading", `,USD\n${A},5`, 1, "another unit"],
+      ["another currency in headings that do not line up", `wallet address USD\n${A} 5`, 1, "another unit"],
+      ["a row of another token", `address,amount,token\n${A},5,COS\n${B},5,CAKE`, 3, "another unit"],
+      ["another currency without headings", `${A},5,USDT`, 1, "another unit", { amountColumn: "2" }],
+      ["another currency in a title", `Prizes in USD\naddress,amount\n${A},5`, 1, "another unit"],
     ]);
   });
 

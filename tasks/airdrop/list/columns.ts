@@ -1,10 +1,9 @@
 import { cleanText } from "../../../protocol/input/text";
-import { looksLikeAddress, looksLikeNumber, quoted } from "./cells";
-import { HEADING_WORDS, headingKey } from "./headings";
+import { looksLikeAddress, looksLikeFormula, looksLikeNumber, quoted } from "./cells";
+import { contradicts, headingKey, suggests, type Role } from "./headings";
+import { PENDING_HEADING } from "./holderExport";
 import { ListError, listError, type BadLine } from "./listError";
 import type { Table } from "./table";
-
-type Role = "account" | "amount";
 
 /** The positions of the two columns that are used, starting at 0. */
 export type Columns = Readonly<Record<Role, number>>;
@@ -57,23 +56,40 @@ function namedColumn(table: Table, role: Role, name: string): number | BadLine {
 
 /** Returns the columns that could have a role, by their values or by their headings. */
 function candidatesFor(table: Table, role: Role, excluded: readonly number[]): readonly number[] {
-  const positions = positionsOf(table).filter((at) => !excluded.includes(at));
-  const has = (at: number, test: (cell: string) => boolean): boolean =>
-    table.rows.some(({ cells }) => test(cells[at] ?? ""));
-  const isSuggested = (at: number): boolean => HEADING_WORDS[role].test(table.headings?.cells[at] ?? "");
-  const filled = positions.filter((at) => has(at, ROLES[role].isValue));
-  // In `rank,address,amount`, the ranks must not be paid just because the amounts are missing or unreadable.
-  const isDoubtful = (at: number): boolean => isSuggested(at) && (!filled.some(isSuggested) || !has(at, Boolean));
-  const numbers = positions.filter((at) => has(at, looksLikeNumber));
-  const isOnlyNumbers = (at: number): boolean => numbers.length === 1 && numbers[0] === at;
-  return positions.filter((at) => filled.includes(at) || (isDoubtful(at) && !isOnlyNumbers(at)));
+  const numbers = positionsOf(table).filter((at) => table.rows.some(({ cells }) => looksLikeNumber(cells[at] ?? "")));
+  const isCandidate = (at: number): boolean => {
+    const heading = table.headings?.cells[at] ?? "";
+    const has = (test: (cell: string) => boolean): boolean => table.rows.some(({ cells }) => test(cells[at] ?? ""));
+    if (has(ROLES[role].isValue)) return true;
+    // Another column must not be paid just because the values of this one are missing or unreadable.
+    if (role === "amount") return has(looksLikeFormula) || (suggests(heading, role) && heading !== PENDING_HEADING);
+    // A heading such as "COS per wallet" is not that of the recipients.
+    const hasAmounts = numbers.includes(at) && (numbers.length === 1 || suggests(heading, "amount"));
+    return suggests(heading, role) && !hasAmounts;
+  };
+  return positionsOf(table).filter((at) => !excluded.includes(at) && isCandidate(at));
+}
+
+/** Returns true if a column seems to hold something else, so that it is used only if the user names it. */
+function isUnlikely({ headings, rows }: Table, role: Role, at: number): boolean {
+  const heading = headings?.cells[at] ?? "";
+  if (contradicts(heading, role)) return true;
+  if (role === "account" || suggests(heading, role)) return false;
+  const start = rows[0]?.cells[at] === "0" ? 0 : 1;
+  return at === 0 && rows.length > 1 && rows.every(({ cells }, index) => cells[at] === `${start + index}`);
 }
 
 function onlyColumn(table: Table, role: Role, excluded: readonly number[], note: string): number | BadLine {
   const candidates = candidatesFor(table, role, excluded);
   const [only] = candidates;
-  if (only !== undefined && candidates.length === 1) return only;
   const { noun } = ROLES[role];
+  if (only !== undefined && candidates.length === 1) {
+    if (!isUnlikely(table, role, only)) return only;
+    const doubt =
+      `column ${columnName(table, only)} seems to have something other than the ${noun}, and no other column has ` +
+      `them. Add them to the list, or add --${role}-column ${only + 1} if this column is right.`;
+    return { line: firstLine(table), reason: doubt };
+  }
   const reason =
     only === undefined
       ? `no column has the ${noun}. The list has these:${listed(table, positionsOf(table))}`

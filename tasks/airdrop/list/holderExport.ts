@@ -1,6 +1,9 @@
 const HEADINGS = '"HolderAddress","Balance","PendingBalanceUpdate"';
 const HOLDER = /^"0x[\da-f]{40}","[^"]*","[^"]*"$/i;
 
+/** The heading of the export's column of `Yes` and `No`, which only sounds like one of amounts. */
+export const PENDING_HEADING = "PendingBalanceUpdate";
+
 /**
  * Returns true for a token's holders exactly as BscScan and Etherscan export them, with a point as the decimal mark. A
  * spreadsheet that saves the file again may change the mark, but it also drops the quotes around the numbers.

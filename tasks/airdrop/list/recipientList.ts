@@ -5,6 +5,7 @@ import { linesOf } from "../../../protocol/input/lines";
 import type { AirdropEntry } from "../../../protocol/token/airdrop";
 import { looksLikeAddress } from "./cells";
 import { columnName, columnsOf } from "./columns";
+import { requireOneDecimalMark } from "./decimalMarks";
 import { entryOf } from "./entry";
 import { isHolderExport } from "./holderExport";
 import { ListError, listError, type BadLine } from "./listError";
@@ -13,12 +14,10 @@ import { safeListOf } from "./safeList";
 import { separatorOf } from "./separator";
 import { SplitAmounts } from "./splitAmounts";
 import { tableOf, type Table } from "./table";
-
-/** The units in which a list can state its amounts. */
-const UNITS = { cos: { decimals: 18, symbol: "COS" }, wei: { decimals: 0, symbol: "wei" } } as const;
+import { requireUnitInHeadings, requireUnitInRows, UNITS, type Unit } from "./units";
 
 export interface ListOptions {
-  readonly unit: keyof typeof UNITS;
+  readonly unit: Unit;
   /** Without it, an amount such as `25.000` is refused. */
   readonly decimalMark?: "." | "," | undefined;
   /** A heading, or a column's number, starting at 1. */
@@ -36,7 +35,7 @@ export interface RecipientList {
   /** The names of the columns that were used. */
   readonly accountColumn: string;
   readonly amountColumn: string;
-  /** The token that a list for Safe's airdrop app names. */
+  /** The token that the list names by its address, as a list for Safe's airdrop app does. */
   readonly token: string | undefined;
 }
 
@@ -55,6 +54,7 @@ export function parseRecipientList(text: string, options: ListOptions): Recipien
     ignored: safeList?.tokenColumns ?? [],
     maySplitAmounts: splits.arePossible,
   });
+  requireUnitInHeadings(table, columns.amount, options.unit, options.amountColumn !== undefined);
   const decimalMark = options.decimalMark ?? (isHolderExport(lines) ? "." : "unknown");
   const format: AmountFormat = { ...UNITS[options.unit], decimalMark };
   const entries = entriesOf(table.rows, (row) => {
@@ -62,20 +62,22 @@ export function parseRecipientList(text: string, options: ListOptions): Recipien
     const split = hasAccount ? (splits.inRow(row) ?? splits.after(row, columns.amount)) : undefined;
     return split ?? entryOf(row, columns, format);
   });
+  const token = safeList === undefined ? requireUnitInRows(table, columns, options.unit) : safeList.token;
+  requireOneDecimalMark(table.rows, columns.amount, format);
   requireWithinSupply(entries, options);
   return {
     entries,
     accountColumn: columnName(table, columns.account),
     amountColumn: columnName(table, columns.amount),
-    token: safeList?.token,
+    token,
   };
 }
 
 /** Leaves out the rows that are refused anyway, so that a total or a split amount does not look like another column. */
-function soundPartOf({ headings, rows }: Table, splits: SplitAmounts): Table {
-  const addressed = rows.filter(({ cells }) => cells.some(looksLikeAddress));
+function soundPartOf(table: Table, splits: SplitAmounts): Table {
+  const addressed = table.rows.filter(({ cells }) => cells.some(looksLikeAddress));
   const sound = addressed.filter((row) => splits.inRow(row) === undefined);
-  if (sound.length > 0) return { headings, rows: sound };
+  if (sound.length > 0) return { ...table, rows: sound };
   throw new ListError(addressed.map((row) => ({ line: row.line, reason: splits.inRow(row) ?? "" })));
 }
 

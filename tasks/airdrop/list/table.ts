@@ -1,12 +1,13 @@
 import { InputError, tryParse } from "../../../protocol/input/inputError";
 import { requireDecoded } from "../../../protocol/input/text";
-import { looksLikeAddress, looksLikeNumber, mentionsAccount } from "./cells";
-import { HEADING_WORDS } from "./headings";
+import { looksLikeAddress, looksLikeNumber, looksUnfinished, mentionsAccount } from "./cells";
+import { suggests } from "./headings";
 import { listError, type ListError } from "./listError";
 import type { Row } from "./rows";
 
-/** A list without its titles. Every one of its rows must be a recipient. */
+/** The parts of a list. Every one of its rows must be a recipient. */
 export interface Table {
+  readonly titles: readonly Row[];
   readonly headings: Row | undefined;
   readonly rows: readonly Row[];
 }
@@ -16,28 +17,37 @@ const hasAddress = ({ cells }: Row): boolean => cells.some(looksLikeAddress);
 /** Returns true if a row above `first` may be a recipient with a mistake in it, and so must not be skipped. */
 function mayBeRecipient({ cells }: Row, first: Row): boolean {
   const isAmount = (cell: string, at: number): boolean =>
-    looksLikeNumber(cell) && looksLikeNumber(first.cells[at] ?? "");
+    (looksLikeNumber(cell) || looksUnfinished(cell)) && looksLikeNumber(first.cells[at] ?? "");
   return cells.some(mentionsAccount) || cells.some(isAmount);
 }
 
-/** Returns true if a row has words where `first` has an address, and in one more of its columns. */
+/** Returns true if a row has words above an address of `first` and one more cell, or has a gap above the address. */
 function fitsAbove({ cells }: Row, first: Row): boolean {
   const named = first.cells.filter((_, at) => Boolean(cells[at]));
-  return named.length > 1 && named.some(looksLikeAddress);
+  if (named.some(looksLikeAddress)) return named.length > 1;
+  return cells.length === first.cells.length && named.some(looksLikeNumber);
 }
 
-function hasHeadingWords({ cells }: Row, first: Row): boolean {
+function hasAccountHeading({ cells }: Row, first: Row): boolean {
   const isAccount = (cell: string, at: number): boolean =>
-    HEADING_WORDS.account.test(cell) && !mentionsAccount(cell) && looksLikeAddress(first.cells[at] ?? "");
-  return cells.some(isAccount) && cells.some((cell) => HEADING_WORDS.amount.test(cell) && !looksLikeNumber(cell));
+    suggests(cell, "account") && looksLikeAddress(first.cells[at] ?? "");
+  return cells.some(isAccount) && !cells.some(mentionsAccount);
 }
 
+const hasAmountHeading = ({ cells }: Row): boolean =>
+  cells.some((cell) => suggests(cell, "amount") && !looksLikeNumber(cell));
+
+/** Prefers the earliest row that reads like headings, because a later one would turn recipients into titles. */
 function headingsAmong(above: readonly Row[], first: Row, separator: string): Row | undefined {
   // With spaces between the cells, a heading of two words would shift the others.
   const isAligned = (row: Row): boolean => separator !== " " || row.cells.length === first.cells.length;
   const fitting = above.filter((row) => isAligned(row) && fitsAbove(row, first));
+  const worded = fitting.filter((row) => hasAccountHeading(row, first));
+  const recipient = above.find((row) => mayBeRecipient(row, first)) ?? first;
   return (
-    fitting.findLast((row) => hasHeadingWords(row, first)) ?? fitting.findLast((row) => !mayBeRecipient(row, first))
+    worded.find(hasAmountHeading) ??
+    worded.find((row) => !mayBeRecipient(row, first)) ??
+    fitting.findLast(({ line }) => line < recipient.line)
   );
 }
 
@@ -66,5 +76,6 @@ export function tableOf(rows: readonly Row[], separator: string): Table {
   const isRecipient = (row: Row): boolean =>
     headings === undefined ? mayBeRecipient(row, first) : row.line > headings.line || isMisplacedRecipient(row);
   const start = rows.findIndex((row) => row === first || isRecipient(row));
-  return { headings, rows: rows.slice(start) };
+  const titles = rows.slice(0, start).filter((row) => row !== headings);
+  return { titles, headings, rows: rows.slice(start) };
 }
