@@ -138,6 +138,8 @@ async function evidence(config: RelayerConfig, own: boolean): Promise<void> {
   }
 }
 
+const warnAboutKey: KeyOptions["warn"] = (message, { path }) => printError(`${String(path)}: ${message}`);
+
 async function newPassword(passwordFile: string | undefined, option: string, question: string): Promise<string> {
   if (passwordFile !== undefined) return readNewPassword(passwordFile, "KEYSTORE_INVALID");
   const prompt = terminalPrompt();
@@ -212,7 +214,7 @@ function keysCommand(): Command {
       .argument("<path>")
       .option("--password-file <path>", "file with the password, if the keystore omits its address (default: prompt)")
       .action(async (path: string, options: KeyCommandOptions) => {
-        print(await keystoreAddress(path, options.passwordFile, terminalPrompt()));
+        print(await keystoreAddress(path, options.passwordFile, terminalPrompt(), warnAboutKey));
       }),
   );
   keys.addCommand(
@@ -228,8 +230,10 @@ function keysCommand(): Command {
     .argument("<owner>", "address of the validator's owner account", flagValue(parseAddress))
     .action(async (owner: string, options: { readonly config: string }) => {
       const { signConsent } = await import("./app/keyConsent");
-      const warn: KeyOptions["warn"] = (message, { path }) => printError(`${String(path)}: ${message}`);
-      const { signer, consent } = await signConsent(configOf(options), owner, { prompt: terminalPrompt(), warn });
+      const { signer, consent } = await signConsent(configOf(options), owner, {
+        prompt: terminalPrompt(),
+        warn: warnAboutKey,
+      });
       print(`--signer ${signer} --consent ${consent}`);
     });
   return keys;

@@ -36,6 +36,10 @@ const SYNTAX_ADVICE = {
   JSON: "Check its commas, brackets and double quotes. JSON has no comments.",
 } as const;
 
+const BACKSLASH = "in double quotes, a backslash starts an escape. Write a path with / instead.";
+/** Matches a path such as `keys\new.json`, in which an escape has become a control character. */
+const ESCAPED_PATH = /^(?=.*\p{Cc})[\w./:\\\p{Cc}-]+\.[a-z]{2,8}$/su;
+
 export interface DocumentProblem {
   /** Starts at 1. For a key that is missing, it is the line of the nearest parent. */
   readonly line: number;
@@ -92,7 +96,10 @@ class Source {
     visit(this.document, {
       Scalar: (_key, node) => {
         const source = node.source ?? "";
-        problems.push(...decodingProblem(source, this.lineAt(node.range?.[0])));
+        const line = this.lineAt(node.range?.[0]);
+        problems.push(...decodingProblem(source, line));
+        if (node.type === "QUOTE_DOUBLE" && ESCAPED_PATH.test(source))
+          problems.push({ line, path: "", message: BACKSLASH });
         if (typeof node.value === "number" && isChangedAsNumber(source)) node.value = source;
       },
     });
@@ -141,6 +148,7 @@ class Source {
     const earlier = this.text.split("\n", line).map((text) => text.replace(/(^|\s)#.*/, ""));
     const undecoded = earlier.flatMap((text, at) => decodingProblem(text, at + 1)).slice(0, 1);
     if (undecoded.length > 0) throw new DocumentError(undecoded);
+    if (error.code === "BAD_DQ_ESCAPE") throw new DocumentError([{ line, path: "", message: BACKSLASH }]);
     const language = this.format === "json" ? "JSON" : "YAML";
     const fault =
       error.code === "TAG_RESOLVE_FAILED" ? "unexpected text" : error.code.toLowerCase().replaceAll("_", " ");

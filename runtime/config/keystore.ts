@@ -137,12 +137,17 @@ export async function writeKeystore(
  * Returns a keystore's address. Only a keystore that does not state it, as Foundry's do not, is decrypted, with the
  * password file or else the prompt.
  */
-export async function keystoreAddress(path: string, passwordFile?: string, prompt?: Prompt): Promise<string> {
+export async function keystoreAddress(
+  path: string,
+  passwordFile?: string,
+  prompt?: Prompt,
+  warn: KeyOptions["warn"] = () => undefined,
+): Promise<string> {
   const file = await readKeystore(path);
   const known = file.address ?? decryptedAddresses.get(file.json);
   if (known !== undefined) return known;
-  // Loading the key gives the warnings.
-  const { address, privateKey } = await openKeystore(file, passwordFile, { prompt, warn: () => undefined });
+  // A program that loads the key afterwards gets the warnings then.
+  const { address, privateKey } = await openKeystore(file, passwordFile, { prompt, warn });
   decryptedAddresses.set(file.json, address);
   if (passwordFile === undefined) promptedKeys.set(file.json, privateKey);
   return address;

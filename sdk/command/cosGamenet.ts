@@ -141,6 +141,8 @@ onChain(
 )
   .option("--yes", "register changed rules as a new version without asking")
   .action(async ({ yes, ...options }: SiteOptions & { readonly yes?: true }) => {
+    // A mistake in the file is reported before a key is created or the site is contacted.
+    readGameFile(HERE);
     const key = keyOf(HERE, say, true);
     await withStudio({ ...options, ...sendingOptions("publish", options), key }, (studio) =>
       publish(studio, HERE, async (text) => yes ?? confirm(text)),
@@ -149,9 +151,10 @@ onChain(
 forGame(
   "items",
   "mint the items in game.json, offer them for sale on layer 2 and create the quests (safe to rerun)",
-).action((options: GameOptions) =>
-  withGame("items", options, (studio, id) => stockShop(studio, id, readGameFile(HERE))),
-);
+).action((options: GameOptions) => {
+  const game = readGameFile(HERE);
+  return withGame("items", options, (studio, id) => stockShop(studio, id, game));
+});
 forGame("earnings", "show the game's players, tables, sales and income, and optionally withdraw it (safe to rerun)")
   .option("--to <address>", "pay out what is available to this address, and start withdrawing the rest", parseRecipient)
   .action((options: GameOptions) =>

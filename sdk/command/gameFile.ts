@@ -95,7 +95,7 @@ export const sourceSchema = z
     /** Path of the compiled rules. */
     contract: z.string(),
     /** The share of each pot that goes to the game as revenue, in basis points. It cannot be changed after `publish`. */
-    rakeBps: z.int().min(0).max(MAX_RAKE_BPS).default(0),
+    rakeBps: z.int("must be a whole number of basis points, such as 250 for 2.5%.").min(0).max(MAX_RAKE_BPS).default(0),
     translations: translations(gameTexts),
     picture: z.string(),
     /**

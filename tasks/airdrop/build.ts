@@ -1,3 +1,4 @@
+import { existsSync, statSync } from "node:fs";
 import { writeFile } from "node:fs/promises";
 import { formatEther } from "ethers";
 import { task } from "hardhat/config";
@@ -34,6 +35,8 @@ task("airdrop:build", "Builds the Merkle tree of an airdrop round from a CSV fil
   .setAction(async (args: BuildArgs): Promise<AirdropFile> => {
     const say = args.quiet === true ? (): void => undefined : print;
     const list = await readList(args);
+    if (isSameFile(args.csv, args.out))
+      throw new TaskError(`--out ${args.out} is the list itself. Choose another file.`);
     say(previewOf(list));
     const file = airdropFile(list.entries);
     try {
@@ -55,6 +58,14 @@ async function readList({ csv, unit, decimalMark, accountColumn, amountColumn }:
     if (!(error instanceof ListError)) throw error;
     throw new TaskError(`--csv ${csv}: the list cannot be used, so no tree was built.\n${error.message}`, error);
   }
+}
+
+/** Also recognizes a link, and another letter case on a file system that ignores it. */
+function isSameFile(existing: string, other: string): boolean {
+  if (!existsSync(other)) return false;
+  const first = statSync(existing, { bigint: true });
+  const second = statSync(other, { bigint: true });
+  return first.isFile() && first.dev === second.dev && first.ino === second.ino;
 }
 
 function unitOf(text: string): ListOptions["unit"] {

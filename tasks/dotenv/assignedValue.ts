@@ -7,8 +7,8 @@ import { variableValue } from "../../protocol/input/variable";
 type Trap = readonly [form: RegExp, cause: string];
 
 const EXPANSION: Trap = [
-  /\$\S|`|^~/,
-  "only a shell can expand $, ` or a leading ~. Write the value in full, in single quotes if it really contains them.",
+  /\$\S|`|^~|^%\w+%/,
+  "only a shell can expand $, `, %NAME% or a leading ~. Write the value in full, in single quotes if it really contains them.",
 ];
 const ESCAPE = "a backslash could be an escape here. Put the value in single quotes, and escape nothing.";
 

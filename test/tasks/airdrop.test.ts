@@ -200,6 +200,9 @@ describe("airdrop tasks", () => {
       await writeFile(files.csv, `${ALICE},1`);
       const out = join(files.tree, "in", "no", "folder");
       expect(await errorMessageOf(run(files, "airdrop:build", { csv: files.csv, out }))).to.contain(`--out ${out}`);
+      const ontoItself = run(files, "airdrop:build", { csv: files.csv, out: files.csv });
+      expect(await errorMessageOf(ontoItself)).to.contain("is the list itself");
+      expect(await readFile(files.csv, "utf8")).to.equal(`${ALICE},1`);
     });
   });
 

@@ -18,7 +18,7 @@ export function prepareEnvironment(root: string, isProductTask: boolean): void {
     return;
   }
   if (!existsSync(join(root, ".env"))) return;
-  // The parsers take time to load.
+  // eslint-disable-next-line @typescript-eslint/no-require-imports -- The parsers take time to load.
   const { readDotenv } = require("../../tasks/dotenv/readDotenv") as typeof ReadDotenv;
   try {
     Object.assign(process.env, readDotenv(root, process.env));

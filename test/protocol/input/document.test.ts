@@ -66,6 +66,13 @@ describe("parseDocument", () => {
     expect(problemsOf(decodeText(Buffer.from("key: a\nrakeBps: 1", "utf16le"))).join()).to.include("as UTF-8");
   });
 
+  it("explains a Windows path in double quotes, and keeps the escapes of other text", () => {
+    for (const text of ['key: "C:\\Users\\key.json"', 'key: "keys\\new.json"', '{ "key": "board\\board.ts"}']) {
+      expect(problemsOf(text, text.startsWith("{") ? "json" : "yaml").join(), text).to.include("backslash");
+    }
+    expect(problemsOf('{ "key": "Two lines.\\nSee example.org"}', "json")).to.deep.equal([]);
+  });
+
   it("hides a private key that a missing colon has turned into a key", () => {
     const secret = "4f".repeat(32);
     expect(problemsOf(`key: { rpc: a, keystore 0x${secret} }`).join())

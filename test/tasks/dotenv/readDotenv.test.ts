@@ -53,7 +53,7 @@ describe("readDotenv", () => {
 
   it("rejects what needs a shell or could be misread, with the line and the cause but not the value", () => {
     const causes = {
-      "only a shell": ["$SECRET", '"${SECRET}/a"', "$(SECRET)", "`SECRET`", "~/SECRET", '"~/SECRET"'],
+      "only a shell": ["$SECRET", '"${SECRET}/a"', "$(SECRET)", "`SECRET`", "~/SECRET", '"~/SECRET"', "%SECRET%\\a"],
       "# would cut": ["SECRET#1", "#SECRET"],
       "not closed": ['"SECRET', "'SECRET\nBSC_RPC='a'", '"SECRET\nmore"'],
       "straight quotes": ['"SECRET"a', "'SECRET''a'", "“SECRET”", 'SECRET"'],
