@@ -19,3 +19,31 @@ export const printScreen = (text: string): void => void stdout.write(`${CLEAR_SC
 
 /** Resolves when standard output has been flushed, which `process.exit` does not wait for. */
 export const flushed = (): Promise<void> => new Promise((resolve) => stdout.write("", () => resolve()));
+
+/** Standard output as it is before {@link divertOutput}. */
+const writeOutput = stdout.write.bind(stdout);
+
+/** Sends all standard output to standard error, including that of libraries. Returns a function that undoes it. */
+export function divertOutput(): () => void {
+  const { write } = stdout;
+  stdout.write = ((...args: Parameters<typeof write>) => stderr.write(...args)) as typeof write;
+  return () => {
+    stdout.write = write;
+  };
+}
+
+/** Calls `listener` with each text that is written to standard error from now on. */
+export function watchErrors(listener: (text: string) => void): void {
+  const write = stderr.write.bind(stderr);
+  stderr.write = ((...args: Parameters<typeof write>) => {
+    listener(String(args[0]));
+    return write(...args);
+  }) as typeof write;
+}
+
+/** Writes JSON to standard output, even while that is diverted. Control characters are escaped instead of replaced. */
+export function printJson(json: string): Promise<void> {
+  const escapeUnit = (unit: string): string => `\\u${unit.charCodeAt(0).toString(16).padStart(4, "0")}`;
+  const escaped = json.replace(/[^\P{C}\n]/gu, (character) => character.split("").map(escapeUnit).join(""));
+  return new Promise((resolve) => writeOutput(`${escaped}\n`, () => resolve()));
+}

@@ -10,7 +10,7 @@ import { cleanText } from "../protocol/input/text";
 /** The parameters that do not change what a task sends. Some are URLs with API keys, so none of them is stored. */
 const INCIDENTAL: ReadonlySet<string> = new Set(
   [
-    ["from", "nonce", "noCompile", "quiet", "timeout", "wait", "yes"],
+    ["dryRun", "from", "json", "nonce", "noCompile", "quiet", "timeout", "wait", "yes"],
     ["deployment", "otherDeployment", "passwordFile"],
     ["node", "peerUrls", "rpc", "rpcUrls", "sequencer", "source", "target"],
     ["skipSpeedCheck", "unchecked", "untried", "withoutLogs"],

@@ -1,8 +1,10 @@
 import { types } from "hardhat/config";
 import type { ConfigurableTaskDefinition, TaskDefinition } from "hardhat/types";
-import { trackRun } from "./taskRun";
+import { runOf, trackRun } from "./taskRun";
 import { commandOf } from "./taskCommand";
 import { cleanText } from "../protocol/input/text";
+import { JSON_FLAG_DESCRIPTION } from "../runtime/jsonOutput";
+import { answering, type JsonShape, type Sent } from "./jsonFlag";
 
 /** Parameters of every task. */
 export interface CommonArgs {
@@ -11,6 +13,8 @@ export interface CommonArgs {
   readonly nonce?: number;
   readonly yes?: boolean;
   readonly quiet?: boolean;
+  readonly json?: boolean;
+  readonly dryRun?: boolean;
 }
 
 /** Parameters of a task that needs an up-to-date build of the contracts. */
@@ -40,24 +44,44 @@ function withCleanHex<Args>(args: Args): Args {
 }
 
 /** Adds the parameters of {@link CommonArgs} to a task. */
-export function withCommonParams(definition: ConfigurableTaskDefinition): ConfigurableTaskDefinition {
-  return withSessionParams(definition).addOptionalParam(
-    "nonce",
-    "Nonce of the first transaction. Use it to replace a pending transaction of which there is no record",
-    undefined,
-    types.int,
-  );
+export function withCommonParams(
+  definition: ConfigurableTaskDefinition,
+  shape?: JsonShape,
+): ConfigurableTaskDefinition {
+  return withSessionParams(definition, shape)
+    .addOptionalParam(
+      "nonce",
+      "Nonce of the first transaction. Use it to replace a pending transaction of which there is no record",
+      undefined,
+      types.int,
+    )
+    .addFlag("dryRun", "Show what would be sent and what it would cost, and change nothing");
 }
 
 /**
- * Adds the parameters of {@link CommonArgs} except `nonce`, for a task that sends nothing. The action that is set afterwards runs in {@link trackRun}.
+ * Adds the parameters of {@link CommonArgs} except `nonce` and `dryRun`, for a task that sends nothing. The action that is
+ * set afterwards runs in {@link trackRun}.
  */
-export function withSessionParams(definition: ConfigurableTaskDefinition): ConfigurableTaskDefinition {
+export function withSessionParams(
+  definition: ConfigurableTaskDefinition,
+  shape?: JsonShape,
+): ConfigurableTaskDefinition {
   const setAction = definition.setAction.bind(definition);
   definition.setAction = (action) =>
     setAction((given, hre, runSuper) => {
       const args = withCleanHex(given);
-      return trackRun(hre, commandOf(definition as TaskDefinition, args), () => action(args, hre, runSuper));
+      const command = commandOf(definition as TaskDefinition, args);
+      let sent: Sent = [];
+      const act = (): Promise<unknown> => {
+        sent = runOf(hre).mined;
+        return action(args, hre, runSuper);
+      };
+      return answering(
+        args,
+        () => trackRun(hre, command, act),
+        shape,
+        () => sent,
+      );
     });
   return definition
     .addOptionalParam(
@@ -72,7 +96,8 @@ export function withSessionParams(definition: ConfigurableTaskDefinition): Confi
       types.string,
     )
     .addFlag("yes", "Skip the confirmation prompt on a live network")
-    .addFlag("quiet", "Print only errors");
+    .addFlag("quiet", "Print only errors")
+    .addFlag("json", JSON_FLAG_DESCRIPTION);
 }
 
 /** Adds the parameter of {@link LogArgs} to a task. */

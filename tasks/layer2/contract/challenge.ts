@@ -22,7 +22,6 @@ import { receiverOf } from "../../receivers";
 interface ChallengeArgs extends CommonArgs, ChainDataArgs {
   readonly batch?: string;
   readonly to?: string;
-  readonly dryRun?: boolean;
 }
 
 /** Result of checking the batches that can be challenged. */
@@ -51,7 +50,6 @@ withCommonParams(
   .addOptionalParam("rpcUrls", RPC_URLS_HELP)
   .addOptionalParam("node", NODE_HELP)
   .addOptionalParam("to", "Recipient of the reward (default: the sender)")
-  .addFlag("dryRun", "Report an invalid batch without sending any transaction")
   .setAction(async (args: ChallengeArgs, hre): Promise<Challenged> => {
     const session = await openSession(hre, args);
     const contracts = await openRollup(session);

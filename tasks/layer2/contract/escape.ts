@@ -20,7 +20,6 @@ import type * as escapePaymentsModule from "./escapePayments";
 interface EscapeArgs extends CommonArgs, ChainDataArgs {
   readonly account?: string;
   readonly all?: boolean;
-  readonly dryRun?: boolean;
 }
 
 /** The result of `layer2:escape`: the state leaves and L1 queue entries that one run paid out. */
@@ -42,7 +41,6 @@ withCommonParams(
   .addFlag("all", "Pay out all accounts, and the earnings of games and markets")
   .addOptionalParam("rpcUrls", RPC_URLS_HELP)
   .addOptionalParam("node", NODE_HELP)
-  .addFlag("dryRun", "Show what would be paid without sending any transaction")
   .setAction(async (args: EscapeArgs, hre): Promise<Escaped> => {
     const session = await openSession(hre, args);
     const contracts = await openRollup(session);
