@@ -35,8 +35,10 @@ import { cleanVariable } from "./protocol/input/variable";
 import { TASK_MODULES } from "./tasks";
 import { guardProvider } from "./tasks/network/guardProvider";
 import { productNetworks } from "./tasks/network/productNetworks";
+import { expectJsonOutput } from "./runtime/jsonOutput";
 
 const isProductTask = loadTasks(__dirname, TASK_MODULES, loadsEverything ? undefined : requestedTask);
+if (isProductTask) expectJsonOutput();
 prepareEnvironment(__dirname, isProductTask);
 extendProvider(guardProvider);
 

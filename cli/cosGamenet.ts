@@ -8,6 +8,7 @@ import { PROGRAMS, STUDIO_COMMANDS } from "./programs";
 import { commandOfTask, type TaskLine } from "./taskCommand";
 import { readCatalog } from "./tasks/taskCatalog";
 import { print } from "../sdk/terminal";
+import { expectJsonOutput } from "../runtime/jsonOutput";
 
 // Entry point of the npm package's command.
 
@@ -24,6 +25,7 @@ async function runTask(line: TaskLine): Promise<void> {
 }
 
 async function parseTask(words: readonly string[]): Promise<void> {
+  expectJsonOutput();
   const program = new Command("npx cos-gamenet").version(VERSION_TEXT).enablePositionalOptions();
   program.configureHelp({ formatHelp: overview }).showHelpAfterError('Run "npx cos-gamenet --help" for the commands.');
   // These never run here. They are declared so that a misspelled one is suggested.

@@ -4,6 +4,7 @@ import { defaultHttpNetworkParams } from "hardhat/internal/core/config/default-c
 import type { ActionType, HardhatConfig, HardhatUserConfig, HttpNetworkConfig } from "hardhat/types";
 import { remoteNetworks } from "../tasks/network/productNetworks";
 import { loadBundledTasks, readCatalog, type CatalogTask } from "./tasks/taskCatalog";
+import { expectJsonOutput } from "../runtime/jsonOutput";
 
 // The Hardhat 2 plugin, `cos-gamenet/hardhat`. It only adds to a project: the tasks, and the networks that they expect.
 
@@ -32,6 +33,7 @@ function addTasks(root: string): void {
   const taken = new Set(Object.keys({ ...tasksDSL.getTaskDefinitions(), ...tasksDSL.getScopesDefinitions() }));
   const taskName = (name: string): string => (taken.has(name) ? taskName(`${CLASH_PREFIX}${name}`) : name);
   for (const entry of readCatalog()) {
+    if (process.argv.includes(taskName(entry.name))) expectJsonOutput();
     defineTask(taskName(entry.name), entry, async (args, hre) => {
       // The project's own tasks may run on an older version of Node.js.
       await import("../tools/build/requireNode.cjs");

@@ -5,7 +5,7 @@ import { readEnvironment } from "../devnet/environmentFile";
 import { variableValue } from "../protocol/input/variable";
 import { programCommand } from "../runtime/hints";
 import { BUILD_FOLDER, projectPath } from "../runtime/installation";
-import { withoutCredentials } from "../runtime/log/log";
+import { withoutCredentials } from "../runtime/secretUrl";
 import { readDotenv } from "../tasks/dotenv/readDotenv";
 import { productNetworks } from "../tasks/network/productNetworks";
 import "../tasks/blockingOutput";

@@ -40,7 +40,7 @@ export function runCommand(program: Command): void {
     .version(VERSION_TEXT)
     .parseAsync(process.argv)
     .catch(async (error: unknown) => {
-      const { withoutCredentials } = await import("./log/log");
+      const { withoutCredentials } = await import("./secretUrl");
       const stack = withoutCredentials(String((error as Error).stack ?? error));
       printError(error instanceof RelayerError ? `${error.code}: ${error.message}` : stack);
       process.exitCode = 1;

@@ -1,13 +1,11 @@
 import { stripVTControlCharacters } from "node:util";
-import { divertOutput, printJson, watchErrors } from "../sdk/terminal";
-import { withoutCredentials } from "./log/log";
+import { divertOutput, hasPrintedJson, printJson, watchErrors } from "../sdk/terminal";
+import { withoutCredentials } from "./secretUrl";
 
 export const JSON_FLAG_DESCRIPTION = "Print one JSON object on standard output, and all other text on standard error";
 
-/** How much of the end of standard error explains a failure that no action has reported. */
+/** How much of standard error explains a failure that no action has reported. */
 const MAX_ERROR_LENGTH = 2_000;
-
-let hasAnswered = false;
 
 function jsonValue(this: Readonly<Record<string, unknown>>, key: string, value: unknown): unknown {
   // A Buffer has already been converted by its own `toJSON`.
@@ -18,10 +16,7 @@ function jsonValue(this: Readonly<Record<string, unknown>>, key: string, value: 
   return typeof value === "bigint" ? value.toString() : value;
 }
 
-function answer(value: object): Promise<void> {
-  hasAnswered = true;
-  return printJson(JSON.stringify(value, jsonValue, 2));
-}
+const answer = (value: object): Promise<void> => printJson(JSON.stringify(value, jsonValue, 2));
 
 function errorOf(cause: unknown): { readonly message: string; readonly code: string | undefined } {
   const error = cause instanceof Error ? cause : new Error(String(cause));
@@ -64,9 +59,11 @@ export function expectJsonOutput(): void {
   let errors = "";
   divertOutput();
   watchErrors((text) => {
-    errors = (errors + text).slice(-MAX_ERROR_LENGTH);
+    errors = (errors + text).slice(0, MAX_ERROR_LENGTH);
   });
   process.once("exit", () => {
-    if (!hasAnswered) void answer({ error: { message: stripVTControlCharacters(errors).trim() } });
+    // Hardhat follows its message with an empty line and a stack trace.
+    const [message] = stripVTControlCharacters(errors).trim().split("\n\n");
+    if (!hasPrintedJson()) void answer({ error: { message } });
   });
 }

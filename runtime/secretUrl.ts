@@ -37,3 +37,16 @@ export function publicUrlProblem(url: string): string | undefined {
   const secret = "This URL is not kept secret, so it must not contain a user name or password";
   return httpUrlProblem(url) ?? (url.includes("@") ? secret : undefined);
 }
+
+/** Matches a URL without the punctuation after it. Quotes and brackets end it, unless they are part of a password. */
+const URL_IN_TEXT = /\b[a-z][a-z0-9+]*:\/\/(?:\S{0,256}@)?[^\s"'<>]*[^\s"'<>:;,.)\]]/gi;
+
+/** Removes user, password, query and path from all URLs in a text: providers put API keys there. */
+export function withoutCredentials(text: string): string {
+  return text.replace(URL_IN_TEXT, (url) => {
+    if (hasMisplacedAt(url) || !URL.canParse(url)) return "[url]";
+    const { protocol, host, pathname, search, username } = new URL(url);
+    const hidden = (pathname !== "/" && pathname !== "") || search !== "" || username !== "";
+    return `${protocol}//${host}${hidden ? "/…" : ""}`;
+  });
+}

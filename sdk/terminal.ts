@@ -20,17 +20,34 @@ export const printScreen = (text: string): void => void stdout.write(`${CLEAR_SC
 /** Resolves when standard output has been flushed, which `process.exit` does not wait for. */
 export const flushed = (): Promise<void> => new Promise((resolve) => stdout.write("", () => resolve()));
 
-/** Standard output as it is before {@link divertOutput}. */
-const writeOutput = stdout.write.bind(stdout);
+interface OutputState {
+  /** Is set while standard output is diverted. */
+  write?: typeof stdout.write | undefined;
+  hasJson?: boolean;
+}
+
+/** The command and the tasks are separate bundles, so the state is kept where both copies of this module find it. */
+function outputState(): OutputState {
+  const key = Symbol.for("cos-gamenet.output");
+  const shared = stdout as typeof stdout & Record<symbol, OutputState | undefined>;
+  shared[key] ??= {};
+  return shared[key];
+}
 
 /** Sends all standard output to standard error, including that of libraries. Returns a function that undoes it. */
 export function divertOutput(): () => void {
+  const state = outputState();
+  if (state.write !== undefined) return () => undefined;
   const { write } = stdout;
+  state.write = write;
   stdout.write = ((...args: Parameters<typeof write>) => stderr.write(...args)) as typeof write;
   return () => {
     stdout.write = write;
+    state.write = undefined;
   };
 }
+
+export const hasPrintedJson = (): boolean => outputState().hasJson === true;
 
 /** Calls `listener` with each text that is written to standard error from now on. */
 export function watchErrors(listener: (text: string) => void): void {
@@ -45,5 +62,8 @@ export function watchErrors(listener: (text: string) => void): void {
 export function printJson(json: string): Promise<void> {
   const escapeUnit = (unit: string): string => `\\u${unit.charCodeAt(0).toString(16).padStart(4, "0")}`;
   const escaped = json.replace(/[^\P{C}\n]/gu, (character) => character.split("").map(escapeUnit).join(""));
-  return new Promise((resolve) => writeOutput(`${escaped}\n`, () => resolve()));
+  const state = outputState();
+  const write = (state.write ?? stdout.write).bind(stdout);
+  state.hasJson = true;
+  return new Promise((resolve) => write(`${escaped}\n`, () => resolve()));
 }

@@ -7,9 +7,6 @@ import { JSON_FLAG_DESCRIPTION, withJsonOutput } from "../runtime/jsonOutput";
  */
 export type JsonShape = string | ((result: never) => object);
 
-/** The transactions that a run has sent, oldest first. */
-export type Sent = readonly { readonly hash: string }[];
-
 function objectOf(result: unknown, shape: JsonShape): object {
   if (result === undefined) return {};
   const isObject = typeof result === "object" && result !== null && !Array.isArray(result);
@@ -22,7 +19,7 @@ export async function answering<Result>(
   { json }: { readonly json?: boolean },
   action: () => Promise<Result>,
   shape: JsonShape = "result",
-  sent: () => Sent = () => [],
+  lastHash: () => string | undefined = () => undefined,
 ): Promise<Result> {
   if (json !== true) return action();
   let result: Result | undefined;
@@ -30,7 +27,7 @@ export async function answering<Result>(
     result = await action();
     return objectOf(result, shape);
   };
-  await withJsonOutput(json, run, () => (sent().length === 0 ? {} : { transaction: sent().at(-1)?.hash }));
+  await withJsonOutput(json, run, () => (lastHash() === undefined ? {} : { transaction: lastHash() }));
   return result as Result;
 }
 

@@ -3,7 +3,7 @@ import { isLocalChain } from "../protocol/chains";
 import { fileDeploymentStore, type DeploymentFile } from "../deploy/deploymentFile/deploymentFile";
 import { RedactingProvider } from "../deploy/redactingProvider";
 import { nodeErrorOf } from "../sdk/chain/rpcErrors";
-import { withoutCredentials } from "../runtime/log/log";
+import { withoutCredentials } from "../runtime/secretUrl";
 import { TaskError } from "./taskError";
 import { deploymentPathOf, type Session } from "./session";
 import { requireUrl } from "./parseValues";

@@ -1,10 +1,10 @@
 import { types } from "hardhat/config";
 import type { ConfigurableTaskDefinition, TaskDefinition } from "hardhat/types";
-import { runOf, trackRun } from "./taskRun";
+import { runOf, trackRun, type TaskRun } from "./taskRun";
 import { commandOf } from "./taskCommand";
 import { cleanText } from "../protocol/input/text";
 import { JSON_FLAG_DESCRIPTION } from "../runtime/jsonOutput";
-import { answering, type JsonShape, type Sent } from "./jsonFlag";
+import { answering, type JsonShape } from "./jsonFlag";
 
 /** Parameters of every task. */
 export interface CommonArgs {
@@ -71,16 +71,16 @@ export function withSessionParams(
     setAction((given, hre, runSuper) => {
       const args = withCleanHex(given);
       const command = commandOf(definition as TaskDefinition, args);
-      let sent: Sent = [];
+      let run: TaskRun | undefined;
       const act = (): Promise<unknown> => {
-        sent = runOf(hre).mined;
+        run = runOf(hre);
         return action(args, hre, runSuper);
       };
       return answering(
         args,
         () => trackRun(hre, command, act),
         shape,
-        () => sent,
+        () => run?.mined.at(-1)?.hash ?? run?.lastDeployed,
       );
     });
   return definition

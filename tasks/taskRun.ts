@@ -10,6 +10,8 @@ import { printable } from "../sdk/printable";
 export interface TaskRun {
   /** The transactions that have succeeded, oldest first. */
   readonly mined: { readonly what: string; readonly hash: string }[];
+  /** The hash of the latest step of a deployment. Those steps are too many to list in `mined`. */
+  lastDeployed?: string | undefined;
   /** Undefined outside a task, where nothing is recorded on disk. */
   readonly command: Command | undefined;
   /** The record of the run's steps. Its first session creates it. */

@@ -1,6 +1,6 @@
 import { isBsc, isLocalChain } from "../../protocol/chains";
 import type { ChainConfig } from "../config/config";
-import { withoutCredentials } from "../../runtime/log/log";
+import { withoutCredentials } from "../../runtime/secretUrl";
 
 /**
  * Describes the RPC providers that the relayer must trust for a chain's state. Returns undefined for local chains, and

@@ -1,6 +1,6 @@
 import { pino, stdTimeFunctions, type DestinationStream, type Logger } from "pino";
 import { ContractRevert, RelayerError } from "../errors";
-import { hasMisplacedAt } from "../secretUrl";
+import { withoutCredentials } from "../secretUrl";
 
 export type Log = Logger;
 
@@ -13,19 +13,6 @@ const SECRETS = [
   "*.privateKey",
   "*.password",
 ];
-
-/** Matches a URL without the punctuation after it. Quotes and brackets end it, unless they are part of a password. */
-const URL_IN_TEXT = /\b[a-z][a-z0-9+]*:\/\/(?:\S{0,256}@)?[^\s"'<>]*[^\s"'<>:;,.)\]]/gi;
-
-/** Removes user, password, query and path from all URLs in a text: providers put API keys there. */
-export function withoutCredentials(text: string): string {
-  return text.replace(URL_IN_TEXT, (url) => {
-    if (hasMisplacedAt(url) || !URL.canParse(url)) return "[url]";
-    const { protocol, host, pathname, search, username } = new URL(url);
-    const hidden = (pathname !== "/" && pathname !== "") || search !== "" || username !== "";
-    return `${protocol}//${host}${hidden ? "/…" : ""}`;
-  });
-}
 
 /** Converts a value for the log: bigints to decimals, URLs without credentials. */
 function loggable(value: unknown, depth = 0): unknown {

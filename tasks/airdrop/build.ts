@@ -11,6 +11,7 @@ import { fileAt } from "../parseValues";
 import { TaskError } from "../taskError";
 import { ListError } from "./list/listError";
 import { parseRecipientList, type ListOptions, type RecipientList } from "./list/recipientList";
+import { withJsonFlag } from "../jsonFlag";
 
 interface BuildArgs {
   readonly csv: string;
@@ -24,7 +25,10 @@ interface BuildArgs {
 
 const PREVIEW_ROWS = 5;
 
-task("airdrop:build", "Builds the Merkle tree of an airdrop round from a CSV file. The output is deterministic")
+withJsonFlag(
+  task("airdrop:build", "Builds the Merkle tree of an airdrop round from a CSV file. The output is deterministic"),
+  ({ root, total, entries }: AirdropFile) => ({ root, total, accounts: entries.length }),
+)
   .addParam("csv", "Path of the CSV file, with an address and an amount on each line")
   .addOptionalParam("accountColumn", "Heading or number of the column of recipients, if several have addresses")
   .addOptionalParam("amountColumn", "Heading or number of the column of amounts, if several have numbers")

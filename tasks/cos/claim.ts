@@ -4,7 +4,7 @@ import { openCosStaking } from "../openDeployment";
 import { openSession } from "../session";
 import { withCommonParams, type CommonArgs } from "../taskParams";
 
-withCommonParams(task("cos:claim", "Claims the reward of a COS staking position that has ended"))
+withCommonParams(task("cos:claim", "Claims the reward of a COS staking position that has ended"), "amount")
   .addParam("position", "Staking position ID")
   .addOptionalParam("to", "Recipient of the reward (default: the sender)")
   .setAction(async (args: CommonArgs & PositionArgs, hre): Promise<bigint> => {

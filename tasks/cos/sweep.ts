@@ -9,6 +9,7 @@ import { openBonds } from "../validator/bonds";
 
 withCommonParams(
   task("cos:sweep", "Returns the staking pools' undistributed COS rewards to the ecosystem vault"),
+  "amount",
 ).setAction(async (args: CommonArgs, hre): Promise<bigint> => {
   const session = await openSession(hre, args);
   const { delegation, cos } = await openBonds(session);

@@ -26,6 +26,7 @@ import { briefQuestion, describeCeiling, describePlan, fullQuestion } from "./de
 import { DeploymentProgress } from "./deploymentProgress";
 import { requireReleasedBuild } from "../../deploy/build/releasedBuild";
 import { compilationsOf } from "../artifacts";
+import { runOf } from "../taskRun";
 
 export interface DeploymentRequest {
   /** The deployer, which pays for every transaction and keeps no role. */
@@ -83,7 +84,10 @@ async function deployTo(
     parameters,
     deploymentStore,
     artifacts,
-    observe: (event) => progress.observe(event),
+    observe(event) {
+      if (event.phase === "mined") runOf(session.hre).lastDeployed = event.transaction;
+      progress.observe(event);
+    },
     say: session.live ? (line) => progress.note(line) : undefined,
     ...(!isTrial && { origin: buildOrigin(compilationsOf(session.hre)) }),
     fees: noMoreThan(plan.gasPrice, fees),

@@ -12,6 +12,7 @@ import { LIVE_CALL_GAS } from "../../protocol/game/live";
 import { rulesOfCode } from "../../sdk/rules/ruleBook";
 import { playTrials } from "../../sdk/rules/trialGames";
 import { print } from "../../sdk/terminal";
+import { withJsonFlag } from "../jsonFlag";
 
 interface CheckArgs {
   readonly rules: string;
@@ -53,7 +54,10 @@ function checkLiveGame(code: Uint8Array, args: CheckArgs): number {
   return code.length;
 }
 
-task("game:check", "Checks whether the registry would accept a game's rules contract, and plays trial games with it")
+withJsonFlag(
+  task("game:check", "Checks whether the registry would accept a game's rules contract, and plays trial games with it"),
+  "codeBytes",
+)
   .addParam("rules", "Rules contract: the name of a compiled contract, or the address of a deployed one")
   .addOptionalParam("callGas", "Gas limit for each call to the rules (default: twice what the trial games need)")
   .addFlag("noCompile", "Skip compilation and use the existing build artifacts")

@@ -6,6 +6,7 @@ import { IS_PACKAGE } from "../../runtime/installation";
 import { rulesFor, testFor } from "../../sdk/command/gameTemplate";
 import { TaskError } from "../taskError";
 import { print } from "../../sdk/terminal";
+import { withJsonFlag } from "../jsonFlag";
 
 interface NewArgs {
   readonly name: string;
@@ -24,7 +25,7 @@ const exists = (path: string): Promise<boolean> =>
     () => false,
   );
 
-task("game:new", "Generates a small sample game and its test, as a starting point for your own game")
+withJsonFlag(task("game:new", "Generates a small sample game and its test, as a starting point for your own game"))
   .addParam("name", "Name of the contract, such as ConnectFour")
   .addFlag("quiet", "Print only errors")
   .setAction(async (args: NewArgs, hre): Promise<NewGame> => {

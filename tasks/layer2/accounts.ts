@@ -11,7 +11,10 @@ import { onLayer2 } from "./onLayer2";
 import { receiverOf } from "../receivers";
 
 withSequencer(
-  withCommonParams(task("layer2:accounts", "Lists an owner's layer 2 accounts, with their balances and session keys")),
+  withCommonParams(
+    task("layer2:accounts", "Lists an owner's layer 2 accounts, with their balances and session keys"),
+    "accounts",
+  ),
 )
   .addOptionalParam("owner", "Owner of the accounts (default: the sender)")
   .setAction(async (args: SequencerArgs & { readonly owner?: string }, hre): Promise<readonly L2Holder[]> => {

@@ -9,7 +9,9 @@ import type { SequencerArgs } from "../sequencerClient";
 import { onLayer2 } from "./onLayer2";
 import { enqueue, vaultCall } from "./queue";
 
-withSequencer(withCommonParams(task("layer2:close-game", "Stops a retired game from accepting new wagers on layer 2")))
+withSequencer(
+  withCommonParams(task("layer2:close-game", "Stops a retired game from accepting new wagers on layer 2"), "entries"),
+)
   .addParam("game", "Game ID")
   .setAction(async (args: SequencerArgs & { readonly game: string }, hre): Promise<readonly bigint[]> => {
     const session = await openSession(hre, args);
@@ -23,7 +25,9 @@ withSequencer(withCommonParams(task("layer2:close-game", "Stops a retired game f
     return entries;
   });
 
-withSequencer(withCommonParams(task("layer2:reopen-game", "Lets a reinstated game accept wagers on layer 2 again")))
+withSequencer(
+  withCommonParams(task("layer2:reopen-game", "Lets a reinstated game accept wagers on layer 2 again"), "entries"),
+)
   .addParam("game", "Game ID")
   .setAction(async (args: SequencerArgs & { readonly game: string }, hre): Promise<readonly bigint[]> => {
     const session = await openSession(hre, args);

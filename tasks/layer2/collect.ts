@@ -28,6 +28,7 @@ withAsset(
         "Withdraws the earnings of a market or a game from layer 2. Run it again with --claim when the " +
           "withdrawal is final",
       ),
+      "claim",
     ),
   ),
 )

@@ -26,6 +26,7 @@ export interface DepositCap {
 
 withRoleParams(
   task("layer2:deposit-cap", "Shows the deposit caps of layer 2, or sets one if you pass --asset and --cap"),
+  "caps",
 )
   .addOptionalParam("asset", "BNB, COS, the symbol of a bridgeable token (QSC), or a token address (default: all)")
   .addOptionalParam("cap", "Total amount above which the vault rejects deposits of the asset, such as 250")

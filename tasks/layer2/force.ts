@@ -14,6 +14,7 @@ withCommonParams(
     "layer2:force",
     "Forces the inclusion of a signed layer 2 transaction through the L1 queue, which the sequencer cannot skip",
   ),
+  "entry",
 )
   .addParam("signed", "Signed transaction in hex, as printed by `layer2:play --sign`")
   .setAction(async (args: CommonArgs & { readonly signed: string }, hre): Promise<bigint> => {

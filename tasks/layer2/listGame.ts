@@ -10,7 +10,9 @@ interface ListGameArgs extends CommonArgs {
   readonly asset: string;
 }
 
-withAsset(withCommonParams(task("layer2:list-game", "Lists a registered game on layer 2, with wagers in one asset")))
+withAsset(
+  withCommonParams(task("layer2:list-game", "Lists a registered game on layer 2, with wagers in one asset"), "entry"),
+)
   .addParam("game", "Game ID")
   .setAction(async (args: ListGameArgs, hre): Promise<bigint> => {
     const session = await openSession(hre, args);

@@ -10,7 +10,7 @@ import { sequencerUrl, type SequencerArgs } from "../sequencerClient";
 import { submit } from "../transactions/submit";
 import { openGames } from "../game/openGames";
 
-withSequencer(withCommonParams(task("game:retire", "Permanently retires a game, and closes it on layer 2")))
+withSequencer(withCommonParams(task("game:retire", "Permanently retires a game, and closes it on layer 2"), "entries"))
   .addParam("game", "Game ID")
   .setAction(async (args: SequencerArgs & { readonly game: string }, hre): Promise<readonly bigint[]> => {
     const session = await openSession(hre, args);

@@ -10,7 +10,7 @@ import { withCommonParams, type CommonArgs } from "../taskParams";
 import { submit } from "../transactions/submit";
 import { receiverOf } from "../receivers";
 
-withCommonParams(task("node:withdraw", "Withdraws the BNB of a node stake whose lock period has ended"))
+withCommonParams(task("node:withdraw", "Withdraws the BNB of a node stake whose lock period has ended"), "amount")
   .addParam("position", "ID of the staking position")
   .addOptionalParam("to", "Account that receives the payment (default: the sender)")
   .setAction(async (args: CommonArgs & PositionArgs, hre): Promise<bigint> => {

@@ -20,7 +20,10 @@ interface PayoutsArgs extends HistoryArgs {
 /** The most gas that a withdrawal may use unless `--token` names its token. A channel can pay out in any token. */
 const MAX_WITHDRAWAL_GAS = 2_000_000n;
 
-withCommonParams(task("payouts", "Lists everything that the contracts owe an account, and optionally withdraws it"))
+withCommonParams(
+  task("payouts", "Lists everything that the contracts owe an account, and optionally withdraws it"),
+  "payouts",
+)
   .addFlag("withdraw", "Withdraw everything that is owed. Without this flag, --from can be any address")
   .addFlag("all", "Search all logs since the deployment for items and uncommon tokens, instead of the last 30 days")
   .addOptionalParam(

@@ -23,6 +23,7 @@ export interface LanePrices {
 
 withRoleParams(
   task("qcp:fees", "Shows the message fees of every lane, or sets one lane's fees if you pass all four fee options"),
+  "lanes",
 )
   .addOptionalParam("chain", "Chain ID of the lane whose fees to set")
   .addOptionalParam("base", "Base fee per message, in mwei (10^6 wei)")

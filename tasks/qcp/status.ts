@@ -27,7 +27,7 @@ const SOURCE_STATUS = {
   failed: "failed for good: its sender may reclaim (qcp:reclaim for a token)",
 } as const;
 
-withCommonParams(task("qcp:status", "Shows the status of a cross-chain message, or of all lanes"))
+withCommonParams(task("qcp:status", "Shows the status of a cross-chain message, or of all lanes"), "lanes")
   .addOptionalParam("id", "ID of a message sent from or to this chain (default: show all lanes)")
   .setAction(async (args: StatusArgs, hre): Promise<MessageStatus | readonly LaneStatus[]> => {
     const session = await openSession(hre, args);

@@ -18,6 +18,7 @@ import { argsOf, restrictedFunctions } from "./functions";
 import { findRoleMember, knownAccounts, requiredRole, type RoleMember, type Manager } from "./roleMember";
 import { printStep, withSafeParam, type SafeArgs } from "./print";
 import { shellQuoted } from "../../runtime/shellWord";
+import type { JsonShape } from "../jsonFlag";
 
 /** Parameters of a task that needs a role. */
 export interface RoleArgs extends SafeArgs {
@@ -28,8 +29,8 @@ export interface RoleArgs extends SafeArgs {
 }
 
 /** Adds the parameters of {@link RoleArgs} to a task, except `by`. */
-export function withRoleParams(definition: ConfigurableTaskDefinition): ConfigurableTaskDefinition {
-  return withSafeParam(definition)
+export function withRoleParams(definition: ConfigurableTaskDefinition, shape?: JsonShape): ConfigurableTaskDefinition {
+  return withSafeParam(definition, shape)
     .addFlag("cancel", "Cancel this call if it is scheduled")
     .addFlag("again", "Repeat this call even if it was executed before");
 }

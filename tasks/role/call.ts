@@ -18,12 +18,24 @@ interface RoleCallArgs extends RoleArgs {
   readonly args: string;
 }
 
+function jsonOf(result: RoleOutcome | readonly RestrictedFunction[]): object {
+  if ("outcome" in result) return result;
+  const describe = ({ contract, address, fragment, role }: RestrictedFunction): object => ({
+    contract,
+    address,
+    signature: signatureOf(fragment),
+    role: role.name,
+  });
+  return { functions: result.map(describe) };
+}
+
 withRoleParams(
   task(
     "role:call",
     "Makes a call that requires a role, or prints the next step for the role member. Without --function, lists the " +
       "restricted functions",
   ),
+  jsonOf,
 )
   .addOptionalParam("contract", "Contract name, such as Gateway")
   .addOptionalParam("function", "Function name, such as pauseLane")

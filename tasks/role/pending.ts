@@ -33,6 +33,7 @@ const max = (one: bigint, other: bigint): bigint => (one > other ? one : other);
 
 withCommonParams(
   task("role:pending", "Lists the calls that role members have scheduled, and when each can be executed"),
+  "calls",
 )
   .addFlag("all", "Search all logs since the deployment, to also find old calls that were scheduled for a later date")
   .setAction(async (args: HistoryArgs, hre): Promise<readonly PendingCall[]> => {

@@ -3,6 +3,7 @@ import { withCommonParams, type CommonArgs } from "../taskParams";
 import type { Session } from "../session";
 import type { Call } from "../transactions/submit";
 import { addToBatch } from "./safeBatch";
+import type { JsonShape } from "../jsonFlag";
 
 /** Parameters of a task whose call a Safe may have to make. */
 export interface SafeArgs extends CommonArgs {
@@ -11,8 +12,8 @@ export interface SafeArgs extends CommonArgs {
 }
 
 /** Adds the parameters of {@link SafeArgs} to a task. */
-export function withSafeParam(definition: ConfigurableTaskDefinition): ConfigurableTaskDefinition {
-  return withCommonParams(definition).addOptionalParam(
+export function withSafeParam(definition: ConfigurableTaskDefinition, shape?: JsonShape): ConfigurableTaskDefinition {
+  return withCommonParams(definition, shape).addOptionalParam(
     "safe",
     "Instead of sending a transaction, add the next step to this Safe Transaction Builder file",
   );

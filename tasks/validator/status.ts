@@ -27,7 +27,10 @@ export interface ValidatorStatus {
   readonly missed: bigint;
 }
 
-withCommonParams(task("validator:status", "Shows the status, collateral and delegations of all validators, or of one"))
+withCommonParams(
+  task("validator:status", "Shows the status, collateral and delegations of all validators, or of one"),
+  "validators",
+)
   .addOptionalParam("validator", "Address or name of a validator's account (default: all validators)")
   .setAction(async (args: StatusArgs, hre): Promise<readonly ValidatorStatus[]> => {
     const session = await openSession(hre, args);

@@ -5,6 +5,7 @@ import type { QualifiedName } from "../../deploy/contracts";
 import { parseAccount } from "../parseValues";
 import { TaskError } from "../taskError";
 import { VERIFY_DESCRIPTION, verifyContract } from "./verifyContract";
+import { withJsonFlag } from "../jsonFlag";
 
 // The npm package's `verify` task. It has the parameters of hardhat-verify's, which the package does not load.
 
@@ -15,7 +16,7 @@ interface VerifyArgs {
   readonly contract?: QualifiedName;
 }
 
-task("verify", VERIFY_DESCRIPTION)
+withJsonFlag(task("verify", VERIFY_DESCRIPTION))
   .addPositionalParam("address", "Address of the contract")
   .addOptionalVariadicPositionalParam("constructorArgsParams", "Arguments of its constructor", [])
   .addOptionalParam("constructorArgs", "JavaScript module that exports those arguments", undefined, types.inputFile)

@@ -1,5 +1,6 @@
 import { subtask, task } from "hardhat/config";
 import { VERIFY_DESCRIPTION, verifyContract, type VerifyRequest } from "./verifyContract";
+import { withJsonFlag } from "../jsonFlag";
 
 /*
  * Takes over hardhat-verify's `verify` task in a checkout. The plugin by itself cannot use ETHERSCAN_API_URL, does not
@@ -7,7 +8,7 @@ import { VERIFY_DESCRIPTION, verifyContract, type VerifyRequest } from "./verify
  * require.
  */
 
-task("verify", VERIFY_DESCRIPTION);
+withJsonFlag(task("verify", VERIFY_DESCRIPTION)).setAction((args, _hre, runSuper) => runSuper(args));
 
 subtask("verify:etherscan", async (args: object, hre): Promise<void> => {
   const request = (await hre.run("verify:etherscan-resolve-arguments", args)) as VerifyRequest;

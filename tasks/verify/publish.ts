@@ -22,7 +22,7 @@ const POLL_MS = 3_000;
 const MINUTE_MS = 60_000;
 
 export function withPublishParams(definition: ConfigurableTaskDefinition): ConfigurableTaskDefinition {
-  return withCommonParams(definition)
+  return withCommonParams(definition, "sources")
     .addFlag("noCompile", "Skip compilation and use the existing artifacts")
     .addOptionalParam(
       "minutes",

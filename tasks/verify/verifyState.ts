@@ -14,6 +14,7 @@ const MARKS = { same: "ok", different: "DIFFERS", unknown: "unknown" } as const;
 withLogParam(
   withCommonParams(
     task("verify:state", "Compares the on-chain state with the deployment parameters, and fails if they differ"),
+    "findings",
   ),
 )
   .addFlag("noCompile", "Skip compilation and use the existing artifacts")

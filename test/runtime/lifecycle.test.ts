@@ -3,7 +3,8 @@ import { EventEmitter, once } from "node:events";
 import { Writable } from "node:stream";
 import { RelayerError } from "../../runtime/errors";
 import { runUntilStopped } from "../../runtime/lifecycle";
-import { createLog, withoutCredentials, type Log } from "../../runtime/log/log";
+import { createLog, type Log } from "../../runtime/log/log";
+import { withoutCredentials } from "../../runtime/secretUrl";
 
 function collectingLog(): { readonly log: Log; readonly lines: Record<string, unknown>[] } {
   const lines: Record<string, unknown>[] = [];

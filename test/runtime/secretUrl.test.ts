@@ -5,7 +5,7 @@ import { httpUrl, publicHttpUrl } from "../../relayer/config/configSchema";
 import { RpcClient } from "../../runtime/chain/endpoints/rpc";
 import { parseSettings } from "../../runtime/config/settings";
 import { proxyFor } from "../../runtime/http/outboundProxy";
-import { withoutCredentials } from "../../runtime/log/log";
+import { withoutCredentials } from "../../runtime/secretUrl";
 import { SignerClient } from "../../runtime/signers/signerClient";
 import { SignerTls } from "../../runtime/signers/signerTls";
 import { parseUrl } from "../../tasks/parseValues";

@@ -19,26 +19,28 @@ export const READ_ONLY: Readonly<Record<string, string>> = {
   "verify:token": "verify/verifyToken",
 };
 
+export const HARDHAT_TASKS: readonly string[] = [
+  "check",
+  "clean",
+  "compile",
+  "console",
+  "coverage",
+  "flatten",
+  "gas-reporter:merge",
+  "help",
+  "hhgas:merge",
+  "node",
+  "run",
+  "size-contracts",
+  "test",
+  "typechain",
+];
+
 /** The other tasks that have no scenario, and why. */
 export const LEFT_OUT: readonly { readonly reason: string; readonly tasks: readonly string[] }[] = [
   {
     reason: "Hardhat and its plugins define them, and they send nothing of their own.",
-    tasks: [
-      "check",
-      "clean",
-      "compile",
-      "console",
-      "coverage",
-      "flatten",
-      "gas-reporter:merge",
-      "help",
-      "hhgas:merge",
-      "node",
-      "run",
-      "size-contracts",
-      "test",
-      "typechain",
-    ],
+    tasks: HARDHAT_TASKS,
   },
   {
     reason: "They only read, but they load the configured accounts to learn their addresses.",

@@ -68,7 +68,7 @@ describe("eas:* tasks (attestations)", () => {
     expect(await errorMessageOf(ask(shop, "consent", { uid, file }))).to.contain(
       "does not match the attestation's hash",
     );
-    expect(await errorMessageOf(ask(shop, "consent", { uid, file: copy, until: "1" }))).to.contain("--until");
+    expect(await errorMessageOf(ask(shop, "consent", { uid, file: copy, until: "1000000000" }))).to.contain("--until");
     const consent = await ask(shop, "consent", { uid, file: copy });
     expect(await show({ uid: consent, file: copy })).to.contain(`file of ${uid}`);
     expect(await errorMessageOf(ask(shop, "revoke", { uid }))).to.contain(`only ${farm}`);

@@ -11,6 +11,7 @@ import { parts } from "../support/scenes/deployment";
 import { signerAs } from "../support/scenes/accountScene";
 import { temporaryFolder } from "../support/temporaryFolder";
 import { afresh, differences, recordingSay, errorMessageOf, run, running, type TasksFixture } from "./support";
+import type { ShownProposal } from "../../tasks/apps/governance/show";
 
 /** The account number of the multisig. */
 const MULTISIG = "1";
@@ -43,6 +44,8 @@ async function bonded(): Promise<TasksFixture> {
   await time.increase(await governor!.votingDelay());
   return fixture;
 }
+
+const statesOf = (shown: readonly ShownProposal[]): readonly string[] => shown.map(({ state }) => state);
 
 describe("govern:* tasks (proposals, and handing the multisig's roles over to the governor)", () => {
   let fixture: TasksFixture;
@@ -84,12 +87,12 @@ describe("govern:* tasks (proposals, and handing the multisig's roles over to th
     expect(await ask("govern:execute", HOLDER, { proposal })).to.equal("executed");
     expect(await fixture.deployment.games!.marketplace.feeBps()).to.equal(300);
     expect(await differences(fixture)).to.deep.equal([]);
-    expect(await ask("govern:show", HOLDER, {})).to.deep.equal(["executed"]);
+    expect(statesOf(await ask("govern:show", HOLDER, {}))).to.deep.equal(["executed"]);
 
     // Once a proposal is too old to be live, it is found only by its full ID or in all logs.
     await time.increase(60 * 86_400);
-    expect(await ask("govern:show", HOLDER, {})).to.deep.equal([]);
-    expect(await ask("govern:show", HOLDER, { all: true })).to.deep.equal(["executed"]);
+    expect(statesOf(await ask("govern:show", HOLDER, {}))).to.deep.equal([]);
+    expect(statesOf(await ask("govern:show", HOLDER, { all: true }))).to.deep.equal(["executed"]);
     expect(await errorMessageOf(ask("govern:show", HOLDER, { proposal }))).to.contain("--all");
     expect(await ask("govern:execute", HOLDER, { proposal: fullId })).to.equal("executed");
   });
@@ -232,7 +235,7 @@ describe("govern:* tasks (proposals, and handing the multisig's roles over to th
     const vetoed = await propose("ReleaseSchedule.setPhase(6,1)");
     await queued(vetoed);
     await ask("role:call", GUARDIAN, { contract: "ReleaseSchedule", function: "setPhase", args: "6,1", cancel: true });
-    expect(await ask("govern:show", HOLDER, { proposal: vetoed })).to.deep.equal(["cancelled"]);
+    expect(statesOf(await ask("govern:show", HOLDER, { proposal: vetoed }))).to.deep.equal(["cancelled"]);
     expect((await schedule.phaseOf(6)).total).to.equal(total);
 
     const proposal = await propose("ReleaseSchedule.setPhase(6,2)");

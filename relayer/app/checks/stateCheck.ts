@@ -1,5 +1,5 @@
 import { describeError } from "../../../runtime/errors";
-import { withoutCredentials } from "../../../runtime/log/log";
+import { withoutCredentials } from "../../../runtime/secretUrl";
 import type { CheckMetrics } from "../../../runtime/metrics/checkMetrics";
 import type { ChainConfig } from "../../config/config";
 

@@ -1,4 +1,4 @@
-import { withoutCredentials } from "../../../runtime/log/log";
+import { withoutCredentials } from "../../../runtime/secretUrl";
 import { describeError } from "../../../runtime/errors";
 
 /** Result of one check; failed checks and warnings have a `remedy`. */

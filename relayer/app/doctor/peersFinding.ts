@@ -1,7 +1,7 @@
 import { quorumOf } from "../../../protocol/crosschain/quorum";
 import type { ChainAccess } from "../chainAccess";
 import type { RelayerConfig } from "../../config/config";
-import { withoutCredentials } from "../../../runtime/log/log";
+import { withoutCredentials } from "../../../runtime/secretUrl";
 import { respondsOk, peerRequest } from "../../role/peerRequest";
 import { fail, find, type Finding } from "./finding";
 

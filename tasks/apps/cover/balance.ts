@@ -22,6 +22,7 @@ clubTask("cover:deposit", "Deposits tokens into your balance in a mutual cover c
 clubTask(
   "cover:withdraw",
   "Withdraws the part of your club balance that exceeds the cap, or all of it after you have left",
+  "amount",
 )
   .addOptionalParam("amount", "Amount to withdraw (default: the whole unlocked balance)")
   .addOptionalParam("to", "Recipient, as a name or an address (default: the sender)")

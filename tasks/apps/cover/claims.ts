@@ -17,7 +17,7 @@ async function openClaim(session: Session, args: ClubArgs<"claim">) {
   return { ...opened, claimId, claim };
 }
 
-clubTask("cover:claim", "Opens a claim for a loss in a mutual cover club")
+clubTask("cover:claim", "Opens a claim for a loss in a mutual cover club", "claim")
   .addParam("amount", "Amount to request from each covered member, up to the club's cap")
   .addParam("document", "Path of a file that documents the loss. Only its SHA-256 hash is sent")
   .setAction(async (args: ClubArgs<"amount" | "document">, hre): Promise<bigint> => {
@@ -61,7 +61,7 @@ clubTask("cover:vote", "Votes on the amount that each member should pay for a cl
     );
   });
 
-clubTask("cover:settle", "Pays out a claim after its voting period has ended")
+clubTask("cover:settle", "Pays out a claim after its voting period has ended", "amount")
   .addParam("claim", "Claim ID")
   .setAction(async (args: ClubArgs<"claim">, hre): Promise<bigint> => {
     const session = await openSession(hre, args);

@@ -9,7 +9,7 @@ import { withCommonParams, type CommonArgs } from "../../taskParams";
 import { submit, eventIn } from "../../transactions/submit";
 import { clubTask, openClub, openMutual, outcomeOf, type ClubArgs } from "./openClub";
 
-withCommonParams(task("cover:create", "Creates a mutual cover club and invites its first members"))
+withCommonParams(task("cover:create", "Creates a mutual cover club and invites its first members"), "club")
   .addParam("name", "Name of the club, up to 64 bytes")
   .addParam("cap", "Maximum amount that a member pays in any 30 days, such as 12.5")
   .addParam("friends", "Accounts to invite: 2 to 63 names or addresses, separated by commas")
@@ -36,7 +36,11 @@ for (const [motion, effect] of [
   ["admit", "is invited for 14 days"],
   ["expel", "leaves the club in 14 days"],
 ] as const) {
-  clubTask(`cover:${motion}`, `Votes to ${motion} an account. With more than half of the votes, the account ${effect}`)
+  clubTask(
+    `cover:${motion}`,
+    `Votes to ${motion} an account. With more than half of the votes, the account ${effect}`,
+    "hasPassed",
+  )
     .addParam("account", "Account to vote on, as a name or an address")
     .setAction(async (args: ClubArgs<"account">, hre): Promise<boolean> => {
       const session = await openSession(hre, args);

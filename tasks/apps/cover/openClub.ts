@@ -15,8 +15,8 @@ import type { Call } from "../../transactions/submit";
 export type ClubArgs<Names extends string = never> = CommonArgs & Readonly<Record<"club" | Names, string>>;
 
 /** Defines a task that acts on the club given by `--club`. */
-export const clubTask = (name: string, description: string) =>
-  withCommonParams(task(name, description)).addParam("club", "Club ID");
+export const clubTask = (name: string, description: string, jsonKey?: string) =>
+  withCommonParams(task(name, description), jsonKey).addParam("club", "Club ID");
 
 /** Connects to the `Mutual` contract. The returned `call` function encodes a call to it. */
 export async function openMutual(session: Session) {

@@ -5,7 +5,7 @@ import { openSession } from "../../session";
 import { withSessionParams } from "../../taskParams";
 import { openClub, type ClubArgs } from "./openClub";
 
-withSessionParams(task("cover:show", "Prints a club's cap, members, balances and open claims"))
+withSessionParams(task("cover:show", "Prints a club's cap, members, balances and open claims"), "members")
   .addParam("club", "Club ID")
   .setAction(async (args: ClubArgs, hre): Promise<readonly MembershipStatus[]> => {
     const session = await openSession(hre, args);

@@ -19,7 +19,10 @@ for (const [kind, description] of [
   ["credit", "a credit record"],
   ["identity", "an identity check"],
 ] as const) {
-  withCommonParams(task(`eas:${kind}`, `Attests to ${description}, which sites show only after its subject consents`))
+  withCommonParams(
+    task(`eas:${kind}`, `Attests to ${description}, which sites show only after its subject consents`),
+    "uid",
+  )
     .addParam("subject", "Account that the attestation is about")
     .addParam(
       "file",
@@ -42,7 +45,7 @@ for (const [kind, description] of [
     });
 }
 
-withCommonParams(task("eas:consent", "Allows sites to show a credit or identity attestation about the sender"))
+withCommonParams(task("eas:consent", "Allows sites to show a credit or identity attestation about the sender"), "uid")
   .addParam("uid", "UID of the attestation")
   .addParam("file", "Path of the attestation's salted file. `tail -n +2` prints the original document")
   .addOptionalParam("until", UNTIL)

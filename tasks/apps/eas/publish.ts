@@ -28,7 +28,7 @@ withCommonParams(
   }
 });
 
-withCommonParams(task("eas:trace", "Permanently adds a step to the supply chain trace of a product lot"))
+withCommonParams(task("eas:trace", "Permanently adds a step to the supply chain trace of a product lot"), "uid")
   .addOptionalParam("lot", "Name of a new lot, to start a trace")
   .addOptionalParam(
     "after",
@@ -74,7 +74,7 @@ async function placeAfter(reader: EasReader, uid: string, sender: string) {
   return { lot: previous.lot, refersTo: previous.uid };
 }
 
-withCommonParams(task("eas:notice", "Publishes a permanent notice as an attestation"))
+withCommonParams(task("eas:notice", "Publishes a permanent notice as an attestation"), "uid")
   .addParam("text", "Title of the notice")
   .addParam("file", "Path of the document. Only its SHA-256 hash is published")
   .addOptionalParam(

@@ -19,7 +19,7 @@ const STEPS = {
 } as const;
 
 for (const [step, description] of Object.entries(STEPS) as [keyof typeof STEPS, string][]) {
-  withSafeParam(task(`govern:${step}`, description))
+  withSafeParam(task(`govern:${step}`, description), "state")
     .addParam("proposal", "Proposal ID, as printed by govern:show")
     .setAction(async (args: SafeArgs & { readonly proposal: string }, hre): Promise<ProposalState> => {
       const session = await openSession(hre, args);

@@ -20,6 +20,7 @@ withSafeParam(
     "Transfers a role from the multisig to the governor. Run it once to schedule the transfer, and again " +
       "after the delay",
   ),
+  "outcomes",
 )
   .addParam("roles", "The role to hand over: parameters or arbitration")
   .setAction(async (args: SafeArgs & { readonly roles: string }, hre): Promise<readonly RoleOutcome["outcome"][]> => {

@@ -22,6 +22,7 @@ interface ProposeArgs extends CommonArgs {
 
 withCommonParams(
   task("govern:propose", "Creates a governance proposal. The governor must have the role that each call requires"),
+  "proposal",
 )
   .addParam(
     "calls",
@@ -71,7 +72,7 @@ interface GrantArgs extends CommonArgs {
   readonly vestingDays: string;
 }
 
-withCommonParams(task("govern:grant", "Proposes a grant from the governor's budget"))
+withCommonParams(task("govern:grant", "Proposes a grant from the governor's budget"), "proposal")
   .addParam("to", "Recipient of the grant")
   .addParam("amount", "Amount of the grant, in COS")
   .addParam("purpose", "Purpose of the grant")

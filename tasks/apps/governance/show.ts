@@ -6,33 +6,45 @@ import { TaskError } from "../../taskError";
 import { withSessionParams, type HistoryArgs } from "../../taskParams";
 import { SHOWN_DIGITS, formatCalls, findProposal, openGovernor, proposalsOf } from "./proposals";
 
-withSessionParams(task("govern:show", "Lists the recent proposals, or shows one with its calls and its tally"))
+export interface ShownProposal {
+  readonly id: bigint;
+  readonly state: string;
+  /** Written by the proposer, and not verified. */
+  readonly description: string;
+  readonly calls: readonly object[];
+}
+
+withSessionParams(
+  task("govern:show", "Lists the recent proposals, or shows one with its calls and its tally"),
+  "proposals",
+)
   .addOptionalParam("proposal", "Proposal ID, or its first digits")
   .addFlag(
     "all",
     "List all proposals since the deployment with their full IDs, instead of those that can still be live",
   )
-  .setAction(async (args: HistoryArgs & { readonly proposal?: string }, hre): Promise<readonly string[]> => {
+  .setAction(async (args: HistoryArgs & { readonly proposal?: string }, hre): Promise<readonly ShownProposal[]> => {
     const session = await openSession(hre, args);
     const governed = await openGovernor(session);
     const one = args.proposal === undefined ? undefined : await findProposal(session, governed, args.proposal);
-    const states: string[] = [];
+    const shown: ShownProposal[] = [];
     const search = one === undefined ? await proposalsOf(session, governed, args.all) : undefined;
     const digits = args.all === true ? undefined : SHOWN_DIGITS;
     for (const proposal of one === undefined ? (search?.proposals ?? []) : [one]) {
-      states.push(await governed.governance.state(proposal.id));
+      const state = await governed.governance.state(proposal.id);
+      shown.push({ id: proposal.id, state, description: proposal.text, calls: proposal.calls });
       const [title = ""] = proposal.text.split("\n");
-      session.say(`${String(proposal.id).slice(0, digits)}  ${states.at(-1)}  ${title.slice(0, 80)}`);
+      session.say(`${String(proposal.id).slice(0, digits)}  ${state}  ${title.slice(0, 80)}`);
     }
     if (search?.failure !== undefined) {
       throw new TaskError(`Older proposals may be missing, because ${missingLogs(session, search)}.`);
     }
-    if (states.length === 0) {
+    if (shown.length === 0) {
       session.say(
         args.all === true ? "There are no proposals." : "There are no recent proposals. Add --all to list older ones.",
       );
     }
-    if (one === undefined) return states;
+    if (one === undefined) return shown;
     const { id, calls, text } = one;
     const { votes, snapshot, deadline, eta } = await governed.governance.status(id);
     const [against, inFavour, abstain] = [votes.against, votes.for, votes.abstain].map(formatEther);
@@ -45,5 +57,5 @@ withSessionParams(task("govern:show", "Lists the recent proposals, or shows one 
     if (await governed.governance.canCancel(id, ZeroAddress)) {
       session.say("The proposer is below the threshold, so anyone can cancel this proposal with govern:cancel.");
     }
-    return states;
+    return shown.map((proposal) => ({ ...proposal, votes, snapshot, deadline, eta }));
   });

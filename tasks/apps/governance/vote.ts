@@ -18,6 +18,7 @@ withCommonParams(
     "govern:vote",
     "Votes on a proposal with all of the sender's voting power: staked COS, validator pool and delegations",
   ),
+  "weight",
 )
   .addParam("proposal", "Proposal ID, as printed by govern:show")
   .addParam("choice", "Your vote: for, against or abstain")

@@ -8,7 +8,7 @@ import { submit } from "../../transactions/submit";
 import { openNames } from "./openNames";
 import { receiverOf } from "../../receivers";
 
-withCommonParams(task("name:give", "Permanently gives an account a subname of a name that you own"))
+withCommonParams(task("name:give", "Permanently gives an account a subname of a name that you own"), "name")
   .addParam("name", "The new subname, such as ada@dice")
   .addParam("to", "Account that will own the subname")
   .setAction(async (args: CommonArgs & { readonly name: string; readonly to: string }, hre): Promise<string> => {

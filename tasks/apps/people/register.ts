@@ -24,6 +24,7 @@ const MAX_POLLS = 240;
 
 withCommonParams(
   task("name:register", "Registers a name permanently: sends a commitment, waits ten seconds, then pays in COS"),
+  "name",
 )
   .addParam("name", "The name, such as ada")
   .addOptionalParam("to", "Account that will own the name (default: the sender)")

@@ -7,7 +7,10 @@ import { withCommonParams, type CommonArgs } from "../../taskParams";
 import { continueFromChain, submit } from "../../transactions/submit";
 import { openWorld } from "./openWorld";
 
-withCommonParams(task("world:collect", "Forwards the world's income to stakers and the treasury. Anyone can run this"))
+withCommonParams(
+  task("world:collect", "Forwards the world's income to stakers and the treasury. Anyone can run this"),
+  "amount",
+)
   .addOptionalParam("token", "Token to forward: COS, or BNB or another token in which resale fees were paid", "COS")
   .setAction(async (args: CommonArgs & { readonly token: string }, hre): Promise<bigint> => {
     const session = await openSession(hre, args);

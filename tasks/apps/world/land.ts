@@ -23,7 +23,7 @@ function parsePlace(at: string): readonly [x: number, y: number] {
   throw new TaskError(`Invalid --at ${at}. Expected coordinates x,y from -${EDGE} to ${EDGE}, such as 1,-2.`);
 }
 
-withCommonParams(task("world:claim", "Buys an unclaimed parcel next to a claimed one"))
+withCommonParams(task("world:claim", "Buys an unclaimed parcel next to a claimed one"), "parcel")
   .addParam("at", AT)
   .setAction(async (args: ParcelArgs, hre): Promise<bigint> => {
     const session = await openSession(hre, args);

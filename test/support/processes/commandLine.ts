@@ -22,19 +22,23 @@ export function hardhat(
   environment: Readonly<Record<string, string>>,
   killAt?: string | AbortSignal,
   cwd = REPOSITORY,
-): Promise<Outcome> {
+): Promise<Outcome & { readonly stdout: string }> {
   const env = { ...plainEnvironment(), ...environment };
   return new Promise((done, failed) => {
     const child = spawn(process.execPath, [CLI, ...args], { cwd, env, stdio: ["ignore", "pipe", "pipe"] });
     let output = "";
+    let stdout = "";
     const hear = (data: Buffer): void => {
       output += data.toString();
       if (typeof killAt === "string" && output.includes(killAt)) child.kill("SIGKILL");
     };
     if (killAt instanceof AbortSignal) killAt.addEventListener("abort", () => child.kill("SIGKILL"));
     child.stdout.on("data", hear);
+    child.stdout.on("data", (data: Buffer) => {
+      stdout += data.toString();
+    });
     child.stderr.on("data", hear);
     child.on("error", failed);
-    child.on("close", (code) => done({ code, output }));
+    child.on("close", (code) => done({ code, output, stdout }));
   });
 }

@@ -223,7 +223,7 @@ describe("asset:* and market:* tasks", () => {
     expect(await list({ id: String(hero + 1n) })).to.contain("can transfer only 0");
     expect(await list({ id: "7" })).to.contain("Unknown asset");
     expect(await list({ token: "NONE" })).to.contain("--token NONE");
-    expect(await list({ expiry: "1" })).to.contain("--expiry 1");
+    expect(await list({ expiry: "1000000000" })).to.contain("--expiry 1000000000");
     expect(await list({ taker: await account(SELLER) })).to.contain("--taker");
     const buy = (args: Readonly<Record<string, unknown>>): Promise<string> =>
       errorMessageOf(run(file, "market:buy", { from: BUYER, order: out, ...args }));

@@ -13,7 +13,10 @@ import { requireItem } from "../../../game/knownIds";
 
 type Args<Name extends string> = CommonArgs & Readonly<Record<Name, string>>;
 
-withCommonParams(task("files:complain", "Asks the arbiter to block or unblock a file, a parcel or a creation"))
+withCommonParams(
+  task("files:complain", "Asks the arbiter to block or unblock a file, a parcel or a creation"),
+  "complaint",
+)
   .addParam("subject", "CID of a file, or the item ID of a parcel or a creation")
   .addParam("reason", "Reason for the complaint, up to 2,000 bytes. It is permanently public")
   .setAction(async (args: Args<"subject" | "reason">, hre): Promise<bigint> => {

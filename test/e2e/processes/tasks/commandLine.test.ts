@@ -46,13 +46,27 @@ describe("deploy task: command line", () => {
     // From here on only blocks pass the time: the round ends within the multisig's delay, however long a command takes.
     await node.rpc("anvil_setBlockTimestampInterval", [1]);
     const { timestamp } = await node.rpc<{ timestamp: string }>("eth_getBlockByNumber", ["latest", false]);
-    const round = ["--tree", tree, "--from", "1", "--start", "1", "--end", `${Number(timestamp) + 50}`];
+    const round = ["--tree", tree, "--from", "1", "--start", "0", "--end", `${Number(timestamp) + 50}`];
     const early = await hardhat(["airdrop:open", ...common, ...round], environment);
     expect(early.code, early.output).to.equal(1);
     expect(early.output).to.contain("when its delay ends: Invalid window");
     // Nor is the vault's approval scheduled, which the opening needs.
     const pending = await hardhat(["role:pending", ...common], environment);
     expect(pending.output).to.contain("nothing is scheduled");
+  });
+
+  it("prints exactly one object with --json, also if the task cannot start", async () => {
+    node = await startAnvil({ chainId: 31_337 });
+    const environment = { LOCALHOST_RPC: node.url };
+    const common = ["--network", "localhost", "--deployment", await writeDeploymentFile(), "--json"];
+
+    const deployed = await hardhat(["deploy", ...common], environment);
+    const { transactions } = await node.rpc<{ transactions: string[] }>("eth_getBlockByNumber", ["latest", false]);
+    expect(JSON.parse(deployed.stdout)).to.include({ chainId: 31_337, transaction: transactions.at(-1) });
+
+    const incomplete = await hardhat(["qsc:show", ...common], environment);
+    expect(incomplete.code).to.equal(1);
+    expect(JSON.parse(incomplete.stdout)).to.have.nested.property("error.message").that.includes("--token");
   });
 
   it("refuses to deploy to a live network without confirmation, and deploys with --yes", async () => {
