@@ -48,11 +48,14 @@ export async function deploy(given: DeploymentOptions): Promise<Deployment> {
   return handOver(options);
 }
 
-/** Counts the steps of a full deployment that creates this many contracts. Each step is one transaction. */
-export function stepCountOf({ games, lanes }: DeploymentParameters, contractCount: number): number {
-  const rolesAndHandover = 2;
-  const laneSteps = lanes.length + lanes.filter(hasFees).length;
-  return contractCount + (games?.samples.length ?? 0) + laneSteps + rolesAndHandover;
+/** Names the steps of a full deployment other than its creations. Each step is one transaction. */
+export function setupStepsOf({ games, lanes }: DeploymentParameters): readonly string[] {
+  const samples = (games?.samples ?? []).map((name) => `register ${name}`);
+  const laneSteps = lanes.flatMap((lane) => [
+    `lane ${lane.chainId}`,
+    ...(hasFees(lane) ? [`fees of lane ${lane.chainId}`] : []),
+  ]);
+  return [...samples, "roles", ...laneSteps, "hand over"];
 }
 
 function hasFees({ fees = NO_FEES }: LaneParameters): boolean {

@@ -42,6 +42,8 @@ export interface DeploymentOptions {
   readonly maxPrice?: bigint;
   /** Records each transaction while it is in flight. If it is omitted, only the deployment file is written. */
   readonly sender?: StepSender;
+  /** Is called in place of the first transaction, and must throw. A dry run finds its next step with it. */
+  readonly stopBefore?: (step: string, transaction: { readonly to: string; readonly data: string }) => never;
 }
 
 /** Returns the signer. If it needs several confirmations, it is wrapped so that load-balanced reads are consistent. */
@@ -135,6 +137,7 @@ export class Run {
     transaction: { to: string; data: string },
     done: () => Promise<boolean> = () => Promise.resolve(false),
   ): Promise<TransactionReceipt | undefined> {
+    this.options.stopBefore?.(step, transaction);
     await this.observe({ step, phase: "sending" });
     const receipt = await this.sendAtCurrentFees(step, transaction).catch(async (error: unknown) => {
       if (this.options.sender?.hasStepInFlight === true || !(await done())) throw error;

@@ -10,7 +10,7 @@ import {
   type ContractArtifact,
   type ContractName,
 } from "./contracts";
-import { create2Address, saltOf, joinHex } from "./transactions/create2";
+import { create2Address, create2Call, saltOf, joinHex } from "./transactions/create2";
 import { creationGasOf, repricingFactorOf } from "./transactions/creationGas";
 import { creationsOf } from "./creations";
 import { DeploymentError, throwInvalid } from "./deploymentError";
@@ -30,6 +30,18 @@ export interface PreflightOptions {
   readonly artifacts?: ArtifactSource;
   /** Returns the gas fees that each transaction will offer. Defaults to the RPC endpoint's suggestion. */
   readonly fees?: () => Promise<Fees>;
+  /** The balance to assume for the deployer. Defaults to its present one. */
+  readonly balance?: bigint | undefined;
+}
+
+/** The transaction that creates a missing contract. */
+export interface PlannedCreation {
+  readonly name: ContractName;
+  readonly address: string;
+  readonly call: { readonly to: string; readonly data: string };
+  /** The gas that it is likely to use. */
+  readonly gas: bigint;
+  readonly isSimulated: boolean;
 }
 
 /**
@@ -39,6 +51,7 @@ export interface Preflight {
   readonly accounts: AccountReport;
   readonly missing: readonly ContractName[];
   readonly present: readonly ContractName[];
+  readonly creations: readonly PlannedCreation[];
   /** Upper bound on the gas. Unused gas is not charged. */
   readonly gas: bigint;
   /** The gas that the run is likely to use. */
@@ -82,6 +95,7 @@ export async function preflight(options: PreflightOptions): Promise<Preflight> {
   const addresses: Partial<Record<ContractName, string>> = {};
   const missing: ContractName[] = [];
   const present: ContractName[] = [];
+  const creations: PlannedCreation[] = [];
   let gas = 0n;
   let expectedGas = 0n;
   const factor = await repricingFactorOf(provider, deployer);
@@ -90,7 +104,8 @@ export async function preflight(options: PreflightOptions): Promise<Preflight> {
   for (const { name, args } of creationsOf(parameters, deployer, artifacts)) {
     const artifact = await artifacts(name);
     const initCode = joinHex(artifact.bytecode, encodeArguments(name, artifact, await args(addresses)));
-    const address = create2Address(saltOf(parameters.salt, deployer, name), initCode);
+    const salt = saltOf(parameters.salt, deployer, name);
+    const address = create2Address(salt, initCode);
     addresses[name] = address;
     if ((await provider.getCode(address)) !== "0x") {
       present.push(name);
@@ -100,12 +115,13 @@ export async function preflight(options: PreflightOptions): Promise<Preflight> {
     const codeBytes = dataLength(artifact.deployedBytecode ?? artifact.bytecode);
     requireAtMost(name, "code", codeBytes, MAX_CODE_BYTES);
     requireAtMost(name, "creation code", dataLength(initCode), MAX_INIT_CODE_BYTES);
-    const { max, expected } = await creationGasOf(provider, deployer, initCode, codeBytes, factor);
+    const { max, expected, isSimulated } = await creationGasOf(provider, deployer, initCode, codeBytes, factor);
     if (expected > gasCap) {
       throw new DeploymentError(
         `Deploying ${name} takes about ${expected} gas, but a transaction on this chain can use at most ${gasCap}.`,
       );
     }
+    creations.push({ name, address, call: create2Call(salt, initCode), gas: expected, isSimulated });
     gas += max;
     expectedGas += expected;
   }
@@ -121,13 +137,14 @@ export async function preflight(options: PreflightOptions): Promise<Preflight> {
       ((parameters.registry === undefined ? BUSINESS_STEPS_GAS : HOME_STEPS_GAS) + LANE_MEASURED_GAS * lanes) * factor;
   }
   const gasPrice = priceOf(await (options.fees?.() ?? feesOf(provider, chainId)));
-  const balance = await provider.getBalance(deployer);
+  const balance = options.balance ?? (await provider.getBalance(deployer));
   const cost = gas * gasPrice;
   requireBalance(deployer, balance, gas, gasPrice, nativeSymbolOf(chainId));
   return {
     accounts,
     missing,
     present,
+    creations,
     gas,
     expectedGas,
     gasPrice,

@@ -2,10 +2,11 @@ import { createInterface } from "node:readline/promises";
 import type { HardhatRuntimeEnvironment } from "hardhat/types";
 import { printable } from "../sdk/printable";
 import { TaskError } from "./taskError";
+import { isDryRun } from "./dryRun/dryRun";
 
-/** Asks a question in the terminal. Returns false if the answer is not yes, or if there is no terminal. */
+/** Asks a question in the terminal. Returns false if the answer is not yes, without a terminal, and in a dry run. */
 export async function askYesOrNo(question: string): Promise<boolean> {
-  if (!process.stdin.isTTY) return false;
+  if (!process.stdin.isTTY || isDryRun()) return false;
   const terminal = createInterface({ input: process.stdin, output: process.stdout });
   const response = await terminal.question(`${printable(question)} [y/N] `);
   terminal.close();

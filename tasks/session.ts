@@ -7,13 +7,13 @@ import { EnvironmentReader, type Environment } from "../deploy/parameters/enviro
 import { feesOf } from "../deploy/transactions/gasPrice";
 import type { Fees } from "../sdk/chain/fees";
 import { parseGasPrice } from "../sdk/chain/gasPrice";
-import { isLocalChain } from "../protocol/chains";
+import { isLocalChain, nativeSymbolOf } from "../protocol/chains";
 import { deploymentFilePath } from "../deploy/deploymentFile/deploymentFile";
 import { RPC_SETTING, TRIAL_NETWORK, trialPaths } from "../deploy/trial/trialNetwork";
 import type { LogSearch } from "../runtime/chain/logs/logHistory";
 import { counted } from "../protocol/counted";
 import { documentLink, hardhatCommand, programCommand } from "../runtime/hints";
-import { accountsOf, hasProjectAccounts, namesAccount, type TaskSigner } from "./signers/accounts";
+import { accountsOf, hasProjectAccounts, keystoreAddress, namesAccount, type TaskSigner } from "./signers/accounts";
 import { compileProduct, taskArtifacts } from "./artifacts";
 import { NamedAccounts } from "./namedAccounts";
 import { TaskError } from "./taskError";
@@ -35,6 +35,9 @@ import { waitForOf, type WaitFor } from "./waitFor";
 import { hostProject } from "../runtime/installation";
 import { flushed, print } from "../sdk/terminal";
 import { variableValue } from "../protocol/input/variable";
+import { currentDryRun, type DryRun } from "./dryRun/dryRun";
+import { PreviewSigner } from "./dryRun/previewSigner";
+import { mentionUnfinished } from "./dryRun/unfinishedCommands";
 
 /**
  * Handles a check that is incomplete because the RPC endpoint does not serve logs. Prints a warning if `--without-logs`
@@ -74,7 +77,10 @@ export interface Session {
   request(method: string, params: unknown[]): Promise<unknown>;
   readonly artifacts: ArtifactSource;
   readonly deploymentPath: string;
-  /** Returns the sending account. Throws if it has no key, or has a publicly known key on a live network. */
+  /**
+   * Returns the sending account. Throws if it has no key, or has a publicly known key on a live network.
+   * In a dry run, the account cannot sign, and `--from` needs no key.
+   */
   signer(): Promise<TaskSigner>;
   /**
    * Like `signer`, but returns undefined if no key is available. A task that only prints a call for someone else needs
@@ -89,7 +95,7 @@ export interface Session {
   accountOrSender(key: string, value: string | undefined): Promise<string>;
   /** The record of the command's steps. Call its `discard` before an error that running the task again cannot fix. */
   readonly record: CommandRecord;
-  /** Returns the sender of the account's transactions, and opens the record for that account. */
+  /** Returns the sender of the account's transactions, and opens the record for that account. A dry run has none. */
   sender(): Promise<CommandSender>;
   /** See {@link CommandRecord.remember}. */
   remember<Value>(key: string, read: () => Value | Promise<Value>): Promise<Value>;
@@ -115,7 +121,7 @@ export interface Session {
   /**
    * Prints an action and, on a live network without `--yes`, prompts for confirmation. Throws if `requireServed` does, if
    * the user declines, or if a name that was resolved earlier now points to another address. It does nothing while the
-   * steps of an earlier run are replayed.
+   * steps of an earlier run are replayed. In a dry run, it neither prints nor prompts.
    */
   confirm(what: string, call?: InvolvingCall): Promise<void>;
 }
@@ -133,22 +139,36 @@ export async function openSession(hre: HardhatRuntimeEnvironment, args: BuildArg
   const say = (line: string): void => {
     if (args.quiet !== true) print(line);
   };
+  const dryRun = currentDryRun();
+  if (dryRun !== undefined) dryRun.symbol = nativeSymbolOf(chainId);
+  const withKeys = (): Promise<readonly TaskSigner[]> => {
+    const usesTrialKey = trial !== undefined && !namesAccount(process.env);
+    return usesTrialKey ? trial.trialSigners(hre) : accountsOf(hre, live, chainId, process.env);
+  };
+  const withoutKeys = async (preview: DryRun): Promise<readonly TaskSigner[]> => {
+    const stated = live ? await keystoreAddress(process.env) : undefined;
+    const addresses = stated === undefined ? (await withKeys()).map(({ address }) => address) : [stated];
+    return addresses.map((address) => new PreviewSigner(address, provider, preview));
+  };
   // The accounts are cached, so that the user is prompted for a keystore's password only once.
   let accounts: Promise<readonly TaskSigner[]> | undefined;
   const signers = (): Promise<readonly TaskSigner[]> => {
-    const usesTrialKey = trial !== undefined && !namesAccount(process.env);
-    accounts ??= usesTrialKey ? trial.trialSigners(hre) : accountsOf(hre, live, chainId, process.env);
+    accounts ??= dryRun === undefined ? withKeys() : withoutKeys(dryRun);
     return accounts;
   };
   const deploymentPath = args.deployment ?? deploymentPathOf(hre.network.name);
   const run = runOf(hre);
-  run.record ??= new CommandRecord(run.command, chainId);
+  // The record of a dry run stays in memory.
+  run.record ??= new CommandRecord(dryRun === undefined ? run.command : undefined, chainId);
   const { record } = run;
   const provider = taskProvider(hre, run, record, live);
   const named = new NamedAccounts(provider, deploymentPath, say);
   const from = args.from === undefined || /^\d+$/.test(args.from) ? undefined : await named.resolve("from", args.from);
   const signer = async (): Promise<TaskSigner> => {
-    const chosen = chooseSigner(hre, await signers(), from ?? args.from);
+    const chosen =
+      dryRun !== undefined && from !== undefined
+        ? new PreviewSigner(from, provider, dryRun)
+        : chooseSigner(hre, await signers(), from ?? args.from);
     if (live && isDevAccount(chosen.address)) {
       throw new TaskError(
         `${chosen.address} is a development account whose private key is public, so anyone could take its funds and ` +
@@ -180,7 +200,8 @@ export async function openSession(hre: HardhatRuntimeEnvironment, args: BuildArg
     },
     from,
     record,
-    sender() {
+    async sender() {
+      if (dryRun !== undefined) throw new TypeError("A dry run has no sender");
       run.sender ??= openSender(this, args);
       return run.sender;
     },
@@ -202,13 +223,17 @@ export async function openSession(hre: HardhatRuntimeEnvironment, args: BuildArg
       if (call === undefined) run.confirmed = what;
       if (record.isReplaying) return;
       await used.requireServed(call);
+      if (dryRun !== undefined) return;
       say(what);
       if (live && args.yes !== true) await askToSend(hre, chainId);
       await named.requireUnchanged();
     },
   };
-  const mayResume = (await record.mayExist()) && (await session.signerAtHand()) !== undefined;
-  if (mayResume) await withExplainedErrors(session, () => session.sender());
+  const resuming = (await new CommandRecord(run.command, chainId).mayExist()) && (await session.signerAtHand());
+  if (!resuming) return session;
+  await withExplainedErrors<unknown>(session, () =>
+    dryRun === undefined ? session.sender() : mentionUnfinished(dryRun, session, run.command, resuming.address),
+  );
   return session;
 }
 

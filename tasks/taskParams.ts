@@ -5,6 +5,7 @@ import { commandOf } from "./taskCommand";
 import { cleanText } from "../protocol/input/text";
 import { JSON_FLAG_DESCRIPTION } from "../runtime/jsonOutput";
 import { answering, type JsonShape } from "./jsonFlag";
+import { runDry } from "./dryRun/runDry";
 
 /** Parameters of every task. */
 export interface CommonArgs {
@@ -78,7 +79,7 @@ export function withSessionParams(
       };
       return answering(
         args,
-        () => trackRun(hre, command, act),
+        () => trackRun(hre, command, args.dryRun === true ? () => runDry(act, args.quiet === true) : act),
         shape,
         () => run?.mined.at(-1)?.hash ?? run?.lastDeployed,
       );

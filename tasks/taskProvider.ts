@@ -7,6 +7,7 @@ import type { CommandRecord } from "../sdk/records/commandRecord";
 import type { TaskRun } from "./taskRun";
 import { toQuantity } from "ethers";
 import { latestBlock } from "../sdk/chain/freshReads";
+import { requireAllowedRequest } from "./dryRun/readOnlyRequests";
 
 /** The reads that every node serves. A search of the logs has its own way to handle errors. */
 const REPEATED = /^eth_(call|estimateGas|blockNumber|chainId|gasPrice|get(Balance|BlockBy|Code|StorageAt|Transaction))/;
@@ -50,7 +51,8 @@ export function taskProvider(
     }
     return ask(method, params);
   };
-  const send = (method: string, params: unknown[] = []): Promise<unknown> => {
+  const send = async (method: string, params: unknown[] = []): Promise<unknown> => {
+    requireAllowedRequest(method);
     const to = method === "eth_call" ? (params[0] as { readonly to?: string }).to : undefined;
     if (to !== undefined) run.used.add(to.toLowerCase());
     return record.remember(JSON.stringify([method, params]), () => read(method, params));

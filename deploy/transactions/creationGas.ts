@@ -43,6 +43,8 @@ export interface CreationGas {
   /** The gas that the creation is likely to use. */
   readonly expected: bigint;
   readonly max: bigint;
+  /** False if the node could not run the constructor, so that the gas is computed from the size of the code. */
+  readonly isSimulated: boolean;
 }
 
 /**
@@ -61,9 +63,11 @@ export async function creationGasOf(
   const words = BigInt(Math.ceil(dataLength(initCode) / 32));
   // The estimate fails if the constructor calls a contract that has not been deployed yet.
   const estimated = await provider.estimateGas({ from: deployer, data: initCode }).catch(() => undefined);
-  if (estimated === undefined) return { expected: max - (CONSTRUCTOR_GAS - USUAL_CONSTRUCTOR_GAS) * factor, max };
+  if (estimated === undefined) {
+    return { expected: max - (CONSTRUCTOR_GAS - USUAL_CONSTRUCTOR_GAS) * factor, max, isSimulated: false };
+  }
   const expected = estimated + words * PROXY_WORD_GAS + PROXY_GAS;
-  return { expected, max: expected > max ? expected : max };
+  return { expected, max: expected > max ? expected : max, isSimulated: true };
 }
 
 function maxGasOf(initCode: string, codeBytes: number): bigint {

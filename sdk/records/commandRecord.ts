@@ -86,10 +86,15 @@ export class CommandRecord {
     return this.command !== undefined && hasRecord(this.idOf(this.command));
   }
 
+  /** Returns the file that {@link open} would choose, without touching it. */
+  pathFor(genesisHash: string, account: string): string | undefined {
+    return this.command && recordPath(genesisHash, account, this.idOf(this.command));
+  }
+
   /** Chooses the record's file, and takes over any steps in it. */
   async open(genesisHash: string, account: string): Promise<void> {
-    if (this.command === undefined) return;
-    this.location = recordPath(genesisHash, account, this.idOf(this.command));
+    this.location = this.pathFor(genesisHash, account);
+    if (this.location === undefined) return;
     const found = await readRecord(this.location);
     if (found === undefined) return;
     await writeRecord(this.location, { ...found, owner: this.owner });

@@ -1,5 +1,4 @@
 import { existsSync, statSync } from "node:fs";
-import { writeFile } from "node:fs/promises";
 import { formatEther } from "ethers";
 import { task } from "hardhat/config";
 import { counted } from "../../protocol/counted";
@@ -12,6 +11,7 @@ import { TaskError } from "../taskError";
 import { ListError } from "./list/listError";
 import { parseRecipientList, type ListOptions, type RecipientList } from "./list/recipientList";
 import { withJsonFlag } from "../jsonFlag";
+import { writeTaskFile } from "../fileChanges";
 
 interface BuildArgs {
   readonly csv: string;
@@ -44,7 +44,7 @@ withJsonFlag(
     say(previewOf(list));
     const file = airdropFile(list.entries);
     try {
-      await writeFile(args.out, writeAirdropFile(file));
+      await writeTaskFile(args.out, writeAirdropFile(file));
     } catch (cause) {
       throw new TaskError(`--out ${args.out}: the file cannot be written. Check its folder and permissions.`, cause);
     }

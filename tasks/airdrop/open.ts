@@ -19,6 +19,7 @@ import { parseTime } from "../parseValues";
 import { submit } from "../transactions/submit";
 import { loadTree } from "./treeFile";
 import { requireListed } from "../receivers";
+import { followedBy } from "../dryRun/dryRun";
 
 interface OpenArgs extends RoleArgs {
   readonly tree: string;
@@ -63,19 +64,17 @@ withRoleParams(task("airdrop:open", "Opens an airdrop round and funds it with th
 
     const accounts = entries.map(({ account }) => account);
     if (args.cancel !== true) await requireListed(session, "tree", accounts);
-    await requireFunds(context, token, BigInt(total));
+    await followedBy([what], () => requireFunds(context, token, BigInt(total)));
     if (args.cancel !== true) await requireExecutable(context, what, call);
     let approval: RoleOutcome | undefined;
     if ((await cos.allowance(airdropVault, airdrop)) < BigInt(total)) {
       // Force a new approval, because an earlier round may have used an identical one for the same total.
       const anew = { ...context, args: { ...args, again: true } };
-      approval = await actForRole(
-        anew,
-        `Approve the airdrop contract to spend ${formatEther(total)} COS from its vault`,
-        {
+      approval = await followedBy([what], async () =>
+        actForRole(anew, `Approve the airdrop contract to spend ${formatEther(total)} COS from its vault`, {
           to: await airdropVault.getAddress(),
           data: airdropVault.interface.encodeFunctionData("approve", [await cos.getAddress(), call.to, total]),
-        },
+        }),
       );
     }
     const isFollowing = args.safe !== undefined || approval?.outcome === "printed";

@@ -1,12 +1,12 @@
 import { existsSync } from "node:fs";
 import { rm } from "node:fs/promises";
 import { relative } from "node:path";
-import { formatEther } from "ethers";
+import { formatEther, hexlify, randomBytes } from "ethers";
 import type { HardhatRuntimeEnvironment } from "hardhat/types";
 import { fileDeploymentStore, type DeploymentFile } from "../../deploy/deploymentFile/deploymentFile";
 import { pollFor } from "../../deploy/transactions/transactions";
 import { withTrialLock } from "../../deploy/trial/runningTrial";
-import { loadTrialAccounts } from "../../deploy/trial/trialAccounts";
+import { deriveTrialAccounts, loadTrialAccounts } from "../../deploy/trial/trialAccounts";
 import { loadTrialDeployment, requireOwnDeployment } from "../../deploy/trial/trialDeployment";
 import { requireTrialEndpoints } from "../../deploy/trial/trialEndpoints";
 import { TRIAL_CHAIN_ID, TRIAL_NETWORK, trialPaths, type TrialPaths } from "../../deploy/trial/trialNetwork";
@@ -19,6 +19,8 @@ import { namesAccount } from "../signers/accounts";
 import { TaskError } from "../taskError";
 import type { BuildArgs } from "../taskParams";
 import { continueFromChain, submit } from "../transactions/submit";
+import { currentDryRun, type DryRun } from "../dryRun/dryRun";
+import { PreviewSigner } from "../dryRun/previewSigner";
 
 const FAUCET = "https://www.bnbchain.org/en/testnet-faucet";
 const FUNDING_POLL_MS = 2_000;
@@ -40,10 +42,34 @@ export async function deployTrial(hre: HardhatRuntimeEnvironment, args: BuildArg
   return withExplainedErrors(session, async () => {
     const probing = requireTrialEndpoints(process.env, session.say, new AbortController().signal);
     await session.waitFor("the RPC endpoints", probing);
+    const dryRun = currentDryRun();
+    if (dryRun !== undefined) return previewTrial(session, dryRun, paths);
     const deploymentFile = await withTrialLock(paths, () => deployLocked(session, paths, args));
     session.say(`Next: ${programCommand("trial")}`);
     await session.said();
     return deploymentFile;
+  });
+}
+
+/** Shows what is left of a trial's deployment. If there is no trial key yet, a random one stands in for it. */
+async function previewTrial(session: Session, dryRun: DryRun, paths: TrialPaths): Promise<DeploymentFile> {
+  const { provider } = session;
+  const begun = await loadTrialDeployment(paths);
+  const lacksKey = begun === undefined && !existsSync(paths.keystore);
+  if (lacksKey) dryRun.addAction(`create the trial key ${relative(".", paths.keystore)}, so the addresses will differ`);
+  const accounts = lacksKey ? deriveTrialAccounts(hexlify(randomBytes(32))) : await loadTrialAccounts(paths, provider);
+  if (begun !== undefined) requireOwnDeployment(paths, begun, accounts);
+  const { address } = accounts.deployer;
+  const missing = begun?.trialStart === undefined ? TRIAL_BUDGET - (await provider.getBalance(address)) : 0n;
+  if (missing > 0n) {
+    const source = namesAccount(process.env) ? "your account" : `the faucet at ${FAUCET}`;
+    dryRun.addAction(`need ${formatEther(missing)} tBNB for the trial key from ${source}`);
+  }
+  return runDeployment(session, {
+    account: new PreviewSigner(address, provider, dryRun),
+    parameters: trialParameters(session.chainId, accounts, begun?.trialStart ?? Number(await session.time())),
+    isTrial: true,
+    balance: missing > 0n ? TRIAL_BUDGET : undefined,
   });
 }
 

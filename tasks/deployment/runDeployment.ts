@@ -1,5 +1,5 @@
 import { formatEther } from "ethers";
-import { deploy, stepCountOf } from "../../deploy/deployment";
+import { deploy, setupStepsOf } from "../../deploy/deployment";
 import {
   deploymentFilePath,
   fileDeploymentStore,
@@ -7,7 +7,6 @@ import {
   type DeploymentFile,
   type DeploymentStore,
 } from "../../deploy/deploymentFile/deploymentFile";
-import { withDeploymentLock } from "../../deploy/deploymentFile/deploymentLock";
 import { buildOrigin } from "../../deploy/deploymentFile/origin";
 import type { DeploymentParameters } from "../../deploy/parameters";
 import { checkExposure } from "../../deploy/parameters/exposure";
@@ -27,6 +26,9 @@ import { DeploymentProgress } from "./deploymentProgress";
 import { requireReleasedBuild } from "../../deploy/build/releasedBuild";
 import { compilationsOf } from "../artifacts";
 import { runOf } from "../taskRun";
+import { lockingDeployment } from "../fileChanges";
+import { currentDryRun } from "../dryRun/dryRun";
+import { previewDeployment } from "./previewDeployment";
 
 export interface DeploymentRequest {
   /** The deployer, which pays for every transaction and keeps no role. */
@@ -39,6 +41,8 @@ export interface DeploymentRequest {
    * also omits the contracts' origin, because the packed build does not record one.
    */
   readonly isTrial?: boolean;
+  /** For a dry run, the balance that the deployer will have once it is funded. */
+  readonly balance?: bigint | undefined;
 }
 
 /**
@@ -53,10 +57,15 @@ export function runDeployment(session: Session, request: DeploymentRequest): Pro
   const isTemporary = session.network === "hardhat" && path === deploymentFilePath("hardhat");
   return withExplainedErrors(session, async () => {
     if (session.live) await requireReleasedBuild(session.artifacts);
+    const dryRun = currentDryRun();
+    if (dryRun !== undefined) {
+      const { account, parameters, isTrial = false, balance } = request;
+      return previewDeployment(session, dryRun, { deployer: account.address, parameters, isTrial, balance });
+    }
     // The lock comes first, because opening the record would stop a run that is in progress.
     const deploymentFile = await (isTemporary
       ? deployTo(memoryDeploymentStore(), session, request)
-      : withDeploymentLock(path, () => deployTo(fileDeploymentStore(path), session, request)));
+      : lockingDeployment(path, () => deployTo(fileDeploymentStore(path), session, request)));
     session.say(isTemporary ? "Not saved: the in-process chain is temporary" : `Deployment saved to ${path}`);
     await session.said();
     return deploymentFile;
@@ -77,7 +86,8 @@ async function deployTo(
   const maxPrice = plan.gasPrice * (session.isPriceFixed ? 1n : CEILING_FACTOR);
   await confirmPlan(session, request, plan, maxPrice);
 
-  const progress = new DeploymentProgress(say, stepCountOf(parameters, plan.missing.length + plan.present.length));
+  const stepCount = plan.missing.length + plan.present.length + setupStepsOf(parameters).length;
+  const progress = new DeploymentProgress(say, stepCount);
   const { deploymentFile } = await deploy({
     signer,
     sender,

@@ -1,5 +1,5 @@
-import { access, mkdir, readFile, readdir, writeFile } from "node:fs/promises";
-import { basename, dirname, join } from "node:path";
+import { access, readFile, readdir } from "node:fs/promises";
+import { basename, join } from "node:path";
 import { task } from "hardhat/config";
 import { documentLink, taskCommand } from "../../runtime/hints";
 import { IS_PACKAGE } from "../../runtime/installation";
@@ -7,6 +7,7 @@ import { rulesFor, testFor } from "../../sdk/command/gameTemplate";
 import { TaskError } from "../taskError";
 import { print } from "../../sdk/terminal";
 import { withJsonFlag } from "../jsonFlag";
+import { writeTaskFile } from "../fileChanges";
 
 interface NewArgs {
   readonly name: string;
@@ -52,10 +53,8 @@ withJsonFlag(task("game:new", "Generates a small sample game and its test, as a 
     if (isTaken || (await hre.artifacts.artifactExists(args.name))) {
       throw new TaskError(`--name ${args.name}: a contract with this name already exists. Choose another name.`);
     }
-    const write = async (path: string, text: string): Promise<void> => {
-      await mkdir(dirname(join(root, path)), { recursive: true });
-      await writeFile(join(root, path), text, { flag: "wx" });
-    };
+    const write = (path: string, text: string): Promise<void> =>
+      writeTaskFile(join(root, path), text, { isNew: true, createsFolder: true });
     const template = (path: string): Promise<string> => readFile(join(root, "sdk/template", path), "utf8");
     await write(game.contract, rulesFor(await template("contracts/MyGame.sol"), args.name));
     await write(game.test, testFor(await template("test/MyGame.test.ts"), args.name));

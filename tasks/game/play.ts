@@ -20,6 +20,7 @@ import { rejectLiveGame } from "./liveGame";
 import { adviseToContinue, forgetOpener } from "./openedSessions";
 import { openGames } from "./openGames";
 import { encodeMove, playInTerminal, turnOf, formatTurn, rulesAt, type Seat, type SeatView } from "./terminal";
+import { followedBy } from "../dryRun/dryRun";
 
 interface PlayArgs extends CommonArgs {
   readonly game?: string;
@@ -77,13 +78,14 @@ withCommonParams(
     if ((args.game === undefined) === (args.session === undefined)) {
       throw new TaskError("Specify either --game to open a session, or --session to join or continue one.");
     }
+    const later = [args.move !== undefined && `Move ${args.move}`];
     const sessionId =
       args.game === undefined
         ? parseNumber("session", args.session ?? "")
-        : await open(session, games, parseNumber("game", args.game), args);
+        : await followedBy(later, () => open(session, games, parseNumber("game", args.game ?? ""), args));
     const seatless = await Player.sit(session, games, sessionId);
     const joins = args.show !== true && args.leave !== true && args.expire !== true && args.withdraw !== true;
-    if (joins && args.game === undefined) await seatless.join();
+    if (joins && args.game === undefined) await followedBy(later, () => seatless.join());
     const table = await act(seatless, args, session);
     if (args.leave === true || (table.isOver && args.show !== true)) {
       const engine = await games.engine.getAddress();
@@ -105,9 +107,11 @@ function openedBy({ done }: Step, engine: string): bigint | undefined {
  * interactively.
  */
 async function act(player: Player, args: PlayArgs, session: Session): Promise<Table> {
-  if (args.leave === true) await player.leave();
-  else if (args.expire === true) await player.expire();
-  else if (args.move !== undefined) await player.move(args.move, `--move ${args.move}: `);
+  const { move } = args;
+  const later = [args.withdraw === true && "Withdraw your winnings and refunds"];
+  if (args.leave === true) await followedBy(later, () => player.leave());
+  else if (args.expire === true) await followedBy(later, () => player.expire());
+  else if (move !== undefined) await followedBy(later, () => player.move(move, `--move ${move}: `));
   else if (args.withdraw !== true && args.show !== true && process.stdin.isTTY && args.quiet !== true) {
     return playInTerminal(player, session);
   }

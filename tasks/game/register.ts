@@ -7,7 +7,7 @@ import { TaskError } from "../taskError";
 import { openSession, type Session } from "../session";
 import { parseAccount, parseBps } from "../parseValues";
 import { withCommonParams, type BuildArgs } from "../taskParams";
-import { submit, eventIn } from "../transactions/submit";
+import { submit, submitFirst, eventIn } from "../transactions/submit";
 import { compiledRules, openGames } from "./openGames";
 import { requireAdmitted } from "./purity";
 import { parseCallGas, requireEnoughGas } from "./callGas";
@@ -90,7 +90,7 @@ async function rulesOf(session: Session, args: RegisterArgs, callGas: number): P
   const address = create2Address(ZeroHash, bytecode);
   if ((await session.provider.getCode(address)) === "0x") {
     const call = { ...create2Call(ZeroHash, bytecode), isRepeatable: true };
-    await submit(session, `Deploy ${contractName} to ${address}`, call);
+    await submitFirst(session, `Deploy ${contractName} to ${address}`, call);
   }
   return address;
 }

@@ -8,6 +8,7 @@ import type { Secrets } from "../../sdk/games/gameBoard";
 import { createFolder, nodeFileSystem, replaceFile, type FileSystem } from "../../sdk/store/fileSystem";
 import { createIgnoredFolder } from "../../sdk/store/gitIgnore";
 import { TaskError } from "../taskError";
+import { changeFiles } from "../fileChanges";
 
 type SavedSecrets = Readonly<Record<string, string>>;
 
@@ -21,7 +22,8 @@ export function secretsIn(file: string, fs = nodeFileSystem): Secrets {
   return {
     async keep(publicValue, secret) {
       // Earlier secrets are preserved, because a move that appeared to fail can still be mined later.
-      await write(fs, file, { ...(await readAll(file)), [publicValue]: secret });
+      const saved = { ...(await readAll(file)), [publicValue]: secret };
+      await changeFiles(`save a secret in ${file}`, () => write(fs, file, saved));
     },
     async find(publicValue) {
       return (await readAll(file))[publicValue];

@@ -6,6 +6,7 @@ import { TaskError } from "../taskError";
 import type { Session } from "../session";
 import type { Board, Position } from "./board";
 import { printable } from "../../sdk/printable";
+import { isDryRun } from "../dryRun/dryRun";
 
 /** A game session from the point of view of one account, on either layer 1 or layer 2. */
 export interface SeatView {
@@ -37,10 +38,11 @@ export interface Seat<View extends SeatView> {
 const POLL_MS = 1_000;
 
 /**
- * Plays a session interactively in the terminal, until it ends or the user quits.
+ * Plays a session interactively in the terminal, until it ends or the user quits. A dry run only shows it.
  * @throws TaskError after Ctrl-C or Ctrl-D, which keeps the command's record, so that it can go on with this session.
  */
 export async function playInTerminal<View extends SeatView>(player: Seat<View>, session: Session): Promise<View> {
+  if (isDryRun()) return player.show();
   // Each move is chosen from the current board, so a later run need not replay any of them.
   session.record.continueFromChain();
   const terminal = createInterface({ input: process.stdin, output: process.stdout });

@@ -8,6 +8,7 @@ import { openLayer2, withSequencer, type Layer2 } from "./layer2";
 import type { SequencerArgs } from "../sequencerClient";
 import { onLayer2 } from "./onLayer2";
 import { enqueue, vaultCall } from "./queue";
+import { followedBy } from "../dryRun/dryRun";
 
 withSequencer(
   withCommonParams(task("layer2:close-game", "Stops a retired game from accepting new wagers on layer 2"), "entries"),
@@ -53,11 +54,16 @@ export async function changeGame(
 ): Promise<bigint[]> {
   const closes = method === "closeGame";
   const entries: bigint[] = [];
-  for (const game of await onLayer2(() => sequencer.games())) {
-    if (game.gameId !== gameId || (game.retired !== 0) === closes) continue;
-    const data = ROLLUP_VAULT.encodeFunctionData(method, [gameId, game.index]);
-    const what = `${closes ? "Close" : "Reopen"} game ${gameId} on layer 2 in asset ${game.asset}`;
-    entries.push(await enqueue(session, contracts, what, await vaultCall(contracts, data)));
+  const steps = (await onLayer2(() => sequencer.games()))
+    .filter((game) => game.gameId === gameId && (game.retired !== 0) !== closes)
+    .map(({ index, asset }) => ({
+      what: `${closes ? "Close" : "Reopen"} game ${gameId} on layer 2 in asset ${asset}`,
+      data: ROLLUP_VAULT.encodeFunctionData(method, [gameId, index]),
+    }));
+  for (const [position, { what, data }] of steps.entries()) {
+    const later = steps.slice(position + 1).map((step) => step.what);
+    const call = await vaultCall(contracts, data);
+    entries.push(await followedBy(later, () => enqueue(session, contracts, what, call)));
   }
   return entries;
 }

@@ -20,6 +20,7 @@ import type { SequencerArgs } from "../sequencerClient";
 import { onLayer2 } from "./onLayer2";
 import { arrival, checkAssetDeposit, enqueue, vaultCall } from "./queue";
 import { receiverOf } from "../receivers";
+import { followedBy } from "../dryRun/dryRun";
 
 interface DepositArgs extends SequencerArgs {
   readonly asset: string;
@@ -57,12 +58,14 @@ withAsset(
     await requireRoom(session, layer2, asset, amount);
 
     const [known] = balancesIn(await onLayer2(() => sequencer.accountsOf(to.toLowerCase())), asset.number);
-    const into = known?.index ?? (to === own ? await openOwnBalance(session, layer2, asset) : 0);
+    const what = `Deposit ${asset.show(amount)} to ${to} on layer 2`;
+    const openOwn = (): Promise<number> => followedBy([what], () => openOwnBalance(session, layer2, asset));
+    const into = known?.index ?? (to === own ? await openOwn() : 0);
     const data = contracts.vault.interface.encodeFunctionData("deposit", [asset.number, amount, to, into]);
     const call = await vaultCall(contracts, data, asset.address === ZeroAddress ? amount : 0n);
     const { address: token, show } = asset;
     await allowPayment(session, { token, amount, show, payee: call.to, name: "the vault" }, call);
-    const entry = await enqueue(session, contracts, `Deposit ${asset.show(amount)} to ${to} on layer 2`, call);
+    const entry = await enqueue(session, contracts, what, call);
     const arrived = await arrival(session, sequencer, entry, Number(wait));
     if (!arrived) {
       session.say(

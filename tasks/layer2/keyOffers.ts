@@ -4,6 +4,7 @@ import type { Session } from "../session";
 import { TaskError } from "../taskError";
 import { itemsIn } from "./heldItem";
 import { onLayer2 } from "./onLayer2";
+import { followedBy } from "../dryRun/dryRun";
 
 type Item = LeafNamed<"Item">;
 type OfferedItem = Item & { readonly offer: NonNullable<Item["offer"]> };
@@ -33,7 +34,8 @@ export class KeyOffers {
   /** Cancels each of them, and returns the last receipt if there was any. */
   async cancel(): Promise<Receipt | undefined> {
     let receipt: Receipt | undefined;
-    for (const item of await this.list()) {
+    const items = await this.list();
+    for (const [position, item] of items.entries()) {
       const markets = await onLayer2(() => this.sequencer.marketsOf(item.id));
       const market = markets.find(({ index }) => index === item.offer.market);
       if (market === undefined) {
@@ -41,10 +43,15 @@ export class KeyOffers {
           `The sequencer does not list the market of the offer for item ${item.id}. Try again later.`,
         );
       }
+      const later = items.slice(position + 1).map(describeCancellation);
       const nothing = { amount: 0n, price: 0n, until: 0n };
-      receipt = await onLayer2(() => this.account.offerItem(item, market, item.offer.receive, nothing));
+      receipt = await followedBy(later, () =>
+        onLayer2(() => this.account.offerItem(item, market, item.offer.receive, nothing)),
+      );
       this.session.say(`  cancelled its offer for item ${item.id}, in batch ${receipt.batch}`);
     }
     return receipt;
   }
 }
+
+export const describeCancellation = ({ id }: OfferedItem): string => `Cancel the offer for item ${id}`;

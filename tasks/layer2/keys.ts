@@ -16,9 +16,10 @@ import {
   type AccountArgs,
   type SpendingArgs,
 } from "./layer2";
-import { KeyOffers } from "./keyOffers";
+import { KeyOffers, describeCancellation } from "./keyOffers";
 import { onLayer2 } from "./onLayer2";
 import { registeredGame } from "../game/knownIds";
+import { followedBy, isDryRun } from "../dryRun/dryRun";
 
 interface GrantArgs extends SpendingArgs {
   readonly key: string;
@@ -61,14 +62,15 @@ withSpending(
     }
     const expiry = await timeAfter(session, "seconds", args.seconds);
     const account = await openAccount(session, layer2, asset.number, args.account);
-    await session.confirm(
+    const what =
       `Let ${key} act for account ${account.index} (${args.scope}${gameId === 0n ? "" : `; game ${gameId} only`}) ` +
-        `with up to ${asset.show(budget)}${hasItems ? " and all its items" : ""}, until ${formatTime(expiry)}`,
-    );
+      `with up to ${asset.show(budget)}${hasItems ? " and all its items" : ""}, until ${formatTime(expiry)}`;
+    await session.confirm(what);
     const held = (await onLayer2(() => layer2.sequencer.account(account.index)))?.keys ?? [];
     const hadItems = held.some((each) => each.address === key.toLowerCase() && (each.scope & SCOPE.Items) !== 0);
     // Offers from an earlier grant of this key would become valid again.
-    if (hasItems && !hadItems) await new KeyOffers(session, layer2.sequencer, account, key).cancel();
+    if (hasItems && !hadItems)
+      await followedBy([what], () => new KeyOffers(session, layer2.sequencer, account, key).cancel());
     const grant = { key, expiry, scope, gameId, budget, asset: asset.number, ...(slot !== undefined && { slot }) };
     const receipt = await onLayer2(() => account.grantKey(grant));
     session.say(`  granted, in batch ${receipt.batch}. The key signs with --account ${account.index}`);
@@ -94,8 +96,9 @@ withAccount(
     // The owner revokes first, so that a stolen key cannot add offers. The key itself can cancel only until then.
     const isOwn = (await session.signer()).address === key;
     const canCancel = (granted.scope & SCOPE.Items) !== 0 && granted.expiry > (await session.time());
-    if (isOwn && canCancel) await offers.cancel();
-    const receipt = await onLayer2(() => account.revokeKey(key));
+    if (isOwn && canCancel) await followedBy([`Revoke the key ${key}`], () => offers.cancel());
+    const later = isDryRun() && !isOwn ? (await offers.list()).map(describeCancellation) : [];
+    const receipt = await followedBy(later, () => onLayer2(() => account.revokeKey(key)));
     session.say(`  revoked, in batch ${receipt.batch}: ${receipt.hash}`);
     if (!isOwn) await offers.cancel();
     else if ((await offers.list()).length > 0) {

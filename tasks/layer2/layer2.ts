@@ -3,7 +3,7 @@ import type { RollupContracts } from "../../deploy/deploymentFile/deployedContra
 import { L2Account, payable } from "../../sdk/layer2/l2Account";
 import type { LeafNamed, L2Holder, SequencerApi } from "../../sdk/layer2/sequencerApi";
 import { walletSigner, type L2Signer } from "../../sdk/layer2/l2Signer";
-import { RecordedSequencer } from "../../sdk/records/recordedSequencer";
+import { RecordedSequencer, type SubmittingCommand } from "../../sdk/records/recordedSequencer";
 import { openCurrency, type Currency } from "../currency";
 import { TaskError } from "../taskError";
 import { openDeployment } from "../openDeployment";
@@ -12,6 +12,9 @@ import { directSequencer, requireSequencerUrl, sequencerFetcher, type SequencerA
 import { withExplainedErrors, type Session } from "../session";
 import { onLayer2 } from "./onLayer2";
 import { runOf } from "../taskRun";
+import { currentDryRun } from "../dryRun/dryRun";
+import { PreviewSequencer } from "../dryRun/previewSequencer";
+import { mentionUnfinished } from "../dryRun/unfinishedCommands";
 
 /** Contracts and sequencer that a task on layer 2 works with. */
 export interface Layer2 {
@@ -109,10 +112,11 @@ export async function readLayer2(
   return { contracts, sequencer };
 }
 
-/** Returns a client that makes each submission a step of the task's record. */
+/** Returns a client that makes each submission a step of the task's record, or only shows it in a dry run. */
 function recordedSequencer(session: Session, baseUrl: string, rollup: string): RecordedSequencer {
   const run = runOf(session.hre);
-  return new RecordedSequencer(baseUrl, sequencerFetcher(session.waitFor), {
+  const fetcher = sequencerFetcher(session.waitFor);
+  const command: SubmittingCommand = {
     record: session.record,
     rollup,
     layer1: { chain: session.provider },
@@ -124,7 +128,15 @@ function recordedSequencer(session: Session, baseUrl: string, rollup: string): R
     },
     onDone: (what, hash) => run.mined.push({ what, hash }),
     say: session.say,
-  });
+  };
+  const dryRun = currentDryRun();
+  if (dryRun === undefined) return new RecordedSequencer(baseUrl, fetcher, command);
+  const from = async (): Promise<string> => {
+    const { address } = await session.signer();
+    await mentionUnfinished(dryRun, session, run.command, address);
+    return address;
+  };
+  return new PreviewSequencer(baseUrl, fetcher, { ...command, dryRun, from });
 }
 
 /**

@@ -11,6 +11,7 @@ import { formatTime } from "../explain";
 import { openLayer2, timeAfter, withSequencer } from "./layer2";
 import type { SequencerArgs } from "../sequencerClient";
 import { onLayer2 } from "./onLayer2";
+import { isDryRun } from "../dryRun/dryRun";
 
 interface LendArgs extends SequencerArgs {
   readonly to?: string;
@@ -43,7 +44,7 @@ withSequencer(
     const domain = l2Domain({ chainId: session.chainId, rollup: await contracts.rollup.getAddress() });
     const signer = await session.signer();
     const sign = (): Promise<string> => signer.signTypedData(domain, LOAN_TYPES, loan);
-    const signature = await session.remember(TypedDataEncoder.hash(domain, LOAN_TYPES, loan), sign);
+    const signature = isDryRun() ? "0x" : await session.remember(TypedDataEncoder.hash(domain, LOAN_TYPES, loan), sign);
     await onLayer2(() => sequencer.lend(loan, signature));
     session.say("  quota delegated");
     return loan;

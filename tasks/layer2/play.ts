@@ -32,6 +32,7 @@ import {
 } from "./layer2";
 import { onLayer2 } from "./onLayer2";
 import { acceptPace, formatGame, openTable, shownItem, type TableArgs } from "./openTable";
+import { followedBy } from "../dryRun/dryRun";
 
 interface PlayArgs extends TableArgs {
   readonly session?: string;
@@ -99,7 +100,11 @@ withSpending(withCommonParams(task("layer2:play", "Plays a game on layer 2, wher
     const own = (await session.signer()).address.toLowerCase();
     const seated = given?.players.find(({ owner }) => owner === own)?.account.toString();
     const account = await openAccount(session, layer2, asset.number, args.account ?? seated);
-    const id = given ?? (await openTable(session, layer2, account, asset, args));
+    const id =
+      given ??
+      (await followedBy([args.move !== undefined && `Move ${args.move}`], () =>
+        openTable(session, layer2, account, asset, args),
+      ));
     const found = given ?? (await onLayer2(() => layer2.sequencer.session(id)));
     if (found === undefined) return reportEnded(session, id);
     const player = new L2Player(session, layer2, account, found, asset, await boardOf(session, found.game.rules));
@@ -116,7 +121,8 @@ withSpending(withCommonParams(task("layer2:play", "Plays a game on layer 2, wher
  */
 async function act(player: L2Player, args: PlayArgs, session: Session): Promise<L2Table> {
   const plays = args.show !== true && args.leave !== true && args.expire !== true && args.giveSeat === undefined;
-  if (plays && args.session !== undefined) await player.join(args);
+  if (plays && args.session !== undefined)
+    await followedBy([args.move !== undefined && `Move ${args.move}`], () => player.join(args));
   if (args.leave === true) await player.leave();
   else if (args.expire === true) await player.expire();
   else if (args.giveSeat !== undefined) await player.giveSeat(args.giveSeat);
@@ -273,7 +279,9 @@ class L2Player implements Seat<L2Table> {
    */
   async move(text: string, where = ""): Promise<void> {
     const move = await this.parseMove(text, where);
-    await onLayer2(async () => this.account.play(this.last, await this.seat(), move));
+    await followedBy(["Settle the session, if this move ends the game"], () =>
+      onLayer2(async () => this.account.play(this.last, await this.seat(), move)),
+    );
     this.session.say(`  moved ${text.trim()}`);
     const { state } = await this.table();
     if (await this.isOver(state)) await onLayer2(() => this.account.settle(this.last));

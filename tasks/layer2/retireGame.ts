@@ -7,7 +7,7 @@ import { withCommonParams } from "../taskParams";
 import { changeGame } from "./closeGame";
 import { openLayer2, withSequencer } from "./layer2";
 import { sequencerUrl, type SequencerArgs } from "../sequencerClient";
-import { submit } from "../transactions/submit";
+import { submitFirst } from "../transactions/submit";
 import { openGames } from "../game/openGames";
 
 withSequencer(withCommonParams(task("game:retire", "Permanently retires a game, and closes it on layer 2"), "entries"))
@@ -19,7 +19,7 @@ withSequencer(withCommonParams(task("game:retire", "Permanently retires a game, 
     const layer2 = sequencerUrl(args) === undefined ? undefined : await openLayer2(session, args);
     const data = registry.interface.encodeFunctionData("retire", [gameId]);
     const what = `Permanently retire game ${gameId}. No new sessions or channels can start, and its quests end. Its items can still be minted and sold`;
-    await submit(session, what, { to: await registry.getAddress(), data });
+    await submitFirst(session, what, { to: await registry.getAddress(), data });
     const close = `${taskCommand("layer2:close-game")} --network ${session.network} --game ${gameId} --sequencer <url>`;
     const remedy = `If the game is listed on layer 2, it accepts wagers there until someone runs:\n  ${close}`;
     if (layer2 === undefined) {

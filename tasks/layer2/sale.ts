@@ -21,6 +21,7 @@ import {
 } from "./layer2";
 import { listItem, marketOf, formatShares } from "./market";
 import { onLayer2 } from "./onLayer2";
+import { followedBy } from "../dryRun/dryRun";
 
 interface SaleArgs extends SpendingArgs {
   readonly item: string;
@@ -59,7 +60,9 @@ saleTask(
     const until = await timeAfter(session, "seconds", args.seconds);
     const item = await heldItem(account, args.item, amount);
     const receive = await openBalance(account, asset, 0n);
-    const market = (await marketOf(layer2, item.id, asset)) ?? (await listItem(session, layer2, item.id, asset));
+    const market =
+      (await marketOf(layer2, item.id, asset)) ??
+      (await followedBy([`Offer item ${item.id} in that market`], () => listItem(session, layer2, item.id, asset)));
     await session.confirm(
       amount === 0n
         ? `Cancel the offer for item ${item.id}`

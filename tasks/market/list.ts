@@ -1,4 +1,3 @@
-import { writeFile } from "node:fs/promises";
 import { ZeroAddress } from "ethers";
 import { task } from "hardhat/config";
 import { SIDE, writeOrderFile, type MarketOrder, type SignedOrder } from "../../protocol/game/marketOrder";
@@ -11,8 +10,9 @@ import { TaskError } from "../taskError";
 import { withExplainedErrors, openSession, type Session } from "../session";
 import { parseId, parseTime, parseWhole } from "../parseValues";
 import { withCommonParams, type CommonArgs } from "../taskParams";
-import { submit } from "../transactions/submit";
+import { submitFirst } from "../transactions/submit";
 import { approveAssets, marketPayment, openMarket, formatOrder, type Market } from "./market";
+import { writeTaskFile } from "../fileChanges";
 
 interface ListArgs extends CommonArgs {
   readonly id: string;
@@ -71,7 +71,7 @@ withCommonParams(task("market:list", "Signs a marketplace order to sell an asset
     const signed = await here.market.sign(signer, order);
     const text = writeOrderFile(signed);
     if (args.out === undefined) session.say(text);
-    else await writeFile(args.out, text);
+    else await writeTaskFile(args.out, text);
     session.say(`  expires at ${formatTime(order.expiry)}; to cancel it earlier, run market:cancel`);
     if (args.out !== undefined) {
       session.say(`  send ${args.out} to the other party, who can fill the order with market:buy`);
@@ -100,7 +100,7 @@ async function fund(session: Session, here: Market, order: MarketOrder, currency
   }
   const deposit = await here.market.fund(order);
   if (deposit === undefined) return;
-  await submit(
+  await submitFirst(
     session,
     `Deposit ${currency.show(deposit.value)} in the market to fund the bid; it remains yours until the bid is filled`,
     { ...deposit, isRepeatable: true },

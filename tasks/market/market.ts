@@ -7,7 +7,7 @@ import { requireApprovalAlone, type Payment } from "../transactions/allowance";
 import { TaskError } from "../taskError";
 import { addressesOf, loadDeploymentFile, openDeployment } from "../openDeployment";
 import type { Session } from "../session";
-import { submit, type Call } from "../transactions/submit";
+import { submitFirst, type Call } from "../transactions/submit";
 
 /** The marketplace client, and the `GameAssets` contract whose tokens the marketplace trades. */
 export interface Market {
@@ -59,7 +59,7 @@ export async function approveAssets(session: Session, { market }: Market, call?:
   if (approval === undefined) return;
   if (call !== undefined) await requireApprovalAlone(session, call);
   const what = "Approve the market to transfer your assets, for this order and future ones";
-  await submit(session, what, { ...approval, isRepeatable: true });
+  await submitFirst(session, what, { ...approval, isRepeatable: true });
 }
 
 /** Describes a payment to the marketplace, in the form that `allowPayment` needs to approve it. */

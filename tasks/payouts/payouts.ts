@@ -10,6 +10,7 @@ import { findHoldings, findPayouts, type Payout } from "./findPayouts";
 import { formatTotal } from "./total";
 import { receiverOf } from "../receivers";
 import { paymentIn } from "../../sdk/receivers/receiverRule";
+import { isDryRun } from "../dryRun/dryRun";
 
 interface PayoutsArgs extends HistoryArgs {
   readonly withdraw?: boolean;
@@ -80,7 +81,7 @@ async function withdrawAll(
     if ("revert" in result) failures.push(`${what}: ${result.revert}`);
     else paid.push(payout);
   }
-  if (paid.length > 0) session.say(`Paid a total of ${formatTotal(paid)} to ${to}.`);
+  if (paid.length > 0 && !isDryRun()) session.say(`Paid a total of ${formatTotal(paid)} to ${to}.`);
   if (failures.length === 0) return;
   const advice =
     maxGasLimit === undefined ? "" : `\nIf a token needs more than ${maxGasLimit} gas, name it with --token.`;

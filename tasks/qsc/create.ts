@@ -13,6 +13,7 @@ import { rehearse, submit } from "../transactions/submit";
 import { APP_TASKS } from "../applications";
 import type { SupplyPlanReader } from "./supplyPlan";
 import { receiverOf } from "../receivers";
+import { followedBy } from "../dryRun/dryRun";
 
 interface CreateArgs extends CommonArgs {
   readonly name: string;
@@ -113,7 +114,7 @@ withCommonParams(
     if (distribution !== undefined) {
       // Simulate first, to avoid paying for vesting wallets if the factory would revert.
       await rehearse(session, sender, creation());
-      params.holdings = await distribution.declare(args.symbol);
+      params.holdings = await followedBy([`Create ${args.symbol}`], () => distribution.declare(args.symbol));
     }
     const what = `Create ${args.symbol} ("${args.name}"), origin chain ${homeChainId}, admin ${admin}`;
     // Vesting times count from the declaration, so a token that is created much later needs a new one.

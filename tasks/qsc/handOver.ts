@@ -10,6 +10,7 @@ import { actForTokenRole } from "./actForTokenRole";
 import { openBridgedToken, type Bridge } from "./openBridge";
 import { tokenCommand } from "./tokenMembers";
 import { roleIdOf } from "./tokenRole";
+import { followedBy } from "../dryRun/dryRun";
 
 interface HandOverArgs extends SafeArgs {
   readonly token: string;
@@ -43,7 +44,9 @@ withSafeParam(
       // The manager accepts the role only after calls that may still be waiting in a Safe, so it cannot be simulated.
       const later = { isFollowing: true, isPreparedLater: true };
       const context = { session, args: { ...args, again: true }, deploymentFile, ...later };
-      await offerRoles({ context, lockbox, name, manager }, admin);
+      await followedBy([`Accept the admin role of ${name}`], () =>
+        offerRoles({ context, lockbox, name, manager }, admin),
+      );
       await acceptAdminRole({ context, lockbox, name, manager });
     }
     const isDone = (await lockbox.defaultAdmin()) === manager;
@@ -61,20 +64,24 @@ async function offerRoles({ context, lockbox, name, manager }: Handover, admin: 
         `  ${tokenCommand(session, "qsc:revoke", lockbox)} --role pauser --account ${admin}`,
     );
   }
-  const act = (what: string, data: string): Promise<unknown> =>
-    actForTokenRole(context, lockbox, ["admin"], what, data);
+  const steps: { readonly what: string; readonly data: string }[] = [];
   const linker = roleIdOf("linker");
   if (await lockbox.hasRole(linker, admin)) {
     if (!(await lockbox.hasRole(linker, manager))) {
       const grant = lockbox.interface.encodeFunctionData("grantRole", [linker, manager]);
-      await act(`Grant the linker role of ${name} to the AccessManager`, grant);
+      steps.push({ what: `Grant the linker role of ${name} to the AccessManager`, data: grant });
     }
     const revoke = lockbox.interface.encodeFunctionData("revokeRole", [linker, admin]);
-    await act(`Revoke the linker role of ${name} from ${admin}`, revoke);
+    steps.push({ what: `Revoke the linker role of ${name} from ${admin}`, data: revoke });
   }
-  if ((await lockbox.pendingDefaultAdmin()).newAdmin === manager) return;
-  const offer = lockbox.interface.encodeFunctionData("beginDefaultAdminTransfer", [manager]);
-  await act(`Offer the admin role of ${name} to the AccessManager`, offer);
+  if ((await lockbox.pendingDefaultAdmin()).newAdmin !== manager) {
+    const offer = lockbox.interface.encodeFunctionData("beginDefaultAdminTransfer", [manager]);
+    steps.push({ what: `Offer the admin role of ${name} to the AccessManager`, data: offer });
+  }
+  for (const [position, { what, data }] of steps.entries()) {
+    const later = steps.slice(position + 1).map((step) => step.what);
+    await followedBy(later, () => actForTokenRole(context, lockbox, ["admin"], what, data));
+  }
 }
 
 /** Schedules the manager's call, or executes it once both the manager's delay and the lockbox's have passed. */

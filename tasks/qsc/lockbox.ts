@@ -4,13 +4,7 @@ import type { ContractTypes } from "../../deploy/contracts";
 import type { DeployedContracts } from "../../deploy/deploymentFile/deployedContracts";
 import { planLockbox, type LockboxPlan, type LockboxTerms } from "../../deploy/deploymentFile/lockboxes";
 import { buildOrigin } from "../../deploy/deploymentFile/origin";
-import {
-  fileDeploymentStore,
-  serializeArgs,
-  type DeploymentFile,
-  type LockboxDeployment,
-} from "../../deploy/deploymentFile/deploymentFile";
-import { withDeploymentLock } from "../../deploy/deploymentFile/deploymentLock";
+import { serializeArgs, type DeploymentFile, type LockboxDeployment } from "../../deploy/deploymentFile/deploymentFile";
 import { taskCommand } from "../../runtime/hints";
 import { symbolOf, unitOf } from "../currency";
 import { loadDeploymentFile, openDeployment, openToken } from "../openDeployment";
@@ -26,6 +20,7 @@ import { findCounterpart, requireCounterpart } from "./counterpart";
 import { formatInboundLimit, parseInbound, withInboundParams, type InboundArgs } from "./inbound";
 import { simulateRoundTrip } from "./roundTrip";
 import { compilationsOf } from "../artifacts";
+import { lockingDeployment, saveDeploymentFile } from "../fileChanges";
 
 interface LockboxArgs extends BuildArgs, InboundArgs {
   readonly token: string;
@@ -99,7 +94,7 @@ withInboundParams(
     const what =
       `Create the lockbox of ${symbol} (${address}), permanently linked to ${counterpart} on chain ${chainId}, ` +
       `with an inbound limit of ${formatInboundLimit(unit, inbound)} and admin ${admin}`;
-    const lockbox = await withDeploymentLock(session.deploymentPath, () => createLockbox(session, plan, symbol, what));
+    const lockbox = await lockingDeployment(session.deploymentPath, () => createLockbox(session, plan, symbol, what));
     session.say(`  the lockbox of ${symbol} is ${plan.address}`);
     const limit = args.limit === undefined ? "" : ` --limit ${args.limit}`;
     const there = networkOf(session, chainId) ?? "…";
@@ -218,7 +213,7 @@ async function createLockbox(
     ...(await buildOrigin(compilationsOf(hre))("Lockbox")),
   };
   const others = (deploymentFile.lockboxes ?? []).filter((lockbox) => lockbox.address !== address);
-  await fileDeploymentStore(session.deploymentPath).save({ ...deploymentFile, lockboxes: [...others, created] });
+  await saveDeploymentFile(session.deploymentPath, { ...deploymentFile, lockboxes: [...others, created] });
   return created;
 }
 

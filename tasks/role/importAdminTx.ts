@@ -1,13 +1,13 @@
 import { toBeHex, type TransactionReceipt } from "ethers";
 import { AdminTxReader, withAdminTx } from "../../deploy/roles/adminTxs";
 import { firstBlockOf, logHistoryOf } from "../../deploy/logHistory";
-import { fileDeploymentStore, type AdminTx, type DeploymentFile } from "../../deploy/deploymentFile/deploymentFile";
-import { withDeploymentLock } from "../../deploy/deploymentFile/deploymentLock";
+import type { AdminTx, DeploymentFile } from "../../deploy/deploymentFile/deploymentFile";
 import { TaskError } from "../taskError";
 import { loadDeploymentFile } from "../openDeployment";
 import type { Session } from "../session";
 import { submit, type Call } from "../transactions/submit";
 import type { Manager } from "./roleMember";
+import { lockingDeployment, saveDeploymentFile } from "../fileChanges";
 
 /**
  * Imports a transaction's changes into the deployment file. The caller must hold the file's lock. Returns undefined if
@@ -17,13 +17,13 @@ export async function importAdminTx(session: Session, receipt: TransactionReceip
   const deploymentFile = await loadDeploymentFile(session);
   const adminTx = (await AdminTxReader.over(deploymentFile, session.artifacts)).adminTxOf(receipt);
   if (adminTx === undefined) return undefined;
-  await fileDeploymentStore(session.deploymentPath).save(withAdminTx(deploymentFile, adminTx));
+  await saveDeploymentFile(session.deploymentPath, withAdminTx(deploymentFile, adminTx));
   return adminTx;
 }
 
 /** Sends a transaction while holding the deployment file's lock, and imports the changes that it made. */
 export function sendAndImport(session: Session, what: string, call: Call): Promise<TransactionReceipt> {
-  return withDeploymentLock(session.deploymentPath, async () => {
+  return lockingDeployment(session.deploymentPath, async () => {
     const receipt = await submit(session, what, call);
     await importAdminTx(session, receipt);
     return receipt;
@@ -38,7 +38,7 @@ export async function importAdminTxByHash(session: Session, hash: string): Promi
       `The RPC endpoint does not know the transaction ${hash}. Check the hash and --network, and that it has been mined.`,
     );
   }
-  return withDeploymentLock(session.deploymentPath, () => importAdminTx(session, receipt));
+  return lockingDeployment(session.deploymentPath, () => importAdminTx(session, receipt));
 }
 
 /**

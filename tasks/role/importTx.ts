@@ -4,6 +4,7 @@ import { TaskError } from "../taskError";
 import { withExplainedErrors, openSession } from "../session";
 import { withCommonParams, type CommonArgs } from "../taskParams";
 import { importAdminTxByHash } from "./importAdminTx";
+import { isDryRun } from "../dryRun/dryRun";
 
 interface ImportTxArgs extends CommonArgs {
   readonly transaction: string;
@@ -25,7 +26,7 @@ withCommonParams(task("role:import-tx", "Imports the changes made by an admin tr
         `There is nothing to import: transaction ${transaction} changed no setting that verify:state checks.`,
       );
     }
-    session.say(`imported into ${session.deploymentPath}:`);
+    if (!isDryRun()) session.say(`imported into ${session.deploymentPath}:`);
     for (const { contract, event, args: values } of adminTx.events) {
       session.say(`  ${contract}: ${event} ${JSON.stringify(values)}`);
     }

@@ -4,6 +4,7 @@ import type { Session } from "../session";
 import type { Call } from "../transactions/submit";
 import { addToBatch } from "./safeBatch";
 import type { JsonShape } from "../jsonFlag";
+import { isDryRun } from "../dryRun/dryRun";
 
 /** Parameters of a task whose call a Safe may have to make. */
 export interface SafeArgs extends CommonArgs {
@@ -41,6 +42,7 @@ export async function printStep(session: Session, { safe }: SafeArgs, step: Prin
   session.say(`${what}\n  ${who} ${when}:\n    to ${call.to}\n    data ${call.data}`);
   if (safe === undefined) return;
   const { transactions } = await addToBatch(safe, { provider, chainId, safe: account }, what, call);
+  if (isDryRun()) return;
   session.say(
     `  calls in ${safe}: ${transactions.length}; after the Safe has executed them, use a new file for further calls`,
   );

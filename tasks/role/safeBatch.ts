@@ -1,4 +1,4 @@
-import { readFile, writeFile } from "node:fs/promises";
+import { readFile } from "node:fs/promises";
 import { id as hashOf, type Provider } from "ethers";
 import * as z from "zod";
 import { SAFE } from "../../protocol/abi/safe";
@@ -10,6 +10,7 @@ import { unlessMissing } from "../../runtime/files/unlessMissing";
 import { ContractClient } from "../../sdk/chain/contractClient";
 import { TaskError } from "../taskError";
 import type { Call } from "../transactions/submit";
+import { writeTaskFile } from "../fileChanges";
 
 interface Transaction {
   readonly to: string;
@@ -78,7 +79,7 @@ export async function addToBatch(
     transactions: [...before, { to, value: `${value}`, data }],
   };
   const batch = { ...unsigned, meta: { ...unsigned.meta, checksum: checksumOf(unsigned) } };
-  await writeFile(path, `${JSON.stringify(batch, undefined, 2)}\n`);
+  await writeTaskFile(path, `${JSON.stringify(batch, undefined, 2)}\n`);
   return batch;
 }
 

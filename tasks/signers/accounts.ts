@@ -11,6 +11,7 @@ import { InputError, tryParse } from "../../protocol/input/inputError";
 import { parsePrivateKey } from "../../protocol/input/privateKey";
 import { cleanText } from "../../protocol/input/text";
 import { printError } from "../../sdk/terminal";
+import { readKeystore } from "../../runtime/config/keystoreFile";
 
 /** An account that tasks send with. */
 export type TaskSigner = Signer & { readonly address: string };
@@ -21,6 +22,16 @@ const SOURCES = ["KEYSTORE", "SIGNER_RPC", "DEPLOYER_KEY"] as const;
 export function namesAccount(environment: Environment): boolean {
   const read = new EnvironmentReader(environment);
   return SOURCES.some((key) => read.optional(key) !== undefined);
+}
+
+/** Returns the address that the selected keystore states, which needs no password. Undefined if there is none. */
+export async function keystoreAddress(environment: Environment): Promise<string | undefined> {
+  const read = new EnvironmentReader(environment);
+  const path = read.optional("KEYSTORE");
+  const isOnlySource = SOURCES.filter((key) => read.optional(key) !== undefined).length === 1;
+  // `accountsOf` explains what is wrong with the settings or the file.
+  if (path === undefined || !isOnlySource) return undefined;
+  return (await readKeystore(path).catch(() => undefined))?.address;
 }
 
 /** Returns true if the tasks run in a user's Hardhat project, which has configured accounts for the network. */

@@ -6,7 +6,7 @@ import { contractError, formatRevert } from "../explain";
 import { signPermit } from "./permit";
 import { TaskError } from "../taskError";
 import type { Session } from "../session";
-import { rehearse, requireFunds, submit, type Call } from "./submit";
+import { rehearse, requireFunds, submit, submitFirst, type Call } from "./submit";
 
 /** A payment, in BNB or an ERC-20 token, that a contract collects from the sender. */
 export interface Payment {
@@ -73,7 +73,7 @@ async function lacksAllowance(
 async function approve(session: Session, { token, amount, show, payee, name }: Payment): Promise<void> {
   const erc20 = await connect("QSC", token, session.provider, session.artifacts);
   const data = erc20.interface.encodeFunctionData("approve", [payee, amount]);
-  await submit(session, `Approve ${name} to spend ${show(amount)}`, { to: token, data, isRepeatable: true });
+  await submitFirst(session, `Approve ${name} to spend ${show(amount)}`, { to: token, data, isRepeatable: true });
 }
 
 /** Throws if the call would fail even after an approval, so that no gas is wasted on approving. */

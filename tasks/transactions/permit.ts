@@ -1,8 +1,9 @@
-import { Signature, TypedDataEncoder } from "ethers";
+import { Signature, TypedDataEncoder, ZeroHash } from "ethers";
 import { connect } from "../../deploy/contracts";
 import type { Permit } from "../../sdk/chain/preparedCall";
 import type { Session } from "../session";
 import { lostEndpoint } from "../../sdk/chain/rpcErrors";
+import { currentDryRun } from "../dryRun/dryRun";
 
 /** How long a permit stays valid. This gives the user time to confirm the transaction that includes it. */
 const PERMIT_SECONDS = 3_600n;
@@ -20,7 +21,7 @@ const TYPES = {
 
 /**
  * Signs an EIP-2612 permit for exactly `value`. Returns undefined if the token does not accept the permit or the wallet
- * does not sign it.
+ * does not sign it. A dry run gets an empty signature, because a simulation would give a real one to the RPC endpoint.
  */
 export async function signPermit(
   session: Session,
@@ -32,11 +33,17 @@ export async function signPermit(
   const signer = await session.signer();
   const owner = signer.address;
   const deadline = (await session.time()) + PERMIT_SECONDS;
+  const dryRun = currentDryRun();
   try {
     const [name, separator, nonce] = await Promise.all([erc20.name(), erc20.DOMAIN_SEPARATOR(), erc20.nonces(owner)]);
     const domains = VERSIONS.map((version) => ({ name, version, chainId: session.chainId, verifyingContract: token }));
     const domain = domains.find((each) => TypedDataEncoder.hashDomain(each) === separator);
     if (domain === undefined) return undefined;
+    if (dryRun !== undefined) {
+      dryRun.addAction(`sign a permit for ${spender}, which replaces the empty signature in the next transaction`);
+      dryRun.hasPrerequisite = true;
+      return { deadline, v: 0, r: ZeroHash, s: ZeroHash };
+    }
     const permit = { owner, spender, value, nonce, deadline };
     const sign = (): Promise<string> => signer.signTypedData(domain, TYPES, permit);
     const { v, r, s } = Signature.from(await session.remember(TypedDataEncoder.hash(domain, TYPES, permit), sign));

@@ -13,6 +13,8 @@ import { hasReverted } from "../../sdk/chain/awaitReceipt";
 import { RecordError } from "../../sdk/records/recordError";
 import { isEmergencyCall } from "../safetyCalls";
 import { EVM_FAILURE } from "../../protocol/evmFailure";
+import { currentDryRun, isDryRun, type DryRun } from "../dryRun/dryRun";
+import { mentionUnfinished } from "../dryRun/unfinishedCommands";
 
 export interface Call {
   readonly to: string;
@@ -45,8 +47,16 @@ const requestOf = ({ to, data, value, maxGasLimit, gasLimit = maxGasLimit }: Cal
 /**
  * Simulates a call, asks for confirmation if required, sends it and waits until it is mined, or on BSC finalized. Reverts
  * are decoded into readable errors. If an interrupted run of the same command has sent it, that receipt is returned.
+ *
+ * A dry run ends here, because it has no receipt to go on with. If this is not the task's last step, use
+ * {@link submitFirst}, or name the later steps with `followedBy`.
  */
 export async function submit(session: Session, what: string, call: Call): Promise<TransactionReceipt> {
+  const dryRun = currentDryRun();
+  if (dryRun !== undefined) {
+    await previewOwn(session, dryRun, { what, call });
+    return dryRun.stop();
+  }
   const { address } = await session.signer();
   const simulate = (): Promise<void> => rehearse(session, address, call);
   const sender = await withExplainedErrors(session, () => session.sender());
@@ -69,27 +79,81 @@ export async function submit(session: Session, what: string, call: Call): Promis
 }
 
 /**
+ * Submits a call that prepares a later one, such as an approval. A dry run goes on after it, so use it only if the task
+ * can build its next steps without reading this one's effects.
+ */
+export async function submitFirst(session: Session, what: string, call: Call): Promise<void> {
+  const dryRun = currentDryRun();
+  if (dryRun === undefined) return void (await submit(session, what, call));
+  await previewOwn(session, dryRun, { what, call });
+  dryRun.hasPrerequisite = true;
+}
+
+/** Previews a call of the task's own account, which must be able to pay for it. */
+async function previewOwn(session: Session, dryRun: DryRun, planned: PlannedCall): Promise<void> {
+  const { address } = await session.signer();
+  await withExplainedErrors(session, () => mentionUnfinished(dryRun, session, runOf(session.hre).command, address));
+  await requireFunds(session, [planned.call]);
+  await previewCall(session, dryRun, planned, address);
+}
+
+/**
+ * Simulates and prices a call, and adds it to a dry run.
+ * @throws TaskError if it reverts, unless an earlier step of the dry run may be what it lacks.
+ */
+export async function previewCall(session: Session, dryRun: DryRun, planned: PlannedCall, from: string): Promise<void> {
+  const { what, call } = planned;
+  const { to, data, value = 0n } = call;
+  await session.requireServed(call);
+  const price = async (): Promise<{ readonly gas: bigint; readonly cost: bigint }> => {
+    await rehearse(session, from, call);
+    const estimating = session.provider.estimateGas({ from, ...requestOf(call) });
+    // A call has an explicit limit if its estimate is unreliable.
+    const gas = await estimating.catch((error: unknown) => call.gasLimit ?? Promise.reject(error));
+    return { gas, cost: gas * priceOf(await feesToOffer(session)) };
+  };
+  const outcome = await withExplainedErrors(session, price).catch((error: unknown) => {
+    if (!dryRun.hasPrerequisite || !isRevert(error instanceof TaskError ? error.cause : error)) throw error;
+    return { notSimulated: "it reverts before the earlier steps have happened" };
+  });
+  dryRun.addTransaction({ description: what, layer: 1, from, to, value, data, ...outcome });
+}
+
+/**
  * Declares that the task finds its remaining work on the chain, so that a later run starts afresh instead of replaying
  * this one's reads. Call it before the task reads what is left to do, because it waits for pending transactions.
  */
-export function continueFromChain(session: Session): Promise<void> {
-  return withExplainedErrors(session, async () => (await session.sender()).continueFromChain());
+export async function continueFromChain(session: Session): Promise<void> {
+  if (isDryRun()) return;
+  await withExplainedErrors(session, async () => (await session.sender()).continueFromChain());
 }
 
 /**
  * Submits a call, and returns a revert instead of throwing it, whether it happens in simulation or on chain. Use it for
  * each of several payouts, so that one that a token or a recipient blocks does not hold up the others.
  *
- * @returns The receipt, or the reason for the revert.
+ * @returns The receipt, or the reason for the revert. A dry run goes on without a receipt.
  * @throws The errors of `submit` for any other failure, such as a lost connection.
  */
-export async function submitUnlessReverting(
+export function submitUnlessReverting(
   session: Session,
   what: string,
   call: Call,
-): Promise<{ readonly receipt: TransactionReceipt } | { readonly revert: string }> {
+): Promise<{ readonly receipt?: TransactionReceipt } | { readonly revert: string }> {
+  return unlessReverting(async () => {
+    const dryRun = currentDryRun();
+    if (dryRun === undefined) return { receipt: await submit(session, what, call) };
+    await previewOwn(session, dryRun, { what, call });
+    return {};
+  });
+}
+
+/** Runs a step, and returns the reason instead of throwing if its call reverts. */
+export async function unlessReverting<Result>(
+  step: () => Promise<Result>,
+): Promise<Result | { readonly revert: string }> {
   try {
-    return { receipt: await submit(session, what, call) };
+    return await step();
   } catch (error) {
     if (!isRevert(error instanceof TaskError ? error.cause : error)) throw error;
     return { revert: (error as Error).message };
@@ -124,6 +188,11 @@ export async function submitAll(
         ? new TaskError(`A simulation failed, so nothing was sent. ${what}: ${error.message}`, error)
         : error;
     });
+  }
+  const dryRun = currentDryRun();
+  if (dryRun !== undefined && calls.length > 0) {
+    for (const planned of calls) await previewOwn(session, dryRun, planned);
+    return dryRun.stop();
   }
   const receipts: TransactionReceipt[] = [];
   for (const { what, call } of calls) receipts.push(await submit(session, what, call));

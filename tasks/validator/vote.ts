@@ -5,6 +5,7 @@ import { openSession } from "../session";
 import { withCommonParams, type CommonArgs } from "../taskParams";
 import { submit } from "../transactions/submit";
 import { openRegistry, STATUS, STATUS_LABELS } from "./registry";
+import { followedBy, isDryRun } from "../dryRun/dryRun";
 
 interface VoteArgs extends CommonArgs {
   readonly candidate: string;
@@ -32,6 +33,8 @@ withCommonParams(
     const proposal = await registry.proposalOf(candidate);
     const { interface: calls } = registry;
     const send = (what: string, data: string) => submit(session, what, { to: address, data });
+    const isDecisive = async (): Promise<boolean> =>
+      (await registry.presentVotes(candidate)) + 1n >= (await registry.votesNeeded(candidate));
     if (caller === candidate) {
       await send("Reapply for admission as a validator", calls.encodeFunctionData("propose"));
     } else {
@@ -39,7 +42,8 @@ withCommonParams(
       const member = own === STATUS.active || own === STATUS.standby;
       if (member && !proposal.voters.includes(caller)) {
         const what = `Vote to admit ${candidate}; voting ends at ${formatTime(proposal.expiresAt)}`;
-        await send(what, calls.encodeFunctionData("vote", [candidate]));
+        const later = [isDryRun() && (await isDecisive()) && `Admit ${candidate}`];
+        await followedBy(later, () => send(what, calls.encodeFunctionData("vote", [candidate])));
       } else if (!(await enough())) {
         throw new TaskError(
           member

@@ -10,6 +10,7 @@ import { withCommonParams, type BuildArgs } from "../taskParams";
 import { compilationsOf } from "../artifacts";
 import { oneLine } from "../../sdk/printable";
 import { cleanText } from "../../protocol/input/text";
+import { currentDryRun } from "../dryRun/dryRun";
 
 export interface PublishArgs extends BuildArgs {
   readonly minutes: number;
@@ -47,6 +48,13 @@ export async function publish(
   const { hre, chainId, provider, say } = session;
   if (!session.live) {
     throw new TaskError(`Cannot verify contracts on the local chain ${chainId} because it has no block explorer.`);
+  }
+  const dryRun = currentDryRun();
+  if (dryRun !== undefined) {
+    for (const { name, address } of await withExplainedErrors(session, subjects)) {
+      dryRun.addAction(`submit the source of ${name} at ${address} to the block explorer, unless it is verified`);
+    }
+    return dryRun.stop();
   }
   const read = new EnvironmentReader(process.env);
   const published = await withExplainedErrors(session, async () => {

@@ -7,9 +7,10 @@ import { openToken } from "../../openDeployment";
 import { openSession } from "../../session";
 import { TaskError } from "../../taskError";
 import { withCommonParams, type CommonArgs } from "../../taskParams";
-import { submit } from "../../transactions/submit";
+import { submitFirst } from "../../transactions/submit";
 import { openDistributions } from "./allocations";
 import { discardIfReverting } from "../../transactions/discardIfReverting";
+import { isDryRun } from "../../dryRun/dryRun";
 
 interface ReleaseArgs extends CommonArgs {
   readonly token: string;
@@ -46,8 +47,8 @@ withCommonParams(task("qsc:release", "Releases vested tokens to a beneficiary of
       } else {
         const data = VESTING.encodeFunctionData("release(address)", [await token.getAddress()]);
         const what = `Release at least ${unit.show(due)} from ${to} to ${beneficiary}`;
-        await discardIfReverting(session, () => submit(session, what, { to, data }));
-        amount += (await wallet["released(address)"](token)) - released;
+        await discardIfReverting(session, () => submitFirst(session, what, { to, data }));
+        amount += isDryRun() ? due : (await wallet["released(address)"](token)) - released;
       }
     }
     if (amount === 0n) {
@@ -56,6 +57,7 @@ withCommonParams(task("qsc:release", "Releases vested tokens to a beneficiary of
           `${obstacles.join("; ") || "no wallet holds this token for that account"}.`,
       );
     }
-    for (const line of [`${unit.show(amount)} released`, ...obstacles]) session.say(`  ${line}`);
+    if (!isDryRun()) session.say(`  ${unit.show(amount)} released`);
+    for (const line of obstacles) session.say(`  ${line}`);
     return { amount };
   });

@@ -16,7 +16,7 @@ import { parseUrl } from "../../parseValues";
 import type { Session } from "../../session";
 import { missingApplication } from "../../missingApplication";
 import { TaskError } from "../../taskError";
-import { submit } from "../../transactions/submit";
+import { submit, submitFirst } from "../../transactions/submit";
 
 const FAULTS: Readonly<Record<string, string>> = {
   lot: `--lot: the name must be 1 to ${ATTESTATION_LIMITS.lotBytes} bytes of visible characters.`,
@@ -61,7 +61,7 @@ export async function requireAttestation(reader: EasReader, key: string, uid: st
 /** Registers the schema of a kind of attestation, unless the chain has it. */
 export function register(session: Session, reader: EasReader, kind: AttestationKind): Promise<void> {
   const what = `Register the schema "${kind}" (needed only once per chain)`;
-  return reader.register(kind, (call) => submit(session, what, { ...call, isRepeatable: true }));
+  return reader.register(kind, (call) => submitFirst(session, what, { ...call, isRepeatable: true }));
 }
 
 /** Creates an EAS attestation, registering its schema first if necessary, and returns its UID. */

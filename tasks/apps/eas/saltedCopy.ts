@@ -1,9 +1,9 @@
-import { readFile, rm, writeFile } from "node:fs/promises";
+import { readFile } from "node:fs/promises";
 import { hexlify, randomBytes, sha256 } from "ethers";
 import { SALTED_ENDING, salted, unsalted } from "../../../protocol/apps/eas/saltedFile";
-import { keepOutOfGit } from "../../../sdk/store/gitIgnore";
 import { fileAt } from "../../parseValues";
 import { TaskError } from "../../taskError";
+import { removeTaskFile, writeTaskFile } from "../../fileChanges";
 
 export interface SaltedCopy {
   readonly path: string;
@@ -39,12 +39,10 @@ export async function saveSaltedCopy(original: string, purpose: string): Promise
     return isPending && isIntact ? { path, document: sha256(existing) } : reject();
   }
   const copy = salted(content, hexlify(randomBytes(32)));
-  keepOutOfGit(path);
-  keepOutOfGit(marker);
-  await writeFile(marker, purpose, { mode: 0o600, flush: true }).catch(reject);
-  await writeFile(path, copy, { flag: "wx", mode: 0o600, flush: true }).catch(reject);
+  await writeTaskFile(marker, purpose, { isSecret: true }).catch(reject);
+  await writeTaskFile(path, copy, { isNew: true, isSecret: true }).catch(reject);
   return { path, document: sha256(copy) };
 }
 
 /** Notes that the hash of a file's salted copy is on chain, so that no other attestation uses that copy by accident. */
-export const finishSaltedCopy = (original: string): Promise<void> => rm(markerOf(original), { force: true });
+export const finishSaltedCopy = (original: string): Promise<void> => removeTaskFile(markerOf(original));

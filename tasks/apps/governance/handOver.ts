@@ -13,6 +13,7 @@ import { openSession, type Session } from "../../session";
 import { TaskError } from "../../taskError";
 import { openGovernor, type Governed } from "./proposals";
 import { scheduleOf } from "../../../runtime/chain/scheduleOf";
+import { followedBy } from "../../dryRun/dryRun";
 
 withSafeParam(
   task(
@@ -52,11 +53,11 @@ withSafeParam(
       return open.map(() => "scheduled");
     }
     const outcomes: RoleOutcome["outcome"][] = [];
-    for (const { what, data } of unscheduled.length > 0 ? unscheduled : open) {
-      const { outcome } = await actForRole({ session, args: { ...args, again: true }, deploymentFile }, what, {
-        to,
-        data,
-      });
+    const context = { session, args: { ...args, again: true }, deploymentFile };
+    const steps = unscheduled.length > 0 ? unscheduled : open;
+    for (const [position, { what, data }] of steps.entries()) {
+      const later = steps.slice(position + 1).map((step) => step.what);
+      const { outcome } = await followedBy(later, () => actForRole(context, what, { to, data }));
       outcomes.push(outcome);
     }
     return outcomes;

@@ -9,7 +9,7 @@ import { TaskError } from "../../taskError";
 import { withCommonParams, type CommonArgs } from "../../taskParams";
 import { requireApprovalAlone } from "../../transactions/allowance";
 import { parseDeadline, requireArrived } from "../../transactions/delivery";
-import { submit } from "../../transactions/submit";
+import { submit, submitFirst } from "../../transactions/submit";
 import { TARGET_HELP, onTarget, openBridge, parseItemAmount, sentIn } from "./openBridge";
 import { requireReceiverOn, requireRemoteReceiver } from "../../receivers";
 
@@ -79,7 +79,7 @@ withCommonParams(task("asset:bridge", "Bridges items from the home chain to a re
     if (GameAssets && !(await assets.isApprovedForAll(from, address))) {
       await requireApprovalAlone(session, call);
       const approval = assets.interface.encodeFunctionData("setApprovalForAll", [address, true]);
-      await submit(session, "Approve the lockbox to transfer your items", {
+      await submitFirst(session, "Approve the lockbox to transfer your items", {
         to: GameAssets.address,
         data: approval,
         isRepeatable: true,

@@ -13,6 +13,7 @@ import { submitPaid } from "../../transactions/allowance";
 import { submit } from "../../transactions/submit";
 import { openNames } from "./openNames";
 import { receiverOf } from "../../receivers";
+import { followedBy } from "../../dryRun/dryRun";
 
 interface RegisterArgs extends CommonArgs {
   readonly name: string;
@@ -58,7 +59,9 @@ async function register(session: Session, args: RegisterArgs): Promise<string> {
   const commitment = nameCommitment(label, holder, secret);
   const data = names.interface.encodeFunctionData("commit", [commitment]);
   const isResumed = session.record.isReplaying;
-  await submit(session, `Commit to ${name} without revealing it`, { to, data });
+  await followedBy([`Register ${name} for ${holder}, for ${showCOS(price)}`], () =>
+    submit(session, `Commit to ${name} without revealing it`, { to, data }),
+  );
   const committedAt = await names.committedAt(commitment);
   const expiresAt = committedAt + (await names.MAX_COMMITMENT_SECONDS());
   const isLost = (await session.time()) > expiresAt || (await isTaken());

@@ -10,6 +10,7 @@ import { requireFunds, submit } from "../../transactions/submit";
 import { setFirstPrice } from "./firstPrice";
 import { SLIPPAGE_HELP, openRouter, parseSlippage, withRemedy } from "./openRouter";
 import { discardIfReverting } from "../../transactions/discardIfReverting";
+import { followedBy } from "../../dryRun/dryRun";
 
 type PoolArgs = CommonArgs & Readonly<Record<"token" | "amount" | "cos" | "slippage", string>>;
 
@@ -38,7 +39,8 @@ withCommonParams(
     if (isNative) await requireFunds(session, [{ to: router.address, data: "0x", value: amount }]);
     const setPrice = () =>
       setFirstPrice({ ...exchange, session, slippage }, { currency: token, amount }, { currency: cos, amount: inCos });
-    await discardIfReverting(session, setPrice).catch(withRemedy);
+    const later = ["Finish correcting the pool's price", "Approve the router if necessary, and add the deposit"];
+    await followedBy(later, () => discardIfReverting(session, setPrice)).catch(withRemedy);
     await allow(cos, inCos);
     await allow(token, amount);
     const rest = [

@@ -6,6 +6,7 @@ import { openSession } from "../../session";
 import { withCommonParams, type CommonArgs } from "../../taskParams";
 import { continueFromChain, submit } from "../../transactions/submit";
 import { openWorld } from "./openWorld";
+import { followedBy } from "../../dryRun/dryRun";
 
 withCommonParams(
   task("world:collect", "Forwards the world's income to stakers and the treasury. Anyone can run this"),
@@ -23,7 +24,9 @@ withCommonParams(
     const income = token.address === cos ? (await (await openCOS(session)).cos.balanceOf(to)) - 1n : 0n;
     if (income > 0n) {
       const data = world.interface.encodeFunctionData("creditRevenue");
-      await submit(session, `Credit ${token.show(income)} as the revenue of the world's game`, { to, data });
+      await followedBy(["Pay the developer's share to the treasury"], () =>
+        submit(session, `Credit ${token.show(income)} as the revenue of the world's game`, { to, data }),
+      );
     }
     const share = await splitter.owed(to, token.address);
     const data = world.interface.encodeFunctionData("payTreasury", [token.address]);

@@ -1,4 +1,3 @@
-import { writeFile } from "node:fs/promises";
 import { dirname, join } from "node:path";
 import * as v from "valibot";
 import * as z from "zod";
@@ -9,6 +8,7 @@ import { decodeText } from "../../../protocol/input/decodeText";
 import { DocumentError, describeProblem, parseDocument } from "../../../protocol/input/document";
 import { TaskError } from "../../taskError";
 import { readBytes } from "./openWorld";
+import { writeTaskFile } from "../../fileChanges";
 
 /** The parts of a valibot schema that lead to the schemas inside it. */
 interface Nested {
@@ -67,7 +67,7 @@ export async function prepareScene(path: string): Promise<FileId & { readonly pa
   const file = fileIdOf(bytes);
   if (bytes.equals(original)) return { ...file, path };
   const copy = join(dirname(path), `${file.cid}.json`);
-  await writeFile(copy, bytes).catch(() => {
+  await writeTaskFile(copy, bytes).catch(() => {
     throw new TaskError(
       `Cannot write ${copy}, a copy of the scene in UTF-8. Move ${path} to a folder that is writable.`,
     );

@@ -13,6 +13,7 @@ import type * as nodePeerModule from "../../../relayer/layer2/peers/nodePeer";
 import type * as ledgerCryptoModule from "../../../relayer/layer2/signatures/ledgerCrypto";
 import type * as kzgThreadsModule from "../../../relayer/layer2/kzg/kzgThreads";
 import type * as systemClockModule from "../../../runtime/systemClock";
+import { isDryRun } from "../../dryRun/dryRun";
 
 /** CLI parameters that select the RPC URLs and the rollup node from which a task reads chain data. */
 export interface ChainDataArgs {
@@ -52,8 +53,9 @@ export async function withChainData<Result>(
   const deploymentFile = await loadDeploymentFile(session);
   // On a live chain, use a file so that the salt of a proof commitment survives a crash. A local chain is temporary.
   const folder = join(session.hre.config.paths.root, ".data", "challenges");
-  if (live) createIgnoredFolder(folder);
-  const store = await Stores.open({ sqlite: live ? join(folder, `${chainId}-${rollup}.sqlite`) : ":memory:" });
+  const isKept = live && !isDryRun();
+  if (isKept) createIgnoredFolder(folder);
+  const store = await Stores.open({ sqlite: isKept ? join(folder, `${chainId}-${rollup}.sqlite`) : ":memory:" });
   const blobProver = new KzgThreads(1);
   try {
     return await use({

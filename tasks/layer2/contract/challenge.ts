@@ -7,12 +7,13 @@ import { openRollup } from "../layer2";
 import { TaskError } from "../../taskError";
 import { withExplainedErrors, openSession, type Session } from "../../session";
 import { withCommonParams, type CommonArgs } from "../../taskParams";
-import { continueFromChain, submit } from "../../transactions/submit";
+import { continueFromChain, submitFirst } from "../../transactions/submit";
 import { RPC_URLS_HELP, NODE_HELP, withChainData, type ChainDataArgs } from "./chainData";
 import type { Reexecuted } from "./reexecution";
 import type * as reexecutionModule from "./reexecution";
 import type * as signerTxManagerModule from "./signerTxManager";
 import { receiverOf } from "../../receivers";
+import { currentDryRun, isDryRun } from "../../dryRun/dryRun";
 
 /**
  * Loads a module lazily, when the task runs. It uses `require` because `import()` cannot load TypeScript inside a
@@ -53,12 +54,14 @@ withCommonParams(
   .setAction(async (args: ChallengeArgs, hre): Promise<Challenged> => {
     const session = await openSession(hre, args);
     const contracts = await openRollup(session);
-    if (args.dryRun !== true) await continueFromChain(session);
+    await continueFromChain(session);
     const range = await openRange(session, contracts, args.batch);
-    const prover = args.dryRun === true ? undefined : (await session.signer()).address;
+    // A dry run needs no account.
+    const account = (await (isDryRun() ? session.signerAtHand() : session.signer()))?.address;
+    const prover = isDryRun() ? undefined : account;
     const payout =
-      args.to === undefined ? (prover ?? "") : await receiverOf(session, "to", args.to, { payment: "native" });
-    if (prover !== undefined) await withdrawEarlier(session, contracts, prover, payout);
+      args.to === undefined ? (account ?? "") : await receiverOf(session, "to", args.to, { payment: "native" });
+    if (account !== undefined) await withdrawEarlier(session, contracts, account, payout);
     if (range === undefined) return { validUpTo: undefined, found: undefined, isProven: false, reward: 0n };
 
     session.say(`Re-executing layer 2 up to batch ${range.upTo ?? range.latest} from layer 1 data`);
@@ -115,7 +118,7 @@ async function withdrawEarlier(
   if (owed === 0n) return;
   const data = rollup.interface.encodeFunctionData("withdraw", [ZeroAddress, payout]);
   const what = `Withdraw ${formatEther(owed)} BNB of rewards from earlier fraud proofs to ${payout}`;
-  await submit(session, what, { to: await rollup.getAddress(), data });
+  await submitFirst(session, what, { to: await rollup.getAddress(), data });
 }
 
 async function reexecute(
@@ -145,6 +148,7 @@ function say({ say: tell, network }: Session, reexecuted: Reexecuted, sends: boo
     return tell(`Batch ${number} has been removed, because someone else proved it invalid first`);
   }
   if (!sends) {
+    currentDryRun()?.laterSteps.push("Commit to the fraud proof", "Submit the fraud proof", "Withdraw the reward");
     tell(
       `Nothing was sent. Run this command on ${network} without --dry-run to submit the fraud proof and earn ` +
         "half of the poster's bond.",

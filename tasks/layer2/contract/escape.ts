@@ -49,7 +49,7 @@ withCommonParams(
     }
     const named = args.account === undefined ? undefined : await session.account("account", args.account);
     const owner = args.all === true ? undefined : (named ?? (await session.signer()).address);
-    if (args.dryRun !== true) await continueFromChain(session);
+    await continueFromChain(session);
     await requireEnd(session, contracts);
     const { Reexecution } = require("./reexecution") as typeof reexecutionModule;
     const { end, payLeaves, refund } = require("./escapePayments") as typeof escapePaymentsModule;
@@ -73,11 +73,10 @@ withCommonParams(
       }
       const { replica } = reexecution;
       if (replica === undefined) throw new TypeError("The re-execution produced no layer 2 state");
-      const sends = args.dryRun !== true;
       runOf(hre).resume = "You can run this command again later. It skips everything that has been paid.";
-      if (sends) await end(session, contracts, replica);
       const failures: string[] = [];
-      const scene = { session, contracts, replica, owner, sends, failures };
+      const scene = { session, contracts, replica, owner, failures };
+      await end(scene);
       const leaves = await payLeaves(scene);
       const { queue, queueLength } = await contracts.rollup.head();
       const waiting = await deps.store.rollup.entries(deps.rollup, queue, queueLength);

@@ -9,7 +9,8 @@ import { earningsOf } from "../earnings";
 import { formatterOf } from "../../currency";
 import { TaskError } from "../../taskError";
 import type { Session } from "../../session";
-import { submitUnlessReverting } from "../../transactions/submit";
+import { previewCall, submitUnlessReverting, unlessReverting, type Call } from "../../transactions/submit";
+import { currentDryRun } from "../../dryRun/dryRun";
 
 /** A vault call that pays out a state leaf or an L1 queue entry: its description and its calldata. */
 interface Payment {
@@ -25,17 +26,28 @@ interface Scene {
   readonly replica: Replica;
   /** The owner whose funds are paid out, or undefined to pay out everyone's. */
   readonly owner: string | undefined;
-  /** If false, the payments are only printed. */
-  readonly sends: boolean;
   /** Collects a sentence for each payment whose funds stayed in the vault, in whole or in part. */
   readonly failures: string[];
+}
+
+/** Anyone can send these calls, so a dry run needs neither an account nor funds. */
+async function send({ session, owner }: Scene, what: string, call: Call): ReturnType<typeof submitUnlessReverting> {
+  const dryRun = currentDryRun();
+  if (dryRun === undefined) return submitUnlessReverting(session, what, call);
+  const from = session.from ?? (await session.signerAtHand())?.address ?? owner ?? ZeroAddress;
+  return unlessReverting(async () => {
+    await previewCall(session, dryRun, { what, call }, from);
+    return {};
+  });
 }
 
 /**
  * Freezes the rollup at its last final batch, unless it is already frozen. Throws if the frozen batch differs from the
  * replica's last final batch.
  */
-export async function end(session: Session, { rollup }: RollupContracts, replica: Replica): Promise<void> {
+export async function end(scene: Scene): Promise<void> {
+  const { contracts, replica } = scene;
+  const { rollup } = contracts;
   const [last, next] = replica.batches;
   if (last === undefined) {
     throw new TypeError("internal error: the replica has no batches, but it must always hold the last final batch");
@@ -46,9 +58,14 @@ export async function end(session: Session, { rollup }: RollupContracts, replica
     const batches = [abiBatch(last.batch), abiBatch(next?.batch ?? ignored)];
     const data = rollup.interface.encodeFunctionData("freeze", batches as never);
     const what = `Permanently freeze layer 2 at batch ${last.batch.number}, the last final batch`;
-    const result = await submitUnlessReverting(session, what, { to: await rollup.getAddress(), data });
+    const result = await send(scene, what, { to: await rollup.getAddress(), data });
     // Anyone can freeze the rollup first, and then a revert is no failure.
     if ("revert" in result && !(await rollup.head()).frozen) throw new TaskError(result.revert);
+    const dryRun = currentDryRun();
+    if (dryRun !== undefined) {
+      dryRun.hasPrerequisite = true;
+      return;
+    }
   }
   const { number } = await rollup.head();
   if (number !== last.batch.number || (await rollup.batchHashOf(number)) !== last.hash) {
@@ -74,22 +91,19 @@ export async function payLeaves(scene: Scene): Promise<readonly number[]> {
 }
 
 /**
- * Sends or prints a payment. Returns false if it reverted.
+ * Sends a payment. Returns false if it reverted.
  *
  * @param isPaid Reads whether the payment has been made. Anyone can make it first, and then a revert is no failure.
  */
 async function pay(scene: Scene, { what, ...call }: Payment, isPaid: () => Promise<boolean>): Promise<boolean> {
-  const { session, contracts, sends, failures } = scene;
-  if (!sends) {
-    session.say(what);
-    return true;
-  }
+  const { contracts, failures } = scene;
   const to = await contracts.vault.getAddress();
-  const result = await submitUnlessReverting(session, what, { ...call, to });
+  const result = await send(scene, what, { ...call, to });
   if ("revert" in result) {
     if (!(await isPaid())) failures.push(`${what}: ${result.revert}`);
     return false;
   }
+  if (result.receipt === undefined) return true;
   for (const reason of withheldIn(scene, result.receipt, to, call.data)) failures.push(`${what}: ${reason}`);
   return true;
 }

@@ -1,4 +1,3 @@
-import { writeFile } from "node:fs/promises";
 import { task } from "hardhat/config";
 import type { LeafEvidence } from "../../../sdk/layer2/sequencerApi";
 import { parseLeaf, readLayer2, withSequencer } from "../layer2";
@@ -7,6 +6,8 @@ import { onLayer2 } from "../onLayer2";
 import { TaskError } from "../../taskError";
 import { openSession } from "../../session";
 import { withCommonParams } from "../../taskParams";
+import { writeTaskFile } from "../../fileChanges";
+import { isDryRun } from "../../dryRun/dryRun";
 
 interface ExitProofArgs extends SequencerArgs {
   readonly leaf: string;
@@ -63,8 +64,8 @@ withSequencer(
     }
     if (args.out !== undefined) {
       const text = JSON.stringify(evidence, (_, value: unknown) => (typeof value === "bigint" ? `${value}` : value), 2);
-      await writeFile(args.out, `${text}\n`);
-      session.say(`  written to ${args.out}`);
+      await writeTaskFile(args.out, `${text}\n`);
+      if (!isDryRun()) session.say(`  written to ${args.out}`);
     }
     return evidence;
   });

@@ -7,11 +7,12 @@ import { openDeployment } from "../../openDeployment";
 import { withExplainedErrors, openSession, type Session } from "../../session";
 import { TaskError } from "../../taskError";
 import { withCommonParams, type CommonArgs } from "../../taskParams";
-import { continueFromChain, rehearse, submit } from "../../transactions/submit";
+import { continueFromChain, rehearse, submit, submitFirst } from "../../transactions/submit";
 import { STATUS, openRegistry } from "../registry";
 import { LaneHistory } from "./laneHistory";
 import { proofsOf } from "./proofs";
 import { readStatements, type EvidenceArgs } from "./statements";
+import { currentDryRun } from "../../dryRun/dryRun";
 
 withCommonParams(
   task("validator:slash", "Slashes every validator whose key signed an invalid statement or two conflicting ones"),
@@ -70,6 +71,10 @@ async function slashAll(session: Session, args: EvidenceArgs): Promise<void> {
     );
     if (canPause) await pauseLanes(session);
   }
+  const dryRun = currentDryRun();
+  if (dryRun !== undefined && dryRun.transactions.length > 0) {
+    dryRun.addAction("pause all lanes if a third of the set is then slashed");
+  }
   // Report a failed pause last, so that it cannot prevent any signer from being slashed.
   if (await registry.pauseDue()) await pauseLanes(session);
   if (spared.length > 0) throw new TaskError(`Some signers were not slashed: ${spared.join("; ")}`);
@@ -96,7 +101,7 @@ async function slash(
       reasons.set(name, `${name}: ${error.message}`);
       continue;
     }
-    await submit(session, `Slash ${operator} with ${name}: it permanently loses its collateral`, call);
+    await submitFirst(session, `Slash ${operator} with ${name}: it permanently loses its collateral`, call);
     return undefined;
   }
   return (

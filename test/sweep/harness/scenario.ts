@@ -18,8 +18,11 @@ export interface Scenario {
 
 /** A command that is ready to run. The sweep itself restores and compares the chain, the folder and the records. */
 export interface Job extends JobHooks {
-  /** Runs the command from scratch, and rejects if it fails. Its chain is that of `runtimeOf(program)`. */
-  run(program: Program): Promise<unknown>;
+  /**
+   * Runs the command from scratch, and rejects if it fails. Its chain is that of `runtimeOf(program)`.
+   * @param flags Further arguments for a task.
+   */
+  run(program: Program, flags?: object): Promise<unknown>;
 }
 
 /** For a command that has effects elsewhere, such as on a sequencer. */
@@ -80,7 +83,7 @@ export function taskScenarios<Fixture extends { readonly deployment: Deployment 
       const taskArgs = { deployment: file, quiet: true, ...chosen };
       return {
         ...hooks,
-        run: (program) => runtimeOf(program, signing).run(command, taskArgs),
+        run: (program, flags) => runtimeOf(program, signing).run(command, { ...taskArgs, ...flags }),
         close: () => kept.disposeAsync(),
       };
     },

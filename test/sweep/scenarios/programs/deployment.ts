@@ -28,7 +28,7 @@ export const DEPLOYMENT: Scenario = {
     Object.assign(process.env, settings);
     const args = { deployment: join(folder, "deployment.json"), from: "17", noCompile: true, quiet: true };
     return {
-      run: (program) => runtimeOf(program).run("deploy", args),
+      run: (program, flags) => runtimeOf(program).run("deploy", { ...args, ...flags }),
       normalizeFile: withoutTransactions,
       async close() {
         for (const key of Object.keys(settings)) delete process.env[key];
