@@ -16,6 +16,10 @@ export class DryRun {
   symbol = "";
   /** True once there is a step that later ones may need, so that their simulations can fail for lack of it. */
   hasPrerequisite = false;
+  /** The storage that the approvals so far would have written, by token. */
+  readonly overrides: Record<string, { readonly stateDiff: Readonly<Record<string, string>> }> = {};
+  /** The gas that the next transaction would use beyond its simulation, such as for a permit. */
+  extraGas = 0n;
   /** True once the task has reached a step without whose outcome it cannot go on. */
   isStopped = false;
 

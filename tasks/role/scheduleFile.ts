@@ -8,6 +8,7 @@ import { unlessMissing } from "../../runtime/files/unlessMissing";
 import { requireKnownJson } from "../../runtime/version";
 import { nodeFileSystem, replaceFile } from "../../sdk/store/fileSystem";
 import type { Session } from "../session";
+import { changeFiles } from "../fileChanges";
 
 export interface ScheduledCall {
   readonly caller: string;
@@ -67,7 +68,9 @@ export async function saveSchedule(session: Session, deploymentFile: DeploymentF
   try {
     // An unreadable file is not replaced, because it may list calls whose logs the RPC provider has pruned.
     await readSchedule(path);
-    await replaceFile(nodeFileSystem, path, text, { temporary: `${session.deploymentPath}.${process.pid}.scheduled` });
+    await changeFiles(`update ${path}`, () =>
+      replaceFile(nodeFileSystem, path, text, { temporary: `${session.deploymentPath}.${process.pid}.scheduled` }),
+    );
   } catch (error) {
     session.say(`The next run cannot build on this one, because ${path} was not written: ${describeError(error)}`);
   }

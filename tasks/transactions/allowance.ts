@@ -7,6 +7,8 @@ import { signPermit } from "./permit";
 import { TaskError } from "../taskError";
 import type { Session } from "../session";
 import { rehearse, requireFunds, submit, submitFirst, type Call } from "./submit";
+import { assumeAllowance } from "../dryRun/assumedAllowance";
+import { currentDryRun } from "../dryRun/dryRun";
 
 /** A payment, in BNB or an ERC-20 token, that a contract collects from the sender. */
 export interface Payment {
@@ -74,6 +76,8 @@ async function approve(session: Session, { token, amount, show, payee, name }: P
   const erc20 = await connect("QSC", token, session.provider, session.artifacts);
   const data = erc20.interface.encodeFunctionData("approve", [payee, amount]);
   await submitFirst(session, `Approve ${name} to spend ${show(amount)}`, { to: token, data, isRepeatable: true });
+  const dryRun = currentDryRun();
+  if (dryRun !== undefined) await assumeAllowance(session, dryRun, { token, payee, amount });
 }
 
 /** Throws if the call would fail even after an approval, so that no gas is wasted on approving. */

@@ -4,9 +4,12 @@ import type { Permit } from "../../sdk/chain/preparedCall";
 import type { Session } from "../session";
 import { lostEndpoint } from "../../sdk/chain/rpcErrors";
 import { currentDryRun } from "../dryRun/dryRun";
+import { assumeAllowance } from "../dryRun/assumedAllowance";
 
 /** How long a permit stays valid. This gives the user time to confirm the transaction that includes it. */
 const PERMIT_SECONDS = 3_600n;
+/** The gas that a valid permit adds to a call, mostly for storing its nonce and the allowance. */
+const PERMIT_GAS = 40_000n;
 /** Common EIP-712 domain versions. Most tokens do not expose theirs. */
 const VERSIONS = ["1", "2"];
 const TYPES = {
@@ -42,6 +45,8 @@ export async function signPermit(
     if (dryRun !== undefined) {
       dryRun.addAction(`sign a permit for ${spender}, which replaces the empty signature in the next transaction`);
       dryRun.hasPrerequisite = true;
+      dryRun.extraGas = PERMIT_GAS;
+      await assumeAllowance(session, dryRun, { token, payee: spender, amount: value });
       return { deadline, v: 0, r: ZeroHash, s: ZeroHash };
     }
     const permit = { owner, spender, value, nonce, deadline };

@@ -15,6 +15,7 @@ import { isEmergencyCall } from "../safetyCalls";
 import { EVM_FAILURE } from "../../protocol/evmFailure";
 import { currentDryRun, isDryRun, type DryRun } from "../dryRun/dryRun";
 import { mentionUnfinished } from "../dryRun/unfinishedCommands";
+import { gasWithAllowances } from "../dryRun/assumedAllowance";
 
 export interface Call {
   readonly to: string;
@@ -105,18 +106,24 @@ export async function previewCall(session: Session, dryRun: DryRun, planned: Pla
   const { what, call } = planned;
   const { to, data, value = 0n } = call;
   await session.requireServed(call);
-  const price = async (): Promise<{ readonly gas: bigint; readonly cost: bigint }> => {
+  const estimate = async (): Promise<bigint> => {
     await rehearse(session, from, call);
     const estimating = session.provider.estimateGas({ from, ...requestOf(call) });
     // A call has an explicit limit if its estimate is unreliable.
-    const gas = await estimating.catch((error: unknown) => call.gasLimit ?? Promise.reject(error));
-    return { gas, cost: gas * priceOf(await feesToOffer(session)) };
+    return estimating.catch((error: unknown) => call.gasLimit ?? Promise.reject(error));
   };
-  const outcome = await withExplainedErrors(session, price).catch((error: unknown) => {
+  const simulated = await withExplainedErrors(session, estimate).catch((error: unknown) => {
     if (!dryRun.hasPrerequisite || !isRevert(error instanceof TaskError ? error.cause : error)) throw error;
-    return { notSimulated: "it reverts before the earlier steps have happened" };
+    return withExplainedErrors(session, () => gasWithAllowances(session, dryRun, { from, to, data, value }));
   });
-  dryRun.addTransaction({ description: what, layer: 1, from, to, value, data, ...outcome });
+  const transaction = { description: what, layer: 1, from, to, value, data } as const;
+  if (simulated === undefined) {
+    return dryRun.addTransaction({ ...transaction, notSimulated: "it reverts before the earlier steps have happened" });
+  }
+  const gas = simulated + dryRun.extraGas;
+  dryRun.extraGas = 0n;
+  const fees = await withExplainedErrors(session, () => feesToOffer(session));
+  dryRun.addTransaction({ ...transaction, gas, cost: gas * priceOf(fees) });
 }
 
 /**

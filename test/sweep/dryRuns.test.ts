@@ -30,6 +30,11 @@ async function runDry(job: Job, chain: Chain): Promise<{ readonly result: DryRun
   return { result: result as DryRunResult, writes: run.writes };
 }
 
+async function gasUsedSince(block: number): Promise<bigint> {
+  const next = await hre.ethers.provider.getBlock(block + 1);
+  return next === null ? 0n : next.gasUsed + (await gasUsedSince(block + 1));
+}
+
 describe("A task with --dry-run", () => {
   let cleanup: AsyncDisposableStack;
   beforeEach(() => {
@@ -91,12 +96,18 @@ describe("A task with --dry-run", () => {
       const { transactions, actions, laterSteps } = result;
       expect(transactions.length + actions.length, "reported steps").to.be.above(0);
 
+      const block = await hre.ethers.provider.getBlockNumber();
       const real = new Interrupter(job, chain);
       expect(await real.run()).to.equal(undefined);
       const mined = await chain.transactions();
       const onLayer1 = transactions.filter(({ layer }) => layer === 1);
       const calls = onLayer1.map(({ from, to, data }) => `${from} calls ${data.slice(0, 10)} of ${to}`.toLowerCase());
       expect(mined.slice(0, calls.length).map((step) => step.split(" with ")[0])).to.deep.equal(calls);
+      if (scenario.command === "cos:pledge") expect(result.isCostComplete, "a payment is priced").to.equal(true);
+      if (result.isCostComplete) {
+        const used = Number(await gasUsedSince(block));
+        expect(Number(result.gas), "estimated gas").to.be.within(0.85 * used, 2 * used);
+      }
       const sent = real.requests.filter(({ name, kind }) => kind === "broadcast" || name.startsWith("POST ")).length;
       if (laterSteps.length === 0) expect(sent, "steps of the real run").to.equal(transactions.length);
       else if (!laterSteps.every((step) => step.includes(", if "))) expect(sent).to.be.above(transactions.length);

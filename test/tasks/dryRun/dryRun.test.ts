@@ -45,7 +45,7 @@ describe("A dry run", () => {
 
   it("fails with the decoded reason if a call would revert", async () => {
     const call = await overdraft();
-    expect(await errorMessageOf(dry((session) => submit(session, "pay", call)))).to.contain("ERC20InsufficientBalance");
+    expect(await errorMessageOf(dry((session) => submit(session, "pay", call)))).to.contain("insufficient balance");
   });
 
   it("marks a call as not simulated if it reverts before the step that prepares it", async () => {

@@ -13,7 +13,13 @@ const CHANGES_FILE =
   /(?<![.\w])((writeFile|appendFile|copyFile|cp|mkdir|mkdtemp|rm|rmdir|unlink|rename|truncate|chmod|symlink)(Sync)?|createWriteStream|replaceFile|writePrivateFile|createFolder|createIgnoredFolder|keepOutOfGit|with(Deployment|Trial)Lock)\(|\)\.save\(/;
 
 /** The modules that change files, each of which checks for a dry run itself. */
-const WRITERS = ["deployment/deployTrial.ts", "fileChanges.ts", "game/secrets.ts", "layer2/contract/chainData.ts"];
+const WRITERS = [
+  "deployment/deployTrial.ts",
+  "fileChanges.ts",
+  "game/secrets.ts",
+  "layer2/contract/chainData.ts",
+  "role/scheduleFile.ts",
+];
 
 describe("The tasks' changes of files", () => {
   it("are all made by modules that check for a dry run", () => {
