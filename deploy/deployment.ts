@@ -9,6 +9,7 @@ import { ADMIN_ROLE, CONTRACT_ROLES, ROLES } from "./roles/roles";
 import { createContracts } from "./createContracts";
 import { tokenPlanSetup } from "./tokenPlan";
 import { Run, deployerOf, type DeploymentOptions } from "./deploymentRun";
+import type { ContractName } from "./contracts";
 
 export interface Deployment extends DeployedContracts {
   readonly parameters: DeploymentParameters;
@@ -56,6 +57,11 @@ export function setupStepsOf({ games, lanes }: DeploymentParameters): readonly s
     ...(hasFees(lane) ? [`fees of lane ${lane.chainId}`] : []),
   ]);
   return [...samples, "roles", ...laneSteps, "hand over"];
+}
+
+/** Returns false if the step "roles" has nothing to send for these contracts, as on a remote chain without applications. */
+export function needsContractRoles({ registry }: DeploymentParameters, contracts: readonly ContractName[]): boolean {
+  return registry !== undefined || CONTRACT_ROLES.some(({ functions }) => contracts.some((name) => name in functions));
 }
 
 function hasFees({ fees = NO_FEES }: LaneParameters): boolean {

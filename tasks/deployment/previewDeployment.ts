@@ -1,4 +1,4 @@
-import { deploy, setupStepsOf } from "../../deploy/deployment";
+import { deploy, needsContractRoles, setupStepsOf } from "../../deploy/deployment";
 import { fileDeploymentStore, memoryDeploymentStore } from "../../deploy/deploymentFile/deploymentFile";
 import type { DeploymentParameters } from "../../deploy/parameters";
 import { checkExposure } from "../../deploy/parameters/exposure";
@@ -46,6 +46,7 @@ export async function previewDeployment(session: Session, dryRun: DryRun, reques
   }
   if (!isCreation) await previewCall(session, dryRun, { what: next.step, call: next.call }, deployer);
   addCreations(dryRun, plan, deployer);
+  if (!needsContractRoles(parameters, [...plan.missing, ...plan.present])) done.add("roles");
   dryRun.laterSteps.push(...setupStepsOf(parameters).filter((step) => step !== next.step && !done.has(step)));
   const rest = dryRun.transactions.reduce((left, { gas = 0n }) => left - gas, plan.expectedGas);
   if (dryRun.laterSteps.length > 0 && rest > 0n) dryRun.laterEstimate = { gas: rest, cost: rest * plan.gasPrice };
@@ -62,7 +63,7 @@ async function findNextStep(
   { artifacts, provider, deploymentPath }: Session,
   dryRun: DryRun,
   { deployer, parameters }: PreviewRequest,
-): Promise<{ readonly done: ReadonlySet<string>; readonly next: NextStep | undefined }> {
+): Promise<{ readonly done: Set<string>; readonly next: NextStep | undefined }> {
   const deploymentStore = memoryDeploymentStore();
   const saved = await fileDeploymentStore(deploymentPath).load();
   if (saved !== undefined) await deploymentStore.save(saved);

@@ -35,7 +35,7 @@ describe("layer2:challenge", () => {
     const nonce = await prover!.getNonce();
     const nothing = { validUpTo: 2n, found: undefined, isProven: false, reward: 0n };
     expect(await challenge(file)).to.deep.equal(nothing);
-    expect(await challenge(file, { batch: "2", dryRun: true })).to.deep.equal(nothing);
+    expect(await challenge(file, { batch: "2", dryRun: true })).to.deep.include({ ...nothing, laterSteps: [] });
     expect(await prover!.getNonce()).to.equal(nonce);
     expect((await rollup.head()).number).to.equal(2n);
   });
@@ -70,7 +70,8 @@ describe("layer2:challenge", () => {
     const block = await ethers.provider.getBlockNumber();
     const expected = { number: 3n, hash: lie.hash, segment: 0 };
     const told = await challenge(file, { dryRun: true, from: ethers.ZeroAddress });
-    expect(told).to.deep.equal({ validUpTo: 2n, found: expected, isProven: false, reward: 0n });
+    expect(told).to.deep.include({ validUpTo: 2n, found: expected, isProven: false, reward: 0n, dryRun: true });
+    expect(told).to.have.property("laterSteps").with.length(3);
     // Below it nothing is false.
     expect(await challenge(file, { batch: "2" })).to.include({ validUpTo: 2n, found: undefined });
     expect(await ethers.provider.getBlockNumber()).to.equal(block);

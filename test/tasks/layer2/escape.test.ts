@@ -217,7 +217,8 @@ describe("layer2:escape", () => {
     const { file, rollup, user } = await loadFixture(dead);
     const block = await ethers.provider.getBlockNumber();
     const { lines, ...found } = await recordingSay(() => escape(file, { account: user, dryRun: true, quiet: false }));
-    expect(found).to.deep.equal({ leaves: [2, 6, 7], entries: [6n] });
+    expect(found).to.deep.include({ leaves: [2, 6, 7], entries: [6n], dryRun: true });
+    expect(found).to.have.property("transactions").with.length(5);
     expect(lines.join("\n"))
       .to.contain(`Leaf 2: pay `)
       .and.contain(`BNB to ${user}`)
