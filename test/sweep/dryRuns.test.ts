@@ -12,6 +12,7 @@ import { useStateFolder } from "./harness/sweep";
 import { SCENARIOS } from "./scenarios/all";
 import { DEPLOYMENT } from "./scenarios/programs/deployment";
 
+const IS_DEEP = scaled(0, 1) === 1;
 /** A short run tries the first scenario of these commands. */
 const SAMPLE: readonly string[] = ["cos:pledge", "fund", "layer2:transfer", "market:list", "role:call"];
 
@@ -58,34 +59,36 @@ describe("A task with --dry-run", () => {
     return { job, chain, state };
   }
 
-  it("lists the steps that are left of an interrupted deployment", async () => {
-    const { job, chain, state } = await prepare(DEPLOYMENT);
-    const stepsOf = ({ transactions, laterSteps }: DryRunResult): readonly string[] => [
-      ...transactions.map(({ description }) => description),
-      ...laterSteps,
-    ];
-    const { result: whole } = await runDry(job, chain);
-    const creations = whole.transactions.length;
-    await new Interrupter(job, chain, {
-      name: "eth_sendRawTransaction",
-      occurrence: creations + 1,
-      fault: "stop",
-      moment: "after",
-    }).run();
+  if (IS_DEEP) {
+    it("lists the steps that are left of an interrupted deployment", async () => {
+      const { job, chain, state } = await prepare(DEPLOYMENT);
+      const stepsOf = ({ transactions, laterSteps }: DryRunResult): readonly string[] => [
+        ...transactions.map(({ description }) => description),
+        ...laterSteps,
+      ];
+      const { result: whole } = await runDry(job, chain);
+      const creations = whole.transactions.length;
+      await new Interrupter(job, chain, {
+        name: "eth_sendRawTransaction",
+        occurrence: creations + 1,
+        fault: "stop",
+        moment: "after",
+      }).run();
 
-    const before = await state();
-    const { result: rest } = await runDry(job, chain);
-    expect(await state()).to.deep.equal(before);
-    expect(stepsOf(rest)).to.deep.equal(stepsOf(whole).slice(creations + 1));
-    expect(rest.unfinished).to.have.length(1);
-    expect(rest.cost).to.be.within(1n, whole.cost);
+      const before = await state();
+      const { result: rest } = await runDry(job, chain);
+      expect(await state()).to.deep.equal(before);
+      expect(stepsOf(rest)).to.deep.equal(stepsOf(whole).slice(creations + 1));
+      expect(rest.unfinished).to.have.length(1);
+      expect(rest.cost).to.be.within(1n, whole.cost);
 
-    expect(await new Interrupter(job, chain).run()).to.equal(undefined);
-    expect(await chain.transactions()).to.have.length(stepsOf(whole).length);
-    expect(stepsOf((await runDry(job, chain)).result)).to.deep.equal([]);
-  });
+      expect(await new Interrupter(job, chain).run()).to.equal(undefined);
+      expect(await chain.transactions()).to.have.length(stepsOf(whole).length);
+      expect(stepsOf((await runDry(job, chain)).result)).to.deep.equal([]);
+    });
+  }
 
-  for (const scenario of scaled(0, 1) === 0 ? SAMPLED : TASKS) {
+  for (const scenario of IS_DEEP ? TASKS : SAMPLED) {
     it(`changes nothing, and predicts the steps of the real run: ${titleOf(scenario)}`, async () => {
       const { job, chain, state } = await prepare(scenario);
       const before = await state();
