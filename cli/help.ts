@@ -12,6 +12,7 @@ export const JOBS: Readonly<Record<string, readonly Entry[]>> = {
   ],
   "Deploy and audit": [
     ["deploy", "Deploy the contracts, or resume a deployment"],
+    ["status", "Summarize a deployment"],
     ["verify verify:*", "Check the state, and publish the sources"],
     ["roles role:* council:*", "Show and use the administrative roles"],
     ["fund", "Fund the accounts of a relayer or a site"],

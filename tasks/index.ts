@@ -3,6 +3,7 @@ import { APP_TASKS } from "./applications";
 
 const CORE_MODULES = [
   "deploy",
+  "status/status",
   "verify/verifyAll",
   "verify/verifyToken",
   "verify/verifyGame",

@@ -8,6 +8,27 @@ import type { LogArgs } from "../taskParams";
 import { formatInboundLimit } from "./inbound";
 import type { Bridge, BridgedToken } from "./openBridge";
 
+/** An inbound limit: `capacity` base units per `window` seconds. */
+interface Limit {
+  readonly capacity: bigint;
+  readonly window: bigint;
+}
+
+/** A token's or lockbox's link to its counterpart on another chain. */
+export interface TokenLink {
+  readonly chainId: bigint;
+  readonly counterpart: string;
+  readonly limit: Limit;
+  /** A scheduled limit, with the Unix time from which it applies. */
+  readonly next: (Limit & { readonly from: bigint }) | undefined;
+}
+
+export interface TokenLinks {
+  readonly links: readonly TokenLink[];
+  /** False if links may be missing, because the RPC endpoint does not serve all logs. */
+  readonly areLinksComplete: boolean;
+}
+
 /** Finds all events of one kind of a token or lockbox. `subject` tells a waiting user what is being searched for. */
 export async function searchBridgeLogs(
   session: Session,
@@ -28,10 +49,11 @@ export async function searchBridgeLogs(
  * Prints every link of a token or lockbox, with its current and scheduled limits. The links are read from the logs,
  * because a linker can link any chain ID, including one that has no lane yet.
  */
-export async function listLinks(session: Session, args: LogArgs, { token, bridge }: BridgedToken): Promise<void> {
+export async function listLinks(session: Session, args: LogArgs, { token, bridge }: BridgedToken): Promise<TokenLinks> {
   const event = bridge.interface.getEvent("LinkRegistered");
   const { logs, failure } = await searchBridgeLogs(session, bridge, "LinkRegistered", "links");
   const unit = await unitOf(token);
+  const links: TokenLink[] = [];
   for (const { data } of logs) {
     const [, counterpart] = bridge.interface.decodeEventLog(event, data);
     const { chainId, account } = parseInteroperableAddress(String(counterpart));
@@ -39,7 +61,14 @@ export async function listLinks(session: Session, args: LogArgs, { token, bridge
     const limit = inbound.capacity === 0n ? "nothing" : formatInboundLimit(unit, inbound);
     session.say(`${account} on chain ${chainId} is linked, and may release ${limit}`);
     if (from !== 0n) session.say(`  from ${formatTime(from)} on, it may release ${formatInboundLimit(unit, next)}`);
+    links.push({
+      chainId,
+      counterpart: account,
+      limit: { capacity: inbound.capacity, window: inbound.window },
+      next: from === 0n ? undefined : { capacity: next.capacity, window: next.window, from },
+    });
   }
   if (failure !== undefined) acceptWithoutLogs(session, args, "older links");
   else if (logs.length === 0) session.say("no chain is linked");
+  return { links, areLinksComplete: failure === undefined };
 }

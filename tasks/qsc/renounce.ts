@@ -149,7 +149,7 @@ async function takeLastStep(renouncing: Renouncing): Promise<Renounced> {
   const members = admin === (await managerOf(session)) && caller !== undefined ? [admin, caller] : [admin];
   for (const member of members) requireNoRoles(renouncing, member, await rolesOf(bridge, member));
   session.say(`the roles of ${symbol}, of which all but the admin's become permanent:`);
-  const { freezer = [] } = await listPowers(session, args, bridge);
+  const { freezer = [] } = (await listPowers(session, args, bridge)).roles;
   const frozen = freezer.length === 0 ? await findFrozen(session, bridge) : undefined;
   if (frozen !== undefined && frozen.commands.length > 0) {
     throw new TaskError(

@@ -12,6 +12,7 @@ export const READ_ONLY: Readonly<Record<string, string>> = {
   "qsc:show": "qsc/show",
   "role:import-tx": "role/importTx",
   "role:pending": "role/pending",
+  status: "status/status",
   "validator:status": "validator/status",
   verify: "verify/defineVerify",
   "verify:all": "verify/verifyAll",

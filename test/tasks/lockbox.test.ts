@@ -11,7 +11,9 @@ import { interoperableAddress } from "../../protocol/crosschain/message";
 import { mined } from "../../sdk/chain/mined";
 import { findCounterpart } from "../../tasks/qsc/counterpart";
 import type { LimitStatus } from "../../tasks/qsc/limit";
-import type { PendingCall } from "../../tasks/role/pending";
+import type { TokenStatus } from "../../tasks/qsc/show";
+import type { DeploymentStatus } from "../../tasks/status/showDeployment";
+import type { PendingCall } from "../../tasks/role/showPending";
 import type { SafeBatch } from "../../tasks/role/safeBatch";
 import type { Session } from "../../tasks/session";
 import { waitForOf } from "../../tasks/waitFor";
@@ -275,11 +277,18 @@ describe("qsc:* tasks: lockbox for an existing ERC-20", () => {
     const { file, deployment } = await afresh(locking);
     const { multisig, guardian } = deployment.deploymentFile.roleMembers!;
     const manager = await deployment.accessManager.getAddress();
-    const { lines, ...members } = await recordingSay(() =>
-      run<object>(file, "qsc:show", { token: "COS", quiet: false }),
+    const { lines, roles: members } = await recordingSay(() =>
+      run<TokenStatus>(file, "qsc:show", { token: "COS", quiet: false }),
     );
     expect(members).to.deep.equal({ admin: [manager], banker: [], freezer: [], linker: [manager], pauser: [guardian] });
     expect(lines.join("\n")).to.contain(`ADMIN: ${multisig}`);
+
+    await run(file, "qsc:pause", { token: "COS", from: "2" });
+    const supply = await deployment.token!.cos.totalSupply();
+    const shown = await run<TokenStatus>(file, "qsc:show", { token: "COS" });
+    expect(shown).to.deep.include({ supply, cap: supply, locked: 0n, paused: true, isTokenPaused: false });
+    const { pauses } = await run<DeploymentStatus>(file, "status");
+    expect(pauses.map(({ kind }) => kind)).to.deep.equal(["lockbox"]);
   });
 
   it("show a lockbox's inbound limit, and lower it without a delay", async () => {
@@ -356,7 +365,7 @@ describe("qsc:* tasks: lockbox for an existing ERC-20", () => {
     expect(await run(file, "qsc:hand-over", args)).to.deep.equal({ isDone: false });
     await time.increase(172_800);
     expect(await run(file, "qsc:hand-over", args)).to.deep.equal({ isDone: true });
-    expect(await run(file, "qsc:show", args)).to.deep.include({
+    expect((await run<TokenStatus>(file, "qsc:show", args)).roles).to.deep.include({
       admin: [manager],
       linker: [manager],
       pauser: [guardian],
@@ -376,6 +385,9 @@ describe("qsc:* tasks: lockbox for an existing ERC-20", () => {
       await time.increase(deployment.parameters.delays.admin);
     }
     const manager = await deployment.accessManager.getAddress();
-    expect(await run(file, "qsc:show", { token: "COS" })).to.deep.include({ admin: [manager], linker: [manager] });
+    expect((await run<TokenStatus>(file, "qsc:show", { token: "COS" })).roles).to.deep.include({
+      admin: [manager],
+      linker: [manager],
+    });
   });
 });

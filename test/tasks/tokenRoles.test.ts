@@ -2,7 +2,7 @@ import { expect } from "chai";
 import { ethers } from "hardhat";
 import { time } from "@nomicfoundation/hardhat-network-helpers";
 import { ZeroAddress, parseEther, toBeHex } from "ethers";
-import type { TokenRoleMembers } from "../../tasks/qsc/listPowers";
+import type { TokenStatus } from "../../tasks/qsc/show";
 import type { Renounced } from "../../tasks/qsc/renounce";
 import { UNLIMITED } from "../support/contracts/qsc";
 import { accountOf } from "../support/localAccounts";
@@ -21,7 +21,7 @@ async function created(changes: object = {}) {
   const qsc = await ethers.getContractAt("QSC", await deployment.qscFactory.tokenOf(token));
   const act = <Result>(name: string, args: object = {}): Promise<Result> => run(file, name, { token, ...args });
   const renounce = (args: object = {}): Promise<Renounced> => act("qsc:renounce", args);
-  const show = (args: object = {}): Promise<TokenRoleMembers> => act("qsc:show", args);
+  const show = (args: object = {}): Promise<TokenStatus> => act("qsc:show", args);
   const reachLastStep = async (): Promise<void> => {
     expect(await renounce()).to.deep.equal({ step: "linker" });
     expect(await renounce()).to.deep.equal({ step: "begun" });
@@ -50,7 +50,7 @@ describe("qsc:create", () => {
   it("grants no freezer by default, so that qsc:freeze fails until the admin names one", async () => {
     const { act, show } = await created();
     const freeze = { account: HOLDER, amount: "1" };
-    expect(await show()).to.deep.include({ freezer: [] });
+    expect((await show()).roles).to.deep.include({ freezer: [] });
     expect(await errorMessageOf(act("qsc:freeze", freeze))).to.contain("qsc:grant");
     await act("qsc:grant", { role: "freezer", account: ISSUER });
     expect(await act("qsc:freeze", freeze)).to.include({ frozen: parseEther("1") });
@@ -63,12 +63,12 @@ describe("qsc:renounce", () => {
     await reachLastStep();
     const roles = rolesIn(await errorMessageOf(renounce()));
     expect(roles).to.deep.equal(["banker", "freezer", "pauser"]);
-    expect(await show()).to.deep.include({ admin: [ISSUER], banker: [ISSUER] });
+    expect((await show()).roles).to.deep.include({ admin: [ISSUER], banker: [ISSUER] });
     for (const role of roles) await renounce({ role });
     expect(await renounce()).to.deep.equal({ step: "admin" });
     expect(await qsc.defaultAdmin()).to.equal(ZeroAddress);
     expect(await renounce()).to.deep.equal({ step: "done" });
-    expect(Object.values(await show()).flat()).to.deep.equal([]);
+    expect(Object.values((await show()).roles).flat()).to.deep.equal([]);
   });
 
   it("checks the admin's roles if another account prints the last step for it", async () => {
@@ -137,6 +137,16 @@ describe("qsc:renounce", () => {
 });
 
 describe("qsc:show", () => {
+  it("shows the supply, the cap and whether the token is paused", async () => {
+    const { qsc, show } = await created({ cap: "1000", decimals: "0" });
+    expect(await show()).to.deep.include({ supply: 0n, cap: 1_000n, paused: false });
+    await qsc.issue(HOLDER, 7);
+    await qsc.pause();
+    const { lines, ...shown } = await recordingSay(() => show({ quiet: false }));
+    expect(shown).to.deep.include({ supply: 7n, issued: 7n, cap: 1_000n, locked: undefined, paused: true });
+    expect(lines.join()).to.contain("PAUSED");
+  });
+
   it("lists the present members of each role, the next admin and the links", async () => {
     const { qsc, renounce, show } = await created();
     await qsc.grantRole(await qsc.LINKER_ROLE(), STRANGER);
@@ -144,7 +154,7 @@ describe("qsc:show", () => {
     await qsc.link(999, counterpart, UNLIMITED);
     await qsc.beginDefaultAdminTransfer(HOLDER);
     await renounce({ role: "banker" });
-    const { lines, ...members } = await recordingSay(() => show({ quiet: false }));
+    const { lines, roles: members } = await recordingSay(() => show({ quiet: false }));
     expect(members).to.deep.equal({
       admin: [ISSUER],
       nextAdmin: [HOLDER],
@@ -160,7 +170,7 @@ describe("qsc:show", () => {
     const { show } = await created({ freezer: STRANGER });
     await withPrunedLogs(async () => {
       expect(await errorMessageOf(show())).to.contain("--without-logs");
-      const { lines, ...members } = await recordingSay(() => show({ withoutLogs: true, quiet: false }));
+      const { lines, roles: members } = await recordingSay(() => show({ withoutLogs: true, quiet: false }));
       expect(members).to.deep.include({ banker: [ISSUER] });
       expect(lines.join("\n")).to.contain("freezer: unknown").and.not.contain("nobody");
     });

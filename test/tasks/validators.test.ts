@@ -16,7 +16,7 @@ import { rejection } from "../support/expectError";
 import { openSession, type Session } from "../../tasks/session";
 import { register } from "../../tasks/validator/register";
 import { requireFastMachine } from "../../tasks/validator/speedCheck";
-import type { ValidatorStatus } from "../../tasks/validator/status";
+import type { ValidatorStatus } from "../../tasks/validator/showValidators";
 import { parts, startValidators, announceBytes } from "../support/scenes/deployment";
 import { temporaryFolder } from "../support/temporaryFolder";
 import { recordingSay, errorMessageOf, run, deployed, writeDeploymentFile } from "./support";

@@ -18,7 +18,7 @@ import type { Deposit } from "../../../tasks/layer2/deposit";
 import type { DepositCap } from "../../../tasks/layer2/depositCap";
 import type { L2Table } from "../../../tasks/layer2/play";
 import type { Withdrawn } from "../../../tasks/layer2/withdraw";
-import type { RollupStatus } from "../../../tasks/layer2/contract/status";
+import type { RollupStatus } from "../../../tasks/layer2/contract/showRollup";
 import { startLayer2, type RunningLayer2 } from "../../support/scenes/layer2";
 import { coreParameters, parts } from "../../support/scenes/deployment";
 import { deployed, errorMessageOf, run, running, type TasksFixture, recordingSay } from "../support";

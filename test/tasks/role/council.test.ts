@@ -6,7 +6,7 @@ import { GUARDIAN_ROLE } from "../../../deploy/roles/roles";
 import type { Suspension } from "../../../deploy/roles/suspensions";
 import { verifyCouncil } from "../../../deploy/verify/verifyRoles";
 import { createSafe, executeBatch } from "../../../devnet/rehearsal/safe";
-import type { PendingCall } from "../../../tasks/role/pending";
+import type { PendingCall } from "../../../tasks/role/showPending";
 import { homeParameters, parts } from "../../support/scenes/deployment";
 import { afresh, deployed, differences, errorMessageOf, run, type TasksFixture } from "../support";
 

@@ -5,7 +5,7 @@ import { expect } from "chai";
 import { id } from "ethers";
 import { ethers } from "hardhat";
 import type { RoleOutcome } from "../../../tasks/role/act";
-import type { PendingCall } from "../../../tasks/role/pending";
+import type { PendingCall } from "../../../tasks/role/showPending";
 import { addToBatch, type SafeBatch } from "../../../tasks/role/safeBatch";
 import { createSafe, executeBatch } from "../../../devnet/rehearsal/safe";
 import { REMOTE_GATEWAY, coreParameters, parts } from "../../support/scenes/deployment";
