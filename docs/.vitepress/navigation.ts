@@ -31,7 +31,7 @@ const GUIDES_AND_CONCEPTS: Item[] = [
     text: "Introduction",
     items: [page("README"), ...pagesIn("introduction"), page("WHITEPAPER"), page("project/changelog")],
   },
-  group("Tutorials", pagesIn("tutorials", "local-network testnet-trial first-game first-message")),
+  group("Tutorials", pagesIn("tutorials", "local-network core-contracts testnet-trial first-game first-message")),
   group("How-to guides", [
     group(
       "Deploy and administer",
