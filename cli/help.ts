@@ -20,7 +20,7 @@ export const JOBS: Readonly<Record<string, readonly Entry[]>> = {
   "Send messages and tokens": [
     ["qcp:*", "Send, follow and retry messages, and manage lanes"],
     ["qsc:*", "Create, issue, freeze, pause and bridge tokens"],
-    ["airdrop:* vesting:*", "Distribute COS"],
+    ["airdrop:* vesting:* vault:*", "Distribute COS"],
   ],
   "Stake and operate": [
     ["node:* cos:*", "Stake BNB or COS, and claim the rewards"],

@@ -5,10 +5,12 @@ import { actForRole, doneBefore, withRoleParams, type RoleArgs, type RoleOutcome
 import { openDeployment } from "../openDeployment";
 import { openSession } from "../session";
 import { parseAccount, parseChainId, parseWhole } from "../parseValues";
+import { requireRemoteGateway } from "./remoteGateway";
 
 interface AddLaneArgs extends RoleArgs {
   readonly chain: string;
   readonly gateway: string;
+  readonly target?: string;
   readonly headerInterval: string;
   readonly maxGas: string;
   readonly maxBytes: string;
@@ -17,6 +19,10 @@ interface AddLaneArgs extends RoleArgs {
 withRoleParams(task("qcp:add-lane", "Permanently opens a lane to the gateway on another chain"))
   .addParam("chain", "Chain ID of the other chain")
   .addParam("gateway", "Address of the gateway on the other chain")
+  .addOptionalParam(
+    "target",
+    "Network name or RPC URL on which to check the gateway (default: use its deployment file)",
+  )
   .addOptionalParam(
     "headerInterval",
     "Interval at which validators may sign lane headers, in blocks",
@@ -44,7 +50,11 @@ withRoleParams(task("qcp:add-lane", "Permanently opens a lane to the gateway on 
     const call = { to: await gateway.getAddress(), data };
     const context = { session, args, deploymentFile };
     const what = `Open the lane to ${remote} on chain ${chainId}`;
-    if (!(await gateway.laneChainIds()).includes(chainId)) return actForRole(context, what, call);
+    if (!(await gateway.laneChainIds()).includes(chainId)) {
+      const lane = { chainId, remote, local: call.to, target: args.target };
+      if (args.cancel !== true) await requireRemoteGateway(session, lane);
+      return actForRole(context, what, call);
+    }
 
     const done = await doneBefore(context, what, call);
     if (done !== undefined) return done;

@@ -141,6 +141,11 @@ export function executionWindowOf(context: RoleContext, what: string, call: Call
   });
 }
 
+/** Returns the role member's delay for a call, in seconds. */
+export function delayOf(context: RoleContext, call: Call): Promise<bigint> {
+  return withExplainedErrors(context.session, async () => (await understand(context, "", call)).member.delay);
+}
+
 async function understand(context: RoleContext, what: string, call: Call): Promise<Wanted> {
   const { session, args, deploymentFile } = context;
   const { accessManager: manager } = await connectContracts(deploymentFile, session.provider, session.artifacts);

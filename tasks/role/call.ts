@@ -11,6 +11,7 @@ import { openSession, withExplainedErrors, type Session } from "../session";
 import { actForRole, withRoleParams, type RoleArgs, type RoleOutcome } from "./act";
 import { formatCall, callOf, restrictedFunctions, signatureOf, type RestrictedFunction } from "./functions";
 import { requireCallReceiver } from "./callReceiver";
+import { OWN_TASKS, requireNoOwnTask, reviewTypedCall } from "./irreversibleCalls";
 
 interface RoleCallArgs extends RoleArgs {
   readonly contract?: string;
@@ -55,7 +56,9 @@ withRoleParams(
     if (args.function === undefined) {
       for (const [index, { contract, fragment, role }] of own.entries()) {
         if (role !== own[index - 1]?.role) session.say(`${role.name}: ${role.purpose}`);
-        session.say(`  --contract ${contract} --function ${signatureOf(fragment)}`);
+        const ownTask = OWN_TASKS[`${contract}.${fragment.name}`];
+        const note = ownTask === undefined ? "" : ` (use ${ownTask})`;
+        session.say(`  --contract ${contract} --function ${signatureOf(fragment)}${note}`);
       }
       return own;
     }
@@ -72,7 +75,9 @@ withRoleParams(
           `${wanted.contract} or ${other.contract}.`,
       );
     }
+    if (args.cancel !== true) requireNoOwnTask(wanted);
     const call = callOf(wanted, args.args);
+    if (args.cancel !== true) await reviewTypedCall(session, wanted, call);
     if (args.cancel !== true) await requireCallReceiver(session, "args", wanted, call);
     if (wanted.fragment.name === "appointCouncil" && args.cancel !== true) {
       await reviewCouncil(session, deploymentFile.deployer, getAddress(dataSlice(call.data, 16)));

@@ -98,6 +98,7 @@ const CHECKED: Readonly<Record<string, (to: string) => object>> = {
   "role:call.args": (to) => ({ contract: "RevenueSplitter", function: "setTreasury", args: to }),
   "validator:claim.to": (to) => ({ validator: VALIDATOR, to }),
   "validator:withdraw.to": (to) => ({ validator: VALIDATOR, to }),
+  "vault:transfer.to": (to) => ({ amount: "1", to }),
 };
 
 /** The names of the restricted functions whose address arguments are not paid: roles, contracts, tokens and spenders. */

@@ -54,7 +54,7 @@ export function releaseFinding(
 function epochFinding(chain: ChainConfig, signal: AbortSignal): Promise<Finding> {
   const ifExpired =
     chain.registry === undefined
-      ? "the RECOVERY role must call restoreEpoch"
+      ? `the RECOVERY role must restore it with ${taskCommand("qcp:restore")}`
       : `anyone can publish a new one with ${taskCommand("qcp:rotate")}`;
   const remedy = `Keep relayers running with send: true so that they renew the signer set. If it has already expired, ${ifExpired}.`;
   return find(chain.name, "has a signer set that is not about to expire", remedy, async () => {

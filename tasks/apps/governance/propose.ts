@@ -12,6 +12,7 @@ import { rehearse, submit } from "../../transactions/submit";
 import { formatCalls, functionOf, openGovernor, type Governed } from "./proposals";
 import { receiverOf } from "../../receivers";
 import { requireCallReceiver } from "../../role/callReceiver";
+import { requireNoOwnTask, reviewTypedCall } from "../../role/irreversibleCalls";
 
 const DAY_SECONDS = 86_400n;
 
@@ -41,7 +42,9 @@ withCommonParams(
           `--calls ${written}: expected Contract.function(…). Run role:call to list the available functions.`,
         );
       }
+      requireNoOwnTask(known);
       const call = callOf(known, values);
+      await reviewTypedCall(session, known, call);
       await requireCallReceiver(session, "calls", known, call);
       calls.push({ ...call, value: "0" });
     }

@@ -10,8 +10,9 @@ import type { SentMessage } from "../../../tasks/qcp/send";
 import { PAYLOAD, RemoteChain, signDigest } from "../../support/contracts/crosschain";
 import { listen } from "../../support/endpoints/loopback";
 import { REMOTE_CHAIN, REMOTE_GATEWAY, attesters, deployBusiness } from "../../support/scenes/deployment";
+import { expiredRemote, serveAsChain } from "../../tasks/expiredRemote";
 import { taskScenarios, type Scenario } from "../harness/scenario";
-import { DAY, onHome, scheduled } from "./home";
+import { AS_MULTISIG, DAY, onHome, scheduled } from "./home";
 
 const MESSAGE = { chain: `${REMOTE_CHAIN}`, to: REMOTE_GATEWAY, payload: "0x1234", deadline: "+600" };
 const FEES = { chain: `${REMOTE_CHAIN}`, base: "9000000", perGas: "100", perByte: "6400" };
@@ -75,6 +76,16 @@ export const REMOTE_CHAIN_TASKS: readonly Scenario[] = [
       });
       onClose(() => peer.stop());
       return { peerUrls: peer.url };
+    },
+  }),
+  taskScenarios(expiredRemote)("qcp:restore", {
+    async args({ run, deployment, onClose }) {
+      const home = await serveAsChain(REMOTE_CHAIN);
+      onClose(() => home.stop());
+      const args = { home: `${REMOTE_CHAIN}`, homeRpc: home.url, ...AS_MULTISIG };
+      await run("qcp:restore", args);
+      await time.increase(deployment.parameters.delays.timelock);
+      return args;
     },
   }),
 ];

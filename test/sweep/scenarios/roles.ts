@@ -1,5 +1,6 @@
+import { time } from "@nomicfoundation/hardhat-network-helpers";
 import type { Scenario } from "../harness/scenario";
-import { AS_MULTISIG, OTHER, onHome, scheduled } from "./home";
+import { AS_MULTISIG, DAY, OTHER, onHome, scheduled } from "./home";
 
 const SET_FEE = { contract: "Marketplace", function: "setFee", args: "1" };
 
@@ -13,6 +14,11 @@ export const ROLE_TASKS: readonly Scenario[] = [
   onHome("role:call", {
     variant: "to cancel",
     args: async (stage) => ({ ...(await scheduled(stage, "role:call", SET_FEE)), cancel: true }),
+  }),
+  onHome("vault:transfer", { args: (stage) => scheduled(stage, "vault:transfer", { to: OTHER, amount: "7" }) }),
+  onHome("vault:fund", { args: (stage) => scheduled(stage, "vault:fund", { pool: "node", amount: "1000" }) }),
+  onHome("layer2:halt-moves", {
+    args: async () => ({ start: `${(await time.latest()) + 20 * DAY}`, days: "3", ...AS_MULTISIG }),
   }),
   onHome("council:cancel-all", {
     async args(stage) {

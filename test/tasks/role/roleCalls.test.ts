@@ -8,8 +8,9 @@ import { readRoleTable } from "../../../deploy/roles/roleTable";
 import { fileDeploymentStore } from "../../../deploy/deploymentFile/deploymentFile";
 import type { RoleOutcome } from "../../../tasks/role/act";
 import { restrictedFunctions, type RestrictedFunction } from "../../../tasks/role/functions";
+import { OWN_TASKS } from "../../../tasks/role/irreversibleCalls";
 import { checksumOf, type SafeBatch } from "../../../tasks/role/safeBatch";
-import { REMOTE_GATEWAY, parts, testArtifacts } from "../../support/scenes/deployment";
+import { parts, testArtifacts } from "../../support/scenes/deployment";
 import { afresh, differences, errorMessageOf, run, running, type TasksFixture } from "../support";
 
 const SETTER = { contract: "Marketplace", function: "setFee", args: "300" };
@@ -17,8 +18,8 @@ const MULTISIG = { from: "1" };
 const GUARDIAN = { from: "2" };
 
 /**
- * Those that revert here: the deployment has connected the contracts, the home gateway accepts no restored set, no entry
- * was paid, nothing takes from that vault.
+ * Those that revert here: the deployment has connected the contracts, no entry was paid, nothing takes from that
+ * vault.
  */
 const OUT_OF_REACH = [
   "Rollup.setVault",
@@ -28,7 +29,6 @@ const OUT_OF_REACH = [
   "Delegation.setLiveness",
   "ValidatorRegistry.setSlashers",
   "ValidatorRegistry.setLiveness",
-  "Gateway.restoreEpoch",
   "Rollup.withdrawL1QueueFees",
   "AirdropVault.fund",
   // It needs a complaint of a week's age: see world.test.ts.
@@ -62,11 +62,9 @@ async function argumentsOf({ deployment }: TasksFixture): Promise<Readonly<Recor
     "RollupVault.resumeDeposits": "",
     "GameRegistry.retireUnsafe": "1",
     "GameRegistry.reinstate": "1",
-    "Gateway.addLane": `97,${REMOTE_GATEWAY},[4,1000000,1000]`,
     "Gateway.setLimits": "56,[2,2000000,2000]",
     "Gateway.setMinGas": "56,1000000",
     "Gateway.setFees": "56,[1,2,3]",
-    "ItemLockbox.link": `56,${somebody}`,
     "Gateway.unpauseLane": "56",
     "Gateway.raiseFloor": "1",
     "NodeStaking.setTreasury": somebody,
@@ -77,7 +75,7 @@ async function argumentsOf({ deployment }: TasksFixture): Promise<Readonly<Recor
     "RevenueSplitter.setTreasury": somebody,
     "GameRegistry.setShares": "6000,3000,1000",
     "Marketplace.setFee": "300",
-    "Rollup.setMovesHalt": `${now + 10_000_000n},${now + 10_000_060n}`,
+    "Rollup.setMovesHalt": `${now + 5_000_000n},${now + 5_000_060n}`,
     "QSCFactory.certify": `${somebody},${end},${id("somebody")}`,
     "QSCFactory.revoke": somebody,
     "EcosystemVault.approve": `${cos},${address("ReleaseSchedule")},5`,
@@ -130,7 +128,7 @@ describe("role:call", () => {
     await openRound(fixture);
     const wanted = await argumentsOf(fixture);
     const all = await restrictedFunctions(deploymentFile, testArtifacts);
-    expect([...Object.keys(wanted), ...OUT_OF_REACH]).to.have.members(all.map(nameOf));
+    expect([...Object.keys(wanted), ...OUT_OF_REACH, ...Object.keys(OWN_TASKS)]).to.have.members(all.map(nameOf));
     const callAll = async (): Promise<Readonly<Record<string, RoleOutcome["outcome"]>>> => {
       const outcomes: Record<string, RoleOutcome["outcome"]> = {};
       for (const [name, args] of Object.entries(wanted)) {
