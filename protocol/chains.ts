@@ -8,6 +8,9 @@ interface PublicChain {
 /** The chain ID of BSC's mainnet. */
 export const BSC_CHAIN_ID = 56n;
 
+const OPBNB_CHAIN_ID = 204n;
+const OPBNB_TESTNET_CHAIN_ID = 5_611n;
+
 /** The constants of BSC and its testnet, by chain ID. */
 const BSC: ReadonlyMap<bigint, PublicChain> = new Map([
   [BSC_CHAIN_ID, { defaultMinGasPrice: 50_000_000n }],
@@ -39,8 +42,8 @@ export const isTestChain = (chainId: bigint): boolean => chainId === 97n || isLo
 
 /** Returns the symbol of a chain's native token for messages, or `native tokens` if the chain is unknown. */
 export function nativeSymbolOf(chainId: bigint): string {
-  if (chainId === 97n) return "tBNB";
-  return isBsc(chainId) || isLocalChain(chainId) ? "BNB" : "native tokens";
+  if (chainId === 97n || chainId === OPBNB_TESTNET_CHAIN_ID) return "tBNB";
+  return isBsc(chainId) || chainId === OPBNB_CHAIN_ID || isLocalChain(chainId) ? "BNB" : "native tokens";
 }
 
 /** Returns the URL of a chain's block explorer, or undefined if the chain is unknown. */

@@ -5,6 +5,7 @@ import { dirname } from "node:path";
 import { parseAddress } from "../protocol/input/address";
 import { flagValue } from "../runtime/flagValue";
 import { programUsage } from "../runtime/hints";
+import { reportAction, type Report } from "../runtime/reportCommand";
 import { keepOutOfGit } from "../sdk/store/gitIgnore";
 import { RELAYER_ROLES, withInitOptions, type RelayerInitOptions } from "./app/init/initOptions";
 import { loadConfig } from "./app/loadConfig";
@@ -49,7 +50,7 @@ async function run(path: string): Promise<number> {
   });
 }
 
-async function doctor(config: RelayerConfig, skipsSpeedCheck: boolean): Promise<number> {
+async function doctor(config: RelayerConfig, skipsSpeedCheck: boolean): Promise<Report> {
   const { diagnose, reportFindings } = await import("./app/doctor/doctor");
   const warnings = [...(await import("./app/doctor/providerWarnings")).providerWarnings(config.chains)];
   // A notice is held back while a password prompt is open, because it would overwrite the prompt.
@@ -80,8 +81,8 @@ async function doctor(config: RelayerConfig, skipsSpeedCheck: boolean): Promise<
   return reportFindings([...findings, ...(await speedFindings(config, measure, signal))], warnings);
 }
 
-async function status(config: RelayerConfig): Promise<number> {
-  const { NOTHING_NEEDED, describeStatus } = await import("./app/status/relayerStatus");
+async function status(config: RelayerConfig): Promise<Report> {
+  const { readStatus, statusLines } = await import("./app/status/relayerStatus");
   const { openForDiagnosis } = await import("./app/status/diagnosisStore");
   const { store, problems } = await openForDiagnosis(config.store);
   try {
@@ -93,11 +94,11 @@ async function status(config: RelayerConfig): Promise<number> {
       nextSigner: signing && config.nextSigner && (await addressOf(config.nextSigner, prompt)),
       sender: config.sender && (await addressOf(config.sender, prompt)),
     };
-    const reading = describeStatus(config, store, accounts, new AbortController().signal);
-    const lines = await announceWait("the RPC endpoints and peers", reading);
-    const shown = problems.length === 0 ? lines : [...lines.filter((line) => line !== NOTHING_NEEDED), ...problems];
-    shown.forEach(print);
-    return shown.at(-1) === NOTHING_NEEDED ? 0 : 1;
+    const known = problems.map((line) => line.replace(/^! /, ""));
+    const reading = readStatus(config, store, accounts, new AbortController().signal, known);
+    const report = await announceWait("the RPC endpoints and peers", reading);
+    statusLines(report).forEach(print);
+    return report;
   } finally {
     await store.close();
   }
@@ -265,21 +266,21 @@ program.addCommand(initCommand());
 withConfig(
   program.command("run").description("start the relayer with the roles that the configuration enables"),
 ).action(async (options: { readonly config: string }) => exit(await run(options.config)));
-withConfig(
-  program
-    .command("doctor")
+reportAction(
+  withConfig(program.command("doctor"))
     .description(
       "check the RPC endpoints, contracts, keys, peers, storage and speed, and suggest a fix for each problem",
     )
     .option("--skip-speed-check", "do not spend ten seconds on measuring whether this machine can follow the rollup"),
-).action(async (options: { readonly config: string; readonly skipSpeedCheck?: true }) =>
-  exit(await doctor(configOf(options), options.skipSpeedCheck === true)),
+  (options: { readonly config: string; readonly skipSpeedCheck?: true }) =>
+    doctor(configOf(options), options.skipSpeedCheck === true),
 );
-withConfig(
-  program
-    .command("status")
-    .description("show lanes, signers, balances, layer 2 batches and any problems that need attention"),
-).action(async (options: { readonly config: string }) => exit(await status(configOf(options))));
+reportAction(
+  withConfig(program.command("status")).description(
+    "say whether the relayer is healthy, and show its problems, lanes, signers, balances and layer 2 batches",
+  ),
+  (options: { readonly config: string }) => status(configOf(options)),
+);
 withConfig(
   program
     .command("inspect")

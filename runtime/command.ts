@@ -2,6 +2,7 @@ import type { Command } from "commander";
 import { limitConnectionReuse } from "../sdk/transport/connectionReuse";
 import { ensureExit } from "./ensureExit";
 import { RelayerError } from "./errors";
+import { expectJsonOutput } from "./jsonOutput";
 import { runUntilStopped, type Started } from "./lifecycle";
 import type { Log } from "./log/log";
 import { standardOutput, type LogOutput } from "./log/logOutput";
@@ -36,6 +37,7 @@ export async function serve(
  */
 export function runCommand(program: Command): void {
   limitConnectionReuse();
+  expectJsonOutput();
   program
     .version(VERSION_TEXT)
     .parseAsync(process.argv)

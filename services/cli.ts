@@ -8,6 +8,7 @@ import { recordRemoteStores, requireRemoteStores } from "../runtime/backup/store
 import { flagValue, portFlag } from "../runtime/flagValue";
 import { programUsage } from "../runtime/hints";
 import { lowerPriority, raisePriority } from "../runtime/priority";
+import { reportAction, type Report } from "../runtime/reportCommand";
 import { addMoveCommand } from "../runtime/move/moveCommand";
 import { systemClock } from "../runtime/systemClock";
 import { keepOutOfGit } from "../sdk/store/gitIgnore";
@@ -52,6 +53,12 @@ function add(
     .action(async (options: SiteOptions) => {
       process.exitCode = await act(loadSiteConfig(options.config, process.env), options);
     });
+}
+
+/** Like {@link add}, for a command that prints a report and takes `--json`. */
+function addReport(name: string, description: string, report: (site: SiteConfig) => Promise<Report>): void {
+  const command = withConfig(name).description(description);
+  reportAction(command, ({ config }: SiteOptions) => report(loadSiteConfig(config, process.env)));
 }
 
 withInitOptions(withConfig("init"), 7_480)
@@ -111,7 +118,7 @@ add("run", "run the preflight checks, then start and supervise all services", as
   });
 }).option("--yes", "pay the sequencer bond and register the sample games without asking for confirmation");
 
-add("doctor", "check the site's ports, RPC endpoints, contracts, keys, balances and databases", async (site) => {
+addReport("doctor", "check the site's ports, RPC endpoints, contracts, keys, balances and databases", async (site) => {
   const { keeperWarnings } = await import("./supervisor/addKeeper");
   const warnings = [...originWarnings(site), ...keeperWarnings(site)];
   const warn = (message: string, { path }: Readonly<Record<string, unknown>>): void =>
@@ -128,7 +135,7 @@ add("doctor", "check the site's ports, RPC endpoints, contracts, keys, balances 
   return (await import("../relayer/app/doctor/doctor")).reportFindings(findings, warnings);
 });
 
-add("status", "show the health of the services, balances, disks, the rollup and the quorum", async (site) => {
+addReport("status", "show the health of the services, balances, disks, the rollup and the quorum", async (site) => {
   const { statusFindings } = await import("./supervisor/siteFindings");
   const findings = await announceWait("the services and RPC endpoints", statusFindings(site, signal));
   return (await import("../relayer/app/doctor/doctor")).reportFindings(findings);

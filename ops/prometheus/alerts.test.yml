@@ -978,7 +978,7 @@ tests:
         exp_alerts:
           - exp_labels: { severity: warning, problem: QuorumWithoutReserve, check: quorum, chain: "56" }
             exp_annotations:
-              summary: The quorum cannot tolerate another signer going offline
+              summary: The quorum is lost, or cannot tolerate another signer going offline
               runbook: docs/guides/operate/runbook.md#quorumwithoutreserve
       - eval_time: 40m
         alertname: QuorumWithoutReserve

@@ -395,7 +395,7 @@ groups:
         labels:
           severity: warning
         annotations:
-          summary: "The quorum cannot tolerate another signer going offline"
+          summary: "The quorum is lost, or cannot tolerate another signer going offline"
           runbook: docs/guides/operate/runbook.md#quorumwithoutreserve
       - alert: EpochEndsSoon
         expr: >-

@@ -5,13 +5,15 @@ import { operatorView } from "../cassini/operatorStatus";
 import { respondsOk, peerRequest, type PeerSettings } from "../role/peerRequest";
 import type { ChainAccess } from "./chainAccess";
 
-/** Remedy for a quorum that cannot tolerate another signer going offline. */
+/** Remedy for a quorum that is lost, or that cannot tolerate another signer going offline. */
 export const RESTORE_RESERVE =
   "Contact the validators that are not ready (validator:status lists them), or admit more validators.";
 
 export interface QuorumReserve {
   /** The number of further signers whose failure the quorum survives. It is negative if there is no quorum. */
   readonly reserve: number;
+  /** The signers that are not ready, each with its validator's owner account. */
+  readonly missing: readonly { readonly signer: string; readonly validator: string }[];
   readonly summary: string;
 }
 
@@ -38,15 +40,25 @@ export async function quorumReserve(
       const { operator } = await view("keyOf", signer);
       if (ownOperators.includes(operator) && operator !== ZeroAddress) return [];
       const { publicUrl } = operatorView(await view("operatorOf", operator));
-      return (await respondsOk(peerRequest(config), publicUrl, "ready", signal)) ? [] : [operator];
+      return (await respondsOk(peerRequest(config), publicUrl, "ready", signal))
+        ? []
+        : [{ signer, validator: operator }];
     }),
   );
-  const absent = found.flat();
-  const ready = signers.length - absent.length;
+  const missing = found.flat();
+  const ready = signers.length - missing.length;
   const needed = quorumOf(signers.length);
   const counted = `${ready} of ${signers.length} signers are ready, ${needed} are needed`;
+  const named = missing.map(({ signer, validator }) => `signer ${signer} of validator ${validator}`);
   return {
     reserve: ready - needed,
-    summary: absent.length === 0 ? counted : `${counted}; not ready: ${absent.join(", ")}`,
+    missing,
+    summary: missing.length === 0 ? counted : `${counted}; not ready: ${named.join(", ")}`,
   };
+}
+
+/** Says what is wrong with a quorum. Returns undefined if it would survive the loss of another signer. */
+export function quorumProblem({ reserve, summary }: QuorumReserve): string | undefined {
+  if (reserve < 0) return `the quorum is lost: ${summary}`;
+  return reserve === 0 ? `the quorum cannot tolerate another signer going offline: ${summary}` : undefined;
 }

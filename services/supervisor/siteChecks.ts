@@ -66,8 +66,9 @@ export function checkFindings(site: SiteConfig, signal: AbortSignal): Promise<re
   ];
   return Promise.all(
     checks.map(async (check) => {
-      const { summary, problems } = await runCheck(check, signal);
-      const finding = { subject: check.subject, check: check.name, ok: problems.length === 0, detail: summary };
+      const { summary, figures, problems } = await runCheck(check, signal);
+      const ok = problems.length === 0;
+      const finding = { subject: check.subject, check: check.name, ok, detail: summary, ...figures };
       return finding.ok ? finding : { ...finding, remedy: problems.map(({ message }) => message).join(" ") };
     }),
   );

@@ -42,8 +42,8 @@ export function timeLeftMs(samples: readonly BalanceSample[], reserve = 0n): num
 }
 
 function describeTimeLeft(ms: number | undefined): string {
-  if (ms === undefined) return "the time left is known after an hour of running";
-  if (ms === Infinity) return "it has spent nothing recently";
+  if (ms === undefined) return "the time left is unknown until its process has run for an hour";
+  if (ms === Infinity) return "the time left is unknown, because it has spent nothing recently";
   const time = ms < MIN_LEFT_MS ? `${(ms / HOUR_MS).toFixed(1)} hours` : `${Math.floor(ms / (24 * HOUR_MS))} days`;
   return `it lasts ${time} at the recent rate of spending`;
 }
@@ -61,6 +61,7 @@ export function balanceCheck(
   const { chainId, maxGasPrice } = access.config;
   const { subject, labels } = onChain(access.config);
   const min = maxGasPrice * RESERVE_GAS;
+  const symbol = nativeSymbolOf(chainId);
   return {
     name: "balance",
     subject,
@@ -71,13 +72,16 @@ export function balanceCheck(
       // Samples from the future exist if the system clock was set back.
       const earlier = stored.filter(({ at }) => at <= now.at);
       const leftMs = timeLeftMs([...earlier, now], keepsReserve ? min : 0n);
-      const state = `has ${formatEther(now.balance)}, and ${describeTimeLeft(leftMs)}`;
-      const message = `the sender on ${subject} ${state}. Send ${nativeSymbolOf(chainId)} to ${account} to pay for gas.`;
+      const outlook = describeTimeLeft(leftMs);
+      const secondsLeft = leftMs === undefined || leftMs === Infinity ? null : Math.floor(leftMs / 1_000);
+      const state = `has ${formatEther(now.balance)} ${symbol}, and ${outlook}`;
+      const message = `the sender on ${subject} ${state}. Send ${symbol} to ${account} to pay for gas.`;
       const isLow = now.balance < min;
       return {
         summary: `sender ${account} ${state}`,
+        figures: { balance: { chain: subject, account, wei: now.balance, symbol, secondsLeft, outlook } },
         problems: [
-          ...problemIf(isLow, "SenderBalanceLow", `${message} It needs at least ${formatEther(min)}.`),
+          ...problemIf(isLow, "SenderBalanceLow", `${message} It needs at least ${formatEther(min)} ${symbol}.`),
           ...problemIf(!isLow && (leftMs ?? Infinity) < MIN_LEFT_MS, "SenderBalanceRunningOut", message),
         ],
         async record(metrics) {

@@ -13,6 +13,8 @@ interface RelayerCheckDeps extends BalanceDeps, ScheduleDeps {
   /** The addresses of the signing keys that the relayer holds. Empty if it does not sign. */
   readonly signers: readonly string[];
   readonly sender: string | undefined;
+  /** True if the relayer's own process is not ready, so that its signer must be asked like any other. */
+  readonly isDown?: boolean;
 }
 
 /** Returns every check that applies to a relayer. Both its monitor and `relayer status` run exactly this list. */
@@ -24,7 +26,8 @@ export function relayerChecks(config: RelayerConfig, deps: RelayerCheckDeps): re
     checks.push(signerSetCheck(access, signers, clock));
     if (accessManager !== undefined) checks.push(scheduleCheck(access, accessManager, deps));
     if (registry !== undefined && signers.length > 0) {
-      checks.push(quorumCheck(config, access, registry, signers), validatorCheck(access, registry, signers));
+      const ready = deps.isDown === true ? [] : signers;
+      checks.push(quorumCheck(config, access, registry, ready), validatorCheck(access, registry, signers));
       if (liveness !== undefined) checks.push(livenessCheck(access, { registry, liveness }, signers));
     }
     const isSequencer = config.roles.sequencer && config.rollup?.chainId === chainId;

@@ -3,7 +3,7 @@ import { isoTime } from "../../../runtime/isoTime";
 import type { Clock } from "../../../runtime/ports";
 import type { PeerSettings } from "../../role/peerRequest";
 import { noEpochYet, renewedBeforeSeconds, type ChainAccess } from "../chainAccess";
-import { RESTORE_RESERVE, quorumReserve } from "../quorumReserve";
+import { RESTORE_RESERVE, quorumProblem, quorumReserve } from "../quorumReserve";
 import { onChain, problemIf, type StateCheck } from "./stateCheck";
 
 /**
@@ -52,7 +52,7 @@ export function signerSetCheck(access: ChainAccess, own: readonly string[], cloc
   };
 }
 
-/** Checks that the validators would still reach a quorum if one more of them went offline. */
+/** Checks that the validators reach a quorum, and still would if one more of them went offline. */
 export function quorumCheck(
   settings: PeerSettings,
   access: ChainAccess,
@@ -66,14 +66,13 @@ export function quorumCheck(
     labels,
     isExpensive: true,
     async read(signal) {
-      const { reserve, summary } = await quorumReserve(settings, access, registry, own, signal);
+      const quorum = await quorumReserve(settings, access, registry, own, signal);
+      const { reserve, missing, summary } = quorum;
+      const problem = quorumProblem(quorum);
       return {
         summary,
-        problems: problemIf(
-          reserve <= 0,
-          "QuorumWithoutReserve",
-          `the quorum cannot tolerate another signer going offline. ${RESTORE_RESERVE}`,
-        ),
+        figures: { quorum: { isLost: reserve < 0, reserve, missing } },
+        problems: problemIf(problem !== undefined, "QuorumWithoutReserve", `${problem}. ${RESTORE_RESERVE}`),
         record: (metrics) => metrics.quorumReserve.set(labels, reserve),
       };
     },

@@ -2,6 +2,7 @@ import { describeError } from "../../../runtime/errors";
 import { withoutCredentials } from "../../../runtime/secretUrl";
 import type { CheckMetrics } from "../../../runtime/metrics/checkMetrics";
 import type { ChainConfig } from "../../config/config";
+import type { QuorumReserve } from "../quorumReserve";
 
 /** The states that cost an operator money. Each is also the name of an alert, and of a section in the runbook. */
 export const PROBLEMS = [
@@ -33,12 +34,30 @@ export interface Problem {
   readonly message: string;
 }
 
+/** The balance of an account that pays for gas. */
+export interface BalanceFigures {
+  readonly chain: string;
+  readonly account: string;
+  readonly wei: bigint;
+  readonly symbol: string;
+  /** How long the balance lasts at the recent rate of spending. If it is null, `outlook` says why. */
+  readonly secondsLeft: number | null;
+  readonly outlook: string;
+}
+
+/** The values behind a reading's summary, which `--json` prints. */
+export interface Figures {
+  readonly balance?: BalanceFigures;
+  readonly quorum?: Pick<QuorumReserve, "reserve" | "missing"> & { readonly isLost: boolean };
+}
+
 /** The result of running a check once. */
 export interface Reading {
   /** One line that describes the state, whether or not it has problems. */
   readonly summary: string;
   /** Further lines for `relayer status`. */
   readonly details?: readonly string[];
+  readonly figures?: Figures;
   readonly problems: readonly Problem[];
   /** Publishes the reading's figures. Only a running process calls this, so it may also write to the store. */
   readonly record?: (metrics: CheckMetrics) => void | Promise<void>;

@@ -12,7 +12,7 @@ import { peersFinding } from "./peersFinding";
 import { registrationFindings } from "./registrationFindings";
 import { layer2Findings } from "./layer2Findings";
 import { endpointTrust } from "../endpointTrust";
-import { RESTORE_RESERVE, quorumReserve } from "../quorumReserve";
+import { RESTORE_RESERVE, quorumProblem, quorumReserve } from "../quorumReserve";
 import type { KeyOptions } from "../../../runtime/config/keystore";
 import { httpRequest } from "../../../runtime/http/httpRequest";
 import { requireOk, type PeerSettings } from "../../role/peerRequest";
@@ -65,9 +65,10 @@ export function reserveFinding(
   own: string,
   signal: AbortSignal,
 ): Promise<Finding> {
-  return find("quorum", "can tolerate another signer going offline", RESTORE_RESERVE, async () => {
-    const { reserve, summary } = await quorumReserve(config, home, registry, own === "" ? [] : [own], signal);
-    return reserve > 0 ? summary : fail(summary);
+  return find("quorum", "has a spare signer", RESTORE_RESERVE, async () => {
+    const quorum = await quorumReserve(config, home, registry, own === "" ? [] : [own], signal);
+    const problem = quorumProblem(quorum);
+    return problem === undefined ? quorum.summary : fail(problem);
   });
 }
 
@@ -143,12 +144,23 @@ export async function diagnose(
   ];
 }
 
-/** Prints the findings followed by a summary line. Returns the process exit code, which is 1 if any check failed. */
-export function reportFindings(findings: readonly Finding[], warnings: readonly string[] = []): number {
+export interface FindingsReport {
+  /** False if any check failed. */
+  readonly ok: boolean;
+  readonly verdict: string;
+  readonly findings: readonly Finding[];
+  readonly warnings: readonly string[];
+}
+
+/**
+ * Prints the findings followed by a summary line, and returns what it has printed.
+ * @param warnings Lines that start with `! `.
+ */
+export function reportFindings(findings: readonly Finding[], warnings: readonly string[] = []): FindingsReport {
   const wrong = findings.filter(({ ok }) => !ok).length;
   const verdict = wrong === 0 ? "all is well" : `${wrong} of ${findings.length} checks failed`;
   print([renderFindings(findings), ...warnings, verdict].join("\n"));
-  return wrong === 0 ? 0 : 1;
+  return { ok: wrong === 0, verdict, findings, warnings: warnings.map((line) => line.replace(/^! /, "")) };
 }
 
 /** Formats findings as a table for the terminal. */

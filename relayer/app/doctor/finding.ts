@@ -1,8 +1,9 @@
 import { withoutCredentials } from "../../../runtime/secretUrl";
 import { describeError } from "../../../runtime/errors";
+import type { Figures } from "../checks/stateCheck";
 
 /** Result of one check; failed checks and warnings have a `remedy`. */
-export interface Finding {
+export interface Finding extends Figures {
   readonly subject: string;
   readonly check: string;
   readonly ok: boolean;

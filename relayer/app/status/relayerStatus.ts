@@ -1,7 +1,7 @@
 import type { LaneEnds } from "../../../protocol/crosschain/hashChain";
 import { ChainAccess } from "../chainAccess";
 import { relayerChecks } from "../checks/relayerChecks";
-import { runCheck, unknownState } from "../checks/stateCheck";
+import { runCheck, unknownState, type BalanceFigures, type Figures } from "../checks/stateCheck";
 import { chainOf, onlyDelivers, type ChainConfig, type RelayerConfig, type RollupConfig } from "../../config/config";
 import { isoTime } from "../../../runtime/isoTime";
 import { systemClock } from "../../../runtime/systemClock";
@@ -23,9 +23,6 @@ export const laneName = (config: RelayerConfig, lane: LaneEnds): string =>
 /** The age at which a pending transaction is reported as needing the operator's attention. */
 const STUCK_MS = 900_000;
 
-/** The last line of the status report when there are no problems. */
-export const NOTHING_NEEDED = "nothing needs the operator";
-
 /** Addresses of the operator's keys; undefined if not configured. */
 export interface OwnAccounts {
   readonly signer: string | undefined;
@@ -33,19 +30,54 @@ export interface OwnAccounts {
   readonly sender: string | undefined;
 }
 
+/** How many messages of a lane have been sent, executed on the target, and acknowledged on the source. */
+interface LaneFigures {
+  readonly source: string;
+  readonly target: string;
+  readonly sent: bigint;
+  readonly executed: bigint;
+  readonly acknowledged: bigint;
+  readonly isPaused: boolean;
+}
+
+export interface StatusReport {
+  /** True if there are no problems. */
+  readonly ok: boolean;
+  readonly verdict: string;
+  /** What the operator must solve. */
+  readonly problems: readonly string[];
+  readonly balances: readonly BalanceFigures[];
+  /** Undefined if the relayer does not sign, or if the quorum could not be read. */
+  readonly quorum: Figures["quorum"];
+  readonly lanes: readonly LaneFigures[];
+  /** Lines about lanes, signer sets, pending transactions, balances and layer 2. */
+  readonly details: readonly string[];
+}
+
+/** Formats a status report for the terminal. */
+export function statusLines({ verdict, problems, details }: StatusReport): readonly string[] {
+  return [verdict, ...problems.map((problem) => `! ${problem}`), "", ...details];
+}
+
+function verdictOf({ length }: readonly string[]): string {
+  if (length === 0) return "healthy: nothing needs the operator";
+  return `unhealthy: ${length} ${length === 1 ? "problem needs" : "problems need"} the operator`;
+}
+
 /**
- * Returns the lines of the relayer's status report. The report covers lanes, current signer sets, pending transactions,
- * balances and layer 2, and ends with any problems that need the operator's attention.
+ * Reads a relayer's status from its store, its process, the chains and its peers.
+ * @param known The problems that the caller has already found.
  */
-export async function describeStatus(
+export async function readStatus(
   config: RelayerConfig,
   store: Store,
   accounts: OwnAccounts,
   signal: AbortSignal,
-): Promise<readonly string[]> {
+  known: readonly string[] = [],
+): Promise<StatusReport> {
   const access = new Map(config.chains.map((chain) => [chain.chainId, new ChainAccess(chain)]));
-  const status: Status = { config, store, accounts, access, signal, lines: [], needs: [] };
-  const { lines, needs } = status;
+  const status: Status = { config, store, accounts, access, signal, lines: [], needs: [...known], lanes: [] };
+  const { lines, needs, lanes } = status;
   const process = await askOwnProcess(config, signal);
   if (process.kind === "unavailable") {
     needs.push("the relayer is not responding. Start it, or check its log for overload if it is already running.");
@@ -70,8 +102,16 @@ export async function describeStatus(
   lines.push(...evidence.lines);
   needs.push(...evidence.needs);
   if (config.rollup !== undefined && !onlyDelivers(config)) await describeLayer2(status, config.rollup, process);
-  await describeChecks(status);
-  return [...lines, ...(needs.length === 0 ? [NOTHING_NEEDED] : needs.map((need) => `! ${need}`))];
+  const figures = await describeChecks(status, process);
+  return {
+    ok: needs.length === 0,
+    verdict: verdictOf(needs),
+    problems: needs,
+    balances: figures.flatMap(({ balance }) => balance ?? []),
+    quorum: figures.find(({ quorum }) => quorum !== undefined)?.quorum,
+    lanes,
+    details: lines,
+  };
 }
 
 /** The inputs and accumulated output of a status report that is being built. */
@@ -84,15 +124,24 @@ interface Status {
   readonly lines: string[];
   /** Problems that the operator must solve. */
   readonly needs: string[];
+  readonly lanes: LaneFigures[];
 }
 
-async function describeLane({ config, access, signal, lines, needs }: Status, lane: LaneEnds): Promise<void> {
+async function describeLane({ config, access, signal, lines, needs, lanes }: Status, lane: LaneEnds): Promise<void> {
   const name = laneName(config, lane);
   try {
     const source = await (access.get(lane.sourceChainId) as ChainAccess).lane(lane.targetChainId, signal);
     const target = await (access.get(lane.targetChainId) as ChainAccess).lane(lane.sourceChainId, signal);
     const paused = [...(source.paused ? ["source"] : []), ...(target.paused ? ["target"] : [])];
     if (paused.length > 0) needs.push(`${name} is paused. The RECOVERY role can resume it.`);
+    lanes.push({
+      source: chainOf(config, lane.sourceChainId).name,
+      target: chainOf(config, lane.targetChainId).name,
+      sent: source.outSeq,
+      executed: target.inSeq,
+      acknowledged: source.ackSeq,
+      isPaused: paused.length > 0,
+    });
     lines.push(
       `${name}: sent ${source.outSeq}, executed ${target.inSeq}, acknowledged ${source.ackSeq}, ` +
         `backlog ${source.outSeq - target.inSeq}${paused.length === 0 ? "" : `, paused on ${paused.join(" and ")}`}`,
@@ -131,15 +180,19 @@ async function describeFinality({ access, signal, lines, needs }: Status, chain:
 }
 
 /** Runs the same checks as the relayer's monitor, so that the report agrees with the alerts. */
-async function describeChecks({ config, store, accounts, access, signal, lines, needs }: Status): Promise<void> {
+async function describeChecks(status: Status, process: OwnProcess): Promise<readonly Figures[]> {
+  const { config, store, accounts, access, signal, lines, needs } = status;
   const signers = [accounts.signer, accounts.nextSigner].filter((address) => address !== undefined);
   const { balances, schedules } = store;
-  const deps = { access, signers, sender: accounts.sender, balances, schedules, clock: systemClock };
-  const readings = relayerChecks(config, deps).map(async (check) => ({ ...check, ...(await runCheck(check, signal)) }));
-  for (const { subject, summary, details = [], problems } of await Promise.all(readings)) {
+  const isDown = process.kind === "unavailable" || !process.ready;
+  const deps = { access, signers, sender: accounts.sender, isDown, balances, schedules, clock: systemClock };
+  const running = relayerChecks(config, deps).map(async (check) => ({ ...check, ...(await runCheck(check, signal)) }));
+  const readings = await Promise.all(running);
+  for (const { subject, summary, details = [], problems } of readings) {
     lines.push(`${subject}: ${summary}`, ...details.map((detail) => `  ${detail}`));
     needs.push(...problems.map(({ message }) => message));
   }
+  return readings.flatMap(({ figures }) => figures ?? []);
 }
 
 async function describeSender({ store, lines, needs }: Status, chain: ChainConfig, sender: string): Promise<void> {

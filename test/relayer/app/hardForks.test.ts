@@ -5,7 +5,7 @@ import { freePort } from "../../../devnet/nodes/nodes";
 import { fallbackWarnings, forkWarnings, watchForks } from "../../../relayer/app/hardForks";
 import { parseConfig } from "../../../relayer/app/loadConfig";
 import { startRelayer } from "../../../relayer/app/startRelayer";
-import { describeStatus } from "../../../relayer/app/status/relayerStatus";
+import { readStatus, statusLines } from "../../../relayer/app/status/relayerStatus";
 import type { ChainConfig, RelayerConfig } from "../../../relayer/config/config";
 import { Store } from "../../../relayer/store/store";
 import { UnknownForks } from "../../../runtime/chain/unknownForks";
@@ -209,7 +209,7 @@ describe("Relayer: hard fork settings and quorumFallback (trusting an RPC quorum
     const monitoring = relayer.parts[0]?.(end.signal);
     const edited = configOf({ contracts: {} }, { api: settings.api });
     const shown = async (): Promise<readonly string[]> =>
-      (await describeStatus(edited, store, { signer: undefined, sender: undefined }, signal)).filter((line) =>
+      statusLines(await readStatus(edited, store, { signer: undefined, sender: undefined }, signal)).filter((line) =>
         /^! .*quorumFallback/.test(line),
       );
     try {

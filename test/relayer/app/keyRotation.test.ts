@@ -10,7 +10,7 @@ import { signConsent } from "../../../relayer/app/keyConsent";
 import { readKeyRotation } from "../../../relayer/app/keyRotation";
 import { parseConfig } from "../../../relayer/app/loadConfig";
 import { openContext } from "../../../relayer/app/openContext";
-import { describeStatus } from "../../../relayer/app/status/relayerStatus";
+import { readStatus, statusLines } from "../../../relayer/app/status/relayerStatus";
 import type { RelayerConfig } from "../../../relayer/config/config";
 import { Store } from "../../../relayer/store/store";
 import type { Closable } from "../../../runtime/lifecycle";
@@ -56,7 +56,7 @@ describe("Relayer: rotating the signing key to a remote signer", () => {
 
   const stageWith = async (held: Parameters<typeof readKeyRotation>[1] = keys) =>
     (await readKeyRotation([new ChainAccess(config.chains[0]!)], held, signal))?.stage;
-  const status = () => describeStatus(config, store, { ...keys, sender: undefined }, signal);
+  const status = () => readStatus(config, store, { ...keys, sender: undefined }, signal).then(statusLines);
   const failedChecks = async () =>
     (await keyFindings(config, OPTIONS, signal)).filter(({ ok }) => !ok).map(({ subject }) => subject);
 

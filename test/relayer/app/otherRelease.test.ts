@@ -8,7 +8,7 @@ import { parseConfig } from "../../../relayer/app/loadConfig";
 import { openContext } from "../../../relayer/app/openContext";
 import { startRelayer } from "../../../relayer/app/startRelayer";
 import { openForDiagnosis } from "../../../relayer/app/status/diagnosisStore";
-import { describeStatus } from "../../../relayer/app/status/relayerStatus";
+import { readStatus, statusLines } from "../../../relayer/app/status/relayerStatus";
 import type { RelayerConfig, RollupConfig } from "../../../relayer/config/config";
 import { replicaSchema } from "../../../relayer/layer2/replica/replicaSchema";
 import type { Context } from "../../../relayer/role/role";
@@ -101,7 +101,7 @@ describe("A relayer that meets the contracts or stores of another release", () =
       const before = filesIn(folder);
       const { store, problems } = await openForDiagnosis(location);
       const accounts = { signer: undefined, sender: undefined };
-      const lines = await describeStatus(configOf({ challenger: true }), store, accounts, signal);
+      const lines = statusLines(await readStatus(configOf({ challenger: true }), store, accounts, signal));
       await store.close();
       expect(lines.filter((line) => line.startsWith("home rollup"))).not.to.have.length(0);
       expect(problems).to.have.length(1);

@@ -6,7 +6,7 @@ import { stringify } from "yaml";
 import { ChainAccess } from "../../../relayer/app/chainAccess";
 import { diagnose } from "../../../relayer/app/doctor/doctor";
 import { parseConfig } from "../../../relayer/app/loadConfig";
-import { describeStatus } from "../../../relayer/app/status/relayerStatus";
+import { readStatus, statusLines } from "../../../relayer/app/status/relayerStatus";
 import { Store } from "../../../relayer/store/store";
 import { startInProcessEndpoint, type InProcessEndpoint } from "../../support/endpoints/inProcessEndpoint";
 import { attesters, deployRunningHome, parts, announceBytes } from "../../support/scenes/deployment";
@@ -33,11 +33,11 @@ describe("relayer doctor and status commands: spare validators beyond the quorum
 
   const urlOf = (index: number): string => `${peers.url}/${index}`;
 
-  /** Returns what the first of four operators is told, if the last one announces `last` and the others are ready. */
-  async function told(last: string) {
+  /** Returns what the first of four operators is told, if the last one announces `last`. */
+  async function told(last: string, others = [urlOf(0), urlOf(0), urlOf(0)]) {
     const deployment = await loadFixture(deployRunningHome);
     for (const [index, operator] of (await parts()).operators.entries()) {
-      await announceBytes(deployment, operator, Buffer.from(index === 3 ? last : urlOf(0), "latin1"));
+      await announceBytes(deployment, operator, Buffer.from(others[index] ?? last, "latin1"));
     }
     const folder = temporaryFolder("reserve-");
     writeFileSync(join(folder, "home.json"), JSON.stringify(deployment.deploymentFile));
@@ -46,11 +46,12 @@ describe("relayer doctor and status commands: spare validators beyond the quorum
     const file = { operator: "one", roles: { attestor: true }, chains, signer: { privateKey }, api: { port: 0 } };
     const config = parseConfig(stringify(file), folder);
     const findings = await diagnose(config, { prompt: undefined, warn: () => undefined }, signal);
-    const lines = await describeStatus(config, store, { signer: address, sender: undefined }, signal);
+    const status = await readStatus(config, store, { signer: address, sender: undefined }, signal);
     return {
       peers: await new ChainAccess(config.chains[0]!).announcedUrls(signal),
       finding: findings.find(({ subject }) => subject === "quorum"),
-      needs: lines.filter((line) => line.startsWith("! the quorum")),
+      needs: statusLines(status).filter((line) => line.startsWith("! the quorum")),
+      quorum: status.quorum,
     };
   }
 
@@ -71,5 +72,23 @@ describe("relayer doctor and status commands: spare validators beyond the quorum
       expect([finding?.ok, needs.length]).to.deep.equal([false, 1]);
       expect(finding?.detail).to.contain(await (await parts()).operators[3]!.getAddress());
     }
+  });
+
+  it("reports a lost quorum with the missing signers if two of four are not ready", async () => {
+    const { finding, needs, quorum } = await told(urlOf(1), [urlOf(0), urlOf(0), urlOf(1)]);
+    const missing = attesters()
+      .slice(2, 4)
+      .map(({ address }) => address);
+    expect(quorum).to.deep.include({ isLost: true, reserve: -1 });
+    expect(quorum?.missing.map(({ signer }) => signer)).to.have.members(missing);
+    for (const text of [needs[0], finding?.detail]) {
+      expect(text).to.contain("is lost").and.contain(missing[0]).and.contain(missing[1]);
+    }
+  });
+
+  it("counts its own signer as missing if neither its process nor its public URL responds", async () => {
+    const { quorum } = await told(urlOf(1), [urlOf(1), urlOf(0), urlOf(0)]);
+    expect(quorum?.isLost).to.equal(true);
+    expect(quorum?.missing.map(({ signer }) => signer)).to.include(attesters()[0]!.address);
   });
 });

@@ -22,11 +22,11 @@ describe("Relayer health check: gas account balance", () => {
   async function readAt(hours: number, balance: bigint) {
     const access = { config, balance: async () => balance } as unknown as ChainAccess;
     const check = balanceCheck(access, ACCOUNT, { balances: store.balances, clock: { now: () => hours * HOUR_MS } });
-    const { summary, problems, record } = await check.read(new AbortController().signal);
+    const { summary, figures, problems, record } = await check.read(new AbortController().signal);
     const metrics = new CheckMetrics();
     await record?.(metrics);
     const secondsLeft = (await metrics.balanceLeft.get()).values[0]?.value;
-    return { summary, secondsLeft, metrics, problems: problems.map(({ name }) => name) };
+    return { summary, figures, secondsLeft, metrics, problems: problems.map(({ name }) => name) };
   }
 
   it("estimates the time left from balance decreases only, so that a top-up does not hide the spending rate", () => {
@@ -57,7 +57,8 @@ describe("Relayer health check: gas account balance", () => {
     expect(await readAt(0.5, parseEther("0.99"))).to.deep.include({ problems: [], secondsLeft: undefined });
     const draining = await readAt(1, parseEther("0.98"));
     expect(draining).to.deep.include({ problems: ["SenderBalanceRunningOut"], secondsLeft: 49 * 3_600 });
-    expect(draining.summary).to.contain("49.0 hours");
+    expect(draining.summary).to.contain("0.98 BNB").and.contain("49.0 hours");
+    expect(draining.figures?.balance).to.deep.include({ wei: parseEther("0.98"), secondsLeft: 49 * 3_600 });
     expect(await readAt(1, parseEther("1.44"))).to.deep.include({ problems: [], secondsLeft: 72 * 3_600 });
   });
 

@@ -8,7 +8,7 @@ import { parseConfig } from "../../../../relayer/app/loadConfig";
 import { isoTime } from "../../../../runtime/isoTime";
 import { KeySigner } from "../../../../runtime/config/keystore";
 import { payBondCommand } from "../../../../relayer/app/checks/rollupChecks";
-import { describeStatus } from "../../../../relayer/app/status/relayerStatus";
+import { readStatus, statusLines } from "../../../../relayer/app/status/relayerStatus";
 import { Store } from "../../../../relayer/store/store";
 import { DAY, Layer2, bodyOf, deployRollup } from "../../../support/layer2/rollup";
 import { startInProcessEndpoint, type InProcessEndpoint } from "../../../support/endpoints/inProcessEndpoint";
@@ -76,7 +76,9 @@ describe("relayer status command: rollup", () => {
       store: { sqlite: "unused.sqlite" },
     };
     const accounts = { signer: accountOf(STRANGER).address, sender: accountOf(sender).address };
-    return describeStatus(parseConfig(stringify(config), "/"), store, accounts, new AbortController().signal);
+    return readStatus(parseConfig(stringify(config), "/"), store, accounts, new AbortController().signal).then(
+      statusLines,
+    );
   }
 
   const needs = (all: readonly string[]): readonly string[] => all.filter((line) => line.startsWith("! "));

@@ -9,7 +9,7 @@ import { ChainAccess } from "../../../../relayer/app/chainAccess";
 import { relayerChecks } from "../../../../relayer/app/checks/relayerChecks";
 import { runCheck } from "../../../../relayer/app/checks/stateCheck";
 import { parseConfig } from "../../../../relayer/app/loadConfig";
-import { describeStatus } from "../../../../relayer/app/status/relayerStatus";
+import { readStatus, statusLines } from "../../../../relayer/app/status/relayerStatus";
 import { Store } from "../../../../relayer/store/store";
 import { isoTime } from "../../../../runtime/isoTime";
 import { CheckMetrics } from "../../../../runtime/metrics/checkMetrics";
@@ -42,7 +42,7 @@ describe("relayer status command: the operator's own validator", () => {
     const file = { operator: "one", roles: { attestor: true }, chains, signer: { privateKey }, api: { port: 0 } };
     const config = parseConfig(stringify(file), folder);
     const { signal } = new AbortController();
-    const lines = await describeStatus(config, store, { signer: address, sender: undefined }, signal);
+    const lines = statusLines(await readStatus(config, store, { signer: address, sender: undefined }, signal));
 
     const metrics = new CheckMetrics();
     const problems = [] as string[];

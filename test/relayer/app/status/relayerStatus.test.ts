@@ -1,5 +1,5 @@
 import { expect } from "chai";
-import { describeStatus } from "../../../../relayer/app/status/relayerStatus";
+import { readStatus, statusLines } from "../../../../relayer/app/status/relayerStatus";
 import { Store } from "../../../../relayer/store/store";
 import { freePort } from "../../../../devnet/nodes/nodes";
 import { startCannedEndpoint } from "../../../support/endpoints/cannedEndpoint";
@@ -22,7 +22,7 @@ describe("relayer status command: unavailable or stalled chains", () => {
     const request = { chainId: 31_338n, sender: SENDER, to: SENDER, data: "0x", gasLimit: 21_000n };
     await store.transactions.reserve({ ...request, key: "first", createdAt: since }, 1n);
     const accounts = { signer: undefined, sender: SENDER };
-    const lines = await describeStatus(config, store, accounts, new AbortController().signal);
+    const lines = statusLines(await readStatus(config, store, accounts, new AbortController().signal));
 
     expect(lines).to.include.members([
       "chain-1: open transactions 0",
@@ -40,6 +40,8 @@ describe("relayer status command: unavailable or stalled chains", () => {
         `! the state of the balance (${chain})`,
       ]),
     ]);
+    expect(lines[0]).to.match(/^unhealthy: 10 /);
+    expect(lines.slice(1, 11).filter((line) => line.startsWith("! "))).to.have.length(10);
     expect(lines.join("\n")).not.to.include("rollup");
   });
 
@@ -53,7 +55,7 @@ describe("relayer status command: unavailable or stalled chains", () => {
       api: { port },
     });
     const accounts = { signer: undefined, sender: undefined };
-    const lines = await describeStatus(config, store, accounts, new AbortController().signal);
+    const lines = statusLines(await readStatus(config, store, accounts, new AbortController().signal));
     await endpoint.stop();
     expect(lines).to.include("chain-1: final block 7 of 2023-11-14T22:13:20Z");
     expect(lines.filter((line) => line.startsWith("! chain-"))).to.have.length(1);
