@@ -8,6 +8,8 @@ import { programUsage } from "../runtime/hints";
 import { reportAction, type Report } from "../runtime/reportCommand";
 import { keepOutOfGit } from "../sdk/store/gitIgnore";
 import { RELAYER_ROLES, withInitOptions, type RelayerInitOptions } from "./app/init/initOptions";
+import { parseSince } from "./app/costs/parseSince";
+import type { OwnAccounts } from "./app/status/relayerStatus";
 import { loadConfig } from "./app/loadConfig";
 import type { RelayerConfig } from "./config/config";
 import { RelayerError } from "../runtime/errors";
@@ -81,19 +83,39 @@ async function doctor(config: RelayerConfig, skipsSpeedCheck: boolean): Promise<
   return reportFindings([...findings, ...(await speedFindings(config, measure, signal))], warnings);
 }
 
+async function accountsOf(config: RelayerConfig): Promise<OwnAccounts> {
+  const { attestor, certifier } = config.roles;
+  const signing = attestor || certifier ? config.signer : undefined;
+  const prompt = terminalPrompt();
+  return {
+    signer: signing && (await addressOf(signing, prompt)),
+    nextSigner: signing && config.nextSigner && (await addressOf(config.nextSigner, prompt)),
+    sender: config.sender && (await addressOf(config.sender, prompt)),
+  };
+}
+
+async function costs(config: RelayerConfig, since: bigint): Promise<Report> {
+  const { readCosts } = await import("./app/costs/costReport");
+  const { costLines } = await import("./app/costs/costLines");
+  const { Store } = await import("./store/store");
+  const accounts = await accountsOf(config);
+  const store = await Store.openReadOnly(config.store);
+  try {
+    const reading = readCosts(config, store, accounts, since, new AbortController().signal);
+    const report = await announceWait("the receipts and logs", reading);
+    costLines(report).map(oneLine).forEach(print);
+    return report;
+  } finally {
+    await store.close();
+  }
+}
+
 async function status(config: RelayerConfig): Promise<Report> {
   const { readStatus, statusLines } = await import("./app/status/relayerStatus");
   const { openForDiagnosis } = await import("./app/status/diagnosisStore");
   const { store, problems } = await openForDiagnosis(config.store);
   try {
-    const { attestor, certifier } = config.roles;
-    const signing = attestor || certifier ? config.signer : undefined;
-    const prompt = terminalPrompt();
-    const accounts = {
-      signer: signing && (await addressOf(signing, prompt)),
-      nextSigner: signing && config.nextSigner && (await addressOf(config.nextSigner, prompt)),
-      sender: config.sender && (await addressOf(config.sender, prompt)),
-    };
+    const accounts = await accountsOf(config);
     const known = problems.map((line) => line.replace(/^! /, ""));
     const reading = readStatus(config, store, accounts, new AbortController().signal, known);
     const report = await announceWait("the RPC endpoints and peers", reading);
@@ -280,6 +302,16 @@ reportAction(
     "say whether the relayer is healthy, and show its problems, lanes, signers, balances and layer 2 batches",
   ),
   (options: { readonly config: string }) => status(configOf(options)),
+);
+reportAction(
+  withConfig(program.command("costs"))
+    .description("show what the relayer has spent and earned, by chain and by UTC day")
+    .requiredOption(
+      "--since <time>",
+      "start of the period: a date or time (in UTC unless it has a zone), or a duration such as 7d",
+      flagValue((text) => parseSince(text, Date.now())),
+    ),
+  (options: { readonly config: string; readonly since: bigint }) => costs(configOf(options), options.since),
 );
 withConfig(
   program

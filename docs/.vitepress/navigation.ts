@@ -44,7 +44,7 @@ const GUIDES_AND_CONCEPTS: Item[] = [
       "Operate",
       pagesIn(
         "guides/operate",
-        "run-deliverer run-validator host-site reverse-proxy several-machines failover remote-signers maintenance backup upgrade monitoring runbook hard-forks " +
+        "run-deliverer run-validator host-site reverse-proxy several-machines failover remote-signers maintenance backup upgrade monitoring costs runbook hard-forks " +
           "gas-repricing capacity report-validator recover-validators",
       ),
     ),

@@ -10,11 +10,14 @@ import { keepPruning, type PruningJob, type PruningStep } from "../store/retenti
 
 type Deps = Pick<Context, "config" | "store" | "readers" | "clock" | "log" | "metrics">;
 
+export type ChainPlan = (chainId: bigint, block: VerifiedBlock, signal: AbortSignal) => Promise<readonly PruningStep[]>;
+
 /**
  * Prunes the store's transactions, lanes and rotations. The rollup's tables are pruned by its follower. Each chain and
  * each lane has its own loop, so that an unreachable chain does not stop the pruning of the others.
+ * @param beforeTransactions Runs each time before a chain's transactions are pruned, and returns further steps.
  */
-export function startPruning(deps: Deps): Role {
+export function startPruning(deps: Deps, beforeTransactions?: ChainPlan): Role {
   const { config, store, readers, clock } = deps;
   const loop = (chainId: bigint, plan: PruningJob<VerifiedBlock>["plan"], signal: AbortSignal): Promise<void> =>
     keepPruning(
@@ -27,6 +30,10 @@ export function startPruning(deps: Deps): Role {
       },
       signal,
     );
+  const planChain: ChainPlan = async (chainId, block, signal) => [
+    ...((await beforeTransactions?.(chainId, block, signal)) ?? []),
+    () => store.retention.pruneTransactions(chainId, block),
+  ];
   // A process without roles reads no chain. It leaves pruning to the processes that write to its database.
   const chains = Object.values(config.roles).some(Boolean) ? config.chains : [];
   const lanes = config.roles.attestor || config.roles.deliverer ? config.lanes : [];
@@ -34,9 +41,7 @@ export function startPruning(deps: Deps): Role {
     name: "pruning",
     run: async (signal) => {
       await Promise.all([
-        ...chains.map(({ chainId }) =>
-          loop(chainId, async (block) => [() => store.retention.pruneTransactions(chainId, block)], signal),
-        ),
+        ...chains.map(({ chainId }) => loop(chainId, (block, until) => planChain(chainId, block, until), signal)),
         ...lanes.map((lane) => loop(lane.sourceChainId, (block, until) => planLane(deps, lane, block, until), signal)),
       ]);
     },

@@ -9,6 +9,7 @@ import type { Context, Role } from "../role/role";
 import { startWatchtower } from "../watchtower/startWatchtower";
 import { buildApi } from "./api";
 import type { KeyOptions } from "../../runtime/config/keystore";
+import { costRecorder } from "./costs/costRecorder";
 import { startMonitor } from "./monitor";
 import { openContext } from "./openContext";
 import { startPruning } from "./pruning";
@@ -54,7 +55,7 @@ async function startRoles(context: Context, closables: Closable[]): Promise<read
   add(startCassini(context));
   add(startWatchtower(context));
   add(startEvidence(context));
-  add(startPruning(context));
+  add(startPruning(context, costRecorder(context)));
   const { rollup } = context.config;
   if (rollup === undefined) return roles;
   const { startLayer2 } = await import("../layer2/startLayer2");

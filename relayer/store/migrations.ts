@@ -350,4 +350,23 @@ export const MIGRATIONS: readonly Migration[] = [
       `alter table transaction_attempts alter column raw set storage external`,
     ],
   },
+  {
+    name: "transaction costs",
+    statements: [
+      `create table transaction_costs (
+        chain_id bigint not null,
+        sender text not null,
+        nonce bigint not null,
+        hash text not null,
+        mined_at bigint not null,
+        outcome text not null check (outcome in ('succeeded', 'reverted', 'noop')),
+        gas text not null,
+        blob_gas text not null,
+        l1_fee text not null,
+        value text not null,
+        primary key (chain_id, sender, nonce)
+      )`,
+      `create index transaction_costs_by_time on transaction_costs (chain_id, sender, mined_at, nonce)`,
+    ],
+  },
 ];

@@ -307,6 +307,20 @@ export interface Schema {
     time: bigint;
     position: bigint;
   };
+  /** What each final transaction has cost. These rows outlive the transactions. Amounts are in wei. */
+  transaction_costs: {
+    chain_id: bigint;
+    sender: string;
+    nonce: bigint;
+    hash: string;
+    /** The timestamp of its block, in Unix seconds. */
+    mined_at: bigint;
+    outcome: "succeeded" | "reverted" | "noop";
+    gas: string;
+    blob_gas: string;
+    l1_fee: string;
+    value: string;
+  };
   /** One row that a process updates to test whether the store is writable. */
   write_checks: {
     id: bigint;

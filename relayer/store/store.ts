@@ -8,6 +8,7 @@ import { AttestationRepository } from "./repositories/attestationRepository";
 import { BalanceRepository } from "./repositories/balanceRepository";
 import { BlockRepository } from "./repositories/blockRepository";
 import { ChannelRepository } from "./repositories/channelRepository";
+import { CostRepository } from "./repositories/costRepository";
 import { DeliveryRepository } from "./repositories/deliveryRepository";
 import { EvidenceRepository } from "./repositories/evidenceRepository";
 import { FollowedEpochRepository } from "./repositories/followedEpochRepository";
@@ -16,7 +17,7 @@ import { RetentionRepository } from "./repositories/retentionRepository";
 import { ScheduleRepository } from "./repositories/scheduleRepository";
 import { LeaseRepository } from "./repositories/leaseRepository";
 import { migrate, schemaVersion } from "../../runtime/sql/migrate";
-import { STORE_SCHEMA, requireVersion } from "./storeSchema";
+import { OLDEST_READABLE, STORE_SCHEMA, requireVersion } from "./storeSchema";
 import { openPostgres } from "../../runtime/sql/postgres";
 import { Layer2Repository } from "./repositories/layer2Repository";
 import type { StoreLocation } from "../../runtime/sql/sqlEngine";
@@ -39,6 +40,7 @@ export class Repositories {
   readonly evidence: EvidenceRepository;
   readonly deliveries: DeliveryRepository;
   readonly transactions: TransactionRepository;
+  readonly costs: CostRepository;
   readonly balances: BalanceRepository;
   readonly schedules: ScheduleRepository;
   readonly leases: LeaseRepository;
@@ -57,6 +59,7 @@ export class Repositories {
     this.evidence = new EvidenceRepository(db);
     this.deliveries = new DeliveryRepository(db);
     this.transactions = new TransactionRepository(db);
+    this.costs = new CostRepository(db);
     this.balances = new BalanceRepository(db);
     this.schedules = new ScheduleRepository(db);
     this.leases = new LeaseRepository(db, kind);
@@ -104,7 +107,7 @@ export class Store extends Repositories {
 
   /**
    * Opens the store read-only, for commands that display it. A store that does not exist yet reads as empty. Throws
-   * DATA_TOO_NEW or STORE_INCOMPATIBLE if it has another version.
+   * DATA_TOO_NEW or STORE_INCOMPATIBLE if this program cannot read its version.
    */
   static async openReadOnly(location: StoreLocation): Promise<Store> {
     if ("sqlite" in location && !existsSync(location.sqlite)) return openFile(":memory:");
@@ -112,7 +115,7 @@ export class Store extends Repositories {
       "sqlite" in location ? readSqlite(location.sqlite) : openPostgres(location.postgres, () => undefined);
     try {
       if ((await schemaVersion(engine, STORE_SCHEMA)) > 0) {
-        await requireVersion(engine);
+        await requireVersion(engine, OLDEST_READABLE);
         return new Store(engine);
       }
     } catch (error) {

@@ -14,6 +14,9 @@ export const EVIDENCE_SECONDS = 15n * 86_400n;
  */
 export const TRANSACTION_SECONDS = 86_400n;
 
+/** How long the cost of a transaction is retained after its block, in seconds. It covers a quarter of a year. */
+export const COST_SECONDS = 100n * 86_400n;
+
 /** The resolution of the retention windows, in seconds. Pruning runs once in each such period of a chain's time. */
 export const PERIOD_SECONDS = 3_600n;
 

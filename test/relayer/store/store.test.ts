@@ -27,6 +27,7 @@ import { Store } from "../../../relayer/store/store";
 import { startPostgres, type LocalPostgres } from "../../support/store/postgres";
 import { until } from "../../support/until";
 import { shouldKeepEvidence } from "./evidenceStore";
+import { shouldKeepCosts } from "./costStore";
 import { shouldLeaseAccounts } from "./leaseStore";
 import { shouldKeepARollup } from "./layer2Store";
 import { shouldPrune } from "./retentionStore";
@@ -113,6 +114,7 @@ function shouldBehaveLikeAStore(
   shouldKeepEvidence(() => store, open);
   shouldLeaseAccounts(() => store, open);
   shouldPrune(() => store, open);
+  shouldKeepCosts(() => store);
 
   describe("migrations", () => {
     // These tests change the schema, so each needs a store of its own.

@@ -69,6 +69,7 @@ class Fuse {
       attestations: this.around(all.attestations),
       deliveries: this.around(all.deliveries),
       transactions: this.around(all.transactions),
+      costs: all.costs,
       balances: all.balances,
       schedules: all.schedules,
       leases: all.leases,

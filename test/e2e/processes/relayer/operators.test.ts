@@ -9,6 +9,9 @@ import { join, resolve } from "node:path";
 import { buildArtifacts } from "../../../../deploy/contracts";
 import { headerDigest } from "../../../../protocol/crosschain/header";
 import { interoperableAddress } from "../../../../protocol/crosschain/message";
+import type { ChainCosts } from "../../../../relayer/app/costs/costReport";
+import type { StatusReport } from "../../../../relayer/app/status/relayerStatus";
+import type { Json } from "../../../../runtime/json";
 import type { Attestation } from "../../../../runtime/ports";
 import { HttpPeer } from "../../../../relayer/cassini/attestor/httpPeer";
 import { commandValidators } from "../../../../devnet/bsc/roster";
@@ -21,6 +24,7 @@ import { expectEachOnce } from "./eachOnce";
 
 const REPOSITORY = resolve(__dirname, "../../../..");
 const UNDONE_BLOCKS = 6;
+const SENDER_FUNDS = parseEther("100");
 const GAS_LIMIT = 500_000n;
 
 describe("Four relayer processes on two local chains", () => {
@@ -196,8 +200,9 @@ describe("Four relayer processes on two local chains", () => {
   async function relayerCommand(
     command: string,
     config: string,
+    ...flags: readonly string[]
   ): Promise<{ readonly code: number; readonly text: string }> {
-    const child = spawn(process.execPath, [await builtProgram("relayer"), command, "--config", config], {
+    const child = spawn(process.execPath, [await builtProgram("relayer"), command, "--config", config, ...flags], {
       cwd: REPOSITORY,
       env: { ...process.env, NODE_OPTIONS: "" },
       stdio: ["ignore", "pipe", "inherit"],
@@ -214,6 +219,7 @@ describe("Four relayer processes on two local chains", () => {
     expect(doctor.text.split("\n").filter((line) => line.startsWith("✗"))).to.deep.equal([]);
     expect(doctor.text.trimEnd()).to.match(/all is well$/);
     expect([doctor.code, status.code]).to.deep.equal([0, 0]);
+    expect(status.text).to.match(/^healthy/);
     for (const source of both()) {
       const { outSeq, inSeq } = await lane(source);
       const target = other(source);
@@ -223,6 +229,22 @@ describe("Four relayer processes on two local chains", () => {
         `${source.name} → ${target.name}: sent ${outSeq}, executed ${outSeq}, acknowledged ${outSeq}, backlog 0`,
       );
       expect(status.text).to.contain(`${source.name}: epoch 1, quorum 3 of 4`);
+    }
+  });
+
+  it("report as JSON a healthy status, and costs that equal the fall of each sender's balance", async () => {
+    for (const { config } of network.relayers) {
+      const status = JSON.parse((await relayerCommand("status", config, "--json")).text) as Json<StatusReport>;
+      expect(status.problems).to.deep.equal([]);
+      const { code, text } = await relayerCommand("costs", config, "--since", "1d", "--json");
+      expect(code, text).to.equal(0);
+      const { chains } = JSON.parse(text) as { readonly chains: readonly Json<ChainCosts>[] };
+      for (const { name, node } of both()) {
+        const costs = chains.find(({ chain }) => chain === name);
+        const sender = status.balances.find(({ chain }) => chain === name)?.account;
+        const left = await node.rpc<string>("eth_getBalance", [sender, toQuantity(costs?.finalBlock ?? 0)]);
+        expect(costs?.total.spent, text).to.equal(`${SENDER_FUNDS - BigInt(left)}`);
+      }
     }
   });
 });

@@ -20,18 +20,26 @@ import { header } from "../../../support/contracts/validators";
 import { startInProcessEndpoint, type InProcessEndpoint } from "../../../support/endpoints/inProcessEndpoint";
 import { namedWallet } from "../../../support/namedWallet";
 import { REMOTE_CHAIN, REMOTE_GATEWAY, attesters, deployRunningHome, parts } from "../../../support/scenes/deployment";
+import { listen, type Listening } from "../../../support/endpoints/loopback";
 import { temporaryFolder } from "../../../support/temporaryFolder";
 
 describe("relayer status command: the operator's own validator", () => {
   let endpoint: InProcessEndpoint;
   let store: Store;
+  /** Stands in for the relayer's process, which is ready as it is when its monitor runs. */
+  let ownProcess: Listening;
   before(async () => {
     endpoint = await startInProcessEndpoint();
+    const ready = JSON.stringify({ ready: true, reasons: [] });
+    ownProcess = await listen(({ url }, response) =>
+      url === "/ready" ? response.end(ready) : response.writeHead(404).end(),
+    );
     store = await Store.open({ sqlite: ":memory:" });
   });
   after(async () => {
     await store.close();
     await endpoint.stop();
+    await ownProcess.stop();
   });
 
   /** Returns what `status` prints, and what the monitor of a relayer with the same configuration reports. */
@@ -39,7 +47,8 @@ describe("relayer status command: the operator's own validator", () => {
     const folder = temporaryFolder("membership-");
     writeFileSync(join(folder, "home.json"), JSON.stringify(deploymentFile));
     const chains = [{ name: "home", deployment: "home.json", rpcUrls: [endpoint.url], finality: "latest" }];
-    const file = { operator: "one", roles: { attestor: true }, chains, signer: { privateKey }, api: { port: 0 } };
+    const api = { port: Number(new URL(ownProcess.url).port) };
+    const file = { operator: "one", roles: { attestor: true }, chains, signer: { privateKey }, api };
     const config = parseConfig(stringify(file), folder);
     const { signal } = new AbortController();
     const lines = statusLines(await readStatus(config, store, { signer: address, sender: undefined }, signal));
@@ -48,7 +57,15 @@ describe("relayer status command: the operator's own validator", () => {
     const problems = [] as string[];
     const access = new Map(config.chains.map((chain) => [chain.chainId, new ChainAccess(chain)]));
     const { balances, schedules } = store;
-    const deps = { access, signers: [address], sender: undefined, balances, schedules, clock: systemClock };
+    const deps = {
+      access,
+      signers: [address],
+      sender: undefined,
+
+      balances,
+      schedules,
+      clock: systemClock,
+    };
     for (const check of relayerChecks(config, deps)) {
       const reading = await runCheck(check, signal);
       await reading.record?.(metrics);
@@ -56,7 +73,7 @@ describe("relayer status command: the operator's own validator", () => {
       // No relayer runs at the validators' URLs.
       problems.push(...reading.problems.map(({ name }) => name).filter((name) => name !== "QuorumWithoutReserve"));
     }
-    const line = lines.findLast((each) => each.includes("home: this validator"));
+    const line = lines.find((each) => each.includes("home: this validator"));
     return { line, lines, problems, metrics: (await metrics.registry.metrics()).split("\n") };
   }
 

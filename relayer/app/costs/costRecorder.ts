@@ -1,0 +1,44 @@
+import { observeFailure } from "../../../runtime/log/observeFailure";
+import type { TransactionAccount } from "../../../runtime/txManager/transactionStore";
+import { chainOf } from "../../config/config";
+import type { Context } from "../../role/role";
+import { ChainAccess } from "../chainAccess";
+import type { ChainPlan } from "../pruning";
+import { CostReader } from "./costReader";
+
+/** The pause after each transaction, which leaves the RPC endpoints' rate limits to the relayer's roles. */
+const PAUSE_MS = 100;
+
+type Deps = Pick<Context, "config" | "store" | "log" | "metrics"> & { readonly clock: Pick<Context["clock"], "sleep"> };
+
+/**
+ * Returns the part of pruning that records the costs of final transactions, which are themselves deleted after a day.
+ * A failure does not hold up pruning, because every round of that day tries again.
+ */
+export function costRecorder(deps: Deps): ChainPlan {
+  const { config, store } = deps;
+  return async (chainId, block, signal) => {
+    const reader = new CostReader(new ChainAccess(chainOf(config, chainId)), block.number, signal);
+    const accounts = (await store.costs.senders(chainId)).map((sender) => ({ chainId, sender }));
+    try {
+      for (const account of accounts) await record(deps, reader, account, signal);
+    } catch (error) {
+      signal.throwIfAborted();
+      observeFailure(deps, "pruning", { kind: "failed", part: "costs", error });
+    }
+    return accounts.map((account) => () => store.costs.prune(account, block.timestamp));
+  };
+}
+
+async function record(
+  { store, clock }: Deps,
+  reader: CostReader,
+  account: TransactionAccount,
+  signal: AbortSignal,
+): Promise<void> {
+  for (const nonce of await store.costs.unrecordedNonces(account)) {
+    const cost = await reader.minedOf(await store.costs.signedWith(account, nonce));
+    if (cost !== undefined) await store.costs.add(account, cost);
+    await clock.sleep(PAUSE_MS, signal);
+  }
+}
