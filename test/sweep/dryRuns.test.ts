@@ -24,7 +24,12 @@ const SAMPLED = TASKS.filter(
 
 async function runDry(job: Job, chain: Chain): Promise<{ readonly result: DryRunResult; readonly writes: number }> {
   let result: unknown;
-  const dry: Job = { ...job, run: async (program) => (result = await job.run(program, { dryRun: true })) };
+  const dry: Job = {
+    ...job,
+    async run(program) {
+      result = await job.run(program, { dryRun: true });
+    },
+  };
   const run = new Interrupter(dry, chain);
   const failure = await run.run();
   if (failure !== undefined) throw failure;
