@@ -126,25 +126,19 @@ async function status(config: RelayerConfig): Promise<Report> {
   }
 }
 
-async function inspect(config: RelayerConfig, words: readonly string[]): Promise<number> {
-  const { describeMessage, findMessage } = await import("./app/status/messageStatus");
+async function inspect(words: readonly string[], options: { readonly config: string }): Promise<Report> {
+  const config = configOf(options);
+  const { inspectMessages } = await import("./app/status/inspectMessages");
   const { openForDiagnosis } = await import("./app/status/diagnosisStore");
-  const found = findMessage(config, words);
-  if (found === undefined) {
-    print(
-      "No configured lane matches these arguments. Pass a message ID, or a source chain, a target chain and a " +
-        "sequence number.",
-    );
-    return 1;
-  }
   const { store, problems } = await openForDiagnosis(config.store);
   try {
-    const lines = await announceWait("the message's status", describeMessage(config, store, found.lane, found.seq));
-    [...lines, ...problems].map(oneLine).forEach(print);
+    const inspector = { config, configPath: options.config, store, problems, signal: new AbortController().signal };
+    const { result, lines, isComplete } = await announceWait("the message's status", inspectMessages(inspector, words));
+    lines.map(oneLine).forEach(print);
+    return { ok: isComplete, ...result };
   } finally {
     await store.close();
   }
-  return problems.length === 0 ? 0 : 1;
 }
 
 async function evidence(config: RelayerConfig, own: boolean): Promise<void> {
@@ -313,14 +307,10 @@ reportAction(
     ),
   (options: { readonly config: string; readonly since: bigint }) => costs(configOf(options), options.since),
 );
-withConfig(
-  program
-    .command("inspect")
-    .description("show the content, signatures and delivery status of a cross-chain message")
-    .argument("<words...>", "a message ID, or a source chain, a target chain and a sequence number"),
-).action(async (words: readonly string[], options: { readonly config: string }) =>
-  exit(await inspect(configOf(options), words)),
-);
+const inspectCommand = withConfig(program.command("inspect"))
+  .description("show a cross-chain message, why it is pending or has failed, and the command to run next")
+  .argument("<words...>", "a message ID, a transaction hash, or a source chain, a target chain and a sequence number");
+reportAction(inspectCommand, (options: { readonly config: string }) => inspect(inspectCommand.args, options));
 withConfig(
   program
     .command("evidence")

@@ -17,7 +17,8 @@ export function reportAction<Options extends object>(
 ): Command {
   return command
     .option("--json", "print one JSON object on standard output, and all other text on standard error")
-    .action(async (options: Options & { readonly json?: true }) => {
+    .action(async () => {
+      const options = command.opts<Options & { readonly json?: true }>();
       const { ok } = await withJsonOutput(options.json, () => report(options));
       process.exitCode = ok ? 0 : 1;
     });

@@ -2,7 +2,7 @@ import { Network, isError, type JsonRpcProvider } from "ethers";
 import { isLocalChain } from "../protocol/chains";
 import { fileDeploymentStore, type DeploymentFile } from "../deploy/deploymentFile/deploymentFile";
 import { RedactingProvider } from "../deploy/redactingProvider";
-import { nodeErrorOf } from "../sdk/chain/rpcErrors";
+import { lostEndpoint, nodeErrorOf } from "../sdk/chain/rpcErrors";
 import { withoutCredentials } from "../runtime/secretUrl";
 import { TaskError } from "./taskError";
 import { deploymentPathOf, type Session } from "./session";
@@ -33,15 +33,29 @@ export async function loadOtherDeployment(session: Session, chainId: bigint): Pr
   return deploymentFile?.chainId === Number(chainId) ? deploymentFile : undefined;
 }
 
+/** A chain that a CLI parameter selects. */
+interface NamedChain {
+  /** The name of the parameter. */
+  readonly key: string;
+  /** Its value, which is a network in hardhat.config.ts or an RPC URL. */
+  readonly named: string;
+  readonly chainId?: bigint;
+}
+
+const servedBy = async (provider: JsonRpcProvider): Promise<bigint> =>
+  BigInt((await provider.send("eth_chainId", [])) as string);
+
+/** Returns the ID of the chain that a CLI parameter selects. */
+export const otherChainId = (session: Session, chain: NamedChain): Promise<bigint> =>
+  onOtherChain(session, chain, servedBy);
+
 /**
- * Runs `action` with a provider for another chain, after checking that its RPC endpoint serves that chain. Its
- * responses go into the command's record, like those of the session's provider.
- * @param key Name of the CLI parameter that selects the chain. Its value is a network in hardhat.config.ts or an RPC
- * URL.
+ * Runs `action` with a provider for another chain, after checking that its RPC endpoint serves `chainId` if that is
+ * given. Its responses go into the command's record, like those of the session's provider.
  */
 export async function onOtherChain<Result>(
   { hre, waitFor, remember }: Session,
-  { key, named, chainId }: { readonly key: string; readonly named: string; readonly chainId: bigint },
+  { key, named, chainId }: NamedChain,
   action: (provider: JsonRpcProvider) => Promise<Result>,
 ): Promise<Result> {
   const configured = hre.config.networks[named];
@@ -52,13 +66,17 @@ export async function onOtherChain<Result>(
   requireUrl(`--${key}`, url);
   const given = `--${key} ${withoutCredentials(named)}`;
   const options = { staticNetwork: true, batchMaxCount: 1, cacheTimeout: -1 } as const;
-  const provider = new RedactingProvider(url, Network.from(chainId), options);
+  const provider = new RedactingProvider(url, Network.from(chainId ?? 0n), options);
   const send = provider.send.bind(provider);
   provider.send = (method, params) =>
     remember(JSON.stringify([`${chainId}`, method, params]), () => send(method, params));
   const read = async (): Promise<Result> => {
-    const served = BigInt((await provider.send("eth_chainId", [])) as string);
-    if (served !== chainId) {
+    const served = await servedBy(provider).catch((error: unknown) => {
+      const lost = lostEndpoint(error);
+      if (lost === undefined) throw error;
+      throw new TaskError(`${given}: cannot reach the RPC endpoint (${withoutCredentials(lost)}). Check its URL.`);
+    });
+    if (chainId !== undefined && served !== chainId) {
       throw new TaskError(
         `${given}: this RPC endpoint serves chain ${served}, not ${chainId}. Use an endpoint of chain ${chainId}.`,
       );
@@ -66,7 +84,7 @@ export async function onOtherChain<Result>(
     return action(provider);
   };
   try {
-    return await waitFor(`the RPC endpoint of chain ${chainId}`, read());
+    return await waitFor(`the RPC endpoint of ${chainId === undefined ? given : `chain ${chainId}`}`, read());
   } catch (error) {
     // The message of such an error contains the whole URL.
     if (!isError(error, "SERVER_ERROR")) throw error;

@@ -5,7 +5,7 @@ import * as amounts from "../protocol/input/amount";
 import * as durations from "../protocol/input/duration";
 import { InputError, tryParse } from "../protocol/input/inputError";
 import * as times from "../protocol/input/time";
-import { httpUrlProblem } from "../runtime/secretUrl";
+import { httpUrlProblem, publicUrlProblem } from "../runtime/secretUrl";
 import { TaskError } from "./taskError";
 import { oneLine } from "../sdk/printable";
 
@@ -22,6 +22,16 @@ export function requireUrl(source: string, url: string, problemOf = httpUrlProbl
   if (problem === undefined) return url;
   const quoted = /^([a-z]+:\/\/)?[a-z.-]+$/.test(url) ? ` ${url}` : "";
   throw new TaskError(`${source}${quoted}: not a URL that can be used. ${problem}.`);
+}
+
+/** Parses `--peer-urls`, a comma-separated list of validators' public URLs. */
+export function parsePeerUrls(list: string): readonly string[] {
+  const peerUrls = list.split(",").map((peerUrl) => peerUrl.trim().replace(/\/$/, ""));
+  for (const peerUrl of peerUrls) {
+    const problem = publicUrlProblem(peerUrl);
+    if (problem !== undefined) throw new TaskError(`--peer-urls: an entry is not an http URL. ${problem}.`);
+  }
+  return peerUrls;
 }
 
 /** Applies a parser of `protocol/input` to a flag, and names the flag in its error. */

@@ -1,4 +1,5 @@
 import * as z from "zod";
+import { causeSchema, failureSchema, nextStepSchema, waitingReason } from "./messageDiagnosis";
 
 /*
  * Response schemas of the indexer's API. The server generates its API description from these schemas. The web app
@@ -89,17 +90,7 @@ export const diagnosisSchema = z.object({
   waiting: z
     .object({
       leg: z.enum(["message", "result"]),
-      reason: z.enum([
-        "NOT_FINAL",
-        "NOT_INDEXED",
-        "LANE_PAUSED",
-        "EPOCH_OVER",
-        "EPOCH_BEHIND",
-        "HEADER_NOT_DUE",
-        "SIGNERS_UNAVAILABLE",
-        "SIGNATURES_MISSING",
-        "AWAITING_DELIVERY",
-      ]),
+      reason: waitingReason,
       chainId,
       since: time.optional(),
     })
@@ -110,6 +101,9 @@ export const diagnosisSchema = z.object({
     .optional()
     .describe("Why the recipient currently reverts on this message, according to a simulation."),
   signed: signedHeader.optional(),
+  cause: causeSchema.optional().describe("Why the message is in its state. Older indexers do not report it."),
+  failure: failureSchema.optional().describe("Why the message would fail now."),
+  next: nextStepSchema.optional(),
 });
 export type Diagnosis = z.infer<typeof diagnosisSchema>;
 

@@ -92,6 +92,14 @@ export function messageId(parts: MessageIdParts): string {
   ]);
 }
 
+/**
+ * Tells a message ID from a transaction hash, which has the same length. Chain IDs are below 2^53 in practice, and only
+ * one in four million hashes starts with two such numbers.
+ */
+export function isMessageId(bytes32: string): boolean {
+  return [dataSlice(bytes32, 0, 8), dataSlice(bytes32, 8, 16)].every((chainId) => BigInt(chainId) < 2n ** 53n);
+}
+
 export function messageIdSeq(id: string): bigint {
   return BigInt(dataSlice(id, 24, 32));
 }

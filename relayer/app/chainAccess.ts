@@ -5,7 +5,7 @@ import { VALIDATOR_REGISTRY } from "../../protocol/abi/validatorRegistry";
 import { isLocalChain } from "../../protocol/chains";
 import { posterCodeProblem } from "../../protocol/layer2/posterCode";
 import { taskCommand } from "../../runtime/hints";
-import { OPERATOR_STATUS, operatorView } from "../cassini/operatorStatus";
+import { announcedUrls } from "../cassini/operatorStatus";
 import { fields, quantity } from "../../runtime/chain/endpoints/quantity";
 import { RpcClient } from "../../runtime/chain/endpoints/rpc";
 import { rejectionOf } from "../../runtime/chain/logs/logRejection";
@@ -143,17 +143,6 @@ export class ChainAccess {
   /** Returns the public URLs that active validators have registered in the validator registry. */
   async announcedUrls(signal: AbortSignal): Promise<readonly string[]> {
     const { registry } = this.config;
-    if (registry === undefined) return [];
-    const operators = await this.view(VALIDATOR_REGISTRY, registry, "operators", [], signal);
-    const found = await Promise.all(
-      operators.map(async (operator) => {
-        const response = await this.view(VALIDATOR_REGISTRY, registry, "operatorOf", [operator], signal);
-        const { status, publicUrl } = operatorView(response);
-        return status === OPERATOR_STATUS.active && /^https?:\/\//.test(publicUrl) && URL.canParse(publicUrl)
-          ? [publicUrl]
-          : [];
-      }),
-    );
-    return found.flat();
+    return registry === undefined ? [] : await announcedUrls(this.views(VALIDATOR_REGISTRY, registry, signal));
   }
 }

@@ -1,5 +1,5 @@
 import type { ValidatorRegistryAbi } from "../../protocol/abi/validatorRegistry";
-import type { Returned } from "../../protocol/contractAbi";
+import type { Returned, Views } from "../../protocol/contractAbi";
 
 /** Values of the registry's `OperatorStatus`. */
 export const OPERATOR_STATUS = {
@@ -29,4 +29,15 @@ export function operatorView(view: Returned<ValidatorRegistryAbi, "operatorOf">)
   } catch {
     return { status, signer, publicUrl: "" };
   }
+}
+
+/** Returns the public URLs that active validators have registered. */
+export async function announcedUrls(registry: Views<ValidatorRegistryAbi>): Promise<readonly string[]> {
+  const operators = await registry("operators");
+  const views = await Promise.all(operators.map((operator) => registry("operatorOf", operator)));
+  return views
+    .map(operatorView)
+    .filter(({ status }) => status === OPERATOR_STATUS.active)
+    .map(({ publicUrl }) => publicUrl)
+    .filter((publicUrl) => /^https?:\/\//.test(publicUrl) && URL.canParse(publicUrl));
 }

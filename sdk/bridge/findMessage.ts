@@ -47,7 +47,7 @@ export async function findMessage(
 }
 
 /** Rebuilds the encoded message from its `MessageSent` event. */
-function messageIn(log: Log): string {
+export function messageIn(log: Pick<Log, "topics" | "data">): string {
   const { sendId, sender, recipient, payload, attributes } = GATEWAY_MESSAGING.decodeEventLog("MessageSent", log);
   const attribute = (name: FunctionName<AttributesAbi>): bigint | undefined => {
     const found = attributes.find((each) => each.startsWith(ATTRIBUTES.getFunction(name).selector));

@@ -63,7 +63,7 @@ export interface Lane {
 }
 
 /** The statuses in the order of the contract's `Status` enum. */
-const STATUSES: readonly MessageStatus[] = ["unknown", "pending", "succeeded", "retriable", "failed"];
+export const MESSAGE_STATUSES: readonly MessageStatus[] = ["unknown", "pending", "succeeded", "retriable", "failed"];
 
 /**
  * A client for the gateway of one chain, which sends and receives cross-chain messages. Every bridge transfer is such a
@@ -106,7 +106,7 @@ export class GatewayClient {
 
   /** Returns the status of a message that was sent from this chain. */
   async status(id: string): Promise<MessageStatus> {
-    return STATUSES[Number(await this.contract.read("statusOf", [id]))] ?? "unknown";
+    return MESSAGE_STATUSES[Number(await this.contract.read("statusOf", [id]))] ?? "unknown";
   }
 
   /** Returns the status of a message that was sent to this chain. */

@@ -10,7 +10,7 @@ import { openDeployment } from "../openDeployment";
 import { openSession, type Session } from "../session";
 import { withCommonParams, type CommonArgs } from "../taskParams";
 import { submit } from "../transactions/submit";
-import { publicUrlProblem } from "../../runtime/secretUrl";
+import { parsePeerUrls } from "../parseValues";
 
 interface RotateArgs extends CommonArgs {
   readonly peerUrls?: string;
@@ -64,11 +64,7 @@ async function rotate(session: Session, { gateway }: DeployedContracts, list?: s
       "--peer-urls is missing. Pass the validators' public URLs, which validator:status lists on the home chain.",
     );
   }
-  const peerUrls = list.split(",").map((peerUrl) => peerUrl.trim().replace(/\/$/, ""));
-  for (const peerUrl of peerUrls) {
-    const problem = publicUrlProblem(peerUrl);
-    if (problem !== undefined) throw new TaskError(`--peer-urls: an entry is not an http URL. ${problem}.`);
-  }
+  const peerUrls = parsePeerUrls(list);
   const target = { chainId: session.chainId, gateway: await gateway.getAddress() };
   const current = await gateway.currentEpoch();
   const set = [...(await gateway.signersOf(current))];

@@ -317,7 +317,7 @@ describe("Hardhat tasks", () => {
       await receiver.getFunction("setHealed")(true);
       await run(file, "qcp:retry", args);
       const after = await run<{ status: string }>(file, "qcp:status", { id });
-      expect(after.status).to.contain("delivered");
+      expect(after.status).to.match(/^retried/);
       expect(await errorMessageOf(run(file, "qcp:retry", args))).to.contain("Not retriable (sourceChainId 56, seq 1)");
     });
 

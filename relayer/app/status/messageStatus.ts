@@ -3,12 +3,13 @@ import type { LaneEnds } from "../../../protocol/crosschain/hashChain";
 import { opposite } from "../../cassini/lane";
 import { chainOf, type RelayerConfig } from "../../config/config";
 import type { Store } from "../../store/store";
-import { laneName } from "./relayerStatus";
 import { EVIDENCE_SECONDS } from "../../store/retention/retentionWindows";
 import { laneSeries } from "../../store/retention/watermarks";
 import { parseId } from "../../../protocol/input/amount";
 import { InputError, tryParse } from "../../../protocol/input/inputError";
 import { cleanText } from "../../../protocol/input/text";
+import { hasFailedIn } from "../../../runtime/messages/messageLogs";
+import { reportLine } from "../../../runtime/messages/messageReport";
 import { storable } from "../../../runtime/json";
 
 /**
@@ -34,50 +35,85 @@ export function findMessage(
 }
 
 const PRUNED =
-  `status      pruned, because it was delivered and acknowledged more than ${EVIDENCE_SECONDS / 86_400n} days ago. ` +
+  `pruned, because it was delivered and acknowledged more than ${EVIDENCE_SECONDS / 86_400n} days ago. ` +
   "Look it up in a site's explorer.";
+
+/** What the relayer's store knows about one cross-chain message. */
+export interface StoredView {
+  /** The status as far as the store shows it. It does not record retries. */
+  readonly status: string;
+  readonly sending?: { readonly message: Message; readonly block: bigint; readonly transaction: string };
+  readonly header?: {
+    readonly block: bigint;
+    readonly epoch: bigint;
+    readonly digest: string;
+    readonly signers: readonly string[];
+  };
+  readonly ownDeliveries?: readonly { readonly status: string; readonly transaction: string | undefined }[];
+  readonly arrival?: {
+    readonly hasFailed: boolean;
+    readonly block: bigint;
+    readonly transaction: string;
+    readonly payout: string;
+  };
+}
+
+export async function readStored(store: Store, lane: LaneEnds, seq: bigint): Promise<StoredView> {
+  const isPruned = async (series: string): Promise<boolean> =>
+    seq > 0n && seq <= ((await store.retention.prunedThrough(series)) ?? 0n);
+  if (await isPruned(laneSeries(lane, "to_seq"))) return { status: PRUNED };
+  const [stored] = await store.blocks.messages(lane, seq, seq);
+  if (stored === undefined) return { status: "not seen in a finalized block of the source" };
+  const sending = { message: decodeMessage(stored.packed), block: stored.block, transaction: stored.transactionHash };
+
+  const covering = await store.blocks.headerOfMessage(lane, seq);
+  if (covering === undefined) return { sending, status: "no header yet" };
+  const { digest } = covering;
+  const signers = [...(await store.attestations.signaturesOf(lane, digest)).keys()];
+  const header = { block: covering.header.sourceBlock, epoch: covering.header.epoch, digest, signers };
+  const ownDeliveries = (await store.deliveries.ofMessage(lane, seq)).map(({ status, transactionHash }) => {
+    return { status, transaction: transactionHash };
+  });
+  const known = { sending, header, ownDeliveries };
+
+  const result = await store.blocks.resultOf(opposite(lane), seq);
+  if (result === undefined) {
+    const hasResultPruned = await isPruned(laneSeries(opposite(lane), "ack_seq"));
+    return { ...known, status: hasResultPruned ? PRUNED : "no result in a finalized block of the target yet" };
+  }
+  const hasFailed = hasFailedIn(result, seq);
+  const arrival = { hasFailed, block: result.block, transaction: result.transactionHash, payout: result.payout };
+  return { ...known, arrival, status: hasFailed ? "failed on delivery, and may have been retried since" : "executed" };
+}
 
 function describeContent(message: Message): readonly string[] {
   return [
-    `sender      ${message.sender}`,
-    `recipient   ${message.recipient}`,
-    `gas limit   ${message.gasLimit}`,
-    `deadline    ${message.deadline === 0n ? "never" : new Date(Number(message.deadline) * 1000).toISOString()}`,
-    `reclaimable ${message.reclaimable ? "yes" : "no"}`,
-    `payload     ${message.payload}`,
+    reportLine("sender", message.sender),
+    reportLine("recipient", message.recipient),
+    reportLine("gas limit", `${message.gasLimit}`),
+    reportLine("deadline", message.deadline === 0n ? "never" : new Date(Number(message.deadline) * 1000).toISOString()),
+    reportLine("reclaimable", message.reclaimable ? "yes" : "no"),
+    reportLine("payload", message.payload),
   ];
 }
 
-/** Describes everything that the relayer's database knows about one cross-chain message. */
-export async function describeMessage(
-  config: RelayerConfig,
-  store: Store,
-  lane: LaneEnds,
-  seq: bigint,
-): Promise<readonly string[]> {
-  const id = messageId({ ...lane, seq });
-  const lines = [`message     ${id}`, `lane        ${laneName(config, lane)}, sequence ${seq}`];
-  const isPruned = async (series: string): Promise<boolean> =>
-    seq > 0n && seq <= ((await store.retention.prunedThrough(series)) ?? 0n);
-  if (await isPruned(laneSeries(lane, "to_seq"))) return [...lines, PRUNED];
-  const [message] = await store.blocks.messages(lane, seq, seq);
-  if (message === undefined) return [...lines, "status      not seen in a finalized block of the source"];
-  lines.push(...describeContent(decodeMessage(message.packed)));
-  lines.push(`sent        block ${message.block}, transaction ${message.transactionHash}`);
-
-  const header = await store.blocks.headerOfMessage(lane, seq);
-  if (header === undefined) return [...lines, "status      no header yet"];
-  lines.push(`header      block ${header.header.sourceBlock}, epoch ${header.header.epoch}, digest ${header.digest}`);
-  for (const signer of (await store.attestations.signaturesOf(lane, header.digest)).keys()) {
-    lines.push(`  signed by ${signer}`);
+/** Describes a stored message, without its status. */
+export function describeStored({ sending, header, ownDeliveries = [], arrival }: StoredView): readonly string[] {
+  const lines: string[] = [];
+  if (sending !== undefined) {
+    lines.push(...describeContent(sending.message));
+    lines.push(reportLine("sent", `block ${sending.block}, transaction ${sending.transaction}`));
   }
-  for (const delivery of await store.deliveries.ofMessage(lane, seq)) {
-    lines.push(`own delivery ${delivery.status}, transaction ${delivery.transactionHash ?? "none"}`);
+  if (header !== undefined) {
+    lines.push(reportLine("header", `block ${header.block}, epoch ${header.epoch}, digest ${header.digest}`));
+    lines.push(...header.signers.map((signer) => `  signed by ${signer}`));
   }
-  const result = await store.blocks.resultOf(opposite(lane), seq);
-  if (result === undefined && (await isPruned(laneSeries(opposite(lane), "ack_seq")))) return [...lines, PRUNED];
-  if (result === undefined) return [...lines, "status      no result in a finalized block of the target yet"];
-  const failed = ((result.failures >> (seq - result.first)) & 1n) === 1n;
-  lines.push(`delivered   block ${result.block}, transaction ${result.transactionHash}, paid to ${result.payout}`);
-  return [...lines, `status      ${failed ? "failed" : "executed"}`];
+  for (const { status, transaction } of ownDeliveries) {
+    lines.push(reportLine("own delivery", `${status}, transaction ${transaction ?? "none"}`));
+  }
+  if (arrival !== undefined) {
+    const { block, transaction, payout } = arrival;
+    lines.push(reportLine("delivered", `block ${block}, transaction ${transaction}, paid to ${payout}`));
+  }
+  return lines;
 }

@@ -12,8 +12,7 @@ import { Store } from "../../../relayer/store/store";
 import { systemClock } from "../../../runtime/systemClock";
 import { LANE, headerAt, messagesUpTo, testSigner } from "../../support/store/storeSamples";
 import { temporaryFolder } from "../../support/temporaryFolder";
-import { describeMessage } from "../../../relayer/app/status/messageStatus";
-import type { RelayerConfig } from "../../../relayer/config/config";
+import { readStored } from "../../../relayer/app/status/messageStatus";
 import { pruneAfterWindow } from "../../support/store/pruning";
 
 const QUERY = "source=31337&target=31338";
@@ -66,9 +65,7 @@ describe("Relayer HTTP API", () => {
     expect(responses.map(({ body }) => body.prunedThrough)).to.deep.equal(["2", undefined, "2", undefined]);
     expect(parseAttestations(responses[2]?.body)).to.have.length(1);
 
-    const chains = [LANE.sourceChainId, LANE.targetChainId].map((chainId) => ({ chainId, name: `${chainId}` }));
-    const statusOf = async (seq: bigint) =>
-      (await describeMessage({ chains } as unknown as RelayerConfig, store, LANE, seq)).at(-1);
+    const statusOf = async (seq: bigint) => (await readStored(store, LANE, seq)).status;
     expect(await statusOf(2n)).to.match(/pruned/);
     expect(await statusOf(4n)).not.to.match(/pruned/);
   });

@@ -1,9 +1,5 @@
 import { ZeroAddress, ZeroHash } from "ethers";
-import { BRIDGED_ITEMS } from "../../../../protocol/abi/bridgedItems";
 import { GATEWAY } from "../../../../protocol/abi/gateway";
-import { LOCKBOX } from "../../../../protocol/abi/lockbox";
-import { QSC } from "../../../../protocol/abi/qsc";
-import { CONTRACT_ERRORS } from "../../../../protocol/allContractErrors";
 import type {
   DeliveryCall,
   Diagnosis,
@@ -12,11 +8,10 @@ import type {
   WholeMessage,
 } from "../../../../protocol/api/indexerApi";
 import { headerOf, packMessage, recordOf } from "../../../../protocol/api/indexedMessage";
-import { interoperableAddress } from "../../../../protocol/crosschain/message";
+import type { Failure, Obstacle } from "../../../../protocol/api/messageDiagnosis";
+import { decodeMessage } from "../../../../protocol/crosschain/message";
 import { quorumProof } from "../../../../protocol/crosschain/quorum";
-import { shorten } from "../../../../protocol/shorten";
 import { decodeCallResult } from "../../../../runtime/chain/callResult";
-import { ContractRevert } from "../../../../runtime/errors";
 import { HttpError } from "../../../../runtime/http/httpError";
 import {
   DEFAULT_LIMITS,
@@ -24,7 +19,9 @@ import {
   deliveryOf,
   type Backlog,
 } from "../../../../relayer/cassini/deliverer/deliveryPlan";
-import { toQuantity } from "../../../../runtime/chain/endpoints/quantity";
+import { diagnoseMessage, type MessageFacts } from "../../../../sdk/bridge/diagnosis/diagnoseMessage";
+import { findObstacle, type Transit } from "../../../../sdk/bridge/diagnosis/findObstacle";
+import { simulateDelivery } from "../../../../sdk/bridge/diagnosis/simulateDelivery";
 import { laneId } from "../../entities";
 import { leavesOf, resultsOf } from "./messages";
 import { chainOf, type Indexer } from "../../route";
@@ -32,9 +29,12 @@ import { openLeg, publishedHeader, signaturesOf, type Leg } from "./signatures";
 
 /** Maximum number of messages in a delivery transaction that a user sends manually. */
 const MAX_MESSAGES = 32;
-const REASON_CHARACTERS = 200;
 
-type Waiting = Omit<NonNullable<Diagnosis["waiting"]>, "leg"> & { readonly signed?: SignedHeader };
+/** Why a leg has not ended, and the signatures for it if they were requested. */
+interface Waiting {
+  readonly obstacle: Obstacle;
+  readonly signed?: SignedHeader | undefined;
+}
 
 const proofOf = ({ members, signatures }: SignedHeader) =>
   quorumProof(members, new Map(signatures.map(({ signer, signature }) => [signer, signature])));
@@ -50,77 +50,99 @@ async function obstacleOf(indexer: Indexer, leg: Leg, signal: AbortSignal): Prom
     store.entity("cursor", to),
     store.entity("epoch", `${to}:current`),
   ]);
-  if (!near || !far || !here || !there) return { reason: "NOT_INDEXED", chainId: to };
-  if (far.pausedSince !== undefined) return { reason: "LANE_PAUSED", chainId: to, since: far.pausedSince };
-  if (accepted === undefined || accepted.validUntil < there.time) {
-    return { reason: "EPOCH_OVER", chainId: to, since: accepted?.validUntil };
-  }
+  if (!near || !far || !here || !there) return { obstacle: { code: "NOT_INDEXED", chainId: to } };
   // A lane header carries its source's epoch, so the first one the target accepts may be later than the message.
-  const shared = await store.entity("epoch", `${from}:${accepted.epoch}`);
+  const shared = accepted && (await store.entity("epoch", `${from}:${accepted.epoch}`));
   const block = Math.max(leg.block, shared?.block ?? 0);
-  if (here.block < Math.ceil(block / near.headerInterval) * near.headerInterval) {
-    return { reason: "HEADER_NOT_DUE", chainId: from };
-  }
-  const signed = await publishedHeader(indexer, { ...leg, block }, signal);
-  if (signed === "unavailable") return { reason: "SIGNERS_UNAVAILABLE", chainId: from };
-  if (signed === undefined) return { reason: "SIGNATURES_MISSING", chainId: from };
-  const epoch = Number(signed.header.epoch);
-  if (epoch !== accepted.epoch) return { reason: "EPOCH_BEHIND", chainId: epoch > accepted.epoch ? to : from, signed };
-  return proofOf(signed)
-    ? { reason: "AWAITING_DELIVERY", chainId: to, signed }
-    : { reason: "SIGNATURES_MISSING", chainId: from, signed };
+  let signed: SignedHeader | undefined;
+  const signing: Transit["signing"] = async () => {
+    const published = await publishedHeader(indexer, { ...leg, block }, signal);
+    if (typeof published !== "object") return published;
+    signed = published;
+    const { header, members, signatures } = published;
+    return { epoch: Number(header.epoch), members, signers: signatures.map(({ signer }) => signer) };
+  };
+  const obstacle = await findObstacle({
+    from,
+    to,
+    pause: far.pausedSince === undefined ? undefined : { since: far.pausedSince },
+    accepted,
+    time: there.time,
+    isHeaderDue: here.block >= Math.ceil(block / near.headerInterval) * near.headerInterval,
+    signing,
+  });
+  return { obstacle, signed };
 }
 
-/**
- * Diagnoses a cross-chain message. It reports why the message or its acknowledgment is pending, which validators signed
- * for it, and whether the recipient would accept it.
- */
-export async function diagnose(indexer: Indexer, message: WholeMessage, signal: AbortSignal): Promise<Diagnosis> {
-  const { status, source, target, deadline, delivered, reclaimable } = message;
-  if (status === "seen") return { waiting: { leg: "message", reason: "NOT_FINAL", chainId: source }, isExpired: false };
-  const leg = openLeg(message);
+async function factsOf(
+  indexer: Indexer,
+  message: WholeMessage,
+  obstacle: Obstacle | undefined,
+  signal: AbortSignal,
+): Promise<MessageFacts> {
+  const { status, source, target, delivered, reclaimable } = message;
+  const lane = {
+    sourceChainId: BigInt(source),
+    sourceGateway: chainOf(indexer, source).gateway,
+    targetChainId: BigInt(target),
+    // A target that is not indexed has no simulator, so its gateway is never used.
+    targetGateway: indexer.chains.find(({ config }) => config.chainId === target)?.gateway ?? ZeroAddress,
+  };
+  if (status === "executed" || status === "retried" || status === "reclaimed") return { lane, status, obstacle };
   const cursor = await indexer.store.entity("cursor", target);
-  const isOpen = status === "sent" || status === "failed";
-  const [obstacle, revert] = await Promise.all([
-    leg && obstacleOf(indexer, leg, signal),
-    cursor && isOpen ? simulate(indexer, message, signal) : undefined,
-  ]);
-  const lastAttempt = (reclaimable ? delivered?.time : undefined) ?? cursor?.time ?? 0;
+  const inbox = await indexer.store.entity("lane", laneId(target, source));
   return {
-    waiting: leg &&
-      obstacle && { leg: leg.leg, reason: obstacle.reason, chainId: obstacle.chainId, since: obstacle.since },
-    isExpired: isOpen && deadline !== 0 && lastAttempt > deadline,
-    revert,
-    signed:
-      (leg?.leg === "message" ? obstacle?.signed : undefined) ??
-      (cursor && (await signaturesOf(indexer, message, signal))),
+    lane,
+    status: status === "failed" ? status : "pending",
+    obstacle,
+    message: decodeMessage(packMessage(message)),
+    received: BigInt(inbox?.received ?? 0),
+    isPaused: inbox?.pausedSince !== undefined,
+    attemptTime: BigInt((reclaimable ? delivered?.time : undefined) ?? cursor?.time ?? 0),
+    simulator: cursor && {
+      ask: (method, params) => chainOf(indexer, target).ask(method, params, signal),
+      minGas: () => minGasOf(indexer, source, target, signal),
+    },
   };
 }
 
-/**
- * Simulates the gateway's call to the recipient, and returns the reason for a failure. Returns undefined if the
- * recipient accepts the message or no RPC endpoint responds.
- */
-async function simulate(
-  indexer: Indexer,
-  { id, source, target, sender, recipient, payload, gasLimit }: WholeMessage,
-  signal: AbortSignal,
-) {
-  const chain = chainOf(indexer, target);
-  const data = QSC.encodeFunctionData("receiveMessage", [id, interoperableAddress(BigInt(source), sender), payload]);
-  try {
-    const minGas = Number(await minGasOf(indexer, source, target, signal));
-    // The gas of an `eth_call` must also cover the transaction's base cost and calldata, as a call that runs no code does.
-    const baseGas = Number(await chain.ask("eth_estimateGas", [{ to: ZeroAddress, data }], signal));
-    const gas = toQuantity(BigInt(Math.max(gasLimit, minGas) + baseGas));
-    const response = await chain.ask("eth_call", [{ from: chain.gateway, to: recipient, data, gas }, "latest"], signal);
-    return String(response).startsWith(data.slice(0, 10).padEnd(66, "0"))
-      ? undefined
-      : "it is not a contract that accepts messages";
-  } catch (error) {
-    if (error instanceof ContractRevert) return reasonOf(error.data);
-    return /out ?of ?gas/i.test(String(error)) ? "it needs more gas than the message's gas limit" : undefined;
-  }
+/** Diagnoses a cross-chain message, and reports which validators have signed for it. */
+export async function diagnose(indexer: Indexer, message: WholeMessage, signal: AbortSignal): Promise<Diagnosis> {
+  const isFinal = message.status !== "seen";
+  const leg = openLeg(message);
+  const notFinal: Waiting = { obstacle: { code: "NOT_FINAL", chainId: message.source } };
+  const waiting = isFinal ? leg && (await obstacleOf(indexer, leg, signal)) : notFinal;
+  const obstacle = waiting?.obstacle;
+  const facts = await factsOf(indexer, message, obstacle, signal);
+  const { cause, failure, next } = await diagnoseMessage(facts);
+  // `revert` describes the recipient even if the message has expired.
+  const isUntried = failure?.code === "EXPIRED" && "simulator" in facts;
+  const simulated = isUntried
+    ? facts.simulator && (await simulateDelivery(facts.simulator, facts.lane, facts.message))
+    : failure;
+  const hasTarget = isFinal && (await indexer.store.entity("cursor", message.target)) !== undefined;
+  const since = obstacle && "since" in obstacle ? obstacle.since : undefined;
+  return {
+    waiting: obstacle && { leg: leg?.leg ?? "message", reason: obstacle.code, chainId: obstacle.chainId, since },
+    isExpired: failure?.code === "EXPIRED",
+    revert: typeof simulated === "object" ? revertOf(simulated) : undefined,
+    signed:
+      (leg?.leg === "message" ? waiting?.signed : undefined) ??
+      (hasTarget ? await signaturesOf(indexer, message, signal) : undefined),
+    cause,
+    failure,
+    next,
+  };
+}
+
+/** Words a failure for the field `revert`, whose texts clients may depend on. */
+function revertOf(failure: Failure): string | undefined {
+  if (failure.code === "EXPIRED") return undefined;
+  if (failure.code === "OUT_OF_GAS") return "it needs more gas than the message's gas limit";
+  if (failure.code !== "REVERTED") return "it is not a contract that accepts messages";
+  const { selector, error } = failure;
+  if (error !== undefined) return error.meaning ?? `it reverts with ${error.name}(${error.args})`;
+  return selector === undefined ? "it reverts without a reason" : `it reverts with ${selector}`;
 }
 
 /** Returns the minimum gas with which the gateway on `target` executes messages from `source`. */
@@ -128,16 +150,6 @@ async function minGasOf(indexer: Indexer, source: number, target: number, signal
   const chain = chainOf(indexer, target);
   const call = { to: chain.gateway, data: GATEWAY.encodeFunctionData("laneState", [source]) };
   return decodeCallResult(GATEWAY, "laneState", `${await chain.ask("eth_call", [call, "latest"], signal)}`).minGas;
-}
-
-function reasonOf(data: string): string {
-  if (data.length < 10) return "it reverts without a reason";
-  const error = QSC.parseError(data) ?? LOCKBOX.parseError(data) ?? BRIDGED_ITEMS.parseError(data);
-  if (error === null) return `it reverts with ${data.slice(0, 10)}`;
-  return (
-    CONTRACT_ERRORS[error.name]?.[0] ??
-    `it reverts with ${error.name}(${shorten(error.args.join(", "), REASON_CHARACTERS)})`
-  );
 }
 
 /**
@@ -151,8 +163,8 @@ export async function deliveryCall(
   signal: AbortSignal,
 ): Promise<DeliveryCall> {
   const leg = message.status === "seen" ? undefined : openLeg(message);
-  const { reason = "nothing is waiting for delivery", signed } =
-    (leg && (await obstacleOf(indexer, leg, signal))) ?? {};
+  const { obstacle, signed } = (leg && (await obstacleOf(indexer, leg, signal))) ?? {};
+  const reason = obstacle?.code ?? "nothing is waiting for delivery";
   const proof = signed && proofOf(signed);
   const rejection = (why: string): HttpError =>
     new HttpError(409, "NOT_DELIVERABLE", `Nothing can be delivered now: ${why}`);

@@ -17,17 +17,13 @@ import { toJson } from "../../../../runtime/json";
 import { HttpPeer } from "../../../../relayer/cassini/attestor/httpPeer";
 import { peerRequest } from "../../../../relayer/role/peerRequest";
 import { bytes, fields } from "../../../../runtime/chain/endpoints/quantity";
+import { likelyHeaders } from "../../../../sdk/bridge/diagnosis/findObstacle";
 import { ONLY } from "../../entities";
 import { chainOf, known, type Indexer } from "../../route";
 import type { VisitorChain } from "../../visitorChains";
 
 /** Timeout for requests to relayers. An unresponsive relayer delays a diagnosis by this long. */
 const PEER_MS = 2_000;
-/**
- * Maximum number of lane headers taken from each relayer (`ofPeer`), and maximum number in total whose signers are
- * recovered (`recovered`).
- */
-const HEADERS = { ofPeer: 16, recovered: 3 } as const;
 const MAX_SIGNERS = 21;
 
 /**
@@ -128,18 +124,9 @@ export async function publishedHeader(
   const query = { source: BigInt(leg.from), target: BigInt(leg.to), after: BigInt(leg.block - 1), waitMs: 0 };
   const responses = await askPeers(indexer, (peer, limited) => peer.attestations(query, limited), signal);
   if (responses.length === 0) return "unavailable";
-  const groups = new Map<string, { readonly header: Header; readonly byPeer: Map<number, string> }>();
-  for (const [peer, attestations] of responses.entries()) {
-    for (const { header, signature } of attestations
-      .filter((each) => covers(leg, each.header))
-      .slice(0, HEADERS.ofPeer)) {
-      const key = Object.values(header).join();
-      groups.set(key, { header, byPeer: (groups.get(key)?.byPeer ?? new Map<number, string>()).set(peer, signature) });
-    }
-  }
-  const likely = [...groups.values()].sort((a, b) => b.byPeer.size - a.byPeer.size).slice(0, HEADERS.recovered);
+  const likely = likelyHeaders(responses, (header) => covers(leg, header));
   const signed = await Promise.all(
-    likely.map(({ header, byPeer }) => signedHeader(indexer, leg, header, [...byPeer.values()])),
+    likely.map(({ header, signatures }) => signedHeader(indexer, leg, header, signatures)),
   );
   return signed
     .filter(({ signatures }) => signatures.length > 0)

@@ -3,6 +3,7 @@ import { useLayoutEffect, useRef } from "preact/hooks";
 import type { Diagnosis, WholeMessage } from "../../../../../protocol/api/indexerApi";
 import { Lazy } from "../../../ui/Lazy";
 import { MINUTE_MS, SOON_MS, useApi } from "../../../chain/queries";
+import { explainDiagnosis } from "../explainDiagnosis";
 import { amountOf, nativeTokenOn } from "../format";
 import { itemsText } from "../itemsText";
 import { itemTransferOf } from "../itemTransfer";
@@ -21,26 +22,6 @@ import { rich, t } from "../../../ui/language";
  * emitted when it is first seen or signed.
  */
 const whileOpen = (message: WholeMessage | undefined): number => (message?.acknowledged ? MINUTE_MS : SOON_MS);
-
-const REASONS: Readonly<Record<NonNullable<Diagnosis["waiting"]>["reason"], (chain: string) => string>> = {
-  NOT_FINAL: (chain) => t("The message’s block on {chain} is not final yet and could still be reorganized.", { chain }),
-  NOT_INDEXED: (chain) => t("The indexer does not track this lane on {chain}, so the cause is unknown.", { chain }),
-  LANE_PAUSED: (chain) =>
-    t(
-      "The lane is paused on {chain}. The message stays queued until the multisig unpauses the lane, and cannot be reclaimed before then.",
-      { chain },
-    ),
-  EPOCH_OVER: (chain) =>
-    t("The signer set on {chain} has expired. Delivery resumes when the multisig restores one.", { chain }),
-  EPOCH_BEHIND: (chain) =>
-    t("The signers have changed, and the new set has not been relayed to {chain} yet.", { chain }),
-  HEADER_NOT_DUE: (chain) =>
-    t("Validators sign every few blocks on {chain}, and the next block to sign is not final yet.", { chain }),
-  SIGNERS_UNAVAILABLE: () => t("The indexer cannot reach any signer, so the signatures are unknown."),
-  SIGNATURES_MISSING: () => t("Fewer than two thirds of the signers have signed so far."),
-  AWAITING_DELIVERY: (chain) =>
-    t("It is signed and waiting for delivery to {chain}. Anyone can deliver it.", { chain }),
-};
 
 const REMEDIES: Readonly<Record<Remedy, string>> = {
   deliver: t("Deliver manually"),
@@ -215,9 +196,10 @@ function BridgedAmount({ message }: Pick<MessageProps, "message">) {
 function remediesOf({ message, diagnosis }: MessageProps): Remedy[] {
   const { status, reclaimable, transfer = itemTransferOf(message), acknowledged } = message;
   const { leg, reason } = diagnosis?.waiting ?? {};
+  const isPaused = diagnosis?.cause?.code === "LANE_PAUSED";
   const possible: Record<Remedy, boolean> = {
     reclaim: status === "failed" && transfer !== undefined && acknowledged !== undefined,
-    retry: status === "failed" && !reclaimable && diagnosis?.isExpired !== true,
+    retry: status === "failed" && !reclaimable && diagnosis?.isExpired !== true && !isPaused,
     topUp: status === "sent",
     deliver: reason === "AWAITING_DELIVERY" && leg === "message",
     acknowledge: reason === "AWAITING_DELIVERY" && leg === "result",
@@ -247,7 +229,7 @@ function Waiting({ message, diagnosis }: MessageProps) {
   const chosen = useSignal<Remedy | undefined>(undefined);
   const isDone = isComplete(message);
   // The diagnosis of a complete message may still describe an earlier stage.
-  const { waiting, isExpired, revert } = isDone ? {} : (diagnosis ?? {});
+  const current = isDone ? undefined : diagnosis;
   const remedies = remediesOf({ message, diagnosis });
   const remedy = remedies.find((each) => each === chosen.value);
   const hasFailed = message.status === "failed";
@@ -258,21 +240,15 @@ function Waiting({ message, diagnosis }: MessageProps) {
         <div ref={reasons} class="reasons" aria-live="polite">
           {isDone && <p>{t("The message has been acknowledged, and needs no further action.")}</p>}
           {!isDone && diagnosis === undefined && <p class="muted">{t("Checking with the signers…")}</p>}
-          {waiting && (
-            <p>
-              {hasFailed && `${t("The acknowledgment has not been relayed yet.")} `}
-              {REASONS[waiting.reason](nameOf(waiting.chainId))}{" "}
-              {waiting.since !== undefined && t("Waiting since {time}.", { time: momentText(waiting.since) })}
-            </p>
-          )}
-          {isExpired && <p>{t("The deadline has passed, so the message will fail.")}</p>}
-          {revert !== undefined && (
-            <p>{rich("In a simulation, the recipient reverts: {bdi}.", { bdi: <bdi>{revert}</bdi> })}</p>
-          )}
-          {diagnosis && hasFailed && !isExpired && revert === undefined && (
-            <p>{t("The recipient reverted on delivery, but a simulation now succeeds.")}</p>
-          )}
-          {(message.transfer ?? itemTransferOf(message)) && (hasFailed || isExpired || revert !== undefined) && (
+          {current &&
+            explainDiagnosis(current, hasFailed, nameOf).map(({ text, quote, addresses, messageId }) => (
+              <p key={text}>
+                {text} {quote !== undefined && <bdi>{quote}</bdi>}
+                {addresses?.map((address) => [<Address key={address} id={address} />, " "])}
+                {messageId !== undefined && <a href={`/explorer/messages/${messageId}`}>{t("Open that message")}</a>}
+              </p>
+            ))}
+          {(message.transfer ?? itemTransferOf(message)) && (hasFailed || current?.failure !== undefined) && (
             <p>{t("The tokens are safe. Once the acknowledgment is relayed, they can be reclaimed for the sender.")}</p>
           )}
         </div>

@@ -16,7 +16,7 @@ export const STATUS_LABELS: Readonly<Record<IndexedMessage["status"], string>> =
   sent: t("in transit"),
   executed: t("delivered"),
   failed: t("failed"),
-  retried: t("delivered on retry"),
+  retried: t("retried"),
   reclaimed: t("reclaimed"),
 };
 
