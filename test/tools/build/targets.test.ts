@@ -36,6 +36,7 @@ const SERVER_LIBRARIES = [
   "commander",
   "ethers",
   "fast-jwt",
+  "fastest-levenshtein",
   "fastify",
   "find-my-way",
   "ipaddr.js",
