@@ -1,7 +1,10 @@
 import { time } from "@nomicfoundation/hardhat-network-helpers";
 import { expect } from "chai";
 import { id, parseEther } from "ethers";
+import hre from "hardhat";
+import { requireRemoteGateway } from "../../../tasks/qcp/remoteGateway";
 import { OWN_TASKS } from "../../../tasks/role/irreversibleCalls";
+import { openSession } from "../../../tasks/session";
 import { accountOf } from "../../support/localAccounts";
 import { afresh, errorMessageOf, run, running, type TasksFixture } from "../support";
 
@@ -63,6 +66,12 @@ describe("Calls that a mistyped argument makes irreversible", () => {
     expect(await errorMessageOf(revoke())).to.contain("successor");
     await grant();
     expect(await revoke()).to.include({ outcome: "executed" });
+  });
+
+  it("include a lane on a live network, which is refused if nothing confirms its gateway", async () => {
+    const session = { ...(await openSession(hre, { deployment: fixture.file })), live: true };
+    const lane = { chainId: 123_456n, remote: OTHER, local: `${fixture.deployment.gateway.target}`, target: undefined };
+    expect(await errorMessageOf(requireRemoteGateway(session, lane))).to.contain("--target");
   });
 
   it("include layer2:halt-moves, which takes a date and refuses one in the wrong year", async () => {
