@@ -44,6 +44,10 @@ function withCleanHex<Args>(args: Args): Args {
   return Object.fromEntries(entries) as Args;
 }
 
+/** A delegation of quota is a step without a hash. */
+const lastHashOf = ({ mined, lastDeployed }: TaskRun): string | undefined =>
+  mined.findLast(({ hash }) => hash.startsWith("0x"))?.hash ?? lastDeployed;
+
 /** Adds the parameters of {@link CommonArgs} to a task. */
 export function withCommonParams(
   definition: ConfigurableTaskDefinition,
@@ -81,7 +85,7 @@ export function withSessionParams(
         args,
         () => trackRun(hre, command, args.dryRun === true ? () => runDry(act, args.quiet === true) : act),
         shape,
-        () => run?.mined.at(-1)?.hash ?? run?.lastDeployed,
+        () => run && lastHashOf(run),
       );
     });
   return definition

@@ -18,7 +18,10 @@ const PROPOSALS_STAY =
   "This cancels only calls that are scheduled in the access manager. A governance proposal without any, such as a " +
   "grant, stays queued. Cancel it with govern:cancel.";
 
-withSafeParam(task("council:cancel-all", "Cancels every call that an account has scheduled. For the security council"))
+withSafeParam(
+  task("council:cancel-all", "Cancels every call that an account has scheduled. For the security council"),
+  "outcome",
+)
   .addOptionalParam("by", "The account that scheduled the calls. Defaults to the multisig")
   .setAction(async (args: SafeArgs & { readonly by?: string }, hre): Promise<CouncilOutcome> => {
     const session = await openSession(hre, args);
@@ -35,6 +38,7 @@ withSafeParam(
     "Cancels an account's scheduled calls, and stops it from scheduling more for 90 days. Run it again to renew the " +
       "suspension. For the security council",
   ),
+  "outcome",
 )
   .addOptionalParam("account", "The account to suspend. Defaults to the multisig")
   .setAction(async (args: AccountArgs, hre): Promise<CouncilOutcome> => {
@@ -49,6 +53,7 @@ withSafeParam(
 
 withSafeParam(
   task("council:lift-suspension", "Lets a suspended account schedule calls again. For the security council"),
+  "outcome",
 )
   .addOptionalParam("account", "The suspended account. Defaults to the multisig")
   .setAction(async (args: AccountArgs, hre): Promise<CouncilOutcome> => {
@@ -62,7 +67,10 @@ withSafeParam(
     return actAsCouncil(session, args, manager, { what: `Lift the suspension of ${account}`, data });
   });
 
-withSafeParam(task("council:revoke-guardian", "Revokes a guardian's roles immediately. For the security council"))
+withSafeParam(
+  task("council:revoke-guardian", "Revokes a guardian's roles immediately. For the security council"),
+  "outcome",
+)
   .addOptionalParam("account", "The guardian. Defaults to the one that the deployment appointed")
   .setAction(async (args: AccountArgs, hre): Promise<CouncilOutcome> => {
     const session = await openSession(hre, args);
