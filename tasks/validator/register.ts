@@ -11,6 +11,7 @@ import { publicUrlProblem } from "../../runtime/secretUrl";
 import { keyWithConsent, openRegistry, STATUS, STATUS_LABELS, withKeyParams, type KeyArgs } from "./registry";
 import { requireFastMachine, type SpeedArgs } from "./speedCheck";
 import { requireKeyOfNetwork } from "./keyNetwork";
+import { followedBy } from "../dryRun/dryRun";
 
 interface RegisterArgs extends CommonArgs, KeyArgs, SpeedArgs {
   readonly position?: string;
@@ -67,7 +68,10 @@ export async function register(
   await requireKeyOfNetwork(session, registration.signer, args.keystore);
   await requireFastMachine(session, args, measure);
   // Do this last, so that no BNB is staked if another argument is invalid or the machine is too slow.
-  const position = args.position === undefined ? await coreNodeOf(session) : parseId("position", args.position);
+  const position =
+    args.position === undefined
+      ? await followedBy([`Register ${operator} with that core node`], () => coreNodeOf(session))
+      : parseId("position", args.position);
   const data = registry.interface.encodeFunctionData("register", [{ ...registration, position }]);
   const terms = `commission ${args.commission} %, never above ${args.maxCommission} %`;
   await submit(

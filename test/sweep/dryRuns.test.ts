@@ -36,9 +36,10 @@ async function runDry(job: Job, chain: Chain): Promise<{ readonly result: DryRun
   return { result: result as DryRunResult, writes: run.writes };
 }
 
-async function gasUsedSince(block: number): Promise<bigint> {
-  const next = await hre.ethers.provider.getBlock(block + 1);
-  return next === null ? 0n : next.gasUsed + (await gasUsedSince(block + 1));
+/** Adds up the gas of the `count` blocks after `block`. Other parties' transactions come later in a scenario. */
+async function gasUsedAfter(block: number, count: number): Promise<bigint> {
+  const next = count === 0 ? null : await hre.ethers.provider.getBlock(block + 1);
+  return next === null ? 0n : next.gasUsed + (await gasUsedAfter(block + 1, count - 1));
 }
 
 describe("A task with --dry-run", () => {
@@ -113,8 +114,9 @@ describe("A task with --dry-run", () => {
       expect(mined.slice(0, calls.length).map((step) => step.split(" with ")[0])).to.deep.equal(calls);
       if (scenario.command === "cos:pledge") expect(result.isCostComplete, "a payment is priced").to.equal(true);
       if (result.isCostComplete) {
-        const used = Number(await gasUsedSince(block));
-        expect(Number(result.gas), "estimated gas").to.be.within(0.85 * used, 2 * used);
+        const used = Number(await gasUsedAfter(block, transactions.length + laterSteps.length));
+        // An estimate includes gas that is refunded, or that a call only has to have left.
+        expect(Number(result.gas), "estimated gas").to.be.within(0.85 * used, 2.5 * used);
       }
       const sent = real.requests.filter(({ name, kind }) => kind === "broadcast" || name.startsWith("POST ")).length;
       if (laterSteps.length === 0) expect(sent, "steps of the real run").to.equal(transactions.length);

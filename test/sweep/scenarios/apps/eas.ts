@@ -26,7 +26,8 @@ async function attestCredit(stage: HomeStage): Promise<{ readonly uid: string; r
 
 /** Returns true if the attestation in the latest block has the hash of this file. */
 async function isAttested({ eas, reader }: EasScene, file: string): Promise<boolean> {
-  const uid = attestedIn(await ethers.provider.getLogs({ address: eas }), eas, SENDER) ?? "";
+  const uid = attestedIn(await ethers.provider.getLogs({ address: eas }), eas, SENDER);
+  if (uid === undefined) return false;
   const attestation = await (await reader()).attestation(uid);
   return attestation?.document === sha256(readFileSync(file));
 }
