@@ -10,7 +10,7 @@ describe("A trial's deployment with --dry-run", () => {
   after(() => user.stop());
 
   it("lists the steps and their cost without a key or funds, and creates no file", async () => {
-    const output = await user.run(`${user.commands.deploy} --dry-run`);
+    const output = await user.run("npx hardhat deploy --network trial --dry-run");
     expect(output).to.contain("create Gateway").and.contain("hand over");
     expect(output).to.match(/Total .* about \d+ gas, 0\.0\d+ tBNB/);
     expect(user.sent.size).to.equal(0);
