@@ -24,6 +24,14 @@ import {
 const NOBODY = "0x000000000000000000000000000000000000dEaD";
 
 describe("NodeStaking: validator collateral", () => {
+  it("reverts with AccessManagedUnauthorized if an account without the role sets the registry", async () => {
+    const { pool, alice } = await loadFixture(deployNodes);
+    await expect(pool.connect(alice).setRegistry(alice)).to.be.revertedWithCustomError(
+      pool,
+      "AccessManagedUnauthorized",
+    );
+  });
+
   describe("bind and unbind, which start and end the use of a 100 BNB stake (core node) as collateral", () => {
     it("revert with WrongCaller for any caller but the validator registry, and so does slash", async () => {
       const { pool, operator, admin, position } = await loadFixture(bound);
