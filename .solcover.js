@@ -1,6 +1,5 @@
 /* global module */
 module.exports = {
-  skipFiles: ["mocks/", "testing/"],
   configureYulOptimizer: true,
   // The formatter puts each statement on a line of its own, so these counters would repeat those of the lines.
   measureStatementCoverage: false,

@@ -7,17 +7,18 @@ type Options<Defaults> = { readonly [Name in keyof Defaults]: Widened<Defaults[N
  * Parses a command's arguments. If one is invalid, prints the usage and exits with code 1.
  * @param defaults The options and their default values. `false` declares a flag, a string declares a text option, and a
  * number declares a whole-number option, which also accepts `all` for no limit.
- * @param known The allowed positional arguments. Any number of them can be given.
+ * @param known The allowed positional arguments, or a placeholder such as `<contract>` if the caller checks them. Any
+ * number of them can be given.
  */
 export function readArguments<Defaults extends Readonly<Record<string, number | boolean | string>>>(
   defaults: Defaults,
-  known: readonly string[] = [],
+  known: readonly string[] | string = [],
 ): { readonly subjects: readonly string[]; readonly options: Options<Defaults> } {
   const entries = Object.entries(defaults);
   try {
     const types = entries.map(([name, value]) => [name, { type: value === false ? "boolean" : "string" }] as const);
     const { values, positionals } = parseArgs({ options: Object.fromEntries(types), allowPositionals: true });
-    const unknown = positionals.find((subject) => !known.includes(subject));
+    const unknown = typeof known === "string" ? undefined : positionals.find((subject) => !known.includes(subject));
     if (unknown !== undefined) throw new RangeError(`${unknown} is unknown`);
     const given = Object.entries(values).map(([name, value]) => {
       if (typeof value !== "string" || typeof defaults[name] === "string") return [name, value];
@@ -29,7 +30,7 @@ export function readArguments<Defaults extends Readonly<Record<string, number | 
     const usage = entries.map(([name, value]) =>
       value === false ? `[--${name}]` : `[--${name} ${String(value === "" ? "<text>" : value)}]`,
     );
-    if (known.length > 0) usage.unshift(`[${known.join("|")}]`);
+    if (known.length > 0) usage.unshift(`[${[known].flat().join("|")}]`);
     console.error(`${(error as Error).message}\narguments: ${usage.join(" ")}`);
     process.exit(1);
   }

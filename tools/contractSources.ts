@@ -9,13 +9,17 @@ const NON_PRODUCTION_FOLDERS: readonly string[] = ["mocks", "games", "testing"];
 export const isProductionSource = (source: string): boolean =>
   source.startsWith("contracts/") && !NON_PRODUCTION_FOLDERS.includes(source.split("/")[1] ?? "");
 
-/** Lists the sources of the production contracts by their paths below `contracts`. */
-export function productionSources(root: string): readonly string[] {
+/** Lists all sources by their paths below `contracts`. */
+export function allSources(root: string): readonly string[] {
   return readdirSync(join(root, "contracts"), { recursive: true, encoding: "utf8" })
     .map((file) => file.replaceAll("\\", "/"))
-    .filter((path) => path.endsWith(".sol") && isProductionSource(`contracts/${path}`))
+    .filter((path) => path.endsWith(".sol"))
     .sort();
 }
+
+/** Lists the sources of the production contracts by their paths below `contracts`. */
+export const productionSources = (root: string): readonly string[] =>
+  allSources(root).filter((path) => isProductionSource(`contracts/${path}`));
 
 /** Returns the path below `contracts` of each production contract and library, by its name. */
 export function productionContracts(root: string): ReadonlyMap<string, string> {

@@ -2,8 +2,9 @@ import { expect } from "chai";
 import { byContract, byModule, percent, total } from "../../tools/coverage/stats";
 import { compared, gapsOf } from "../../tools/coverage/gaps";
 import type { Coverage, SourceCoverage } from "../../tools/coverage/istanbul";
-import { testsMatching, testsOf } from "../../tools/coverage/plan";
+import { measuredSources, roundsOf, testsMatching, testsOf } from "../../tools/coverage/plan";
 import { snapshotOf, tables } from "../../tools/coverage/snapshot";
+import { readSources, selectSources } from "../../tools/sourceSelection";
 
 const SOURCE = "contracts/module/Thing.sol";
 const TEXT = `contract Thing {
@@ -105,5 +106,29 @@ describe("Contract coverage: --testfiles option", () => {
     for (const pattern of ["test/deploy/preflight.test.ts", "test/contracts/stak", "test/sdk/**/*.ts"]) {
       expect(() => testsMatching(root, pattern), pattern).to.throw(RangeError);
     }
+  });
+});
+
+describe("Contract coverage: one contract", () => {
+  const root = process.cwd();
+  const sources = readSources(root, measuredSources(root));
+  const roundsFor = (name: string) => roundsOf(root, selectSources(root, sources, [name]), sources);
+
+  it("runs the tests that name the contract first, then its module's, and leaves none out", () => {
+    const rounds = roundsFor("NodeStaking");
+    expect(rounds[0]).to.include("test/contracts/staking/nodeBonds.test.ts");
+    expect(rounds[1]).to.include("test/contracts/staking/COSStaking.test.ts");
+    expect(rounds.slice(2, 4).flat()).to.include("test/contracts/validators/authority.test.ts");
+    expect(rounds.flat().sort()).to.deep.equal(testsOf(root));
+  });
+
+  it("starts with the tests of the importing contracts if no test names a library", () => {
+    const [first] = roundsFor("Accrual");
+    expect(first).to.include("test/contracts/staking/NodeStaking.test.ts");
+    expect(first).not.to.include("test/contracts/token/Vault.test.ts");
+  });
+
+  it("does not measure mocks or test tools", () => {
+    for (const name of ["NodeCrowdMock", "LocalGateway"]) expect(() => roundsFor(name), name).to.throw(RangeError);
   });
 });

@@ -18,16 +18,16 @@ interface CoverageArgs {
 // deploy with BSC's size limits, which instrumented contracts exceed. This task runs `npm run coverage` instead.
 task(
   "coverage",
-  "Measures the tests' coverage of the contracts; --sources <module> or --testfiles <glob> selects a part",
+  "Measures the tests' coverage of the contracts; --sources <contracts or modules> or --testfiles <glob> selects a part",
 ).setAction(async (args: CoverageArgs, hre): Promise<void> => {
   const unsupported = (["solcoverjs", "temp", "matrix", "abi"] as const).find((option) => args[option]);
   if (unsupported !== undefined) {
-    const remedy = "Use --sources to select a module, or --testfiles to select test files.";
+    const remedy = "Use --sources to select contracts or modules, or --testfiles to select test files.";
     throw new HardhatPluginError("coverage", `This project does not support --${unsupported}. ${remedy}`);
   }
   await hre.run(TASK_COMPILE, { quiet: true });
   const selection = [
-    ...(args.sources ? [args.sources] : []),
+    ...(args.sources ? ["--sources", args.sources] : []),
     ...(args.testfiles ? ["--testfiles", args.testfiles] : []),
   ];
   const run = fork(require.resolve("./runCoverage"), selection, {

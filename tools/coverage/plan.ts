@@ -1,6 +1,8 @@
-import { existsSync, readdirSync, statSync } from "node:fs";
+import { existsSync, readFileSync, readdirSync, statSync } from "node:fs";
 import { join, posix, relative, resolve } from "node:path";
+import { allSources } from "../contractSources";
 import { moduleOf } from "../modules";
+import { withImporters, type Source } from "../sourceSelection";
 
 /** Folders of `contracts` without production code. */
 const UNMEASURED: readonly string[] = ["mocks", "testing"];
@@ -23,6 +25,10 @@ function foldersOf(root: string): readonly string[] {
       .filter((folder) => !UNMEASURED.includes(folder) && statSync(join(root, "contracts", folder)).isDirectory());
   return foldersIn("").flatMap((folder) => (folder === "apps" ? foldersIn(folder) : folder));
 }
+
+/** Lists the sources whose coverage is measured, by their paths below `contracts`. */
+export const measuredSources = (root: string): readonly string[] =>
+  allSources(root).filter((path) => !UNMEASURED.includes(moduleOf(path)));
 
 /** Lists the names of the core modules and the optional applications. */
 export const modulesOf = (root: string): readonly string[] => foldersOf(root).map(moduleOf);
@@ -60,4 +66,54 @@ export function testsMatching(root: string, pattern: string): readonly string[] 
     `--testfiles ${pattern} matches no test in test/contracts/<module>. Only those tests can measure coverage, because ` +
       "instrumented contracts exceed the size and gas limits that other tests rely on.",
   );
+}
+
+/** Returns the module that a file in `test/contracts` tests. */
+export const moduleOfTest = (file: string): string => moduleOf(file.replace(/^test\/contracts\//, ""));
+
+/** Returns the words in the titles of a test file's top-level suites. */
+function titleWordsOf(text: string): readonly string[] {
+  return Array.from(text.matchAll(/^describe\(\s*"(.*)"/gm)).flatMap(([, title = ""]) => title.split(/\W+/));
+}
+
+/** Returns the text of the helpers in `test/support` that a test file imports directly. */
+function helpersOf(root: string, text: string): string {
+  const files = Array.from(text.matchAll(/from "(?:\.\.\/)+(support\/.*)"/g), ([, path]) =>
+    join(root, `test/${path}.ts`),
+  );
+  return files
+    .filter((file) => existsSync(file))
+    .map((file) => readFileSync(file, "utf8"))
+    .join("\n");
+}
+
+/** The most test files in a round, after which a run can stop if they have covered the selected sources. */
+const FILES_PER_ROUND = 12;
+
+/**
+ * Divides all contract tests into rounds, with those first that are most likely to cover the selected sources: the
+ * tests whose titles name a selected contract or one that imports it, the other tests of its module, and the tests
+ * that mention one of those contracts in their code or their helpers.
+ */
+export function roundsOf(
+  root: string,
+  selected: readonly Source[],
+  sources: readonly Source[],
+): readonly (readonly string[])[] {
+  const ownNames = selected.flatMap(({ contracts }) => contracts);
+  const allNames = withImporters(selected, sources).flatMap(({ contracts }) => contracts);
+  const rankOf = (file: string): number => {
+    const text = readFileSync(join(root, file), "utf8");
+    const titleWords = titleWordsOf(text);
+    const code = text + helpersOf(root, text);
+    if (ownNames.some((name) => titleWords.includes(name))) return 0;
+    if (allNames.some((name) => titleWords.includes(name))) return 1;
+    if (selected.some(({ path }) => moduleOf(path) === moduleOfTest(file))) return 2;
+    return allNames.some((name) => code.includes(name)) ? 3 : 4;
+  };
+  const groups = [...Map.groupBy(testsOf(root), rankOf)].sort(([one], [other]) => one - other);
+  return groups.flatMap(([, files]) => {
+    const rounds = Map.groupBy(files, (_file, index) => Math.floor(index / FILES_PER_ROUND));
+    return [...rounds.values()];
+  });
 }

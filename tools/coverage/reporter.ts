@@ -3,6 +3,7 @@ import Mocha, { type Runner, type Suite, type Test } from "mocha";
 
 /** A progress message that a coverage worker sends to its parent process. */
 export type Progress =
+  | { readonly kind: "compiled" }
   | { readonly kind: "file"; readonly file: string; readonly tests: number; readonly seconds: number }
   | { readonly kind: "failure"; readonly title: string; readonly error: string }
   | { readonly kind: "end"; readonly hits: Readonly<Record<string, number>>; readonly peakKilobytes: number };
@@ -36,7 +37,7 @@ function fileOf({ file }: { readonly file?: string | undefined }): string {
   return file === undefined ? "" : relative(ROOT, file);
 }
 
-function tell(progress: Progress): void {
+export function tell(progress: Progress): void {
   if (process.send === undefined) console.log(JSON.stringify(progress));
   else process.send(progress);
 }

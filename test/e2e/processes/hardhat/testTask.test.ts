@@ -1,6 +1,7 @@
 import { mkdirSync, writeFileSync } from "node:fs";
 import { join, resolve } from "node:path";
 import { expect } from "chai";
+import { readRecord } from "../../../../tools/coverage/record";
 import { hardhat } from "../../../support/processes/commandLine";
 import { temporaryFolder } from "../../../support/temporaryFolder";
 
@@ -45,6 +46,16 @@ describe("npx hardhat test", () => {
 });
 
 describe("npx hardhat coverage", () => {
+  it("reports the full run's figures for one contract, and keeps the stored results", async () => {
+    const stored = readRecord();
+    const { lines, branches } = stored.contracts["token/Vault.sol"]!;
+    const { code, output } = await hardhat(["coverage", "--sources", "Vault"], {});
+    expect(code, output).to.equal(0);
+    expect(output).to.contain(`lines (${lines.covered} of ${lines.all})`);
+    expect(output).to.contain(`branches (${branches.covered} of ${branches.all})`);
+    expect(readRecord()).to.deep.equal(stored);
+  });
+
   it("fails with an explanation if --testfiles matches no test in test/contracts", async () => {
     const { code, output } = await hardhat(["coverage", "--testfiles", "test/deploy/preflight.test.ts"], {});
     expect(code, output).to.equal(1);
