@@ -1,6 +1,7 @@
 import { spawnSync } from "node:child_process";
 import { resolve } from "node:path";
 import { expect } from "chai";
+import { reportOf } from "../../tools/slither/report";
 import {
   compare,
   isOurs,
@@ -84,6 +85,39 @@ describe("Slither triage", () => {
   it("rejects Slither output that does not match the expected JSON schema", () => {
     expect(() => slitherOutputSchema.parse({ success: true, results: { detectors: [{ check: "a" }] } })).to.throw();
     expect(slitherOutputSchema.parse({ success: true, error: null, results: {} }).results.detectors).to.deep.equal([]);
+  });
+});
+
+describe("Slither report", () => {
+  const sources = [{ path: "token/Vault.sol", contracts: ["Vault"], imports: [] }];
+  const freeFunction = {
+    type: "function",
+    name: "split",
+    source_mapping: { filename_relative: "contracts/token/Vault.sol" },
+  };
+  const found = [finding("a", fund), finding("a", { ...vault, name: "VaultFactory" })];
+  const triage = [
+    { check: "a", where: ["Vault.fund"], reason },
+    { check: "b", where: ["Gateway.send"], reason },
+  ];
+
+  it("passes for one contract although another has a finding without a reason, or an unused reason", () => {
+    expect(reportOf(found, triage, { sources, showsTriaged: false })).to.deep.include({ passed: true, entries: [] });
+    const all = reportOf(found, triage, { sources: undefined, showsTriaged: false });
+    expect([all.passed, all.entries.length]).to.deep.equal([false, 2]);
+  });
+
+  it("fails for a finding without a reason in the contract's file, and for its unused reason", () => {
+    for (const findings of [[...found, finding("c", freeFunction)], []]) {
+      const { passed, entries } = reportOf(findings, triage, { sources, showsTriaged: false });
+      expect([passed, entries.length]).to.deep.equal([false, 1]);
+    }
+  });
+
+  it("shows triaged findings with their reasons on request, and still passes", () => {
+    const { passed, entries } = reportOf(found, triage, { sources, showsTriaged: true });
+    expect([passed, entries.length]).to.deep.equal([true, 1]);
+    expect(entries[0]).to.contain("Vault.fund").and.to.contain(reason);
   });
 });
 

@@ -2,14 +2,21 @@ import { spawnSync } from "node:child_process";
 import { mkdtempSync, readFileSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join, resolve } from "node:path";
+import { readArguments } from "../arguments";
+import { productionSources } from "../contractSources";
 import { PYTHON_VERSION, hasPython } from "../python";
+import { readSources, selectSources, splitSubjects, type Source } from "../sourceSelection";
 import { writeBuildInfo } from "./buildInfo";
 import { SLITHER_RECORD, slitherRunOf } from "./record";
-import { compare, isOurs, notAnalysed, slitherOutputSchema, subjectOf, readTriage } from "./triage";
+import { reportOf } from "./report";
+import { compare, isOurs, notAnalysed, slitherOutputSchema, readTriage } from "./triage";
 
 /**
  * Runs Slither on the production contracts with `slither.config.json`. Exits with 1 if the findings differ from those explained
  * in `slither.triage.json`, and with 3 if Slither could not run. Records the number of findings by detector.
+ *
+ * Contracts' names or paths limit the report to those contracts, and such a run is not recorded. Slither still reads
+ * every contract, because some detectors depend on how other contracts use it. `--all` also prints the triaged findings.
  */
 const REPOSITORY = resolve(__dirname, "../..");
 const NOT_RUN = 3;
@@ -23,7 +30,8 @@ const VERSION = "0.11.6";
 const SLITHER = ["-m", "slither"];
 const INSTALL = `python3 -m pip install slither-analyzer==${VERSION}`;
 
-function main(): number {
+/** @param sources The sources to report on, or undefined for all. */
+function run(sources: readonly Source[] | undefined, showsTriaged: boolean): number {
   if (!hasPython()) {
     console.error(`Slither was not run, because it needs Python ${PYTHON_VERSION} or later as \`python3\`.`);
     return NOT_RUN;
@@ -62,17 +70,27 @@ function main(): number {
     const output = slitherOutputSchema.parse(JSON.parse(readFileSync(file, "utf8")));
     const triage = readTriage();
     const findings = [...notAnalysed(slither.stderr), ...output.results.detectors.filter(isOurs)];
-    const outcome = compare(findings, triage);
-    const { unexplained, stale, triaged } = outcome;
-    for (const finding of unexplained) console.log(`${finding.check} ${subjectOf(finding)}\n${finding.description}`);
-    for (const entry of stale) console.log(`slither.triage.json explains a finding that does not exist: ${entry}`);
-    console.log(`Slither ${VERSION}: ${triaged} kept for a reason, ${unexplained.length} without one`);
-    const run = slitherRunOf(VERSION, findings, outcome);
-    console.log(record(run));
-    return run.passed ? 0 : 1;
+    const report = reportOf(findings, triage, { sources, showsTriaged });
+    for (const entry of report.entries) console.log(`${entry}\n`);
+    console.log(`Slither ${VERSION}: ${report.summary}`);
+    if (sources === undefined) console.log(record(slitherRunOf(VERSION, findings, compare(findings, triage))));
+    return report.passed ? 0 : 1;
   } finally {
     rmSync(folder, { recursive: true, force: true });
   }
 }
 
-process.exitCode = main();
+function main(): number {
+  const { subjects, options } = readArguments({ all: false }, "<contract, path or module>...");
+  const names = splitSubjects(subjects);
+  if (names.length === 0) return run(undefined, options.all);
+  const sources = selectSources(REPOSITORY, readSources(REPOSITORY, productionSources(REPOSITORY)), names);
+  return run(sources, options.all);
+}
+
+try {
+  process.exitCode = main();
+} catch (error) {
+  console.error(error instanceof RangeError ? error.message : error);
+  process.exitCode = 1;
+}

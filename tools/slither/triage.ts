@@ -2,6 +2,7 @@ import { readFileSync } from "node:fs";
 import { resolve } from "node:path";
 import * as z from "zod";
 import { appToolFiles } from "../modules";
+import type { Source } from "../sourceSelection";
 
 /** A source element that a finding refers to, as it appears in Slither's JSON output. */
 interface Element {
@@ -108,6 +109,32 @@ export function isOurs(finding: Finding): boolean {
   return !FOREIGN.test(subjectElement(finding)?.source_mapping?.filename_relative ?? "");
 }
 
+const contractOf = (subject: string): string => subject.split(".")[0] ?? "";
+
+/** Returns the triage entries that accept a finding, each narrowed to the locations that match it. */
+export function entriesFor(finding: Finding, triage: Triage): Triage {
+  const subject = subjectOf(finding);
+  return triage
+    .filter(({ check }) => check === finding.check)
+    .map((entry) => ({ ...entry, where: entry.where.filter((name) => `${subject}.`.startsWith(`${name}.`)) }))
+    .filter(({ where }) => where.length > 0);
+}
+
+/** Returns the findings that are located in some sources, or are about a contract that one of them declares. */
+export function findingsIn(sources: readonly Source[], findings: readonly Finding[]): readonly Finding[] {
+  return findings.filter((finding) => {
+    const file = subjectElement(finding)?.source_mapping?.filename_relative;
+    const contract = contractOf(subjectOf(finding));
+    return sources.some(({ path, contracts }) => file === `contracts/${path}` || contracts.includes(contract));
+  });
+}
+
+/** Returns the entries of `Outcome.stale` that name a contract in some sources. */
+export function staleIn(sources: readonly Source[], stale: readonly string[]): readonly string[] {
+  const names = sources.flatMap(({ contracts }) => contracts);
+  return stale.filter((entry) => names.includes(contractOf(entry.split(" ")[1] ?? "")));
+}
+
 export interface Outcome {
   /** Findings that have no triage entry. */
   readonly unexplained: readonly Finding[];
@@ -122,14 +149,9 @@ export interface Outcome {
  */
 export function compare(findings: readonly Finding[], triage: Triage): Outcome {
   const used = new Set<string>();
-  const contractOf = (subject: string): string => subject.split(".")[0] ?? "";
   const skipped = findings.filter(({ check }) => check === NOT_ANALYSED).map((each) => contractOf(subjectOf(each)));
   const unexplained = findings.filter((finding) => {
-    const parts = subjectOf(finding).split(".");
-    const names = parts.map((_, index) => parts.slice(0, index + 1).join("."));
-    const reasons = triage.flatMap(({ check, where }) =>
-      check === finding.check ? where.filter((name) => names.includes(name)).map((name) => `${check} ${name}`) : [],
-    );
+    const reasons = entriesFor(finding, triage).flatMap(({ check, where }) => where.map((name) => `${check} ${name}`));
     for (const reason of reasons) used.add(reason);
     return reasons.length === 0;
   });
