@@ -43,8 +43,9 @@ export async function createContracts(run: Run): Promise<void> {
       );
     }
     if (recorded === undefined) {
-      if (!hasProxy && run.options.stopBefore === undefined)
+      if (!hasProxy && run.options.stopBefore === undefined) {
         await ensureCreate2Proxy(run.options.signer, run.provider, parameters.live);
+      }
       hasProxy = true;
       await create(run, name, address, values, initCode);
     } else {

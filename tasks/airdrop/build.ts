@@ -39,8 +39,9 @@ withJsonFlag(
   .setAction(async (args: BuildArgs): Promise<AirdropFile> => {
     const say = args.quiet === true ? (): void => undefined : print;
     const list = await readList(args);
-    if (isSameFile(args.csv, args.out))
+    if (isSameFile(args.csv, args.out)) {
       throw new TaskError(`--out ${args.out} is the list itself. Choose another file.`);
+    }
     say(previewOf(list));
     const file = airdropFile(list.entries);
     try {

@@ -69,8 +69,9 @@ withSpending(
     const held = (await onLayer2(() => layer2.sequencer.account(account.index)))?.keys ?? [];
     const hadItems = held.some((each) => each.address === key.toLowerCase() && (each.scope & SCOPE.Items) !== 0);
     // Offers from an earlier grant of this key would become valid again.
-    if (hasItems && !hadItems)
+    if (hasItems && !hadItems) {
       await followedBy([what], () => new KeyOffers(session, layer2.sequencer, account, key).cancel());
+    }
     const grant = { key, expiry, scope, gameId, budget, asset: asset.number, ...(slot !== undefined && { slot }) };
     const receipt = await onLayer2(() => account.grantKey(grant));
     session.say(`  granted, in batch ${receipt.batch}. The key signs with --account ${account.index}`);

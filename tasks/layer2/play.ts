@@ -121,8 +121,9 @@ withSpending(withCommonParams(task("layer2:play", "Plays a game on layer 2, wher
  */
 async function act(player: L2Player, args: PlayArgs, session: Session): Promise<L2Table> {
   const plays = args.show !== true && args.leave !== true && args.expire !== true && args.giveSeat === undefined;
-  if (plays && args.session !== undefined)
+  if (plays && args.session !== undefined) {
     await followedBy([args.move !== undefined && `Move ${args.move}`], () => player.join(args));
+  }
   if (args.leave === true) await player.leave();
   else if (args.expire === true) await player.expire();
   else if (args.giveSeat !== undefined) await player.giveSeat(args.giveSeat);
