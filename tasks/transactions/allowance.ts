@@ -7,7 +7,7 @@ import { signPermit } from "./permit";
 import { TaskError } from "../taskError";
 import type { Session } from "../session";
 import { rehearse, requireFunds, submit, submitFirst, type Call } from "./submit";
-import { assumeAllowance } from "../dryRun/assumedAllowance";
+import { assumeAllowance } from "./assumedAllowance";
 import { currentDryRun } from "../dryRun/dryRun";
 
 /** A payment, in BNB or an ERC-20 token, that a contract collects from the sender. */

@@ -4,7 +4,7 @@ import type { Permit } from "../../sdk/chain/preparedCall";
 import type { Session } from "../session";
 import { lostEndpoint } from "../../sdk/chain/rpcErrors";
 import { currentDryRun } from "../dryRun/dryRun";
-import { assumeAllowance } from "../dryRun/assumedAllowance";
+import { assumeAllowance } from "./assumedAllowance";
 
 /** How long a permit stays valid. This gives the user time to confirm the transaction that includes it. */
 const PERMIT_SECONDS = 3_600n;

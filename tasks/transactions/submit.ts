@@ -15,7 +15,7 @@ import { isEmergencyCall } from "../safetyCalls";
 import { EVM_FAILURE } from "../../protocol/evmFailure";
 import { currentDryRun, isDryRun, type DryRun } from "../dryRun/dryRun";
 import { mentionUnfinished } from "../dryRun/unfinishedCommands";
-import { gasWithAllowances } from "../dryRun/assumedAllowance";
+import { gasWithAllowances } from "./assumedAllowance";
 
 export interface Call {
   readonly to: string;

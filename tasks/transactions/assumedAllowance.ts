@@ -3,7 +3,7 @@ import { interfaceOf } from "../../deploy/contracts";
 import { MAX_TRANSACTION_GAS } from "../../protocol/chains";
 import { lostEndpoint } from "../../sdk/chain/rpcErrors";
 import type { Session } from "../session";
-import type { DryRun } from "./dryRun";
+import type { DryRun } from "../dryRun/dryRun";
 
 // A dry run simulates a payment as if its approval had been mined, by overriding the token's storage in `eth_call`.
 
