@@ -3,7 +3,7 @@ import { expect } from "chai";
 import { build } from "esbuild";
 import hre from "hardhat";
 import { SCENARIOS } from "./scenarios/all";
-import { LEFT_OUT, READ_ONLY } from "./unsweptTasks";
+import { HARDHAT_TASKS, LEFT_OUT, READ_ONLY } from "./unsweptTasks";
 
 /** Matches each way for a task to get an account that can sign: from its session, from Hardhat, or from a key. */
 const GETS_SIGNER = /\.(signer|signerAtHand|sender|getSigners?)\(|new Wallet\d*\(|eth_send/;
@@ -38,5 +38,20 @@ describe("The scenarios of the interruption sweep", () => {
       expect(code[index]?.includes(`"${name}"`), `the module of ${name} defines it`).to.equal(true);
       expect(GETS_SIGNER.exec(code[index] ?? "")?.[0], `how ${name} gets a signer`).to.equal(undefined);
     }
+  });
+});
+
+describe("The flags that tasks share", () => {
+  const ours = Object.values(hre.tasks).filter(({ name, isSubtask }) => !isSubtask && !HARDHAT_TASKS.includes(name));
+  const lacking = (flag: string): readonly string[] =>
+    ours.filter(({ paramDefinitions }) => paramDefinitions[flag]?.isFlag !== true).map(({ name }) => name);
+
+  it("gives every task --json", () => {
+    expect(ours.length).to.be.above(150);
+    expect(lacking("json")).to.deep.equal([]);
+  });
+
+  it("gives --dry-run to every task that can send", () => {
+    expect(lacking("dryRun").filter((name) => !(name in READ_ONLY))).to.deep.equal([]);
   });
 });

@@ -3,25 +3,9 @@ import hre, { ethers } from "hardhat";
 import { withJsonOutput } from "../../runtime/jsonOutput";
 import { TaskError } from "../../tasks/taskError";
 import { capturedOutput } from "../support/capturedOutput";
-import { HARDHAT_TASKS, READ_ONLY } from "../sweep/unsweptTasks";
 import { afresh, running } from "./support";
 
 type Json = Readonly<Record<string, unknown>>;
-
-describe("The flags that tasks share", () => {
-  const ours = Object.values(hre.tasks).filter(({ name, isSubtask }) => !isSubtask && !HARDHAT_TASKS.includes(name));
-  const lacking = (flag: string): readonly string[] =>
-    ours.filter(({ paramDefinitions }) => paramDefinitions[flag]?.isFlag !== true).map(({ name }) => name);
-
-  it("gives every task --json", () => {
-    expect(ours.length).to.be.above(150);
-    expect(lacking("json")).to.deep.equal([]);
-  });
-
-  it("gives --dry-run to every task that can send", () => {
-    expect(lacking("dryRun").filter((name) => !(name in READ_ONLY))).to.deep.equal([]);
-  });
-});
 
 describe("--json", () => {
   async function runWithJson(task: string, args: object): Promise<{ json: Json; stderr: string; error: unknown }> {

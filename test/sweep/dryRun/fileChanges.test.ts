@@ -4,7 +4,7 @@ import { expect } from "chai";
 import { runDry } from "../../../tasks/dryRun/runDry";
 import { removeTaskFile, writeTaskFile } from "../../../tasks/fileChanges";
 import { temporaryFolder } from "../../support/temporaryFolder";
-import { readFiles } from "../../sweep/harness/files";
+import { readFiles } from "../harness/files";
 
 const TASKS = join(__dirname, "../../../tasks");
 

@@ -12,9 +12,9 @@ import { trackRun } from "../../../tasks/taskRun";
 import { submit, submitAll, submitFirst, type Call } from "../../../tasks/transactions/submit";
 import { errorOf } from "../../support/expectError";
 import { temporaryFolder } from "../../support/temporaryFolder";
-import { readFiles } from "../../sweep/harness/files";
-import { useStateFolder } from "../../sweep/harness/sweep";
-import { afresh, deployed, errorMessageOf, recordingSay } from "../support";
+import { readFiles } from "../harness/files";
+import { useStateFolder } from "../harness/sweep";
+import { afresh, deployed, errorMessageOf, recordingSay } from "../../tasks/support";
 
 const COMMAND = { line: "pay", identity: "pay" };
 const PAYMENT: Call = { to: Wallet.createRandom().address, data: "0x", value: parseEther("1") };
