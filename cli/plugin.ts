@@ -5,6 +5,7 @@ import type { ActionType, HardhatConfig, HardhatUserConfig, HttpNetworkConfig } 
 import { remoteNetworks } from "../tasks/network/productNetworks";
 import { loadBundledTasks, readCatalog, type CatalogTask } from "./tasks/taskCatalog";
 import { expectJsonOutput } from "../runtime/jsonOutput";
+import { hardhatPositionals } from "../tasks/hardhatPositionals";
 
 // The Hardhat 2 plugin, `cos-gamenet/hardhat`. It only adds to a project: the tasks, and the networks that they expect.
 
@@ -32,8 +33,9 @@ function addTasks(root: string): void {
   const { tasksDSL } = HardhatContext.getHardhatContext();
   const taken = new Set(Object.keys({ ...tasksDSL.getTaskDefinitions(), ...tasksDSL.getScopesDefinitions() }));
   const taskName = (name: string): string => (taken.has(name) ? taskName(`${CLASH_PREFIX}${name}`) : name);
+  const [requested] = hardhatPositionals();
   for (const entry of readCatalog()) {
-    if (process.argv.includes(taskName(entry.name))) expectJsonOutput();
+    if (requested === taskName(entry.name)) expectJsonOutput();
     defineTask(taskName(entry.name), entry, async (args, hre) => {
       // The project's own tasks may run on an older version of Node.js.
       await import("../tools/build/requireNode.cjs");

@@ -98,8 +98,9 @@ class Source {
         const source = node.source ?? "";
         const line = this.lineAt(node.range?.[0]);
         problems.push(...decodingProblem(source, line));
-        if (node.type === "QUOTE_DOUBLE" && ESCAPED_PATH.test(source))
+        if (node.type === "QUOTE_DOUBLE" && ESCAPED_PATH.test(source)) {
           problems.push({ line, path: "", message: BACKSLASH });
+        }
         if (typeof node.value === "number" && isChangedAsNumber(source)) node.value = source;
       },
     });

@@ -8,15 +8,41 @@ import { networkParameters } from "../networkParameters";
 import { TaskError } from "../taskError";
 import { loadDeployed } from "../openDeployment";
 import { openSession, withExplainedErrors, type Session } from "../session";
-import { actForRole, withRoleParams, type RoleArgs, type RoleOutcome } from "./act";
+import {
+  actForRole,
+  doneBefore,
+  executionWindowOf,
+  withRoleParams,
+  type RoleArgs,
+  type RoleContext,
+  type RoleOutcome,
+} from "./act";
 import { formatCall, callOf, restrictedFunctions, signatureOf, type RestrictedFunction } from "./functions";
 import { requireCallReceiver } from "./callReceiver";
 import { OWN_TASKS, requireNoOwnTask, reviewTypedCall } from "./irreversibleCalls";
+import type { Call } from "../transactions/submit";
 
 interface RoleCallArgs extends RoleArgs {
   readonly contract?: string;
   readonly function?: string;
   readonly args: string;
+}
+
+/** Continues a call that has been scheduled or executed. Returns undefined for any other. */
+async function continueBegun(
+  context: RoleContext,
+  wanted: RestrictedFunction,
+  args: string,
+): Promise<RoleOutcome | undefined> {
+  let call: Call;
+  try {
+    call = callOf(wanted, args);
+  } catch {
+    return undefined;
+  }
+  const what = formatCall(wanted, call);
+  const { readyAt } = await executionWindowOf(context, what, call);
+  return readyAt === 0n ? doneBefore(context, what, call) : actForRole(context, what, call);
 }
 
 function jsonOf(result: RoleOutcome | readonly RestrictedFunction[]): object {
@@ -75,7 +101,11 @@ withRoleParams(
           `${wanted.contract} or ${other.contract}.`,
       );
     }
-    if (args.cancel !== true) requireNoOwnTask(wanted);
+    if (args.cancel !== true && `${wanted.contract}.${wanted.fragment.name}` in OWN_TASKS) {
+      const continued = await continueBegun({ session, args, deploymentFile }, wanted, args.args);
+      if (continued !== undefined) return continued;
+      requireNoOwnTask(wanted);
+    }
     const call = callOf(wanted, args.args);
     if (args.cancel !== true) await reviewTypedCall(session, wanted, call);
     if (args.cancel !== true) await requireCallReceiver(session, "args", wanted, call);

@@ -1,14 +1,17 @@
-import { Wallet } from "ethers";
+import { Wallet, toBeHex } from "ethers";
 import type { ConfigurableTaskDefinition } from "hardhat/types";
 import type { ContractTypes } from "../../deploy/contracts";
 import { consentDigestOf, consentOf } from "../../deploy/operators";
-import { loadPrivateKey } from "../../runtime/config/keystore";
+import { keystoreAddress, loadPrivateKey } from "../../runtime/config/keystore";
 import { terminalPrompt } from "../../runtime/secrets/passwordPrompt";
 import { TaskError } from "../taskError";
 import { openDeployment } from "../openDeployment";
 import { parseAccount } from "../parseValues";
 import type { Session } from "../session";
 import { printError } from "../../sdk/terminal";
+import { currentDryRun } from "../dryRun/dryRun";
+
+const CONSENT_BYTES = 64;
 
 /** Display labels, indexed by the registry's `OperatorStatus` enum. */
 export const STATUS_LABELS = [
@@ -25,7 +28,15 @@ export const ABSENCE_LABELS = ["", "it left the validator set", "it missed attes
 /** The value of the registry's `Absence` enum for an operator that was jailed. */
 export const ABSENCE = { missed: 2n } as const;
 /** The values of the registry's `OperatorStatus` enum that tasks compare against. */
-export const STATUS = { none: 0n, candidate: 1n, active: 2n, standby: 3n, inactive: 4n, slashed: 6n } as const;
+export const STATUS = {
+  none: 0n,
+  candidate: 1n,
+  active: 2n,
+  standby: 3n,
+  inactive: 4n,
+  closed: 5n,
+  slashed: 6n,
+} as const;
 
 /** The contracts that hold validator state. `address` is the registry's address. */
 export interface Validators {
@@ -81,13 +92,17 @@ export async function keyWithConsent(
   if (args.keystore !== undefined) {
     const source = { keystore: args.keystore, passwordFile: args.passwordFile };
     const warn = (message: string): void => printError(`${args.keystore}: ${message}`);
-    let key: string;
-    try {
-      key = await loadPrivateKey(source, { prompt: terminalPrompt(), warn });
-    } catch (error) {
-      throw new TaskError(`--keystore ${args.keystore}: ${(error as Error).message}`, error);
+    const unusable = (error: Error): never => {
+      throw new TaskError(`--keystore ${args.keystore}: ${error.message}`, error);
+    };
+    const dryRun = currentDryRun();
+    if (dryRun !== undefined) {
+      const signer = await keystoreAddress(args.keystore, args.passwordFile, terminalPrompt()).catch(unusable);
+      dryRun.addAction(`sign the consent of ${signer}, for which the calldata below has zeros`);
+      dryRun.hasPrerequisite = true;
+      return { signer, consent: toBeHex(0, CONSENT_BYTES) };
     }
-    const wallet = new Wallet(key);
+    const wallet = new Wallet(await loadPrivateKey(source, { prompt: terminalPrompt(), warn }).catch(unusable));
     return { signer: wallet.address, consent: await consentOf(registry, operator, wallet) };
   }
   if (args.signer === undefined) {

@@ -11,16 +11,14 @@ import { TaskError } from "../taskError";
 interface FundArgs extends RoleArgs {
   readonly pool: string;
   readonly amount: string;
-  readonly until?: string;
+  readonly until: string;
 }
 
 withRoleParams(task("vault:fund", "Adds COS from the ecosystem vault to a staking pool's rewards"))
   .addParam("pool", "Pool to fund: node for BNB stakes, or cos for COS stakes")
   .addParam("amount", "Amount of COS, such as 12.5")
-  .addOptionalParam(
-    "until",
-    "New end of the rewards: Unix seconds, or a time such as 2027-01-31T12:00:00Z (default: the pool's current end)",
-  )
+  // A default from the chain could change between the runs for one call, and the last one would then fund again.
+  .addParam("until", "End of the pool's rewards: Unix seconds, or a time such as 2027-01-31T12:00:00Z")
   .setAction(async (args: FundArgs, hre): Promise<RoleOutcome> => {
     const session = await openSession(hre, args);
     const amount = parseAmount("amount", args.amount, 18, "COS");
@@ -30,10 +28,7 @@ withRoleParams(task("vault:fund", "Adds COS from the ecosystem vault to a stakin
     const pool = pools.get(args.pool);
     if (pool === undefined) throw new TaskError(`Invalid --pool ${args.pool}. Expected node or cos.`);
     const address = await pool.getAddress();
-    const end = args.until === undefined ? await pool.emissionEnd() : parseTime("until", args.until);
-    if (args.until === undefined && end === 0n) {
-      throw new TaskError("--until is missing. The pool has never been funded, so its rewards have no end yet.");
-    }
+    const end = parseTime("until", args.until);
     if (args.cancel !== true) await requireNearEnd(session, address, end);
     const data = vault.interface.encodeFunctionData("fund", [await cos.getAddress(), address, amount, end]);
     const what = `Add ${showCOS(amount)} to the rewards of the ${args.pool} pool, which end at ${formatTime(end)}`;

@@ -102,6 +102,7 @@ describe("Tasks that read another chain before an irreversible call", () => {
       expect(await errorMessageOf(restore())).to.contain("--previous-keys");
       expect(await errorMessageOf(restore({ previousKeys: true, lost: successor }))).to.contain("not one of");
       await restore({ previousKeys: true, lost });
+      expect(await errorMessageOf(restore({ previousKeys: true }))).to.contain("Another restoration is scheduled");
       await nextDay();
       expect(await restore({ previousKeys: true, lost })).to.include({ outcome: "executed" });
       expect(await fixture.deployment.gateway.signersOf(2)).to.deep.equal(sortSigners([successor, ...working]));
@@ -112,7 +113,8 @@ describe("Tasks that read another chain before an irreversible call", () => {
       const { rotation } = await restore();
       const args = `[${rotation.epoch},${rotation.validUntil},[${rotation.signers.join()}]]`;
       const call = { function: "restoreEpoch", args, ...MULTISIG };
-      expect(await errorMessageOf(run(fixture.file, "role:call", call))).to.contain("qcp:restore");
+      const mistyped = { ...call, args: args.replace("[", "[200") };
+      expect(await errorMessageOf(run(fixture.file, "role:call", mistyped))).to.contain("qcp:restore");
       expect(await run(fixture.file, "role:call", { ...call, cancel: true })).to.include({ outcome: "cancelled" });
     });
   });
@@ -144,7 +146,9 @@ describe("A restored set of the previous keys", () => {
     const remote = { current: { epoch: 1n, validUntil: 0n, signers: elected }, elected, minSigners: 4 };
     const withSlashed = (count: number): readonly string[] => {
       const all = [...elected, ...latest.signers];
-      const owners = new Map(all.map((key, index) => [key, { operator: key, isSlashed: index < count }]));
+      const owners = new Map(
+        all.map((key, index) => [key, { operator: key, isSlashed: index < count, isRetired: false }]),
+      );
       return deriveRestoration({ home: { epochs: [latest], owners }, remote, lost: [] }, 0n).signers;
     };
     expect(withSlashed(1)).to.deep.equal([...elected.slice(1), latest.signers[0]]);

@@ -21,6 +21,7 @@ import { parts, startValidators, announceBytes } from "../support/scenes/deploym
 import { temporaryFolder } from "../support/temporaryFolder";
 import { recordingSay, errorMessageOf, run, deployed, writeDeploymentFile } from "./support";
 import { markKey } from "../../relayer/app/homeNetwork/networkMarks";
+import type { DryRunResult } from "../../tasks/dryRun/runDry";
 
 /** The account index of the first of the four operators. */
 const FIRST = 3;
@@ -196,6 +197,8 @@ describe("validator:* tasks", () => {
       await writeKeystore(keystore, key.privateKey, PASSWORD, { light: true });
       await writeFile(passwordFile, `${PASSWORD}\n`, { mode: 0o600 });
       const { signer: _signer, consent: _consent, ...rest } = await registration(fixture);
+      const preview = await run<DryRunResult>(fixture.file, "validator:register", { ...rest, keystore, dryRun: true });
+      expect(preview.actions.join(), "a dry run needs no password").to.contain(key.address);
       await run(fixture.file, "validator:register", { ...rest, keystore, passwordFile });
       expect((await fixture.deployment.validatorRegistry!.operatorOf(fixture.candidate)).signer).to.equal(key.address);
       const wrong = { ...rest, from: "13", keystore, passwordFile: keystore };

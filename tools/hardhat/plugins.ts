@@ -1,9 +1,9 @@
 import { createRequire } from "node:module";
 import { dirname } from "node:path";
-import { parseArgs } from "node:util";
 import type {} from "@nomicfoundation/hardhat-toolbox";
 import type {} from "hardhat-contract-sizer";
 import { scope, task } from "hardhat/config";
+import { hardhatPositionals } from "../../tasks/hardhatPositionals";
 
 /*
  * Loads Hardhat's plugins. Two parts of the toolbox, Ignition and the gas reporter, take longer to load than Hardhat
@@ -19,10 +19,7 @@ const GAS_REPORTER_TASKS = ["gas-reporter:merge", "hhgas:merge"];
 function readRequestedTask(): string | undefined {
   const cliFolder = dirname(load.resolve("hardhat/internal/cli/cli.js"));
   if (require.main === undefined || dirname(require.main.filename) !== cliFolder) return undefined;
-  // Only Hardhat's global options can come before the task's name. These are the ones that take a value.
-  const withValue = { type: "string" } as const;
-  const options = { config: withValue, network: withValue, tsconfig: withValue, "max-memory": withValue };
-  const [first = "help", second] = parseArgs({ options, strict: false }).positionals;
+  const [first = "help", second] = hardhatPositionals();
   return first === "help" ? (second ?? first) : first;
 }
 

@@ -8,6 +8,7 @@ import { CostReader } from "./costReader";
 
 /** The pause after each transaction, which leaves the RPC endpoints' rate limits to the relayer's roles. */
 const PAUSE_MS = 100;
+const MAX_FAILURES_IN_ROW = 5;
 
 type Deps = Pick<Context, "config" | "store" | "log" | "metrics"> & { readonly clock: Pick<Context["clock"], "sleep"> };
 
@@ -20,25 +21,26 @@ export function costRecorder(deps: Deps): ChainPlan {
   return async (chainId, block, signal) => {
     const reader = new CostReader(new ChainAccess(chainOf(config, chainId)), block.number, signal);
     const accounts = (await store.costs.senders(chainId)).map((sender) => ({ chainId, sender }));
-    try {
-      for (const account of accounts) await record(deps, reader, account, signal);
-    } catch (error) {
-      signal.throwIfAborted();
-      observeFailure(deps, "pruning", { kind: "failed", part: "costs", error });
-    }
+    for (const account of accounts) await record(deps, reader, account, signal);
     return accounts.map((account) => () => store.costs.prune(account, block.timestamp));
   };
 }
 
-async function record(
-  { store, clock }: Deps,
-  reader: CostReader,
-  account: TransactionAccount,
-  signal: AbortSignal,
-): Promise<void> {
+/** One receipt that cannot be read must not hold up those after it, but an outage ends the round. */
+async function record(deps: Deps, reader: CostReader, account: TransactionAccount, signal: AbortSignal): Promise<void> {
+  const { store, clock } = deps;
+  let failuresInRow = 0;
   for (const nonce of await store.costs.unrecordedNonces(account)) {
-    const cost = await reader.minedOf(await store.costs.signedWith(account, nonce));
-    if (cost !== undefined) await store.costs.add(account, cost);
+    try {
+      const cost = await reader.minedOf(await store.costs.signedWith(account, nonce));
+      if (cost !== undefined) await store.costs.add(account, cost);
+      failuresInRow = 0;
+    } catch (error) {
+      signal.throwIfAborted();
+      observeFailure(deps, "pruning", { kind: "failed", part: "costs", error });
+      failuresInRow += 1;
+      if (failuresInRow === MAX_FAILURES_IN_ROW) return;
+    }
     await clock.sleep(PAUSE_MS, signal);
   }
 }

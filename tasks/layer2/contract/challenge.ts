@@ -56,12 +56,17 @@ withCommonParams(
     const contracts = await openRollup(session);
     await continueFromChain(session);
     const range = await openRange(session, contracts, args.batch);
-    // A dry run needs no account.
-    const account = (await (isDryRun() ? session.signerAtHand() : session.signer()))?.address;
-    const prover = isDryRun() ? undefined : account;
+    // Checking the batches is urgent and needs no account, so a dry run goes on without one.
+    const prover = isDryRun() ? undefined : (await session.signer()).address;
+    const account = prover ?? (await session.signerAtHand().catch(() => undefined))?.address;
     const payout =
       args.to === undefined ? (account ?? "") : await receiverOf(session, "to", args.to, { payment: "native" });
-    if (account !== undefined) await withdrawEarlier(session, contracts, account, payout);
+    if (account !== undefined) {
+      await withdrawEarlier(session, contracts, account, payout).catch((error: unknown) => {
+        if (!(isDryRun() && error instanceof TaskError)) throw error;
+        session.say(`The earlier rewards could not be withdrawn: ${error.message}`);
+      });
+    }
     if (range === undefined) return { validUpTo: undefined, found: undefined, isProven: false, reward: 0n };
 
     session.say(`Re-executing layer 2 up to batch ${range.upTo ?? range.latest} from layer 1 data`);

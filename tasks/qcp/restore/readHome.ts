@@ -10,6 +10,8 @@ import { STATUS } from "../../validator/registry";
 export interface KeyOwner {
   readonly operator: string;
   readonly isSlashed: boolean;
+  /** True if the validator has been closed, or has replaced this key. */
+  readonly isRetired: boolean;
 }
 
 export interface Home {
@@ -47,8 +49,9 @@ export function readHome(session: Session, query: HomeQuery): Promise<Home> {
     const owners = new Map<string, KeyOwner>();
     for (const key of new Set([...query.elected, ...epochs.flatMap(({ signers }) => signers)])) {
       const { operator } = await registry.keyOf(key);
-      const { status } = await registry.operatorOf(operator);
-      owners.set(key, { operator, isSlashed: status === STATUS.slashed });
+      const { status, signer } = await registry.operatorOf(operator);
+      const isRetired = status === STATUS.closed || signer !== key;
+      owners.set(key, { operator, isSlashed: status === STATUS.slashed, isRetired });
     }
     return { epochs, owners };
   });

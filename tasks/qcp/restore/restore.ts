@@ -19,6 +19,7 @@ import { TaskError } from "../../taskError";
 import type { Call } from "../../transactions/submit";
 import { readHome } from "./readHome";
 import { deriveRestoration, earlierRestorations, readRemote, slashedKeyOf, type Sources } from "./restorations";
+import { showPending } from "../../role/showPending";
 
 interface RestoreArgs extends RoleArgs {
   readonly home: string;
@@ -105,10 +106,27 @@ async function restore(context: RoleContext, deployment: DeployedContracts, sour
         "relayers renew it, and so does qcp:rotate.",
     );
   }
+  await requireNoneScheduled(session, deployment);
   return act(context, sources, restorationOf(deployment, deriveRestoration(sources, readyAt)));
 }
 
-async function act(context: RoleContext, { home }: Sources, { rotation, what, call }: Restoration): Promise<Restored> {
+/** A slashing or another `--lost` changes the derived set, and the call with the earlier one would stay executable. */
+async function requireNoneScheduled(session: Session, deployment: DeployedContracts): Promise<void> {
+  const search = showPending({ ...session, say: () => undefined }, deployment, false);
+  const { calls } = await session.waitFor("the search for scheduled calls in the logs", search);
+  const other = calls.find(({ what }) => what.startsWith("Gateway.restoreEpoch("));
+  if (other === undefined) return;
+  throw new TaskError(
+    `Another restoration is scheduled: ${other.what}. Check that none of its keys is slashed or lost, and execute it ` +
+      `with role:call. Otherwise, cancel it first: ${other.cancel}`,
+  );
+}
+
+async function act(
+  context: RoleContext,
+  { home, lost }: Sources,
+  { rotation, what, call }: Restoration,
+): Promise<Restored> {
   const { session, args } = context;
   if (args.cancel !== true) {
     const slashed = slashedKeyOf(home, rotation);
@@ -120,6 +138,11 @@ async function act(context: RoleContext, { home }: Sources, { rotation, what, ca
     }
     if (!home.epochs.includes(rotation)) {
       session.say("caution: announce this set, because it raises the alert UnpublishedSetScheduled");
+      for (const key of rotation.signers.filter((each) => home.owners.get(each)?.isRetired && !lost?.includes(each))) {
+        session.say(
+          `caution: ${key} has been replaced, or its validator has left. Unless it can sign, add it to --lost`,
+        );
+      }
     }
   }
   return { ...(await actForRole(context, what, call)), rotation };

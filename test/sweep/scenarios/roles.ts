@@ -16,7 +16,12 @@ export const ROLE_TASKS: readonly Scenario[] = [
     args: async (stage) => ({ ...(await scheduled(stage, "role:call", SET_FEE)), cancel: true }),
   }),
   onHome("vault:transfer", { args: (stage) => scheduled(stage, "vault:transfer", { to: OTHER, amount: "7" }) }),
-  onHome("vault:fund", { args: (stage) => scheduled(stage, "vault:fund", { pool: "node", amount: "1000" }) }),
+  onHome("vault:fund", {
+    async args(stage) {
+      const until = `${await stage.deployment.nodeStaking?.emissionEnd()}`;
+      return scheduled(stage, "vault:fund", { pool: "node", amount: "1000", until });
+    },
+  }),
   onHome("layer2:halt-moves", {
     args: async () => ({ start: `${(await time.latest()) + 20 * DAY}`, days: "3", ...AS_MULTISIG }),
   }),

@@ -39,6 +39,21 @@ describe("Calls that a mistyped argument makes irreversible", () => {
     }
   });
 
+  it("are executed by role:call if something else has scheduled them, as 3.0.0 did", async () => {
+    const { accessManager, gateway } = fixture.deployment;
+    const data = gateway.interface.encodeFunctionData("addLane", [
+      77,
+      OTHER,
+      { headerInterval: 4, maxGas: 1_000_000, maxBytes: 1_000 },
+    ]);
+    const multisig = await hre.ethers.getSigner(fixture.deployment.parameters.multisig);
+    await accessManager.connect(multisig).schedule(gateway, data, 0);
+    await time.increase(61);
+    const addLane = (): Promise<unknown> => roleCall("Gateway.addLane", `77,${OTHER},[4,1000000,1000]`);
+    expect(await addLane()).to.include({ outcome: "executed" });
+    expect(await addLane()).to.include({ outcome: "done" });
+  });
+
   it("are refused by role:call with a time or a delay in milliseconds, or an authority that is none", async () => {
     const { gateway, nodeStaking, token } = fixture.deployment;
     const late = now * 1_000;
@@ -91,7 +106,7 @@ describe("Calls that a mistyped argument makes irreversible", () => {
     expect(await cos.balanceOf(airdropVault)).to.equal(before - parseEther("12.5"));
   });
 
-  it("include vault:fund, which keeps the pool's end unless it is given another", async () => {
+  it("include vault:fund, which takes whole tokens and the end of the rewards", async () => {
     const pool = fixture.deployment.nodeStaking!;
     const before = await pool.funded();
     const until = now + 3_000 * DAY;
@@ -99,7 +114,7 @@ describe("Calls that a mistyped argument makes irreversible", () => {
     const late = new Date((now + 4_000 * DAY) * 1_000).toISOString();
     expect(await errorMessageOf(act("vault:fund", { ...funding, until: late }))).to.contain("3650 days");
     await scheduleAndExecute("vault:fund", { ...funding, until: new Date(until * 1_000).toISOString() });
-    await scheduleAndExecute("vault:fund", { ...funding, amount: "5" });
+    await scheduleAndExecute("vault:fund", { ...funding, amount: "5", until: `${until}` });
     expect(await pool.emissionEnd()).to.equal(until);
     expect(await pool.funded()).to.equal(before + parseEther("1000005"));
   });
