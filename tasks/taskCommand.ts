@@ -12,7 +12,7 @@ const INCIDENTAL: ReadonlySet<string> = new Set(
   [
     ["dryRun", "from", "json", "nonce", "noCompile", "quiet", "timeout", "wait", "yes"],
     ["deployment", "otherDeployment", "passwordFile"],
-    ["node", "peerUrls", "rpc", "rpcUrls", "sequencer", "source", "target"],
+    ["homeRpc", "node", "peerUrls", "rpc", "rpcUrls", "sequencer", "source", "target"],
     ["skipSpeedCheck", "unchecked", "untried", "withoutLogs"],
   ].flat(),
 );
