@@ -104,7 +104,7 @@ describe("The cos-gamenet command", () => {
 
     mkdirSync(join(project.folder, "deploy/networks"), { recursive: true });
     project.write(own, readFileSync(join(project.folder, shipped), "utf8").replace(/^MULTISIG:.*/m, "MULTISIG: mine"));
-    expect(await project.run("npx cos-gamenet deploy --network bscTestnet", 1)).to.match(/MULTISIG.*mine/);
+    expect(await project.run("npx cos-gamenet deploy --network bscTestnet", 1)).to.match(/MULTISIG.*not an address/);
   });
 
   it("lists a new validator's owner in the project's own copy of the network file", async () => {

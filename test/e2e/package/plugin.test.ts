@@ -105,7 +105,7 @@ describe("The Hardhat plugin, cos-gamenet/hardhat", () => {
       expect(await project.run(`DEPLOYER_KEY='${digits} ' ${fund}`)).to.contain(`as ${named.address}`);
       project.write("funds.json", JSON.stringify({ [Wallet.createRandom().address]: "1" }));
       const refusal = await project.run(`DEPLOYER_KEY=${digits}0 ${fund}`, 1);
-      expect(refusal).to.contain("DEPLOYER_KEY is not a private key").and.not.contain(digits);
+      expect(refusal).to.contain("DEPLOYER_KEY: not a private key").and.not.contain(digits);
     });
 
     it("sends from the network's account, unless DEPLOYER_KEY names another", async () => {

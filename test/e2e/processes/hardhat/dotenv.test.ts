@@ -26,7 +26,7 @@ describe(".env in a checkout", () => {
 
   before(() => {
     folder = temporaryFolder("checkout-");
-    for (const shared of ["node_modules", "protocol", "tasks", "tools"]) {
+    for (const shared of ["node_modules", "protocol", "runtime", "tasks", "tools"]) {
       symlinkSync(join(REPOSITORY, shared), join(folder, shared), "junction");
     }
     for (const file of ["hardhat.config.ts", "tsconfig.json", "package.json"]) {
