@@ -22,6 +22,7 @@ import { startHome, startRemote, type ChainNode, type ChainOptions } from "./loc
 import { makeOperators, relayerPlaces, fundSenders, type LocalOperator, type RelayerPlace } from "./localOperators";
 import { freePort } from "./nodes/nodes";
 import { startRelayerProcess, type RelayerProcess } from "./relayerProcess";
+import { ticTacToeRulesOf } from "./sampleRules";
 import { sequencerFile } from "./sequencerFile";
 import { WITHOUT_DOTENV } from "../tasks/dotenv/ignoreDotenv";
 
@@ -352,7 +353,7 @@ async function startSequencer(
 
 /**
  * Returns the environment variables that let Hardhat tasks reach the home chain and layer 2 with `--network localhost`,
- * and the remote chain with `--network custom`.
+ * and the remote chain with `--network custom`. They include the address of a game's rules for the tutorial.
  */
 function environmentOf(
   directory: string,
@@ -366,6 +367,7 @@ function environmentOf(
     CUSTOM_RPC: remote.node.url,
     CUSTOM_CHAIN_ID: `${remote.node.chainId}`,
     CUSTOM_DEPLOYMENT: deploymentPathOf(directory, remote),
+    TIC_TAC_TOE_RULES: ticTacToeRulesOf(home.deployment.deploymentFile),
     ...(sequencerUrl !== undefined && { SEQUENCER_URL: sequencerUrl }),
   };
 }
