@@ -12,6 +12,10 @@ import { decodeFailure, type ErrorParser } from "./decodeFailure";
 const OUT_OF_GAS = /out ?of ?gas/i;
 /** A sufficient amount of gas is rounded up to a multiple of this. */
 const GAS_STEP = 1_000n;
+const TRANSACTION_GAS = 21_000n;
+/** The gas for a token of calldata (EIP-2028), and the least that a transaction pays for one (EIP-7623). */
+const TOKEN_GAS = 4n;
+const FLOOR_TOKEN_GAS = 10n;
 
 /** The access to a target chain that a simulation needs. */
 export interface Simulator {
@@ -48,20 +52,34 @@ async function attempt({ ask }: Simulator, call: RecipientCall, gas: bigint): Pr
   }
 }
 
+const calldataTokensOf = ({ data }: RecipientCall): bigint =>
+  getBytes(data).reduce((sum, byte) => sum + (byte === 0 ? 1n : 4n), 0n);
+
+/** Returns the gas of an `eth_call` that leaves `gasLimit` for the recipient, or as little more as the node accepts. */
+async function callGasOf({ ask }: Simulator, call: RecipientCall, gasLimit: bigint): Promise<bigint> {
+  // The gas must also cover the transaction's base cost and calldata, as a call that runs no code does.
+  const baseGas = BigInt(String(await ask("eth_estimateGas", [{ to: ZeroAddress, data: call.data }])));
+  const tokens = calldataTokensOf(call);
+  const floor = TRANSACTION_GAS + FLOOR_TOKEN_GAS * tokens;
+  // An estimate can be 2% too high. Any other amount is not the floor, and the recipient cannot spend any of it.
+  const isFloor = baseGas >= floor && baseGas <= floor + floor / 50n;
+  if (!isFloor) return baseGas + gasLimit;
+  const gas = TRANSACTION_GAS + TOKEN_GAS * tokens + gasLimit;
+  return gas > floor ? gas : floor;
+}
+
 /** Returns a gas limit with which the recipient accepts the message. */
 async function sufficientGasOf({ ask }: Simulator, call: RecipientCall): Promise<number> {
   const estimate = BigInt(String(await ask("eth_estimateGas", [{ ...call, gas: toQuantity(MAX_TRANSACTION_GAS) }])));
   // No chain charges less for a transaction and its calldata (EIP-2028), so the remainder is never too low.
-  const intrinsicGas = getBytes(call.data).reduce((sum, byte) => sum + (byte === 0 ? 4n : 16n), 21_000n);
+  const intrinsicGas = TRANSACTION_GAS + TOKEN_GAS * calldataTokensOf(call);
   return Number(((estimate - intrinsicGas + GAS_STEP - 1n) / GAS_STEP) * GAS_STEP);
 }
 
 async function simulate(target: Simulator, call: RecipientCall, message: Message): Promise<Failure | "accepted"> {
   const minGas = await target.minGas();
   const gasLimit = message.gasLimit > minGas ? message.gasLimit : minGas;
-  // The gas of an `eth_call` must also cover the transaction's base cost and calldata, as a call that runs no code does.
-  const baseGas = BigInt(String(await target.ask("eth_estimateGas", [{ to: ZeroAddress, data: call.data }])));
-  const limited = await attempt(target, call, gasLimit + baseGas);
+  const limited = await attempt(target, call, await callGasOf(target, call, gasLimit));
   if (limited.kind === "accepted") return "accepted";
   if (limited.kind === "wrongResult") {
     const hasCode = (await target.ask("eth_getCode", [call.to, "latest"])) !== "0x";
