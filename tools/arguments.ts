@@ -4,7 +4,7 @@ type Widened<Value> = Value extends boolean ? boolean : Value extends string ? s
 type Options<Defaults> = { readonly [Name in keyof Defaults]: Widened<Defaults[Name]> };
 
 /**
- * Parses a command's arguments. If one is invalid, prints the usage and exits with code 1.
+ * Parses a command's arguments. If one is invalid, prints the usage and exits with code 1. `--help` prints it too.
  * @param defaults The options and their default values. `false` declares a flag, a string declares a text option, and a
  * number declares a whole-number option, which also accepts `all` for no limit.
  * @param known The allowed positional arguments, or a placeholder such as `<contract>` if the caller checks them. Any
@@ -15,6 +15,15 @@ export function readArguments<Defaults extends Readonly<Record<string, number | 
   known: readonly string[] | string = [],
 ): { readonly subjects: readonly string[]; readonly options: Options<Defaults> } {
   const entries = Object.entries(defaults);
+  const words = entries.map(([name, value]) =>
+    value === false ? `[--${name}]` : `[--${name} ${String(value === "" ? "<text>" : value)}]`,
+  );
+  if (known.length > 0) words.unshift(`[${[known].flat().join("|")}]`);
+  const usage = `arguments: ${words.join(" ")}`;
+  if (process.argv.includes("--help")) {
+    console.log(usage);
+    process.exit(0);
+  }
   try {
     const types = entries.map(([name, value]) => [name, { type: value === false ? "boolean" : "string" }] as const);
     const { values, positionals } = parseArgs({ options: Object.fromEntries(types), allowPositionals: true });
@@ -27,11 +36,7 @@ export function readArguments<Defaults extends Readonly<Record<string, number | 
     });
     return { subjects: positionals, options: { ...defaults, ...Object.fromEntries(given) } as Options<Defaults> };
   } catch (error) {
-    const usage = entries.map(([name, value]) =>
-      value === false ? `[--${name}]` : `[--${name} ${String(value === "" ? "<text>" : value)}]`,
-    );
-    if (known.length > 0) usage.unshift(`[${[known].flat().join("|")}]`);
-    console.error(`${(error as Error).message}\narguments: ${usage.join(" ")}`);
+    console.error(`${(error as Error).message}\n${usage}`);
     process.exit(1);
   }
 }

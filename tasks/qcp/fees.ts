@@ -1,10 +1,10 @@
-import { formatEther } from "ethers";
 import { task } from "hardhat/config";
 import { TaskError } from "../taskError";
 import { actForRole, withRoleParams, type RoleArgs, type RoleOutcome } from "../role/act";
 import { openDeployment } from "../openDeployment";
 import { openSession } from "../session";
 import { parseChainId, parseWhole } from "../parseValues";
+import { formatNative } from "../formatNative";
 
 interface FeesArgs extends RoleArgs {
   readonly chain?: string;
@@ -53,7 +53,7 @@ withRoleParams(
       all.push({ chainId, base: fees.base, perGas: fees.perGas, perByte: fees.perByte });
       const example = await gateway.quote(chainId, 32, 200_000);
       session.say(`to chain ${chainId}: ${fees.base} + ${fees.perGas} per gas + ${fees.perByte} per byte, in mwei`);
-      session.say(`  32 bytes with 200,000 gas cost ${formatEther(example)}`);
+      session.say(`  32 bytes with 200,000 gas cost ${formatNative(session.chainId, example)}`);
     }
     return all;
   });

@@ -1,4 +1,4 @@
-import { formatEther, isHexString } from "ethers";
+import { isHexString } from "ethers";
 import { task } from "hardhat/config";
 import { ATTRIBUTES } from "../../protocol/abi/attributes";
 import { GATEWAY } from "../../protocol/abi/gateway";
@@ -16,6 +16,7 @@ import { parseChainId, parseWhole } from "../parseValues";
 import { withCommonParams, type CommonArgs } from "../taskParams";
 import { parseDeadline } from "../transactions/delivery";
 import { submit, eventIn } from "../transactions/submit";
+import { formatNative } from "../formatNative";
 
 interface SendArgs extends CommonArgs {
   readonly recipient?: string;
@@ -69,7 +70,7 @@ withCommonParams(task("qcp:send", "Sends a message to a contract on another chai
     ]);
     const bytes = (args.payload.length - 2) / 2;
     const value = await withExplainedErrors(session, () => gateway.quote(chainId, bytes, gasLimit));
-    const what = `Send ${bytes} bytes to ${account} on chain ${chainId}, for a fee of ${formatEther(value)}`;
+    const what = `Send a ${bytes}-byte message to ${account} on chain ${chainId}, for a fee of ${formatNative(session.chainId, value)}`;
     const receipt = await submit(session, what, { to: await gateway.getAddress(), data, value });
     const id = eventIn(receipt, gateway, GATEWAY, "MessageSent").sendId;
     session.say(`  message ${id}, sequence ${messageIdSeq(id)}`);

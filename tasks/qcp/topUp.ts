@@ -1,4 +1,3 @@
-import { formatEther } from "ethers";
 import { task } from "hardhat/config";
 import { parseMessageId, parseAmount } from "../parseValues";
 import { openSession } from "../session";
@@ -6,6 +5,7 @@ import { withCommonParams, type CommonArgs } from "../taskParams";
 import { submit } from "../transactions/submit";
 import { openGateway } from "../openGateway";
 import { nativeSymbolOf } from "../../protocol/chains";
+import { formatNative } from "../formatNative";
 
 interface TopUpArgs extends CommonArgs {
   readonly id: string;
@@ -22,9 +22,9 @@ withCommonParams(task("qcp:top-up", "Adds to the delivery fee of a pending messa
     parseMessageId(args.id);
     const value = parseAmount("amount", args.amount, NATIVE_DECIMALS, nativeSymbolOf(session.chainId));
     const gateway = await openGateway(session);
-    const what = `Pay ${formatEther(value)} more for the delivery of ${args.id}`;
+    const what = `Pay ${formatNative(session.chainId, value)} more for the delivery of ${args.id}`;
     await submit(session, what, gateway.topUp(args.id, value));
     const fee = await gateway.deliveryFee(args.id);
-    session.say(`  the delivery fee is now ${formatEther(fee)}`);
+    session.say(`  the delivery fee is now ${formatNative(session.chainId, fee)}`);
     return { fee };
   });

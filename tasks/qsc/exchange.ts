@@ -1,4 +1,3 @@
-import { formatEther } from "ethers";
 import { task } from "hardhat/config";
 import { EXCHANGE_GAS } from "../../protocol/crosschain/bridgeTransfer";
 import { messageIdSeq } from "../../protocol/crosschain/message";
@@ -14,6 +13,7 @@ import { submit, type Call } from "../transactions/submit";
 import { requireArrival } from "./arrival";
 import { openBridge } from "./openBridge";
 import { requireRemoteReceiver } from "../receivers";
+import { formatNative } from "../formatNative";
 
 interface TransferArgs extends CommonArgs {
   readonly token: string;
@@ -88,7 +88,7 @@ withCommonParams(
       call = await permitPayment(session, payment, call, (permit) => bridge.transfer(chainId, transfer, permit).data);
     }
     if (gasLimit > EXCHANGE_GAS) session.say(`the fee pays for ${gasLimit} gas on chain ${chainId}`);
-    const what = `Move ${unit.show(amount)} to ${recipient} on chain ${chainId}, for a fee of ${formatEther(price.fee)}`;
+    const what = `Move ${unit.show(amount)} to ${recipient} on chain ${chainId}, for a fee of ${formatNative(session.chainId, price.fee)}`;
     const receipt = await submit(session, what, call);
     const id = bridge.transferId(receipt);
     session.say(`  message ${id}, sequence ${messageIdSeq(id)}`);

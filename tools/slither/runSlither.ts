@@ -54,6 +54,7 @@ function run(sources: readonly Source[] | undefined, showsTriaged: boolean): num
   try {
     const file = join(folder, "findings.json");
     const record = SLITHER_RECORD.start(REPOSITORY);
+    console.error("Slither is reading all contracts, which takes about a minute and a half.");
     writeBuildInfo(REPOSITORY, folder);
     // We use our own triage file, because Slither's triage identifies findings by line number.
     const args = [".", "--hardhat-artifacts-directory", folder, "--no-fail-pedantic", "--json", file];

@@ -85,7 +85,9 @@ function whyFailed({ lane, message, isPaused, obstacle }: OpenFacts, trial: Tria
     if (obstacle === undefined) return { cause, next: { action: "reclaim" } };
     return { cause, acknowledgment: obstacle, next: stepPast(obstacle) };
   }
-  if (cause.code === "EXPIRED") return { cause, next: { action: "sendAgain" } };
+  // The gateway never calls itself, so no retry of such a message can succeed.
+  const isToGateway = message.recipient.toLowerCase() === lane.targetGateway.toLowerCase();
+  if (cause.code === "EXPIRED" || isToGateway) return { cause, next: { action: "sendAgain" } };
   if (isPaused) {
     const pause = { code: "LANE_PAUSED", chainId: Number(lane.targetChainId) } as const;
     return { cause: pause, next: stepPast(pause) };

@@ -1,10 +1,10 @@
-import { formatEther } from "ethers";
 import { task } from "hardhat/config";
 import { parseChainId, parseId, parseWhole } from "../../parseValues";
 import { withExplainedErrors, openSession } from "../../session";
 import { withCommonParams, type CommonArgs } from "../../taskParams";
 import { submit } from "../../transactions/submit";
 import { openBridge } from "./openBridge";
+import { formatNative } from "../../formatNative";
 
 withCommonParams(
   task(
@@ -25,7 +25,7 @@ withCommonParams(
     const call = { to: address, data: end.interface.encodeFunctionData("describe", [chainId, id, gasLimit]), value };
     await submit(
       session,
-      `Copy the URI and royalty of item ${id} to chain ${chainId}, for a fee of ${formatEther(value)}`,
+      `Copy the URI and royalty of item ${id} to chain ${chainId}, for a fee of ${formatNative(session.chainId, value)}`,
       call,
     );
   });

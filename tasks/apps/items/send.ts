@@ -1,4 +1,4 @@
-import { ZeroAddress, formatEther } from "ethers";
+import { ZeroAddress } from "ethers";
 import { task } from "hardhat/config";
 import { connect } from "../../../deploy/contracts";
 import { ITEM_GAS, itemDelivery } from "../../../protocol/apps/items/itemTransfer";
@@ -12,6 +12,7 @@ import { parseDeadline, requireArrived } from "../../transactions/delivery";
 import { submit, submitFirst } from "../../transactions/submit";
 import { TARGET_HELP, onTarget, openBridge, parseItemAmount, sentIn } from "./openBridge";
 import { requireReceiverOn, requireRemoteReceiver } from "../../receivers";
+import { formatNative } from "../../formatNative";
 
 interface SendArgs extends CommonArgs, Readonly<Record<"item" | "chain" | "amount" | "gas" | "wait", string>> {
   readonly to?: string;
@@ -85,7 +86,7 @@ withCommonParams(task("asset:bridge", "Bridges items from the home chain to a re
         isRepeatable: true,
       });
     }
-    const what = `Move ${amount} of item ${id} to ${to} on chain ${chainId}, for a fee of ${formatEther(value)}`;
+    const what = `Move ${amount} of item ${id} to ${to} on chain ${chainId}, for a fee of ${formatNative(session.chainId, value)}`;
     const receipt = await submit(session, what, call);
     const [sent] = sentIn(receipt, end);
     if (sent === undefined) {

@@ -155,6 +155,12 @@ describe("Diagnosis of a cross-chain message, in every interface", () => {
     expect(empty.explorer[0]).not.to.deep.equal(wrong.explorer[0]);
   });
 
+  it("offers no retry of a message to the gateway itself", async () => {
+    const { id } = await scene.send({ recipient: await scene.target.gateway.getAddress() });
+    await scene.deliver();
+    expect((await status({ id })).diagnosis?.next).to.include({ action: "sendAgain" });
+  });
+
   it("offers no retry after the deadline", async () => {
     const { id, message } = sent.get("expired")!;
     const cause = { code: "EXPIRED", deadline: Number(message.deadline) } as const;
