@@ -13,6 +13,7 @@ import {
   type RoleContext,
   type RoleOutcome,
 } from "../role/act";
+import { requireNearRoundEnd } from "../role/irreversibleCalls";
 import { loadDeployed, openCOS } from "../openDeployment";
 import { openSession } from "../session";
 import { parseTime } from "../parseValues";
@@ -62,6 +63,7 @@ withRoleParams(task("airdrop:open", "Opens an airdrop round and funds it with th
     const done = await doneBefore(context, what, call);
     if (done !== undefined) return { approval: undefined, opening: done };
 
+    if (args.cancel !== true) await requireNearRoundEnd(session, end);
     const accounts = entries.map(({ account }) => account);
     if (args.cancel !== true) await requireListed(session, "tree", accounts);
     await followedBy([what], () => requireFunds(context, token, BigInt(total)));

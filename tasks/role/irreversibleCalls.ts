@@ -36,8 +36,7 @@ const CHECKS: Readonly<Record<string, Check>> = {
   "AirdropVault.fund": reviewFunding,
   "EcosystemVault.transfer": (session, [token, , amount]) => showAmount(session, token, amount),
   "AirdropVault.transfer": (session, [token, , amount]) => showAmount(session, token, amount),
-  "MerkleAirdrop.openRound": (session, [, , , end]) =>
-    requireWithin(session, end, MAX_FUNDING_DAYS, "Unclaimed COS stays locked until the round ends"),
+  "MerkleAirdrop.openRound": (session, [, , , end]) => requireNearRoundEnd(session, end),
   "AccessManager.grantRole": (_session, [, , delay]) => requireShortDelay(delay),
   "AccessManager.setGrantDelay": (_session, [, delay]) => requireShortDelay(delay),
   "AccessManager.setTargetAdminDelay": (_session, [, delay]) => requireShortDelay(delay),
@@ -69,6 +68,10 @@ export function requireNoOwnTask({ contract, fragment }: Omit<RestrictedFunction
 export function requireNearHalt(session: Session, from: bigint): Promise<void> {
   const harm = "A halt cannot be cancelled, and no earlier one can be announced after it";
   return requireWithin(session, from, MAX_HALT_LEAD_DAYS, harm);
+}
+
+export function requireNearRoundEnd(session: Session, end: bigint): Promise<void> {
+  return requireWithin(session, end, MAX_FUNDING_DAYS, "Unclaimed COS stays locked until the round ends");
 }
 
 /** Throws if a funding would move a pool's end of rewards implausibly far. */

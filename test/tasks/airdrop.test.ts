@@ -64,7 +64,7 @@ function run<Result>(files: Files, name: string, args: Readonly<Record<string, u
   return hre.run(name, { deployment: files.deploymentFile, quiet: true, ...args }) as Promise<Result>;
 }
 
-function open({ files, start, end }: AirdropFixture, change: Readonly<Record<string, string>>): Promise<OpenResult> {
+function open({ files, start, end }: AirdropFixture, change: object): Promise<OpenResult> {
   return run(files, "airdrop:open", { tree: files.tree, start: `${start}`, end: `${end}`, ...change });
 }
 
@@ -230,6 +230,23 @@ describe("airdrop tasks", () => {
       const second = await open(fixture, { from: "1" });
       expect([second.approval?.outcome, second.opening.outcome]).to.deep.equal(["executed", "executed"]);
       expect(await fixture.token.airdrop.roundCount()).to.equal(1n);
+    });
+
+    it("refuses an end in the wrong century, which would lock the unclaimed COS, but can cancel such a round", async () => {
+      const fixture = await loadFixture(home);
+      const { multisig } = await parts();
+      const { airdrop, airdropVault, cos } = fixture.token;
+      const end = fixture.end + 100n * 365n * 86_400n;
+      const late = { from: "1", end: new Date(Number(end) * 1_000).toISOString() };
+      expect(await errorMessageOf(open(fixture, late))).to.contain("3650 days");
+
+      const { root, total } = JSON.parse(await readFile(fixture.files.tree, "utf8")) as AirdropFile;
+      const data = airdrop.interface.encodeFunctionData("openRound", [root, total, fixture.start, end]);
+      const approval = airdropVault.interface.encodeFunctionData("approve", [cos.target, airdrop.target, total]);
+      const manager = fixture.deployment.accessManager.connect(multisig);
+      await manager.schedule(airdropVault, approval, 0);
+      await manager.schedule(airdrop, data, 0);
+      expect((await open(fixture, { ...late, cancel: true })).opening.outcome).to.equal("cancelled");
     });
 
     it("accepts ISO 8601 dates for --start and --end", async () => {
