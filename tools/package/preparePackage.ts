@@ -1,4 +1,4 @@
-import { cpSync, existsSync, mkdtempDisposableSync, readFileSync, renameSync, rmSync, writeFileSync } from "node:fs";
+import { existsSync } from "node:fs";
 import { basename, join } from "node:path";
 import { packedArtifacts } from "../../deploy/build/packedArtifacts";
 import { checkedOut } from "../../deploy/deploymentFile/origin";
@@ -7,6 +7,7 @@ import { buildIfStale } from "../build/cache.cjs";
 import { requireLockedVersions } from "../build/lockedVersions.cjs";
 import { TARGETS } from "../build/targets.cjs";
 import { buildPackage } from "./buildPackage";
+import { publishCopy } from "./publishCopy";
 
 // Brings `dist/package` up to date. It is a copy of a cached build, because npm does not pack symbolic links.
 
@@ -33,18 +34,7 @@ async function preparePackage(): Promise<void> {
   // Sources that were unpacked inside another repository must not get that repository's commit.
   const gitHead = existsSync(join(PRODUCT_FOLDER, ".git")) ? await checkedOut() : undefined;
   const manifest = JSON.stringify({ type: "module", gitHead, build: basename(built) }, undefined, 2);
-  const current = join(FOLDER, "package.json");
-  // Another process may be packing the folder, so it is left alone if it is current.
-  const isCurrent = (): boolean => existsSync(current) && readFileSync(current, "utf8") === manifest;
-  if (isCurrent()) return;
-
-  using temporary = mkdtempDisposableSync(join(PRODUCT_FOLDER, "dist/.package-"));
-  const draft = join(temporary.path, "package");
-  cpSync(built, draft, { recursive: true, filter: (file) => !basename(file).startsWith(".") });
-  writeFileSync(join(draft, "package.json"), manifest);
-  if (isCurrent()) return;
-  rmSync(FOLDER, { recursive: true, force: true });
-  renameSync(draft, FOLDER);
+  await publishCopy(built, FOLDER, manifest);
 }
 
 preparePackage().catch((error: Error) => {
